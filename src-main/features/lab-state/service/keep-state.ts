@@ -17,7 +17,10 @@ import { streamsNow } from './streams-now.ts';
 export async function replaceData(
   context: LabStateContext,
   action: TimelineAction,
-  options: Pick<Parameters<typeof replaceStores>[1], 'name' | 'by' | 'from' | 'after' | 'isEmpty' | 'fill'> & {
+  options: Pick<
+    Parameters<typeof replaceStores>[1],
+    'name' | 'by' | 'from' | 'after' | 'isEmpty' | 'fill' | 'refill'
+  > & {
     keeps: boolean;
   },
 ): Promise<{ kept: LabState[] }> {

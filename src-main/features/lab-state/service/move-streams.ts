@@ -1,5 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { retry } from '#broker/wait/index.ts';
+import { isJetlabError } from '#domain/errors.ts';
 import { fittedStream, type LabShape } from '#domain/lab/lab-shape.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
@@ -18,6 +20,11 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { keepSourcePositions } from './keep-source-positions.ts';
 import type { WorkTracker } from './work-tracker.ts';
+
+/** The meta leader learns only from the next statistics of a server that a deleted stream has freed its room there. */
+const FREED_WITHIN_MS = 30_000;
+const lacksRoom = (error: unknown): boolean =>
+  isJetlabError(error) && [10005, 10028].includes(Number(Reflect.get(error.details, 'serverCode')));
 
 /** The JetStream connections of a lab: `account` for all regions, and `edges` with one for each edge site. */
 type Accounts = Pick<LabRun, 'account' | 'edges'>;
@@ -135,6 +142,27 @@ export class StreamMove {
       } else await restoreSnapshot(at, folder, { fit: fitted });
       this.#work.more(1);
     }
+  }
+
+  /**
+   * Restores the memory streams in the former lab, whose restart has emptied them. Returns whether all of them had a
+   * backup.
+   */
+  async refill({ account, edges }: Accounts): Promise<boolean> {
+    const inMemory = this.#packed.filter(({ config }) => config.storage === 'memory');
+    const backups = inMemory.flatMap(({ edge, config: { name }, folder }) => {
+      const at = edge === null ? account : edges.get(edge);
+      return at === undefined || folder === null ? [] : { at, name, folder };
+    });
+    // A cluster has created the streams again without messages, and a single server has forgotten them.
+    for (const { at, name } of backups) {
+      await at.api.deleteStream(name, { request: `the removal of ${name}`, stream: name }).catch((error: unknown) => {
+        if (!isJetlabError(error, 'stream-not-found')) throw error;
+      });
+    }
+    for (const { at, folder } of backups)
+      await retry(() => restoreSnapshot(at, folder), lacksRoom, { timeoutMs: FREED_WITHIN_MS, everyMs: 1_000 });
+    return backups.length === inMemory.length;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

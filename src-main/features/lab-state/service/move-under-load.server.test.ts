@@ -66,3 +66,17 @@ test('a resize is refused while an upload is paused', async () => {
 
   await expect(resize).rejects.toMatchObject({ code: 'lab-busy' });
 });
+
+test('a resize that fails gives the streams in memory their messages back', async () => {
+  await using lab = await TestCore.ready({ elections: 'quick' });
+  // Each fits on a node of its own, and both together do not fit on one.
+  for (const name of ['A', 'B']) {
+    await lab.call('stream.create', { name, subjects: [name], storage: 'memory', max_bytes: 200e6 });
+    await publish(lab.host, name, 'kept');
+  }
+
+  const resize = lab.call('lab.resize', { size: 1 });
+
+  await expect(resize).rejects.toMatchObject({ code: 'lab-state-not-restored', details: { hasMemory: true } });
+  expect([await textsOf(lab.host, 'A'), await textsOf(lab.host, 'B')]).toEqual([['kept'], ['kept']]);
+});

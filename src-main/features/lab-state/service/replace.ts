@@ -39,6 +39,8 @@ interface Replacement {
   isEmpty: boolean;
   /** Creates the content of the new lab once it has started. If that fails, the former lab is restored. */
   fill(): Promise<void>;
+  /** Gives the former lab its streams in memory back after a failure. Resolves with whether all are whole. */
+  refill?(): Promise<boolean>;
   /** Called as soon as the replacement can no longer be rolled back. */
   onReplaced(): void;
 }
@@ -72,10 +74,11 @@ export async function replaceStores(context: ReplaceContext, options: Replacemen
       await life.stop();
       await goBack(context, swap);
       if (wasRunning) await life.start();
+      const hasMemory = (await options.refill?.().catch(() => false)) ?? false;
       const { message, help } = toErrorData(error, 'labState.restore');
       throw labStateError(
         'lab-state-not-restored',
-        { name: options.name, reason: `${message} ${help}` },
+        { name: options.name, reason: `${message} ${help}`, hasMemory },
         { cause: error },
       );
     }

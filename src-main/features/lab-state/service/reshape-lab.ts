@@ -78,6 +78,13 @@ export async function moveStreams(
             if (isThere) await inAccount(lab.run, account, (at) => move.unpack(at, before.size, after.size, unchanged));
           }
         },
+        refill: async () => {
+          await untilLed(context.hostFor(by), []);
+          const areWhole: boolean[] = [];
+          for (const { account, move } of moves)
+            areWhole.push(await inAccount(lab.run, account, (at) => move.refill(at)));
+          return areWhole.every(Boolean);
+        },
       });
     });
     const of = (which: 'emptied' | 'left' | 'lost' | 'recopied' | 'rewound') =>
