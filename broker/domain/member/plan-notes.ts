@@ -1,6 +1,7 @@
 import type { NodeName } from '#domain/lab/node.ts';
 import { quorumOf, tolerates } from '#domain/lab/topology.ts';
 import { formatLimitBytes } from '#domain/text/bytes.ts';
+import { formatFew } from '#domain/text/count.ts';
 import { formatDeletion } from './format.ts';
 import type { PlannedGroup } from './member-change.ts';
 import { inOrder, isStranded, streamIdOf } from './plan-groups.ts';
@@ -76,6 +77,24 @@ export function describeAbsentSpares(groups: readonly PlannedGroup[], absent: re
     );
 }
 
+/**
+ * Warns of the durable consumers that have fewer replicas than their stream and none on the removed node. An older
+ * server spreads them over all members of the stream, and may then keep a replica that lacks their position.
+ */
+export function describeSmallConsumers(survey: Survey, groups: readonly PlannedGroup[]): string[] {
+  const planned = new Set(groups.map(({ id }) => id));
+  const labels = inOrder(survey)
+    .filter(
+      (group) =>
+        group.kind === 'consumer' && group.isDurable && !planned.has(group.id) && planned.has(streamIdOf(group)),
+    )
+    .map(({ label }) => label);
+  if (labels.length === 0) return [];
+  return [
+    `A server before 2.15 can also move ${formatFew(labels)}, and lose the position. Give such a consumer as many replicas as its stream first.`,
+  ];
+}
+
 /** Says that an even number of nodes survives no more failures than one node less. */
 export function describeEvenSize(size: number): string[] {
   if (size % 2 === 1) return [];
@@ -84,11 +103,11 @@ export function describeEvenSize(size: number): string[] {
 }
 
 /** Says why no node can take a replica of the group, and what to do about it. */
-export function describeNoRecipient({ groups, connected }: Survey, group: PlannedGroup): string {
+export function describeNoRecipient({ groups, connected }: Survey, group: PlannedGroup, to?: NodeName): string {
   const { label, tags = [], reserves, members = [] } = groups.get(streamIdOf(group)) ?? {};
   if (tags.some((tag) => tag.startsWith('node:')))
     return `The placement of ${label} demands ${tags.join(', ')}. Change it, or replace the node.`;
   return reserves && connected.some((node) => !members.includes(node))
-    ? `No other node can reserve the max_bytes of ${label}, ${formatLimitBytes(reserves.bytes)}. Add a node, or make room.`
+    ? `${to === undefined ? 'No other node can' : `${to} cannot`} reserve the max_bytes of ${label}, ${formatLimitBytes(reserves.bytes)}. Make room, or use another or a new node.`
     : 'Add a node first, so that every replica has a place.';
 }

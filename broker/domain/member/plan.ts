@@ -23,6 +23,7 @@ import {
   describeEphemerals,
   describeEvenSize,
   describeNoRecipient,
+  describeSmallConsumers,
   describeStranded,
   describeUnfinishedMoves,
 } from './plan-notes.ts';
@@ -92,7 +93,12 @@ class Planner {
     if (change.kind === 'balance') return this.#balance();
     const lab = this.#requireChangeable();
     this.#requireClearSides();
-    return this.#withSealedStreams(this.#changeOf(lab, change));
+    const draft = this.#withSealedStreams(this.#changeOf(lab, change));
+    const { survey, version } = this.#input;
+    const removesMember =
+      change.kind === 'remove' || (change.kind === 'replace' && !this.#connected.includes(change.node));
+    if (!removesMember || compareVersions(version, EVACUATE_SINCE) >= 0) return draft;
+    return { ...draft, notes: [...(draft.notes ?? []), ...describeSmallConsumers(survey, draft.groups)] };
   }
 
   #changeOf(lab: LabMembers, change: Exclude<MemberChange, { kind: 'balance' }>): Draft {
@@ -246,7 +252,7 @@ class Planner {
     const [first] = groups;
     if (first?.outcome !== 'moves') {
       const reason = `${to === undefined ? 'no node can' : `${to} cannot`} take the replica`;
-      throw this.#impossible(reason, first ? describeNoRecipient(this.#input.survey, first) : 'Add a node first.');
+      throw this.#impossible(reason, first ? describeNoRecipient(this.#input.survey, first, to) : 'Add a node first.');
     }
     this.#requireMajorities(groups);
     return {

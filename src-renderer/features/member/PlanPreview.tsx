@@ -9,6 +9,7 @@ import { Icon } from '#renderer/ui/Icon.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
 import { Plate } from '#renderer/ui/Plate.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
+import { withCode } from '#renderer/ui/with-code.tsx';
 import { addNode, replaceNode } from './member-actions.tsx';
 import { OUTCOMES, summarizePlan, worstFirst } from './plan-view.ts';
 import styles from './PlanPreview.module.css';
@@ -40,7 +41,7 @@ export function PlanPreview({ plan, onLeave }: { plan: MemberPlan; onLeave: () =
     <>
       <NodesAfter plan={plan} />
       <Note kind={kind} title={title} actions={lacksSpare && change.kind !== 'replace' && spare}>
-        {[text, ...notes].map((sentences) => sentences && <p key={sentences}>{sentences}</p>)}
+        {[text, ...notes].map((sentences) => sentences && <p key={sentences}>{withCode(sentences)}</p>)}
       </Note>
       {groups.length > 0 && (
         <div className={styles.groups} role="region" aria-label="Affected groups" tabIndex={0}>

@@ -124,11 +124,12 @@ export class GroupRecorder {
   }
 
   #learnLeader(group: RaftGroup, known: Known, now: number): void {
+    // The node of an R1 asset leads it again as soon as it is back, without an election.
+    if (group.leader !== null && group.leader === known.leader) known.leaderDownAt = null;
     // Skip R1 assets, which have no Raft group and no elections. Their only server leads them.
     if (group.leader === null || group.term === null) return;
     if (group.leader === known.leader) {
       known.unannounced = null;
-      known.leaderDownAt = null;
       if (known.withoutTerm !== null) this.#learnTerm(known.withoutTerm, group.term);
       known.withoutTerm = null;
       known.term = group.term;
