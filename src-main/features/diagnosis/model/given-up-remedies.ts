@@ -22,11 +22,18 @@ export function givenUpRemedies({ stream, consumer, retention, canReset, hasDead
   return [
     canReset && retention === 'workqueue'
       ? action('consumer.reset', { stream, consumer }, command(text, ...reset))
-      : advice('Correct the client, then publish them again. The stored ones stay until a limit or you delete them'),
+      : advice('Correct the client, then publish them again, unless a client has finished them late'),
     ...(hasDeadLetters
       ? [command('List those that were captured as dead letters', 'dead-letters', 'ls', stream, consumer)]
       : []),
   ];
+}
+
+/** Says what becomes of a message that a consumer has given up. */
+export function describeAfterGivingUp(retention: string | undefined): string {
+  return retention === 'interest'
+    ? 'An interest stream can delete such a message once later ones are acked, so save it soon.'
+    : 'Giving up deletes no message.';
 }
 
 /** Whether servers of this version can reset a consumer. */

@@ -9,6 +9,8 @@ export const Replica = z.object({
   isDown: z.boolean(),
   /** How the lab can bring the node back; `null` if it is running, or is not a node of the lab. */
   revive: z.enum(['start', 'resume']).nullable(),
+  /** Set for a node of the lab whose process runs. If it is away, it is cut off from the others. */
+  isRunning: z.literal(true).optional(),
   /** The node has been removed from the cluster, and the group still lists it. */
   isRemoved: z.literal(true).optional(),
   lag: z.number(),
@@ -43,6 +45,9 @@ export function reviveAll(replicas: readonly Replica[]): Remedy[] {
   if (remedies.length > 0) return remedies;
   const removed = replicas.filter(({ isRemoved }) => isRemoved).map(({ node }) => node);
   if (removed.length > 0) return [afterRemoval(removed)];
+  const cutOff = replicas.filter((replica) => isAway(replica) && replica.isRunning).map(({ node }) => node);
+  if (cutOff.length > 0)
+    return [command(`Look for a fault that cuts off ${cutOff.join(' and ')}, whose process runs`, 'fault', 'list')];
   const away = replicas.filter(isAway).map(({ node }) => node);
   return [away.length === 0 ? START_SERVERS : advice(`Start ${away.join(' and ')}`)];
 }
@@ -71,8 +76,8 @@ export function states(replicas: readonly Replica[]): Evidence {
   return replicas.map((replica) => ({ label: `replica ${replica.node}`, value: stateOf(replica) }));
 }
 
-function stateOf({ isDown, current, lag, silentMs }: Replica): string {
-  if (isDown) return 'down';
+function stateOf({ isDown, isRunning, current, lag, silentMs }: Replica): string {
+  if (isDown) return isRunning ? 'runs, but is not reached' : 'down';
   if (silentMs !== null && silentMs > SILENT_MS) return `silent for ${Math.round(silentMs / 1_000)} s`;
   return current ? 'current' : lag === 0 ? 'not current' : `${lag} entries behind`;
 }

@@ -292,7 +292,8 @@ async function oldestOf(options: Sources, detail: ConsumerDetail, held: Consumer
   return found && found.seq <= delivered.stream_seq ? { seq: found.seq, subject: found.subject } : null;
 }
 
-async function firstAfter({ target }: Sources, { stream, config }: ConsumerDetail, seq: number) {
+/** Reads the first message after `seq` that matches the consumer's filters. */
+export async function firstAfter({ target }: Pick<Sources, 'target'>, { stream, config }: ConsumerDetail, seq: number) {
   const found = await Promise.all(
     (filtersOf(config).length === 0 ? ['>'] : filtersOf(config)).map((filter) =>
       readFromLeader(target.run.account, stream, { seq: seq + 1, next_by_subj: filter }),

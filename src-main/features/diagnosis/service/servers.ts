@@ -61,7 +61,7 @@ export function replicasOf(target: Target, info: unknown): Replica[] {
     current,
     isDown: offline || reviveOf(target, node) !== null,
     revive: reviveOf(target, node),
-    ...removal(target, node),
+    ...standing(target, node),
     lag,
     // The server reports 0 for a replica with which it has had no contact.
     silentMs: active === undefined || (active === 0 && !current) ? null : active / 1e6,
@@ -83,7 +83,7 @@ export function membersOf(target: Target, group: string): Replica[] {
       revive,
       lag: behind ?? 0,
       silentMs: null,
-      ...removal(target, node),
+      ...standing(target, node),
     };
   });
 }
@@ -113,8 +113,11 @@ function knownName({ status }: Target, reported: string): string {
   return status.nodes.find((node) => reported.includes(`peerID: ${peerIdOf(node)}`)) ?? reported;
 }
 
-function removal({ status }: Target, node: string): Pick<Replica, 'isRemoved'> {
-  return status.isRemoved?.(node) ? { isRemoved: true } : {};
+/** What only the lab knows of a member: whether it was removed, and whether its process runs. */
+function standing({ status }: Target, node: string): Pick<Replica, 'isRemoved' | 'isRunning'> {
+  if (status.isRemoved === undefined) return {};
+  if (status.isRemoved(node)) return { isRemoved: true };
+  return status.nodes.includes(node) && status.state(node).at === 'ready' ? { isRunning: true } : {};
 }
 
 function reviveOf({ status }: Target, node: string): Replica['revive'] {

@@ -2,7 +2,12 @@ import { toFigures, type Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { describeGivenUp, givenUp } from '#features/consumer/model/given-up.ts';
-import { countSequences, skipsSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
+import {
+  countSequences,
+  limitsAtWork,
+  skipsSequences,
+  startOf,
+} from '#features/diagnosis/model/balance/stream-balance.ts';
 import { unreadCaveat } from '#features/diagnosis/model/balance/tally.ts';
 import { severityOfRepeats, severityOfUnread } from '#features/diagnosis/model/consumer/repeats-and-losses.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
@@ -110,11 +115,14 @@ function standsStill({ earlier, figures }: StreamReader): boolean {
  * Returns a lower bound for how long the consumer has delivered nothing although messages were waiting, in
  * milliseconds.
  */
-function stillForMs({ figures, tally, created }: StreamReader, { stream: { config, state }, now }: StreamCase): number {
+function stillForMs(
+  { figures, tally, created, nextAt }: StreamReader,
+  { stream: { config, state }, now }: StreamCase,
+): number {
   // Return 0 for a mirror: its messages keep the origin's timestamps, which do not show when they arrived.
   if (config.mirror != null) return 0;
   const awaitsFirst = tally.takesAll && figures.delivered.stream_seq < state.first_seq;
-  const storedAt = timeOf(awaitsFirst ? state.first_ts : state.last_ts);
+  const storedAt = nextAt ?? timeOf(awaitsFirst ? state.first_ts : state.last_ts);
   const activeAt = figures.delivered.consumer_seq === 0 ? created : timeOf(figures.delivered.last_active);
   return now - Math.max(storedAt ?? now, activeAt ?? now);
 }
@@ -204,6 +212,27 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       };
     },
   },
+  {
+    code: 'stream.undelivered',
+    // The balance of an unfiltered consumer already shows the undelivered messages.
+    isFor: ({ stream: { config }, consumers, silentConsumers }) =>
+      config.retention === 'workqueue' &&
+      silentConsumers?.length === 0 &&
+      consumers.every(({ tally }) => !tally.takesAll),
+    judge({ who, stream: { config, state }, consumers, flow, now }) {
+      const { gone } = countSequences(state, startOf(config));
+      const deliveries = consumers.reduce((sum, { figures }) => sum + figures.delivered.consumer_seq, 0);
+      const limits = limitsAtWork(flow, now);
+      if (gone <= deliveries || consumers.length === 0 || limits.length === 0) return null;
+      return {
+        severity: 'warning',
+        cause: `At least ${formatCountOf(gone - deliveries, 'message')} of ${lower(who)} went without a delivery, unless a consumer was reset or deleted.`,
+        evidence: limits.map((value) => ({ label: 'Limit', value })),
+        effect: 'Nobody has done this work, and no consumer can get it now.',
+        ways: [advice('To lose no more, raise the limit, or read sooner')],
+      };
+    },
+  },
   standstill('stream.consumer-stalled', 'warning'),
   standstill('stream.consumer-idle', 'info'),
   ofReaders(
@@ -214,7 +243,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   ),
   ofReaders(
     'stream.given-up',
-    'Giving up deletes no message. That consumer does not try them again by itself.',
+    'That consumer does not try them again by itself. Its diagnosis says what becomes of them.',
     (reader) =>
       givenUpBy(reader).least > 0
         ? `${reader.name} gave up ${describeGivenUp(givenUpBy(reader))} after max_deliver.`

@@ -1,6 +1,7 @@
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { LogLine, NodeName } from '#domain/lab/node.ts';
+import { META_GROUP } from '#domain/lab/raft-view.ts';
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
 import type { Finding, Verdict, Remedy } from '#features/diagnosis/model/finding.ts';
 import { advice, command } from '#features/diagnosis/model/format.ts';
@@ -112,6 +113,8 @@ async function onNode({ target, checksAbout }: Examiner, asset: Asset & { kind: 
       { findings: [cause], checks: [] },
       found.filter(({ code }) => code !== 'META_001'),
     );
+  const meta = target.status.group(META_GROUP)?.members.find((member) => member.node === node);
+  if (meta?.role === 'offline') return verdict(asset, { findings: [cutOff(node)], checks: [] }, found);
   const behind = target.status.groups.value.filter(({ members }) =>
     members.some((member) => member.node === node && member.role === 'catching-up'),
   );
@@ -130,6 +133,17 @@ async function onNode({ target, checksAbout }: Examiner, asset: Asset & { kind: 
     ways: [command('Wait if it has just started. Otherwise check its disk and its links', 'status')],
   };
   return verdict(asset, { findings: [late], checks: [] }, found);
+}
+
+function cutOff(node: string): Finding {
+  return {
+    code: 'node.cut-off',
+    severity: 'warning',
+    cause: `${node} runs, but the meta group has no contact with it.`,
+    evidence: [],
+    effect: 'Its replicas fall behind, and its clients reach only what it has itself.',
+    ways: [command('Look for a fault that cuts it off', 'fault', 'list')],
+  };
 }
 
 async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Examiner, asked: string): Promise<Verdict> {

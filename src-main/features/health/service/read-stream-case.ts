@@ -11,6 +11,7 @@ import { timeOf } from '#features/diagnosis/model/format.ts';
 import { isAway, type Replica } from '#features/diagnosis/model/replicas.ts';
 import { remarksIn } from '#features/diagnosis/model/server-remarks.ts';
 import { readBackground, readConsumers } from '#features/diagnosis/service/background.ts';
+import { firstAfter } from '#features/diagnosis/service/consumer-case.ts';
 import { copyFacts } from '#features/diagnosis/service/copy-facts.ts';
 import { quotasOf } from '#features/diagnosis/service/publish-case.ts';
 import { membersOf, optional, replicasOf } from '#features/diagnosis/service/servers.ts';
@@ -30,6 +31,8 @@ import type { StreamCase } from '../model/stream-case.ts';
 
 const MAX_SUBJECTS = 100_000;
 const INFO_TIMEOUT_MS = 3_000;
+/** For how many consumers that stand still the next message is read. */
+const MAX_STILL = 10;
 
 /** Takes two samples of a stream and its consumers, and reads its `Background` in between. */
 export async function readStreamCase(
@@ -64,7 +67,8 @@ export async function readStreamCase(
   const details = (listed ?? []).flatMap(({ detail }) => detail ?? []);
   const earlier = ((await firstReading) ?? []).flatMap(({ detail }) => detail ?? []);
   const kind = config.storage ?? 'file';
-  const [quotas, server, copies, orphans] = await Promise.all([
+  const [nextAt, quotas, server, copies, orphans] = await Promise.all([
+    nextMessageTimes(sources, details, earlier),
     optional(accountFacts(run.account).then(quotasOf), null),
     optional(storeOf(sources, second.detail.cluster.leader, kind), null),
     copyFacts(run.account, second.detail),
@@ -90,6 +94,7 @@ export async function readStreamCase(
       created: timeOf(created),
       earlier: earlier.find((sample) => sample.name === consumer && sample.created === created)?.figures ?? null,
       tally: tallyOf({ config: own, figures, stream: counted, firstNewSeq: null, everMatching: null }),
+      nextAt: nextAt.get(consumer) ?? null,
       advisories: wasReset(consumer) ? 0 : sources.target.watch.givenUp.of(consumerGroupId(name, consumer)),
     })),
     silentConsumers: listed?.filter(({ detail }) => detail === null).map((silent) => silent.name) ?? null,
@@ -106,6 +111,23 @@ export async function readStreamCase(
     schedules,
     now: Date.now(),
   };
+}
+
+/** Reads when the next message was stored, for each consumer that has delivered none of its waiting ones meanwhile. */
+async function nextMessageTimes(
+  sources: Pick<Sources, 'target'>,
+  consumers: readonly ConsumerDetail[],
+  earlier: readonly ConsumerDetail[],
+): Promise<Map<string, number | null>> {
+  const deliveries = new Map(earlier.map(({ name, figures }) => [name, figures.delivered.consumer_seq]));
+  const times = consumers
+    .filter(({ name, figures }) => figures.num_pending > 0 && figures.delivered.consumer_seq === deliveries.get(name))
+    .slice(0, MAX_STILL)
+    .map(async (consumer) => {
+      const next = await optional(firstAfter(sources, consumer, consumer.figures.delivered.stream_seq), undefined);
+      return [consumer.name, timeOf(next?.time)] as const;
+    });
+  return new Map(await Promise.all(times));
 }
 
 /**

@@ -5,8 +5,9 @@ import { nanos } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
+import type { Asset } from '#features/diagnosis/model/asset.ts';
 import { type Verdict } from '#features/diagnosis/model/finding.ts';
-import { ackAll, on, row, said, troubleLab, warnings } from './testing/trouble-lab.ts';
+import { ackAll, commands, on, row, said, troubleLab, warnings } from './testing/trouble-lab.ts';
 
 /* Reproduces problems with streams that users have reported, and checks Jetlab's diagnosis of each. */
 const { lab, make, whyStream } = troubleLab();
@@ -275,4 +276,29 @@ test('the answer about a stream counts the messages that a consumer with max_del
   worker.stop();
 
   expect(row(await whyStream('ONCE'), 'Consumer w')).toContain('at least 2 messages given up');
+});
+
+test('a node that is cut off is not called down, and nobody is told to start it', async () => {
+  await using own = await TestCore.ready({ elections: 'quick' });
+  await own.call('stream.create', { name: 'SPLIT', subjects: ['split'], num_replicas: 3 });
+  await own.call('fault.inject', { recipe: { kind: 'split', groups: [[{ by: 'node', node: 'n3' }]], how: 'cut' } });
+
+  const about = (asset: Asset) =>
+    until(
+      `the answer about the ${asset.kind} names a fault`,
+      async () => {
+        const offered = commands(await own.call('doctor.thing', { ...asset, watchMs: 300 }));
+        return offered.join().includes('fault list') && offered.join();
+      },
+      { withinMs: 40_000 },
+    );
+
+  expect(await about({ kind: 'stream', stream: 'SPLIT' })).not.toContain('start');
+  expect(await about({ kind: 'node', node: 'n3' })).not.toContain('start');
+});
+
+test('a work queue whose consumers have filters shows what a limit removed unread', async () => {
+  await make('JOBS', { retention: 'workqueue', max_msgs: 2 }, { filter_subject: 'JOBS.a' }, 5);
+
+  expect(said(await whyStream('JOBS'))).toContain('At least 3 messages of JOBS went without a delivery');
 });

@@ -7,7 +7,7 @@ import { describeGivenUp } from '#features/consumer/model/given-up.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, command, duration, messages, moment, waiting, type Evidence, timeOf } from '../format.ts';
-import { givenUpRemedies } from '../given-up-remedies.ts';
+import { describeAfterGivingUp, givenUpRemedies } from '../given-up-remedies.ts';
 import { labLimit } from '../lab-limit.ts';
 import type { Cause, Rule } from '../rule.ts';
 import {
@@ -94,6 +94,9 @@ export const poison: Rule<ConsumerCase> = {
     const isBlocked = isFull(context) && second.num_pending > 0;
     if (isNew || failing === 0 || !isRepeated || !isAsked(context)) return null;
     if (isBlocked && second.num_ack_pending > failing) return null;
+    // Clients that ack more messages than are failing work through redeliveries. `lateAcks` reports that.
+    const acked = second.ack_floor.stream_seq - first.ack_floor.stream_seq;
+    if (naks.length === 0 && acked > failing) return null;
     const [nak] = naks;
     const example =
       context.oldest && second.num_ack_pending === 1
@@ -135,7 +138,8 @@ function giveUpSooner(context: ConsumerCase): Remedy[] {
   const { max_deliver: most = -1, backoff } = context.config;
   const enough = Math.max(5, (backoff ?? []).length + 1);
   if (most > 0 && most <= enough) return [];
-  return [edit(context, 'Let the consumer give it up after some deliveries', `max_deliver=${enough}`)];
+  const loss = context.of.retention === 'interest' ? '. The stream can then delete it, so save it first' : '';
+  return [edit(context, `Let the consumer give it up after some deliveries${loss}`, `max_deliver=${enough}`)];
 }
 
 /** The share of redeliveries above which the wasted work matters. */
@@ -320,7 +324,9 @@ export const gaveUp: Rule<ConsumerCase> = {
   isFor: ({ config }) => config.ack_policy !== 'none' && (config.max_deliver ?? -1) > 0,
   judge(context) {
     const gone = givenUpOf(context);
-    if (gone.least === 0 && context.givenUp > 0) return gaveUpEarlier(context);
+    // An empty work queue has had every message acked, if only after its last ack_wait.
+    const isAllAcked = context.of.retention === 'workqueue' && context.of.messages === 0;
+    if ((gone.least === 0 || isAllAcked) && context.givenUp > 0) return gaveUpEarlier(context);
     if (gone.least === 0) {
       const because = gone.unknown?.replace(/^\w/, (first) => first.toLowerCase()).replace(/\.$/, '');
       return because === undefined ? null : notChecked('Whether it has given up messages', because);
@@ -334,7 +340,7 @@ export const gaveUp: Rule<ConsumerCase> = {
         ...(gone.unknown === null ? [] : [{ label: 'Exact number', value: `unknown. ${gone.unknown}` }]),
         ...figures(context),
       ],
-      effect: 'Giving up deletes no message. The consumer does not try them again by itself.',
+      effect: `${describeAfterGivingUp(context.of.retention)} The consumer does not try them again by itself.`,
       ways: givenUpRemedies({ ...context, retention: context.of.retention, canReset: isResettable(context) }),
     };
   },

@@ -31,12 +31,14 @@ export function figures(context: ConsumerCase): Evidence {
  * Returns evidence of how many deliveries were repeated between the two samples. It distinguishes a current problem
  * from a past one.
  */
-export function repeatsMeanwhile({ first, second, apartMs }: ConsumerCase): Figure {
+export function repeatsMeanwhile({ first, second, apartMs, naks }: ConsumerCase): Figure {
   const deliveries = second.delivered.consumer_seq - first.delivered.consumer_seq;
   const passed = second.delivered.stream_seq - first.delivered.stream_seq;
   // The consumer's stream sequence decreases only in a reset. Counters from before and after a reset cannot be
   // compared.
-  const least = passed < 0 ? 0 : deliveries - passed;
+  const counted = passed < 0 ? 0 : deliveries - passed;
+  // With a filter, the sequences of other subjects hide repetitions in the counters. A nak names its delivery.
+  const least = Math.max(counted, naks.filter((nak) => nak.deliveries > 1).length);
   return {
     label: `Repeated in ${formatLength(apartMs)}`,
     value: least > 0 ? `at least ${formatCount(least)}` : 'the counters show none',

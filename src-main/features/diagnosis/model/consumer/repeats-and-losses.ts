@@ -95,17 +95,28 @@ export const repeated: Rule<ConsumerCase> = {
     // A backoff replaces ack_wait with its first value.
     const setting = config.backoff?.length ? 'the first value of backoff' : 'ack_wait';
     const wait = `${setting}, ${duration(config.ack_wait)}`;
+    const failing = naks.findLast((nak) => nak.deliveries >= FEW.repeats);
     return {
-      severity: severityOfRepeats(counted, deliveries),
+      severity: failing ? 'warning' : severityOfRepeats(counted, deliveries),
       cause: `At least ${formatCount(counted.repeats)} of ${formatCountOf(deliveries, 'delivery', 'deliveries')} repeated a message${unless}.`,
       evidence: [
         repeatsMeanwhile(context),
         ...(naks.length === 0 ? [] : [{ label: 'Refused (nak)', value: `${naks.length} while Jetlab listened` }]),
+        ...(failing
+          ? [
+              {
+                label: 'Refused again and again',
+                value: `sequence ${failing.seq}, delivered ${failing.deliveries} times`,
+              },
+            ]
+          : []),
       ],
       effect: `The server delivers again when a client refuses a message, or has not acked it within ${wait}. That time also runs while the message waits in the client.`,
       ways: [
         advice(
-          `If a client needs longer for all messages that it takes at once, raise ${setting}, or let it report progress`,
+          failing
+            ? 'Correct the client, or let it end the message with term'
+            : `If a client needs longer for all messages that it takes at once, raise ${setting}, or let it report progress`,
         ),
       ],
     };

@@ -229,7 +229,7 @@ export const offline: Rule<TakenCase> = {
         ...states(stream.replicas),
       ],
       effect:
-        'Publishers get no ack. Whether a message was stored is not known until they try again with the same message id.',
+        'Publishers get no ack, unless they reach its leader on a node that is cut off. Whether a message was stored is not known until they try again with the same message id.',
       ways: reviveAll(stream.replicas),
     };
   },

@@ -72,7 +72,8 @@ export function keptWithoutAck(config: StreamConfig): string {
     now: 0,
   });
   const limits = ends.flatMap(({ by }) => LIMITS[by] ?? []);
-  return `until ${limits.length === 0 ? 'somebody' : limits.join(' or ')} deletes them`;
+  const ttl = config.allow_msg_ttl === true ? ', or their own TTL ends' : '';
+  return `until ${limits.length === 0 ? 'somebody' : limits.join(' or ')} deletes them${ttl}`;
 }
 
 function keptBy({ config: { name, retention }, unanswered }: RetentionCase, holders: readonly Holder[]): string[] {

@@ -1,6 +1,6 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { describeGivenUp, GIVEN_UP, givenUp } from '#features/consumer/model/given-up.ts';
-import { givenUpRemedies, hasReset } from '#features/diagnosis/model/given-up-remedies.ts';
+import { describeAfterGivingUp, givenUpRemedies, hasReset } from '#features/diagnosis/model/given-up-remedies.ts';
 import { keptWithoutAck } from '#features/diagnosis/model/retention/explain-retention.ts';
 import { ofConsumers, passes, unchecked, type Check } from '../check.ts';
 import { streamIn } from '../view.ts';
@@ -33,7 +33,10 @@ export const consumerGivenUp: Check = {
         num_redelivered,
         num_ack_pending,
       },
-      effect: `The stream keeps them ${kept}, but no client of this consumer gets them.`,
+      effect:
+        own.retention === 'interest'
+          ? `No client of this consumer gets them. ${describeAfterGivingUp(own.retention)}`
+          : `The stream keeps them ${kept}, but no client of this consumer gets them.`,
       ways: givenUpRemedies({
         stream,
         consumer: name,
