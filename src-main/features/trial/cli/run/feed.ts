@@ -45,6 +45,8 @@ export interface FeedPlan {
  */
 export class Feed implements Disposable {
   subjects: readonly string[];
+  /** The subjects that got messages at first, until the programs turned out to publish there themselves. */
+  readonly laterStages: string[] = [];
   isPaused = false;
   /** Why the latest message was refused. Set only as long as no message has been accepted. */
   refusal: string | null = null;
@@ -154,7 +156,9 @@ export class Feed implements Disposable {
     if (moved.length > 0) void subjectsOf(view, moved).then((now) => now.length > 0 && (this.subjects = now));
     const own = this.#underTest.programs.flatMap(({ subjects }) => subjects);
     const first = this.subjects.filter((pattern) => !own.some((subject) => subjectMatches(subject, pattern)));
-    if (first.length > 0) this.subjects = first;
+    if (first.length === 0) return;
+    if (this.#sent > 0) this.laterStages.push(...this.subjects.filter((pattern) => !first.includes(pattern)));
+    this.subjects = first;
   }
 }
 

@@ -127,6 +127,10 @@ async function playAll(context: TrialContext, plan: TrialPlan, progress: Progres
 function notesOf(context: TrialContext): string[] {
   const { underTest, feed } = context;
   return [
+    ...(feed?.laterStages ?? []).map(
+      (subject) =>
+        `Jetlab also sent its first messages on ${subject}, before it saw that the program publishes there. --feed avoids that.`,
+    ),
     ...(feed?.subjects ?? [])
       .flatMap((subject) => feed?.origins.get(subject) ?? [])
       .map((origin) => `Their payload is made from ${origin}.`),

@@ -293,6 +293,20 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       work(pass('lab.invoices.new', argument !== 'careless'), second),
     ]);
   },
+  /** A pipeline whose second stage ends with an error at a message that the first has not made. */
+  async 'strict-pipeline'() {
+    await Promise.all([
+      work(async (message) => {
+        await store(JSON.stringify({ order: message.json() }), `order-${message.seq}`, 'strict-second.new');
+        message.ack();
+      }, 'strict-first'),
+      work(async (message) => {
+        const { id } = message.json<{ order: { id: string } }>().order;
+        await store(id, id);
+        message.ack();
+      }, 'strict-second'),
+    ]);
+  },
   async service() {
     for await (const request of nc.subscribe('prices.get', { queue: 'prices' })) request.respond('12');
   },
