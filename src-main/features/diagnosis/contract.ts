@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { StreamSequence } from '#features/message/model/message.ts';
 import { command } from '#platform/protocol/contract.ts';
 import { WatchTime } from './model/asset.ts';
-import { DiagnosisCase } from './model/case-file.ts';
+import { DiagnosisCase } from './model/diagnosis-case.ts';
 import { Verdict } from './model/finding.ts';
 import { Retention } from './model/retention/retention.ts';
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { judgeCase, parseCase, writeCase, type DiagnosisCase } from './case-file.ts';
+import { judgeCase, parseCase, writeCase } from './case-file.ts';
+import type { DiagnosisCase } from './diagnosis-case.ts';
 
 const found: DiagnosisCase = {
   kind: 'silent',

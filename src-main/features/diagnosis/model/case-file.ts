@@ -1,18 +1,14 @@
 import { z } from 'zod';
-import { ConsumerCase } from './consumer/case.ts';
 import { diagnoseConsumer } from './consumer/causes.ts';
+import { DiagnosisCase } from './diagnosis-case.ts';
 import { diagnosisError } from './errors.ts';
 import type { Verdict } from './finding.ts';
-import { PublishCase } from './publish/case.ts';
 import { diagnosePublish } from './publish/causes.ts';
 import { namesOfOldCase } from './publish/server-headers.ts';
-import { diagnoseSilence, SilentCase } from './silence.ts';
+import { diagnoseSilence } from './silence.ts';
 import '#domain/problem-texts.ts';
 
-/** The input of one diagnosis: the facts that were read from the servers. They contain no payloads and no secrets. */
-export const DiagnosisCase = z.discriminatedUnion('kind', [ConsumerCase, SilentCase, PublishCase]);
-export type DiagnosisCase = z.infer<typeof DiagnosisCase>;
-
+/** Applies the rules of its kind to a case. */
 export function judgeCase(context: DiagnosisCase): Verdict {
   switch (context.kind) {
     case 'consumer':

@@ -1,25 +1,16 @@
 import { serve, type Served } from '#platform/rpc/serve.ts';
 import { diagnosis } from '../contract.ts';
-import { judgeCase, type DiagnosisCase } from '../model/case-file.ts';
-import { explainRetention } from '../model/retention/explain-retention.ts';
-import { consumerCase } from './consumer-case.ts';
-import { fitToLogin } from './fit-to-login.ts';
-import { publishCase } from './publish-case.ts';
-import { retentionCase } from './retention-case.ts';
 import type { Sources } from './sources.ts';
 
-/**
- * Serves the commands that diagnose why messages are stuck. Each reads facts from the servers and applies the rules to
- * them. A consumer's counters are read twice, to see whether they change.
- */
-export function serveDiagnosis(options: Sources): Served<typeof diagnosis> {
-  const judge = (facts: DiagnosisCase) =>
-    options.isOwn ? judgeCase(facts) : fitToLogin(options.target, judgeCase(facts));
+/** The rules are many, so they are loaded at the first question and not with every start. */
+const rules = () => import('./diagnose.ts');
+
+/** Serves the commands that diagnose why messages are stuck. */
+export function serveDiagnosis(sources: Sources): Served<typeof diagnosis> {
   return serve(diagnosis, {
-    'doctor.consumer': async (context) => judge(await consumerCase(options, context)),
-    'doctor.publish': async (context) => judge(await publishCase(options, context)),
-    'doctor.message': async (context) => explainRetention(await retentionCase(options, context)),
-    'doctor.case': (context): Promise<DiagnosisCase> =>
-      'consumer' in context ? consumerCase(options, context) : publishCase(options, context),
+    'doctor.consumer': async (question) => (await rules()).diagnose(sources, question),
+    'doctor.publish': async (question) => (await rules()).diagnose(sources, question),
+    'doctor.message': async (message) => (await rules()).explainMessage(sources, message),
+    'doctor.case': async (question) => (await rules()).readCase(sources, question),
   });
 }

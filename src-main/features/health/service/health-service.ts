@@ -24,7 +24,7 @@ import { LASTING_MS } from '../model/share.ts';
 import { writeSnapshot } from '../model/snapshot-file.ts';
 import { askMore, NOTHING_MORE } from './ask-more.ts';
 import { ChunkCounts } from './chunk-counts.ts';
-import { diagnoseAsset, type Examiner } from './diagnose-asset.ts';
+import type { Examiner } from './diagnose-asset.ts';
 import { diagnoseServer, orServer } from './diagnose-server.ts';
 import { pollAsset, pollServers, pollRemote, type Polled } from './poll-remote.ts';
 
@@ -85,6 +85,8 @@ export class HealthService {
         return packed.toString('base64');
       },
       'doctor.thing': async ({ watchMs, ...asset }) => {
+        // The rules are many, so they are loaded at the first question and not with every start.
+        const { diagnoseAsset } = await import('./diagnose-asset.ts');
         const diagnose = () => diagnoseAsset({ ...options, checksAbout, watchMs }, asset);
         if (!isOutside(target))
           return orServer(asset, diagnose, (node) =>

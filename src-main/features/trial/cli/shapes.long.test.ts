@@ -145,7 +145,10 @@ test.each([
 });
 
 test('does not accuse a pipeline whose later stage cannot read the messages of Jetlab', async () => {
-  expect(await lab.run('try', '--only', 'steady', ...shaped('strict-pipeline'))).toMatchObject({ code: 12, out: expect.stringContaining('give --feed the subject of its first') });
+  expect(await lab.run('try', '--only', 'steady', ...shaped('strict-pipeline'))).toMatchObject({
+    code: 12,
+    out: expect.stringContaining('give --feed the subject of its first'),
+  });
 });
 
 test('does not pass a service that changes a counter after a lost ack, until a check sees the value', async () => {

@@ -1,6 +1,7 @@
 import { ConfiguredServer } from '#broker/testing/index.ts';
 import { RemoteTarget } from '#features/connection/service/remote-target.ts';
-import { DiagnosisCase, judgeCase } from '../../model/case-file.ts';
+import { judgeCase } from '../../model/case-file.ts';
+import { DiagnosisCase } from '../../model/diagnosis-case.ts';
 import { serveDiagnosis } from '../serve-diagnosis.ts';
 import type { Servers } from './situation-context.ts';
 

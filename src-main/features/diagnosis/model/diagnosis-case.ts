@@ -1,0 +1,8 @@
+import { z } from 'zod';
+import { ConsumerCase } from './consumer/case.ts';
+import { PublishCase } from './publish/case.ts';
+import { SilentCase } from './silence.ts';
+
+/** The input of one diagnosis: the facts that were read from the servers. They contain no payloads and no secrets. */
+export const DiagnosisCase = z.discriminatedUnion('kind', [ConsumerCase, SilentCase, PublishCase]);
+export type DiagnosisCase = z.infer<typeof DiagnosisCase>;

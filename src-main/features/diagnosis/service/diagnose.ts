@@ -1,0 +1,29 @@
+import type { InputOf } from '#features/contracts.ts';
+import { judgeCase } from '../model/case-file.ts';
+import type { DiagnosisCase } from '../model/diagnosis-case.ts';
+import type { Verdict } from '../model/finding.ts';
+import { explainRetention } from '../model/retention/explain-retention.ts';
+import type { Retention } from '../model/retention/retention.ts';
+import { consumerCase } from './consumer-case.ts';
+import { fitToLogin } from './fit-to-login.ts';
+import { publishCase } from './publish-case.ts';
+import { retentionCase } from './retention-case.ts';
+import type { Sources } from './sources.ts';
+
+type Question = Parameters<typeof consumerCase>[1] | Parameters<typeof publishCase>[1];
+
+/** Reads the facts about a consumer or a publish. A consumer's counters are read twice, to see whether they change. */
+export function readCase(sources: Sources, question: Question): Promise<DiagnosisCase> {
+  return 'consumer' in question ? consumerCase(sources, question) : publishCase(sources, question);
+}
+
+/** Reads the facts about a consumer or a publish, and applies the rules to them. */
+export async function diagnose(sources: Sources, question: Question): Promise<Verdict> {
+  const verdict = judgeCase(await readCase(sources, question));
+  return sources.isOwn ? verdict : fitToLogin(sources.target, verdict);
+}
+
+/** Says what keeps a message in its stream, and what will delete it. */
+export async function explainMessage(sources: Sources, message: InputOf<'doctor.message'>): Promise<Retention> {
+  return explainRetention(await retentionCase(sources, message));
+}
