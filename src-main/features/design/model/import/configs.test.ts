@@ -54,3 +54,11 @@ test.each([
 ])('the variable %s that stays in a design is named', (variable, text) => {
   expect(gapsOf(text)).toContain(`${variable} is. The design has it as written.`);
 });
+
+test('names a duration that looks like milliseconds', () => {
+  const consumer = (wait: number) =>
+    JSON.stringify({ stream_name: 'A', config: { durable_name: 'c', ack_policy: 'explicit', ack_wait: wait } });
+
+  expect(gapsOf(consumer(1_800_000))).toContain('ack_wait 1800000 has no unit');
+  expect(gapsOf(consumer(500_000_000)) + gapsOf(consumer(30e9))).toBe('');
+});

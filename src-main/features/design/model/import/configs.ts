@@ -1,6 +1,7 @@
 import { configIn } from '#features/config/model/config-in.ts';
 import { withoutServerFields } from '../cluster/live.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
+import { NANOS_FIELDS } from '../text/read-design.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { readWritten } from './written-config.ts';
@@ -43,6 +44,7 @@ export const importConfigs: ImportFormat = (source) => {
       unknown.length === 0 ? '' : `No server of a version that Jetlab knows has ${unknown.join(', ')}.`,
     ];
     const line = source.lineOf(asset.config, Object.keys(asset.config)[0] ?? '');
+    remarks.push(...oddDurations(config).map((sentence) => assumed(sentence, line)));
     const put = (is: 'stream' | 'consumer', became: string): void => {
       lines.push({ part: '', line, found: became, is, became, why: why.filter(Boolean).join(' ') });
     };
@@ -89,6 +91,15 @@ function packedConsumers({ type, created, config, state }: Fields, read: number)
   if (!isBackup || !(count > 0)) return '';
   const [had, them] = count === 1 ? ['1 consumer', 'it'] : [`${count} consumers`, 'them'];
   return `${text(fields(config)['name']) ?? 'The stream'} had ${had}, but only the archive of the backup has ${them}, and Jetlab could not read it. Import the whole folder of the backup. If its archive is larger than 5 MB, restore the backup in the lab and create the design from the cluster.`;
+}
+
+/** Names each duration below a second that is no round figure in nanoseconds, and so was probably meant in another unit. */
+function oddDurations(config: Fields): string[] {
+  return Object.entries(config).flatMap(([field, value]) =>
+    NANOS_FIELDS.has(field) && typeof value === 'number' && value < 1e9 && value % 1e8 > 0
+      ? `${field} ${value} has no unit. The design has it in nanoseconds, as the server would: ${value / 1e6} ms.`
+      : [],
+  );
 }
 
 /** The fields of an API response that describe the state of a stream or consumer, not its configuration. */
