@@ -145,7 +145,9 @@ test.each([
 });
 
 test('does not accuse a pipeline whose later stage cannot read the messages of Jetlab', async () => {
-  expect(await lab.run('try', '--only', 'steady', ...shaped('strict-pipeline'))).toMatchObject({
+  expect(
+    await lab.run('try', '--only', 'steady', '--payload', '{"id":"{{uuid}}"}', ...shaped('strict-pipeline')),
+  ).toMatchObject({
     code: 12,
     out: expect.stringContaining('give --feed the subject of its first'),
   });
