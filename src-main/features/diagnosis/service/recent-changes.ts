@@ -83,8 +83,10 @@ export async function recentChanges(
   // A reset sets back the counters that the answer about a stream shows for that consumer.
   const isResetInStream = (kind: string): boolean => consumer === undefined && kind === 'consumer.reset';
   // The history has the changed values, but only from its next sample on, and only if it saw the earlier ones.
-  const isInHistory = (at: number): boolean =>
-    report.changes.some((change) => change.what === 'config' && Math.abs(change.at - at) < SAMPLED_MS);
+  const isInHistory = (edited: string, at: number): boolean =>
+    report.changes.some(
+      (change) => change.what === 'config' && change.thing === edited && Math.abs(change.at - at) < SAMPLED_MS,
+    );
   const kindOf = ({ kind, node, group, facts, at, severity }: TimelineEvent): RecentChange['kind'] | undefined => {
     const isSinceCreation = at > Date.parse(detail?.created ?? '');
     if (kind === 'node.wipe')
@@ -106,8 +108,10 @@ export async function recentChanges(
     if (isResetInStream(kind) && facts['stream'] === stream && severity === 'info') return 'reset';
     const isOwn = facts['stream'] === stream && (facts['consumer'] ?? consumer) === consumer;
     if (isOwn && isTerminatedByDeletion(facts)) return 'unacked';
-    if (kind === 'stream.update' || kind === 'consumer.update')
-      return isOwn && severity === 'info' && !isInHistory(at) ? 'other' : undefined;
+    if (kind === 'stream.update' || kind === 'consumer.update') {
+      const edited = kind === 'stream.update' ? `stream/${stream}` : `consumer/${stream}/${consumer}`;
+      return isOwn && severity === 'info' && !isInHistory(edited, at) ? 'other' : undefined;
+    }
     return isOwn && severity === 'info' ? KINDS[String(facts['advisory'] ?? kind)] : undefined;
   };
   const all = [
