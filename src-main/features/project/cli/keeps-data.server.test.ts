@@ -48,7 +48,7 @@ test('`up` starts nothing from a broken file, and deletes no data without a ques
     err: expect.stringContaining('--confirm A/c'),
   });
 
-  const wrong = '  - { name: W, subjects: [w.>], max_bytes: 10MB }\n';
+  const wrong = '  - { name: W, subjects: [w.>], max_bytes: plenty }\n';
   write(
     'design.yaml',
     design('max_msgs: 1', `${wrong}${consumers('ack_wait: 5s')}\n  - { stream: W, durable_name: w }`),
