@@ -21,8 +21,7 @@ export function describeEphemerals(survey: Survey, node: NodeName): string[] {
     .filter(({ isDurable, members }) => !isDurable && members.length === 1 && members[0] === node)
     .map(({ label }) => label);
   if (labels.length === 0) return [];
-  const more = labels.length - MAX_NAMED_EPHEMERALS;
-  const named = labels.slice(0, MAX_NAMED_EPHEMERALS).join(', ') + (more > 0 ? ` and ${more} more` : '');
+  const named = formatFew(labels, MAX_NAMED_EPHEMERALS);
   return [`The servers delete the ephemeral consumers of ${node}, with their positions: ${named}.`];
 }
 
