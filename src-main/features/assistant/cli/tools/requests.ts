@@ -48,7 +48,8 @@ export const runRequests = tool({
     const effect = 'They are sent as their files say. A request can change or delete data, as any message can.';
     call.agree({ kind: 'run', act: `send ${what}`, effect });
     await using _ = await trackWrites(call, Infinity, { hasProgram: true });
-    await call.note('run', 'request run', `The assistant sends ${what}.`);
+    // A variable can hold a secret, and the timeline is stored and exported.
+    await call.note('run', 'request run', `The assistant sends ${which}.`);
     const errors: string[] = [];
     const remarks: string[] = [];
     const given = Object.entries(variables).map(([name, value]) => `--var=${name}=${value}`);
