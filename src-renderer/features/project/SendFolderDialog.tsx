@@ -99,9 +99,7 @@ function Results({ result: { sent, others, unread }, onOpen }: { result: Result;
       {others.length > 0 && (
         <p className="text-late fs-12">Not sent, because they lack the line jetlab: request: {others.join(', ')}.</p>
       )}
-      {unread.length > 0 && (
-        <p className="text-late fs-12">Not sent, because they are links or hidden: {unread.join(', ')}.</p>
-      )}
+      {unread.length > 0 && <p className="text-late fs-12">Not read, and so not sent: {unread.join(', ')}.</p>}
     </section>
   );
 }

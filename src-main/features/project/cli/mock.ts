@@ -99,7 +99,7 @@ function mocksAt(paths: readonly string[], cli: Cli): MockText[] {
     const { texts, others, unread } = filesOfKind('mock', path);
     for (const other of others)
       cli.out.remark(`${nameIn(path, other)} is not started: it lacks the line jetlab: mock.`);
-    for (const other of unread) cli.out.remark(`${nameIn(path, other)} is not started: it is a link, or hidden.`);
+    for (const other of unread) cli.out.remark(`${nameIn(path, other.path)} is not started: ${other.why}.`);
     if (texts.length === 0) throw projectError('mock-missing', { path });
     return texts.map((file) => ({ ...file, name: nameIn(path, file.path) }));
   });

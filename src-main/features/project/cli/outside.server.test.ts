@@ -65,10 +65,15 @@ test('an assistant gets nothing from outside a project; `jetlab up` and a case n
     requests: [{ notHeld: [expect.stringContaining('API_TOKEN')] }],
   });
   expect(await call('mocks', { start: 'price.yaml' })).toMatchObject({ mocks: [{ isRunning: true }] });
-  expect(await call('run_requests', { paths: ['ask.yaml'] })).toMatchObject({
-    asExpected: true,
-    requests: [{ held: 2 }],
-  });
+  expect(await call('run_requests', { paths: ['ask.yaml'], variables: { token: 'from-the-assistant' } })).toMatchObject(
+    {
+      asExpected: true,
+      requests: [{ held: 2 }],
+    },
+  );
+  const events = JSON.stringify(await call('history', { view: 'events' }));
+  expect(events).toContain('The assistant sends the requests in ask.yaml');
+  expect(events).not.toContain('from-the-assistant');
   expect(await call('mocks', { stop: 'price.yaml' })).toMatchObject({ mocks: [{ isRunning: false }] });
   expect(await call('check_design', { file: 'design.yaml' })).toMatchObject({
     rulesNotRead: expect.stringContaining('jetlab.rules.yaml'),

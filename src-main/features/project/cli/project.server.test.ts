@@ -159,6 +159,29 @@ test('a file with a mistake replaces an earlier JUnit report by an error', async
   expect(await readFile(join(shop, 'earlier.xml'), 'utf8')).toMatch(/errors="1"[^]*<error message="typo\.yaml.*expct/);
 });
 
+test('a run that is killed leaves no earlier JUnit report', async () => {
+  const expected = 'expect: { keys: [{ bucket: settings, key: never }], eventually: 1m }';
+  await writeFile(join(shop, 'quick.yaml'), 'jetlab: request\nsubject: notes\nhow: core\n');
+  await writeFile(join(shop, 'slow.yaml'), `jetlab: request\nsubject: notes\nhow: core\n${expected}\n`);
+  await writeFile(join(shop, 'killed.xml'), '<testsuites tests="1" failures="0"/>');
+
+  const run = start([ENTRY, 'request', 'run', 'quick.yaml', 'slow.yaml', '--junit', 'killed.xml']);
+  await until('the first request is sent', () => run.output.out !== '', { lastSeen: () => run.output.err });
+  run.child.kill('SIGKILL');
+  await run.ended;
+
+  expect(await readFile(join(shop, 'killed.xml'), 'utf8')).toMatch(/errors="1"[^]*The run did not finish/);
+});
+
+test('the mocks of a project with an empty folder of requests are checked', async () => {
+  const folder = join(home, 'mocks-only');
+  for (const name of ['requests', 'mocks']) await mkdir(join(folder, name), { recursive: true });
+  await writeFile(join(folder, 'jetlab.yaml'), 'jetlab: project\n');
+  await writeFile(join(folder, 'mocks/a.yaml'), 'jetlab: mock\nsubject: a\nanswers: [{ wen: { body: 1 } }]\n');
+
+  expect(await jetlabIn(folder)('request', 'check')).toMatchObject({ code: 1, out: expect.stringContaining('wen') });
+});
+
 test('a project whose ports are taken says so, and runs on others; a design that its lab refuses is not called made', async () => {
   const other = join(home, 'one');
   await cp(EXAMPLE, other, { recursive: true });

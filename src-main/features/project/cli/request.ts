@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
 import { assistantGuard } from '#cli/assistant-guard.ts';
@@ -15,7 +14,7 @@ import { jsonOr } from '../model/request/json-value.ts';
 import { junitError, junitText } from '../model/request/junit.ts';
 import type { RequestOutcome } from '../model/request/outcome.ts';
 import type { RequestFile, Variables } from '../model/request/request-file.ts';
-import { filesOfKind, requestFilesAt } from '../service/files-of-kind.ts';
+import { filesOfKind, requestFilesAt, type FilesOfKind } from '../service/files-of-kind.ts';
 import { parseMock } from '../service/mock/parse-mock.ts';
 import { OutsideValues } from '../service/outside/outside-values.ts';
 import { environmentOf, folderOf } from '../service/project-folders.ts';
@@ -73,11 +72,11 @@ export function requestCommand(request: Command, cli: () => Cli): void {
     .action((paths: string[]) => {
       const { out } = cli();
       const known = readProjectForUser(cli());
-      const others = paths.length > 0 || known === null ? [] : othersOf(known);
-      // A project can have mocks and no folder of requests.
-      const wanted = pathsOr(paths, known).filter((path) => paths.length > 0 || existsSync(path));
+      const others = paths.length > 0 || known === null ? [] : othersOf(known, cli());
+      // A project can have mocks and no requests.
+      const found = pathsOr(paths, known).map((path) => requestFilesAt(path, { mayBeEmpty: paths.length === 0 }));
       // Passes each request's folder, so that its `bodyFile` is checked too.
-      const requests = requestsAt(wanted, cli()).map(({ path, text }) => ({
+      const requests = requestsIn(found, cli()).map(({ path, text }) => ({
         path,
         read: parseRequest(text, dirname(path)),
       }));
@@ -100,7 +99,10 @@ async function run(paths: readonly string[], options: Flags, cli: Cli): Promise<
   const environment = environmentOf(known, options.env);
   const wanted = pathsOr(paths, known);
   if (isAssistant) for (const path of wanted) assistantGuard(cli).require(resolve(path));
-  const requests = requestsAt(wanted, cli).map((file) => valid(file, cli));
+  const requests = requestsIn(
+    wanted.map((path) => requestFilesAt(path)),
+    cli,
+  ).map((file) => valid(file, cli));
   const targetCli = { ...cli, context: environment?.context ?? context };
   const sends = {
     variables: { ...environment?.variables, ...options.var },
@@ -137,24 +139,23 @@ function pathsOr(paths: readonly string[], project: Project | null): readonly st
   return [relative(process.cwd(), project.requests) || '.'];
 }
 
-/**
- * Returns the request files at these paths. Prints a note for each skipped file: one that is not a request, is a link,
- * or is hidden.
- */
-function requestsAt(paths: readonly string[], { out }: Cli): { path: string; text: string }[] {
-  const found = paths.map(requestFilesAt);
+/** Returns the request files that were found, and prints a note for each file that was skipped. */
+function requestsIn(found: readonly FilesOfKind[], { out }: Cli): FilesOfKind['texts'] {
   for (const path of found.flatMap(({ others }) => others))
     out.remark(`${path} is not sent: it lacks the line jetlab: request.`);
-  for (const path of found.flatMap(({ unread }) => unread)) out.remark(`${path} is not sent: it is a link, or hidden.`);
+  for (const { path, why } of found.flatMap(({ unread }) => unread)) out.remark(`${path} is not sent: ${why}.`);
   return found.flatMap(({ texts }) => texts);
 }
 
-/** Checks the project's files other than requests: jetlab.yaml and the mocks. */
-function othersOf({ file, mocks }: Project) {
+/** Checks the project's files other than requests: jetlab.yaml and the mocks. Prints a note for each skipped file. */
+function othersOf({ file, mocks }: Project, { out }: Cli) {
   const here = (path: string): string => relative(process.cwd(), path);
+  const { texts, others, unread } = filesOfKind('mock', mocks);
+  for (const path of others) out.remark(`${here(path)} is not checked: it lacks the line jetlab: mock.`);
+  for (const { path, why } of unread) out.remark(`${here(path)} is not checked: ${why}.`);
   return [
     { path: here(file), read: parseProject(readText(file)) },
-    ...filesOfKind('mock', mocks).texts.map(({ path, text }) => ({ path: here(path), read: parseMock(text) })),
+    ...texts.map(({ path, text }) => ({ path: here(path), read: parseMock(text) })),
   ];
 }
 

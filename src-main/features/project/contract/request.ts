@@ -89,7 +89,7 @@ export const request = {
   /**
    * Sends the saved requests of a folder, such as `orders/`; an empty name means all folders. A file can use the values
    * that earlier files have saved with `keep`. Sends nothing if any file has a mistake. The result lists the skipped
-   * files: `others` are YAML files that are not requests, and `unread` are symbolic links and hidden files.
+   * files: `others` are YAML files that are not requests, and `unread` are links, hidden files and the like.
    */
   'request.runFolder': command({
     effect: 'write',

@@ -3,9 +3,17 @@ import { basename } from 'node:path';
 import { isJetlabError } from '#domain/errors.ts';
 import { fileError } from '#domain/text/file-errors.ts';
 import { projectError } from '../model/errors.ts';
+import { MAX_REQUEST_CHARACTERS } from '../model/request/request-file.ts';
 import { isOfKind, topFields } from './file-kind.ts';
 import { readText, readTextIf } from './read-file.ts';
-import { readRequestText, requireSmall, unreadIn, yamlFilesIn } from './request/request-files.ts';
+import {
+  entriesIn,
+  readRequestText,
+  requireSmall,
+  unreadIn,
+  yamlFilesIn,
+  type Unread,
+} from './request/request-files.ts';
 
 /**
  * The fields by which a request or mock file is recognized if it lacks the line `jetlab:`. The file needs one of these
@@ -17,8 +25,8 @@ export interface FilesOfKind {
   texts: { path: string; text: string }[];
   /** The YAML files that are not of the wanted kind. Files that a request names as its body are left out. */
   others: string[];
-  /** Symbolic links and hidden YAML files, which are not read. */
-  unread: string[];
+  /** What else a user may expect to be read, such as symbolic links and hidden YAML files. */
+  unread: Unread[];
 }
 
 /**
@@ -29,29 +37,59 @@ export interface FilesOfKind {
  */
 export function filesOfKind(kind: keyof typeof SIGNS, folder: string): FilesOfKind {
   const all = yamlFilesIn(folder).map((path) => ({ path, text: readTextIf(path, (text) => isOfKind(kind, text)) }));
-  const declared = all.flatMap(({ text }) => text ?? []);
-  const isBody = (path: string): boolean => declared.some((text) => text.includes(basename(path)));
+  const withBodyFile = all.flatMap(({ text }) =>
+    text?.includes('bodyFile') ? text.replaceAll(/(?:^|\s)#.*/g, '') : [],
+  );
+  const isBody = (path: string): boolean => withBodyFile.some((text) => hasName(text, basename(path)));
   const sorted = all
     .filter(({ path, text }) => text !== null || !isBody(path))
     .map(({ path, text }) => ({ path, text: text ?? undeclaredText(kind, path) }));
   return {
     texts: sorted.flatMap(({ path, text }) => (text === null ? [] : { path, text })),
     others: sorted.flatMap(({ path, text }) => (text === null ? path : [])),
-    unread: unreadIn(folder),
+    unread: [...unreadIn(folder), ...inJsonFiles(kind, folder)],
   };
+}
+
+/** Whether a text has this file name, and not only as the end of a longer one. */
+function hasName(text: string, name: string): boolean {
+  return text
+    .split(name)
+    .slice(0, -1)
+    .some((before) => !/[\w.-]$/.test(before));
+}
+
+/** Finds the requests or mocks in `.json` files. A folder gives only its YAML files, because JSON files are often bodies. */
+function inJsonFiles(kind: keyof typeof SIGNS, folder: string): Unread[] {
+  const isSmall = (path: string): boolean =>
+    (statSync(path, { throwIfNoEntry: false })?.size ?? Infinity) <= MAX_REQUEST_CHARACTERS;
+  const declares = (path: string): boolean => {
+    try {
+      return isOfKind(kind, readText(path));
+    } catch (error) {
+      // A body need not be text.
+      if (isJetlabError(error)) return false;
+      throw error;
+    }
+  };
+  return entriesIn(folder)
+    .files.filter((path) => /\.json$/i.test(path) && isSmall(path) && declares(path))
+    .map((path) => ({ path, why: 'its name does not end with .yaml' }));
 }
 
 /**
  * Reads the request file at `path`, or all request files below `path` if it is a folder.
  *
+ * @param mayBeEmpty accept a folder that is missing or has no request
  * @throws JetlabError `file-unreadable`, `request-missing`
  */
-export function requestFilesAt(path: string): FilesOfKind {
+export function requestFilesAt(path: string, { mayBeEmpty = false } = {}): FilesOfKind {
   const stats = statSync(path, { throwIfNoEntry: false });
+  if (stats === undefined && mayBeEmpty) return { texts: [], others: [], unread: [] };
   if (stats === undefined) throw fileError('file-unreadable', { path, reason: 'there is no such file or folder' });
   if (!stats.isDirectory()) return { texts: [{ path, text: readRequestText(path) }], others: [], unread: [] };
   const files = filesOfKind('request', path);
-  if (files.texts.length === 0) throw projectError('request-missing', { path });
+  if (files.texts.length === 0 && !mayBeEmpty) throw projectError('request-missing', { path });
   for (const file of files.texts) requireSmall(file.path, file.text);
   return files;
 }

@@ -84,11 +84,24 @@ test('a folder gives its requests, and no other YAML', () => {
   writeFileSync(join(dir, 'data.yaml'), 'a: 1\n');
   writeFileSync(join(dir, '.c.yaml'), 'jetlab: request\nsubject: c\n');
   symlinkSync('b.yml', join(dir, 'link.yaml'));
-  mkdirSync(join(dir, '.old'));
-  writeFileSync(join(dir, '.old/d.yaml'), 'jetlab: request\nsubject: d\n');
+  for (const folder of ['.old/deep', 'node_modules']) {
+    mkdirSync(join(dir, folder), { recursive: true });
+    writeFileSync(join(dir, folder, 'd.yaml'), 'jetlab: request\nsubject: d\n');
+  }
+  writeFileSync(join(dir, 'e.json'), '{ "jetlab": "request", "subject": "e" }');
+  writeFileSync(join(dir, 'body.json'), '{ "subject": "e" }');
 
-  expect(requestFilesAt(dir).unread).toEqual(['link.yaml', '.c.yaml', '.old'].map((name) => join(dir, name)));
+  expect(requestFilesAt(dir).unread.map(({ path }) => path)).toEqual(
+    ['link.yaml', '.c.yaml', '.old', 'node_modules', 'e.json'].map((name) => join(dir, name)),
+  );
   expect(requestFilesAt(dir).texts.map(({ path }) => path)).toEqual([join(dir, 'b.yml')]);
   rmSync(join(dir, 'b.yml'));
   expect(() => requestFilesAt(dir)).toThrow('There is no request');
+});
+
+test('a file is not taken for a body because a comment or a longer name mentions it', () => {
+  writeFileSync(join(dir, 'send.yaml'), 'jetlab: request # after first.yaml\nsubject: b\nbodyFile: data.yaml\n');
+  for (const name of ['data.yaml', 'a.yaml', 'first.yaml']) writeFileSync(join(dir, name), 'a: 1\n');
+
+  expect(requestFilesAt(dir).others).toEqual([join(dir, 'a.yaml'), join(dir, 'first.yaml')]);
 });

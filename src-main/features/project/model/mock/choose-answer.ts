@@ -29,7 +29,9 @@ export function withFilledCondition(answer: MockAnswer, filler: Filler): MockAns
   if (answer.when === undefined) return answer;
   const { subject, headers, body } = answer.when;
   const when = {
-    headers: Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, filler.text(value)])),
+    headers: Object.fromEntries(
+      Object.entries(headers).map(([name, value]) => [filler.text(name), filler.text(value)]),
+    ),
     ...(subject !== undefined && { subject: filler.text(subject) }),
     ...(body !== undefined && { body: filler.value(body) }),
   };

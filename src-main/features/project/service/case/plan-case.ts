@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import type { CoreServices } from '#core/feature.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
@@ -12,6 +14,7 @@ import { whenTopic } from '#platform/protocol/when-topic.ts';
 import type { CaseWish } from '../../model/case.ts';
 import { failures, type RequestOutcome } from '../../model/request/outcome.ts';
 import { OutsideValues } from '../outside/outside-values.ts';
+import { folderOf } from '../project-folders.ts';
 import { RequestHistory, type KeptRuns } from '../request/request-history.ts';
 import { carriedValues } from './carried-values.ts';
 import type { CaseEntry } from './case-file.ts';
@@ -48,7 +51,10 @@ export async function planCase(
   const { name, entries, files, secrets, notes } = projectFiles(workspace.files.root);
   const parts: CasePlan['summary']['parts'] = [projectPart(files)];
 
-  const runs = new RequestHistory(workspace.files.root).all().map(({ path, outcomes }) => ({
+  // The history outlives files that were deleted or renamed, or that are on another branch.
+  const requests = folderOf(workspace.files.root, 'requests');
+  const kept = new RequestHistory(workspace.files.root).all().filter(({ path }) => existsSync(join(requests, path)));
+  const runs = kept.map(({ path, outcomes }) => ({
     path,
     outcomes: mask === null ? outcomes : outcomes.map((outcome) => maskedOutcome(outcome, mask)),
   }));

@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Svcm } from '@nats-io/services';
+import { headers } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
@@ -32,6 +33,21 @@ test('a misspelt condition stops a mock from starting', async () => {
   const text = mock('{ wen: { body: 1 }, body: x }');
 
   await expect(lab.call('mock.start', { name: 'a.yaml', text })).rejects.toThrow('The nearest known name is when');
+});
+
+test('a mock fills variables into the names of headers, and refuses them in its subject', async () => {
+  const answer = "{ when: { headers: { 'In-{{k}}': x } }, headers: { 'Out-{{k}}': y } }";
+  const text = (subject: string) => `jetlab: mock\nsubject: ${subject}\nvariables: { k: A }\nanswers: [${answer}]`;
+  const connection = await lab.connect(['n1']);
+  const asked = headers();
+  asked.set('In-A', 'x');
+
+  await expect(lab.call('mock.start', { name: 'b.yaml', text: text('b.{{k}}') })).rejects.toThrow('in the subject');
+  const { id } = await lab.call('mock.start', { name: 'b.yaml', text: text('b') });
+  const reply = await connection.request('b', '', { headers: asked, timeout: 5_000 });
+
+  await Promise.all([connection.close(), lab.call('mock.stop', { id })]);
+  expect(reply.headers?.get('Out-A')).toBe('y');
 });
 
 test('a mock follows its file, and answers again after a restart of the lab', async () => {

@@ -28,7 +28,10 @@ export function parseMock(text: string): ReadYaml<MockFile> {
   const read = readYamlFile<MockFile>(
     text,
     MockFile,
-    ({ answers, variables }, unknown) => [
+    ({ answers, variables, subject, queue }, unknown) => [
+      ...Object.entries({ subject, queue }).flatMap(([field, value]) =>
+        value?.includes('{{') ? { path: [field], text: `Jetlab fills in no {{…}} in the ${field} of a mock` } : [],
+      ),
       ...answers.flatMap((answer, i) =>
         unknownVariables(answer, variables).map((text) => ({ path: ['answers', i, 'when'], text })),
       ),

@@ -113,7 +113,7 @@ async function answer(file: NamedMock, used: number[], message: Msg, body: strin
 }
 
 function respond(message: Msg, { body, headers, error }: MockAnswer, filler: Filler, name: string): Answered {
-  const pairs = Object.entries(headers).map(([header, value]): Pair => [header, filler.text(value)]);
+  const pairs = Object.entries(headers).map(([header, value]): Pair => [filler.text(header), filler.text(value)]);
   const text = body === undefined ? '' : filler.body(body);
   const refusal = error === undefined ? [] : errorHeaders(error.code, filler.text(error.description));
   const [problem] = filler.problems;

@@ -68,7 +68,8 @@ export function findValue(
   { subject, headers, body }: { subject: string; headers: readonly (readonly [string, string])[]; body: string },
 ): Pick<OutsideValue, 'subjects' | 'parts'> | null {
   if (value === '') return null;
-  if (subject.includes(value)) return { subjects: null, parts: null };
+  // A mask hides neither a subject nor the name of a header.
+  if (subject.includes(value) || headers.some(([name]) => name.includes(value))) return { subjects: null, parts: null };
   const parts = {
     headers: headers.flatMap(([name, text]) => (text.includes(value) ? [name] : [])),
     body: markedBody(body, value),

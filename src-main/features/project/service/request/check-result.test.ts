@@ -27,3 +27,15 @@ test('an error in the second of two expected answers fails the request', () => {
 test('the body of a second answer counts as not checked', () => {
   expect(twoAnswers([]).map(({ result }) => result)).toEqual(['ruled-out', 'ruled-out', 'not-checked', 'ruled-out']);
 });
+
+test('a field error in an answer that nothing compares counts as not checked', () => {
+  const results = (answer: string) =>
+    checksOf(
+      { how: 'request' },
+      { at: 'replied', tookMs: 1, subject: 'a', headers: [], payload: '', error: null },
+      answer,
+    ).map(({ result }) => result);
+
+  expect(results('{"error":"no stock"}')).toEqual(['ruled-out', 'not-checked']);
+  expect(results('{"error":null}')).toEqual(['ruled-out']);
+});

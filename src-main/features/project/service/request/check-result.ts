@@ -3,7 +3,9 @@ import { formatLength } from '#domain/text/elapsed.ts';
 import { describeAckAsReply } from '#features/message/model/ack-remark.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { compareBody, differences } from '../../model/request/differences.ts';
+import { apiErrorIn, hasErrorField } from '../../model/request/error-in-body.ts';
 import { ANY } from '../../model/request/fill-in.ts';
+import { textOf } from '../../model/request/json-value.ts';
 import { failed, judged, unchecked, type RequestCheck } from '../../model/request/outcome.ts';
 import type { Expectation, RequestStep } from '../../model/request/request-file.ts';
 
@@ -35,6 +37,10 @@ interface Asked {
 export function checksOf({ how, expect = {} }: Asked, result: PublishResult, answer: string | null): RequestCheck[] {
   const first = arrivalCheck(how, expect, result);
   if (!first.isMet) return [first];
+  const apiError = apiErrorIn(answer);
+  // A step can expect the server's error with `error`, or as a part of `answer`.
+  if (apiError !== null && expect.error === undefined && !hasErrorField(textOf(expect.answer ?? '')))
+    return [failed('The answer is an error', `the server sent ${apiError.codes.join(' ')} ${apiError.description}`)];
   const { duplicate, within } = expect;
   const checks = [first];
   if (result.at === 'acked' && duplicate !== undefined) {
@@ -101,12 +107,17 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
     result.headers.flatMap(([name, value]) => (name === wanted ? value : []));
   const checks: RequestCheck[] = [];
   if (error !== undefined) {
-    const [code] = valuesOf('Nats-Service-Error-Code');
-    const reported = [code, result.error].filter(Boolean).join(' ');
-    const isMet = isCode(error) ? code === error : reported !== '' && reported.includes(error);
+    const { codes, description } = apiErrorIn(text) ?? {
+      codes: valuesOf('Nats-Service-Error-Code').slice(0, 1),
+      description: result.error,
+    };
+    const reported = [...codes, description].filter(Boolean).join(' ');
+    const isMet = isCode(error) ? codes.includes(error) : reported !== '' && reported.includes(error);
     const texts = [`The service refuses with ${error}`, `The service did not refuse with ${error}`] as const;
     checks.push(judged(isMet, texts, reported === '' ? 'it sent no error' : `it sent ${reported}`));
   }
+  if (error === undefined && (answer ?? ANY) === ANY && hasErrorField(text))
+    checks.push(unchecked('Whether the answer is an error', 'it has a field error, and the step does not compare it'));
   if (answers !== undefined) {
     const [came, wanted] = [1 + (result.others ?? 0), formatCountOf(answers, 'answer')];
     checks.push(

@@ -2,6 +2,7 @@ import { fileError } from '#domain/text/file-errors.ts';
 import { readYamlFile, type ReadYaml, type Wrong } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 import type { UnknownField } from '#platform/workspace/files/yaml/unknown-fields.ts';
 import { errorOfUnknown } from '../../model/request/ignored-fields.ts';
+import { textOf } from '../../model/request/json-value.ts';
 import { bodyUnderOtherName, indentedSection } from '../../model/request/misplaced-fields.ts';
 import {
   Expectation,
@@ -108,11 +109,16 @@ function headOf({ name, about, variables }: Omit<Sequence, 'steps'>): Omit<Reque
   return { name: name ?? null, about: about ?? null, variables };
 }
 
-function wrongIn({ body, bodyFile, how, expect }: RequestStep, path: PropertyKey[]): Wrong[] {
+const BASE64 = /^[\w+/\s-]*(?:=\s*){0,2}$/;
+
+function wrongIn({ body, bodyFile, encoding, how, expect }: RequestStep, path: PropertyKey[]): Wrong[] {
   const wrong: Wrong[] = [];
   const addProblem = (field: string, text: string): void =>
     void wrong.push({ path: [...path, ...field.split('.')], text });
   if (body !== undefined && bodyFile !== undefined) addProblem('bodyFile', 'Write either body or bodyFile');
+  // Node's decoder skips what is not Base64, so other bytes would be sent.
+  if (encoding === 'base64' && body !== undefined && !BASE64.test(textOf(body)))
+    addProblem('body', 'With encoding: base64, the body must be Base64, without {{…}}');
   for (const field of ['answer', 'answers', 'error', 'headers'] as const) {
     if (expect?.[field] !== undefined && how !== 'request')
       addProblem(`expect.${field}`, 'Only a request has answers. Add how: request');

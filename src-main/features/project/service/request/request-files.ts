@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, type Dirent } from 'node:fs';
 import { extname, join, relative, resolve, sep } from 'node:path';
 import { formatBytes } from '#domain/text/bytes.ts';
+import { formatCount } from '#domain/text/count.ts';
 import { fileError } from '#domain/text/file-errors.ts';
 import { PAYLOAD_FILE } from '#features/message/model/payload-limit.ts';
 import { FolderGuard } from '#platform/workspace/files/folder-guard.ts';
@@ -20,48 +21,75 @@ export function yamlFilesIn(folder: string): string[] {
   return entriesIn(folder).files.filter((file) => IS_YAML.test(file));
 }
 
+/** A file or folder that is not read, and the reason as a clause: "it is hidden". */
+export interface Unread {
+  path: string;
+  why: string;
+}
+
 /**
  * Lists the entries that `yamlFilesIn` skips although a user may expect them to be read: hidden YAML files, hidden
- * folders that contain YAML files, and symbolic links named like a YAML file or a folder. Links are judged by name
- * only, because they can lead anywhere.
+ * folders that contain YAML files, folders that were not searched, and symbolic links named like a YAML file or a
+ * folder. Links are judged by name only, because they can lead anywhere.
  */
-export function unreadIn(folder: string): string[] {
-  const { links, hidden } = entriesIn(folder);
+export function unreadIn(folder: string): Unread[] {
+  const { links, hidden, unsearched } = entriesIn(folder);
+  const linked = links.filter((path) => IS_YAML.test(path) || extname(path) === '');
+  const withYaml = hidden.filter((path) => IS_YAML.test(path) || yamlFilesIn(path).length > 0);
   return [
-    ...links.filter((path) => IS_YAML.test(path) || extname(path) === ''),
-    ...hidden.filter((path) => IS_YAML.test(path) || entriesOf(path).some(({ name }) => IS_YAML.test(name))),
+    ...linked.map((path) => ({ path, why: 'it is a link' })),
+    ...withYaml.map((path) => ({ path, why: 'it is hidden' })),
+    ...unsearched,
   ];
 }
+
+type Entries = Record<'files' | 'folders' | 'links' | 'hidden', string[]> & { unsearched: Unread[] };
 
 /**
  * Lists everything below a folder, sorted by name. Hidden entries are listed separately. Does not descend into hidden
  * folders, `node_modules` or symbolic links.
  */
-export function entriesIn(folder: string): Record<'files' | 'folders' | 'links' | 'hidden', string[]> {
-  const [files, folders, links, hidden]: [string[], string[], string[], string[]] = [[], [], [], []];
+export function entriesIn(folder: string): Entries {
+  const { files, folders, links, hidden, unsearched }: Entries = {
+    files: [],
+    folders: [],
+    links: [],
+    hidden: [],
+    unsearched: [],
+  };
   const scan = (dir: string): void => {
-    for (const dirent of entriesOf(dir)) {
-      if (files.length + folders.length >= MAX_FILES) return;
+    const entries = entriesOf(dir);
+    if (entries === null) unsearched.push({ path: dir, why: 'Jetlab may not read this folder' });
+    for (const dirent of entries ?? []) {
       const path = `${dir}${sep}${dirent.name}`;
+      if (files.length + folders.length >= MAX_FILES) {
+        unsearched.push({
+          path,
+          why: `it and the rest of its folder come after ${formatCount(MAX_FILES)} other files`,
+        });
+        return;
+      }
       if (dirent.name.startsWith('.')) hidden.push(path);
-      if (dirent.name.startsWith('.') || dirent.name === 'node_modules') continue;
-      if (dirent.isFile()) files.push(path);
-      if (dirent.isSymbolicLink()) links.push(path);
-      if (!dirent.isDirectory()) continue;
-      folders.push(path);
-      scan(path);
+      else if (dirent.name === 'node_modules') unsearched.push({ path, why: 'Jetlab does not search node_modules' });
+      else if (dirent.isFile()) files.push(path);
+      else if (dirent.isSymbolicLink()) links.push(path);
+      else if (dirent.isDirectory()) {
+        folders.push(path);
+        scan(path);
+      }
     }
   };
   scan(join(folder, '.').replace(/(?<=.)[\\/]$/, ''));
-  return { files: files.toSorted(), folders, links: links.toSorted(), hidden: hidden.toSorted() };
+  return { files: files.toSorted(), folders, links: links.toSorted(), hidden: hidden.toSorted(), unsearched };
 }
 
-function entriesOf(dir: string): Dirent[] {
+/** Returns the entries of a folder; `null` if the permission to list it is missing. */
+function entriesOf(dir: string): Dirent[] | null {
   try {
     return readdirSync(dir, { withFileTypes: true });
-  } catch {
-    // The folder does not exist, or was just deleted.
-    return [];
+  } catch (error) {
+    // Any other error means that the path is no folder, or was just deleted.
+    return /^E(?:ACCES|PERM)$/.test((error as NodeJS.ErrnoException).code ?? '') ? null : [];
   }
 }
 

@@ -119,7 +119,7 @@ export class RequestService {
     const sent = [];
     for (const { path, file } of requests)
       sent.push({ file: path, outcome: await this.#run(path, file, environment, kept) });
-    return { sent, others: others.map(nameOf), unread: unread.map(nameOf) };
+    return { sent, others: others.map(nameOf), unread: unread.map(({ path }) => nameOf(path)) };
   }
 
   async #run(

@@ -257,3 +257,37 @@ test('after a file has failed to keep a value, no later file sends the earlier o
   expect(sent.map(({ outcome }) => outcome.isMet)).toEqual([true, false, false]);
   expect(sent[2]?.outcome.steps[0]?.result).toBeNull();
 });
+
+test('variables are filled into the names of headers', async () => {
+  const head = 'jetlab: request\nvariables: { k: ate }\n';
+
+  await run(`${head}subject: parcels.named\nheaders: { 'D{{k}}': today }`);
+
+  expect((await lastOn('parcels.named'))?.header.get('Date')).toBe('today');
+  expect(await reasons(`${head}subject: prices\nhow: request\nexpect: { headers: { 'R{{k}}': 1.10 } }`)).toEqual([]);
+});
+
+test('an error of the JetStream API fails a request, unless the file expects it', async () => {
+  const request = 'jetlab: request\nsubject: $JS.API.STREAM.INFO.NOPE\nhow: request\n';
+
+  for (const expected of ['', "expect: { answer: '{{any}}' }", 'expect: { error: 10014 }'])
+    expect(await reasons(request + expected)).toEqual([expect.stringContaining('404 10059 stream not found')]);
+  for (const expected of ['error: 404', 'error: 10059', 'error: not found', 'answer: { error: { code: 404 } }'])
+    expect(await reasons(`${request}expect: { ${expected} }`)).toEqual([]);
+  expect(await reasons(request.replace('NOPE', 'PARCELS'))).toEqual([]);
+});
+
+test('a body that is not the Base64 that it claims to be is not sent', async () => {
+  await expect(run("jetlab: request\nsubject: a\nencoding: base64\nbody: '{{n}}'")).rejects.toThrow('must be Base64');
+});
+
+test('a case has no runs of a request whose file is gone', async () => {
+  const text = 'jetlab: request\nsubject: nobody\nhow: request';
+  lab.write('requests/case/here.yaml', text);
+  for (const path of ['case/here.yaml', 'case/gone.yaml'])
+    await lab.core.call('request.run', { path, text, environment: null });
+
+  const { failures: failed } = await lab.core.call('case.plan', { masks: [], withData: false, withRecording: false });
+
+  expect(failed.map(({ path }) => path).filter((path) => path.startsWith('case/'))).toEqual(['case/here.yaml']);
+});

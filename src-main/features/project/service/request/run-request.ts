@@ -164,7 +164,9 @@ function filled<T extends object>(filler: Filler, values: T): T {
     if (Array.isArray(value)) return value.map((item) => fill(item, ''));
     if (typeof value !== 'object' || value === null) return value;
     const given = Object.entries(value).filter(([, item]) => item !== undefined);
-    return Object.fromEntries(given.map(([key, item]) => [key, fill(item, name === 'headers' ? '' : key)]));
+    return Object.fromEntries(
+      given.map(([key, item]) => (name === 'headers' ? [filler.text(key), fill(item, '')] : [key, fill(item, key)])),
+    );
   };
   return fill(values, '') as T;
 }
@@ -183,7 +185,7 @@ function draftOf(step: RequestStep, subject: string, filler: Filler, { folder }:
     timeoutMs,
     subject: withoutFields(subject),
     headers: Object.entries(headers).flatMap(([name, values]) =>
-      [values].flat().map((value): [string, string] => [name, plain(value)]),
+      [values].flat().map((value): [string, string] => [plain(name), plain(value)]),
     ),
     body: bytes.toString('base64'),
     encoding: 'base64',

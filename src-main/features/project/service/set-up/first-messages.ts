@@ -50,11 +50,11 @@ export function variablesOf({ folder, messages }: Project): string[] {
  */
 async function send({ host, project: { folder, messages }, run, secrets, access, progress }: SetUpContext) {
   const entries = messages.map((name) => join(folder, name)).filter((entry) => access.mayReadFile(entry, null));
-  const files = entries.map(requestFilesAt);
+  const files = entries.map((entry) => requestFilesAt(entry));
   for (const path of files.flatMap(({ others }) => others))
     run.remark(`${nameIn(folder, path)} is not a request, so it is not sent.`);
-  for (const path of files.flatMap(({ unread }) => unread))
-    run.remark(`${nameIn(folder, path)} is a link or hidden, so it is not sent.`);
+  for (const { path, why } of files.flatMap(({ unread }) => unread))
+    run.remark(`${nameIn(folder, path)} is not sent: ${why}.`);
   const requests = files
     .flatMap(({ texts }) => texts)
     .filter(({ path }) => !progress.isSent(nameIn(folder, path)))
