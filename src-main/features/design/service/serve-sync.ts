@@ -17,6 +17,7 @@ import { changeOf, declaredBy, partWith, pathOfAsset, withDefaults } from '../mo
 import type { ApplyReport } from '../model/design.ts';
 import { Design, emptyDesign } from '../model/document.ts';
 import { environmentOn, inEnvironment } from '../model/environment.ts';
+import { whyDeletedSoon } from '../model/lint/consumer-rules.ts';
 import { isQuickToParse, parseDesign, type ParsedDesign } from '../model/text/parse.ts';
 import type { AppliedLog } from './applied-log.ts';
 import type { Applier } from './applier.ts';
@@ -124,10 +125,21 @@ async function plan(parts: SyncParts, source: SyncSource): Promise<SyncPlan> {
       question: change.question ?? (change.does === 'delete' ? doubt : null),
       line: lineOf(pathOfAsset(whole, idOf(change))),
     })),
-    remarks: unknown.map((path) => ({
-      line: lineOf(path),
-      text: `Jetlab does not know the field ${path.at(-1)}. Check its spelling.`,
-    })),
+    remarks: [
+      ...unknown.map((path) => ({
+        line: lineOf(path),
+        text: `Jetlab does not know the field ${path.at(-1)}. Check its spelling.`,
+      })),
+      ...design.consumers.flatMap((consumer) => {
+        const text = whyDeletedSoon(
+          consumer,
+          design.streams.find(({ name }) => name === consumer.stream),
+        );
+        return text === null
+          ? []
+          : { line: lineOf(pathOfAsset(whole, `consumer:${consumer.stream}/${consumer.name}`)), text };
+      }),
+    ],
     declared,
     undone,
     silent: followed.silent.filter((name) => `stream:${name}` in declared || removed.has(`stream:${name}`)),

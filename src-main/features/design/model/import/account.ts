@@ -1,6 +1,7 @@
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { ImportedDesign, ReadLine } from './imported-design.ts';
 import type { Remark } from './remark.ts';
+import { isAboutFields, withFieldsJoined } from './unused-fields.ts';
 
 /** The kinds of entries in an import's report, the most severe first. */
 const KINDS = ['assumed', 'left out', 'changed', 'taken'] as const;
@@ -8,14 +9,19 @@ const KINDS = ['assumed', 'left out', 'changed', 'taken'] as const;
 /**
  * One entry of the report on what an import did with its input. "Account" means this report here, not a NATS account.
  */
-export type AccountEntry = Omit<Remark, 'kind'> & { kind: (typeof KINDS)[number] };
+export type AccountEntry = Omit<Remark, 'kind' | 'isRepeat'> & { kind: (typeof KINDS)[number] };
 
 /** The report of an import: what was assumed, left out, changed and taken, in this order. */
 export function accountOf({ lines, remarks }: Pick<ImportedDesign, 'lines' | 'remarks'>): AccountEntry[] {
   // List the remarks on imported items before the items that were left out entirely. A setting that is missing from an
   // imported stream matters more to the user.
   const [dropped, kept] = [lines.filter(({ is }) => is === 'left out'), lines.filter(({ is }) => is !== 'left out')];
-  const all = [...kept.flatMap(entriesOf), ...remarks, ...dropped.flatMap(entriesOf)];
+  // Ignored fields come last, because there are often many, such as all the other options of a server.
+  const [fields, others] = [
+    remarks.filter(isAboutFields),
+    remarks.filter((remark) => !isAboutFields(remark) && !remark.isRepeat),
+  ];
+  const all = [...kept.flatMap(entriesOf), ...others, ...dropped.flatMap(entriesOf), ...fields];
   const unique = new Map(all.map((entry) => [JSON.stringify(entry), entry]));
   return [...unique.values()].toSorted((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
 }
@@ -49,5 +55,5 @@ export function describeEntry({ kind, part, line, text }: AccountEntry): string 
 
 /** Returns the texts of an import's remarks without duplicates, for the `notes` field of the `--json` output. */
 export function notesOf({ remarks }: Pick<ImportedDesign, 'remarks'>): string[] {
-  return [...new Set(remarks.map(({ text }) => text))];
+  return [...new Set(withFieldsJoined(remarks).map(({ text }) => text))];
 }

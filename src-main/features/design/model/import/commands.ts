@@ -1,20 +1,19 @@
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
+import { unset, withKnownValues } from './command-values.ts';
 import { Found } from './found.ts';
-import { fields, type Fields, type ImportFormat } from './imported-design.ts';
+import type { Fields, ImportFormat } from './imported-design.ts';
 import { otherOptions, settingsIn, topicsIn } from './kafka-command.ts';
 import { assetOf, filesIn } from './nats-asset.ts';
 import { natsChangeIn, natsCommandIn } from './nats-command.ts';
 import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
-import { commandsIn, fileNameOf, type Command } from './shell-commands.ts';
+import { scriptsIn, TOOLS } from './scripts-in-yaml.ts';
+import { commandsIn, fileNameOf } from './shell-commands.ts';
 import { withFunctions } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 import { ToolDefaults } from './tool-defaults.ts';
 import { keepOfTopic, otherSettings } from './topic-keep.ts';
 import { unusedConfigs } from './unused-configs.ts';
-import { fieldNamed } from './written-config.ts';
-
-const TOOLS = /\b(?:nats|kafka-topics(?:\.sh)?|rpk|PartitionCount)\b/;
 
 /**
  * Imports the commands in a script, or in a file that contains one, such as a Compose file: `nats stream add`, `nats
@@ -26,15 +25,16 @@ export const importCommands: ImportFormat = (source) => {
   const found = new Found();
   const streams: PlannedStream[] = [];
   const consumers: PlannedConsumer[] = [];
-  const commands = typeof source.documents[0] === 'object' ? scriptsIn(source) : commandsIn(source.text);
+  const commands = typeof source.documents[0] === 'object' ? scriptsIn(source, found.remarks) : commandsIn(source.text);
   const files = filesIn(source, commands);
+  const quoted = source.text.match(QUOTED_HERE_DOCUMENT) ?? [];
   /** Maps each command that adds nothing to a design to the first line where it occurs. */
   const others = new Map<string, number>();
   /** The lines whose command is computed at run time, such as `eval …`, and so cannot be imported. */
   const computed = new Set<number>();
   const ofTopics = new Set<string>();
   const ofTool = new ToolDefaults('the nats command');
-  for (const { words, line, isConditional, isUnfollowed } of commands) {
+  for (const { words, line, outerLine = line, isConditional, isUnfollowed, unprotected, literals = [] } of commands) {
     if (isUnfollowed) {
       found.remarks.push(
         leftOut(`Jetlab does not follow ${words[0]} in a subshell. The design lacks what it adds.`, line),
@@ -65,7 +65,7 @@ export const importCommands: ImportFormat = (source) => {
       else if (name !== '' && !others.has(name)) others.set(name, line);
       continue;
     }
-    const { name, stream, config, problems, refusal, defaults = [] } = assetOf(command, line, files);
+    const { name, stream, config, problems, refusal, defaults = [] } = assetOf(command, outerLine, files);
     const open = unset(name) ?? unset(stream ?? '');
     const shown = `nats ${command.is} add ${[stream, name].filter(Boolean).join(' ')}`.trim();
     const braces = command.options.map((word) => BRACES.exec(word)?.[0]).find(Boolean);
@@ -77,11 +77,18 @@ export const importCommands: ImportFormat = (source) => {
     else {
       const [is, became] =
         command.is === 'consumer' ? (['consumer', `${stream}/${name}`] as const) : (['stream', name] as const);
-      const known = withKnownValues(is, config, problems, (subject, written) =>
+      const known = withKnownValues(is, config, problems, [...literals, ...quoted], (subject, written) =>
         found.remarks.push(assumedWildcard(subject, written, line)),
       );
       const remote = words.map((word) => OTHER_DOMAIN.exec(word)?.[0]).find(Boolean);
       if (remote !== undefined) problems.push(`${remote}, because a design has one JetStream domain`);
+      if (unprotected !== undefined)
+        found.remarks.push(
+          assumed(
+            `Jetlab takes ${unprotected} as it is written. Outside single quotes, a shell reads a variable in it.`,
+            line,
+          ),
+        );
       ofTool.add(known, defaults, line);
       if (isConditional) found.remarks.push(assumed(`${shown} ${UNDER_CONDITION}`, line));
       if (is === 'consumer') consumers.push({ ...known, stream: stream ?? '' });
@@ -120,6 +127,8 @@ export const importCommands: ImportFormat = (source) => {
 };
 
 const MAX_NAMED = 20;
+/** Matches a here-document with a quoted delimiter, in which the shell fills in nothing. */
+const QUOTED_HERE_DOCUMENT = /<<-?[ \t]*['"](\w+)['"][^]{0,10000}?^[ \t]*\1$/gm;
 const STRAY_OPTIONS = 'These options belong to no command. The line before them may lack a backslash.';
 /** Matches `{a,b}` and `{1..3}`, which bash expands and sh does not. */
 const BRACES = /(?<![${])\{[\w.*>-]*(?:,|\.\.)[\w.*>,-]*\}/;
@@ -191,10 +200,13 @@ function isForConnection(name: string, value: string): boolean {
   );
 }
 
-/** The name of a command, such as `nats pub` or `sleep`; empty for the control statements of a script. */
+/** The name of a command, such as `nats pub` or `sleep`; empty for control statements, and for printing and waiting. */
 function nameOf(words: readonly string[]): string {
   const [first = '', ...rest] = words;
-  if (!/^[\w./][\w./-]*$/.test(first) || /^(?:fi|done|esac|return|exit|set|true|:|EOF|then|else)$/.test(first))
+  if (
+    !/^[\w./][\w./-]*$/.test(first) ||
+    /^(?:fi|done|case|esac|return|exit|set|shift|true|:|EOF|then|else|echo|printf|sleep)$/.test(first)
+  )
     return '';
   const own = rest.filter((word) => /^[a-z][\w-]*$/.test(word)).slice(0, /(?:^|\/)nats$/.test(first) ? 2 : 0);
   return [fileNameOf(first), ...own].join(' ');
@@ -210,90 +222,3 @@ export const importCommandsInYaml: ImportFormat = (source) =>
  */
 export const importScript: ImportFormat = (source) =>
   /^```|^\|?\s*:?-+:?\s*\|/m.test(source.text) ? null : importCommands(source);
-
-/**
- * Returns the first unresolved part of a text: a variable that the script does not set, such as `$STREAM`, or a command
- * substitution. `null` if there is none.
- */
-function unset(text: string): string | null {
-  return /\$\{[^}]*\}|\$\([^)]*\)?|`[^`]*`?|\$\w+|\$[@*#]|%\w+%|\{\{.*?\}\}/.exec(text)?.[0] ?? null;
-}
-
-/**
- * Like `unset`, but searches the nested value of a field. `$1` and `{{wildcard(1)}}` in the destination of a subject
- * transform are NATS syntax, and do not count as variables.
- */
-function unsetIn(value: unknown): string | null {
-  if (typeof value === 'string') return /^\$(?:JS|KV|O|SYS)\./.test(value) ? null : unset(value);
-  if (value === null || typeof value !== 'object') return null;
-  const inner = Object.entries(value as Fields).map(([key, item]) =>
-    key === 'dest' ? String(item).replaceAll(/\$\d+|\{\{\s*\w+\s*\([^)]*\)\s*\}\}/g, '*') : item,
-  );
-  return inner.map(unsetIn).find((open) => open !== null) ?? null;
-}
-
-/**
- * Replaces each subject token that depends on an unset variable with `*`. Drops the other fields that depend on an
- * unset variable, and the options that only the `nats` command has. Reports each of these changes in `problems`.
- */
-function withKnownValues(
-  kind: 'stream' | 'consumer',
-  config: Fields,
-  problems: string[],
-  onWildcard: (subject: string, written: string) => void,
-): Fields {
-  const known = (subject: string): string => {
-    const open = /^\$(?:JS|KV|O|SYS)\./.test(subject) ? null : unset(subject);
-    if (open === null) return subject;
-    problems.push(`the value of ${open}, which Jetlab cannot work out`);
-    const widened = subject.replaceAll(/(?:[^.$%{]|\{\{.*?\}\}|\$\{[^}]*\}|[$%{])+/g, (token) =>
-      unset(token) === null ? token : '*',
-    );
-    onWildcard(widened, subject);
-    return widened;
-  };
-  const { subjects, filter_subject: filter, filter_subjects: filters, ...others } = config;
-  for (const [field, value] of Object.entries(others)) {
-    const open = unsetIn(value);
-    const isOfTool = fieldNamed(kind, field) === null || (field === 'backoff' && !Array.isArray(value));
-    if (open === null && !isOfTool) continue;
-    problems.push(open === null ? `${field} ${String(value)}` : `${field}, because the script does not set ${open}`);
-    delete others[field];
-  }
-  return {
-    ...others,
-    ...(subjects === undefined ? {} : { subjects: (subjects as string[]).map(known) }),
-    ...(filter === undefined ? {} : { filter_subject: known(filter as string) }),
-    ...(filters === undefined ? {} : { filter_subjects: (filters as string[]).map(known) }),
-  };
-}
-
-/**
- * Finds the commands in the strings of a YAML or JSON file, such as those of a service, a job, or a ConfigMap with a
- * script.
- */
-function scriptsIn(source: ImportSource): Command[] {
-  const lines = source.text.split('\n');
-  const commands: Command[] = [];
-  // Docker Compose hands `$$` to the shell as `$`.
-  const isCompose = source.documents.some((document) => 'services' in fields(document));
-  const asRun = (script: string): string => (isCompose ? script.replaceAll('$$', '$') : script);
-  const walk = (value: unknown): void => {
-    if (value === null || typeof value !== 'object') return;
-    const words = Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : [];
-    const isCommand = natsCommandIn(words) !== null;
-    if (isCommand) commands.push({ words, line: source.lineOf(value, 0) ?? 1 });
-    else
-      for (const [key, inner] of Object.entries(value)) {
-        if (typeof inner !== 'string') walk(inner);
-        else if (key !== 'image' && TOOLS.test(inner)) {
-          const at = source.lineOf(value, Array.isArray(value) ? Number(key) : key) ?? 1;
-          const isBlock = /[|>][-+\d]*\s*$/.test(lines[at - 1] ?? '');
-          for (const command of commandsIn(asRun(inner)))
-            commands.push({ ...command, line: at + command.line - (isBlock ? 0 : 1) });
-        }
-      }
-  };
-  for (const document of source.documents) walk(document);
-  return commands;
-}

@@ -16,13 +16,15 @@ interface Conf {
   used: Set<string>;
   /** The keys that replace an earlier key of the same map. */
   repeated: { key: string; offset: number }[];
+  /** For each map in `value`, the positions of its keys in the text. */
+  offsets: Map<unknown, Map<string, number>>;
 }
 
 /** Reads a nats-server.conf as plain values. Replaces variables that the text defines. */
 export function readConf(text: string): Conf | TextProblem {
   const file = parseConf(text);
   if ('offset' in file) return file;
-  const conf: Conf = { value: {}, includes: [], open: new Set(), used: new Set(), repeated: [] };
+  const conf: Conf = { value: {}, includes: [], open: new Set(), used: new Set(), repeated: [], offsets: new Map() };
   // Caches the value of each syntax node, so that a variable is evaluated only once, however often it is used.
   const values = new Map<ConfNode, ConfValue>();
 
@@ -48,7 +50,9 @@ export function readConf(text: string): Conf | TextProblem {
       if (key === 'include') conf.includes.push(String(valueOf(value)));
       else own.set(key, valueOf(value));
     }
-    return Object.fromEntries(own);
+    const map = Object.fromEntries(own);
+    conf.offsets.set(map, new Map(entries.map(({ key, start }) => [key, start])));
+    return map;
   }
 
   return { ...conf, value: mapOf(file) };

@@ -2,7 +2,6 @@ import { parseYaml } from '#domain/yaml/parse-yaml.ts';
 import type { Placeholder, PlannedSubject } from '../document.ts';
 import { Found } from './found.ts';
 import { fields, items, text, type Fields, type PartialImport } from './imported-design.ts';
-import { leftOut } from './remark.ts';
 import { unusedFields } from './unused-fields.ts';
 
 /** A Markdown page of an EventCatalog site, with its parsed front matter. */
@@ -107,8 +106,9 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
   const unused = unusedFields(
     pages.map((page) => page.fields),
     USED,
+    () => null,
   );
-  const remarks = [...read.remarks, ...(unused === null ? [] : [leftOut(unused)])];
+  const remarks = [...read.remarks, ...unused];
   return { ...read, design: { ...read.design, placeholders }, remarks };
 }
 

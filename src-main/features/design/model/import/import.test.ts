@@ -34,7 +34,7 @@ components:
 `),
   );
 
-  expect(remarks).toEqual([]);
+  expect(remarks).toMatchObject([{ kind: 'changed', text: 'The slashes in addresses became dots.' }]);
   expect(design.subjects).toEqual([
     { subject: 'light.{streetId}.measured', purpose: 'How bright it is', subscribers: ['Lamps'], schema: 's' },
     { subject: 'light.{streetId}.turn', publishers: ['Lamps'], schema: { type: 'object' } },
@@ -322,7 +322,8 @@ test.each([
   ]);
   expect(design.placeholders).toEqual([{ name: 'id', type: 'string' }]);
   const rest = text.startsWith('#') ? ['Jetlab took nothing from these lines: 1–3, 10.'] : [];
-  expect(notes).toEqual(['Jetlab left out the columns Partitions.', ...rest]);
+  const unit = text.includes('Rate') ? ['Rate: Jetlab reads 1.200,0 and the like as messages per second.'] : [];
+  expect(notes).toEqual(['Jetlab left out the columns Partitions.', ...unit, ...rest]);
 });
 
 test('reports an invalid cell and keeps its row', () => {

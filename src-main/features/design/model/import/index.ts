@@ -20,7 +20,7 @@ import { importPrintedInfo } from './printed-info.ts';
 import { importProjectStreams } from './project-streams.ts';
 import { importProse } from './prose.ts';
 import { importRabbitMq } from './rabbitmq.ts';
-import { assumed, changed, leftOut, type Remark } from './remark.ts';
+import { assumed, changed, type Remark } from './remark.ts';
 import { repeatedJsonKeys } from './repeated-keys.ts';
 import { importServerConf } from './server-conf.ts';
 import { importSourceCode } from './source-code.ts';
@@ -105,7 +105,7 @@ export function importDesign(
       ...remarks,
       ...repeatedJsonKeys(source),
       ...twins,
-      ...roundedNumbers(source.text, design).map(({ offset, text }) => leftOut(`${text}.`, source.lineAt(offset))),
+      ...roundedNumbers(source.text, design).map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
       ...unpadded.map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
       ...(format === importDesignText
         ? []

@@ -92,8 +92,7 @@ const DESCRIPTOR = [
 ];
 
 function addUnused(found: Found, source: ImportSource, used: readonly string[]): void {
-  const unused = unusedFields(source.documents, used);
-  if (unused !== null) found.remarks.push(leftOut(unused));
+  found.remarks.push(...unusedFields(source.documents, used, source.lineOf));
 }
 
 function servicesOf(list: 'publishers' | 'subscribers', principals: readonly unknown[]): Partial<PlannedSubject> {

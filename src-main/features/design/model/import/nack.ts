@@ -7,7 +7,7 @@ import { kvStream, objectStream } from './buckets.ts';
 import { designOf, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { isTemplate, RENDER, resourcesIn, titleOf, type Resource } from './kubernetes.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
-import { unusedFields } from './unused-fields.ts';
+import { unusedFields, type FieldLines } from './unused-fields.ts';
 
 /**
  * Imports the streams, consumers and buckets of NACK, the JetStream controller for Kubernetes. Leaves out other
@@ -45,18 +45,19 @@ export const importNack: ImportFormat = (source) => {
     }
   }
   if (isTemplate(source)) remarks.push(leftOut(RENDER));
-  const unused = isTemplate(source) ? null : unusedFields(source.documents, USED, ofController(resources));
-  if (unused !== null) remarks.push(leftOut(unused));
+  else remarks.push(...unusedFields(source.documents, USED, source.lineOf, ofController(resources)));
   return { kind: 'NACK resources', design: designOf({ name: source.name, streams, consumers }), remarks, lines };
 };
 
 /** The fields that this importer reads. */
 const USED = ['apiVersion', 'kind', 'metadata/name', 'items/**', 'spec/**'];
 
-/** Returns the names of the fields in the resources' specs that only tell NACK's controller how to connect. */
-function ofController(resources: readonly Resource[]): string[] {
-  const names = resources.flatMap(({ spec }) => Object.keys(spec).filter((field) => FOR_CONTROLLER.includes(field)));
-  return [...new Set(names)].map((field) => `spec.${field}`);
+/** Returns the fields of the specs that only tell NACK's controller how to connect, each with the line of a resource. */
+function ofController(resources: readonly Resource[]): FieldLines {
+  const all = resources.flatMap(({ spec, line }) =>
+    Object.keys(spec).flatMap((field) => (FOR_CONTROLLER.includes(field) ? [[`spec.${field}`, line] as const] : [])),
+  );
+  return new Map(all);
 }
 
 /** Fields without which a resource is useless. */

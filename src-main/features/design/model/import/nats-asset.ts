@@ -39,7 +39,9 @@ interface WrittenFile {
  * entries.
  */
 export function filesIn(source: ImportSource, commands: readonly Command[]): WrittenFile[] {
-  const sure = new Set(commands.filter(({ isConditional }) => !isConditional).map(({ line }) => line));
+  const sure = new Set(
+    commands.filter(({ isConditional }) => !isConditional).map(({ line, outerLine = line }) => outerLine),
+  );
   const written = source.text.matchAll(/cat\s*>\s*(\S+)\s*<<-?\s*['"]?(\w+)['"]?\n([^]*?)\n\s*\2\n/g);
   return Array.from(written, ({ 1: path = '', 3: inner = '', index }) => {
     const line = source.lineAt(index);

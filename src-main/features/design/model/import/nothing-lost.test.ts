@@ -27,8 +27,8 @@ test('a folder names its hidden entries and its links', async () => {
 });
 
 test('the length of a month is named as an assumption', () => {
-  expect(gapsOf('Subject,Retention\na.b,6 months\na.c,6m\n')).toBe(
-    'Assumed: Line 2: 6 months became 180d, with months of 30 days.',
+  expect(gapsOf('Subject,Retention\na.b,6 months\na.c,6 min\n')).toBe(
+    'Assumed, line 2: 6 months became 180d, with months of 30 days.',
   );
 });
 

@@ -10,6 +10,8 @@ import { perSecond, secondsOf } from '../table/read-rate.ts';
 export interface OwnColumn {
   id: ColumnId;
   read: (cell: string) => ReadCell;
+  /** The unit that `read` takes for a cell because neither the cell nor the title settles it; otherwise `null`. */
+  assumedUnit: (cell: string) => string | null;
 }
 
 /** Patterns for the titles that teams give each column, in addition to the names that `columnNamed` knows. */
@@ -40,6 +42,9 @@ const UNIT = /\s*(?:[([](?:.*[/ ])?(\w+)[)\]]|(?:\/\s*|\b(?:per|in)\s+|[._](?=ms
 /** Matches a message count that names no period of time: `12k`, `~12000`, `1.2E+04`, `500 msgs`. */
 const COUNT =
   /^(?:[~≈<>]|[a-z. ]+ )?\s*[\d.,\s]+(?:e[+-]?\d+)?\s*[km]?\s*\+?\s*(?:msgs?|messages?|events?|records?|requests?)?$/i;
+const PER_SECOND = /\b(?:[rmtqe]ps|hz)\b/;
+/** Matches a title whose rate counts thousands or bytes: `Rate (k/s)`, `Throughput (MB/s)`. */
+const SCALED = /\b(?:k|[kmg]i?b(?:its?|ps)?|bytes?|thousands?|millions?|x? ?1,?000s?)\b/;
 const YES = /^(?:yes|y|true|x|✓|✔|✅|1|high|critical|must|(?:at[- ]least|exactly)[- ]once)$/i;
 const NO = /^(?:no|n|false|✗|❌|0|low|at[- ]most[- ]once)$/i;
 
@@ -70,6 +75,8 @@ export function ownColumn(title: string, cells: readonly string[], chosen: strin
   const read = (cell: string): ReadCell => {
     if (column.id === 'durability' && (YES.test(cell) || NO.test(cell)))
       return { patch: { durability: YES.test(cell) === whole.endsWith('lost') ? 'loss-tolerant' : 'loss-critical' } };
+    if (column.id === 'rate' && SCALED.test(whole) && COUNT.test(cell))
+      return { wrong: `“${cell}” is not a plain number of messages.` };
     const isBare = /^[\d.,\s]+$/.test(cell);
     const hasNoPeriod = isBare || COUNT.test(cell);
     const given = isBare && column.id !== 'rate' ? `${cell} ${of}`.trim() : cell;
@@ -77,7 +84,15 @@ export function ownColumn(title: string, cells: readonly string[], chosen: strin
     if (!('patch' in answer) || answer.patch.rate === undefined || !hasNoPeriod || Number.isNaN(seconds)) return answer;
     return { patch: { rate: perSecond(answer.patch.rate, seconds) } };
   };
-  return { id: column.id, read };
+  const assumedUnit = (cell: string): string | null => {
+    if (column.id === 'rate')
+      return COUNT.test(cell) && Number.isNaN(seconds) && !PER_SECOND.test(whole) ? 'messages per second' : null;
+    if (column.id === 'size')
+      return /^[\d.,\s]+$/.test(cell) && of === '' && !/\bbytes?\b/.test(whole) ? 'bytes' : null;
+    // Keep is the title in Jetlab's own tables, where m is always a minute.
+    return column.id === 'keep' && /^\d+ ?m$/.test(cell) && whole !== 'keep' && of === '' ? 'minutes' : null;
+  };
+  return { id: column.id, read, assumedUnit };
 }
 
 /**

@@ -2,14 +2,14 @@ import { consumerName, type PlannedConsumer, type PlannedStream } from '../docum
 import { isPlainlyDesign } from './design-text.ts';
 import { Found } from './found.ts';
 import { fields, text, type Fields, type ImportFormat } from './imported-design.ts';
-import { assumedNanoseconds, leftOut } from './remark.ts';
+import { assumedNanoseconds } from './remark.ts';
 import type { ImportSource } from './source.ts';
+import { fieldRemarks, type FieldLines } from './unused-fields.ts';
 import { bareDurations, fieldNamed, readWritten } from './written-config.ts';
 
 const STREAMS = /(?:^|[._-]|(?<=[a-z]))streams?$/i;
 const CONSUMERS = /(?:^|[._-]|(?<=[a-z]))(?:consumers?|durables?)$/i;
 const MAX_LEVELS = 8;
-const MAX_NAMED = 25;
 
 interface Assets {
   found: Found;
@@ -19,7 +19,7 @@ interface Assets {
   /** Whether the file differs from a Jetlab design, for example in the name or the position of a field. */
   isForeign: boolean;
   /** The keys of scalar values outside the streams and consumers. The import reports them as left out. */
-  others: Set<string>;
+  others: FieldLines;
 }
 
 /**
@@ -28,15 +28,14 @@ interface Assets {
  */
 export const importProjectStreams: ImportFormat = (source) => {
   if (isPlainlyDesign(source.text)) return null;
-  const into: Assets = { found: new Found(), streams: [], consumers: [], source, isForeign: false, others: new Set() };
+  const into: Assets = { found: new Found(), streams: [], consumers: [], source, isForeign: false, others: new Map() };
   for (const document of source.documents) {
     // Skip a Jetlab design, which has `version` and `subjects` at the top level.
     if (typeof fields(document)['version'] === 'number' && Array.isArray(fields(document)['subjects'])) return null;
     walk(document, into, 0);
   }
   if (into.streams.length === 0 || !into.isForeign) return null;
-  const others = [...into.others].slice(0, MAX_NAMED).join(', ');
-  if (others !== '') into.found.remarks.push(leftOut(`Jetlab left out these fields: ${others}.`));
+  into.found.remarks.push(...fieldRemarks(into.others));
   return into.found.withConfigs('Streams of a project', source.name, into.streams, into.consumers);
 };
 
@@ -45,7 +44,8 @@ function walk(value: unknown, into: Assets, depth: number): void {
   for (const [key, inner] of Object.entries(value)) {
     const assets = STREAMS.test(key) ? assetsIn('stream', inner) : [];
     const hasScalar = [inner].flat().some((item) => typeof item !== 'object');
-    if (hasScalar && !Array.isArray(value)) into.others.add(key);
+    if (hasScalar && !Array.isArray(value) && !into.others.has(key))
+      into.others.set(key, into.source.lineOf(value, key));
     if (assets.length === 0 && !(depth === 0 && key === 'consumers')) walk(inner, into, depth + 1);
     if (depth > 0 && assets.length > 0) into.isForeign = true;
     for (const asset of assets) addStream(asset, into);

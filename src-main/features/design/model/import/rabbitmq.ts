@@ -46,8 +46,7 @@ export const importRabbitMq: ImportFormat = (source) => {
       changed(`The virtual hosts ${[...hosts].join(', ')} are one design now, but RabbitMQ keeps them apart.`),
     );
   if (isTemplate(source)) found.remarks.push(leftOut(RENDER));
-  const unused = unusedFields(source.documents, USED);
-  if (unused !== null) found.remarks.push(leftOut(unused));
+  found.remarks.push(...unusedFields(source.documents, USED, source.lineOf));
   return found.imported('RabbitMQ definitions', source.name);
 };
 

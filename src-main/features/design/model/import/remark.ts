@@ -6,6 +6,8 @@ export interface Remark {
   /** The line of the input. `null` if the remark concerns several lines or none; `text` then names the place. */
   line: number | null;
   text: string;
+  /** Set if the entry of that line says the same. The remark is then only one of the `notes`. */
+  isRepeat?: boolean;
 }
 
 const remarkOf =

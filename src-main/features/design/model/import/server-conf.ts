@@ -6,7 +6,7 @@ import { designOf, fields, items, text, type Fields, type ImportFormat, type Rea
 import { changed, leftOut, type Remark } from './remark.ts';
 import { repeatedKey } from './repeated-keys.ts';
 import type { ImportSource } from './source.ts';
-import { unusedFields } from './unused-fields.ts';
+import { unusedFields, type LineOf } from './unused-fields.ts';
 
 /** Matches the nats-server.conf options from which a design can be imported. A file must have at least one of them. */
 const PLANNED = /^[^#\n]*?["']?\b(?:accounts|authorization|mappings|maps)["']?\s*[:=]?\s*\{/m;
@@ -120,12 +120,16 @@ export const importServerConf: ImportFormat = (source) => {
   if (all.length + design.roles.length + design.subjects.length === 0) return null;
   for (const [account] of Object.entries(fields(root['accounts'])).filter(([name]) => name === system))
     lines.push({ part: '', line: source.lineWith(account), found: account, is: 'left out', became: '', why: SYSTEM });
-  const unused = unusedFields(
-    [root],
-    [...USED, ...[...read.used].map((name) => `${name}/**`)],
-    source.documents.flatMap((document) => (hasInside(document, root) ? besideOptions(document, root) : [])),
+  const lineOf: LineOf = (holder, key) => {
+    const offset = read.offsets.get(holder)?.get(key);
+    return offset === undefined ? source.lineOf(holder, key) : source.lineAt(offset);
+  };
+  const beside = source.documents.flatMap((document) =>
+    hasInside(document, root) ? besideOptions(document, root, lineOf) : [],
   );
-  if (unused !== null) remarks.push(leftOut(unused));
+  remarks.push(
+    ...unusedFields([root], [...USED, ...[...read.used].map((name) => `${name}/**`)], lineOf, new Map(beside)),
+  );
   const choices = all.length > 1 ? all.map(([account]) => account) : [];
   return { kind: 'nats-server configuration', design, remarks, lines, parts: choices };
 };
@@ -162,13 +166,15 @@ function openIn(value: unknown, variables: ReadonlySet<string>): Set<string> {
 }
 
 /**
- * Returns the paths of the fields in a YAML file that lie outside the server's options, such as the other values of a
+ * Returns the paths and lines of the fields in a YAML file that lie outside the server's options, such as the other values of a
  * Helm chart.
  */
-function besideOptions(value: unknown, options: unknown, path = ''): string[] {
+function besideOptions(value: unknown, options: unknown, lineOf: LineOf, path = ''): [string, number | null][] {
   if (value === options || typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, inner]) =>
-    hasInside(inner, options) ? besideOptions(inner, options, `${path}${key}.`) : [`${path}${key}`],
+    hasInside(inner, options)
+      ? besideOptions(inner, options, lineOf, `${path}${key}.`)
+      : [[`${path}${key}`, lineOf(value, key)]],
   );
 }
 
@@ -187,7 +193,7 @@ function optionsIn(source: ImportSource): ReturnType<typeof readConf> | null {
   const inYaml = source.documents.map((document) => accountsIn(document, 0)).find((fields) => fields !== null);
   return inYaml === undefined
     ? conf
-    : { value: inYaml as ConfMap, includes: [], open: new Set(), used: new Set(), repeated: [] };
+    : { value: inYaml as ConfMap, includes: [], open: new Set(), used: new Set(), repeated: [], offsets: new Map() };
 }
 
 const TEMPLATE = /\{\{-?\s*[^{}]*\}\}|<%|\{%/;
@@ -197,21 +203,24 @@ const OF_PERMISSIONS = [
   ...['allow_responses', 'publish_allow_responses'].flatMap((key) => [`${key}/max`, `${key}/expires`]),
 ].flatMap((path) => ['permissions', 'permission', 'default_permissions'].map((key) => `${key}/${path}`));
 const OF_USERS = ['user', 'username', 'nkey', ...OF_PERMISSIONS];
+const OF_MAPPINGS = ['mappings', 'maps'].flatMap((key) =>
+  ['destination', 'dest', 'weight', 'cluster'].map((field) => `${key}/*/${field}`),
+);
 const OF_ACCOUNTS = [
   ...OF_USERS.map((user) => `users/${user}`),
   'user',
-  'mappings/**',
-  'maps/**',
+  ...OF_MAPPINGS,
   ...OF_PERMISSIONS,
   ...['stream/**', 'service/**', 'accounts'].map((item) => `exports/${item}`),
-  ...['stream/**', 'service/**', 'to', 'prefix'].map((item) => `imports/${item}`),
+  ...['stream/account', 'stream/subject', 'service/account', 'service/subject', 'to', 'prefix'].map(
+    (item) => `imports/${item}`,
+  ),
 ];
 /** The fields that this importer reads. */
 const USED = [
   'system_account',
   'system',
-  'mappings/**',
-  'maps/**',
+  ...OF_MAPPINGS,
   ...OF_ACCOUNTS.flatMap((account) => [`accounts/*/${account}`, `authorization/${account}`]),
 ];
 

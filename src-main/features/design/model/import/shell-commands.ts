@@ -1,10 +1,19 @@
 import { endOfUncertainBlock, endsEarly, forgetChanged, mayBeCondition, withoutAssignments } from './shell-effects.ts';
-import { hiddenCallsIn, scopeOf, withArguments, withFunctions, type ShellFunction } from './shell-functions.ts';
+import {
+  CALLERS_DOLLAR,
+  hiddenCallsIn,
+  scopeOf,
+  withAlternatives,
+  withArguments,
+  withFunctions,
+  type ShellFunction,
+} from './shell-functions.ts';
 import {
   chainedIn,
   commandsOf,
   quotedCommandsOf,
   scriptLines,
+  splitAfterArray,
   splittingOf,
   withDollars,
   withoutQuotes,
@@ -16,6 +25,14 @@ import {
 export interface Command {
   words: string[];
   line: number;
+  /** For a command of a function, the line of the outermost call. It tells when the command runs. */
+  outerLine?: number | undefined;
+  /** Whether `line` is that of a call, because the command gets its values from there. */
+  isAtCall?: boolean;
+  /** A word such as `$JS.API.>` whose `$` is not protected, so that the shell takes `$JS` for a variable. */
+  unprotected?: string | undefined;
+  /** The words in which each `$` is protected, and so starts no variable. */
+  literals?: string[];
   /** Whether the command might not run, for example in a branch of an `if` or after an `exit`. */
   isConditional?: boolean;
   /** Set for a call of a function that adds something, in a place that is not followed, such as `$(…)`. */
@@ -33,15 +50,11 @@ const MAX_TURNS = 1_000;
  * multiply the lines to read.
  */
 const MAX_CALLED_LINES = 100_000;
-/**
- * A marker that temporarily replaces `$` in the arguments of a function call, so that the called function's variables
- * are not expanded inside those arguments.
- */
-const CALLERS_DOLLAR = '\uE001';
 /** Matches a command inside a string argument of another command, as in `sh -c "nats stream add …"`. */
 const INNER = /(?:^|\s)(?:\S*\/)?(?:nats|rpk|kafka-topics(?:\.sh)?)\s/;
 const ASSIGNED = /^\s*(?:export\s+|local\s+|readonly\s+|set\s+|declare\s+(?:-\w+\s+)*)?\$?(?:env:)?(\w+)\s?=\s?([^]*)$/;
 
+const SYSTEM_PREFIX = /(?<!\$)\$(?:JS|KV|O|SYS)\./;
 /** Matches a command that prints its arguments, so a `nats …` among them does not run. */
 const PRINTS = /^@?(?:echo|printf|Write-Host|Write-Output)$/i;
 /** Matches a line with a pipe or a background job. An assignment there stays in a subshell. */
@@ -87,7 +100,12 @@ export function commandsIn(text: string): Command[] {
     splitting: splittingOf(text),
   };
   return expandedCommands(scriptLines(text), scope)
-    .map((command) => ({ ...command, words: command.words.map(withDollars) }))
+    .map((command) => ({
+      ...command,
+      words: command.words.map(withDollars),
+      literals: command.words.filter((word) => !word.includes('$') && withDollars(word) !== word).map(withDollars),
+      unprotected: command.words.find((word) => SYSTEM_PREFIX.test(word)),
+    }))
     .map((command) =>
       PRINTS.test(command.words[0] ?? '') ? { ...command, words: command.words.slice(0, 1) } : command,
     );
@@ -122,7 +140,12 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
     const called = functions.get(name);
     if (called !== undefined && scope.called.lines < MAX_CALLED_LINES) {
       for (const command of commandsOfCall(called, given, scope, runsOnce))
-        commands.push({ ...command, line, isConditional: isConditional || command.isConditional === true });
+        commands.push({
+          ...command,
+          ...(isFromCall(command, given) && { line, isAtCall: true }),
+          outerLine: line,
+          isConditional: isConditional || command.isConditional === true,
+        });
       return;
     }
     const inner = PRINTS.test(name) ? undefined : words.find((word, at) => at > 0 && INNER.test(word));
@@ -131,16 +154,19 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       for (const command of expandedCommands(scriptLines(withDollars(inner)), { ...scope, given: null }))
         commands.push({
           ...command,
-          line: line + command.line - 1,
+          line: line + (command.outerLine ?? command.line) - 1,
+          outerLine: undefined,
           isConditional: isConditional || command.isConditional === true,
         });
   };
-  for (const part of withFunctions(lines)) {
+  for (const part of withFunctions(lines.flatMap(splitAfterArray))) {
     if ('body' in part) {
       functions.set(part.name, part);
       continue;
     }
-    const { text: whole, line } = part;
+    const { line } = part;
+    const whole =
+      scope.given === null || /\bshift\b/.test(part.text) ? part.text : withAlternatives(part.text, scope.given);
     for (const name of hiddenCallsIn(whole, functions)) commands.push({ line, words: [name], isUnfollowed: true });
     if (whole.trim().split(/[\s;]/, 1)[0] === blockEnds.at(-1)) blockEnds.pop();
     const [, variable = '', value] = ASSIGNED.exec(whole) ?? [];
@@ -213,7 +239,8 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
         const isPlain = first.includes('=') ? withoutAssignments(words).length === 0 : !/^-\w*[ilun]/.test(second);
         for (const { name, given } of assignments) {
           const isAfterOther = /&&|\|\|/.test(whole.slice(0, whole.indexOf(`${name}=`) + 1));
-          const isSure = isPlain && staysInShell(whole) && !isUncertain() && !isAfterOther;
+          const isArray = whole.includes(`${name}=(`);
+          const isSure = isPlain && !isArray && staysInShell(whole) && !isUncertain() && !isAfterOther;
           const assigned = expanded(given, variables).join(' ');
           if (isSure && !COMPUTED.test(given)) variables.set(name, [assigned]);
           // The new value is uncertain, so forget the variable, unless it already has that same value.
@@ -262,6 +289,17 @@ function commandsOfCall(called: ShellFunction, given: readonly string[], caller:
   return commands.map((command) => ({ ...command, words: command.words.map(restored) }));
 }
 
+/**
+ * Whether the call of a function tells the reader more about one of its commands than the command's own line: it does
+ * for `add ORDERS`, but not for `main "$@"`.
+ */
+function isFromCall({ words, isAtCall = false }: Command, given: readonly string[]): boolean {
+  const tokensOf = (text: string): string => ` ${text.replaceAll(/[^A-Za-z0-9]/g, ' ')} `;
+  const isPart = (word: string, value: string): boolean =>
+    !isAtCall && /[A-Za-z0-9]/.test(value) && tokensOf(word).includes(tokensOf(value));
+  return given.some((value) => value !== '' && words.some((word) => word === value || isPart(word, value)));
+}
+
 /** Whether the commands of a line run in the script's own shell, where they can set its variables. */
 function staysInShell(line: string): boolean {
   return !SUBSHELL.test(line.replaceAll(/'[^']*'|"[^"]*"/g, ''));
@@ -303,7 +341,8 @@ function expanded(word: string, variables: ReadonlyMap<string, string[]>): strin
 }
 
 function withVariable(word: string, name: string, value: string): string {
-  return name !== '' && /[$%]/.test(word)
-    ? word.replaceAll(new RegExp(`\\$(?:env:)?(?:${name}\\b|\\{${name}(?::?-[^{}]*)?\\})|%${name}%`, 'g'), () => value)
-    : word;
+  if (name === '' || !/[$%]/.test(word)) return word;
+  const uses = new RegExp(`\\$(?:env:)?(?:${name}\\b|\\{${name}(?::-([^{}]*)|-[^{}]*)?\\})|%${name}%`, 'g');
+  // `${NAME:-default}` takes its default for an empty value too.
+  return word.replaceAll(uses, (_, usual: string = '') => value || usual);
 }

@@ -1,5 +1,6 @@
 /** Matches a builtin that sets variables to values which only running the script would show. */
 const SETS_NAMED = /^(?:read|unset|local|typeset|let|mapfile|readarray|getopts|printf)$/;
+const DECLARES = /^(?:export|declare|typeset|readonly|local)$/;
 /** Matches `NAME+=…`, `NAME[1]=…`, and arithmetic in `((…))`. */
 const ALTERED = /(?:^|[\s;(])(\w+)(?:\+|\[[^\]]*\]\+?)=|\(\(([^]*)\)\)/g;
 /** Matches a name in arithmetic that is assigned, incremented or decremented. */
@@ -8,14 +9,22 @@ const ASSIGNED_NAME = /(\w+)\s*(?:[-+*/%]?=(?!=)|\+\+|--)|(?:\+\+|--)(\w+)/g;
 /** Deletes the variables that a command may change in another way than by a plain assignment. */
 export function forgetChanged(words: readonly string[], variables: Map<string, unknown>): void {
   const [name = '', ...given] = withoutAssignments(words);
-  if (/^(?:eval|source|\.)$/.test(name)) variables.clear();
+  if (/^(?:eval|source|\.)$/.test(name) || (DECLARES.test(name) && hasComputedName(given))) variables.clear();
   if (SETS_NAMED.test(name) && (name !== 'printf' || given[0] === '-v')) {
     for (const word of given) variables.delete(/^\w*/.exec(word)?.[0] ?? '');
   }
+  for (const [, assigned = ''] of words.join(' ').matchAll(/\$\{(\w+):?=/g)) variables.delete(assigned);
   for (const [, appended = '', arithmetic = ''] of words.join(' ').matchAll(ALTERED)) {
     variables.delete(appended);
     for (const [, before, after = ''] of arithmetic.matchAll(ASSIGNED_NAME)) variables.delete(before ?? after);
   }
+}
+
+/** Whether the arguments of `export` or the like name variables that are known only at run time, as `$(cat .env)` does. */
+function hasComputedName(given: readonly string[]): boolean {
+  // The words after the start of a substitution can be arguments of the command inside it.
+  const last = given.findIndex((word) => /\$\(|`/.test(word));
+  return given.slice(0, last < 0 ? undefined : last + 1).some((word) => /^\w*[$`]/.test(word));
 }
 
 /** Returns the `command` part of `A=1 B=2 command`. Such assignments apply only to that command. */

@@ -6,6 +6,12 @@ export interface ShellFunction {
   body: ScriptLine[];
 }
 
+/**
+ * A marker that temporarily replaces `$` in the arguments of a function call, so that the called function's variables
+ * are not expanded inside those arguments.
+ */
+export const CALLERS_DOLLAR = '\uE001';
+
 const HEAD = /^(\s*)(?:function\s+([\w-]+)\s*(?:\(\s*\))?|([\w-]+)\s*\(\s*\))\s*(?:\{(.*))?$/;
 /** Matches a line that ends with a closing brace, or has further commands after it. */
 const CLOSED = /^(|.*[;\s])\}\s*(?:;(.*)|#.*)?$/;
@@ -81,4 +87,13 @@ export function withArguments(word: string, given: readonly string[]): string[] 
       (_, bare?: string, braced?: string, usual: string = '') => given[Number(bare ?? braced) - 1] || usual,
     ),
   ];
+}
+
+/** Replaces each `${1:+text}` in a line: with its text if the function has got that argument, and else with nothing. */
+export function withAlternatives(line: string, given: readonly string[]): string {
+  return line.replaceAll(/'[^']*'|\$\{([1-9]):\+((?:[^{}]|\{\w+\})*)\}/g, (whole, at?: string, text: string = '') => {
+    const argument = given[Number(at) - 1] ?? '';
+    // An argument with an unknown variable in it may be empty.
+    return at === undefined || argument.includes(CALLERS_DOLLAR) ? whole : argument === '' ? '' : text;
+  });
 }

@@ -15,6 +15,16 @@ const MAX_QUOTED = 50;
 const PRINTED =
   /^[ \t]*(?:cat|:)[ \t]*(?:>&2[ \t]*)?<<-?[ \t]*['"]?(\w+)['"]?[ \t]*(?:>&2)?\n[^]{0,10000}?^[ \t]*\1$/gm;
 
+/** Matches the assignment of an array at the start of a line, and captures what follows it. */
+const ARRAY_FIRST =
+  /^(\s*(?:(?:local|readonly|declare(?:\s+-\w+)*)\s+)?\w+=\((?:[^()'"]|'[^']*'|"[^"]*")*\))\s*(?:;|(?=#))([^]*)$/;
+
+/** Splits `A=(1 2); command` into two lines of the same number, because an array is read only from a line of its own. */
+export function splitAfterArray({ text, line }: ScriptLine): ScriptLine[] {
+  const [, array, rest = ''] = ARRAY_FIRST.exec(text) ?? [];
+  return array === undefined ? [{ text, line }] : [{ text: array, line }, ...splitAfterArray({ text: rest, line })];
+}
+
 /** The lines of a script without comments and printed here-documents. */
 export function scriptLines(text: string): ScriptLine[] {
   const lines = text.replaceAll(PRINTED, (printed) => printed.replaceAll(/[^\n]/g, '')).split('\n');
@@ -57,7 +67,7 @@ function isOpen(text: string): boolean {
 }
 
 const TOKEN =
-  /(&&|\|\||[;|]|(?<=\s)&(?=\s|$))|(?<=^|\s)(#.*)|((?:[^\s'"\\;|]|'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]|['"\\])+)/g;
+  /(&&|\|\||[;|]|(?<=\s)&(?=\s|$))|(?<=^|\s)(#.*)|((?:\$\{\w+:?\+(?:[^{}]|\{\w+\})*\}|[^\s'"\\;|]|'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]|['"\\])+)/g;
 const REDIRECTED = /^\d?(?:>>?|<)(?:&\d)?$/;
 /** A redirection that has its target in the same word: `2>&1`, `>/dev/null`. */
 const SILENCED = /^[\d&]?>(?:&\d|\/dev\/null)$/;

@@ -1,6 +1,7 @@
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
 import { isFileOrHost, subjectOf } from './read-name.ts';
+import { assumedWildcard } from './remark.ts';
 
 /** Matches a declaration in a programming language, which shows that the text is source code. */
 const CODE =
@@ -51,7 +52,11 @@ export const importSourceCode: ImportFormat = (source) => {
       if (/prefix|base/i.test(words)) found.leftOut(name, at + 1, 'It is the beginning of other names.');
       else if (/\+\s*$/.test(label) || (/^\s*\+/.test(line.slice(end)) && !/[./]$/.test(text)))
         found.leftOut(name, at + 1, 'It is only a part of a name that the program puts together.');
-      else found.subject(name, at + 1, remark === '' ? {} : { purpose: remark });
+      else {
+        found.subject(name, at + 1, remark === '' ? {} : { purpose: remark });
+        if (name !== text || (name.includes('*') && !source.textOf(at + 1).includes(name)))
+          found.remarks.push(assumedWildcard(subjectOf(name), 'a name that the program fills in', at + 1));
+      }
     }
   }
   if (found.subjects.length === 0) return null;

@@ -58,10 +58,10 @@ export class ImportSource {
   }
 
   /** Returns the line number of a map's key or a list's item in `documents`. */
-  lineOf(holder: unknown, key: string | number): number | null {
+  readonly lineOf = (holder: unknown, key: string | number): number | null => {
     const offset = this.#documents().offsetOf(holder, key);
     return offset === null ? null : this.lineAt(offset);
-  }
+  };
 
   /** Returns the number of the first line that contains this word outside a comment; `null` if there is none. */
   lineWith(word: string): number | null {
@@ -92,7 +92,7 @@ function plainText(text: string): string {
   const unfenced = withoutFence(plain);
   const inner = BOX.test(unfenced) ? withoutBoxes(unfenced) : unfenced;
   // Remove comment lines from JSON. JSON does not allow them, but people write them.
-  return /^(?:\s*\/\/.*\n)*\s*[{[]/.test(inner) ? inner.replaceAll(/^\s*\/\/.*$/gm, '') : inner;
+  return /^(?:\s*\/\/.*\n)*\s*[{[]/.test(inner) ? inner.replaceAll(/^[ \t]*\/\/.*$/gm, '') : inner;
 }
 
 /** The upper border of a table that a program has printed. */

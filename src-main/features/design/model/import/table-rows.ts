@@ -39,6 +39,7 @@ export function readSubjects(
   const before = prefix || (/\(`?([^()`]+[/.])(?:\.{3}|…)?`?\)/.exec(title)?.[1] ?? '');
   const patterns = new Set(before === '' ? [] : found.subjects.map((subject) => toPattern(subject.subject)));
   const stored = new Map<string, string[]>();
+  const withAssumedUnit = new Set<number>();
   const last = rows.findLast(({ cells }) => cells.some((cell) => cell !== ''))?.line;
   const areLong = rows.some(({ cells }) => cells.length > 1 && /\w[./]\w/.test(cells[uses.indexOf('subject')] ?? ''));
   for (const row of rows) {
@@ -54,7 +55,12 @@ export function readSubjects(
       if (names === '') continue;
       const read = column.read(names);
       if (column.id === 'keep' && 'patch' in read && MONTHS.test(`${cell} ${heads[i] ?? ''}`))
-        found.remarks.push(assumed(`Line ${line}: ${cell} became ${read.patch.keep}, with months of 30 days.`));
+        found.remarks.push(assumed(`${cell} became ${read.patch.keep}, with months of 30 days.`, line));
+      const unit = 'patch' in read && !withAssumedUnit.has(i) ? column.assumedUnit(cell) : null;
+      if (unit !== null) {
+        withAssumedUnit.add(i);
+        found.remarks.push(assumed(`${heads[i] ?? ''}: Jetlab reads ${cell} and the like as ${unit}.`, line));
+      }
       if ('wrong' in read) wrong.push(`${heads[i] ?? ''}: ${read.wrong}`);
       // A table can have both a description column and a remarks column. Join them into the purpose.
       else if (facts.purpose !== undefined && read.patch.purpose !== undefined)
@@ -69,7 +75,7 @@ export function readSubjects(
       use === 'subject' && !isHeading ? namesIn(cells[i] ?? '', line, found) : [],
     );
     for (const item of wrong)
-      if (found.remarks.length < MAX_NOTES) found.remarks.push(leftOut(`Line ${line}: ${item}`));
+      if (found.remarks.length < MAX_NOTES) found.remarks.push({ ...leftOut(`Line ${line}: ${item}`), isRepeat: true });
     const stream = plainCell(cells[uses.indexOf('stream')] ?? '');
     for (const name of names) {
       const isSentence = /\s/.test(name.replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, '')) && !/[./]/.test(name.slice(0, -1));
@@ -137,6 +143,8 @@ export function readAssets({ heads, rows }: TextTable, { is, uses }: TableForm, 
       if (use === 'setting' && !isNothing(value))
         given[/^retention/i.test(title) && /\d/.test(value) ? 'max_age' : title] = value;
     }
+    if (/^\d+ ?m$/.test(String(given['max_age'])))
+      found.remarks.push(assumed(`Jetlab reads the retention ${String(given['max_age'])} as minutes.`, line));
     const { config, problems } = readWritten(kind, given);
     const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
     const [stream, consumer] = [cell('stream'), cell('consumer')];

@@ -1,12 +1,22 @@
+import { formatCountOf } from '#domain/text/count.ts';
+import { leftOut, type Remark } from './remark.ts';
+
 interface Used {
   isWhole: boolean;
   inner: Map<string, Used>;
 }
 
+/** Maps the path of each field that an import ignores to the first line that has it; `null` if that is not known. */
+export type FieldLines = Map<string, number | null>;
+
+/** Returns the line of a key in a map of the parsed file. */
+export type LineOf = (holder: unknown, key: string) => number | null;
+
 const MAX_NAMED = 25;
+const INTRODUCTION = 'Jetlab left out these fields: ';
 
 /**
- * A remark about the fields of a file that its importer ignores; `null` if there are none.
+ * Returns remarks about the fields of a file that its importer ignores.
  *
  * @param used paths of the fields that it reads, such as `info/title`. `*` is any name, and `**` everything below. List
  * indexes are not part of a path
@@ -15,14 +25,44 @@ const MAX_NAMED = 25;
 export function unusedFields(
   documents: readonly unknown[],
   used: readonly string[],
-  found: readonly string[] = [],
-): string | null {
+  lineOf: LineOf,
+  found: FieldLines = new Map(),
+): Remark[] {
   const known = usedTree(used);
-  const others = new Set(found);
-  for (const document of documents) collect(document, known, '', others);
-  if (others.size === 0) return null;
-  const more = others.size > MAX_NAMED ? ` and ${others.size - MAX_NAMED} more` : '';
-  return `Jetlab left out these fields: ${[...others].slice(0, MAX_NAMED).join(', ')}${more}.`;
+  const others = new Map(found);
+  for (const document of documents)
+    collect(document, known, '', (path, holder, key) => {
+      if (!others.has(path)) others.set(path, lineOf(holder, key));
+    });
+  return fieldRemarks(others);
+}
+
+/** Returns the remarks for ignored fields, up to a limit. Fields on adjacent lines share one, with the first line. */
+export function fieldRemarks(fields: FieldLines): Remark[] {
+  const all = [...fields];
+  const runs: { line: number | null; paths: string[] }[] = [];
+  for (const [at, [path, line]] of all.slice(0, MAX_NAMED).entries()) {
+    const before = all[at - 1]?.[1];
+    if (line !== before && (line ?? 0) - 1 !== before) runs.push({ line, paths: [] });
+    runs.at(-1)?.paths.push(path);
+  }
+  return [
+    ...runs.map(({ line, paths }) => leftOut(`${INTRODUCTION}${paths.join(', ')}.`, line)),
+    ...(all.length > MAX_NAMED ? [leftOut(`${INTRODUCTION}${formatCountOf(all.length - MAX_NAMED, 'other')}.`)] : []),
+  ];
+}
+
+/** Whether a remark is one of `fieldRemarks`. */
+export function isAboutFields({ text }: Remark): boolean {
+  return text.startsWith(INTRODUCTION);
+}
+
+/** Joins the remarks about ignored fields into the first of them, for a list that shows no lines. */
+export function withFieldsJoined(remarks: readonly Remark[]): Remark[] {
+  const about = remarks.filter(isAboutFields);
+  const names = new Set(about.map(({ text }) => text.slice(INTRODUCTION.length, -1)));
+  const joined = leftOut(`${INTRODUCTION}${[...names].join(', ')}.`);
+  return remarks.flatMap((remark) => (remark === about[0] ? joined : isAboutFields(remark) ? [] : remark));
 }
 
 function usedTree(paths: readonly string[]): Used {
@@ -42,10 +82,15 @@ function usedTree(paths: readonly string[]): Used {
   return root;
 }
 
-function collect(value: unknown, known: Used, path: string, others: Set<string>): void {
+function collect(
+  value: unknown,
+  known: Used,
+  path: string,
+  onUnused: (path: string, holder: object, key: string) => void,
+): void {
   if (known.isWhole || value === null || typeof value !== 'object') return;
   if (Array.isArray(value)) {
-    for (const item of value) collect(item, known, path, others);
+    for (const item of value) collect(item, known, path, onUnused);
     return;
   }
   for (const [key, inner] of Object.entries(value)) {
@@ -54,7 +99,7 @@ function collect(value: unknown, known: Used, path: string, others: Set<string>)
     // If the key is a user-chosen name, such as a channel's id, write `*` for it in the path. One remark then covers
     // the same field under all such names.
     const fieldPath = `${path}${own === undefined && next !== undefined ? '*' : key}`;
-    if (next === undefined) others.add(fieldPath);
-    else collect(inner, next, `${fieldPath}.`, others);
+    if (next === undefined) onUnused(fieldPath, value, key);
+    else collect(inner, next, `${fieldPath}.`, onUnused);
   }
 }

@@ -129,6 +129,10 @@ export const LINT_RULES = {
     'Many subjects',
     'A stream keeps every different subject in memory. The server lists subjects in pages of 100,000.',
   ),
+  'consumer-not-durable': warning(
+    'Not durable',
+    'A name alone does not make a consumer durable. Without durable_name or inactive_threshold, the server deletes it after 5 s without a reader.',
+  ),
   'no-dead-letters': warning(
     'No dead letters',
     'After max_deliver the server stops delivering a message, and reports it in one advisory. If no stream keeps the advisory, nobody notices. In a work queue the message stays until a limit or somebody deletes it.',

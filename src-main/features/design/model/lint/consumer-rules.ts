@@ -91,6 +91,9 @@ function checkConsumer(
   const filters = consumerFilters(consumer);
   reported.push(...partialWildcards(filters, target, `Consumer ${name}`));
   for (const filter of filters) reported.push(...checkFilter(consumer, filter, stream, planned, mapped));
+  const deleted = whyDeletedSoon(consumer, stream);
+  if (deleted !== null)
+    reported.push({ rule: 'consumer-not-durable', target, text: deleted, fixes: [makeDurable(stream.name, name)] });
   const max = Number(consumer['max_deliver'] ?? -1);
   const advisory = `$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.${stream.name}.${name}`;
   if (max > 0 && !deadLetters.some((subject) => isSubset(advisory, subject))) {
@@ -98,6 +101,28 @@ function checkConsumer(
     reported.push({ rule: 'no-dead-letters', target, text, fixes: [keepAdvisories] });
   }
   return { results: reported, firsts: filters.flatMap((filter) => placeholderFirst(filter, name, target)) };
+}
+
+/**
+ * Returns a warning for a consumer that has a name but is not durable, and whose lifetime neither it nor its stream
+ * sets; otherwise `null`.
+ */
+export function whyDeletedSoon(consumer: PlannedConsumer, stream: PlannedStream | undefined): string | null {
+  const limits = stream?.['consumer_limits'] as { inactive_threshold?: unknown } | null | undefined;
+  if (!consumer.name || consumer.durable_name || consumer['inactive_threshold'] || limits?.inactive_threshold)
+    return null;
+  return `Consumer ${consumer.name} has no durable_name, so the server deletes it after 5 s without a reader.`;
+}
+
+function makeDurable(stream: string, name: string): Fix {
+  return {
+    title: 'Make it durable',
+    safe: false,
+    change(design) {
+      const at = design.consumers.findIndex((consumer) => consumer.stream === stream && consumer.name === name);
+      return updateItem(design, 'consumers', at, { durable_name: name });
+    },
+  };
 }
 
 function placeholderFirst(filter: string, name: string, target: ViolationTarget): Known['firsts'] {

@@ -193,6 +193,11 @@ const CASES: Record<LintRuleId, { broken: Part; says: string; fix?: string; hous
     },
     says: 'S will have about 2,100,000 different subjects, most of them from a.{id}.made. Listing them is slow.',
   },
+  'consumer-not-durable': {
+    broken: { streams: [{ name: 'S', subjects: ['a.>'] }], consumers: [{ stream: 'S', name: 'c' }] },
+    says: 'Consumer c has no durable_name, so the server deletes it after 5 s without a reader.',
+    fix: 'Make it durable',
+  },
   'no-dead-letters': {
     broken: {
       streams: [{ name: 'S', subjects: ['a.>'] }],

@@ -29,6 +29,8 @@ test.each([
 ])('the import of %s names a number that it rounds', (_, text) => {
   const account = accountOf(read(text));
 
-  expect(account.filter(({ kind }) => kind === 'left out')).toMatchObject([{ line: 4, text: `${ROUNDED}.` }]);
+  expect(account.filter(({ kind, line }) => kind === 'assumed' && line === 4)).toMatchObject([
+    { line: 4, text: `${ROUNDED}.` },
+  ]);
   expect(hasGaps(account)).toBe(true);
 });

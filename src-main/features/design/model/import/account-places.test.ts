@@ -1,0 +1,102 @@
+import { expect, test } from 'vitest';
+import { accountOf, describeEntry } from './account.ts';
+import { gapsOf, read } from './testing/read-import.ts';
+
+const HOUR = 3_600e9;
+const ASYNCAPI = 'asyncapi: 3.0.0\ninfo: { title: a }\nchannels:\n  c:\n    address: a.b\n';
+
+test.each([
+  ['authorization {\n  user: a\n  timeout: 3\n}', 'line 3: Jetlab left out these fields: authorization.timeout.'],
+  ['{\n"queues": [{ "name": "q",\n"durable": true }] }', 'line 3: Jetlab left out these fields: queues.durable.'],
+  ['app:\n  streams: [{ name: A, subjects: [a] }]\n\n  port: 1', 'line 4: Jetlab left out these fields: port.'],
+  [
+    `${ASYNCAPI}    messages:\n      m: { name: Paid }`,
+    'line 7: Jetlab left out these fields: channels.*.messages.*.name.',
+  ],
+  [`${ASYNCAPI}    messages:\n      m: { examples: [{ headers: { a: 1 } }] }`, 'examples.headers'],
+  [`${ASYNCAPI}    x-rate: often`, 'line 4: a.b has x-rate "often"'],
+  [
+    `${ASYNCAPI}operations:\n  o: { action: send, channel: { $ref: '#/channels/c' }, bindings: { nats: { queue: q } } }`,
+    'line 7: a.b has a queue group',
+  ],
+  ['const SubjectDone = "orders.%s.done"', 'Assumed, line 1: The design has orders.*.done'],
+  ['{ "name": "A", "subjects": ["a"], "max_msgs": 1234567890123456789 }', 'Assumed, line 1: The number'],
+  ['Subject,Rate\na.b,5', 'Assumed, line 2: Rate: Jetlab reads 5 and the like as messages per second.'],
+  ['Subject,Throughput (MB/s)\na.b,5', 'is not a plain number of messages'],
+  ['Stream,Subjects,Retention\nA,a.>,6m', 'as minutes'],
+  [`${ASYNCAPI}    description: one\n    summary: two`, 'has a summary'],
+  [`${ASYNCAPI}    parameters: { id: {} }`, 'line 6: The parameter id is not in the subject'],
+  [`${ASYNCAPI.replace('a.b', 'a.{id}')}    parameters: { id: { schema: { type: number } } }`, 'not number'],
+  ['mappings { a: [{ destination: b, wieght: 50% }] }', 'mappings.*.wieght'],
+  ['nats stream add A --subjects "$JS.EVENT.>"', 'Assumed, line 1: Jetlab takes $JS.EVENT.> as it is written'],
+  ['Z=\n: "${Z:=b}"\nnats stream add A --subjects "a$Z"', '$Z'],
+  [
+    'services:\n  a:\n    command: sh -c "for s in A B; do nats stream add $s; done"',
+    "line 3: Jetlab takes the script's value for $s",
+  ],
+  ['Subject,Size\na.b,5', 'as bytes'],
+  ['Subject,Retention\na.b,6m', 'as minutes'],
+])('the account of %j has %j', (text, entry) => {
+  expect(gapsOf(text)).toContain(entry);
+});
+
+test.each([
+  'Subject,Msg/s,Bytes,Keep\na.b,5,100,6m',
+  'Subject,Rate,Size (kB),Retention\na.b,5/min,1,6 min',
+  'Subject,TPS\na.b,5',
+  "echo hello; sleep 1; nats stream add A --subjects '$JS.EVENT.>'",
+  'const SubjectAll = "orders.*.done"',
+])('nothing is assumed of %j', (text) => {
+  expect(gapsOf(text)).toBe('');
+});
+
+test('a wrong cell is one entry', () => {
+  expect(gapsOf('Subject,Msg/s\na.b,lots').split('\n')).toEqual([expect.stringMatching(/line 2.*lots/)]);
+});
+
+test('slashes that become dots are a change', () => {
+  const account = accountOf(read(ASYNCAPI.replace('a.b', 'a/b')));
+
+  expect(account.map(describeEntry)).toContain('Changed, line 4: The slashes in addresses became dots.');
+});
+
+test.each(['main "$@"', 'main a'])('a stream has the line that gives its values, and not that of %s', (call) => {
+  const script = `mk() {\n  nats stream add "$1" --subjects "$2"\n}\nmain() {\n  mk A a.x\n  nats stream add B\n}\n${call}`;
+  const streams = read(script).lines.filter(({ is }) => is === 'stream');
+
+  expect(streams.map(({ became, line }) => `${became} ${line}`)).toEqual(['A 5', 'B 6']);
+});
+
+test.each(['export $(cat .env | xargs)', 'export `cat .env`', 'export "$line"', 'declare -x "$key=$value"'])(
+  'no variable is known after %s',
+  (line) => {
+    expect(gapsOf(`Z=1h\n${line}\nnats stream add A --max-age $Z`)).toMatch(/line 3: stream A: .*\$Z/);
+  },
+);
+
+test.each([
+  'Z=1h\nexport PATH=$(dirname $0):$PATH\nnats stream add A --max-age $Z',
+  'Z=\nnats stream add A --max-age ${Z:-1h}',
+  'O=(--max-age 1h); nats stream add A "${O[@]}"',
+  'O=(--max-age 1h) # short\nnats stream add A "${O[@]}"',
+  'mk() { nats stream add $1 ${2:+--max-age $2} ${3:+--storage $3}; }\nmk A 1h',
+])('takes the age in %j', (script) => {
+  expect(read(script).design.streams).toMatchObject([{ name: 'A', max_age: HOUR }]);
+  expect(gapsOf(script)).not.toContain('stream A');
+});
+
+test.each([
+  ['O=(--replicas 3); O+=(--max-age 1h)\nnats stream add A "${O[@]}"', '${O[@]}'],
+  ['nats stream add A ${KIND:+--storage $KIND}', '${KIND:+--storage $KIND}'],
+  ['X=1; L=(A)\nfor s in "${L[@]}"; do nats stream add $s; done', 'what $s is'],
+])('of %j, %j is named whole', (script, named) => {
+  expect(gapsOf(script)).toContain(named);
+});
+
+test.each([
+  "nats stream add A --description 'in $HOME'",
+  `cat > c.json <<'EOF'\n{ "name": "A", "description": "in $HOME" }\nEOF\nnats stream add --config c.json`,
+])('a description keeps a $ that the shell leaves alone: %j', (script) => {
+  expect(read(script).design.streams).toMatchObject([{ description: 'in $HOME' }]);
+  expect(read(script.replace("'EOF'", 'EOF').replaceAll("'", '"')).design.streams[0]).not.toHaveProperty('description');
+});

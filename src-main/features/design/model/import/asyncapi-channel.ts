@@ -1,0 +1,118 @@
+import { DURABILITIES, SUBJECT_KINDS, subscriberName, subscriberQueue, type PlannedSubject } from '../document.ts';
+import { queueOf } from './asyncapi-bindings.ts';
+import { keyIn, resolve } from './asyncapi-references.ts';
+import { fields, items, text, type Fields } from './imported-design.ts';
+
+/** The loss of a queue group in an operation that sends. */
+export const QUEUE_OF_SENDER = 'has a queue group in an operation that sends, and only a subscriber can have one.';
+
+/** Counts the messages of a channel. */
+export function messagesOf(channel: Fields, root: Fields): number {
+  const message = ['publish', 'subscribe'].map((verb) => resolve(root, fields(channel[verb])['message']));
+  return Math.max(
+    Object.keys(fields(channel['messages'])).length,
+    ...message.map((fields) => items(fields['oneOf']).length),
+  );
+}
+
+/** Reports a detail of a subject that the import cannot keep. The report puts the subject's name before `sentence`. */
+export type OnLoss = (sentence: string) => void;
+
+/** Adds the description, the `x-` properties and the first message of a channel to its subject. */
+export function addFacts(planned: PlannedSubject, channel: Fields, root: Fields, onLoss: OnLoss): void {
+  const purpose = text(channel['description']) ?? text(channel['summary']) ?? text(channel['title']);
+  if (purpose !== undefined && purpose !== (planned.purpose ?? purpose))
+    onLoss('has several descriptions, and the design has the last one.');
+  if (purpose !== undefined) planned.purpose = purpose;
+  for (const field of ['summary', 'title'])
+    if ((text(channel[field]) ?? purpose) !== purpose) onLoss(`has a ${field} beside the text that the design has.`);
+  const kind = SUBJECT_KINDS.find((kind) => kind === channel['x-kind']);
+  const durability = DURABILITIES.find((durability) => durability === channel['x-durability']);
+  if (kind !== undefined) planned.kind = kind;
+  if (durability !== undefined) planned.durability = durability;
+  if (typeof channel['x-rate'] === 'number') planned.rate = channel['x-rate'];
+  if (typeof channel['x-size'] === 'number') planned.size = channel['x-size'];
+  const owner = text(channel['x-owner']);
+  if (owner !== undefined) planned.owner = owner;
+  for (const fact of ['kind', 'durability', 'rate', 'size', 'owner'] as const) {
+    const given = channel[`x-${fact}`];
+    if (given !== undefined && String(given) !== String(planned[fact]))
+      onLoss(`has x-${fact} ${JSON.stringify(given)}, which a design does not take.`);
+  }
+  const [message] = Object.values(fields(channel['messages']));
+  if (message !== undefined) addMessage(planned, resolve(root, message), root, onLoss);
+}
+
+/**
+ * Sets the payload of a subject from an AsyncAPI message. A subject has only one payload, so the first of `oneOf` is
+ * used.
+ */
+function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss: OnLoss): void {
+  const message = Array.isArray(given['oneOf']) ? resolve(root, given['oneOf'][0]) : given;
+  const earlier = planned.schema;
+  const payload = jsonSchemaOf(message, onLoss);
+  const ref = text(fields(payload)['$ref']);
+  if (ref?.startsWith('#/components/schemas/') === true) planned.schema = keyIn(ref.slice(ref.lastIndexOf('/') + 1));
+  else if (typeof payload === 'boolean') planned.schema = payload;
+  else if (typeof payload === 'object' && payload !== null) planned.schema = fields(payload);
+  if (earlier !== undefined && JSON.stringify(earlier) !== JSON.stringify(planned.schema)) {
+    onLoss('has several payloads, and the design has only one.');
+    delete planned.example;
+  }
+  const [example, ...others] = items(message['examples']);
+  if (others.length > 0) onLoss('has several examples, and the design has the first one.');
+  const shown = message['x-example'] ?? fields(resolve(root, example))['payload'];
+  if (shown !== undefined) planned.example = shown;
+}
+
+/** Returns a message's payload schema, unless it has a format such as Avro. */
+function jsonSchemaOf(message: Fields, onLoss: OnLoss): unknown {
+  const { payload } = message;
+  // Version 3 wraps the schema and its format in the payload. Version 2 has the format beside the payload.
+  const wrapped = text(fields(payload)['schemaFormat']);
+  const format = wrapped ?? text(message['schemaFormat']);
+  if (format === undefined || /asyncapi|openapi|application\/schema\+/.test(format))
+    return wrapped === undefined ? payload : fields(payload)['schema'];
+  onLoss(`has a payload of the format ${format}, and a design takes only JSON Schema.`);
+  return undefined;
+}
+
+/** Adds the `publish` and `subscribe` operations of a channel of AsyncAPI 2 to its subject. */
+export function addOperations2(
+  planned: PlannedSubject,
+  channel: Fields,
+  service: string,
+  root: Fields,
+  onLoss: OnLoss,
+): void {
+  for (const [verb, list] of [
+    ['publish', 'subscribers'],
+    ['subscribe', 'publishers'],
+  ] as const) {
+    if (channel[verb] === undefined) continue;
+    const operation = fields(channel[verb]);
+    addService(planned, list === 'publishers', service, queueOf(operation, root) ?? queueOf(channel, root));
+    if (list === 'publishers' && queueOf(operation, root) !== undefined) onLoss(QUEUE_OF_SENDER);
+    const message = resolve(root, operation['message']);
+    if (Object.keys(message).length > 0) addMessage(planned, message, root, onLoss);
+  }
+}
+
+/** Adds a service to the publishers or subscribers of a subject, unless it is there already. */
+export function addService(
+  planned: PlannedSubject,
+  isPublisher: boolean,
+  name: string,
+  queue: string | undefined,
+): void {
+  if (isPublisher) {
+    const publishers = (planned.publishers ??= []);
+    if (!publishers.includes(name)) publishers.push(name);
+  } else {
+    const subscribers = (planned.subscribers ??= []);
+    const isKnown = subscribers.some(
+      (subscriber) => subscriberName(subscriber) === name && subscriberQueue(subscriber) === (queue ?? null),
+    );
+    if (!isKnown) subscribers.push(queue === undefined ? name : { name, queue });
+  }
+}

@@ -1,0 +1,78 @@
+import { PLACEHOLDER_TYPES, type Placeholder } from '../document.ts';
+import { fields, text, type Fields } from './imported-design.ts';
+import { changed, leftOut, type Remark } from './remark.ts';
+
+/**
+ * Adds the parameter of a channel to the design's placeholders. A design has one placeholder of each name, so the
+ * returned remarks tell how it differs from that of an earlier channel.
+ *
+ * @param parameters the parameters of the channels read so far, by name
+ */
+export function addParameter(
+  own: Placeholder,
+  parameters: Map<string, Placeholder>,
+  placeholders: Map<string, Placeholder>,
+  line: number | null,
+): Remark[] {
+  const { name } = own;
+  const remarks: Remark[] = [];
+  const earlier = parameters.get(name) ?? own;
+  const values = earlier.values && own.values && [...new Set([...earlier.values, ...own.values])];
+  if (earlier.type !== own.type)
+    remarks.push(
+      leftOut(
+        `{${name}} has the type ${own.type} here. The design has ${earlier.type}, from an earlier channel.`,
+        line,
+      ),
+    );
+  else if (values?.length !== earlier.values?.length || values?.length !== own.values?.length)
+    remarks.push(changed(`{${name}} has other values in an earlier channel. The design allows all of them.`, line));
+  parameters.set(name, { ...earlier, ...(values && { values }) });
+  const known = placeholders.get(name);
+  if (known === undefined) placeholders.set(name, own);
+  else if (known.type === 'enum' && values !== undefined) placeholders.set(name, { ...known, values });
+  return remarks;
+}
+
+/** Converts the parameter of a channel to a placeholder. */
+export function placeholderOf(name: string, parameter: Fields): Placeholder {
+  const schema = fields(parameter['schema']);
+  const values = strings(parameter['enum']) ?? strings(schema['enum']);
+  const examples = strings(parameter['examples']) ?? strings(schema['examples']);
+  const given = PLACEHOLDER_TYPES.find((type) => type === parameter['x-type']);
+  const format = schema['format'];
+  const type =
+    given ??
+    (values !== undefined
+      ? 'enum'
+      : format === 'uuid'
+        ? 'uuid'
+        : format === 'date'
+          ? 'date'
+          : schema['type'] === 'integer'
+            ? 'integer'
+            : 'string');
+  const distinct = parameter['x-distinct'];
+  const description = text(parameter['description']);
+  return {
+    name,
+    type,
+    values,
+    examples,
+    ...(typeof distinct === 'number' ? { distinct } : {}),
+    ...(description === undefined || description === type ? {} : { description }),
+  };
+}
+
+/** Reports the type or format of a parameter if its placeholder takes any text instead. */
+export function lostType({ name, type }: Placeholder, parameter: Fields, line: number | null): Remark[] {
+  const schema = fields(parameter['schema']);
+  const given = text(parameter['x-type']) ?? text(schema['format']) ?? text(schema['type']) ?? type;
+  return type === 'string' && given !== type
+    ? [leftOut(`{${name}} is any text in the design, not ${given}.`, line)]
+    : [];
+}
+
+function strings(value: unknown): string[] | undefined {
+  return Array.isArray(value) && value.length > 0 ? value.map(String) : undefined;
+}

@@ -1,0 +1,63 @@
+import type { Fields } from './imported-design.ts';
+import { fieldNamed } from './written-config.ts';
+
+/**
+ * Returns the first unresolved part of a text: a variable that the script does not set, such as `$STREAM`, or a command
+ * substitution. `null` if there is none.
+ */
+export function unset(text: string): string | null {
+  return /\$\{[^}]*\}|\$\([^)]*\)?|`[^`]*`?|\$\w+|\$[@*#]|%\w+%|\{\{.*?\}\}/.exec(text)?.[0] ?? null;
+}
+
+/**
+ * Like `unset`, but searches the nested value of a field. `$1` and `{{wildcard(1)}}` in the destination of a subject
+ * transform are NATS syntax, and do not count as variables.
+ */
+function unsetIn(value: unknown): string | null {
+  if (typeof value === 'string') return /^\$(?:JS|KV|O|SYS)\./.test(value) ? null : unset(value);
+  if (value === null || typeof value !== 'object') return null;
+  const inner = Object.entries(value as Fields).map(([key, item]) =>
+    key === 'dest' ? String(item).replaceAll(/\$\d+|\{\{\s*\w+\s*\([^)]*\)\s*\}\}/g, '*') : item,
+  );
+  return inner.map(unsetIn).find((open) => open !== null) ?? null;
+}
+
+/**
+ * Replaces each subject token that depends on an unset variable with `*`. Drops the other fields that depend on an
+ * unset variable, and the options that only the `nats` command has. Reports each of these changes in `problems`.
+ *
+ * @param literals texts of the script in which the shell fills in no variable
+ */
+export function withKnownValues(
+  kind: 'stream' | 'consumer',
+  config: Fields,
+  problems: string[],
+  literals: readonly string[],
+  onWildcard: (subject: string, written: string) => void,
+): Fields {
+  const known = (subject: string): string => {
+    const open = /^\$(?:JS|KV|O|SYS)\./.test(subject) ? null : unset(subject);
+    if (open === null) return subject;
+    problems.push(`the value of ${open}, which Jetlab cannot work out`);
+    const widened = subject.replaceAll(/(?:[^.$%{]|\{\{.*?\}\}|\$\{[^}]*\}|[$%{])+/g, (token) =>
+      unset(token) === null ? token : '*',
+    );
+    onWildcard(widened, subject);
+    return widened;
+  };
+  const { subjects, filter_subject: filter, filter_subjects: filters, ...others } = config;
+  for (const [field, value] of Object.entries(others)) {
+    const isLiteral = field === 'description' && literals.some((text) => text.includes(String(value)));
+    const open = isLiteral ? null : unsetIn(value);
+    const isOfTool = fieldNamed(kind, field) === null || (field === 'backoff' && !Array.isArray(value));
+    if (open === null && !isOfTool) continue;
+    problems.push(open === null ? `${field} ${String(value)}` : `${field}, because the script does not set ${open}`);
+    delete others[field];
+  }
+  return {
+    ...others,
+    ...(subjects === undefined ? {} : { subjects: (subjects as string[]).map(known) }),
+    ...(filter === undefined ? {} : { filter_subject: known(filter as string) }),
+    ...(filters === undefined ? {} : { filter_subjects: (filters as string[]).map(known) }),
+  };
+}

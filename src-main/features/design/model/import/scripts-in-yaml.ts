@@ -1,0 +1,53 @@
+import { fields } from './imported-design.ts';
+import { natsCommandIn } from './nats-command.ts';
+import { assumed, type Remark } from './remark.ts';
+import { commandsIn, type Command } from './shell-commands.ts';
+import type { ImportSource } from './source.ts';
+
+/** Matches a text that may have commands that Jetlab imports. */
+export const TOOLS = /\b(?:nats|kafka-topics(?:\.sh)?|rpk|PartitionCount)\b/;
+
+/**
+ * Finds the commands in the strings of a YAML or JSON file, such as those of a service, a job, or a ConfigMap with a
+ * script. Adds to `remarks` what it had to assume.
+ */
+export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
+  const lines = source.text.split('\n');
+  const commands: Command[] = [];
+  // Docker Compose hands `$$` to the shell as `$`.
+  const isCompose = source.documents.some((document) => 'services' in fields(document));
+  const asRun = (script: string): string => (isCompose ? script.replaceAll('$$', '$') : script);
+  const walk = (value: unknown): void => {
+    if (value === null || typeof value !== 'object') return;
+    const words = Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : [];
+    const isCommand = natsCommandIn(words) !== null;
+    if (isCommand) commands.push({ words, line: source.lineOf(value, 0) ?? 1 });
+    else
+      for (const [key, inner] of Object.entries(value)) {
+        if (typeof inner !== 'string') walk(inner);
+        else if (key !== 'image' && TOOLS.test(inner)) {
+          const at = source.lineOf(value, Array.isArray(value) ? Number(key) : key) ?? 1;
+          const isBlock = /[|>][-+\d]*\s*$/.test(lines[at - 1] ?? '');
+          if (isCompose) remarks.push(...replacedByCompose(inner, at));
+          const before = at - (isBlock ? 0 : 1);
+          for (const { line, outerLine = line, ...command } of commandsIn(asRun(inner)))
+            commands.push({ ...command, line: before + line, outerLine: before + outerLine });
+        }
+      }
+  };
+  for (const document of source.documents) walk(document);
+  return commands;
+}
+
+/**
+ * Reports the variables that a script in a Compose file sets, and then uses with a single `$`. Compose replaces those
+ * before the shell runs, so they probably do not have the script's values.
+ */
+function replacedByCompose(script: string, line: number): Remark[] {
+  const used = new Set(Array.from(script.replaceAll('$$', '').matchAll(/\$\{?([A-Za-z_]\w*)/g), ([, name]) => name));
+  return [...used]
+    .filter((name) => new RegExp(String.raw`(?:^|[\s;"'])(?:${name}=|for\s+${name}\s)`).test(script))
+    .map((name) =>
+      assumed(`Jetlab takes the script's value for $${name}, but Compose fills it in first. Write $$${name}.`, line),
+    );
+}
