@@ -3,14 +3,11 @@ import { apiSubjects } from '#domain/api-subjects.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 
 /**
- * The timeout of the first attempt. It is short because a response takes a few milliseconds, and a server that ignored
- * one request answers a later one.
+ * The time between two requests. A server never answers a request that it has ignored, so the next request does not
+ * wait for the previous one to time out.
  */
-const FIRST_TRY_MS = 100;
-/** Each attempt gets more time than the one before, because the machine may be slow. */
-const TIMEOUT_GROWS = 1.4;
-const LONGEST_TRY_MS = 2_000;
-const PAUSE_MS = 25;
+const ASK_EVERY_MS = 100;
+const REQUEST_TIMEOUT_MS = 2_000;
 /**
  * The timeout for all attempts together. It is longer than any delay that was measured. A limit is needed, because the
  * API may never respond if a node exits in the meantime.
@@ -25,19 +22,18 @@ const TIMEOUT_MS = 20_000;
  */
 export async function untilApiAnswers(account: AccountSession, over: AbortSignal): Promise<boolean> {
   const deadline = performance.now() + TIMEOUT_MS;
-  for (let withinMs = FIRST_TRY_MS; !over.aborted && performance.now() < deadline; withinMs *= TIMEOUT_GROWS) {
-    if (await isAnswered(account, Math.min(withinMs, LONGEST_TRY_MS))) return true;
-    await delay(PAUSE_MS);
+  const firstAnswer = Promise.withResolvers<true>();
+  while (!over.aborted && performance.now() < deadline) {
+    askAccountInfo(account).then(
+      () => firstAnswer.resolve(true),
+      () => undefined,
+    );
+    if (await Promise.race([firstAnswer.promise, delay(ASK_EVERY_MS, false)])) return true;
   }
   return false;
 }
 
-async function isAnswered(account: AccountSession, withinMs: number): Promise<boolean> {
-  try {
-    const manager = await account.manager(apiSubjects.accountInfo, withinMs);
-    await manager.getAccountInfo();
-    return true;
-  } catch {
-    return false;
-  }
+async function askAccountInfo(account: AccountSession): Promise<void> {
+  const manager = await account.manager(apiSubjects.accountInfo, REQUEST_TIMEOUT_MS);
+  await manager.getAccountInfo();
 }
