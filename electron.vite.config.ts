@@ -5,6 +5,7 @@ import { defineConfig } from 'electron-vite';
 import type { Plugin, Rolldown } from 'vite';
 import { inlineContractNames } from './scripts/inline-contract-names.ts';
 import { recordBuild, withImports } from './scripts/launch/build-record.ts';
+import { bundleHosts } from './scripts/launch/bundle-hosts.ts';
 
 /**
  * Keeps asset paths absolute. electron-vite makes them relative, for pages that are opened as files, but then a reload
@@ -93,7 +94,7 @@ export default defineConfig({
   main: {
     // The URL where a released build looks for updates; see src-main/features/settings/service/release-notice.ts.
     define: { 'process.env.JETLAB_RELEASES': JSON.stringify(process.env['JETLAB_RELEASES'] ?? '') },
-    plugins: [clusterTypes, builtSqlite, lazyBuiltins, record.begin],
+    plugins: [clusterTypes, builtSqlite, lazyBuiltins, record.begin, bundleHosts],
     // Uses fflate's browser build. Its Node build declares `require`, which collides with electron-vite's declaration.
     resolve: { alias: { fflate: 'fflate/browser' } },
     build: {
