@@ -12,8 +12,9 @@ export interface BareCluster extends AsyncDisposable {
 }
 
 /**
- * Starts a server for each node of the block, in a fresh folder. They use only the block's ports, because a lab may run
- * on the next block. They have the lab's limits and ping settings, so only the lab's links make a difference.
+ * Starts plain nats-server processes for comparison with the lab, one for each node of the port block, in a fresh
+ * folder. They use only the block's ports, because a lab may run on the next block. Their limits and ping settings
+ * equal the lab's, so that a comparison measures only the cost of the lab's proxies.
  */
 export async function startBareCluster(program: string, block: PortBlock): Promise<BareCluster> {
   const dir = await mkdtemp(join(tmpdir(), 'jetlab-bare-'));

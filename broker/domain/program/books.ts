@@ -46,7 +46,7 @@ export interface Output {
   max: number;
   /** Whether every input is expected to have a result in this stream. */
   isDue: boolean;
-  /** The share of the inputs that no fault has hit which have a result in this stream. */
+  /** The fraction of inputs that have a result in this stream. Inputs that a fault has hit are not counted. */
   share: number;
   /**
    * The usual number of results per input, by subject pattern (see `shapeOf`). A pattern is included only if that
@@ -54,7 +54,10 @@ export interface Output {
    * because one result can take several such writes.
    */
   perSubject: ReadonlyMap<string, number>;
-  /** For a bucket, the most writes of one input that no fault has hit, by the pattern of their key. */
+  /**
+   * For a bucket: by key pattern, the highest number of writes for one input. Inputs that a fault has hit are not
+   * counted.
+   */
   maxPerKey: ReadonlyMap<string, number>;
 }
 

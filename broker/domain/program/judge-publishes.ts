@@ -209,7 +209,8 @@ function judgeUnsettled(
   if (!neverArrived && !e.isWhole) {
     return tally.cannotTell(`whether ${message.stream} stored it: Jetlab could not read all messages of that time`);
   }
-  // Without an ack to wait for, a later kill has no part in the loss.
+  // Blame a kill only if the publish asked for an ack. A publish without a reply subject is lost with or without the
+  // kill.
   if (work && ((wasKilled && last.reply !== null) || work.entry.last !== work.match.delivery))
     return addLost(work.entry, `on ${last.subject}`, wasKilled && work.entry.last === work.match.delivery, tally);
   if (mustSurviveKill) {

@@ -119,7 +119,7 @@ export function wasFine(sent: Sent): boolean {
   return sent.reply === null || (isSettled(sent) && (sent.answeredAt ?? 0) - sent.at < TIMELY_MS);
 }
 
-/** Whether an equal publish that follows this one can be its retry. */
+/** Whether the program may have seen this publish fail. If so, a later publish of the same message can be a retry. */
 export function mayNeedRetry(sent: Sent): boolean {
   return !wasFine(sent) || sent.isAnswerUncertain === true;
 }

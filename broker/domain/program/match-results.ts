@@ -24,7 +24,10 @@ const MAX_COMPARISONS = 500_000;
 const MAX_INPUTS_FOR_SHORT_WORDS = 32;
 /** How long after an input was acked a publish can still be matched to it, if it has no result yet. */
 const RESULT_AFTER_ACK_MS = 30_000;
-/** How many results must certainly have come before their input's ack, until that counts as the worker's order. */
+/**
+ * The number of results that must be seen before their input's ack, to conclude that the worker publishes first and
+ * acks afterwards.
+ */
 const MIN_ORDER_SAMPLES = 5;
 
 /** Says that a publish is a result of an input. */

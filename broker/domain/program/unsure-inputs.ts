@@ -9,12 +9,15 @@ import type { ResultMatch } from './match-results.ts';
  * interrupted in the same way shows that the worker goes on.
  */
 
-/** The smallest share of inputs with a result in a stream for which Jetlab asks whether a fault loses that result. */
+/** Jetlab checks a stream for lost results only if at least this fraction of the inputs has a result in it. */
 const MIN_SHARE = 1 / 8;
 
 /** How the work on one input was interrupted, and what became of it. */
 interface Interruption {
-  /** Equal for inputs whose interruption leads the worker through the same code. */
+  /**
+   * A key for comparing interruptions. Two inputs with the same key were interrupted at the same point of the worker's
+   * code.
+   */
   kind: string;
   /** Whether the worker went on to publish results afterwards. */
   wentOn: boolean;
@@ -50,7 +53,10 @@ function interruptedAt({ input, matches, last }: Entry): number {
   return Math.min(last.at, ...hit.map(({ at }) => at));
 }
 
-/** The interruption of an input before it had a result in a stream in which only some inputs get one. */
+/**
+ * Describes how an input was interrupted before it had a result in `output`, a stream in which only some inputs get
+ * one. Returns `null` if it was not interrupted then.
+ */
 function beforeResults({ matches, arrived, last }: Entry, output: Output, all: readonly Output[]): Interruption | null {
   if (output.isDue || output.share < MIN_SHARE) return null;
   const own = matches.filter(({ message }) => message.stream === output.stream);
@@ -62,14 +68,18 @@ function beforeResults({ matches, arrived, last }: Entry, output: Output, all: r
   const resumedAt = Math.max(last.at, failed[0]?.attempt.at ?? 0);
   const wentOn = own.some(({ attempt }) => attempt.at >= resumedAt);
   if (own.length > 0 && !wentOn) return null;
-  // What the worker has stored so far, such as a claim in a bucket, decides what it does next.
+  // Record which results were stored before the interruption. The worker's next step can depend on them, as when it
+  // finds its own claim key in a bucket.
   const stored = others
     .filter(({ attempt, message }) => attempt.at <= resumedAt && message.copies.has(attempt))
     .map(({ attempt, message }) => `${message.stream} ${wasFine(attempt) ? 'acked' : 'unacked'}`);
   return { kind: [arrived.length > 1, ...new Set(stored)].join(), wentOn };
 }
 
-/** The redelivery of an input that had some of its results, in a stream in which their number varies. */
+/**
+ * Describes how an input was interrupted between two of its results, in a stream where the number of results per input
+ * varies. Returns `null` if it was not interrupted then.
+ */
 function betweenResults({ matches, last }: Entry, { stream, min, max }: Output): Interruption | null {
   if (max <= Math.max(1, min)) return null;
   const own = matches.filter(

@@ -101,7 +101,10 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-/** Identifies what the user agrees to, so that a confirmation ends when a file asks for another change. */
+/**
+ * Returns a key for a change that the user has confirmed. If the project's files then ask for a different change, the
+ * key differs, and the user must confirm again.
+ */
 function confirmationOf({ name, does, fields }: ProjectChange): string {
   return JSON.stringify([name, does, fields]);
 }

@@ -52,7 +52,7 @@ export function momentAfter(
   event: Pick<TimelineEvent, 'at' | 'facts'>,
   events: readonly TimelineEvent[] = useTimeline.getState().log.events,
 ): number {
-  // A fault takes effect by the time of its proof, which can be late on a busy machine.
+  // Use the time of the fault's proof, because on a busy machine a fault can take effect well after it was injected.
   const provedAt = event.at + Number(event.facts['provedAfterMs'] ?? 0);
   const next = events.find(
     (candidate) => candidate.at > event.at && candidate.lane === 'actions' && candidate.actor !== null,

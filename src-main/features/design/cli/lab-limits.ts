@@ -22,7 +22,7 @@ const Bucket = z.looseObject({
   replicas: z.number().optional(),
   maxBytes: z.union([z.string(), z.number()]).optional(),
 });
-/** The fields of jetlab.yaml that bear on the limits. */
+/** The fields of jetlab.yaml that set the account's limits, or that add streams which count against those limits. */
 const Project = z.looseObject({
   lab: z
     .looseObject({ limits: LimitsInFile.optional(), nodes: z.number().optional(), mqtt: z.boolean().optional() })
@@ -58,7 +58,7 @@ function limitsOfProject(file: string): LintLimits | null {
   return { ...declared, otherStreams: streamsOf(read.file) };
 }
 
-/** The streams that a project has besides those of its design. */
+/** Returns the streams of a project that its design does not list: those of buckets, object stores and MQTT. */
 function streamsOf({ lab: { nodes = 3, mqtt }, buckets, objectStores }: Project): LimitedStream[] {
   const toStream = (prefix: string, { bucket, storage, replicas, maxBytes = 0 }: z.infer<typeof Bucket>) => ({
     name: prefix + bucket,

@@ -48,7 +48,10 @@ export async function withConsumerLosses(steps: readonly ApplyStep[], account: A
   );
 }
 
-/** Adds a question to a step that deletes a consumer with a position, or lets the server delete it sooner. */
+/**
+ * Makes a step ask for confirmation if it would lose a consumer's position in its stream. That is so if the step
+ * deletes the consumer, or gives it a new or shorter `inactive_threshold`.
+ */
 async function withPositionLoss(step: ApplyStep, account: AccountSession): Promise<ApplyStep> {
   const [of, expiry] = [interestChangeOf(step), soonerExpiry(step)];
   if (of === null || (step.does !== 'delete' && expiry === null)) return step;

@@ -129,8 +129,9 @@ export async function keepBefore(
 }
 
 /**
- * The subjects that a stream had before the steps `done`; `undefined` if none of them has updated it. A stream that
- * gives subjects to another one is updated in two steps, and its snapshot must not have the subjects between the two.
+ * Returns the subjects that a stream had before the steps `done`; `undefined` if none of them has updated it. A stream
+ * that hands subjects over to another stream is updated twice. Its snapshot must have the original subjects, not those
+ * after the first update.
  */
 function subjectsBefore(done: readonly ApplyStep[], stream: string): string[] | undefined {
   const undo = done.find(({ kind, name }) => kind === 'stream' && name === stream)?.undo;

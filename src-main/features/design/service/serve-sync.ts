@@ -162,7 +162,7 @@ function resultOf({ steps }: ApplyReport, record: AppliedRecord | undefined): Sy
   const left = steps.filter(({ state }) => state === 'undo-failed');
   const restores = steps.flatMap(({ name, does, loses }) => {
     const snapshot = record?.messages[name] ? record.snapshots[name] : undefined;
-    // A stream can have two updates, of which only one deletes messages.
+    // An apply can update a stream twice. Mention the snapshot only for the update that deleted messages.
     return does === 'update' && loses.length > 0 && snapshot !== undefined
       ? [`${name}: ${loses.join('; ')}. ${formatRestore(name, snapshot)}`]
       : [];

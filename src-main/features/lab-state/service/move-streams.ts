@@ -21,7 +21,10 @@ import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { keepSourcePositions } from './keep-source-positions.ts';
 import type { WorkTracker } from './work-tracker.ts';
 
-/** The meta leader learns only from the next statistics of a server that a deleted stream has freed its room there. */
+/**
+ * How long to retry a restore that fails for lack of storage. After a stream is deleted, the meta leader counts its
+ * storage as free only when the server next reports its statistics.
+ */
 const FREED_WITHIN_MS = 30_000;
 const lacksRoom = (error: unknown): boolean =>
   isJetlabError(error) && [10005, 10028].includes(Number(Reflect.get(error.details, 'serverCode')));
@@ -145,8 +148,8 @@ export class StreamMove {
   }
 
   /**
-   * Restores the memory streams in the former lab, whose restart has emptied them. Returns whether all of them had a
-   * backup.
+   * After a failed resize, restores the memory streams in the original lab, whose restart has emptied them. Returns
+   * whether all of them had a backup.
    */
   async refill({ account, edges }: Accounts): Promise<boolean> {
     const inMemory = this.#packed.filter(({ config }) => config.storage === 'memory');
@@ -154,7 +157,8 @@ export class StreamMove {
       const at = edge === null ? account : edges.get(edge);
       return at === undefined || folder === null ? [] : { at, name, folder };
     });
-    // A cluster has created the streams again without messages, and a single server has forgotten them.
+    // Delete the streams before restoring them: after a restart, a cluster has them without messages. A single server
+    // no longer has them, so ignore "not found".
     for (const { at, name } of backups) {
       await at.api.deleteStream(name, { request: `the removal of ${name}`, stream: name }).catch((error: unknown) => {
         if (!isJetlabError(error, 'stream-not-found')) throw error;

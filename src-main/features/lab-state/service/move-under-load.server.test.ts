@@ -69,7 +69,7 @@ test('a resize is refused while an upload is paused', async () => {
 
 test('a resize that fails gives the streams in memory their messages back', async () => {
   await using lab = await TestCore.ready({ elections: 'quick' });
-  // Each fits on a node of its own, and both together do not fit on one.
+  // One node has enough memory to reserve the max_bytes of one of these streams, but not of both.
   for (const name of ['A', 'B']) {
     await lab.call('stream.create', { name, subjects: [name], storage: 'memory', max_bytes: 200e6 });
     await publish(lab.host, name, 'kept');

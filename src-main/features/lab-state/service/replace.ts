@@ -39,7 +39,10 @@ interface Replacement {
   isEmpty: boolean;
   /** Creates the content of the new lab once it has started. If that fails, the former lab is restored. */
   fill(): Promise<void>;
-  /** Gives the former lab its streams in memory back after a failure. Resolves with whether all are whole. */
+  /**
+   * After a rollback, restores the messages of the original lab's memory streams. Resolves with whether all were
+   * restored.
+   */
   refill?(): Promise<boolean>;
   /** Called as soon as the replacement can no longer be rolled back. */
   onReplaced(): void;

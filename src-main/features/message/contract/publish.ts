@@ -30,7 +30,9 @@ export const publish = {
      */
     input: PublishDraft.extend({
       isKept: z.boolean().default(true),
-      /** How long a request waits for a further answer, if the usual moment is too short. */
+      /**
+       * How long to wait for further replies after each reply. Set it if the short default would miss slow responders.
+       */
       moreRepliesMs: z.number().min(0).optional(),
     }),
     output: PublishResult,

@@ -24,7 +24,7 @@ export const StreamSummary = z.object({
   stale: z.boolean(),
   /** `true` if no server has reported the figures yet. They are then placeholder zeros. */
   untold: z.boolean().optional(),
-  /** The server tags that its placement demands; missing if it demands none. */
+  /** The tags in the stream's `placement`; missing if it has none. */
   tags: z.array(z.string()).optional(),
   created: z.string(),
 });

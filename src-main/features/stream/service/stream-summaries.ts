@@ -33,7 +33,8 @@ export function streamSummaries(
     const replication = { leader: group.leader, replicas, stale: reported?.isLive !== true };
     if (reported !== null) {
       const summary = summaryOf(reported.detail, replication);
-      // A monitor port counts only the consumers on its own node, which lacks those with fewer replicas than the stream.
+      // The stream's figures come from one node's monitor port, which counts only the consumers on that node. Use the
+      // full list of consumers too, because one with fewer replicas than the stream may be elsewhere.
       return { ...summary, consumers: Math.max(summary.consumers, consumers.get(group.stream)?.length ?? 0) };
     }
     const last = known.get(group.stream);

@@ -133,7 +133,7 @@ const LISTS = {
   },
 } satisfies Record<string, (lab: Lab, of: string | undefined) => Promise<Listed>>;
 
-/** The lists that are true even if the lab has no servers. */
+/** The kinds of lists that do not come from the servers, and so can be returned while the lab is stopped. */
 const WITHOUT_SERVERS = new Set(['programs', 'experiments']);
 
 export const list = tool({

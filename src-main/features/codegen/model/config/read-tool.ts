@@ -30,7 +30,7 @@ interface ToolField {
 }
 export type ToolFields = Readonly<Record<string, ToolField>>;
 
-/** How a problem names the field types whose own name does not read as a noun after "a". */
+/** The words for field types in error messages, as in "must be an integer". Other types read as "a TYPE". */
 const TYPE_NAMES: Readonly<Record<string, string>> = {
   integer: 'an integer',
   seconds: 'a whole number of seconds',

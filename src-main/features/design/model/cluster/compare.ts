@@ -48,8 +48,8 @@ export function compareWithLive(design: Design, live: LiveAssets): Difference[] 
 }
 
 /**
- * Whether a stream belongs to a bucket or to the servers' MQTT listener. It is no difference if a design lacks such a
- * stream, so an apply never deletes it. Without its streams, the MQTT listener refuses every client until a restart.
+ * Whether a stream belongs to a bucket or to the servers' MQTT listener. A design need not list such a stream, and an
+ * apply never deletes it. Without its streams, the MQTT listener would refuse every client until a restart.
  */
 function hasOtherOwner(stream: string): boolean {
   return isBucketStream(stream) || isMqttStream(stream);

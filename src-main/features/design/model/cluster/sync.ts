@@ -82,8 +82,8 @@ export function withDefaults(design: Design, earlier: Declared, live: LiveAssets
 }
 
 /**
- * New values for the fields that the server derives only when it creates a consumer: `ack_wait` from `backoff`, and two
- * fields from the `consumer_limits` of the stream. A value that a program has set stays.
+ * Recomputes the fields that the server derives when it creates a consumer, but not when it updates one: `ack_wait`
+ * from `backoff`, and two fields from the stream's `consumer_limits`. A value that a program has set itself is kept.
  */
 function derivedFields(
   planned: PlannedConsumer,

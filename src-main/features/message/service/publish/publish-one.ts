@@ -18,7 +18,7 @@ export interface PublishTo {
    * subscribe.
    */
   waitsForMoreReplies?: boolean;
-  /** How long it then waits after each reply; a moment by default. */
+  /** How long to wait for further replies after each reply. The default is short. */
   moreRepliesMs?: number | undefined;
   /**
    * Whether the lab has edge sites. A stream there may store the message too, and each such stream sends its own ack.

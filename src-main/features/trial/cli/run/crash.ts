@@ -15,9 +15,14 @@ import { settle } from './verdicts.ts';
 const CALL_ENDS_MS = 1_000;
 /** How long to wait for a result that follows the ack, before the worker gets another input. */
 const LATE_RESULT_MS = 3_000;
-/** A worker that acks sooner than this after a delivery may do its work afterwards. */
+/**
+ * If a worker acks sooner than this after a delivery, Jetlab suspects that it acks first and does the work afterwards.
+ */
 const QUICK_ACK_MS = 50;
-/** How many inputs such a worker gets at once, so that it is still at work when the kill comes 0.3 s after an ack. */
+/**
+ * How many inputs to send at once to a worker that acks quickly. The kill comes 0.3 s after an ack, and the worker must
+ * still be busy then.
+ */
 const BURST = 10;
 
 /** What `crash` needs from the running situation. */

@@ -45,7 +45,10 @@ export interface FeedPlan {
  */
 export class Feed implements Disposable {
   subjects: readonly string[];
-  /** The subjects that got messages at first, until the programs turned out to publish there themselves. */
+  /**
+   * The subjects on which Jetlab has stopped sending test messages, because the programs publish there themselves, as
+   * in a pipeline.
+   */
   readonly laterStages: string[] = [];
   isPaused = false;
   /** Why the latest message was refused. Set only as long as no message has been accepted. */
@@ -79,7 +82,10 @@ export class Feed implements Disposable {
     let [credit, counted, sentAt] = [1, this.#done(), 0];
     /** How long the program took for its first message. */
     let workMs: number | null = null;
-    /** The most messages that the program has finished at once. A slow worker that batches still needs that many. */
+    /**
+     * The largest number of messages that the program has finished at once. A worker that batches must get that many
+     * before it finishes any.
+     */
     let batch = 1;
     this.#timer = setInterval(() => {
       this.#follow();

@@ -164,7 +164,8 @@ export class Play {
     const isOneAtATime = isAlone && !underTest.isJob && (await this.#quiet());
     const period: Period = { from: this.period?.from ?? Date.now(), to: Infinity };
     this.#isOneAtATime = isOneAtATime;
-    // Let such a worker finish its open batch first. The fault would otherwise hit an input of the previous situation.
+    // A worker that batches cannot take inputs one at a time, so let it finish its open batch first. The fault would
+    // otherwise hit an input of the previous situation.
     if (this.#situation.isOneAtATime === true && !isAlone)
       await settle(
         { from: Math.max(context.startedAt, period.from - RESUME_TIMEOUT_MS / 3), to: period.from },

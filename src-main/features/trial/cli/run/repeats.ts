@@ -3,23 +3,35 @@ import type { Situation, SituationAim, SituationId } from '#domain/program/situa
 import { isTrip } from '#domain/program/trip.ts';
 import type { ProgramVerdict } from '#domain/program/verdict.ts';
 
-/* If a worker's inputs do not all get the same results, a fault can hit one that shows nothing. It is then repeated. */
+/*
+ * Some workers publish a result for only some of their inputs. A fault that hits another input reveals nothing about
+ * the worker, so Jetlab repeats the fault.
+ */
 
-/** How often a trip is set at most, while looking for an input whose results show what the worker does. */
+/** The maximum number of times that a trip is set, until it hits an input that has a result. */
 const MAX_TRIPS = 8;
 /** Like `MAX_TRIPS`, for the kills of `crash`, which take longer. */
 const MAX_CRASHES = 3;
-/** How many deliveries in a row are lost when that trip is repeated, so that it cannot keep missing every third one. */
+/**
+ * How many consecutive deliveries a repeated `program.lose-delivery` drops. A single one could always miss the inputs
+ * that have a result, if only every third input has one.
+ */
 const LOST_IN_A_ROW = 4;
 
-/** How often a situation's faults may be set. A fault of the lab takes too long to be repeated. */
+/**
+ * Returns the maximum number of times that a situation's faults are injected. Faults of nodes and links are injected
+ * once, because they take long.
+ */
 export function maxHits({ process, faults }: Situation, aims: readonly SituationAim[]): number {
   if (process !== undefined) return process === 'killed' ? MAX_CRASHES : 1;
   const recipes = aims.flatMap((aim) => faults(aim));
   return recipes.length > 0 && recipes.every(isTrip) ? MAX_TRIPS : 1;
 }
 
-/** Whether the inputs that were hit so far got no result afterwards, and may have needed none. */
+/**
+ * Whether the situation is inconclusive so far: the inputs that its fault hit have no result, but the worker may
+ * publish none for them anyway.
+ */
 export function hasShownNothing(id: SituationId, verdict: ProgramVerdict | null): boolean {
   if (verdict === null || verdict.lost > 0) return false;
   return verdict.work.some(
@@ -28,7 +40,7 @@ export function hasShownNothing(id: SituationId, verdict: ProgramVerdict | null)
   );
 }
 
-/** The form of a fault for its repetition. */
+/** Returns the recipe to use when a fault is repeated. A lost delivery becomes `LOST_IN_A_ROW` lost deliveries. */
 export function repeated(recipe: FaultRecipe): FaultRecipe {
   return recipe.kind === 'program.lose-delivery' ? { ...recipe, count: LOST_IN_A_ROW } : recipe;
 }

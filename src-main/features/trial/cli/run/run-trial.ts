@@ -97,7 +97,8 @@ async function playAll(context: TrialContext, plan: TrialPlan, progress: Progres
   }
 
   progress.doing('Holding the books against the streams');
-  // A worker that combines inputs needs further ones to finish its last batch. The audit does not judge those.
+  // Stop the test messages, unless a worker batches its inputs and needs more of them to finish its last batch. The
+  // final check ignores these extra inputs.
   if (context.feed) context.feed.isPaused = !context.work.some((work) => work.combinesInputs);
   const judged = plays.flatMap(([, play]) => (play.period === null ? [] : { play, period: play.period }));
   const verdicts = await audit(

@@ -221,7 +221,10 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       if (message.seq % 3 === 0) await store(message.string(), `filter-${message.seq}`);
       message.ack();
     }),
-  /** Claims each message in a bucket, and has a result for most. It takes its own unacked claim for finished work. */
+  /**
+   * Claims each message with a key in a bucket, then publishes a result for most messages. Its bug: if the ack of the
+   * claim is lost, it finds its own key on redelivery and skips the message.
+   */
   async claimer() {
     const bucket = await new Kvm(js).create('claims');
     await work(async (message) => {
@@ -293,7 +296,7 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       work(pass('lab.invoices.new', argument !== 'careless'), second),
     ]);
   },
-  /** A pipeline whose second stage ends with an error at a message that the first has not made. */
+  /** A pipeline of two stages. The second stage crashes on any message that does not come from the first. */
   async 'strict-pipeline'() {
     await Promise.all([
       work(async (message) => {
