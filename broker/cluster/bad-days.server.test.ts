@@ -45,6 +45,20 @@ test('fails to start with the FTL message when the store cannot be written', asy
   expect(steps.at(-1)?.replace(/^[\w-]+ /, '')).toBe(`failed n1 stopped while it was starting: ${fatal}`);
 });
 
+test('a start can accept a node that only a damaged stream keeps from being ready', async () => {
+  await using lab = await startTestCluster({ servers: 1, start: false, timings: { bootMs: 0 } });
+  await mkdir(join(lab.dir, 'n1', 'store', 'jetstream', 'LAB', 'streams', 'DAMAGED'), { recursive: true });
+  await expect(lab.cluster.start('app', { acceptsUnhealthy: true })).rejects.toMatchObject({
+    code: 'not-ready-in-time',
+  });
+  await until('the node names the stream', () => JSON.stringify(lab.state('n1')).includes('DAMAGED'));
+
+  await expect(lab.cluster.start('app')).rejects.toMatchObject({ code: 'not-ready-in-time' });
+  expect(await lab.cluster.start('app', { acceptsUnhealthy: true })).toMatchObject({
+    unhealthy: [{ node: 'n1', reason: expect.stringContaining('DAMAGED') }],
+  });
+});
+
 test.skipIf(process.getuid?.() === 0 || process.platform === 'win32')('cannot start in a read-only store', async () => {
   await using lab = await startTestCluster({ servers: 1, start: false, timings: { backOff: QUICK_BACK_OFF } });
   const store = join(lab.dir, 'n1', 'store');

@@ -17,6 +17,17 @@ import { nextPollMs } from './readiness.ts';
  */
 const UNLISTED = { restartAfterMs: 8_000, giveUpMs: 15_000 };
 
+/** Matches what `/healthz` says of a server that works, except for one stream or consumer. */
+const UNHEALTHY_ASSET = /^JetStream (?:stream|consumer) '/;
+
+/** The nodes that a start has given up waiting for. */
+export interface BootResult {
+  /** The nodes that run although the meta leader does not list them. They get no replicas. */
+  unlisted: NodeName[];
+  /** The nodes that are still `joining` because of a stream or consumer, with the reason from `/healthz`. */
+  unhealthy: { node: NodeName; reason: string }[];
+}
+
 interface BootOptions {
   /** All nodes of the lab. */
   nodes: readonly NodeName[];
@@ -31,6 +42,11 @@ interface BootOptions {
   nextChange(): Promise<void>;
   /** Limit for the time from the start until all nodes are ready, in milliseconds. */
   timeoutMs: number;
+  /**
+   * Whether the start succeeds after `timeoutMs` if only streams or consumers keep nodes from being ready. Such nodes
+   * serve clients, and the user needs them running to save the data or to repair the stream.
+   */
+  acceptsUnhealthy: boolean;
   /** When aborted, the boot rejects with the `reason` of the signal. */
   signal: AbortSignal;
   report(step: BootStep): void;
@@ -40,11 +56,10 @@ interface BootOptions {
  * Follows a start of the whole cluster, from processes to JetStream, and reports each step with its evidence.
  * Supervisors start the nodes. Resolves when every node is ready, and the meta leader lists it.
  *
- * @returns the nodes that the meta leader still does not list after `UNLISTED.giveUpMs`
  * @throws JetlabError `node-exited-at-start` if a node has crashed and Jetlab will not restart it, `node-wrong-state`
  * if a node was stopped during the start, `not-ready-in-time` after the timeout
  */
-export async function followBoot(options: BootOptions): Promise<NodeName[]> {
+export async function followBoot(options: BootOptions): Promise<BootResult> {
   const startedAt = Date.now();
   const log = new BootLog(startedAt, options.report);
   const monitors = options.nodes.map((node) => new NodeMonitor({ node, monitorPort: options.ports(node).monitor }));
@@ -54,9 +69,9 @@ export async function followBoot(options: BootOptions): Promise<NodeName[]> {
       options.signal.throwIfAborted();
       await checkProgress(options, log, monitors, startedAt);
       const unlisted = await checkJetStream(options, log, monitors, restarted);
-      if (log.isOver) return unlisted;
+      if (log.isOver) return { unlisted, unhealthy: [] };
       const waitedMs = Date.now() - startedAt;
-      if (waitedMs > options.timeoutMs) throw tooLate(options, waitedMs);
+      if (waitedMs > options.timeoutMs) return endLate(options, log, waitedMs);
       await nextOccasion(options, nextPollMs(waitedMs));
     }
   } catch (error) {
@@ -208,6 +223,22 @@ function exitedAtStart(node: NodeName, state: NodeState): JetlabError {
   if (state.at !== 'crashed') throw new Error(`${node} is ${state.at}, not crashed`);
   const { exitCode, signal, fatal } = state;
   return labError('node-exited-at-start', { node, exitCode, signal, fatal });
+}
+
+/** Ends a start whose time is up. Throws unless the nodes that are not ready are acceptably unhealthy. */
+function endLate(options: BootOptions, log: BootLog, waitedMs: number): BootResult {
+  const late = options.nodes.filter((node) => options.stateOf(node).at !== 'ready');
+  const unhealthy = late.flatMap((node) => {
+    const state = options.stateOf(node);
+    return state.at === 'joining' && UNHEALTHY_ASSET.test(state.waitingFor) ? [{ node, reason: state.waitingFor }] : [];
+  });
+  const [first] = unhealthy;
+  if (!options.acceptsUnhealthy || first === undefined || unhealthy.length < late.length || !log.isDone('routes'))
+    throw tooLate(options, waitedMs);
+  // The nodes can disagree here, because a node that is ready is not asked again after a second election.
+  log.done('meta-leader', `${first.node} knows a leader`, null);
+  log.done('jetstream', `${list(late)} ${late.length === 1 ? 'is' : 'are'} not ready`, first.node);
+  return { unlisted: [], unhealthy };
 }
 
 function tooLate(options: BootOptions, waitedMs: number): JetlabError {

@@ -15,7 +15,7 @@ import type { Actor, NodeName, NodePorts, NodeState } from '#domain/lab/node.ts'
 import { portBlock } from '#domain/lab/port-block.ts';
 import { accountId, ownLogins, SYSTEM_ACCOUNT, type OwnLogins } from '../config/index.ts';
 import type { LinkMode } from '../link/index.ts';
-import { followBoot } from './boot.ts';
+import { followBoot, type BootResult } from './boot.ts';
 import { ClusterConfig } from './cluster-config.ts';
 import { portsIn, type ClusterLayout } from './cluster-layout.ts';
 import { ClusterLinks } from './cluster-links.ts';
@@ -67,11 +67,11 @@ export class Cluster {
    * Opens the links, starts every node that is down and resumes paused ones. Resolves when there is a meta leader and
    * all nodes are ready. If it rejects, the running nodes keep running.
    *
-   * @returns `unlisted`: the nodes that run although the meta leader does not list them. They get no replicas.
+   * @param options.acceptsUnhealthy after the time limit, resolve even if a stream or consumer keeps nodes `joining`
    * @throws JetlabError `port-in-use`, `node-exited-at-start`, `not-ready-in-time`, `broker-host-gone`;
    * `node-wrong-state` while a node is stopping, or if a node is stopped before all are ready
    */
-  async start(by: Actor | null = null): Promise<{ unlisted: NodeName[] }> {
+  async start(by: Actor | null = null, { acceptsUnhealthy = false } = {}): Promise<BootResult> {
     if (this.#boot) throw wrongState('start', 'starting');
     const boot = new AbortController();
     this.#boot = boot;
@@ -84,7 +84,7 @@ export class Cluster {
       boot.signal.throwIfAborted();
       // A failed start is ignored here, because it shows in the node's state.
       for (const supervisor of this.#supervisors.values()) bringUp(supervisor, by).catch(() => undefined);
-      const unlisted = await followBoot({
+      return await followBoot({
         nodes: this.#layout.nodes,
         sites: this.#layout.sites,
         ports: (node) => this.#portsOf(node),
@@ -93,10 +93,10 @@ export class Cluster {
         restart: (node) => this.#node(node).restart('supervisor'),
         nextChange: () => this.#changed.promise,
         timeoutMs: this.#timings.bootMs,
+        acceptsUnhealthy,
         signal: boot.signal,
         report: (step) => this.#bootListeners.emit(step),
       });
-      return { unlisted };
     } finally {
       if (this.#boot === boot) this.#boot = null;
     }

@@ -5,7 +5,11 @@ import { noListener, type ActionListener } from '#platform/rpc/with-timeline.ts'
 
 /** Receives the lab's events for the timeline. Its methods are called at once and in order, and are not awaited. */
 export interface LabListener extends ActionListener {
-  onLab(change: 'started' | 'ready' | 'stopping' | 'stopped' | 'failed', by: Actor | null, words: string): void;
+  onLab(
+    change: 'started' | 'ready' | 'unhealthy' | 'stopping' | 'stopped' | 'failed',
+    by: Actor | null,
+    words: string,
+  ): void;
   onNodeState(node: NodeName, state: NodeState, previous: NodeState, by: Actor | null): void;
   /**
    * Called when the servers report that a Raft group has elected a leader. `before` is the group's state before the

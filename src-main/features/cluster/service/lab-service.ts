@@ -21,7 +21,7 @@ import { LabStatus } from './lab-status.ts';
 import { LabStorage } from './lab-storage.ts';
 import { wrongMetaSizes } from './meta-size.ts';
 import { NodePrograms } from './node-programs.ts';
-import { notifyLeftovers, notifyMetaSize, notifyPorts, notifyUnlisted } from './notice-texts.ts';
+import { notifyLeftovers, notifyMetaSize, notifyPorts, notifyUnhealthy, notifyUnlisted } from './notice-texts.ts';
 import { openRun } from './open-run.ts';
 import { StartElections, keepElectionsQuick } from './quick-start.ts';
 import { reportExposed } from './report-exposed.ts';
@@ -125,7 +125,8 @@ export class LabService {
   }
 
   /**
-   * Starts the nodes that are down, and resolves when all are ready. A call during a start waits for that same start.
+   * Starts the nodes that are down, and resolves when all are ready. If a stream or consumer keeps a node from that, it
+   * resolves after the time limit, with a notice. A call during a start waits for that same start.
    */
   start(by: Actor | null): Promise<void> {
     this.#starting ??= this.#next(() => this.#start(by)).finally(() => (this.#starting = null));
@@ -196,17 +197,18 @@ export class LabService {
   /**
    * Stops the lab and calls `work`, which may change the stored data and can start and stop the lab. An ephemeral lab
    * keeps its data meanwhile. Other requests to start, stop or reset the lab wait until `work` has finished.
+   * With `isStrict`, a start fails unless every node becomes ready.
    */
   async atRest<T>(
     by: Actor,
-    work: (life: { start(): Promise<void>; stop(): Promise<void> }) => Promise<T>,
+    work: (life: { start(options?: { isStrict: boolean }): Promise<void>; stop(): Promise<void> }) => Promise<T>,
   ): Promise<T> {
     this.#requireStartable();
     this.#callOff(by);
     return this.#next(() =>
       this.storage.keepingEphemeral(async () => {
         await this.#stop(by);
-        return await work({ start: () => this.#start(by), stop: () => this.#stop(by) });
+        return await work({ start: (options) => this.#start(by, options?.isStrict), stop: () => this.#stop(by) });
       }),
     );
   }
@@ -218,8 +220,8 @@ export class LabService {
     this.watch.close();
   }
 
-  async #start(by: Actor | null): Promise<void> {
-    if (this.status.intent === 'running' && this.#run !== null) return this.#startNodes(this.#run, by);
+  async #start(by: Actor | null, isStrict = false): Promise<void> {
+    if (this.status.intent === 'running' && this.#run !== null) return this.#startNodes(this.#run, by, isStrict);
     await this.#closeRun();
     const attempt = new AbortController();
     this.#attempt = attempt;
@@ -242,7 +244,7 @@ export class LabService {
       const stores = status.allNodes.map((node) => this.storage.storeDir(node));
       if (status.program) await requireReadable(status.program.version, stores, []);
       for (const step of this.#beforeServers) await step();
-      await this.#startServers(by, attempt.signal);
+      await this.#startServers(by, attempt.signal, isStrict);
       const isAnswered = await untilApiAnswers(this.run.account, attempt.signal);
       attempt.signal.throwIfAborted();
       const misled = await wrongMetaSizes(status.nodes, (node) => this.run.monitorOf(node), attempt.signal);
@@ -283,6 +285,8 @@ export class LabService {
     const quick = this.elections.ready();
     const took = Date.now() - (this.status.startedAt ?? Date.now());
     const { allNodes } = this.status;
+    const unhealthy = this.status.notices.all.find(({ id }) => id === 'unhealthy');
+    if (unhealthy) return this.#listener.onLab('unhealthy', null, unhealthy.text);
     const ready = `${allNodes.join(', ')} ${allNodes.length === 1 ? 'was' : 'were'} ready ${(took / 1_000).toFixed(1)} s after the start.`;
     this.#listener.onLab('ready', null, `${ready}${quick}`);
   }
@@ -323,6 +327,7 @@ export class LabService {
     await (graceMs === undefined ? stopped : Promise.race([stopped, unrefDelay(graceMs)]));
     await this.#closeRun();
     await this.storage.clearEphemeral();
+    notifyUnhealthy(status.notices, []);
     status.intent = 'off';
     status.startedAt = null;
     status.failure = null;
@@ -335,7 +340,7 @@ export class LabService {
    * Starts the servers. If another program takes a port between the check and the start, retries with newly chosen
    * ports.
    */
-  async #startServers(by: Actor | null, signal: AbortSignal): Promise<void> {
+  async #startServers(by: Actor | null, signal: AbortSignal, isStrict: boolean): Promise<void> {
     for (let tries = 1; ; tries++) {
       signal.throwIfAborted();
       const { run, block, moved } = await openRun({
@@ -354,7 +359,7 @@ export class LabService {
       try {
         this.elections.begin(run);
         if (this.#options.elections === 'quick') keepElectionsQuick(run);
-        return await this.#startNodes(run, by);
+        return await this.#startNodes(run, by, isStrict);
       } catch (error) {
         const isFixed = this.#options.workspace.settings.read().portBase !== null;
         if (isFixed || tries === PORT_TRIES || !isJetlabError(error, 'port-in-use')) throw error;
@@ -363,8 +368,9 @@ export class LabService {
     }
   }
 
-  async #startNodes(run: LabRun, by: Actor | null): Promise<void> {
-    const { unlisted } = await run.cluster.start(by);
+  async #startNodes(run: LabRun, by: Actor | null, isStrict: boolean): Promise<void> {
+    const { unlisted, unhealthy } = await run.cluster.start(by, { acceptsUnhealthy: !isStrict });
+    notifyUnhealthy(this.status.notices, unhealthy);
     notifyUnlisted(this.status.notices, unlisted);
     this.status.publish();
   }
@@ -378,6 +384,7 @@ export class LabService {
     run.cluster.onState((node, state, previous, by) => {
       this.watch.stateChanged(node, state, previous, by);
       const allReady = status.allNodes.every((name) => status.state(name).at === 'ready');
+      if (allReady) notifyUnhealthy(status.notices, []);
       // A start that failed or was cancelled may still succeed: mark the lab as running once all nodes are ready.
       if (status.intent === 'failed' && this.#run === run && allReady) this.#running();
     });

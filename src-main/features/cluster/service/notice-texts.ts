@@ -68,6 +68,16 @@ export function notifyMetaSize(notices: Notices, misled: readonly NodeName[], si
   );
 }
 
+/** Tells the user which nodes a stream or consumer kept from becoming ready, and how to go on. */
+export function notifyUnhealthy(notices: Notices, unhealthy: readonly { node: NodeName; reason: string }[]): void {
+  if (unhealthy.length === 0) return notices.dismiss('unhealthy');
+  const reasons = unhealthy.map(({ node, reason }) => `${node} was not ready at the end of the start: ${reason}.`);
+  notices.post(
+    'unhealthy',
+    `${reasons.join(' ')} See \`jetlab why\` for that stream or consumer, and \`jetlab logs\`. A replica that does not catch up may do so after a restart of its node or a step-down of its leader.`,
+  );
+}
+
 /** Tells the user which nodes had not joined the meta group when the start ended. */
 export function notifyUnlisted(notices: Notices, unlisted: readonly NodeName[]): void {
   if (unlisted.length === 0) return notices.dismiss('unlisted');

@@ -70,7 +70,7 @@ export async function replaceStores(context: ReplaceContext, options: Replacemen
       await makeMoves(swap);
       applySettings(context, swap.settings.after);
       work.step('starting');
-      await life.start();
+      await life.start({ isStrict: true });
       await options.fill();
     } catch (error) {
       work.step('returning');

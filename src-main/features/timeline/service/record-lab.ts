@@ -119,9 +119,13 @@ export class LabRecorder implements LabListener {
     };
   }
 
-  onLab(change: 'started' | 'ready' | 'stopping' | 'stopped' | 'failed', by: Actor | null, words: string): void {
-    this.#isRunning = change === 'ready';
-    this.#groups.setRecordsQuorum(change === 'ready');
+  onLab(
+    change: 'started' | 'ready' | 'unhealthy' | 'stopping' | 'stopped' | 'failed',
+    by: Actor | null,
+    words: string,
+  ): void {
+    this.#isRunning = change === 'ready' || change === 'unhealthy';
+    this.#groups.setRecordsQuorum(this.#isRunning);
     switch (change) {
       case 'started':
         this.#groups.forget();
@@ -135,6 +139,15 @@ export class LabRecorder implements LabListener {
         break;
       case 'ready':
         this.#recorder.add({ lane: 'advisories', kind: 'lab.ready', title: 'Lab ready', text: words });
+        break;
+      case 'unhealthy':
+        this.#recorder.add({
+          lane: 'advisories',
+          kind: 'lab.ready',
+          title: 'Lab not ready',
+          text: words,
+          severity: 'late',
+        });
         break;
       case 'stopping':
         this.#recorder.add({

@@ -34,7 +34,7 @@ export class BootProgress {
 }
 
 /**
- * Prints that the lab is ready, with its addresses and the notices of its start.
+ * Prints that the lab is ready, or runs with an unhealthy node, with its addresses and the notices of its start.
  *
  * @param isRepeated whether the lab was already running. The notices about moved ports, interrupted operations and
  * ended processes are then left out
@@ -49,11 +49,29 @@ export function printReady(cli: Cli, lab: LabSnapshot, host: { pid: number }, is
   const notices = lab.notices
     .filter(({ id }) => id !== 'ports-moved' && !(isRepeated && /^(?:interrupted-|leftovers-ended)/.test(id)))
     .map(({ text }) => text);
-  cli.out.item({ ready: { urls, nodes, workspace: cli.workspaceDir, pid: host.pid, notices } }, (style) => {
-    const moved = isRepeated ? '' : formatMoved(lab.ports);
-    const ready = ['', style.strong('The lab is ready.'), ...urls, ...otherSites(lab), ...(moved ? [moved] : [])];
-    return [...ready, ...notices.flatMap((text) => ['', style.late(text)])];
-  });
+  cli.out.item(
+    {
+      ready: {
+        ...(isUnhealthy(lab) && { phase: lab.phase }),
+        urls,
+        nodes,
+        workspace: cli.workspaceDir,
+        pid: host.pid,
+        notices,
+      },
+    },
+    (style) => {
+      const moved = isRepeated ? '' : formatMoved(lab.ports);
+      const title = isUnhealthy(lab) ? 'The lab runs, but it is not ready.' : 'The lab is ready.';
+      const ready = ['', style.strong(title), ...urls, ...otherSites(lab), ...(moved ? [moved] : [])];
+      return [...ready, ...notices.flatMap((text) => ['', style.late(text)])];
+    },
+  );
+}
+
+/** Whether the start has ended although a stream or consumer keeps a node from being ready. */
+function isUnhealthy({ phase, notices }: LabSnapshot): boolean {
+  return phase === 'degraded' && notices.some(({ id }) => id === 'unhealthy');
 }
 
 /**
@@ -69,7 +87,7 @@ export async function watchBoot(cli: Cli, lab: Lab, { printsSteps = true } = {})
     null,
     (value) => {
       progress?.take(value);
-      return value.phase === 'ready' || value.phase === 'failed';
+      return value.phase === 'ready' || value.phase === 'failed' || isUnhealthy(value);
     },
     { what: 'Starting the lab', withinMs: READY_MS, lastSeen: (value) => `the lab is ${value.phase}` },
   );
