@@ -341,6 +341,7 @@ export class FaultInjector {
     const healed = await seeHealed({
       check: () => placed.healed?.() ?? FAULTS[recipe.kind].healed?.(this.#context, target, recipe) ?? NOT_KNOWN,
       withinMs: placed.healedWithinMs,
+      hasEndedByItself: injection.endedBy === 'lab',
       areOthersSet: () => this.#active.size > 0 || this.#starting.size > 0,
       isOver: () => this.#isClosed || !this.#healing.has(active),
     });

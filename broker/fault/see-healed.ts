@@ -18,17 +18,20 @@ export async function seeHealed(options: {
   areOthersSet(): boolean;
   isOver(): boolean;
   withinMs?: number | undefined;
+  /** Set if the fault has ended by itself. The recovery may then have been complete before, so its time is unknown. */
+  hasEndedByItself?: boolean;
 }): Promise<FaultProof | null> {
   const begun = performance.now();
   const timeoutMs = options.withinMs ?? TIMEOUT_MS;
   let deadline = begun + timeoutMs;
-  for (;;) {
+  for (let isFirst = true; ; isFirst = false) {
     const { state, evidence } = await pollOnce(options.check);
     const now = performance.now();
     if (options.isOver()) return null;
     if (options.areOthersSet()) deadline = now + timeoutMs;
     if (state === 'proved' || now > deadline) {
-      return { state, evidence, at: Date.now(), tookMs: Math.round(now - begun) };
+      const tookMs = isFirst && options.hasEndedByItself ? null : Math.round(now - begun);
+      return { state, evidence, at: Date.now(), tookMs };
     }
     await delay(POLL_MS);
   }
