@@ -31,11 +31,14 @@ export const Resized = z.object({
    * the snapshot of a cluster has only the ack floor.
    */
   rewound: z.array(z.string()).optional(),
+  /** The streams that lost a `node:` tag of their placement, because the lab no longer has that node. */
+  unplaced: z.array(z.string()).optional(),
 });
 export type Resized = z.infer<typeof Resized>;
 
 /** Returns sentences that name the saved state of the earlier lab, and each stream that did not move completely. */
-export function describeResized({ kept, emptied, left, lost = [], recopied = [], rewound = [] }: Resized): string[] {
+export function describeResized(resized: Resized): string[] {
+  const { kept, emptied, left, lost = [], recopied = [], rewound = [], unplaced = [] } = resized;
   return [
     ...kept.map((state) => describeKept('The earlier lab', state)),
     ...emptied.map((stream) => `${stream} is stored in memory, so it moved without its messages.`),
@@ -44,6 +47,7 @@ export function describeResized({ kept, emptied, left, lost = [], recopied = [],
       (consumer) =>
         `${consumer} has unacked messages. It may deliver the ones after them again, even if they were acked.`,
     ),
+    ...unplaced.map((stream) => `The placement of ${stream} no longer names a node, because the lab lacks that node.`),
     ...left.map((stream) => `${stream} belongs to an edge that the lab no longer has. It is in the saved lab.`),
     ...lost.map(
       (stream) =>

@@ -77,6 +77,9 @@ export class StreamMove {
   /** The consumers that may deliver acked messages again, as `STREAM/NAME`. */
   readonly rewound: string[] = [];
 
+  /** The streams that lost a tag of their placement, because no new node has it. */
+  readonly unplaced: string[] = [];
+
   async pack({ account, edges }: Accounts, signal: AbortSignal): Promise<void> {
     const found = await Promise.all(
       [[null, account] as const, ...edges].map(async ([edge, at]) =>
@@ -143,6 +146,8 @@ export class StreamMove {
         await createStream(at, fitted(config), null);
         this.emptied.push(config.name);
       } else await restoreSnapshot(at, folder, { fit: fitted });
+      const tagsOf = ({ placement }: StreamConfig): number => placement?.tags?.length ?? 0;
+      if (tagsOf(fitted(config)) < tagsOf(config)) this.unplaced.push(config.name);
       this.#work.more(1);
     }
   }

@@ -87,7 +87,7 @@ export async function moveStreams(
         },
       });
     });
-    const of = (which: 'emptied' | 'left' | 'lost' | 'recopied' | 'rewound') =>
+    const of = (which: 'emptied' | 'left' | 'lost' | 'recopied' | 'rewound' | 'unplaced') =>
       moves.flatMap(({ move }) => move[which]);
     return {
       ...kept,
@@ -96,6 +96,7 @@ export async function moveStreams(
       lost: of('lost'),
       recopied: of('recopied'),
       rewound: of('rewound'),
+      unplaced: of('unplaced'),
     };
   });
 }
