@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { formatDeletion } from '#domain/member/format.ts';
 import type { ReplicaMove } from '#domain/member/member-change.ts';
-import { nodeOfChange } from '#domain/member/plan.ts';
+import { nodeOfChange } from '#domain/member/plan-input.ts';
 import { advance } from '#domain/member/progress.ts';
 import type { Survey } from '#domain/member/survey.ts';
 import { formatCountOf } from '#domain/text/count.ts';

@@ -5,7 +5,8 @@ import type { NodeName } from '#domain/lab/node.ts';
 import { memberError } from '#domain/member/errors.ts';
 import { formatChange, losesData, lossesOf } from '#domain/member/format.ts';
 import type { MemberChange, MemberOperation, MemberPlan, MemberStep } from '#domain/member/member-change.ts';
-import { nodeOfChange, planChange } from '#domain/member/plan.ts';
+import { nodeOfChange } from '#domain/member/plan-input.ts';
+import { planChange } from '#domain/member/plan.ts';
 import { movesOf, resultOf } from '#domain/member/progress.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import { catchUp } from './catch-up.ts';
@@ -18,8 +19,10 @@ import { readPlanInput, readSurvey } from './read-survey.ts';
 const STEP_DOWN_MS = 5_000;
 /** The server's error code for "server is not a member of the cluster". */
 const NOT_A_MEMBER = 10044;
-/** The server's error codes for "server is not a member of the stream" and "a move is in progress". */
-const OUT_OF_STEP: ReadonlySet<unknown> = new Set([10040, 10124]);
+/** The server's error code for "server is not a member of the stream". */
+const NO_REPLICA = 10040;
+/** The server's error code for "a move is in progress". */
+const MOVING = 10124;
 /**
  * The most times that an evacuation is repeated. Each repetition moves the streams that the previous one
  * did not know of.
@@ -163,8 +166,9 @@ export class MemberChanges {
         plan: { ...run.plan, groups: [...run.plan.groups.filter(isOther), ...groups] },
         moves: [...run.operation.moves.filter(isOther), ...movesOf(groups)],
       });
-      for (const { kind, request } of steps) {
-        if (request && (kind === 'evacuate' || kind === 'move')) await run.askMetaLeader(request);
+      for (const step of steps) {
+        if (step.kind === 'evacuate' || step.kind === 'move')
+          await requestMove(run, step, nodeOfChange(run.plan.change) ?? '');
       }
       evidence = await catchUp(run);
     }
@@ -184,17 +188,21 @@ export class MemberChanges {
 }
 
 /** Asks the meta leader to move replicas off `node`. */
-async function requestMove(run: ChangeRun, { request }: MemberStep, node: NodeName): Promise<string> {
+async function requestMove(run: ChangeRun, { request }: Pick<MemberStep, 'request'>, node: NodeName): Promise<string> {
   try {
     if (request) await run.askMetaLeader(request);
     return 'The meta leader has accepted it.';
   } catch (error) {
     if (!isJetlabError(error)) throw error;
     const code: unknown = Reflect.get(error.details, 'serverCode');
-    if (OUT_OF_STEP.has(code))
+    // An interrupted change has begun this move. The next step waits for it, and fails if it makes no progress.
+    if (code === MOVING && run.plan.change.kind !== 'move') return 'The servers are moving it already.';
+    if (code === MOVING)
+      throw run.failure('the servers are still moving the stream (10124)', 'Wait until that move has ended.');
+    if (code === NO_REPLICA)
       throw run.failure(
-        `the meta leader has the stream on other nodes, or is still moving it (${String(code)})`,
-        'Try again in a minute. Before nats-server 2.15, a move that a crash has interrupted can stay like this until all nodes restart: `jetlab down`, then `jetlab up`.',
+        `${node} reports the stream, but the meta leader has it on other nodes (10040)`,
+        `Try again. If an interrupted move has left a stale copy, \`jetlab restart ${node}\` drops it.`,
       );
     if (!run.plan.isGone || code !== NOT_A_MEMBER) throw error;
     throw run.failure(

@@ -3,7 +3,7 @@ import { successorOf } from '#domain/lab/lab-members.ts';
 import { membersOf, regionNodes } from '#domain/lab/lab-shape.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import type { MemberChange } from '#domain/member/member-change.ts';
-import { nodeOfChange, type PlanInput } from '#domain/member/plan.ts';
+import { nodeOfChange, type PlanInput } from '#domain/member/plan-input.ts';
 import { groupName, surveyOf, type NodeReport, type Survey, type SurveyedGroup } from '#domain/member/survey.ts';
 import { portsIn } from '../cluster/cluster-layout.ts';
 import { peerIdOf } from '../cluster/peer-id.ts';

@@ -48,6 +48,8 @@ export function formatOutcome(group: PlannedGroup): string {
     case 'stays':
       return `stays on ${from}: no node can take it`;
     case 'at-risk':
+      if (from !== null && !members.includes(from) && group.kind === 'consumer' && to === '')
+        return 'may lose its position: a server before 2.15 can move it when its stream loses a member';
       return `may lose acked messages: too few of its other members are running and have caught up`;
     case 'lost':
       return group.kind === 'stream'

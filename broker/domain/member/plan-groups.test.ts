@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { planBalance, planDeparture } from './plan-groups.ts';
+import { planBalance, planDeparture, planFilling } from './plan-groups.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -27,6 +27,7 @@ function surveyOf(streams: readonly string[][], connected: string[]): Survey {
     partlyConnected: [],
     meta,
     room: new Map(),
+    limits: { file: 100, memory: 100 },
     groups: new Map(groups.map((group) => [group.id, group])),
   };
 }
@@ -55,6 +56,14 @@ test('the partial copy of an interrupted move is not given as the size of a loss
   const planned = planDeparture({ ...survey, groups }, { node: 'n1', how: 'remove', recipients: [] });
 
   expect(planned).toMatchObject([{ outcome: 'at-risk', messages: null, bytes: null }]);
+});
+
+test('a new node is promised only the streams whose max_bytes fit into the limit of a node', () => {
+  const survey = surveyOf([['n1'], ['n2']], ['n1', 'n2']);
+  const short = { replicas: 2, reserves: { storage: 'memory', bytes: 60 } } as const;
+  const groups = new Map([...survey.groups].map(([id, group]) => [id, { ...group, ...short }]));
+
+  expect(planFilling({ ...survey, groups }, { node: 'n3', names: ['n3'] })).toMatchObject([{ stream: 'S0' }]);
 });
 
 test('after balancing, no follower has two leaders fewer than the leader of its group', () => {

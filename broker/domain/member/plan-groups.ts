@@ -61,11 +61,23 @@ export function sealedWithNewReplica(survey: Survey, groups: readonly PlannedGro
     .map(({ label }) => label);
 }
 
+/**
+ * Adds the durable consumers that have no replica on the removed `node`, although their stream has one. An older server
+ * spreads such a consumer over all members of the stream, and may then keep a replica that lacks its position.
+ */
+export function withSmallConsumers(survey: Survey, groups: readonly PlannedGroup[], node: NodeName): PlannedGroup[] {
+  const byId = new Map(groups.map((group) => [group.id, group]));
+  return inOrder(survey).flatMap((group) => {
+    const isSmall = group.kind === 'consumer' && group.isDurable && byId.has(streamIdOf(group));
+    return byId.get(group.id) ?? (isSmall ? planned(group, 'at-risk', node, []) : []);
+  });
+}
+
 /** Plans which streams and consumers get a replica on a joining node: those that have fewer members than configured. */
 export function planFilling(survey: Survey, recipient: Recipient): PlannedGroup[] {
-  const streams = inOrder(survey).filter(
-    (group) => group.kind === 'stream' && isShort(group) && fits(group, recipient),
-  );
+  const short = inOrder(survey).filter((group) => group.kind === 'stream' && isShort(group) && fits(group, recipient));
+  const full = nodesWithoutRoom(short, survey, () => [recipient.node]);
+  const streams = short.filter(({ id }) => !full.get(id)?.length);
   return inOrder(survey)
     .filter((group) => isShort(group) && streams.some(({ id }) => id === streamIdOf(group)))
     .map((group) => planned(group, 'fills', null, [recipient.node]));

@@ -76,24 +76,6 @@ export function describeAbsentSpares(groups: readonly PlannedGroup[], absent: re
     );
 }
 
-/**
- * Warns of the durable consumers that have fewer replicas than their stream and none on the removed node. An older
- * server spreads them over all members of the stream, and may then keep a replica that lacks their position.
- */
-export function describeSmallConsumers(survey: Survey, groups: readonly PlannedGroup[]): string[] {
-  const planned = new Set(groups.map(({ id }) => id));
-  const labels = inOrder(survey)
-    .filter(
-      (group) =>
-        group.kind === 'consumer' && group.isDurable && !planned.has(group.id) && planned.has(streamIdOf(group)),
-    )
-    .map(({ label }) => label);
-  if (labels.length === 0) return [];
-  return [
-    `A server before 2.15 can also move ${formatFew(labels)}, and lose the position. Give such a consumer as many replicas as its stream first.`,
-  ];
-}
-
 /** Says that an even number of nodes survives no more failures than one node less. */
 export function describeEvenSize(size: number): string[] {
   if (size % 2 === 1) return [];

@@ -1,56 +1,27 @@
 import { compareVersions } from '#domain/config/config-field.ts';
-import { isJetlabError, type JetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
-import { MAX_NODES, nextName, predecessorOf, successorOf, type LabMembers } from '#domain/lab/lab-members.ts';
-import { membersOf, nodesOf, type LabShape } from '#domain/lab/lab-shape.ts';
-import type { NodeName, NodeState } from '#domain/lab/node.ts';
+import { predecessorOf, successorOf, type LabMembers } from '#domain/lab/lab-members.ts';
+import { nodesOf } from '#domain/lab/lab-shape.ts';
+import type { NodeName } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
-import { hasQuorum, quorumOf } from '#domain/lab/topology.ts';
-import { memberError } from './errors.ts';
-import { formatChange, losesData } from './format.ts';
+import { hasQuorum } from '#domain/lab/topology.ts';
+import { losesData } from './format.ts';
 import type { MemberChange, MemberPlan, PlannedGroup, PlannedStep } from './member-change.ts';
-import {
-  planBalance,
-  planDeparture,
-  planFilling,
-  sealedWithNewReplica,
-  withNamedTargets,
-  type Recipient,
-} from './plan-groups.ts';
+import { PlanChecks } from './plan-checks.ts';
+import { planBalance, planDeparture, planFilling, withNamedTargets, type Recipient } from './plan-groups.ts';
+import { nodeOfChange, type Draft, type PlanInput } from './plan-input.ts';
 import {
   describeAbsentSpares,
   describeAbsentTargets,
   describeEphemerals,
   describeEvenSize,
   describeNoRecipient,
-  describeSmallConsumers,
   describeStranded,
   describeUnfinishedMoves,
 } from './plan-notes.ts';
+import { EVACUATE_SINCE, forOlderServers, PREFERRED_LEADER_SINCE } from './plan-older-servers.ts';
 import { steps } from './plan-steps.ts';
-import type { Survey } from './survey.ts';
-
-const EVACUATE_SINCE = '2.15.0';
-const PREFERRED_LEADER_SINCE = '2.11.0';
-/** Before this version, a new replica of a sealed stream refuses the messages in the Raft log, and stays empty. */
-const COPIES_SEALED_SINCE = '2.12.0';
-
-/** Everything that a plan depends on. */
-export interface PlanInput {
-  shape: LabShape;
-  states: Readonly<Record<NodeName, NodeState>>;
-  /**
-   * Where all streams and consumers are. Includes those that exist only on an unresponsive node, as far as Jetlab knows
-   * them.
-   */
-  survey: Survey;
-  /** The oldest nats-server version among the running nodes. */
-  version: string;
-  /** The id of the lab's account for applications. */
-  account: string;
-}
-
-type Draft = Pick<MemberPlan, 'groups' | 'steps'> & Partial<Pick<MemberPlan, 'newNode' | 'nodesAfter' | 'notes'>>;
 
 /** Says what a change would do, or why it is not possible. */
 export function planChange(change: MemberChange, input: PlanInput): MemberPlan {
@@ -70,35 +41,27 @@ export function planChange(change: MemberChange, input: PlanInput): MemberPlan {
   }
 }
 
-/** The node that gives up replicas in a change. */
-export function nodeOfChange(change: MemberChange): NodeName | null {
-  return change.kind === 'move' ? change.from : 'node' in change ? change.node : null;
-}
-
 class Planner {
   readonly #change: MemberChange;
   readonly #input: PlanInput;
   readonly #nodes: NodeName[];
   readonly #connected: NodeName[];
+  readonly #checks: PlanChecks;
 
   constructor(change: MemberChange, input: PlanInput) {
     this.#change = change;
     this.#input = input;
     this.#nodes = nodesOf(input.shape);
     this.#connected = input.survey.connected;
+    this.#checks = new PlanChecks(change, input);
   }
 
   draft(): Draft {
     const change = this.#change;
     if (change.kind === 'balance') return this.#balance();
-    const lab = this.#requireChangeable();
-    this.#requireClearSides();
-    const draft = this.#withSealedStreams(this.#changeOf(lab, change));
-    const { survey, version } = this.#input;
-    const removesMember =
-      change.kind === 'remove' || (change.kind === 'replace' && !this.#connected.includes(change.node));
-    if (!removesMember || compareVersions(version, EVACUATE_SINCE) >= 0) return draft;
-    return { ...draft, notes: [...(draft.notes ?? []), ...describeSmallConsumers(survey, draft.groups)] };
+    const lab = this.#checks.requireChangeable();
+    this.#checks.requireClearSides();
+    return forOlderServers(this.#changeOf(lab, change), change, this.#input);
   }
 
   #changeOf(lab: LabMembers, change: Exclude<MemberChange, { kind: 'balance' }>): Draft {
@@ -116,22 +79,8 @@ class Planner {
     }
   }
 
-  /**
-   * Refuses to move a replica of a sealed stream on servers that would leave the new one empty. If the replica is gone
-   * anyway, the plan only warns.
-   */
-  #withSealedStreams(draft: Draft): Draft {
-    const { survey, version } = this.#input;
-    const labels = sealedWithNewReplica(survey, draft.groups).join(', ');
-    if (labels === '' || compareVersions(version, COPIES_SEALED_SINCE) >= 0) return draft;
-    const reason = `nats-server ${version} can leave a new replica of a sealed stream empty: ${labels}`;
-    const wayOut = 'Upgrade the nodes to 2.12 or later first, or back the stream up and delete it.';
-    if (this.#connected.includes(nodeOfChange(this.#change) ?? '')) throw this.#impossible(reason, wayOut);
-    return { ...draft, notes: [`${reason}. ${wayOut}`, ...(draft.notes ?? [])] };
-  }
-
   #add(lab: LabMembers): Draft {
-    const newNode = this.#requireNewName(lab);
+    const newNode = this.#checks.requireNewName(lab);
     const groups = planFilling(this.#input.survey, { node: newNode, names: [newNode] });
     const nodesAfter = [...this.#nodes, newNode];
     return {
@@ -147,9 +96,9 @@ class Planner {
   }
 
   #evacuate(lab: LabMembers, node: NodeName): Draft {
-    this.#requireConnected(node);
+    this.#checks.requireConnected(node);
     const { groups, steps: moves, notes = [] } = this.#moveOff(node, this.#recipients(lab));
-    this.#requireMajorities(groups);
+    this.#checks.requireMajorities(groups);
     const wayOuts = groups
       .filter(({ outcome }) => outcome !== 'moves')
       .map((group) => describeNoRecipient(this.#input.survey, group));
@@ -159,7 +108,7 @@ class Planner {
       notes: [
         ...notes,
         ...new Set(wayOuts),
-        ...describeAbsentSpares(groups, this.#absent),
+        ...describeAbsentSpares(groups, this.#checks.absent),
         `${node} stays in the cluster, and the servers can place new streams on it.`,
       ],
     };
@@ -168,12 +117,12 @@ class Planner {
   #remove(lab: LabMembers, node: NodeName): Draft {
     const nodesAfter = this.#nodes.filter((name) => name !== node);
     if (nodesAfter.length < 2) {
-      throw this.#impossible('a cluster needs two nodes', 'Add a node first, or use `jetlab resize 1`.');
+      throw this.#checks.impossible('a cluster needs two nodes', 'Add a node first, or use `jetlab resize 1`.');
     }
     const running = this.#connected.filter((name) => name !== node);
     if (!hasQuorum(running.length, nodesAfter.length)) {
       const reason = `only ${running.length} of the remaining ${nodesAfter.length} nodes would run, which is no majority`;
-      throw this.#impossible(reason, `Start, remove or replace ${this.#absent.join(' and ')} first.`);
+      throw this.#checks.impossible(reason, `Start, remove or replace ${this.#checks.absent.join(' and ')} first.`);
     }
     const groups = planDeparture(this.#input.survey, { node, how: 'remove', recipients: this.#recipients(lab) });
     const losing = this.#connected.includes(node) ? groups.filter(losesData) : [];
@@ -201,11 +150,11 @@ class Planner {
     const old = predecessorOf(lab, node)?.name;
     if (old !== undefined) {
       const wayOut = `Finish that with \`jetlab node replace ${old}\`, or give it up with \`jetlab node remove ${node}\`.`;
-      throw this.#impossible(`${node} was started to replace ${old}, which is still a member`, wayOut);
+      throw this.#checks.impossible(`${node} was started to replace ${old}, which is still a member`, wayOut);
     }
     // An unfinished replacement continues with the new node that it has already started.
     const started = successorOf(lab, node)?.name;
-    const newNode = started ?? this.#requireNewName(lab);
+    const newNode = started ?? this.#checks.requireNewName(lab);
     const replaces = lab.members.find(({ name }) => name === node)?.replaces ?? [];
     const others = this.#recipients(lab).filter((recipient) => recipient.node !== newNode);
     const recipients = [...others, { node: newNode, names: [newNode, node, ...replaces] }];
@@ -214,8 +163,8 @@ class Planner {
     if (this.#connected.includes(node)) {
       const { groups, steps: moves, notes = [] } = this.#moveOff(node, recipients, started);
       const stuck = groups.find(({ outcome }) => outcome !== 'moves');
-      if (stuck) throw this.#impossible(`no node can take ${stuck.label}`, 'Change its placement first.');
-      this.#requireMajorities(groups, started);
+      if (stuck) throw this.#checks.impossible(`no node can take ${stuck.label}`, 'Change its placement first.');
+      this.#checks.requireMajorities(groups, started);
       const all = [steps.start(newNode), steps.exclude(node), ...moves, ...this.#takeOut(node)];
       return { ...common, groups, steps: all, notes: [...resumed, ...notes] };
     }
@@ -236,25 +185,32 @@ class Planner {
   #move(lab: LabMembers, { stream, from, to }: Extract<MemberChange, { kind: 'move' }>): Draft {
     const { survey, account } = this.#input;
     const own = survey.groups.get(streamGroupId(stream));
-    if (own === undefined) throw this.#impossible(`no running node has a stream ${stream}`, 'See `jetlab groups`.');
+    if (own === undefined)
+      throw this.#checks.impossible(`no running node has a stream ${stream}`, 'See `jetlab groups`.');
     const members = `Its replicas are on ${own.members.join(', ')}.`;
-    if (!own.members.includes(from)) throw this.#impossible(`${stream} has no replica on ${from}`, members);
-    if (to && own.members.includes(to)) throw this.#impossible(`${stream} has a replica on ${to} already`, members);
-    if (own.desired) throw this.#impossible(`${stream} is being moved`, 'Wait until that move has ended.');
-    if (own.leader === null) throw this.#impossible(`${stream} has no leader`, `${members} Start those that are down.`);
-    if (to) this.#requireConnected(to);
+    if (!own.members.includes(from)) throw this.#checks.impossible(`${stream} has no replica on ${from}`, members);
+    if (to && own.members.includes(to))
+      throw this.#checks.impossible(`${stream} has a replica on ${to} already`, members);
+    if (own.desired || (own.leader !== null && own.members.length > own.replicas))
+      throw this.#checks.impossible(`${stream} is being moved`, 'Wait until that move has ended.');
+    if (own.leader === null)
+      throw this.#checks.impossible(`${stream} has no leader`, `${members} Start those that are down.`);
+    if (to) this.#checks.requireConnected(to);
     const recipients = this.#recipients(lab).filter(({ node }) => node === (to ?? node) || own.members.includes(node));
     const planned = planDeparture(survey, { node: from, how: 'move', recipients }).filter(
       (group) => group.account === null && group.stream === stream,
     );
-    const hasAbsent = this.#absent.length > 0;
+    const hasAbsent = this.#checks.absent.length > 0;
     const groups = hasAbsent ? withNamedTargets(planned) : planned;
     const [first] = groups;
     if (first?.outcome !== 'moves') {
       const reason = `${to === undefined ? 'no node can' : `${to} cannot`} take the replica`;
-      throw this.#impossible(reason, first ? describeNoRecipient(this.#input.survey, first, to) : 'Add a node first.');
+      throw this.#checks.impossible(
+        reason,
+        first ? describeNoRecipient(this.#input.survey, first, to) : 'Add a node first.',
+      );
     }
-    this.#requireMajorities(groups);
+    this.#checks.requireMajorities(groups);
     return {
       groups,
       steps: [steps.move(first, account, from, hasAbsent ? first.candidates[0] : to), steps.catchUp()],
@@ -266,9 +222,9 @@ class Planner {
     const { survey, version } = this.#input;
     if (compareVersions(version, PREFERRED_LEADER_SINCE) < 0) {
       const reason = `nats-server ${version} cannot be told which node should lead; 2.11 can`;
-      throw this.#impossible(reason, 'Use `jetlab stepdown GROUP`, which lets the servers choose.');
+      throw this.#checks.impossible(reason, 'Use `jetlab stepdown GROUP`, which lets the servers choose.');
     }
-    this.#requireMetaMajority();
+    this.#checks.requireMetaMajority();
     const groups = planBalance(survey);
     return {
       groups,
@@ -293,7 +249,7 @@ class Planner {
       };
     }
     const planned = planDeparture(survey, { node, how: 'move', recipients });
-    const hasAbsent = this.#absent.some((absent) => absent !== starting);
+    const hasAbsent = this.#checks.absent.some((absent) => absent !== starting);
     const groups = hasAbsent ? withNamedTargets(planned) : planned;
     const streams = groups.filter(({ kind, outcome }) => kind === 'stream' && outcome === 'moves');
     return {
@@ -330,80 +286,6 @@ class Planner {
     return members
       .filter(({ name }) => this.#connected.includes(name))
       .map(({ name, replaces }) => ({ node: name, names: [name, ...replaces] }));
-  }
-
-  get #absent(): NodeName[] {
-    return this.#nodes.filter((node) => !this.#connected.includes(node));
-  }
-
-  #requireChangeable(): LabMembers {
-    const { shape } = this.#input;
-    const lab = membersOf(shape);
-    if (lab === null) {
-      const reason = shape === 1 ? 'a single server is no cluster' : 'the lab has several sites';
-      throw this.#impossible(reason, 'Members can change in a lab of one cluster: `jetlab resize 3`.');
-    }
-    this.#requireMetaMajority();
-    return lab;
-  }
-
-  #requireMetaMajority(): void {
-    if (this.#connected.length > 0) return;
-    const { length: size } = this.#nodes;
-    const reason = `the meta group has no majority; it needs ${quorumOf(size)} of ${size} nodes that reach each other`;
-    throw this.#impossible(
-      reason,
-      'Start a node that is down, or clear the faults. Only a majority can change members or leaders.',
-    );
-  }
-
-  /**
-   * Refuses the change while a node reaches some of the others, but no majority. It may still lead streams, so the plan
-   * cannot say what happens to them. A node that leaves is killed first, and so does not count.
-   */
-  #requireClearSides(): void {
-    const change = this.#change;
-    const leaving = change.kind === 'remove' || change.kind === 'replace' ? change.node : null;
-    const nodes = this.#input.survey.partlyConnected.filter((node) => node !== leaving);
-    if (nodes.length === 0) return;
-    const reason = `${nodes.join(' and ')} ${nodes.length === 1 ? 'has' : 'have'} routes to too few nodes for a majority of the meta group`;
-    throw this.#impossible(reason, 'Clear the faults, or start a node that is down.');
-  }
-
-  #requireNewName(lab: LabMembers): NodeName {
-    if (lab.members.length < MAX_NODES) return nextName(lab);
-    const wayOut = 'Remove a node first. If it is running, evacuate it before that.';
-    throw this.#impossible(`the lab has ports for ${MAX_NODES} nodes`, wayOut);
-  }
-
-  /**
-   * Refuses the change if a group lacks the quorum that it needs to move a replica. Counts the reachable members,
-   * because a group still reports its leader for some seconds after losing its quorum.
-   *
-   * @param starting a node that the change starts first, and that therefore counts as reachable
-   */
-  #requireMajorities(groups: readonly PlannedGroup[], starting?: NodeName): void {
-    for (const { label, members, outcome } of groups) {
-      const absent = this.#absent.filter((node) => node !== starting && members.includes(node));
-      if (outcome === 'stays' || hasQuorum(members.length - absent.length, members.length)) continue;
-      const names = absent.join(' and ');
-      throw this.#impossible(
-        `${label} has no majority without ${names}, so its replica cannot move`,
-        `Bring ${names} back, or first replace what is gone for good: \`jetlab node replace ${absent[0]}\`.`,
-      );
-    }
-  }
-
-  #requireConnected(node: NodeName): void {
-    if (this.#connected.includes(node)) return;
-    const at = this.#input.states[node]?.at;
-    const state = at === 'stopped' ? 'down' : at;
-    const reason = `${node} is ${at === 'ready' || at === 'joining' ? 'cut off, or its JetStream is off' : state}`;
-    throw this.#impossible(reason, `Bring it back first. If it is gone for good, use \`jetlab node replace ${node}\`.`);
-  }
-
-  #impossible(reason: string, wayOut: string): JetlabError {
-    return memberError('member-change-impossible', { change: `“${formatChange(this.#change)}”`, reason, wayOut });
   }
 }
 

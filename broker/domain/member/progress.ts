@@ -49,7 +49,10 @@ export function advance(
   const hasLeft = planned.from === null || !group.members.includes(planned.from);
   const size = planned.candidates.length > 0 ? Math.min(planned.members.length + 1, planned.replicas) : 0;
   const isPlaced = hasLeft && group.desired === null && group.members.length >= Math.min(size, wantedSize(planned));
-  const isDone = isPlaced && group.leader !== null && (to === null || hasCaughtUp(to, group, before));
+  // An older server first spreads a consumer over all members of its stream, and drops the extra replicas later.
+  const isSpread =
+    group.kind === 'consumer' && planned.outcome === 'at-risk' && group.members.length > planned.replicas;
+  const isDone = isPlaced && !isSpread && group.leader !== null && (to === null || hasCaughtUp(to, group, before));
   return {
     ...move,
     to,
@@ -82,6 +85,7 @@ export function resultOf(
       const lastSequence = { before: lastSequenceOf(before.groups.get(id)), after: lastSequenceOf(group) };
       const wentBack = (lastSequence.after ?? Infinity) < (lastSequence.before ?? 0);
       const isEmptied = isRemoved && lastSequence.after === 0 && before.groups.get(id)?.hasMessagesOnDisk === true;
+      const isRewound = outcome === 'at-risk' && group?.ackFloor === 0 && (before.groups.get(id)?.ackFloor ?? 0) > 0;
       return {
         ...groupName(account, stream, consumer),
         replicas: group?.replicas ?? replicas,
@@ -89,7 +93,7 @@ export function resultOf(
         absent: absentOf(group?.members),
         leader: group?.leader ?? null,
         lastSequence: kind === 'stream' ? lastSequence : null,
-        isLost: wentBack || isEmptied || (isRemoved && outcome === 'lost'),
+        isLost: wentBack || isEmptied || isRewound || (isRemoved && outcome === 'lost'),
       };
     }),
   };

@@ -9,7 +9,7 @@ import type { Survey, SurveyedGroup } from './survey.ts';
  */
 export function nodesWithoutRoom(
   streams: readonly SurveyedGroup[],
-  { room }: Survey,
+  { room, limits }: Survey,
   takers: (stream: SurveyedGroup) => readonly NodeName[],
 ): Map<string, NodeName[]> {
   const taken = new Map<string, number>();
@@ -18,8 +18,8 @@ export function nodesWithoutRoom(
     if (stream.reserves === undefined) continue;
     const { storage, bytes } = stream.reserves;
     const key = (node: NodeName): string => `${node} ${storage}`;
-    // A node that has not started yet reports nothing, and is empty.
-    const left = (node: NodeName): number => (room.get(node)?.[storage] ?? Infinity) - (taken.get(key(node)) ?? 0);
+    // A node that has not started yet reports nothing. It is empty, and gets the limits of the others.
+    const left = (node: NodeName): number => (room.get(node) ?? limits)[storage] - (taken.get(key(node)) ?? 0);
     const nodes = takers(stream);
     full.set(
       stream.id,

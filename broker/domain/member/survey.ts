@@ -33,6 +33,8 @@ export interface SurveyedGroup extends GroupName {
   isSealed?: boolean;
   /** The `max_bytes` of a stream, which each of its nodes must reserve. Missing without that limit. */
   reserves?: Reservation | undefined;
+  /** The ack floor of a consumer, as a stream sequence. Missing without a leader. */
+  ackFloor?: number | undefined;
   /** `null` unless the leader is one of the `connected` nodes of the survey. */
   leader: NodeName | null;
   members: NodeName[];
@@ -60,6 +62,8 @@ export interface Survey {
   groups: ReadonlyMap<string, SurveyedGroup>;
   /** The bytes that each answering node can still reserve. */
   room: ReadonlyMap<NodeName, Record<Reservation['storage'], number>>;
+  /** The highest storage limits among the answering nodes. A fault can lower those of one node. */
+  limits: Record<Reservation['storage'], number>;
 }
 
 export interface SurveyOptions {
@@ -100,6 +104,7 @@ interface GroupReport {
   placement: Placement | null;
   isSealed?: boolean;
   reserves?: Reservation | undefined;
+  ackFloor?: number | undefined;
   /** `null` if the group has as many replicas as it has members. */
   replicas: number | null;
   isDurable: boolean;
@@ -124,6 +129,11 @@ export function surveyOf(reports: readonly NodeReport[], options: SurveyOptions)
     enabled.flatMap((report) => groupReportsOf(report, options.account)),
     ({ name }) => name.id,
   );
+  const configs = enabled.flatMap(({ jsz }) => jsz.config ?? []);
+  const limits = {
+    file: Math.max(0, ...configs.map(({ max_storage }) => max_storage)),
+    memory: Math.max(0, ...configs.map(({ max_memory }) => max_memory)),
+  };
   return {
     connected,
     answering,
@@ -133,7 +143,8 @@ export function surveyOf(reports: readonly NodeReport[], options: SurveyOptions)
       members: lead ? sorted([lead.node, ...namesOf(peers, options)]) : [],
       current: namesOf(peers.filter(isCurrent), options),
     },
-    room: new Map(enabled.map(({ node, jsz }) => [node, roomOf(jsz)])),
+    room: new Map(enabled.map(({ node, jsz }) => [node, roomOf(jsz, limits)])),
+    limits,
     groups: new Map(
       [...groupReports].flatMap(([id, all]) => groupOf(all, connected, options).map((group) => [id, group])),
     ),
@@ -141,10 +152,10 @@ export function surveyOf(reports: readonly NodeReport[], options: SurveyOptions)
 }
 
 /** Computes the free storage of a node as the meta leader does when it places a stream. */
-function roomOf({ config, storage, memory, reserved_storage, reserved_memory }: Jsz) {
+function roomOf({ config, storage, memory, reserved_storage, reserved_memory }: Jsz, limits: Survey['limits']) {
   return {
-    file: (config?.max_storage ?? Infinity) - Math.max(storage, reserved_storage),
-    memory: (config?.max_memory ?? Infinity) - Math.max(memory, reserved_memory),
+    file: (config?.max_storage ?? limits.file) - Math.max(storage, reserved_storage),
+    memory: (config?.max_memory ?? limits.memory) - Math.max(memory, reserved_memory),
   };
 }
 
@@ -163,7 +174,8 @@ function groupReportsOf({ node, jsz }: NodeReport, ownAccount: string): GroupRep
         const isDurable = Boolean(consumer.config?.durable_name);
         const own = consumer.config?.num_replicas || (isDurable ? replicas : null);
         const named = groupName(account, stream, consumer.name);
-        return { node, name: named, placement: consumer.cluster, replicas: own, isDurable, tags: [], state: null };
+        const settings = { replicas: own, isDurable, tags: [], ackFloor: consumer.ack_floor?.stream_seq };
+        return { node, name: named, placement: consumer.cluster, state: null, ...settings };
       });
       const named = groupName(account, stream, null);
       const settings = { replicas, tags, isSealed: config?.['sealed'] === true, reserves: reservationOf(config) };
@@ -195,6 +207,7 @@ function groupOf(all: readonly GroupReport[], connected: readonly NodeName[], op
       isDurable: first.isDurable,
       isSealed: first.isSealed === true,
       reserves: first.reserves,
+      ackFloor: lead?.ackFloor,
       tags: first.tags,
       leader: lead?.node ?? null,
       members,

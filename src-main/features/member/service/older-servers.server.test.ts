@@ -23,6 +23,23 @@ test('nats-server 2.10 replaces a running and a dead node, and says why it canno
   expect((await on.preview({ kind: 'balance' })).refusal?.message).toContain('2.11');
 });
 
+test('on nats-server 2.10, a removal asks before it endangers a consumer on another node', async ({ skip }) => {
+  const old = await oldServerProgram();
+  if ('absent' in old) return skip(old.absent);
+  await using lab = await quickLab({ env: { ...process.env, JETLAB_NATS_SERVER: old.path } });
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  await using app = await on.client();
+  const config = { durable_name: 'one', ack_policy: 'explicit', num_replicas: 1 } as const;
+  const holder = (await app.manager.consumers.add('ORDERS', config)).cluster?.leader;
+  const node = holder === 'n3' ? 'n2' : 'n3';
+
+  const { confirm, groups } = await on.preview({ kind: 'remove', node });
+
+  expect(confirm).toBe(node);
+  expect(groups.filter(({ outcome }) => outcome === 'at-risk')).toMatchObject([{ consumer: 'one' }]);
+});
+
 test('nats-server 2.10 is not asked to move a replica of a sealed stream', async ({ skip }) => {
   const old = await oldServerProgram();
   if ('absent' in old) return skip(old.absent);

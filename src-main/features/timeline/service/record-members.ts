@@ -8,7 +8,7 @@ import {
   isImpaired,
 } from '#domain/member/format.ts';
 import type { MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
-import { nodeOfChange } from '#domain/member/plan.ts';
+import { nodeOfChange } from '#domain/member/plan-input.ts';
 import type { Journal } from '#platform/workspace/journal.ts';
 import { formatByActor } from '../model/format-actor.ts';
 import type { Recorder } from './recorder.ts';

@@ -1,0 +1,69 @@
+import { compareVersions } from '#domain/config/config-field.ts';
+import { formatFew } from '#domain/text/count.ts';
+import type { MemberChange, PlannedGroup } from './member-change.ts';
+import { PlanChecks } from './plan-checks.ts';
+import { sealedWithNewReplica, withSmallConsumers } from './plan-groups.ts';
+import { nodeOfChange, type Draft, type PlanInput } from './plan-input.ts';
+import type { Survey } from './survey.ts';
+
+/** The first version that can evacuate a server, and that reports its moves under `cluster.desired`. */
+export const EVACUATE_SINCE = '2.15.0';
+/** The first version whose step-down request can name the next leader. */
+export const PREFERRED_LEADER_SINCE = '2.11.0';
+/** Before this version, a new replica of a sealed stream refuses the messages in the Raft log, and stays empty. */
+const COPIES_SEALED_SINCE = '2.12.0';
+
+/**
+ * Adds to a draft what older servers put at risk.
+ *
+ * @throws JetlabError `member-change-impossible` if these servers would damage a stream, or could not finish its move
+ */
+export function forOlderServers(draft: Draft, change: MemberChange, input: PlanInput): Draft {
+  const { survey, version } = input;
+  if (compareVersions(version, EVACUATE_SINCE) >= 0) return draft;
+  const checks = new PlanChecks(change, input);
+  const node = nodeOfChange(change) ?? '';
+  const isConnected = survey.connected.includes(node);
+  const notes = [...(draft.notes ?? [])];
+
+  const sealed = sealedWithNewReplica(survey, draft.groups).join(', ');
+  if (sealed !== '' && compareVersions(version, COPIES_SEALED_SINCE) < 0) {
+    const reason = `nats-server ${version} can leave a new replica of a sealed stream empty: ${sealed}`;
+    const wayOut = 'Upgrade the nodes to 2.12 or later first, or back the stream up and delete it.';
+    // The replica of a node that is gone is lost anyway, so the plan only warns.
+    if (isConnected) throw checks.impossible(reason, wayOut);
+    notes.unshift(`${reason}. ${wayOut}`);
+  }
+
+  if (change.kind === 'add') return { ...draft, notes };
+  if (isConnected && change.kind !== 'remove') {
+    requireNoStuckMove(checks, survey, draft.groups);
+    return { ...draft, notes };
+  }
+  const groups = withSmallConsumers(survey, draft.groups, node);
+  const small = groups.filter((group) => !draft.groups.includes(group)).map(({ label }) => label);
+  if (small.length > 0)
+    notes.push(`To keep the position of ${formatFew(small)}, first give each as many replicas as its stream.`);
+  return { ...draft, groups, notes };
+}
+
+/** Refuses to move a stream that an interrupted move has left in a state from which older servers do not go on. */
+function requireNoStuckMove(checks: PlanChecks, { groups, connected }: Survey, planned: readonly PlannedGroup[]): void {
+  for (const { id, kind, label } of planned) {
+    const group = groups.get(id);
+    if (kind !== 'stream' || group === undefined) continue;
+    const { members, replicas, leader, copies } = group;
+    if (leader === null && members.length > replicas && members.every((node) => connected.includes(node))) {
+      throw checks.impossible(
+        `${label} is in the middle of a move, and has no leader`,
+        'Try again in 15 s. If it still has none, restart all nodes with `jetlab down` and `jetlab up`. That empties memory streams.',
+      );
+    }
+    if (members.length === 1 && copies.size > 1) {
+      throw checks.impossible(
+        `${label} has one replica, but ${[...copies.keys()].join(' and ')} each report a copy`,
+        'Try again in 15 s. If an interrupted move has left a stale copy, `jetlab restart` the node that the stream has left. That empties its memory streams of one replica.',
+      );
+    }
+  }
+}
