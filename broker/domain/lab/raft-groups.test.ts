@@ -54,6 +54,19 @@ describe('recorded server answers', () => {
     expect(groupOf(groups, 'stream/SOLO').members).toEqual([{ node: 'n2', role: 'leader', behind: 0, percent: 100 }]);
   });
 
+  test('a member that is reported only by its peer id keeps its name and counts for the quorum', () => {
+    const views = look('leaderKilled').map((view) => ({ ...view, peerId: `id of ${view.node}` }));
+    const streams = views.flatMap(({ jsz }) => jsz?.account_details[0]?.stream_detail ?? []);
+    for (const { cluster } of streams.filter(({ name }) => name === 'ORDERS')) {
+      const unnamed = { name: 'Server name unknown at this time', peer: 'id of n1', current: false, offline: true };
+      if (cluster) Object.assign(cluster, { leader: null, replicas: [unnamed] });
+    }
+
+    const { groups } = deriveRaftGroups(views, NO_RAFT_MEMORY);
+
+    expect(rolesOf(groupOf(groups, 'stream/ORDERS'))).toEqual({ n1: 'offline', n2: 'follower', n3: 'follower' });
+  });
+
   test('a consumer has the replicas of its stream, also if it was first seen with one member', () => {
     const views = look('healthy');
     const streams = views.flatMap(({ jsz }) => jsz?.account_details[0]?.stream_detail ?? []);

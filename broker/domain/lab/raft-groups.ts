@@ -35,7 +35,10 @@ export function deriveRaftGroups(
   views: readonly NodeView[],
   memory: RaftMemory,
 ): { groups: RaftGroup[]; memory: RaftMemory } {
-  const byGroup = Map.groupBy(views.flatMap(groupReportsOf), (report) => report.group.id);
+  const byGroup = Map.groupBy(
+    views.flatMap((view) => groupReportsOf(view, views)),
+    (report) => report.group.id,
+  );
   const before = new Map(memory.groups.map((group) => [group.id, group]));
   const ids = new Set([...byGroup.keys(), ...remembered(views, memory.groups, byGroup)]);
   const marks: Record<string, readonly ProgressSample[]> = {};

@@ -5,6 +5,8 @@ import type { RaftGroup } from './raft.ts';
 /** What one node reports about its Raft groups: the fields of `/jsz`, `/raftz` and `/routez` that Jetlab uses. */
 export interface NodeView {
   node: NodeName;
+  /** The node's id in Raft groups. A server that has not met the node since its own start reports only this id. */
+  peerId?: string;
   /**
    * `ready`: all of the node's streams and consumers are up to date. `joining`: the node answers, but is still
    * recovering. `down`: it has no process, is paused, or does not answer.
@@ -46,6 +48,7 @@ export interface RaftStateView {
 
 export interface ReplicaView {
   name: string;
+  peer?: string;
   current: boolean;
   offline: boolean;
 }
@@ -147,15 +150,20 @@ export function raftNameOf(jsz: JszView, id: string): string | null {
 /**
  * Returns the node's report on each of its Raft groups. Returns none for a node that is down, because its last answer
  * is out of date.
+ *
+ * @param others the views of the other nodes, which give a name to a member that is reported only by its peer id
  */
-export function groupReportsOf(view: NodeView): GroupReport[] {
+export function groupReportsOf(view: NodeView, others: readonly NodeView[] = []): GroupReport[] {
   const { jsz } = view;
   if (view.state === 'down' || jsz === null || jsz.disabled) return [];
   const raft = raftByGroup(view);
   const groupReports: GroupReport[] = [];
   if (jsz.meta_cluster !== null) {
     const placement = { ...jsz.meta_cluster, leader_since: null, raft_group: META_RAFT };
-    groupReports.push({ ...groupReport(view, metaName(), placement, raft), wanted: jsz.meta_cluster.cluster_size });
+    groupReports.push({
+      ...groupReport(view, metaName(), placement, raft, others),
+      wanted: jsz.meta_cluster.cluster_size,
+    });
   }
   for (const stream of jsz.account_details.flatMap((account) => account.stream_detail)) {
     const placement = stream.cluster && {
@@ -163,7 +171,7 @@ export function groupReportsOf(view: NodeView): GroupReport[] {
       raft_group: stream.cluster.raft_group ?? stream.stream_raft_group,
     };
     groupReports.push({
-      ...groupReport(view, streamName(stream.name), placement, raft),
+      ...groupReport(view, streamName(stream.name), placement, raft, others),
       wanted: stream.config?.num_replicas ?? null,
       stored: {
         messages: stream.state.messages,
@@ -181,7 +189,7 @@ export function groupReportsOf(view: NodeView): GroupReport[] {
       // A durable consumer without its own `num_replicas` has as many replicas as its stream.
       const inherited = consumer.config?.durable_name ? stream.config?.num_replicas : null;
       groupReports.push({
-        ...groupReport(view, consumerName(stream.name, consumer.name), cluster, raft),
+        ...groupReport(view, consumerName(stream.name, consumer.name), cluster, raft, others),
         wanted: consumer.config?.num_replicas || inherited || null,
         ...(consumer.config?.durable_name ? { isDurable: true } : {}),
       });
@@ -199,10 +207,14 @@ function groupReport(
   group: GroupName,
   placement: PlacementView | null,
   raft: ReadonlyMap<string, RaftStateView>,
+  others: readonly NodeView[],
 ): GroupReport {
   const { node } = view;
   const leader = placement === null ? node : placement.leader;
-  const replicas = placement?.replicas ?? [];
+  const replicas = (placement?.replicas ?? []).map((replica) => {
+    const named = isNodeName(replica.name) ? undefined : others.find(({ peerId }) => peerId && peerId === replica.peer);
+    return named ? { ...replica, name: named.node } : replica;
+  });
   const reported = [node, ...(leader ? [leader] : []), ...replicas.map((replica) => replica.name)];
   const members = new Set(reported.filter(isNodeName));
   return {

@@ -1,3 +1,4 @@
+import { peerIdOf } from '#broker/cluster/peer-id.ts';
 import type { Jsz } from '#broker/monitor/index.ts';
 import type { NodeName, NodeState } from '#domain/lab/node.ts';
 import { deriveRaftGroups, NO_RAFT_MEMORY, type RaftMemory } from '#domain/lab/raft-groups.ts';
@@ -138,7 +139,9 @@ export class RaftTracker {
   }
 
   #view(node: NodeName): NodeView {
-    return this.#views.get(node) ?? { node, state: 'down', jsz: null, raftz: null, routes: null };
+    return (
+      this.#views.get(node) ?? { node, peerId: peerIdOf(node), state: 'down', jsz: null, raftz: null, routes: null }
+    );
   }
 }
 
