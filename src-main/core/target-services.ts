@@ -7,6 +7,7 @@ import { DeadLetterService } from '#features/consumer/service/dead-letters/dead-
 import { LossLog } from '#features/consumer/service/loss-log.ts';
 import { PlaygroundService } from '#features/consumer/service/playground/playground-service.ts';
 import type { Contract, Host } from '#features/contracts.ts';
+import { diagnosis as diagnosisPart } from '#features/diagnosis/contract.ts';
 import type { Past } from '#features/diagnosis/service/recent-changes.ts';
 import { serveDiagnosis } from '#features/diagnosis/service/serve-diagnosis.ts';
 import { HealthService } from '#features/health/service/health-service.ts';
@@ -146,6 +147,13 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
     ...streams.served,
     ...diagnosis,
     ...health.served,
+    ...serve(
+      { 'doctor.consumer': diagnosisPart['doctor.consumer'] },
+      {
+        'doctor.consumer': async (question, caller) =>
+          health.withGoneMembers(await diagnosis['doctor.consumer'].handler(question, caller), question.stream),
+      },
+    ),
     ...consumers.served,
     ...snapshots.served,
     ...live.served,

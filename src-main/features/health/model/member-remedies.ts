@@ -54,9 +54,11 @@ export function remoteRemedies(node: string, peer: string, view: View): Remedy[]
   return [start, { text, command: null, nats: natsFor(['node', 'remove', isNameless ? peer : node]) }];
 }
 
-/** The streams and consumers whose only replica is on this node. */
+/** The streams and durable consumers whose only replica is on this node. A client creates an ephemeral one again. */
 function onlyOn(node: string, view: View): string[] {
-  return groupsOn(view, node).flatMap(({ stream, consumer, replicas }) =>
-    stream === null || replicas > 1 ? [] : consumer === null ? stream : `${stream}/${consumer}`,
-  );
+  return groupsOn(view, node).flatMap(({ stream, consumer, replicas, isDurable }) => {
+    if (stream === null || replicas > 1) return [];
+    if (consumer === null) return stream;
+    return isDurable ? `${stream}/${consumer}` : [];
+  });
 }

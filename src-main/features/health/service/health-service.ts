@@ -4,7 +4,7 @@ import { gzip } from 'node:zlib';
 import { pollAfterMs } from '#broker/monitor/index.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import type { Asset } from '#features/diagnosis/model/asset.ts';
-import type { Finding } from '#features/diagnosis/model/finding.ts';
+import type { Finding, Verdict } from '#features/diagnosis/model/finding.ts';
 import { fitToLogin } from '#features/diagnosis/service/fit-to-login.ts';
 import { accountFacts } from '#features/target/service/account-facts.ts';
 import { untoldGroups } from '#features/target/service/group-of.ts';
@@ -16,6 +16,7 @@ import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
 import { nextTurn } from '#platform/rpc/turns.ts';
 import { health as healthPart } from '../contract/health.ts';
+import { memberGone } from '../model/checks/member-gone.ts';
 import type { Earlier, ClusterSnapshot, Standing } from '../model/cluster-snapshot.ts';
 import { findingsAbout } from '../model/findings-about.ts';
 import { earlierOf, judgeHealth } from '../model/judge-health.ts';
@@ -41,6 +42,8 @@ const SERVERS_EVERY_MS = 30_000;
 const PER_GROUP_MS = 30;
 /** The time between two samples that show whether a counter grows. */
 const TREND_MS = 10_000;
+/** The findings of a consumer's diagnosis that a member which is gone can cause. */
+const MISSING_REPLICA = new Set(['consumer.no-leader', 'consumer.no-quorum', 'stream.replica-behind']);
 
 /**
  * Runs the health checks for a target. It mostly reuses the reports that Jetlab polls anyway, and sends few requests of
@@ -98,6 +101,14 @@ export class HealthService {
         return asset.kind === 'stream' ? fitToLogin(target, verdict) : verdict;
       },
     });
+  }
+
+  /** Adds to the diagnosis of a consumer the members of its stream that have been gone for long, with the way out. */
+  async withGoneMembers(verdict: Verdict, stream: string): Promise<Verdict> {
+    // Reading the health findings costs requests, so it is done only if the diagnosis has found a replica missing.
+    if (!verdict.findings.some(({ code }) => MISSING_REPLICA.has(code))) return verdict;
+    const found = await this.#findingsAbout({ kind: 'stream', stream });
+    return { ...verdict, findings: [...verdict.findings, ...found.filter(({ code }) => code === memberGone.code)] };
   }
 
   #poll(): void {
