@@ -155,7 +155,9 @@ const unknownNode: NodeView = {
   detail: 'The timeline has no state of this node for this moment.',
 };
 
-function plateRole(view: NodeView, role: string | undefined): 'leader' | 'follower' | 'down' {
-  if (view.presence === 'gone') return view.tone === 'plain' ? 'follower' : 'down';
+/** `role` is `undefined` for a node without a replica of the chosen group, which is no follower. */
+function plateRole(view: NodeView, role: string | undefined): 'leader' | 'follower' | 'down' | undefined {
+  if (view.presence === 'gone') return view.tone === 'plain' ? undefined : 'down';
+  if (role === undefined) return undefined;
   return role === 'leader' ? 'leader' : 'follower';
 }

@@ -36,7 +36,7 @@ export function NodeInspector({ node, cluster, onClose }: NodeInspectorProps) {
   const member = cluster.group?.members.find((m) => m.node === node.name);
   const marks = markNode(node.name, cluster.links, cluster.faults);
   const faults = cluster.faults.filter((fault) => fault.nodes.includes(node.name));
-  const role = view.presence === 'gone' ? 'down' : member?.role === 'leader' ? 'leader' : 'follower';
+  const role = view.presence === 'gone' ? 'down' : member && (member.role === 'leader' ? 'leader' : 'follower');
   return (
     <Inspector
       label={`Node ${node.name}`}
