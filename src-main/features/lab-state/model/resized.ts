@@ -47,7 +47,7 @@ export function describeResized(resized: Resized): string[] {
       (consumer) =>
         `${consumer} has unacked messages. It may deliver the ones after them again, even if they were acked.`,
     ),
-    ...unplaced.map((stream) => `The placement of ${stream} no longer names a node, because the lab lacks that node.`),
+    ...unplaced.map((stream) => `${stream} has lost its placement on a node that the lab no longer has.`),
     ...left.map((stream) => `${stream} belongs to an edge that the lab no longer has. It is in the saved lab.`),
     ...lost.map(
       (stream) =>
