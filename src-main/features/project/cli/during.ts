@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { valueOf, type Lab } from '#cli/lab.ts';
 import { readTextFile } from '#cli/text-file.ts';
+import { isJetlabError } from '#domain/errors.ts';
 import type { Injection } from '#domain/lab/fault.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
@@ -19,6 +20,8 @@ export interface ExperimentEnd {
    * The streams that the requests use. `isHit` is true if a fault hit the node that led the stream when the run began.
    */
   streams: { name: string; leader: NodeName | null; isHit: boolean }[];
+  /** The same for the consumers that the requests expect something of. A name has the form `STREAM/CONSUMER`. */
+  consumers: ExperimentEnd['streams'];
 }
 
 interface Status {
@@ -42,6 +45,7 @@ export async function duringExperiment(
     : await callOther<{ text: string }>(lab.host, 'experiment.read', { file, from: 'catalogue' });
   const used = (await valueOf(lab, 'stream.list', null)).filter((stream) => isUsed(stream, requests));
   const { leader, streams } = await gatherLeaders(lab, used);
+  const consumers = await consumerLeaders(lab, requests);
   const startedAt = Date.now();
   const faults = new Map<string, Injection>();
   const stop = lab.host.watch('fault.injections', null, (all) => {
@@ -58,11 +62,13 @@ export async function duringExperiment(
   while (!isOver);
   const { name, verdict } = (await Promise.race([over, lab.lost]).finally(stop)).run;
   const nodes = new Set([...faults.values()].flatMap((fault) => fault.nodes));
+  const withHit = (own: (typeof streams)[number]) => ({ ...own, isHit: nodes.has(own.leader ?? '') });
   return {
     name,
     verdict,
     faults: [...faults.values()].map(({ title }) => title),
-    streams: streams.map((own) => ({ ...own, isHit: nodes.has(own.leader ?? '') })),
+    streams: streams.map(withHit),
+    consumers: consumers.map(withHit),
   };
 }
 
@@ -80,6 +86,25 @@ async function gatherLeaders({ host }: Lab, used: readonly StreamSummary[]) {
     return { name, leader: to };
   });
   return { leader, streams: await Promise.all(moved) };
+}
+
+/** Returns the leaders of the consumers that the requests name. Skips those that do not exist yet. */
+async function consumerLeaders({ host }: Lab, requests: readonly RequestFile[]) {
+  const named = requests.flatMap(({ steps, variables }) =>
+    steps
+      .flatMap(({ expect }) => expect?.consumers ?? [])
+      .map(({ stream, consumer }) => ({ stream: patternOf(stream, variables), name: patternOf(consumer, variables) })),
+  );
+  const leaders = [...new Map(named.map((key) => [`${key.stream}/${key.name}`, key]))].map(async ([name, key]) => {
+    try {
+      return [{ name, leader: (await host.call('consumer.get', key)).cluster.leader }];
+    } catch (error) {
+      // The request itself reports a consumer that cannot be read.
+      if (isJetlabError(error)) return [];
+      throw error;
+    }
+  });
+  return (await Promise.all(leaders)).flat();
 }
 
 function isUsed({ name, subjects }: { name: string; subjects: string[] }, requests: readonly RequestFile[]): boolean {

@@ -47,7 +47,7 @@ export function duringLines(run: ExperimentEnd, all: readonly Sent[], style: Sty
     '',
     `The experiment “${run.name}” ended: ${run.verdict?.word ?? 'without a verdict'}.`,
     `Faults: ${run.faults.join(', ') || 'none on the servers'}.`,
-    ...run.streams.map(({ name, leader, isHit }) =>
+    ...[...run.streams, ...run.consumers].map(({ name, leader, isHit }) =>
       isHit ? `They hit ${leader}, the leader of ${name}.` : style.late(`They did not hit the leader of ${name}.`),
     ),
     ...(run.streams.length === 0

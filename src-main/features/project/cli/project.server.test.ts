@@ -68,17 +68,23 @@ test('somebody who gets the folder of a project has its lab, its requests and it
   ]);
 
   await writeFile(join(shop, 'leader-dies.yaml'), LEADER_DIES);
-  const during = await jetlab('request', 'run', '--during', 'leader-dies.yaml', '--json');
-  const { verdict, streams, requests } = JSON.parse(during.out) as {
+  const ofWorker = 'expect: { consumers: [{ stream: ORDERS, consumer: worker, gets: 0 }], eventually: 1ms }';
+  await writeFile(join(shop, 'worker.yaml'), `jetlab: request\nsubject: notes\nhow: core\n${ofWorker}\n`);
+  const during = await jetlab('request', 'run', 'requests', 'worker.yaml', '--during', 'leader-dies.yaml', '--json');
+  const { verdict, streams, consumers, requests } = JSON.parse(during.out) as {
     verdict: object | null;
     streams: object[];
-    requests: { outcome: RequestOutcome }[];
+    consumers: object[];
+    requests: { file: string; outcome: RequestOutcome }[];
   };
   // No order can be stored during the election, and the run reports that.
   expect(during.code).toBe(1);
   expect(verdict).not.toBeNull();
   expect(streams).toContainEqual(expect.objectContaining({ name: 'ORDERS', isHit: true }));
-  expect(new Set(requests.map((request) => request.outcome.isMet))).toEqual(new Set([true, false]));
+  expect(consumers).toMatchObject([{ name: 'ORDERS/worker', leader: expect.stringMatching(/^n\d/) }]);
+  expect(
+    new Set(requests.filter(({ file }) => file !== 'worker.yaml').map((request) => request.outcome.isMet)),
+  ).toEqual(new Set([true, false]));
   await until('the shop works again', async () => (await jetlab('request', 'run')).code === 0, { everyMs: 500 });
 
   for (const { child } of programs) child.kill();
@@ -189,6 +195,8 @@ test('a project whose ports are taken says so, and runs on others; a design that
   await using taken = await takenPort();
   const { port } = taken.address() as AddressInfo;
   await writeFile(file, (await readFile(file, 'utf8')).replace(/^lab: .*/m, `lab: { nodes: 1, ports: ${port} }`));
+  const design = await readFile(join(other, 'design.yaml'), 'utf8');
+  await writeFile(join(other, 'design.yaml'), design.replace('durable_name: worker', 'name: worker'));
   const inOther = jetlabIn(other);
 
   const refused = await inOther('up', '--detach');
@@ -199,6 +207,7 @@ test('a project whose ports are taken says so, and runs on others; a design that
   expect(code).toBe(1);
   expect(err).toMatch(/design\.yaml, line \d+: Jetlab cannot create the stream ORDERS: /);
   expect(out).not.toContain('the stream ORDERS');
+  expect(out).toMatch(/design\.yaml, line \d+: Consumer worker has no durable_name/);
   expect(out).toContain('Made the bucket settings, 1 key of settings.');
 });
 

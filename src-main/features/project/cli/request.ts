@@ -118,8 +118,10 @@ async function run(paths: readonly string[], options: Flags, cli: Cli): Promise<
     const all: Outcomes = [];
     const round = async () => void all.push(...(await sendAll(lab, requests, sends, () => undefined)));
     const end = await duringExperiment(lab, options.during, files, round);
-    const { name: experiment, verdict, faults, streams } = end;
-    out.answer({ experiment, verdict, faults, streams, requests: all }, (style) => duringLines(end, all, style));
+    const { name: experiment, verdict, faults, streams, consumers } = end;
+    out.answer({ experiment, verdict, faults, streams, consumers, requests: all }, (style) =>
+      duringLines(end, all, style),
+    );
     return all;
   }).catch((error: unknown) => {
     throw namingEnvironment(error, options.env, environment?.context);

@@ -64,21 +64,35 @@ export async function checksAfter(host: Host, expect: Expectation, before: Posit
 /** Checks an expected stored message against the newest message on its subject, from sequence `from` on. */
 async function storedCheck(host: Host, wanted: Expectation['stored'][number], from: number): Promise<RequestCheck> {
   const { stream, subject, body } = wanted;
-  const { rows } = await host.call('message.page', {
-    stream,
-    seq: from,
-    towards: 'newer',
-    filter: subject,
-    limit: 500,
-    columns: [],
-    withPreview: false,
-  });
-  const seq = rows.at(-1)?.seq;
+  const seq = await newestOn(host, wanted, from);
   if (seq === undefined) return failed(`${stream} got no message on ${subject}`, `none after sequence ${from - 1}`);
   if (body === undefined) return held(`${stream} gets a message on ${subject}`, `sequence ${seq}`);
   const source = { at: 'message', stream, seq } as const;
   const { base64 } = await host.call('payload.read', { source, packing: 'none', offset: 0, length: 2_097_152 });
   return compareBody(`The message of ${stream} on ${subject}`, body, Buffer.from(base64, 'base64').toString('utf8'));
+}
+
+/** Returns the sequence of the newest message on a subject, from sequence `from` on. */
+async function newestOn(host: Host, { stream, subject }: Expectation['stored'][number], from: number) {
+  const page = {
+    stream,
+    towards: 'newer' as const,
+    filter: subject,
+    limit: 500,
+    columns: [],
+    withPreview: false,
+  };
+  const { last_seq: end } = (await host.call('stream.get', { name: stream })).state;
+  let newest: number | undefined;
+  // A page can be short, or empty, although the stream has more such messages.
+  for (let seq = from; seq <= end;) {
+    const { rows, to } = await host.call('message.page', { ...page, seq });
+    newest = rows.at(-1)?.seq ?? newest;
+    // A replica that is behind has nothing further yet.
+    if (to < seq) break;
+    seq = to + 1;
+  }
+  return newest;
 }
 
 async function keyCheck(host: Host, wanted: Expectation['keys'][number]): Promise<RequestCheck> {

@@ -46,7 +46,7 @@ const lab = forAllTests(async () => {
     connection.subscribe('quotes', { callback: (_, message) => void setTimeout(() => message.respond('1'), ms) });
   await connection.flush();
   const end = () => core[Symbol.asyncDispose]().finally(() => folder[Symbol.dispose]());
-  return { core, manager, write, [Symbol.asyncDispose]: end };
+  return { core, manager, js, write, [Symbol.asyncDispose]: end };
 });
 
 const run = (text: string) => lab.core.call('request.run', { path: 'a.yaml', text, environment: null });
@@ -182,6 +182,18 @@ test('a consumer that gets a second message a moment later has not got exactly o
   const [check] = await checksAfter({ ...host, call }, expected, before);
 
   expect(check?.isMet).toBe(false);
+});
+
+test('the newest of many new messages is compared', async () => {
+  const { host } = lab.core;
+  const expecting = (body: number) =>
+    Expectation.parse({ stored: [{ stream: 'PARCELS', subject: 'parcels.many', body }], eventually: '1ms' });
+  const before = await positionsOf(host, expecting(0));
+  await Promise.all(Array.from({ length: 501 }, (_, at) => lab.js.publish('parcels.many', String(at + 1))));
+
+  const checks = await Promise.all([500, 501].map((body) => checksAfter(host, expecting(body), before)));
+
+  expect(checks.flat().map(({ isMet, found }) => isMet || found)).toEqual([expect.stringContaining('got 501'), true]);
 });
 
 test('values arrive as they are written', async () => {
