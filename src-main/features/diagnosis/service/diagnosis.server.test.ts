@@ -3,7 +3,9 @@ import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { remoteServers } from './testing/remote-servers.ts';
 import { SituationContext, type Situation } from './testing/situation-context.ts';
-import { CONSUMERS, HEALTHY, PUBLISHES } from './testing/situations.ts';
+import { CONSUMERS } from './testing/situations/consumers.ts';
+import { HEALTHY } from './testing/situations/healthy.ts';
+import { PUBLISHES } from './testing/situations/publishes.ts';
 
 /*
  * Sets up problem situations on a single nats-server that Jetlab treats as remote, and diagnoses them. `npm test --

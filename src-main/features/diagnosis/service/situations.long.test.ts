@@ -3,7 +3,10 @@ import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { SituationContext, type Servers, type Situation } from './testing/situation-context.ts';
-import { CONSUMERS, HEALTHY, PUBLISHES, ROLES } from './testing/situations.ts';
+import { CONSUMERS } from './testing/situations/consumers.ts';
+import { HEALTHY } from './testing/situations/healthy.ts';
+import { PUBLISHES } from './testing/situations/publishes.ts';
+import { ROLES } from './testing/situations/roles.ts';
 
 /*
  * Produces every situation on a cluster of the lab, and diagnoses it as the window does. Then kills nodes. Run by `npm
