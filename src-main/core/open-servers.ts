@@ -7,6 +7,7 @@ import type { Keychain } from '#features/connection/service/keychain.ts';
 import { RemoteTargets } from '#features/connection/service/remote-targets.ts';
 import { contract } from '#features/contracts.ts';
 import { Cell } from '#platform/rpc/cell.ts';
+import { valueOf } from '#platform/rpc/serve.ts';
 import type { OpenedLab } from './open-lab.ts';
 import type { Platform } from './open-platform.ts';
 import { targetServices, type TargetExtension } from './target-services.ts';
@@ -67,6 +68,7 @@ export function openServers(
       past: {
         changes: (range) => router.hostFor('app').call('history.changes', range),
         events: async (range) => workspace.timeline.range({ ...range, limit: MAX_EVENTS }).events,
+        faults: () => valueOf(router.source('fault.injections', null)),
       },
       clientUrls: () => clientLinks().map(({ url }) => url),
       open: (id) => remotes.open(id),

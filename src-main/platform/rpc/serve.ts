@@ -42,6 +42,14 @@ export interface ValueSource<T> {
   tap?(listener: (value: T, urgency: Urgency) => void): () => void;
 }
 
+/** Returns the current value of a source; `undefined` if it has none yet. */
+export function valueOf<T>(source: ValueSource<T>): T | undefined {
+  let current: T | undefined;
+  const unsubscribe = source.subscribe((value) => void (current = value));
+  unsubscribe();
+  return current;
+}
+
 /**
  * The source of a feed's items. The first batch has the earlier items that are still in memory, and `restarted: true`.
  */

@@ -89,7 +89,7 @@ describe('messages that a stream deletes because a consumer changes', () => {
     expect(findings.map(({ cause }) => cause).toSorted()).toEqual([
       `A change of its filter makes ${stream} delete 2 to 3 messages on ${stream}.b within minutes.`,
       // Accept both texts, because the time at which the server deletes the skipped messages is not predictable.
-      expect.stringMatching(/has gone past them|No stored message is left/) as string,
+      expect.stringMatching(/has gone past them|counts no message as pending/) as string,
     ]);
   });
 

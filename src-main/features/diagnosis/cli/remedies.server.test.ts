@@ -258,6 +258,6 @@ test('the lists keep what was only on a dead node', async () => {
     await shows(/^STREAM.*\nORDERS +ship .*No answer.*\nORDERS +bill/, 'consumers', 'ORDERS');
     await shows(new RegExp(`^${bucket} .*(last known|do not answer)`, 'm'), 'kv', 'ls');
     await shows(/no leader|No leader/, 'why', 'publish', `$KV.${bucket}.key`);
-    await shows(/ORDERS keeps each message/, 'why', 'message', 'ORDERS', '1');
+    await shows(/ORDERS has retention limits/, 'why', 'message', 'ORDERS', '1');
   }
 });

@@ -33,6 +33,8 @@ export type RecentChange = z.infer<typeof RecentChange>;
 const NewestMessages = z.object({
   count: z.number(),
   withId: z.number(),
+  /** The `Nats-Msg-Id` of the newest message that has one. */
+  lastId: z.string().optional(),
   /** How many of these messages repeat the subject and payload of an earlier one. */
   copies: z.number(),
   /** Two stored messages with the same `Nats-Msg-Id`. */
@@ -63,6 +65,13 @@ export const Background = z.object({
   /** Clients that subscribe to the same subjects with core NATS. */
   subscribers: z.array(Listener).nullable(),
   newest: NewestMessages.nullable(),
+  /** For a memory stream whose last sequence is 0: when its leader's server started. */
+  leaderStartedAt: z.number().nullable().optional(),
+  /** With `discard_new_per_subject`: how many subjects have reached their limit, and some of them. */
+  fullSubjects: z
+    .object({ count: z.number(), some: z.array(z.string()) })
+    .nullable()
+    .optional(),
   /** What the servers' responses report as errors, as missing or as offline, in the servers' own words. */
   remarks: z.array(z.string()),
 });
@@ -94,7 +103,7 @@ export function backgroundFacts(
       ? []
       : [{ label: 'Other consumers', value: `${formatFew(readers)}: each gets its own copy of a message` }]),
     ...(listeners.length === 0 ? [] : [{ label: 'Subscribers', value: `${formatFew(listeners, 3)}: ${CORE_ONLY}` }]),
-    ...(newest === null || newest.count < 2 ? [] : [{ label: 'Newest messages', value: describeNewest(newest) }]),
+    ...(newest === null || newest.count === 0 ? [] : [{ label: 'Newest messages', value: describeNewest(newest) }]),
     ...changeFacts(changes ?? [], now),
   ];
 }
@@ -104,9 +113,10 @@ export function changeFacts(changes: readonly RecentChange[], now: number): Figu
   return changes.slice(0, MAX_CHANGES).map(({ at, text }) => ({ label: `${formatUptime(now - at)} ago`, value: text }));
 }
 
-function describeNewest({ count, withId, copies }: NewestMessages): string {
+function describeNewest({ count, withId, lastId, copies }: NewestMessages): string {
   const same = copies === 0 ? '' : `; ${copies} with the subject and payload of an earlier one`;
-  return `${formatCountOf(count, 'message')} read: ${withId === 0 ? 'none' : withId} with a Nats-Msg-Id${same}`;
+  const id = lastId === undefined ? '' : ` (the last is ${lastId})`;
+  return `${formatCountOf(count, 'message')} read: ${withId === 0 ? 'none' : withId} with a Nats-Msg-Id${id}${same}`;
 }
 
 /** Returns a "not checked" result for each part of the background that Jetlab could not read. */
@@ -137,7 +147,7 @@ export const storedTwice: Rule<StreamContext> = {
       severity: 'warning',
       cause: `${flow.config.name} has the id ${same.id} twice: as ${same.seqs.join(' and ')}, stored ${formatLength(same.apartMs)} apart.`,
       evidence: window ? [{ label: 'duplicate_window', value: duration(window) }] : [],
-      effect: 'Consumers get both messages.',
+      effect: 'For consumers, these are two messages.',
       ways: [
         advice(
           `${mirror ? `Its origin ${mirror.name}` : 'The stream'} knows an id only for its duplicate_window. Make that longer than the retries take`,

@@ -5,8 +5,6 @@ import type { Rule } from './rule.ts';
 
 /* The rules in this file find a stream that lost all its replicas. Its counters began again, and so show no loss. */
 
-const EFFECT = 'What it had stored until then is lost, and its sequences began again.';
-
 /** The last event of one of these kinds in which the stream lost all its messages. */
 export function lastEmptying(
   { flow, background }: StreamContext,
@@ -21,6 +19,11 @@ export function lastEmptying(
   );
 }
 
+/** Whether Jetlab saw the stream lose all its messages after this time. */
+export function wasEmptiedSince(context: StreamContext, time: number | null): boolean {
+  return (lastEmptying(context)?.at ?? 0) > (time ?? Infinity);
+}
+
 /** Finds a stream whose only replica was on a node that was wiped. */
 export const wiped: Rule<StreamContext> = {
   code: 'stream.wiped',
@@ -33,29 +36,45 @@ export const wiped: Rule<StreamContext> = {
       cause: `${context.flow?.config.name} has one replica, and its node was wiped.`,
       since: wipe.at,
       evidence: [{ label: 'num_replicas', value: '1' }],
-      effect: EFFECT,
+      effect: 'What it had stored until then is lost, and its sequences began again.',
       ways: [advice('Restore a backup, or write the data again. Three replicas survive the loss of a node')],
     };
   },
 };
 
-/** Finds a memory stream that has got new messages since a restart emptied it. Other rules explain one that is empty. */
+/**
+ * The restart that has emptied a memory stream, or may have. `isSeen` if Jetlab saw all its replicas go down. Otherwise
+ * the sign is a last sequence of 0 under a leader that has started since the stream was created.
+ */
+export function lastRestart(
+  context: StreamContext,
+): { at: number; isSeen: boolean; isLabStart?: true | undefined } | null {
+  const seen = lastEmptying(context, ['memory-lost']);
+  if (seen !== undefined) return { ...seen, isSeen: true };
+  const at = context.background?.leaderStartedAt ?? 0;
+  return at > (context.flow?.created ?? Infinity) ? { at, isSeen: false } : null;
+}
+
+/** Finds a memory stream that a restart has emptied, or may have. */
 export const memoryLost: Rule<StreamContext> = {
   code: 'stream.memory-lost',
   isAside: true,
-  isFor: ({ flow }) => flow?.config.storage === 'memory' && flow.second.last_seq > 0,
+  isFor: ({ flow }) => flow?.config.storage === 'memory',
   judge(context) {
-    if (!context.background?.changes)
-      return notChecked('Whether a restart has emptied the stream', 'it is in memory, and its history is unknown');
-    const restart = lastEmptying(context, ['memory-lost']);
-    if (restart === undefined) return null;
+    const restart = lastRestart(context);
+    if (restart === null)
+      return context.background?.changes
+        ? null
+        : notChecked('Whether a restart has emptied the stream', 'it is in memory, and its history is unknown');
+    const what = restart.isSeen ? 'all its replicas were restarted' : 'its leader has started since it was created';
     return {
       // Whoever stops the lab is warned of that loss beforehand.
-      severity: restart.isLabStart ? 'info' : 'warning',
-      cause: `${context.flow?.config.name} is in memory, and all its replicas were restarted.`,
+      severity: restart.isSeen && !restart.isLabStart ? 'warning' : 'info',
+      cause: `${context.flow?.config.name} is in memory, and ${what}.`,
       since: restart.at,
       evidence: [{ label: 'storage', value: 'memory' }],
-      effect: `${EFFECT} No counter shows whether it had any messages.`,
+      effect:
+        'If it had messages then, they are lost, and its sequences began again. No counter shows whether it had any.',
       ways: [advice('To keep messages over a restart, use a stream with file storage')],
     };
   },

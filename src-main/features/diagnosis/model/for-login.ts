@@ -40,7 +40,7 @@ export function forLogin(verdict: Verdict, permissions: Permissions | null): Ver
 }
 
 /** The words of a remedy's command, after `jetlab`. */
-function wordsOf({ command }: Remedy): string[] {
+export function wordsOf({ command }: Remedy): string[] {
   const text = (command && commandOn({ context: null, workspace: null }, command)) ?? '';
   return text.replaceAll("'", '').split(' ').slice(1);
 }

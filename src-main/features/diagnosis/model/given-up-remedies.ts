@@ -1,3 +1,4 @@
+import { describeGivenUp, type GivenUp } from '#features/consumer/model/given-up.ts';
 import type { Remedy } from './finding.ts';
 import { action, advice, command } from './format.ts';
 
@@ -17,7 +18,7 @@ interface GivenUpCase {
  * the acked messages again too.
  */
 export function givenUpRemedies({ stream, consumer, retention, canReset, hasDeadLetters }: GivenUpCase): Remedy[] {
-  const text = 'Correct the client, then deliver every message without an ack again. This deletes nothing';
+  const text = 'Correct the client, then deliver every message without an ack again';
   const reset = ['consumer', 'reset', stream, consumer, '--to', 'first', '--confirm', consumer];
   return [
     canReset && retention === 'workqueue'
@@ -29,11 +30,27 @@ export function givenUpRemedies({ stream, consumer, retention, canReset, hasDead
   ];
 }
 
-/** Says what becomes of a message that a consumer has given up. */
+/** With `max_deliver` 1, which has no upper bound, an ack after `ack_wait` changes no counter of the consumer. */
+const mayBeAckedLate = ({ most }: GivenUp): boolean => most === null;
+
+/** Formats the given-up messages for a balance: "3 messages given up". */
+export function countGivenUp(gone: GivenUp): string {
+  return `${describeGivenUp(gone)} given up${mayBeAckedLate(gone) ? ' or acked late' : ''}`;
+}
+
+/** Says in one sentence that the consumer `who` gave messages up. */
+export function describeGivingUp(who: string, gone: GivenUp): string {
+  return mayBeAckedLate(gone)
+    ? `${who} got no ack in time for ${describeGivenUp(gone)}, and max_deliver is 1: clients have dropped the work, or acked it late.`
+    : `${who} gave up ${describeGivenUp(gone)} after max_deliver.`;
+}
+
+export const INTEREST_MAY_DELETE =
+  'An interest stream can delete such a message once later ones are acked, so save it soon.';
+
+/** Says what becomes of messages that a consumer has given up. */
 export function describeAfterGivingUp(retention: string | undefined): string {
-  return retention === 'interest'
-    ? 'An interest stream can delete such a message once later ones are acked, so save it soon.'
-    : 'Giving up deletes no message.';
+  return `The consumer does not try them again by itself.${retention === 'interest' ? ` ${INTEREST_MAY_DELETE}` : ''}`;
 }
 
 /** Whether servers of this version can reset a consumer. */

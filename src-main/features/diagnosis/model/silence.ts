@@ -75,17 +75,7 @@ function causeOf({ stream, consumer, what, said, replicas, nearest, isNotRunning
       evidence,
       effect:
         'It delivers nothing. A work queue refuses a filter that overlaps with that of another consumer (10100): several workers share one consumer. Nodes can report bad health until the refused one is deleted.',
-      ways: [
-        command(
-          'If it was refused, delete it. The stream keeps its messages',
-          'consumer',
-          'rm',
-          stream,
-          consumer,
-          '--confirm',
-          consumer,
-        ),
-      ],
+      ways: [command('If it was refused, delete it', 'consumer', 'rm', stream, consumer, '--confirm', consumer)],
     };
   if (what === 'no-consumer')
     return {
@@ -99,7 +89,7 @@ function causeOf({ stream, consumer, what, said, replicas, nearest, isNotRunning
           ? advice('Correct the name in the client')
           : command('Compare the name with those of its consumers', 'consumers', stream),
         advice(
-          'If it existed: somebody deleted it, or no client used it for its inactive_threshold, which is 5 s for an ephemeral one',
+          'If it existed: somebody deleted it, its servers lost it, or no client used it for its inactive_threshold, which is 5 s for an ephemeral one',
         ),
       ],
     };

@@ -1,7 +1,8 @@
+import { notChecked } from '#domain/check-result.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import type { StreamContext } from './background.ts';
 import type { StreamFlow } from './balance/stream-balance.ts';
-import { timeOf } from './format.ts';
 import { editStream } from './publish/facts.ts';
 import type { Rule } from './rule.ts';
 
@@ -20,10 +21,31 @@ export const streamFull: Rule<{ flow?: StreamFlow | undefined }> = {
     return {
       severity: 'warning',
       cause: `${flow.config.name} is full: it has ${limit.used}, and discard is new.`,
-      since: timeOf(flow.second.last_ts),
+      since: null,
       evidence: [],
       effect: `It refuses ${limit.refused} (10077), so no consumer gets them.${mayReplace ? ' One that replaces an older message of its subject can still fit.' : ''}`,
       ways: [editStream(flow, 'Raise the limit', limit.raised)],
+    };
+  },
+};
+
+/** Finds subjects that have reached `max_msgs_per_subject` in a stream that then refuses their new messages. */
+export const subjectsFull: Rule<StreamContext> = {
+  code: 'stream.subjects-full',
+  isAside: true,
+  judge({ flow, background }) {
+    if (flow?.config.discard_new_per_subject !== true || flow.config.sealed === true) return null;
+    const full = background?.fullSubjects;
+    if (!full) return notChecked('Whether a subject is full', 'the messages on each subject could not be counted');
+    if (full.count === 0) return null;
+    const { name, max_msgs_per_subject: each = 0 } = flow.config;
+    return {
+      // A limit of one message is the usual way to refuse a second job for the same subject.
+      severity: each === 1 ? 'info' : 'warning',
+      cause: `${formatCountOf(full.count, 'subject')} of ${name} ${full.count === 1 ? 'is' : 'are'} at max_msgs_per_subject ${formatCount(each)}: ${full.some.join(', ')}${full.count > full.some.length ? ' and more' : ''}.`,
+      evidence: [{ label: 'discard_new_per_subject', value: 'true' }],
+      effect: 'The stream refuses a new message on such a subject (10077).',
+      ways: [editStream(flow, 'If that is not intended, raise the limit', `max_msgs_per_subject=${each * 2}`)],
     };
   },
 };

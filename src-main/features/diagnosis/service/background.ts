@@ -1,13 +1,15 @@
 import { createHash } from 'node:crypto';
 import { isJetlabError } from '#domain/errors.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import { OF_COPY, OWN_READER, type ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
+import { forgottenAt } from '#features/stream/service/forgotten.ts';
+import { subjectCounts } from '#features/stream/service/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Background, NewestMessages } from '../model/background.ts';
 import { subscribersOf } from './clients.ts';
@@ -22,6 +24,9 @@ import type { Sources } from './sources.ts';
  * not hide the others.
  */
 const MAX_ASKED = 32;
+const MAX_SUBJECTS = 10_000;
+const MAX_NAMED = 3;
+const MAX_ID_LENGTH = 80;
 const MAX_NEWEST = 30;
 const MAX_NEWEST_BYTES = 2 ** 21;
 
@@ -73,10 +78,12 @@ export async function readBackground(
   const inMemory = consumer?.config.mem_storage
     ? { node: consumer.cluster.leader, since: Date.parse(consumer.created) }
     : undefined;
-  const [listed, subscribers, newest, changes] = await Promise.all([
+  const [listed, subscribers, newest, leaderStartedAt, fullSubjects, changes] = await Promise.all([
     consumers,
     optional(subscribersOf(target, own.length > 0 ? own : (stream.config.subjects ?? [])), null),
     optional(readNewest(target.run.account, stream), null),
+    forgottenAt(target.run, stream),
+    optional(readFullSubjects(target.run.account, stream, own), null),
     // The history is on this computer, so wait for it. Without it, the answer would miss a wipe.
     recentChanges(past, { stream: stream.config.name, consumer: consumer?.name, detail: stream, inMemory }).catch(
       () => null,
@@ -99,12 +106,29 @@ export async function readBackground(
     ...(taken.length > 0 && { takenFilters: taken }),
     subscribers,
     newest,
+    leaderStartedAt,
+    fullSubjects,
   };
+}
+
+/** Finds the subjects within `filters` on which the stream refuses new messages; `null` if they were not counted. */
+async function readFullSubjects(
+  account: AccountSession,
+  { config, state }: StreamDetail,
+  filters: readonly string[],
+): Promise<Background['fullSubjects']> {
+  if (config.discard_new_per_subject !== true || state.subjects > MAX_SUBJECTS) return null;
+  const { counts } = await subjectCounts(account, config.name, '>');
+  const full = [...counts]
+    .filter(([, messages]) => messages >= (config.max_msgs_per_subject ?? Infinity))
+    .map(([subject]) => subject)
+    .filter((subject) => filters.length === 0 || filters.some((filter) => subjectMatches(subject, filter)));
+  return { count: full.length, some: full.slice(0, MAX_NAMED) };
 }
 
 /** Compares the newest messages with each other, to see whether a publisher sends messages twice. */
 async function readNewest(account: AccountSession, { config, state }: StreamDetail): Promise<NewestMessages | null> {
-  if (state.messages < 2 || isBucketStream(config.name)) return null;
+  if (state.messages === 0 || isBucketStream(config.name)) return null;
   const affordable = Math.floor((MAX_NEWEST_BYTES * state.messages) / state.bytes);
   const length = Math.min(MAX_NEWEST, affordable, state.last_seq - state.first_seq + 1);
   const seqs = Array.from({ length }, (_, at) => state.last_seq - length + 1 + at);
@@ -115,8 +139,10 @@ async function readNewest(account: AccountSession, { config, state }: StreamDeta
   );
   const byId = Map.groupBy(messages, ({ headers }) => idOf(headers) ?? '');
   const [id = '', [earlier, later] = []] = [...byId].findLast(([key, same]) => key !== '' && same.length > 1) ?? [];
+  const lastId = messages.map(({ headers }) => idOf(headers)).findLast(Boolean);
   return {
     count: messages.length,
+    ...(lastId && { lastId: lastId.slice(0, MAX_ID_LENGTH) }),
     withId: messages.length - (byId.get('')?.length ?? 0),
     copies: messages.length - contents.size,
     sameId:

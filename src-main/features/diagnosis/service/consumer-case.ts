@@ -11,7 +11,6 @@ import { givenUp } from '#features/consumer/model/given-up.ts';
 import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
-import { forgottenAt } from '#features/stream/service/forgotten.ts';
 import { subjectCounts } from '#features/stream/service/read-stream.ts';
 import { requireAssetName } from '#features/stream/service/require-up.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
@@ -196,7 +195,6 @@ async function surroundings(options: Sources, key: Key, own: ConsumerDetail) {
         ? filters.filter((filter) => isMappedAway(filter, options.extras?.present.mappings ?? []))
         : [],
       copies,
-      forgottenAt: await forgottenAt(target.run, detail),
     },
     stream,
     background,

@@ -1,10 +1,12 @@
 import type { InputOf } from '#features/contracts.ts';
+import { withFaults } from '../model/active-faults.ts';
 import { judgeCase } from '../model/case-file.ts';
 import type { DiagnosisCase } from '../model/diagnosis-case.ts';
 import type { Verdict } from '../model/finding.ts';
 import { explainRetention } from '../model/retention/explain-retention.ts';
 import type { Retention } from '../model/retention/retention.ts';
 import { consumerCase } from './consumer-case.ts';
+import { fitToAccount } from './fit-to-account.ts';
 import { fitToLogin } from './fit-to-login.ts';
 import { publishCase } from './publish-case.ts';
 import { retentionCase } from './retention-case.ts';
@@ -19,7 +21,8 @@ export function readCase(sources: Sources, question: Question): Promise<Diagnosi
 
 /** Reads the facts about a consumer or a publish, and applies the rules to them. */
 export async function diagnose(sources: Sources, question: Question): Promise<Verdict> {
-  const verdict = judgeCase(await readCase(sources, question));
+  const judged = judgeCase(await readCase(sources, question));
+  const verdict = await fitToAccount(sources.target, withFaults(judged, sources.past?.faults?.()));
   return sources.isOwn ? verdict : fitToLogin(sources.target, verdict);
 }
 

@@ -1,5 +1,6 @@
 import { natsError } from '#domain/nats-errors.ts';
 import { isSlip } from '#domain/subject/near-miss.ts';
+import { mayPublish } from '#domain/subject/permission.ts';
 import { checkSubject, describeSubjectProblem, hasWildcard, subjectMatches } from '#domain/subject/subject.ts';
 import { mapSubject } from '#domain/subject/transform/mapping.ts';
 import { countKeysOfStream } from '#features/kv/service/count-keys.ts';
@@ -7,6 +8,7 @@ import { isAssetName } from '#features/stream/model/config/checks/identity.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import { accountFacts } from '#features/target/service/account-facts.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
+import { userInfo } from '#platform/nats/user-info.ts';
 import type { Listener } from '../model/clients.ts';
 import type { PublishCase } from '../model/publish/case.ts';
 import { predictPublish } from '../model/publish/predict.ts';
@@ -42,13 +44,14 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
   // Keep only the headers that the servers act on. The others do not matter, and may be secret.
   const reported = serverHeaders(headers, minor);
   const expected = reported['Nats-Expected-Stream'];
-  const [mapped, listeners, denied, facts, mirror, maxPayload] = await Promise.all([
+  const [mapped, listeners, denied, facts, mirror, maxPayload, user] = await Promise.all([
     options.extras ? targetsOf(here, subject, options.extras.present.mappings) : null,
     listenersOn(options.target, subject),
     options.log && options.extras ? refusals(options.log, options.extras.present) : null,
     optional(accountFacts(account), null),
     mirrorOf(options, expected === undefined ? [subject] : [subject, expected]),
     account.messageLimit(account.pick('the limits of a server'), size ?? 0),
+    options.isOwn ? null : userInfo(account.pick('the permissions'), ANSWER_MS),
   ]);
   const name =
     mapped === null
@@ -75,6 +78,7 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
       denied?.filter(
         (item) => item.subject === subject || (item.subject.startsWith('_INBOX') && item.at > now - RECENT_MS),
       ) ?? null,
+    ...(user?.permissions && !mayPublish(user.permissions, subject).allowed && { isDeniedToLogin: true }),
     account: facts && quotasOf(facts),
     limits: options.target.run.limits,
     stream: name === null ? null : await takenBy(here, { name, subject: to, until }, reported),

@@ -1,4 +1,5 @@
 import { isTerminatedByDeletion } from '#domain/lab/advisory.ts';
+import type { Injection } from '#domain/lab/fault.ts';
 import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
 import type { ChangeReport } from '#features/history/model/change.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
@@ -11,6 +12,8 @@ export interface Past {
   /** The recorded changes in this period; `null` if Jetlab has no history of these servers. */
   changes(range: Range & { things: string[] }): Promise<ChangeReport | null>;
   events(range: Range): Promise<TimelineEvent[]>;
+  /** The faults that were injected, including those that are still active. Only the lab has faults. */
+  faults?(): readonly Injection[] | undefined;
 }
 
 interface Range {

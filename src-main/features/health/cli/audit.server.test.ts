@@ -78,7 +78,7 @@ test('why says what a publish would do, and what ends a message', async () => {
 
   expect(refused.code).toBe(10);
   expect(JSON.parse(refused.out)).toMatchObject({ outcome: { at: 'refused', stream: 'FULL', code: 10077 } });
-  expect(message.out).toMatch(/^Message 1 of FULL, on full\.1\nFULL keeps each message until a limit ends it/);
+  expect(message.out).toMatch(/^Message 1 of FULL, on full\.1\nFULL has retention limits/);
   expect(message.out).toContain('- Somebody deletes it.');
   expect([message.code, missing.code]).toEqual([0, 1]);
 });

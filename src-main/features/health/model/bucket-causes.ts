@@ -40,7 +40,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
         severity: 'warning',
         cause: `${who} lists ${formatCountOf(count, 'object')} with missing chunks: ${names.join(', ')}${count > names.length ? ' and more' : ''}.`,
         evidence: [],
-        effect: 'No client can read such an object to its end. A limit, a purge or a deletion removed the chunks.',
+        effect: 'No client can read such an object to its end.',
         ways: [advice('Put such an object again')],
       };
     },
@@ -171,7 +171,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
         severity: 'info',
         cause: `${who} allows a TTL for each key, and ${formatCountOf(keyCounts.keys - keyCounts.expiring, 'key has', 'keys have')} none.`,
         evidence: toFigures({ 'Keys with a TTL': keyCounts.expiring }),
-        effect: 'Such a key never expires. A TTL belongs to one value: a put or an update without one removes it.',
+        effect: 'A TTL belongs to one value: a put or an update without one removes it.',
         ways: [],
       };
     },

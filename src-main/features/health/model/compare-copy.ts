@@ -29,7 +29,7 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number): 
     return {
       cause: `${stream} copies ${name}, and there is no such stream.`,
       evidence,
-      effect: 'It keeps what it has, and gets nothing from there.',
+      effect: 'It gets nothing from there.',
       ways: [
         ['Compare the name with those of the streams', 'streams'],
         'If the origin is in another domain or account, name its API in external',
@@ -59,7 +59,7 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number): 
       severity: 'critical',
       cause: `${stream} is at sequence ${formatCount(position)}, and its origin ${name} only at ${formatCount(origin.last_seq)}: ${name} was created again, restored, or has lost messages.`,
       evidence,
-      effect: `A mirror keeps the sequences of its origin. It never gets the messages that ${name} stores now, up to ${formatCount(position)}.`,
+      effect: `A mirror keeps the sequences of its origin. It skips the messages that ${name} stores now, up to ${formatCount(position)}.`,
       ways: [startOver(stream, name)],
     };
   }
@@ -142,7 +142,7 @@ function reconnectRemedies({ name, origin }: CopyFacts): Trouble['ways'] {
     origin.at === 'told'
       ? `Check that the servers of both reach each other, and that ${name} allows one more consumer`
       : `Check that ${name} exists and has a leader`,
-    'Wait: a copy connects again within a minute',
+    'Wait a minute: a copy tries to connect again by itself',
   ];
 }
 

@@ -28,7 +28,6 @@ function said(config: StreamConfig, background: Partial<Background> = {}): strin
       storage: { account: null, server: null },
       copies: [],
       origins: new Map([['KV_origin', { name: 'KV_origin', subjects: ['$KV.origin.>'] }]]),
-      leaderStartedAt: null,
       cameAfterCopies: null,
       now: NOW,
     }),

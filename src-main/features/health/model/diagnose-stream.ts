@@ -9,7 +9,7 @@ import { advice } from '#features/diagnosis/model/format.ts';
 import { isAway, noLeaderFor, reviveAll, states, type Replica } from '#features/diagnosis/model/replicas.ts';
 import { judgeByAll, type Judged, type Rule } from '#features/diagnosis/model/rule.ts';
 import { streamSettings } from '#features/diagnosis/model/settings.ts';
-import { streamFull } from '#features/diagnosis/model/stream-full.ts';
+import { streamFull, subjectsFull } from '#features/diagnosis/model/stream-full.ts';
 import { BUCKET_RULES } from './bucket-causes.ts';
 import { READER_RULES, readerBalance } from './reader-causes.ts';
 import { SCHEDULE_RULES } from './schedule-causes.ts';
@@ -53,6 +53,7 @@ const RULES = [
   ...READER_RULES,
   ...BUCKET_RULES,
   streamFull,
+  subjectsFull,
   storedTwice,
   ...SCHEDULE_RULES,
 ];

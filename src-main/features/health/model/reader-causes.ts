@@ -1,18 +1,20 @@
 import { toFigures, type Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
-import { describeGivenUp, givenUp } from '#features/consumer/model/given-up.ts';
+import { ackWaitMs } from '#features/consumer/model/at-work.ts';
+import { givenUp } from '#features/consumer/model/given-up.ts';
 import {
   countSequences,
   limitsAtWork,
   skipsSequences,
   startOf,
 } from '#features/diagnosis/model/balance/stream-balance.ts';
-import { unreadCaveat } from '#features/diagnosis/model/balance/tally.ts';
+import { describeRepeats, unreadCaveat } from '#features/diagnosis/model/balance/tally.ts';
 import { severityOfRepeats, severityOfUnread } from '#features/diagnosis/model/consumer/repeats-and-losses.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { advice, command, timeOf } from '#features/diagnosis/model/format.ts';
-import { keptWithoutAck } from '#features/diagnosis/model/retention/explain-retention.ts';
+import { countGivenUp, describeGivingUp } from '#features/diagnosis/model/given-up-remedies.ts';
+import { describeUnacked } from '#features/diagnosis/model/retention/explain-retention.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { lower, type StreamCase, type StreamReader } from './stream-case.ts';
 
@@ -44,9 +46,9 @@ export function readerBalance({ consumers, silentConsumers }: StreamCase): Figur
         const { repeats, unread } = reader.tally;
         const parts = [
           formatCountOf(delivered.consumer_seq, 'delivery', 'deliveries'),
-          repeats > 0 && `at least ${formatCount(repeats)} repeated`,
+          repeats > 0 && `at least ${formatCount(repeats)} repeated by its counters`,
           `${formatCount(open)} without an ack`,
-          givenUpBy(reader).least > 0 && `${describeGivenUp(givenUpBy(reader))} given up`,
+          givenUpBy(reader).least > 0 && countGivenUp(givenUpBy(reader)),
           `${formatCount(pending)} waiting`,
           unread > 0 && `at least ${formatCount(unread)} gone unread by its counters`,
         ];
@@ -98,7 +100,7 @@ function unread(code: string, severity: Finding['severity']): Rule<StreamCase> {
     const doubt = unreadCaveat(tally, context.stream.config.mirror != null);
     return `At least ${formatCountOf(tally.unread, 'message')} went without a delivery to ${name}${doubt}.`;
   };
-  return ofReaders(code, 'No client of such a consumer can get them now.', describe, severity);
+  return ofReaders(code, 'The stream does not have them now.', describe, severity);
 }
 
 /** Whether messages waited for the consumer at both samples, and it neither delivered one nor got an ack in between. */
@@ -134,12 +136,16 @@ function stillForMs(
 function standstill(code: string, severity: Finding['severity']): Rule<StreamCase> {
   const describe = (reader: StreamReader, context: StreamCase): string | null => {
     if (!standsStill(reader)) return null;
-    const { name, figures } = reader;
+    const { name, figures, config } = reader;
     const stillMs = stillForMs(reader, context);
-    const isLong = stillMs > ACTIVE_MS && !figures.paused && figures.num_ack_pending === 0;
+    // A client that holds messages may work on them for ack_wait. One that asks or subscribes is still there.
+    const mayWork =
+      figures.num_ack_pending > 0 &&
+      (stillMs <= ackWaitMs(config) || figures.num_waiting > 0 || figures.push_bound === true);
+    const isLong = stillMs > ACTIVE_MS && !figures.paused && !mayWork;
     if (isLong !== (severity === 'warning')) return null;
-    const time = isLong ? `for ${formatUptime(stillMs)} or longer` : `in ${formatLength(context.flow.apartMs)}`;
-    return `${name}${figures.paused ? ' is paused, and' : ''} has delivered none of its ${formatCountOf(figures.num_pending, 'waiting message')} ${time}.`;
+    const before = isLong ? ` Its counters show no delivery for ${formatUptime(stillMs)} or longer.` : '';
+    return `${name}${figures.paused ? ' is paused, and' : ''} has delivered none of its ${formatCountOf(figures.num_pending, 'waiting message')} in ${formatLength(context.flow.apartMs)}.${before}`;
   };
   return {
     ...ofReaders(code, 'The diagnosis of the consumer looks for the cause.', describe, severity),
@@ -228,8 +234,8 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
         severity: 'warning',
         cause: `At least ${formatCountOf(gone - deliveries, 'message')} of ${lower(who)} went without a delivery, unless a consumer was reset or deleted.`,
         evidence: limits.map((value) => ({ label: 'Limit', value })),
-        effect: 'Nobody has done this work, and no consumer can get it now.',
-        ways: [advice('To lose no more, raise the limit, or read sooner')],
+        effect: 'The stream does not have them now.',
+        ways: [advice('Raise the limit, or read sooner')],
       };
     },
   },
@@ -244,15 +250,15 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   ofReaders(
     'stream.given-up',
     'That consumer does not try them again by itself. Its diagnosis says what becomes of them.',
-    (reader) =>
-      givenUpBy(reader).least > 0
-        ? `${reader.name} gave up ${describeGivenUp(givenUpBy(reader))} after max_deliver.`
-        : null,
+    (reader) => (givenUpBy(reader).least > 0 ? describeGivingUp(reader.name, givenUpBy(reader)) : null),
   ),
-  ofReaders('stream.repeats', 'Its clients got the same messages again.', ({ name, tally, figures, config }) =>
-    givenUp(config, figures).least === 0 && severityOfRepeats(tally, figures.delivered.consumer_seq) === 'warning'
-      ? `At least ${formatCount(tally.repeats)} of the ${formatCount(figures.delivered.consumer_seq)} deliveries of ${name} repeated a message.`
-      : null,
+  ofReaders(
+    'stream.repeats',
+    'The diagnosis of the consumer shows whether that goes on.',
+    ({ name, tally, figures, config }) =>
+      givenUp(config, figures).least === 0 && severityOfRepeats(tally, figures.delivered.consumer_seq) === 'warning'
+        ? describeRepeats(tally, figures.delivered.consumer_seq, name)
+        : null,
   ),
   {
     code: 'stream.orphaned',
@@ -267,7 +273,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
         evidence: orphans
           .slice(0, MAX_ORPHANS)
           .map(([label, messages]) => ({ label, value: formatCountOf(messages, 'message') })),
-        effect: `Nobody does this work. The stream keeps them ${keptWithoutAck(config)}.`,
+        effect: `Nobody does this work. ${describeUnacked(config)}`,
         ways: [
           command(
             'Create a consumer for them',
@@ -297,15 +303,15 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       const unclaimed = unclaimedOf(held, context);
       if (holding.length === 0 && unclaimed <= 0) return null;
       const isActive = ({ figures }: StreamReader) => now - (timeOf(figures.ack_floor.last_active) ?? 0) < ACTIVE_MS;
-      const kept = formatCountOf(held, 'message');
+      const kept = formatCountOf(held, 'message that waits', 'messages that wait');
       const asked = holding.length > 0 ? holding.slice(0, 1) : consumers.slice(0, MAX_ASKED);
       return {
         // Report only `info` while the consumers get acks, because a busy work queue always holds some messages.
         severity: (holding.length > 0 ? holding.every(isActive) : consumers.some(isActive)) ? 'info' : 'warning',
         cause:
           holding.length === 0
-            ? `${who} keeps ${unclaimed < held ? 'at least ' : ''}${formatCountOf(unclaimed + given, 'message')} that no consumer counts as waiting or delivered.`
-            : `${who} keeps ${kept} until ${formatFew(holding.map(({ name }) => name))} acked them.`,
+            ? `${who} has ${unclaimed < held ? 'at least ' : ''}${formatCountOf(unclaimed + given, 'message')} that no consumer counts as waiting or delivered.`
+            : `${who} has ${kept} for an ack of ${formatFew(holding.map(({ name }) => name))}.`,
         evidence: toFigures(
           Object.fromEntries(
             holding
@@ -316,7 +322,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
               ]),
           ),
         ),
-        effect: `Without an ack, it keeps them ${keptWithoutAck(config)}.`,
+        effect: describeUnacked(config),
         ways: asked.map(({ name }) => askWhy(config.name, name)),
       };
     },

@@ -66,8 +66,6 @@ export interface StreamCase {
   cameAfterCopies: number | null;
   /** The configurations of the streams that this stream mirrors or sources, as far as they could be read. */
   origins: ReadonlyMap<string, StreamDetail['config']>;
-  /** When the leader's server started, in milliseconds since the epoch; `null` if unknown. */
-  leaderStartedAt: number | null;
   /** The time of the diagnosis, in milliseconds since the epoch. */
   now: number;
 }

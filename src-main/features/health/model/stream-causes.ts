@@ -3,7 +3,7 @@ import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { countSequences, limitsAtWork, removersOf, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
-import { lastEmptying } from '#features/diagnosis/model/emptied.ts';
+import { lastEmptying, lastRestart } from '#features/diagnosis/model/emptied.ts';
 import { advice, command, timeOf } from '#features/diagnosis/model/format.ts';
 import { editStream } from '#features/diagnosis/model/publish/facts.ts';
 import { acksRemedy } from '#features/diagnosis/model/publish/stored.ts';
@@ -210,7 +210,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       const { config, state } = stream;
       const { came, gone } = countSequences(state, startOf(config));
       if (gone === 0 && lastEmptying({ flow, background })) return null;
-      if (gone === 0) return ruledOut('It has removed no message.', { 'came in': came, stored: state.messages });
+      if (gone === 0)
+        return ruledOut('It has a message for each of its sequences.', { 'came in': came, stored: state.messages });
       const limits = limitsAtWork(flow, now);
       // `isConsumed`: acks, and not limits, explain the removed messages. That is so if the stream has work-queue or
       // interest retention, and each consumer got each message exactly once.
@@ -227,7 +228,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
           : `${who} deletes its oldest messages to keep within ${limits.join(' and ')}.`,
         evidence: toFigures({ Messages: state.messages, Bytes: state.bytes, discard: config.discard ?? 'old' }),
         effect:
-          'It does so whether or not consumers have read them, and publishers get no error. No counter shows whether a message went that way.',
+          'It does so whether or not consumers have read them, and publishers get no error. No server records why a message went.',
         ways: [
           isSurprise
             ? editStream(stream, 'Let it refuse the new message instead', 'discard_new_per_subject=true')
@@ -245,31 +246,28 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         severity: 'info',
         cause: `${formatCountOf(gone, 'message')} of ${lower(who)} ${gone === 1 ? 'is' : 'are'} gone, and none of its present limits can have removed ${gone === 1 ? 'it' : 'them'}.`,
         evidence: toFigures({ first_seq: state.first_seq, last_seq: state.last_seq, messages: state.messages }),
-        effect: 'Somebody purged or deleted them, a limit was lower before, or its storage has lost them.',
+        effect: 'A purge, a deletion, an earlier setting or lost storage leaves these figures.',
         ways: [],
       };
     },
   },
   {
     code: 'stream.quiet',
-    judge({ who, bucket, stream: { config, state, created }, flow, copies, leaderStartedAt, now }) {
+    judge({ who, bucket, stream: { config, state }, flow, background, copies, now }) {
       const came = state.last_seq - flow.first.last_seq;
       if (came > 0) return ruledOut('New messages arrive.', { [`in ${formatLength(flow.apartMs)}`]: came });
       const lastAt = timeOf(state.last_ts);
       const hasNone = state.last_seq < startOf(config);
       const age = now - (lastAt ?? now);
-      if (!hasNone && age < QUIET_MS) return null;
+      // `stream.memory-lost` explains a stream that is empty after a restart.
+      if (hasNone ? lastRestart({ flow, background }) : age < QUIET_MS) return null;
       const isCopy = copies.length > 0;
       const subjects = (config.subjects ?? []).join(', ') || 'none';
       const what = bucket === null ? 'message' : bucket === 'kv' ? 'key' : 'object';
-      // Detect a memory stream whose server has restarted: it has lost its messages, and also its last sequence.
-      const hasForgotten = config.storage === 'memory' && (leaderStartedAt ?? Infinity) > Date.parse(created);
       return {
         severity: 'info',
         cause: hasNone
-          ? hasForgotten
-            ? `No ${what} has arrived in ${lower(who)} since its server started${leaderStartedAt === null ? '' : ` ${formatUptime(now - leaderStartedAt)} ago`}. It is in memory, so earlier ones would be gone.`
-            : `${who} has no ${what}s. Either none has arrived, or its storage was lost: both leave it at its first sequence.`
+          ? `${who} has no ${what}s. Either none has arrived, or its storage was lost: both leave it at its first sequence.`
           : `The last write to ${lower(who)} was ${config.mirror ? 'stored by its origin ' : ''}${formatUptime(age)} ago.`,
         evidence: toFigures({ 'Last sequence': state.last_seq, ...(isCopy ? {} : { Subjects: subjects }) }),
         effect: 'Readers that have caught up get nothing new.',

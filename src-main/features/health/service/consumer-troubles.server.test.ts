@@ -15,7 +15,7 @@ test('one message that was delivered again and again is shown, also after its ac
 
   const verdict = await whyConsumer('QUICK');
 
-  expect(row(verdict, 'Repeated')).toBe('at least 11 of these deliveries, so at most 1 different message');
+  expect(row(verdict, 'Repeated')).toBe('at least 11 of these deliveries, unless the stream once lost its storage');
   expect(warnings(verdict)).toEqual(['consumer.repeats']);
   expect(verdict.facts[0]?.value).toContain('ack_wait 20 ms');
 });
@@ -25,7 +25,7 @@ test('messages that a limit for each subject removed unread are a loss', async (
 
   const [stream, consumer] = await Promise.all([whyStream('CMDS'), whyConsumer('CMDS')]);
 
-  expect(row(stream, 'Gone')).toMatch(/^3, by max_msgs_per_subject 2/);
+  expect(row(stream, 'Gone')).toMatch(/^3, possibly by max_msgs_per_subject 2/);
   expect(warnings(stream)).toEqual(expect.arrayContaining(['stream.rolls', 'stream.unread']));
   expect(row(consumer, 'Gone unread')).toMatch(/^at least 3/);
   expect(warnings(consumer)).toContain('consumer.missed');
@@ -94,7 +94,7 @@ test('messages that a limit deleted before their ack are not called acked, or te
     return now.findings.some(({ code }) => code === 'consumer.deleted-unacked') ? now : null;
   });
 
-  expect(row(verdict, 'Done')).toContain('or deleted');
+  expect(row(verdict, 'Done')).not.toContain('acked');
   expect(JSON.stringify(verdict.facts)).not.toContain('terminated');
 });
 
@@ -169,7 +169,6 @@ test('repetitions are not ruled out after a reset, or after the restart of a con
   const reset = await make('AGAIN', {}, {}, 5);
   const forgetful = await make('FORGETS', { placement: on('n3') }, { mem_storage: true }, 5);
   await Promise.all([ackAll(reset, 5), ackAll(forgetful, 5)]);
-  expect(row(await whyConsumer('FORGETS'), 'Repeated')).toMatch(/^0 /);
   await lab.core.call('consumer.reset', { stream: 'AGAIN', name: 'w', to: { at: 'first' } });
   await lab.core.call('node.kill', { node: 'n3' });
   await lab.core.call('node.start', { node: 'n3' });
@@ -342,4 +341,29 @@ test('an edit is among the recent changes at once', async () => {
   expect(facts.filter(({ label }) => label.endsWith('ago'))).toMatchObject([
     { value: expect.stringContaining('EDITED') },
   ]);
+});
+
+test('a late ack with max_deliver 1 is not taken for dropped work', async () => {
+  const consumer = await make('LATE', {}, { max_deliver: 1, ack_wait: nanos(50) }, 1);
+  const advisories = lab.connection.subscribe('$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.LATE.w');
+  const held: JsMsg[] = [];
+  const worker = await consumer.consume({ callback: (message) => void held.push(message) });
+  await until('ack_wait is over', () => advisories.getReceived() === 1);
+  await held[0]?.ackAck();
+
+  const verdicts = await Promise.all([whyConsumer('LATE'), whyStream('LATE')]);
+
+  worker.stop();
+  expect(row(verdicts[0], 'Done')).toContain('given up or acked late');
+  for (const verdict of verdicts) expect(said(verdict)).toContain('or acked it late');
+});
+
+test('repetitions that a wider filter hides are not counted as 0', async () => {
+  const consumer = await make('HIDDEN', {}, { filter_subject: 'HIDDEN.b' }, 1);
+  await lab.js.publish('HIDDEN.b');
+  (await consumer.next())?.nak();
+  await ackAll(consumer, 1);
+  await lab.manager.consumers.update('HIDDEN', 'w', { filter_subject: 'HIDDEN.*' });
+
+  expect(row(await whyConsumer('HIDDEN'), 'Repeated')).toMatch(/^unknown/);
 });

@@ -44,7 +44,7 @@ test('a stream: sealed, without interest, held by consumers, quiet', async () =>
   expect((await why({ kind: 'stream', stream: 'INTEREST' })).codes[0]).toBe('stream.no-interest');
   expect(await why({ kind: 'stream', stream: 'QUEUE' })).toMatchObject({
     codes: ['stream.held'],
-    text: 'QUEUE keeps 3 messages until worker acked them.',
+    text: 'QUEUE has 3 messages that wait for an ack of worker.',
   });
   expect(await why({ kind: 'stream', stream: 'EMPTY' })).toMatchObject({
     codes: ['stream.quiet', 'stream.fine'],
@@ -65,12 +65,12 @@ test('a work queue names the subjects that no consumer takes, and is fine while 
 
   const { findings } = await until('the ack has deleted its message', async () => {
     const reported = await lab.call('doctor.thing', { kind: 'stream', stream: 'JOBS' });
-    return reported.findings.some(({ cause }) => cause.includes('keeps 1 message')) ? reported : null;
+    return reported.findings.some(({ cause }) => cause.includes('has 1 message')) ? reported : null;
   });
 
   expect(findings).toMatchObject([
     { severity: 'warning', cause: 'JOBS is a work queue, and no consumer takes the 1 message on JOBS.2.' },
-    { severity: 'info', cause: 'JOBS keeps 1 message until worker acked them.' },
+    { severity: 'info', cause: 'JOBS has 1 message that waits for an ack of worker.' },
   ]);
   expect(findings[0]?.ways[0]?.command).toBe('jetlab consumer add JOBS JOBS_2 --filter-subject JOBS.2');
 });
@@ -105,12 +105,11 @@ test('a stream in memory whose server has started since has forgotten what it ha
   await lab.call('node.start', { node: 'n3' });
   const reported = await until('it answers again', async () => {
     const now = await why({ kind: 'stream', stream: 'VOLATILE' }).catch(() => null);
-    return now?.codes.includes('stream.quiet') ? now : null;
+    return now?.codes.includes('stream.memory-lost') ? now : null;
   });
 
-  expect(reported.text).toMatch(
-    /since its server started( .* ago)?\. It is in memory, so earlier ones would be gone\./,
-  );
+  expect(reported.text).toContain('VOLATILE is in memory, and ');
+  expect(reported.codes).not.toContain('stream.quiet');
 });
 
 test('a node: stopped by whom, paused, and a stream that lost its only replica', async () => {

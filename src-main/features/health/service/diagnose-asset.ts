@@ -2,6 +2,7 @@ import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { LogLine, NodeName } from '#domain/lab/node.ts';
 import { META_GROUP } from '#domain/lab/raft-view.ts';
+import { withFaults } from '#features/diagnosis/model/active-faults.ts';
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
 import type { Finding, Verdict, Remedy } from '#features/diagnosis/model/finding.ts';
 import { advice, command } from '#features/diagnosis/model/format.ts';
@@ -9,6 +10,7 @@ import { COMPACT_ACTION } from '#features/diagnosis/model/markers.ts';
 import { judgeByAll, verdictOf, type Judged } from '#features/diagnosis/model/rule.ts';
 import { streamFull } from '#features/diagnosis/model/stream-full.ts';
 import { WATCH_MS } from '#features/diagnosis/model/watch-time.ts';
+import { fitToAccount } from '#features/diagnosis/service/fit-to-account.ts';
 import type { Past } from '#features/diagnosis/service/recent-changes.ts';
 import { keptLines } from '#features/diagnosis/service/refusals.ts';
 import { membersOfSilentStream } from '#features/diagnosis/service/servers.ts';
@@ -60,6 +62,13 @@ export interface Examiner {
  * @throws JetlabError `stream-not-found`, `node-unknown`, …
  */
 export async function diagnoseAsset(examiner: Examiner, asset: Asset): Promise<Verdict> {
+  const judged = await judgeAsset(examiner, asset);
+  // The diagnosis of a consumer has taken these steps itself.
+  if (asset.kind === 'consumer') return judged;
+  return fitToAccount(examiner.target, withFaults(judged, examiner.past.faults?.()));
+}
+
+async function judgeAsset(examiner: Examiner, asset: Asset): Promise<Verdict> {
   switch (asset.kind) {
     case 'cluster':
       return verdict(asset, { findings: [], checks: [] }, await examiner.checksAbout(asset));
@@ -80,7 +89,12 @@ export async function diagnoseAsset(examiner: Examiner, asset: Asset): Promise<V
   }
 }
 
-function verdict(asset: Asset, { findings, ...rest }: Judged & Partial<Verdict>, found: readonly Finding[]): Verdict {
+function verdict(
+  asset: Asset,
+  { findings, ...rest }: Judged & Partial<Verdict>,
+  found: readonly Finding[],
+  hasConsumers = false,
+): Verdict {
   const about = nameOfAsset(asset);
   const isNote = ({ code }: Finding): boolean => NOTES.has(code);
   const all = [...findings, ...found].toSorted(
@@ -90,7 +104,7 @@ function verdict(asset: Asset, { findings, ...rest }: Judged & Partial<Verdict>,
     code: `${asset.kind}.fine`,
     severity: 'info',
     evidence: [],
-    ways: asset.kind === 'stream' ? [advice('The answer about one of its consumers has more checks')] : [],
+    ways: hasConsumers ? [advice('The answer about one of its consumers has more checks')] : [],
     cause: all.length === 0 ? 'No cause found.' : 'No other cause found.',
     effect: `Jetlab's checks of ${about} have found none in these figures.`,
   };
@@ -172,7 +186,7 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
     const findings = causes.findings.filter(
       ({ code }) => !found.some((item) => REPLACED_BY[code]?.includes(item.code)),
     );
-    return verdict(asset, { ...causes, findings }, others);
+    return verdict(asset, { ...causes, findings }, others, looked.consumers.length > 0);
   }
   const { error } = looked;
   if (!(error instanceof JetlabError) || isJetlabError(error, 'stream-not-found')) throw error;

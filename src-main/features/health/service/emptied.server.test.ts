@@ -25,7 +25,7 @@ test('a memory stream that a restart has emptied says so, also after new message
     ]);
     return verdicts.map(({ findings, excluded }) => ({
       isLost: findings.some(({ code }) => code === 'stream.memory-lost'),
-      reassures: excluded.join().includes('removed no message'),
+      reassures: excluded.join().includes('a message for each of its sequences'),
     }));
   };
 

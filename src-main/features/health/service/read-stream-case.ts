@@ -7,6 +7,7 @@ import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import { countSequences, skipsSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { tallyOf } from '#features/diagnosis/model/balance/tally.ts';
+import { wasEmptiedSince } from '#features/diagnosis/model/emptied.ts';
 import { timeOf } from '#features/diagnosis/model/format.ts';
 import { isAway, type Replica } from '#features/diagnosis/model/replicas.ts';
 import { remarksIn } from '#features/diagnosis/model/server-remarks.ts';
@@ -16,23 +17,23 @@ import { copyFacts } from '#features/diagnosis/service/copy-facts.ts';
 import { quotasOf } from '#features/diagnosis/service/publish-case.ts';
 import { membersOf, optional, replicasOf } from '#features/diagnosis/service/servers.ts';
 import type { Sources } from '#features/diagnosis/service/sources.ts';
-import { flowOf, originsOf } from '#features/diagnosis/service/stream-flow.ts';
+import { flowOf, originsOf, readAgain, type StreamSample } from '#features/diagnosis/service/stream-flow.ts';
 import { storeOf } from '#features/diagnosis/service/taken-stream.ts';
 import { countKeysOfStream } from '#features/kv/service/count-keys.ts';
 import { listSchedules } from '#features/message/service/read-schedules.ts';
 import { countUnusedChunks } from '#features/object/service/leftovers.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
-import { forgottenAt } from '#features/stream/service/forgotten.ts';
 import { readStream, subjectCounts } from '#features/stream/service/read-stream.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import { accountFacts } from '#features/target/service/account-facts.ts';
 import type { Target } from '#features/target/service/target.ts';
+import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { StreamCase } from '../model/stream-case.ts';
 
 const MAX_SUBJECTS = 100_000;
 const INFO_TIMEOUT_MS = 3_000;
-/** For how many consumers that stand still the next message is read. */
-const MAX_STILL = 10;
+/** For how many consumers an extra request is made: for the next message, or for the number of matching ones. */
+const MAX_CLOSER = 10;
 
 /** Takes two samples of a stream and its consumers, and reads its `Background` in between. */
 export async function readStreamCase(
@@ -52,12 +53,11 @@ export async function readStreamCase(
   const firstReading = readConsumers(run.account, name);
   const sampling = Promise.all([firstReading, delay(watchMs)]).then(sample);
   const reading = sampling.then(() => readConsumers(run.account, name));
-  const [second, listed, background, origins, leaderStartedAt, keyCounts, unusedChunks, schedules] = await Promise.all([
+  const [second, listed, background, origins, keyCounts, unusedChunks, schedules] = await Promise.all([
     sampling,
     reading,
     readBackground(sources, { stream: first.detail }, reading),
     optional(originsOf(run.account, config), new Map<string, StreamDetail['config']>()),
-    forgottenAt(run, first.detail),
     countKeysOfStream(run.account, config),
     name.startsWith('OBJ_') && state.subjects <= MAX_SUBJECTS
       ? optional(countUnusedChunks(run.account, name.slice('OBJ_'.length)), null)
@@ -67,8 +67,9 @@ export async function readStreamCase(
   const details = (listed ?? []).flatMap(({ detail }) => detail ?? []);
   const earlier = ((await firstReading) ?? []).flatMap(({ detail }) => detail ?? []);
   const kind = config.storage ?? 'file';
-  const [nextAt, quotas, server, copies, orphans] = await Promise.all([
+  const [nextAt, everMatching, quotas, server, copies, orphans] = await Promise.all([
     nextMessageTimes(sources, details, earlier),
+    matchingCounts(run.account, second, details),
     optional(accountFacts(run.account).then(quotasOf), null),
     optional(storeOf(sources, second.detail.cluster.leader, kind), null),
     copyFacts(run.account, second.detail),
@@ -81,11 +82,13 @@ export async function readStreamCase(
     subjects: storedSubjects(config, origins),
     skipsSequences: skipsSequences(config),
   };
+  const flow = flowOf(first, second);
+  const seen = { ...background, remarks: second.remarks };
   const wasReset = (consumer: string) => background.changes?.some((change) => change.consumer === consumer);
   return {
     stream: second.detail,
-    flow: flowOf(first, second),
-    background: { ...background, remarks: second.remarks },
+    flow,
+    background: seen,
     consumers: details.map(({ name: consumer, config: own, figures, created }) => ({
       name: consumer,
       config: own,
@@ -93,14 +96,20 @@ export async function readStreamCase(
       filters: filtersOf(own),
       created: timeOf(created),
       earlier: earlier.find((sample) => sample.name === consumer && sample.created === created)?.figures ?? null,
-      tally: tallyOf({ config: own, figures, stream: counted, firstNewSeq: null, everMatching: null }),
+      tally: tallyOf({
+        config: own,
+        figures,
+        stream: counted,
+        firstNewSeq: null,
+        everMatching: everMatching.get(consumer) ?? null,
+        wasEmptied: wasEmptiedSince({ flow, background: seen }, timeOf(created)),
+      }),
       nextAt: nextAt.get(consumer) ?? null,
       advisories: wasReset(consumer) ? 0 : sources.target.watch.givenUp.of(consumerGroupId(name, consumer)),
     })),
     silentConsumers: listed?.filter(({ detail }) => detail === null).map((silent) => silent.name) ?? null,
     members: membersWith(sources.target, second.detail, second.followers),
     storage: { account: quotas?.[kind] ?? null, server },
-    leaderStartedAt,
     copies,
     cameAfterCopies: afterCopies && countSequences(afterCopies.state, startOf(config)).came,
     origins,
@@ -122,12 +131,28 @@ async function nextMessageTimes(
   const deliveries = new Map(earlier.map(({ name, figures }) => [name, figures.delivered.consumer_seq]));
   const times = consumers
     .filter(({ name, figures }) => figures.num_pending > 0 && figures.delivered.consumer_seq === deliveries.get(name))
-    .slice(0, MAX_STILL)
+    .slice(0, MAX_CLOSER)
     .map(async (consumer) => {
       const next = await optional(firstAfter(sources, consumer, consumer.figures.delivered.stream_seq), undefined);
       return [consumer.name, timeOf(next?.time)] as const;
     });
   return new Map(await Promise.all(times));
+}
+
+/**
+ * Counts the messages that can ever have matched, for each consumer that has a filter and reports a redelivery. Without
+ * that number, the sequences of other subjects hide its redeliveries.
+ */
+async function matchingCounts(
+  account: AccountSession,
+  sample: StreamSample,
+  consumers: readonly ConsumerDetail[],
+): Promise<Map<string, number | null | undefined>> {
+  const counts = consumers
+    .filter(({ config, figures }) => figures.num_redelivered > 0 && filtersOf(config).length > 0)
+    .slice(0, MAX_CLOSER)
+    .map(async (consumer) => [consumer.name, (await readAgain(account, sample, consumer)).everMatching] as const);
+  return new Map(await Promise.all(counts));
 }
 
 /**

@@ -132,6 +132,22 @@ test('a stream names the limit of its account, against which each replica counts
   expect(full.evidence[0]?.value).toContain('counts 3 times');
 });
 
+test('max_bytes is raised only as far as the account can reserve', async () => {
+  await using limited = await TestCore.ready({ elections: 'quick' });
+  await limited.call('limits.write', { values: { max_storage: 70_000 }, origin: { from: 'hand' } });
+  const connection = await limited.connect(['n1']);
+  const manager = await jetstreamManager(connection);
+  await manager.streams.add({ name: 'OTHER', max_bytes: 10_000, num_replicas: 3 });
+  await manager.streams.add({ name: 'SMALL', subjects: ['small'], max_bytes: 25_000, discard: 'new' });
+  await jetstream(connection).publish('small', new Uint8Array(20_000));
+  const ask = (size: number) => limited.call('doctor.publish', { subject: 'small', size });
+
+  expect(commands(await ask(10_000))).toContain('jetlab stream edit SMALL max_bytes=40000');
+  await expect(manager.streams.update('SMALL', { max_bytes: 40_001 })).rejects.toThrow('insufficient');
+  await manager.streams.update('SMALL', { max_bytes: 40_000 });
+  expect(commands(await ask(30_000)).join()).not.toContain('max_bytes');
+});
+
 test('a stream that was emptied is no longer near its limit', async () => {
   await make('ROOMY', { discard: 'new', max_msgs: 5 }, {}, 5);
   await until('the check finds it', async () => warnings(await whyStream('ROOMY')).includes('JETSTREAM_003'));
@@ -281,7 +297,9 @@ test('the answer about a stream counts the messages that a consumer with max_del
 test('a node that is cut off is not called down, and nobody is told to start it', async () => {
   await using own = await TestCore.ready({ elections: 'quick' });
   await own.call('stream.create', { name: 'SPLIT', subjects: ['split'], num_replicas: 3 });
-  await own.call('fault.inject', { recipe: { kind: 'split', groups: [[{ by: 'node', node: 'n3' }]], how: 'cut' } });
+  const { title } = await own.call('fault.inject', {
+    recipe: { kind: 'split', groups: [[{ by: 'node', node: 'n3' }]], how: 'cut' },
+  });
 
   const about = (asset: Asset) =>
     until(
@@ -295,10 +313,33 @@ test('a node that is cut off is not called down, and nobody is told to start it'
 
   expect(await about({ kind: 'stream', stream: 'SPLIT' })).not.toContain('start');
   expect(await about({ kind: 'node', node: 'n3' })).not.toContain('start');
+  const { facts } = await own.call('doctor.thing', { kind: 'node', node: 'n1' });
+  expect(facts[0]?.value).toContain(title);
 });
 
 test('a work queue whose consumers have filters shows what a limit removed unread', async () => {
   await make('JOBS', { retention: 'workqueue', max_msgs: 2 }, { filter_subject: 'JOBS.a' }, 5);
 
   expect(said(await whyStream('JOBS'))).toContain('At least 3 messages of JOBS went without a delivery');
+});
+
+test('a stream names the subjects on which it refuses messages, and the id of its only message', async () => {
+  await make('SLOTS', { discard: 'new', max_msgs_per_subject: 1, discard_new_per_subject: true }, {}, 0);
+  await lab.js.publish('SLOTS.a', 'x', { msgID: 'constant' });
+
+  const verdict = await whyStream('SLOTS');
+
+  expect(said(verdict)).toContain('1 subject of SLOTS is at max_msgs_per_subject 1: SLOTS.a.');
+  expect(JSON.stringify(verdict.facts)).toContain('the last is constant');
+});
+
+test('other subjects do not hide the repetitions of a consumer with a filter', async () => {
+  const consumer = await make('MIXED', {}, { filter_subject: 'MIXED.b' }, 0);
+  for (const subject of ['b', ...'a'.repeat(20), 'b']) await lab.js.publish(`MIXED.${subject}`);
+  const [first, second] = [await consumer.next(), await consumer.next()];
+  await second?.ackAck();
+  first?.nak();
+  for (let i = 0; i < 5; i += 1) (await consumer.next())?.nak();
+
+  expect(said(await whyStream('MIXED'))).toContain('At least 5 of 7 deliveries of w repeated a message');
 });

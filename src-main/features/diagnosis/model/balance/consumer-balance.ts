@@ -1,12 +1,13 @@
 import type { Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
-import { describeGivenUp } from '#features/consumer/model/given-up.ts';
 import { givenUpOf, lastDelivery, lastStartOver, tally, type ConsumerCase } from '../consumer/case.ts';
-import { countSkipped } from '../consumer/skipped.ts';
 import { timeOf } from '../format.ts';
+import { countGivenUp } from '../given-up-remedies.ts';
 import { skipsSequences, streamBalance } from './stream-balance.ts';
-import { unreadCaveat, type Tally } from './tally.ts';
+import { repeatsCaveat, unreadCaveat, type Tally } from './tally.ts';
+
+const NONE_SHOWN = 'unknown; the counters show none';
 
 /** Returns the message counts of a consumer (its balance). A verdict shows them after the counts of the stream. */
 export function consumerBalance(context: ConsumerCase): Figure[] {
@@ -16,7 +17,7 @@ export function consumerBalance(context: ConsumerCase): Figure[] {
   const lately = deliveries - first.delivered.consumer_seq;
   // Say "last active" and not "last delivery", because the server also updates this time when a client reports
   // progress.
-  const active = lastAgo(lastDelivery(context), now, 'last active');
+  const active = lastActive(lastDelivery(context), now);
   const all = `${formatCountOf(deliveries, 'time')}, up to sequence ${position}${active}`;
   const meanwhile = `${lately <= 0 ? 'none' : formatCount(lately)} in ${formatLength(apartMs)}`;
   return [
@@ -24,26 +25,20 @@ export function consumerBalance(context: ConsumerCase): Figure[] {
       ? streamBalance(flow, now)
       : [{ label: 'Stored', value: `${of.messages}, up to sequence ${of.last_seq}` }]),
     { label: 'Delivered', value: deliveries === 0 ? 'nothing since its counters began' : `${all}; ${meanwhile}` },
-    ...(deliveries === 0 ? [] : [{ label: 'Repeated', value: repeated(context, counted) }, acked(context)]),
+    ...(deliveries === 0 ? [] : [{ label: 'Repeated', value: repeated(counted) }, acked(context)]),
     { label: 'Waiting', value: waiting(context) },
     ...(counted.gone === 0 ? [] : [{ label: 'Gone unread', value: unread(context, counted) }]),
   ];
 }
 
-function lastAgo(at: number | null, now: number, what = 'the last'): string {
-  return at === null ? '' : `, ${what} ${formatUptime(now - at)} ago`;
+function lastActive(at: number | null, now: number): string {
+  return at === null ? '' : `, last active ${formatUptime(now - at)} ago`;
 }
 
-function repeated(context: ConsumerCase, { repeats, provenRepeats, isExact }: Tally): string {
-  const { config, second } = context;
-  if (repeats === 0 && lastStartOver(context)) return 'unknown: its counters began again';
-  if (repeats === 0 && (!isExact || countSkipped(context) > 0)) return 'unknown; the counters show none';
-  if (repeats === 0) return `0 since it was created${config.mem_storage ? ', reset or restarted' : ' or reset'}`;
-  const deliveries = second.delivered.consumer_seq;
-  if (provenRepeats < repeats)
-    return `at least ${formatCount(repeats)} of these deliveries, unless its filter was changed`;
-  const different = formatCountOf(deliveries - repeats, 'different message');
-  return `at least ${formatCount(repeats)} of these deliveries, so at most ${different}`;
+function repeated(counted: Tally): string {
+  // Never say 0: a reset, a changed filter or a deleted message can each hide redeliveries.
+  if (counted.repeats === 0) return NONE_SHOWN;
+  return `at least ${formatCount(counted.repeats)} of these deliveries${repeatsCaveat(counted)}`;
 }
 
 function acked(context: ConsumerCase): Figure {
@@ -51,14 +46,11 @@ function acked(context: ConsumerCase): Figure {
   if (config.ack_policy === 'none') return { label: 'Done', value: 'unknown: the consumer takes no acks' };
   const { ack_floor: floor, num_ack_pending: open } = second;
   const gone = givenUpOf(context);
-  // Do not say only "acked": the ack floor also moves past a message that was terminated, given up or deleted.
-  const settled = tally(context).gone > 0 ? 'acked, given up or deleted' : 'acked or given up';
+  // Do not say "acked": the ack floor also moves past a message that was terminated, given up, deleted or skipped.
   const parts = [
-    floor.consumer_seq === 0
-      ? 'not even the first delivery'
-      : `up to sequence ${floor.stream_seq} (${settled})${lastAgo(timeOf(floor.last_active), now)}`,
+    `ack floor at sequence ${floor.stream_seq}${lastActive(timeOf(floor.last_active), now)}`,
     `${formatCount(open)} without an ack`,
-    ...(gone.least > 0 ? [`${describeGivenUp(gone)} given up`] : gone.most === 0 ? [] : ['given up: unknown']),
+    ...(gone.least > 0 ? [countGivenUp(gone)] : gone.most === 0 ? [] : ['given up: unknown']),
   ];
   return { label: 'Done', value: parts.join('; ') };
 }
@@ -67,7 +59,7 @@ function waiting({ first, second, next, now, apartMs }: ConsumerCase): string {
   const growth = second.num_pending - first.num_pending;
   const age = second.num_pending > 0 && next?.at ? `, the next stored ${formatUptime(now - next.at)} ago` : '';
   const change = `; ${formatCount(Math.abs(growth))} ${growth > 0 ? 'more' : 'fewer'} in ${formatLength(apartMs)}`;
-  return `${formatCount(second.num_pending)} not delivered yet${age}${growth === 0 ? '' : change}`;
+  return `${formatCount(second.num_pending)} pending${age}${growth === 0 ? '' : change}`;
 }
 
 function unread(context: ConsumerCase, counted: Tally): string {
@@ -76,6 +68,6 @@ function unread(context: ConsumerCase, counted: Tally): string {
   if (skipsSequences(flow?.config)) return 'unknown: messages that the mirror filtered out count as gone too';
   if (!takesAll) return 'unknown: no server keeps the subjects of messages that are gone';
   if (of.retention !== 'limits' && lastStartOver(context)) return 'unknown: its counters began again';
-  if (count === 0) return 'unknown; the counters show none';
+  if (count === 0) return NONE_SHOWN;
   return `at least ${formatCount(count)}${unreadCaveat(counted, of.mirror !== null)}`;
 }

@@ -95,7 +95,10 @@ export function removersOf(flow: StreamFlow, now: number): string[] {
   return [...limitsAtWork(flow, now), ...others.filter((remover) => remover !== false)];
 }
 
-/** The balance of a stream: messages received, stored and removed, in total and between the two samples. */
+/**
+ * The balance of a stream: messages received, stored and removed, in total and between the two samples. The totals
+ * come from the sequences, which begin again when a stream loses its storage.
+ */
 export function streamBalance(flow: StreamFlow, now: number): Figure[] {
   const { config, first, second, apartMs } = flow;
   const start = startOf(config);
@@ -110,21 +113,19 @@ export function streamBalance(flow: StreamFlow, now: number): Figure[] {
       ? ''
       : `, the last ${config.mirror == null ? '' : 'stored by the origin '}${formatUptime(now - lastAt)} ago`;
   const removers = removersOf(flow, now);
-  const by =
-    removers.length === 0
-      ? 'purged, deleted, or by an earlier limit'
-      : `by ${removers.join(', ')}, an earlier limit or a purge`;
+  const by = `possibly ${removers.length === 0 ? 'purged, deleted, or by an earlier limit' : `by ${removers.join(', ')}, a purge or a deletion`}`;
   const where = between === 0 || between === gone ? '' : ` (${formatCount(between)} after the first stored one)`;
   const lately = (count: number): string => `${count === 0 ? 'none' : formatCount(count)} in ${formatLength(apartMs)}`;
   return [
     {
       label: config.mirror == null ? 'Came in' : 'Copied up to',
-      value: `${config.mirror == null ? formatCountOf(came, 'message') : `sequence ${second.last_seq}`}${last}; ${lately(came - before.came)}`,
+      value: `${config.mirror == null ? `${formatCountOf(came, 'message')} by its sequences` : `sequence ${second.last_seq}`}${last}; ${lately(came - before.came)}`,
     },
     { label: 'Stored', value: `${formatCount(second.messages)}${range}, ${formatBytes(second.bytes)}` },
     {
       label: 'Gone',
-      value: gone === 0 ? '0' : `${formatCount(gone)}${where}, ${by}; ${lately(Math.max(0, gone - before.gone))}`,
+      value:
+        gone === 0 ? '0 of these' : `${formatCount(gone)}${where}, ${by}; ${lately(Math.max(0, gone - before.gone))}`,
     },
   ];
 }

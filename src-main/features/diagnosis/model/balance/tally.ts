@@ -1,4 +1,5 @@
 import { isSubset } from '#domain/subject/subject.ts';
+import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
 import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
@@ -29,28 +30,26 @@ export interface TallyInput {
    * after `figures` was read.
    */
   everMatching: number | null;
+  /** Whether Jetlab saw the stream lose all its replicas since the consumer was created. */
+  wasEmptied: boolean;
 }
 
 /**
- * The redeliveries and missed messages that a consumer's counters prove, whatever their cause. The counts are lower
- * bounds: the server counts deliveries and not distinct messages, so a redelivery and a loss can cancel out.
+ * The redeliveries and missed messages that follow from a consumer's counters, whatever their cause. The counts are
+ * lower bounds: the server counts deliveries and not distinct messages, so a redelivery and a loss can cancel out. They
+ * also rest on assumptions that no server confirms, so show them with `repeatsCaveat` and `unreadCaveat`.
  */
 export interface Tally {
   /** Whether every message of the stream matches the consumer's filter. */
   takesAll: boolean;
   /** How many messages are gone from the stream, whether or not they matched. */
   gone: number;
-  /** The number of redeliveries, assuming that the consumer's filter was never changed. */
+  /** The number of redeliveries, assuming that the filter was never changed and the stream never lost its storage. */
   repeats: number;
-  /**
-   * The part of `repeats` that is certain even if the consumer's filter was changed. No server reports such a change.
-   */
-  provenRepeats: number;
-  /**
-   * Whether `repeats` is exact and not only a lower bound. That requires that the stream has removed no message, and
-   * that the consumer's start sequence is known.
-   */
-  isExact: boolean;
+  /** The part of `repeats` that remains if the consumer's filter was changed. */
+  repeatsWithAnyFilter: number;
+  /** The part of `repeats` that needs no assumption: the server's `num_redelivered`. */
+  reportedRepeats: number;
   /**
    * The number of messages that are gone from the stream and were never delivered. They may have gone before the
    * consumer was created.
@@ -60,7 +59,7 @@ export interface Tally {
   lost: number;
 }
 
-export function tallyOf({ config, figures, stream, firstNewSeq, everMatching }: TallyInput): Tally {
+export function tallyOf({ config, figures, stream, firstNewSeq, everMatching, wasEmptied }: TallyInput): Tally {
   const { consumer_seq: deliveries, stream_seq: position } = figures.delivered;
   const filters = filtersOf(config);
   const covers = (subject: string): boolean => filters.some((filter) => isSubset(subject, filter));
@@ -70,10 +69,15 @@ export function tallyOf({ config, figures, stream, firstNewSeq, everMatching }: 
   const passed = Math.max(0, position - (start ?? stream.start) + 1);
   const mostDistinct =
     takesAll || everMatching === null ? passed : Math.min(passed, everMatching - figures.num_pending);
-  const repeats = Math.max(0, deliveries - Math.max(mostDistinct, 1), repeatsAboveFloor(config, figures));
-  const provenRepeats = Math.max(0, deliveries - Math.max(passed, 1), repeatsAboveFloor(config, figures));
-  const isExact = gone === 0 && start !== null && (takesAll || (everMatching !== null && start === stream.start));
-  const counted = { takesAll, gone, repeats, provenRepeats, isExact };
+  // When a stream loses its storage, the server moves the consumer back and keeps its count of deliveries. The
+  // deliveries of the lost messages then look like redeliveries. Only that leaves deliveries at position 0.
+  const wasMovedBack = wasEmptied || position === 0;
+  const aboveFloor = repeatsAboveFloor(config, figures);
+  const beyond = (distinct: number): number =>
+    Math.max(0, aboveFloor, wasMovedBack ? 0 : deliveries - Math.max(distinct, 1));
+  const repeats = beyond(mostDistinct);
+  const reportedRepeats = Math.min(repeats, figures.num_redelivered);
+  const counted = { takesAll, gone, repeats, repeatsWithAnyFilter: beyond(passed), reportedRepeats };
   if (!takesAll || stream.skipsSequences) return { ...counted, unread: 0, lost: 0 };
 
   const distinct = deliveries - repeats;
@@ -85,6 +89,18 @@ export function tallyOf({ config, figures, stream, firstNewSeq, everMatching }: 
   const ahead = Math.min(overtaken + between, Math.max(0, stream.last_seq - position - figures.num_pending));
   const unread = start === null ? 0 : Math.min(gone, Math.max(0, passed - distinct) + ahead);
   return { ...counted, unread: Math.max(unread, lost), lost };
+}
+
+/** Returns the ", unless …" clause that `repeats` needs. It is empty if the server itself reports that many. */
+export function repeatsCaveat({ repeats, repeatsWithAnyFilter, reportedRepeats }: Tally): string {
+  if (repeats === reportedRepeats) return '';
+  return `, unless ${repeatsWithAnyFilter < repeats ? 'its filter was changed or ' : ''}the stream once lost its storage`;
+}
+
+/** Says in one sentence how many deliveries were repeated. `consumer` is for an answer about several consumers. */
+export function describeRepeats(tally: Tally, deliveries: number, consumer?: string): string {
+  const all = `${formatCountOf(deliveries, 'delivery', 'deliveries')}${consumer === undefined ? '' : ` of ${consumer}`}`;
+  return `At least ${formatCount(tally.repeats)} of ${all} repeated a message${repeatsCaveat(tally)}.`;
 }
 
 /**

@@ -1,13 +1,12 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
-import { describeGivenUp } from '#features/consumer/model/given-up.ts';
+import { describeRepeats } from '../balance/tally.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, command, duration, messages, moment, waiting, type Evidence, timeOf } from '../format.ts';
-import { describeAfterGivingUp, givenUpRemedies } from '../given-up-remedies.ts';
+import { describeAfterGivingUp, describeGivingUp, givenUpRemedies, INTEREST_MAY_DELETE } from '../given-up-remedies.ts';
 import { labLimit } from '../lab-limit.ts';
 import type { Cause, Rule } from '../rule.ts';
 import {
@@ -20,9 +19,10 @@ import {
   nextOf,
   repeats,
   standsStill,
+  tally,
   type ConsumerCase,
 } from './case.ts';
-import { edit, figures, isResettable, moreTime, repeatsMeanwhile } from './facts.ts';
+import { blocking, edit, figures, isResettable, moreTime, repeatsMeanwhile } from './facts.ts';
 
 /**
  * Returns evidence about the clients that may hold the unacked messages. For a push consumer these are its subscribers,
@@ -34,14 +34,6 @@ function holders(context: ConsumerCase): Evidence {
     label: 'Subscriber',
     value: `${nameOfClient(listener)}, has got ${messages(listener.messages)}`,
   }));
-}
-
-/** Returns evidence about the oldest unacked message, which blocks the others. */
-function blocking({ oldest, held }: ConsumerCase): Evidence {
-  if (!oldest) return [];
-  const deliveries = held?.find(({ seq }) => seq === oldest.seq)?.deliveries;
-  const times = deliveries === undefined ? '' : `, ${formatCountOf(deliveries, 'delivery', 'deliveries')}`;
-  return [{ label: 'Oldest without an ack', value: `sequence ${oldest.seq} on ${oldest.subject}${times}` }];
 }
 
 function inspectBlocking({ oldest, stream }: ConsumerCase): Remedy[] {
@@ -98,25 +90,29 @@ export const poison: Rule<ConsumerCase> = {
     const acked = second.ack_floor.stream_seq - first.ack_floor.stream_seq;
     if (naks.length === 0 && acked > failing) return null;
     const [nak] = naks;
-    const example =
+    const which =
       context.oldest && second.num_ack_pending === 1
         ? `Message ${context.oldest.seq} on ${context.oldest.subject}`
-        : 'One message';
-    const why =
-      nak === undefined ? `: no ack comes within ${duration(context.config.ack_wait)}, or a client refuses` : '';
+        : messages(failing);
+    // The counters cannot tell which messages the redeliveries belong to. Only the state file and naks can.
+    const often = new Set((context.held ?? naks).filter(({ deliveries }) => deliveries > 2).map(({ seq }) => seq));
+    const what =
+      often.size >= failing
+        ? `${failing === 1 ? 'is' : 'are'} delivered again and again`
+        : 'had several deliveries and no ack';
     return {
       severity: isBlocked ? 'critical' : 'warning',
-      cause: `${failing === 1 ? `${example} is` : `The same ${messages(failing)} are`} delivered again and again${isBlocked ? `, and hold${failing === 1 ? 's' : ''} up all later ones` : ''}${why}.`,
-      since: timeOf(second.ack_floor.last_active),
+      cause: `${which} ${what}${isBlocked ? ', and max_ack_pending is reached' : ''}.`,
+      since: null,
       evidence: [
         nak === undefined
           ? { label: 'ack_wait', value: duration(context.config.ack_wait) }
           : { label: 'Refused (nak)', value: `sequence ${nak.seq}, delivered ${nak.deliveries} times` },
         ...blocking(context),
-        { label: 'Repeated deliveries', value: String(repeats(context)) },
+        repeatsMeanwhile(context),
         ...figures(context),
       ],
-      effect: isBlocked ? `${waiting(second.num_pending)} behind them.` : 'Its clients get the same work each time.',
+      effect: `No new message was delivered in ${formatLength(context.apartMs)}. ${waiting(second.num_pending)}.`,
       ...ifMaybeGivenUp(context),
       ways: [
         nak === undefined
@@ -154,27 +150,26 @@ export const lateAcks: Rule<ConsumerCase> = {
   judge(context) {
     const { first, second, naks, config, acks } = context;
     const { consumer_seq: all, stream_seq: stored } = second.delivered;
-    // Estimate the number of redeliveries. Each stored message has at most one first delivery, so all deliveries beyond
-    // the stream sequence are redeliveries.
-    const again = Math.max(repeats(context), all - stored);
+    const counted = tally(context);
     const isRefused = naks.length > 0;
     // Check whether redeliveries still happen. Also compare with the first sample of the counters, because the second
     // can be taken just after the acks, when no redelivered message is in flight.
     const goesOn =
       second.num_redelivered > 0 || all - stored > first.delivered.consumer_seq - first.delivered.stream_seq;
-    if (standsStill(context) || isRefused || all < FEW || again < all * MANY || !goesOn) return null;
+    if (standsStill(context) || isRefused || all < FEW || counted.repeatsWithAnyFilter < all * MANY || !goesOn)
+      return null;
     return {
       severity: 'warning',
-      // Do not quote the value of ack_wait in the text, because it may have been changed since the earlier deliveries.
-      cause: `At least ${formatCount(again)} of ${formatCount(all)} deliveries were repetitions: no ack came within ack_wait, or a client refused.`,
+      cause: describeRepeats(counted, all),
       since: null,
       evidence: [
         { label: 'ack_wait', value: duration(config.ack_wait) },
         repeatsMeanwhile(context),
+        ...blocking(context),
         ...(acks == null ? [] : [{ label: 'Acks', value: `${acks} in ${formatLength(context.apartMs)}` }]),
         ...figures(context),
       ],
-      effect: 'Clients get the same messages again.',
+      effect: 'The server delivers again when no ack comes within ack_wait, or a client refuses a message.',
       ways: [
         moreTime(context, 'Give the clients more time'),
         advice('Let clients report progress, or take fewer messages at a time'),
@@ -205,17 +200,17 @@ export const full: Rule<ConsumerCase> = {
     const own = labLimit(context.limits, 'max_ack_pending', config.max_ack_pending);
     return {
       severity: isAtWork ? (delayed ? 'warning' : 'info') : 'critical',
-      cause: `Clients hold ${messages(second.num_ack_pending)} without an ack. That is ${isAbove ? 'above ' : ''}the limit of the consumer, so it delivers no more.${delayed ? ' They are older than ack_wait: clients report progress, or have refused them with a delay (nak), which counts as not acked too.' : ''}${own.sentence}`,
-      since: lastDelivery(context),
+      cause: `Clients hold ${messages(second.num_ack_pending)} without an ack. That is ${isAbove ? 'above ' : ''}the limit of the consumer, so it delivers no new one.${delayed ? ' None was delivered again within ack_wait, as after a report of progress or a nak with a delay.' : ''}${own.sentence}`,
+      since: null,
       evidence: [
         { label: 'max_ack_pending', value: String(config.max_ack_pending) },
         { label: 'ack_wait', value: duration(config.ack_wait) },
-        { label: 'ack_floor.last_active', value: ago(lastAck, now, 'never') },
+        { label: 'ack_floor.last_active', value: ago(lastAck, now, 'not reported') },
         ...blocking(context),
         ...holders(context),
         ...figures(context),
       ],
-      effect: `${waiting(second.num_pending)}. ${isAbove || second.paused ? '' : 'The consumer goes on with the next ack. '}${untilWhen(context)}`,
+      effect: `${waiting(second.num_pending)}. A message that a client has refused with a delay (nak) counts as held too. ${untilWhen(context)}`,
       ways: [
         advice('Check that the clients ack each message, and may publish to $JS.ACK.>'),
         ...(own.remedies.length > 0 ? own.remedies : [holdMore(context)]),
@@ -257,7 +252,7 @@ function untilWhen(context: ConsumerCase): string {
   if (next.until !== null)
     return `Without an ack or a report of progress, what a client holds is delivered again from ${moment(next.until)} on.`;
   if (next.unknown !== null) return `When it delivers one again is unknown, because ${next.unknown}.`;
-  return `Each of them had its last delivery (max_deliver ${context.config.max_deliver}), so without an ack nobody gets it again.`;
+  return `Each of them had its last delivery (max_deliver ${context.config.max_deliver}), so the consumer does not try it again by itself.`;
 }
 
 export const backoff: Rule<ConsumerCase> = {
@@ -270,8 +265,8 @@ export const backoff: Rule<ConsumerCase> = {
     if (again === 0 || isUp || (pending > 0 && !(isFull(context) && again >= held))) return null;
     return {
       severity: 'warning',
-      cause: `${messages(again)} failed before and wait${again === 1 ? 's' : ''} for the next step of the backoff.`,
-      since: lastDelivery(context),
+      cause: `${messages(again)} had several deliveries and no ack, and the consumer has a backoff.`,
+      since: null,
       evidence: [
         { label: 'backoff', value: (context.config.backoff ?? []).map(duration).join(', ') },
         ...blocking(context),
@@ -301,7 +296,7 @@ export const waitsForAcks: Rule<ConsumerCase> = {
     return {
       severity: 'info',
       cause: `Clients have ${messages(held)} without an ack: they work on them, have ended, or have asked for a delay (nak).`,
-      since: lastDelivery(context),
+      since: null,
       evidence: [
         { label: 'ack_wait', value: duration(context.config.ack_wait) },
         ...naks,
@@ -309,9 +304,9 @@ export const waitsForAcks: Rule<ConsumerCase> = {
         ...holders(context),
         ...figures(context),
       ],
-      effect: `${pending === 0 ? 'Everything else is delivered.' : `${waiting(pending)} until a client asks again.`} ${untilWhen(context)}`,
+      effect: `${pending === 0 ? 'No other message is pending.' : `${waiting(pending)} until a client asks again.`} ${untilWhen(context)}`,
       ways: [
-        advice('Look at the client: one that works acks soon, one that has ended never does'),
+        advice('Look whether the client still runs, and acks'),
         command('Listen whether clients refuse messages', 'sub', subject),
       ],
     };
@@ -324,24 +319,29 @@ export const gaveUp: Rule<ConsumerCase> = {
   isFor: ({ config }) => config.ack_policy !== 'none' && (config.max_deliver ?? -1) > 0,
   judge(context) {
     const gone = givenUpOf(context);
-    // An empty work queue has had every message acked, if only after its last ack_wait.
-    const isAllAcked = context.of.retention === 'workqueue' && context.of.messages === 0;
-    if ((gone.least === 0 || isAllAcked) && context.givenUp > 0) return gaveUpEarlier(context);
+    // An empty work queue has nothing to deliver again, and has probably got the acks late.
+    const isEmptyQueue = context.of.retention === 'workqueue' && context.of.messages === 0;
+    if ((gone.least === 0 || isEmptyQueue) && context.givenUp > 0) return gaveUpEarlier(context);
     if (gone.least === 0) {
       const because = gone.unknown?.replace(/^\w/, (first) => first.toLowerCase()).replace(/\.$/, '');
       return because === undefined ? null : notChecked('Whether it has given up messages', because);
     }
     return {
       severity: 'warning',
-      cause: `The consumer gave up ${describeGivenUp(gone)} after max_deliver.`,
+      cause: describeGivingUp('The consumer', gone),
       since: null,
       evidence: [
         { label: 'max_deliver', value: String(context.config.max_deliver) },
         ...(gone.unknown === null ? [] : [{ label: 'Exact number', value: `unknown. ${gone.unknown}` }]),
         ...figures(context),
       ],
-      effect: `${describeAfterGivingUp(context.of.retention)} The consumer does not try them again by itself.`,
-      ways: givenUpRemedies({ ...context, retention: context.of.retention, canReset: isResettable(context) }),
+      effect: describeAfterGivingUp(context.of.retention),
+      ways: [
+        ...(context.config.max_deliver === 1 ? [moreTime(context, 'If the work takes longer, give it more time')] : []),
+        ...(isEmptyQueue
+          ? []
+          : givenUpRemedies({ ...context, retention: context.of.retention, canReset: isResettable(context) })),
+      ],
     };
   },
 };
@@ -350,13 +350,12 @@ export const gaveUp: Rule<ConsumerCase> = {
  * Returns the finding for messages that reached `max_deliver` according to the advisories, but that the consumer's
  * counters do not show.
  */
-function gaveUpEarlier({ givenUp: count, config }: ConsumerCase): Cause {
+function gaveUpEarlier({ givenUp: count, config, of }: ConsumerCase): Cause {
   return {
     severity: 'info',
     cause: `The server has reported ${messages(count)} that reached max_deliver, ${config.max_deliver}, since Jetlab began to listen.`,
     evidence: [{ label: 'max_deliver', value: String(config.max_deliver) }],
-    effect:
-      'The counters do not tell whether they were acked late, are gone from the stream, or are still stored without an ack.',
+    effect: `The counters do not tell whether they were acked late, are gone from the stream, or are still stored without an ack.${of.retention === 'interest' ? ` ${INTEREST_MAY_DELETE}` : ''}`,
     ways: [],
   };
 }

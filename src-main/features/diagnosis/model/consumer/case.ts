@@ -14,6 +14,7 @@ import { Background, type RecentChange } from '../background.ts';
 import { skipsSequences, startOf, StreamFlow } from '../balance/stream-balance.ts';
 import { tallyOf, type Tally } from '../balance/tally.ts';
 import { Cut, Denial, Listener, Pull } from '../clients.ts';
+import { wasEmptiedSince } from '../emptied.ts';
 import { timeOf } from '../format.ts';
 import { Replica } from '../replicas.ts';
 
@@ -58,11 +59,6 @@ export const ConsumerCase = z.object({
     last_seq: z.number(),
     /** When the last message was stored; `null` if there was none. */
     lastAt: z.number().nullable(),
-    /**
-     * For a memory stream: when its server last started, which is when all earlier messages were lost. Missing in case
-     * files from older versions.
-     */
-    forgottenAt: z.number().nullable().optional(),
     replicas: z.array(Replica),
     mirror: StreamCopy.nullable(),
     sources: z.array(StreamCopy),
@@ -278,8 +274,9 @@ export function givenUpOf(context: ConsumerCase): GivenUp {
 
 export const filters = ({ config }: ConsumerCase): string[] => filtersOf(config);
 
-/** Counts the redeliveries and missed messages that the consumer's counters prove. */
-export function tally({ config, second: figures, of, flow, firstNewSeq, everMatching }: ConsumerCase): Tally {
+/** Counts the redeliveries and missed messages that follow from the consumer's counters. */
+export function tally(context: ConsumerCase): Tally {
+  const { config, second: figures, of, flow, firstNewSeq, everMatching } = context;
   const isOpen = of.isOpen ?? (of.mirror !== null || of.sources.length > 0);
   return tallyOf({
     config,
@@ -292,5 +289,6 @@ export function tally({ config, second: figures, of, flow, firstNewSeq, everMatc
     },
     firstNewSeq: firstNewSeq ?? null,
     everMatching: everMatching ?? null,
+    wasEmptied: wasEmptiedSince(context, context.created),
   });
 }

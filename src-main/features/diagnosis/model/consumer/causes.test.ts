@@ -111,7 +111,7 @@ test('earlier repetitions are not attributed to the present ack_wait', () => {
   const [late] = diagnoseSample(after, { config: explicit }, before).findings;
 
   expect(late?.cause).toBe(
-    'At least 2,982 of 3,004 deliveries were repetitions: no ack came within ack_wait, or a client refused.',
+    'At least 2,982 of 3,004 deliveries repeated a message, unless the stream once lost its storage.',
   );
   expect(late?.evidence).toContainEqual({ label: expect.stringMatching(/^Repeated in/), value: 'at least 2' });
 });

@@ -7,7 +7,7 @@ import type { Finding, Verdict } from '../finding.ts';
 import { command, waiting } from '../format.ts';
 import { judgeBy, verdictOf, type Rule } from '../rule.ts';
 import { consumerSettings, streamSettings } from '../settings.ts';
-import { streamFull } from '../stream-full.ts';
+import { streamFull, subjectsFull } from '../stream-full.ts';
 import * as access from './access.ts';
 import * as acks from './acks.ts';
 import { isWaiting, nextOf, owed, standsStill, type ConsumerCase } from './case.ts';
@@ -66,6 +66,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   wiped,
   memoryLost,
   streamFull,
+  subjectsFull,
   // `passedOver` and `lost` can both match. `passedOver` must come first, because only its finding offers a remedy.
   position.passedOver,
   position.lost,
@@ -104,6 +105,7 @@ const MINOR = new Set(
     wiped,
     memoryLost,
     streamFull,
+    subjectsFull,
   ].map(({ code }) => code),
 );
 /** Findings that explain why deliveries repeat. Each replaces the finding `repeated`, which only counts them. */
@@ -122,6 +124,9 @@ const POSSIBLE_CAUSES = new Set(
     holding.headersOnly,
     repeatsAndLosses.startedOver,
     repeatsAndLosses.skippedStored,
+    acks.gaveUp,
+    memoryLost,
+    subjectsFull,
   ].map(({ code }) => code),
 );
 

@@ -89,3 +89,10 @@ test('the other consumers of a work queue take only their own messages', () => {
 test('a push consumer without interest may have a wildcard subscriber', () => {
   expect(said({ push_bound: false, num_pending: 2 }, { config: { deliver_subject: 'to.me' } })).toContain('wildcard');
 });
+
+test('the deliveries of messages that the stream has lost with its storage are not plainly called repetitions', () => {
+  const movedBack = { delivered: at(50, 0), ack_floor: at(50, 0), num_pending: 10 };
+
+  expect(said(movedBack)).not.toContain('repeated a message');
+  expect(said({ delivered: at(60, 10), ack_floor: at(60, 10) })).toContain('unless the stream once lost its storage');
+});

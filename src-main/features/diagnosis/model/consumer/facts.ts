@@ -7,7 +7,7 @@ import { nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, command, type Evidence } from '../format.ts';
 import { hasReset } from '../given-up-remedies.ts';
-import { deliversAll, isPush, lastDelivery, type ConsumerCase } from './case.ts';
+import { deliversAll, isPush, lastDelivery, tally, type ConsumerCase } from './case.ts';
 
 /** Returns the consumer's counters as evidence for a finding, labelled with their names in the JetStream API. */
 export function figures(context: ConsumerCase): Evidence {
@@ -23,7 +23,7 @@ export function figures(context: ConsumerCase): Evidence {
       label: 'delivered',
       value: `${formatCountOf(second.delivered.consumer_seq, 'time')}, up to sequence ${second.delivered.stream_seq}`,
     },
-    { label: 'delivered.last_active', value: ago(lastDelivery(context), context.now, 'never, or before a restart') },
+    { label: 'delivered.last_active', value: ago(lastDelivery(context), context.now, 'not reported') },
   ];
 }
 
@@ -31,7 +31,8 @@ export function figures(context: ConsumerCase): Evidence {
  * Returns evidence of how many deliveries were repeated between the two samples. It distinguishes a current problem
  * from a past one.
  */
-export function repeatsMeanwhile({ first, second, apartMs, naks }: ConsumerCase): Figure {
+export function repeatsMeanwhile(context: ConsumerCase): Figure {
+  const { first, second, apartMs, naks } = context;
   const deliveries = second.delivered.consumer_seq - first.delivered.consumer_seq;
   const passed = second.delivered.stream_seq - first.delivered.stream_seq;
   // The consumer's stream sequence decreases only in a reset. Counters from before and after a reset cannot be
@@ -39,10 +40,20 @@ export function repeatsMeanwhile({ first, second, apartMs, naks }: ConsumerCase)
   const counted = passed < 0 ? 0 : deliveries - passed;
   // With a filter, the sequences of other subjects hide repetitions in the counters. A nak names its delivery.
   const least = Math.max(counted, naks.filter((nak) => nak.deliveries > 1).length);
+  const mayBeHidden = deliveries > 0 && !tally(context).takesAll;
   return {
     label: `Repeated in ${formatLength(apartMs)}`,
-    value: least > 0 ? `at least ${formatCount(least)}` : 'the counters show none',
+    value:
+      least > 0 ? `at least ${formatCount(least)}` : mayBeHidden ? 'unknown with a filter' : 'the counters show none',
   };
+}
+
+/** Returns evidence about the oldest unacked message. */
+export function blocking({ oldest, held }: ConsumerCase): Evidence {
+  if (!oldest) return [];
+  const deliveries = held?.find(({ seq }) => seq === oldest.seq)?.deliveries;
+  const times = deliveries === undefined ? '' : `, ${formatCountOf(deliveries, 'delivery', 'deliveries')}`;
+  return [{ label: 'Oldest without an ack', value: `sequence ${oldest.seq} on ${oldest.subject}${times}` }];
 }
 
 /**

@@ -1,7 +1,7 @@
 import { nameOfClient } from '../clients.ts';
 import { action, advice, ago, command, duration, messages, waiting, timeOf } from '../format.ts';
 import type { Rule } from '../rule.ts';
-import { isAsked, isFull, isPush, lastDelivery, standsStill, type ConsumerCase } from './case.ts';
+import { isAsked, isFull, isPush, standsStill, type ConsumerCase } from './case.ts';
 import { createAgain, edit, figures } from './facts.ts';
 
 /** Whether messages are held back from a waiting client, although neither a pause nor missing acks explain it. */
@@ -31,7 +31,7 @@ export const pinned: Rule<ConsumerCase> = {
     const on = { stream, consumer, group: group.group };
     return {
       severity: isWaiting ? 'warning' : 'info',
-      cause: `The group ${group.group} delivers to one pinned client only${isWaiting ? ', and that client does not ask' : ''}.`,
+      cause: `The group ${group.group} delivers to one pinned client only${isWaiting ? ', and the waiting requests get nothing' : ''}.`,
       since: timeOf(group.pinned_ts),
       evidence: [
         { label: 'pinned_client_id', value: group.pinned_client_id ?? '' },
@@ -61,8 +61,8 @@ export const overflow: Rule<ConsumerCase> = {
     );
     return {
       severity: 'info',
-      cause: 'The waiting clients ask for messages only when more of them are pending or without an ack.',
-      since: lastDelivery(context),
+      cause: 'Requests wait and get nothing, and the consumer has priority_policy overflow.',
+      since: null,
       evidence: [
         { label: 'priority_policy', value: 'overflow' },
         ...(observed === undefined
@@ -73,7 +73,7 @@ export const overflow: Rule<ConsumerCase> = {
             ]),
         ...figures(context),
       ],
-      effect: 'They help out when the others fall behind. Until then they get nothing.',
+      effect: 'A request with min_pending or min_ack_pending gets messages only above that threshold.',
       ways: [advice('Lower min_pending or min_ack_pending in the requests of these clients')],
     };
   },
@@ -108,12 +108,12 @@ export const slowed: Rule<ConsumerCase> = {
     return {
       severity: 'info',
       cause: `The consumer is configured to deliver ${limit}.`,
-      since: context.created,
+      since: null,
       evidence: [
         rate > 0 ? { label: 'rate_limit_bps', value: String(rate) } : { label: 'replay_policy', value: 'original' },
         ...figures(context),
       ],
-      effect: 'The other messages follow later.',
+      effect: 'So messages can wait although a client asks.',
       ways: [createAgain(context, 'Create it again without this setting if it should be faster')],
     };
   },
@@ -129,9 +129,9 @@ export const stalled: Rule<ConsumerCase> = {
       severity: 'critical',
       cause:
         slow === undefined
-          ? 'The client does not answer flow control, so the server holds the other messages back.'
-          : `${nameOfClient(slow)} does not read what the server has sent, so it does not answer flow control.`,
-      since: lastDelivery(context),
+          ? 'A client subscribes and gets nothing, as happens when it does not answer flow control.'
+          : `${nameOfClient(slow)} has not read what the server has sent, and the consumer has flow control.`,
+      since: null,
       evidence: [
         { label: 'flow_control', value: 'true' },
         ...(context.listeners ?? []).map((listener) => ({

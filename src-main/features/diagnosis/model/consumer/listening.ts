@@ -2,7 +2,7 @@ import { ruledOut } from '#domain/check-result.ts';
 import { nameOfClient, type Cut } from '../clients.ts';
 import { advice, ago, waiting } from '../format.ts';
 import type { Rule } from '../rule.ts';
-import { isAsked, isPush, lastDelivery, owed, quietSince, type ConsumerCase } from './case.ts';
+import { isAsked, isPush, lastDelivery, owed, type ConsumerCase } from './case.ts';
 import { edit, figures, pullers } from './facts.ts';
 
 /*
@@ -66,7 +66,7 @@ export const cut: Rule<ConsumerCase> = {
       since: last.at,
       evidence: [{ label: 'reason', value: `${last.reason}, ${ago(last.at, context.now)}` }, ...figures(context)],
       effect: isLost
-        ? 'No client is there now. Without acks, messages that were on the way are lost.'
+        ? 'No client is there now. Without acks, messages that were on the way count as delivered.'
         : `No client is there now. ${waiting(owed(context))}.`,
       ways: [
         advice('Start the client again, and let it read faster'),
@@ -90,7 +90,7 @@ export const otherGroup: Rule<ConsumerCase> = {
     return {
       severity: owed(context) > 0 ? 'critical' : 'info',
       cause: `${nameOfClient(first)} listens to ${first.subject} ${inGroup(first.queue)}, but the consumer delivers ${inGroup(group)}.`,
-      since: quietSince(context),
+      since: null,
       evidence: [
         { label: 'deliver_group', value: group || 'none' },
         ...others.map((other) => ({ label: 'Listens', value: `${nameOfClient(other)}, ${inGroup(other.queue)}` })),
@@ -113,7 +113,7 @@ export const noSubscriber: Rule<ConsumerCase> = {
     return {
       severity: 'critical',
       cause: `No client subscribes to ${context.config.deliver_subject}${group}.`,
-      since: quietSince(context),
+      since: null,
       evidence: [{ label: 'deliver_subject', value: `${context.config.deliver_subject}${group}` }, ...figures(context)],
       effect: `${waiting(owed(context))}. A subscription with a wildcard does not count.`,
       ways: [

@@ -12,7 +12,6 @@ import {
   isFull,
   isPush,
   isWaiting,
-  lastDelivery,
   mayMatch,
   nextOf,
   owed,
@@ -34,7 +33,7 @@ export const futureStart: Rule<ConsumerCase> = {
     return {
       severity: 'warning',
       cause: `The consumer begins at sequence ${delivered.stream_seq + 1}, and the stream ends at ${last}.`,
-      since: context.created,
+      since: null,
       evidence: [
         { label: 'Begins at', value: String(delivered.stream_seq + 1) },
         { label: 'last_seq', value: String(last) },
@@ -61,15 +60,14 @@ export const notSignalled: Rule<ConsumerCase> = {
     if (!isWaiting || context.next === null || context.next.seq > last || pending + held > 0) return null;
     return {
       severity: 'critical',
-      cause:
-        'The server does not tell the consumer of new messages. That happens when an update takes its filter away.',
-      since: lastDelivery(context),
+      cause: `Message ${context.next.seq} is stored for the consumer and a client waits, but the consumer counts none as pending.`,
+      since: null,
       evidence: [
         { label: 'Next message', value: String(context.next.seq) },
         { label: 'last_seq', value: String(last) },
         ...figures(context),
       ],
-      effect: 'Clients that wait get nothing. A new request makes the server look again.',
+      effect: 'The server does that after an update has taken the filter away. A new request makes it look again.',
       ways: [edit(context, 'Set a filter for everything', 'filter_subject=>')],
     };
   },
@@ -85,7 +83,7 @@ export const futureTime: Rule<ConsumerCase> = {
     return {
       severity: 'warning',
       cause: `The start time of the consumer is in the future: ${moment(start)}.`,
-      since: context.created,
+      since: null,
       evidence: [{ label: 'opt_start_time', value: moment(start) }, ...figures(context)],
       effect: 'It gets no stored message. The server does not wait for that time: the next new message comes at once.',
       ways: [restart(context)],
@@ -109,7 +107,7 @@ export const passedOver: Rule<ConsumerCase> = {
     if (newest === null || isBusy || second.num_redelivered > 0) return null;
     return {
       severity: 'warning',
-      cause: `${context.stream} has ${context.matching ? messages(context.matching) : 'messages'} for the consumer, but it has gone past them: its filter did not match them then.`,
+      cause: `${context.stream} has ${context.matching ? messages(context.matching) : 'messages'} for the consumer, but it has gone past them, as after a change of its filter or a reset.`,
       since: null,
       evidence: [
         { label: 'Newest of them', value: `${newest.seq}, ${ago(newest.at, context.now)}` },
@@ -117,8 +115,8 @@ export const passedOver: Rule<ConsumerCase> = {
       ],
       effect:
         context.of.retention === 'workqueue'
-          ? 'Nobody gets them. The server deletes them within minutes, after an election or at its next start.'
-          : 'It gets only new messages.',
+          ? 'It does not go back by itself, and the server can delete them at any time.'
+          : 'It does not go back by itself.',
       ways: [restart(context)],
     };
   },
@@ -214,13 +212,13 @@ export const matchesNothing: Rule<ConsumerCase> = {
         : mappedAway.length > 0
           ? `No message can match ${named}, because a mapping of the account sends them elsewhere.`
           : `No message can match ${named}, because ${context.stream} stores messages only as ${subjects.join(', ')}.${near}`,
-      since: context.created,
+      since: null,
       evidence: [
         { label: 'filter_subject', value: named },
         { label: 'subjects of the stream', value: subjects.join(', ') || 'those of its origins' },
         { label: 'Matching messages', value: '0' },
       ],
-      effect: canMatch ? 'It gets the first such message that is published.' : 'The consumer will never get anything.',
+      effect: canMatch ? 'The consumer waits for such a message.' : 'With these settings, the consumer gets nothing.',
       // Offer a command only to correct a typo in the filter. A filter that Jetlab guessed otherwise could give the
       // clients messages that are not meant for them.
       ways:
@@ -258,10 +256,10 @@ export const onlyNew: Rule<ConsumerCase> = {
       return null;
     return {
       severity: 'info',
-      cause: `The consumer begins after sequence ${delivered.stream_seq}, and nothing for it was published since.`,
-      since: context.created,
+      cause: `The consumer begins after sequence ${delivered.stream_seq}, and counts no later message as pending.`,
+      since: null,
       evidence: [{ label: 'deliver_policy', value: context.config.deliver_policy ?? 'all' }, ...figures(context)],
-      effect: 'It gets the next message, and none of the earlier ones.',
+      effect: 'It does not go back to the earlier ones by itself.',
       ways: [restart(context)],
     };
   },
@@ -284,9 +282,13 @@ export const busy: Rule<ConsumerCase> = {
     const lateMs = pending > 0 && context.next?.at ? context.now - context.next.at : 0;
     const isFallingBehind = pending > first.num_pending && lateMs > LATE_MS;
     const late = lateMs > LATE_MS ? `, the next for ${formatUptime(lateMs)}` : '';
+    const seen =
+      perSecond > 0
+        ? `${isFallingBehind ? 'It falls behind' : 'It moves'}: ${pace}`
+        : `${isAcking ? 'Its ack floor has moved' : 'A client has just asked'}, and it counts no new delivery in ${formatLength(apartMs)}`;
     return {
       severity: isFallingBehind ? 'warning' : 'info',
-      cause: `${isFallingBehind ? 'It falls behind' : 'It moves'}: ${perSecond > 0 ? pace : 'clients ack, or have just asked'}. ${waiting(pending)}${late}.`,
+      cause: `${seen}. ${waiting(pending)}${late}.`,
       since: null,
       evidence: figures(context),
       effect: `${
@@ -326,12 +328,11 @@ export const nothingLeft: Rule<ConsumerCase> = {
   code: 'consumer.caught-up',
   judge(context) {
     if (owed(context) > 0 || nextOf(context).gets === 'messages') return null;
-    const last = lastDelivery(context);
     const { newest, now } = context;
     return {
       severity: 'info',
-      cause: 'No cause found. No stored message is left for the consumer.',
-      since: last,
+      cause: 'No cause found. The consumer counts no message as pending or without an ack.',
+      since: null,
       evidence: [
         {
           label: 'Newest message for it',
@@ -340,7 +341,7 @@ export const nothingLeft: Rule<ConsumerCase> = {
         { label: 'last_seq', value: String(context.of.last_seq) },
         ...figures(context),
       ],
-      effect: 'It gets the next message that the stream stores for it.',
+      effect: 'If you miss a message, find out whether the stream has stored it.',
       ways: askAbout(filters(context)[0] ?? context.of.subjects[0]),
     };
   },
@@ -350,27 +351,17 @@ export const streamEmpty: Rule<ConsumerCase> = {
   code: 'stream.empty',
   isFor: ({ of, second }) => of.messages > 0 || second.delivered.consumer_seq === 0,
   judge(context) {
-    const { messages: stored, last_seq: last, retention, subjects, forgottenAt } = context.of;
+    const { messages: stored, last_seq: last, subjects } = context.of;
     if (stored > 0) return null;
-    const hasForgotten = last === 0 && (forgottenAt ?? 0) > (context.created ?? Infinity);
-    const gone = {
-      limits: 'were purged, deleted or expired',
-      workqueue: 'were acked, purged or expired',
-      interest: 'were acked or expired, or no consumer wanted them when they were published',
-    }[retention];
     return {
       severity: 'info',
-      cause: hasForgotten
-        ? `${context.stream} is in memory, and its server started ${ago(forgottenAt ?? null, context.now)}. Earlier messages are gone, and none came since.`
-        : last === 0
-          ? `${context.stream} has no messages, and its last sequence is 0.`
-          : `${context.stream} is empty: its messages up to sequence ${last} ${gone ?? 'are gone'}.`,
-      since: last === 0 ? context.created : null,
+      cause: `${context.stream} has no messages, and its last sequence is ${last}.`,
+      since: null,
       evidence: [{ label: 'messages', value: '0' }, { label: 'last_seq', value: String(last) }, ...figures(context)],
       effect:
         mayMatch(context) === null
           ? 'Whether a new message can match its filter is unknown.'
-          : 'The consumer gets the next message that matches.',
+          : 'The consumer waits for a message that matches.',
       ways: askAbout(subjects[0]),
     };
   },

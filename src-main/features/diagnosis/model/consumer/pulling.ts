@@ -1,6 +1,6 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { formatCountOf } from '#domain/text/count.ts';
-import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import { formatLength } from '#domain/text/elapsed.ts';
 import { mayBeAtWork } from '#features/consumer/model/at-work.ts';
 import type { Pull } from '../clients.ts';
 import { action, advice, duration, waiting } from '../format.ts';
@@ -40,33 +40,24 @@ export const noPuller: Rule<ConsumerCase> = {
     const isRecent = last !== null && context.now - since < RECENT_MS;
     const mayWork =
       context.second.num_ack_pending > 0 && !context.held && mayBeAtWork(context.config, context.now - (last ?? 0));
-    const { max_batch: batch, max_expires: expires, max_bytes: bytes, priority_groups: groups } = context.config;
-    const mayRefuse = [batch, expires, bytes, groups?.length].some((limit) => (limit ?? 0) > 0);
     const unobservedNote =
       context.pulls === null
         ? ' Jetlab may not listen for requests, so one that was refused is unknown.'
-        : mayRefuse
-          ? ` The consumer refuses some requests, and they leave no trace: whether there was one before these ${formatLength(context.apartMs)} is unknown.`
-          : '';
+        : ' Earlier requests that got nothing have left no trace.';
     return {
       severity: isRecent || mayWork ? 'info' : 'critical',
-      cause: isRecent
-        ? `No client asked for messages in these ${formatLength(context.apartMs)}. The last delivery was ${formatUptime(context.now - last)} ago.`
-        : context.pulls === null
+      cause:
+        context.pulls === null
           ? 'No request for messages waits at the consumer.'
-          : mayRefuse
-            ? `No client asked for messages in these ${formatLength(context.apartMs)}.`
-            : 'No client asks for messages.',
-      since: since === 0 || mayRefuse ? null : since,
-      evidence: [{ label: 'Watched for', value: `${Math.round(context.apartMs)} ms` }, ...figures(context)],
-      effect: `${waiting(owed(context))}.${isRecent ? ' One that asks now and then does so by itself; one that has ended does not.' : ''}${mayWork ? ' One that holds messages may still work, if it reports progress.' : ''}${unobservedNote}`,
+          : `No client asked for messages in these ${formatLength(context.apartMs)}.`,
+      since: null,
+      evidence: figures(context),
+      effect: `${waiting(owed(context))}.${isRecent ? ' A client may ask only now and then.' : ''}${mayWork ? ' One that holds messages may still work, if it reports progress.' : ''}${unobservedNote}`,
       ways: [
         advice(
           isRecent
             ? 'Watch for longer than its pauses (--for in a terminal). If it has ended, start it'
-            : mayRefuse
-              ? 'Start the client. If it runs, compare its requests with max_batch, max_expires, max_bytes and priority_groups: one that is refused may pause for long'
-              : 'Start the client',
+            : 'Start the client. If it runs, look at the status that it gets: one whose request was refused may pause for long',
         ),
         action(
           'consumer.byHand',
@@ -120,7 +111,7 @@ export const unserved: Rule<ConsumerCase> = {
     return {
       severity: 'critical',
       cause: `Clients asked ${formatCountOf(pulls?.length ?? 0, 'time')} in ${formatLength(apartMs)} and got nothing, although a message is there for them.`,
-      since: quietSince(context),
+      since: null,
       evidence: [
         ...(sizes.size > 0 ? [{ label: 'max_bytes of the requests', value: [...sizes].join(', ') }] : []),
         ...pullers(context),
@@ -205,7 +196,7 @@ export const pullsExpire: Rule<ConsumerCase> = {
         ...pullers(context),
         ...figures(context),
       ],
-      effect: 'Each request ends with “no messages” or a timeout. A new message is delivered to the next one.',
+      effect: 'Such a request ends with “no messages” or a timeout unless a message is there at once.',
       ways: [advice('Let the client wait longer: set expires to some seconds')],
     };
   },

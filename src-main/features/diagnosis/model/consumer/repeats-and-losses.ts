@@ -4,18 +4,18 @@ import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { Background } from '../background.ts';
 import { limitsAtWork, skipsSequences, type StreamFlow } from '../balance/stream-balance.ts';
-import { unreadCaveat, type Tally } from '../balance/tally.ts';
+import { describeRepeats, unreadCaveat, type Tally } from '../balance/tally.ts';
 import { nameOfClient } from '../clients.ts';
 import { lastEmptying } from '../emptied.ts';
 import type { Finding } from '../finding.ts';
 import { action, advice, duration, messages, timeOf } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { isCopyBehind, isPush, lastStartOver, standsStill, tally, type ConsumerCase } from './case.ts';
-import { createAgain, pullers, repeatsMeanwhile } from './facts.ts';
+import { blocking, createAgain, pullers, repeatsMeanwhile } from './facts.ts';
 import { countSkipped } from './skipped.ts';
 
 /*
- * The rules in this file report repeated and missed deliveries that the counters prove, whether or not another rule
+ * The rules in this file report repeated and missed deliveries that follow from the counters, whether or not another rule
  * knows the cause.
  */
 
@@ -30,7 +30,9 @@ const FEW = { repeats: 10, share: 0.4 };
 const CREATED_TOGETHER_MS = 60_000;
 
 /** The severity of repeated deliveries. A few old redeliveries are normal. */
-export function severityOfRepeats({ provenRepeats: repeats }: Tally, deliveries: number): Finding['severity'] {
+export function severityOfRepeats(tally: Tally, deliveries: number): Finding['severity'] {
+  // A changed filter is a harmless explanation only while the server reports no redelivered message.
+  const repeats = tally.reportedRepeats > 0 ? tally.repeats : tally.repeatsWithAnyFilter;
   return repeats > 1 && repeats >= deliveries * (repeats < FEW.repeats ? FEW.share : MANY) ? 'warning' : 'info';
 }
 
@@ -80,36 +82,25 @@ export const repeated: Rule<ConsumerCase> = {
   isAside: true,
   isFor: ({ second }) => second.delivered.consumer_seq > 0,
   judge(context) {
-    const { config, second, naks } = context;
+    const { config, second, naks, held } = context;
     const counted = tally(context);
     const deliveries = second.delivered.consumer_seq;
-    if (counted.repeats === 0) {
-      return counted.isExact && lastStartOver(context) === undefined && countSkipped(context) === 0
-        ? ruledOut('It has delivered no message twice since its counters began.', {
-            deliveries,
-            'different messages': deliveries,
-          })
-        : null;
-    }
-    const unless = counted.provenRepeats < counted.repeats ? ', unless its filter was changed' : '';
+    if (counted.repeats === 0) return null;
     // A backoff replaces ack_wait with its first value.
     const setting = config.backoff?.length ? 'the first value of backoff' : 'ack_wait';
     const wait = `${setting}, ${duration(config.ack_wait)}`;
-    const failing = naks.findLast((nak) => nak.deliveries >= FEW.repeats);
+    const failing = [...(held ?? []), ...naks].findLast((message) => message.deliveries >= FEW.repeats);
     return {
       severity: failing ? 'warning' : severityOfRepeats(counted, deliveries),
-      cause: `At least ${formatCount(counted.repeats)} of ${formatCountOf(deliveries, 'delivery', 'deliveries')} repeated a message${unless}.`,
+      cause: describeRepeats(counted, deliveries),
       evidence: [
         repeatsMeanwhile(context),
         ...(naks.length === 0 ? [] : [{ label: 'Refused (nak)', value: `${naks.length} while Jetlab listened` }]),
         ...(failing
-          ? [
-              {
-                label: 'Refused again and again',
-                value: `sequence ${failing.seq}, delivered ${failing.deliveries} times`,
-              },
-            ]
-          : []),
+          ? [{ label: 'Delivered again and again', value: `sequence ${failing.seq}, ${failing.deliveries} times` }]
+          : second.num_redelivered > 0
+            ? blocking(context)
+            : []),
       ],
       effect: `The server delivers again when a client refuses a message, or has not acked it within ${wait}. That time also runs while the message waits in the client.`,
       ways: [
@@ -179,11 +170,16 @@ export const missed: Rule<ConsumerCase> = {
     const counted = tally(context);
     if (counted.gone === 0 && lastEmptying(context)) return null;
     if (counted.gone === 0)
-      return ruledOut(`${stream} has removed no message.`, { messages: of.messages, last_seq: of.last_seq });
+      return ruledOut(`${stream} has a message for each of its sequences.`, {
+        messages: of.messages,
+        last_seq: of.last_seq,
+      });
     if (skipsSequences(flow?.config))
       return notChecked(WHETHER_MISSED, `${stream} also skips the sequences of the messages that it filters out`);
     if (!counted.takesAll) {
-      const because = `${stream} has removed ${messages(counted.gone)}, and no server keeps their subjects`;
+      const hint =
+        of.retention === 'limits' ? '' : `. The diagnosis of ${stream} compares their number with the deliveries`;
+      const because = `no server keeps the subjects of the messages that are gone${hint}`;
       return notChecked(WHETHER_MISSED, because);
     }
     const skipped = skippedMeanwhile(context);
@@ -191,7 +187,7 @@ export const missed: Rule<ConsumerCase> = {
       return notChecked(WHETHER_MISSED, 'its counters began again, and no longer show the acks that removed messages');
     const limits = flow ? limitsAtWork(flow, now) : [];
     if (counted.unread === 0 && skipped === 0) {
-      const because = `${stream} has removed ${messages(counted.gone)}, and repeated deliveries can hide a loss in the counters`;
+      const because = 'repeated deliveries can hide a loss in the counters';
       return counted.repeats > 0 && limits.length > 0 ? notChecked(WHETHER_MISSED, because) : null;
     }
     const meanwhile = skipped === 0 ? '' : `, ${skipped} of them in ${formatLength(context.apartMs)}`;
@@ -200,11 +196,11 @@ export const missed: Rule<ConsumerCase> = {
       severity,
       cause: `At least ${messages(Math.max(counted.unread, skipped))} of ${stream} went without a delivery to this consumer${meanwhile}${unreadCaveat(counted, of.mirror !== null)}.`,
       evidence: limits.map((value) => ({ label: 'Limit', value })),
-      effect: 'No client of this consumer can get them now.',
+      effect: 'The stream does not have them now.',
       ways:
         severity === 'info' || limits.length === 0
           ? []
-          : [action('stream.edit', { stream }, advice('To lose no more, raise the limit, or read sooner'))],
+          : [action('stream.edit', { stream }, advice('Raise the limit, or read sooner'))],
     };
   },
 };
@@ -235,8 +231,7 @@ export const deletedUnacked: Rule<ConsumerCase> = {
       cause: `${stream} has deleted messages that were delivered and not acked yet.`,
       since: last.at,
       evidence: [],
-      effect:
-        'The counters treat them as done. A client that has them in its buffer still works through them, however far behind it is.',
+      effect: 'The counters treat them as done. A client that has them in its buffer can still work through them.',
       ways: [],
     };
   },
@@ -254,7 +249,7 @@ export const terminated: Rule<ConsumerCase> = {
       cause: 'A client has ended deliveries with term.',
       since: last.at,
       evidence: [],
-      effect: `The counters treat these messages as acked, and they do not come again.${of.retention === 'limits' ? '' : ' The stream deletes them as after an ack.'}`,
+      effect: `The counters treat these messages as acked.${of.retention === 'limits' ? '' : ' The stream can delete them as after an ack.'}`,
       ways: [advice('If they should be tried again, let the client use nak in place of term')],
     };
   },
@@ -346,7 +341,7 @@ export const acksAll: Rule<ConsumerCase> = {
       cause: `The consumer has ack_policy all, and ${sign}.`,
       evidence: [{ label: 'ack_policy', value: 'all' }, ...pullers(context)],
       effect:
-        'An ack also acks all earlier messages, even those that a client still holds or has refused. They never come again, and no counter shows it.',
+        'An ack also acks all earlier messages, even those that a client still holds or has refused. They count as done, and no counter shows it.',
       ways: [
         createAgain(context, 'Let one client work in order, or create the consumer again with ack_policy explicit'),
       ],

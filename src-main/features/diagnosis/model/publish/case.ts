@@ -96,6 +96,8 @@ export const PublishCase = z.object({
    */
   mirror: z.object({ name: z.string(), origin: z.string() }).nullable(),
   denied: z.array(Denial).nullable(),
+  /** Set if the login that asks may not publish to the subject. The publisher can have another login. */
+  isDeniedToLogin: z.literal(true).optional(),
   /** Limits of the account in bytes; `null` if they are not known. */
   account: z
     .object({

@@ -57,7 +57,10 @@ export function diagnosePublish(context: PublishCase): Verdict {
   const stream = (isAtEdge ? null : context.stream) ?? edge?.stream ?? null;
   const account = stream === context.stream ? context.account : null;
   const outcome = stream === null ? predicted : withCaveats({ ...context, stream, account, outcome: predicted });
-  const about = { about: context.subject, at: context.now, outcome };
+  const facts = context.isDeniedToLogin
+    ? [{ label: 'This login', value: `may not publish to ${context.subject}` }]
+    : [];
+  const about = { about: context.subject, at: context.now, outcome, facts };
   if (stream === null || routed.isExplained)
     return verdictOf({ ...about, findings: routed.findings, checks: routed.checks });
   const taken = { ...context, stream, account, outcome };
@@ -93,7 +96,7 @@ function fine({ stream: { config, state, lastAt }, outcome, subject, headers, no
     since: null,
     evidence: [
       { label: 'stream', value: config.name },
-      { label: 'last_seq', value: `${state.last_seq}, stored ${ago(lastAt, now, 'never')}` },
+      { label: 'last_seq', value: `${state.last_seq}${lastAt === null ? '' : `, stored ${ago(lastAt, now)}`}` },
       { label: 'messages', value: String(state.messages) },
       // Show retention and max_age, because both can delete messages that were stored.
       { label: 'retention', value: config.retention ?? 'limits' },

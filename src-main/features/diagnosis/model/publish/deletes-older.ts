@@ -18,7 +18,7 @@ export const deletesOlder: Rule<TakenCase> = {
     const { outcome, stream, size, headers } = taken;
     if (outcome.at !== 'stored' || outcome.goneFor !== null) return null;
     if (outcome.deletes !== undefined) {
-      const effect = 'A consumer that has not read what is deleted never gets it, and nobody gets an error.';
+      const effect = 'It does so whether or not consumers have read it, and nobody gets an error.';
       return { severity: 'info', since: null, effect, ...causeOf(taken, outcome) };
     }
     const { max_msgs = -1, max_bytes = -1, max_msgs_per_subject = -1, discard = 'old' } = stream.config;
@@ -30,7 +30,7 @@ export const deletesOlder: Rule<TakenCase> = {
     if ((max_msgs_per_subject > 0 || headers['Nats-Rollup']) && isUncounted)
       return notChecked(WHETHER, 'the messages on its subject could not be counted');
     if (max_bytes > 0 && discard === 'old' && size === null && state.messages > 0) return notChecked(WHETHER, NO_SIZE);
-    return ruledOut('It deletes no older message.', {
+    return ruledOut('No limit or rollup makes it delete an older message.', {
       discard,
       messages: state.messages,
       max_msgs,

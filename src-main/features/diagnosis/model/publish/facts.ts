@@ -41,6 +41,6 @@ export function editStream(
   // Pass `no_ack=true` again, because `nats stream edit` would otherwise turn acks on.
   const kept = no_ack === true && !changes.includes('no_ack=false') ? ['no_ack=true'] : [];
   const reserves = changes.some((change) => change.startsWith('max_bytes='));
-  const said = reserves ? `${text}, if the account and the servers can reserve that much. Otherwise choose less` : text;
+  const said = reserves ? `${text}, if the servers can reserve that much` : text;
   return action('stream.edit', { stream: name }, { ...command(said, ...words), nats: natsFor([...words, ...kept]) });
 }

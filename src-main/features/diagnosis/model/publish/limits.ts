@@ -87,8 +87,7 @@ export const full: Rule<TakenCase> = {
     return {
       severity: 'critical',
       cause: `${isSubject ? `${subject} in ${name}` : name} is full: it holds at most ${limit.words}, and refuses new messages instead of deleting old ones.${markers}`,
-      // The problem began with the last stored message, because the stream has been full since then.
-      since: isSubject ? null : stream.lastAt,
+      since: null,
       evidence: [
         { label: 'messages', value: String(state.messages) },
         { label: 'bytes', value: formatBytes(state.bytes) },
@@ -154,7 +153,7 @@ export const accountFull: Rule<TakenCase> = {
 export const serverFull: Rule<TakenCase> = {
   code: 'publish.server-full',
   judge(takenCase) {
-    const { store, config, lastAt, keyCounts } = takenCase.stream;
+    const { store, config, keyCounts } = takenCase.stream;
     const limit = config.storage === 'memory' ? 'max_memory_store' : 'max_file_store';
     if (store === null)
       return notChecked(
@@ -171,7 +170,7 @@ export const serverFull: Rule<TakenCase> = {
     return {
       severity: 'critical',
       cause: `${store.node} leads ${config.name}, and has stored ${formatBytes(store.used)} of the ${formatBytes(store.most)} that it may.`,
-      since: lastAt,
+      since: null,
       evidence: [
         { label: `${limit} of ${store.node}`, value: formatBytes(store.most) },
         ...keyEvidence(takenCase.stream),

@@ -1,6 +1,7 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { duration, messages, moment } from '../format.ts';
+import { INTEREST_MAY_DELETE } from '../given-up-remedies.ts';
 import { ttlSeconds } from '../publish/server-headers.ts';
 import { describeHolder, holdersOf, type Holder, type Reader } from './readers.ts';
 import type { End, Retention } from './retention.ts';
@@ -60,6 +61,21 @@ const LIMITS: Partial<Record<End['by'], string>> = {
 
 /** Describes how long a stream keeps messages that no client will ack: "until max_age deletes them". */
 export function keptWithoutAck(config: StreamConfig): string {
+  const limits = limitsThatDelete(config);
+  const ttl = config.allow_msg_ttl === true ? ', or their own TTL ends' : '';
+  return `until ${limits.length === 0 ? 'somebody' : limits.join(' or ')} deletes them${ttl}`;
+}
+
+/**
+ * Says what messages without an ack mean for their stream, and which settings can delete them. It does not promise that
+ * they stay: a rollup, a purge or a change of a consumer can remove them too.
+ */
+export function describeUnacked(config: StreamConfig): string {
+  const ends = [...limitsThatDelete(config), ...(config.allow_msg_ttl === true ? ['their own TTL'] : [])];
+  return `They take up room in the stream${ends.length === 0 ? '' : `, and ${ends.join(' or ')} can delete them without an ack`}.`;
+}
+
+function limitsThatDelete(config: StreamConfig): string[] {
   const any = { seq: 1, subject: '', at: 0, headers: {} };
   const { ends } = explainRetention({
     config,
@@ -71,9 +87,7 @@ export function keptWithoutAck(config: StreamConfig): string {
     unanswered: null,
     now: 0,
   });
-  const limits = ends.flatMap(({ by }) => LIMITS[by] ?? []);
-  const ttl = config.allow_msg_ttl === true ? ', or their own TTL ends' : '';
-  return `until ${limits.length === 0 ? 'somebody' : limits.join(' or ')} deletes them${ttl}`;
+  return ends.flatMap(({ by }) => LIMITS[by] ?? []);
 }
 
 function keptBy({ config: { name, retention }, unanswered }: RetentionCase, holders: readonly Holder[]): string[] {
@@ -81,16 +95,17 @@ function keptBy({ config: { name, retention }, unanswered }: RetentionCase, hold
   const back = givenUp.map((holder) => `The diagnosis of ${name}/${holder.name} says how to get it back.`);
   if (retention !== 'interest' && retention !== 'workqueue')
     return [
-      `${name} keeps each message until a limit ends it, whoever has read it.`,
+      `${name} has retention limits, so an ack does not delete a message.`,
       ...givenUp.map(describeHolder),
       ...back,
     ];
   const rule =
     retention === 'interest'
-      ? `${name} keeps a message until all consumers that want it have acked it.`
-      : `${name} keeps a message until its consumer has acked it.`;
+      ? `${name} deletes a message once all consumers that want it have acked it.`
+      : `${name} deletes a message once its consumer has acked it.`;
   const who = [
     ...holders.map(describeHolder),
+    ...(retention === 'interest' && givenUp.length > 0 ? [INTEREST_MAY_DELETE] : []),
     ...back,
     ...(unanswered === null ? [] : [`Not checked: ${unanswered}.`]),
   ];

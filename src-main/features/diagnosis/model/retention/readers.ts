@@ -16,12 +16,11 @@ export interface Reader {
 }
 
 const WORDS = {
-  'not-delivered': 'has not received it yet',
+  'not-delivered': 'has not reached it',
   'in-flight': 'has received it, and may still ack it',
-  'in-flight-or-acked': 'has received it, and has acked it or may still do so',
-  'given-up': 'gave it up after max_deliver, and does not deliver it again',
-  'maybe-given-up':
-    'has received it, and may have given it up after max_deliver: its counters do not tell which messages',
+  'in-flight-or-acked': 'is past it, and may still wait for its ack',
+  'given-up': 'gave it up after max_deliver, and does not try it again by itself',
+  'maybe-given-up': 'is past it, and may have given it up after max_deliver: its counters do not tell which messages',
   passed: 'is past it, and waits for no ack',
 } as const;
 

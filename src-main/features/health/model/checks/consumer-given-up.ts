@@ -1,14 +1,18 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
-import { describeGivenUp, GIVEN_UP, givenUp } from '#features/consumer/model/given-up.ts';
-import { describeAfterGivingUp, givenUpRemedies, hasReset } from '#features/diagnosis/model/given-up-remedies.ts';
-import { keptWithoutAck } from '#features/diagnosis/model/retention/explain-retention.ts';
+import { GIVEN_UP, givenUp } from '#features/consumer/model/given-up.ts';
+import {
+  describeAfterGivingUp,
+  describeGivingUp,
+  givenUpRemedies,
+  hasReset,
+} from '#features/diagnosis/model/given-up-remedies.ts';
 import { ofConsumers, passes, unchecked, type Check } from '../check.ts';
 import { streamIn } from '../view.ts';
 
 export const consumerGivenUp: Check = {
   code: 'JETLAB_CONSUMER_GIVEN_UP',
   title: 'Messages that a consumer gave up',
-  why: 'No client has processed them, and none gets them again.',
+  why: 'No client has acked them in time, and the consumer does not try them again.',
   how: 'The server counts more redelivered messages than messages in flight.',
   severity: 'warning',
   judge: ofConsumers(({ stream, name, account, config, detail }, view) => {
@@ -17,8 +21,7 @@ export const consumerGivenUp: Check = {
     const { num_redelivered, num_ack_pending } = detail;
     if (gone.most === 0) return passes({ max_deliver: most, num_redelivered, num_ack_pending });
     if (gone.least === 0) return unchecked('the counters do not tell given-up messages from those in flight');
-    const own = { ...streamIn(view, account, stream)?.config, name: stream };
-    const kept = keptWithoutAck(own);
+    const retention = streamIn(view, account, stream)?.config.retention;
     const advisory = `${GIVEN_UP.maxDeliveries.slice(0, -1)}${stream}.${name}`;
     const hasDeadLetters = view.streams.some(
       (other) =>
@@ -27,20 +30,17 @@ export const consumerGivenUp: Check = {
         (other.config.subjects ?? []).some((subject) => subjectMatches(advisory, subject)),
     );
     return {
-      cause: `${stream}/${name} gave up ${describeGivenUp(gone)} after max_deliver.`,
+      cause: describeGivingUp(`${stream}/${name}`, gone),
       evidence: {
         max_deliver: most,
         num_redelivered,
         num_ack_pending,
       },
-      effect:
-        own.retention === 'interest'
-          ? `No client of this consumer gets them. ${describeAfterGivingUp(own.retention)}`
-          : `The stream keeps them ${kept}, but no client of this consumer gets them.`,
+      effect: describeAfterGivingUp(retention),
       ways: givenUpRemedies({
         stream,
         consumer: name,
-        retention: own.retention,
+        retention,
         canReset: hasReset(view.version),
         hasDeadLetters,
       }),

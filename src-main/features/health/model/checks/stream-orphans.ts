@@ -1,6 +1,6 @@
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
-import { keptWithoutAck } from '#features/diagnosis/model/retention/explain-retention.ts';
+import { describeUnacked } from '#features/diagnosis/model/retention/explain-retention.ts';
 import { inconclusive, ofStreams, passes, unchecked, type Check } from '../check.ts';
 import { LASTING_MS } from '../share.ts';
 import { inAccount } from '../view.ts';
@@ -54,7 +54,7 @@ export const streamOrphans: Check = {
         Subjects: (config.subjects ?? []).join(', ') || 'those of its origins',
         Filters: reported.flatMap(({ filters }) => filters).join(', '),
       },
-      effect: `Nobody does this work. The stream keeps them ${keptWithoutAck({ ...config, name })}.`,
+      effect: `Nobody does this work. ${describeUnacked({ ...config, name })}`,
       ways: [
         ['Find their subjects', 'why', name],
         ['Look at the oldest', 'why', 'message', name, String(state.first_seq)],
