@@ -41,7 +41,7 @@ export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set
       }
       for (const output of book.outputs) {
         const matches = entry.matches.filter(({ message }) => message.stream === output.stream);
-        const isMissing = matches.length === 0 || (putsObjects && isUnfinishedPut(matches));
+        const isMissing = matches.every(isUnresolvedConflict) || (putsObjects && isUnfinishedPut(matches));
         if (isMissing && output.isDue) judgeMissing(entry, { stream: output.stream }, { ...evidence, book }, tally);
         if (!entry.isTouched) continue;
         const subject = isMissing ? undefined : skippedSubject(matches, output);
@@ -74,6 +74,14 @@ function mayBeIn(results: readonly Sent[], { arrived, matches }: Entry): boolean
       !matches.some((match) => match.delivery === delivery) &&
       results.some(({ at }) => at > delivery.at && at < (delivery.repliedAt ?? Infinity)),
   );
+}
+
+/**
+ * Whether the stream refused a conditional write, and the worker did not ack that delivery. The work is then still to
+ * be done. A worker that acks after a conflict may have found the work done already.
+ */
+function isUnresolvedConflict({ attempt, delivery }: ResultMatch): boolean {
+  return attempt.answer === 'conflict' && delivery.reply !== 'ack';
 }
 
 /**

@@ -196,6 +196,7 @@ test.each([
   { words: ['reserver', 'honest'], only: 'publish-lost', accused: [] },
   { words: ['reserver', 'silent'], only: 'publish-lost', accused: ['publish-lost: not-sent-again'] },
   { words: ['watermark'], only: 'delivery-lost', accused: ['delivery-lost: acked-without-result'] },
+  { words: ['cached-revision'], only: 'ack-lost', accused: ['ack-lost: acked-without-result'] },
   { words: ['watcher'], only: 'delivery-lost', accused: [] },
   { words: ['counter'], only: 'redelivery', accused: ['redelivery: update-repeated'] },
   { words: ['tally', 'careful'], only: 'ack-lost,publish-lost', accused: [] },

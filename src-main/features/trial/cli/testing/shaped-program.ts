@@ -3,7 +3,7 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
-import { jetstream, jetstreamManager, type JsMsg, type PubAck } from '@nats-io/jetstream';
+import { jetstream, JetStreamApiError, jetstreamManager, type JsMsg, type PubAck } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { Objm } from '@nats-io/obj';
 import { connect } from '@nats-io/transport-node';
@@ -340,6 +340,24 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       if (message.seq > newest) await bucket.put('orders', `total-${++total}`);
       newest = Math.max(newest, message.seq);
       message.ack();
+    });
+  },
+  /**
+   * Like `watermark`, but updates the key with the revision that it remembers. It naks a message whose update has
+   * failed, and reads the revision again after a conflict.
+   */
+  async 'cached-revision'() {
+    const bucket = await new Kvm(js).create('cached');
+    let [newest, revision] = [0, 0];
+    await work(async (message) => {
+      try {
+        if (message.seq > newest) revision = await bucket.put('orders', message.data, { previousSeq: revision });
+        newest = Math.max(newest, message.seq);
+        message.ack();
+      } catch (error) {
+        if (error instanceof JetStreamApiError) revision = (await bucket.get('orders'))?.revision ?? 0;
+        message.nak(1_000);
+      }
     });
   },
   async watcher() {
