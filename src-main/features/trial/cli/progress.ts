@@ -31,10 +31,11 @@ export class Progress {
 
   played({ id, outcome, tookMs }: SituationResult): void {
     this.#done++;
-    if (this.#ticker === null && !this.#out.isJson)
-      this.#out.remark(
-        `${this.#done}/${this.#total} ${id}: ${outcome}${outcome === 'skipped' ? '' : ` (${formatLength(tookMs)})`}`,
-      );
+    if (this.#ticker !== null || this.#out.isJson) return;
+    // The check at the end of the trial can still find harm that this situation has caused.
+    const result = outcome === 'pass' ? 'no harm so far' : outcome;
+    const took = outcome === 'skipped' ? '' : ` (${formatLength(tookMs)})`;
+    this.#out.remark(`${this.#done}/${this.#total} ${id}: ${result}${took}`);
   }
 
   end(): void {
