@@ -16,6 +16,10 @@ test.each([
   [`${ASYNCAPI}    messages:\n      m: { examples: [{ headers: { a: 1 } }] }`, 'examples.headers'],
   [`${ASYNCAPI}    x-rate: often`, 'line 4: a.b has x-rate "often"'],
   [
+    `${ASYNCAPI}    bindings: { kafka: { topic: a.b }, mqtt: { topic: c/d } }`,
+    'line 4: Another binding of c names c/d.',
+  ],
+  [
     `${ASYNCAPI}operations:\n  o: { action: send, channel: { $ref: '#/channels/c' }, bindings: { nats: { queue: q } } }`,
     'line 7: a.b has a queue group',
   ],

@@ -15,16 +15,20 @@ function natsBinding(owner: Fields, root: Fields): Fields {
  * as FastStream name the channel after a function. FastStream separates several subjects with commas.
  */
 export function addressesOf(channel: Fields, root: Fields): string[] | null {
-  const bindings = resolve(root, channel['bindings']);
-  const bound = text(fields(bindings['nats'])['subject']);
+  const bound = text(natsBinding(channel, root)['subject']);
   if (bound !== undefined) return bound.split(/[,\s]+/).filter(Boolean);
-  for (const protocol of Object.keys(bindings)) {
-    const { topic, channel: named, queue, destination } = resolve(root, bindings[protocol]);
-    const name = text(topic) ?? text(named) ?? text(fields(queue)['name']) ?? text(destination);
-    if (name !== undefined) return [name];
-  }
+  const [name] = destinationsOf(channel, root);
+  if (name !== undefined) return [name];
   const address = text(channel['address']);
   return routingKeysOf(channel, root) ?? (address === undefined ? null : [address]);
+}
+
+/** Returns the topic, queue or other destination that each protocol binding of a channel names. */
+export function destinationsOf(channel: Fields, root: Fields): string[] {
+  return Object.values(resolve(root, channel['bindings'])).flatMap((binding) => {
+    const { topic, channel: named, queue, destination } = resolve(root, binding);
+    return text(topic) ?? text(named) ?? text(fields(queue)['name']) ?? text(destination) ?? [];
+  });
 }
 
 /**

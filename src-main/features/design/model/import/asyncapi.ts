@@ -3,7 +3,7 @@ import { OWN_PARTS } from '../export/asyncapi.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { readDesign } from '../text/read-design.ts';
 import { placeholderNames } from '../tokens.ts';
-import { addressesOf, queueOf } from './asyncapi-bindings.ts';
+import { addressesOf, destinationsOf, queueOf } from './asyncapi-bindings.ts';
 import { addFacts, addOperations2, addService, messagesOf, QUEUE_OF_SENDER, type OnLoss } from './asyncapi-channel.ts';
 import { ignoredFields } from './asyncapi-fields.ts';
 import { addParameter, lostType, placeholderOf } from './asyncapi-parameters.ts';
@@ -90,6 +90,8 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     // framework adds to addresses.
     if (address !== undefined && !named.some((name) => `${address}:`.startsWith(`${name}:`)))
       remarks.push(changed(`The design has ${named.join(', ')} from a binding in place of ${address}.`, lineOf(id)));
+    for (const other of destinationsOf(channel, root).filter((name) => !named.includes(name)))
+      remarks.push(leftOut(`Another binding of ${id} names ${other}.`, lineOf(id)));
     const planned = read.map(({ subject, lost }) => {
       const planned = subjects.get(subject) ?? { subject };
       const isKnown = subjects.has(subject);

@@ -14,6 +14,7 @@ test.each([
   ['is defined after its caller', `main() {\n  add 2h\n}\nadd() {\n  local AGE=$1\n  ${ADD}\n}\nmain`],
   ['shifts its arguments', `add() {\n  local other=$1; shift\n  local AGE=$1\n  ${ADD}\n}\nadd 1h 2h`],
   ['has a default that it does not need', `add() {\n  local AGE=\${1:-1h}\n  ${ADD}\n}\nadd 2h`],
+  ['gets an empty argument', `add() {\n  local AGE=\${1-1}2h\n  ${ADD}\n}\nadd ""`],
   ['names a local like a loop', `add() {\n  local t=$1\n  local AGE=$2\n  ${ADD}\n}\nfor t in 2h; do add 1h $t; done`],
   ['calls itself', `add() {\n  ${ADD}\n  add\n}\nAGE=2h\nadd`],
 ])('a variable has the value that the shell gives it, with a function that %s', (_, script) => {

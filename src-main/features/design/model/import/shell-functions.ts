@@ -83,8 +83,12 @@ export function withArguments(word: string, given: readonly string[]): string[] 
   if (word === '$@' || word === '$*') return [...given];
   return [
     word.replaceAll(
-      /\$(\d)|\$\{(\d)(?::?-((?:[^{}]|\{[^{}]*\})*)|:?\?[^{}]*)?\}/g,
-      (_, bare?: string, braced?: string, usual: string = '') => given[Number(bare ?? braced) - 1] || usual,
+      /\$(\d)|\$\{(\d)(?:(:?)-((?:[^{}]|\{[^{}]*\})*)|:?\?[^{}]*)?\}/g,
+      (_, bare?: string, braced?: string, colon?: string, usual: string = '') => {
+        const argument = given[Number(bare ?? braced) - 1];
+        // Only with the colon does an empty argument take the default.
+        return (colon ? argument || undefined : argument) ?? usual;
+      },
     ),
   ];
 }

@@ -5,7 +5,7 @@ import { keysInMemory, readPlainYaml } from './plain-yaml.ts';
 import { readDesign } from './read-design.ts';
 import { roundedNumbers } from './rounded-numbers.ts';
 import { readWholeYaml, type WholeYaml } from './whole-yaml.ts';
-import { metadataPaths, putWrittenTexts } from './written-texts.ts';
+import { configTextPaths, putWrittenTexts } from './written-texts.ts';
 
 /** A problem in the text. Line and column start at 1. */
 export interface DesignProblem {
@@ -120,7 +120,7 @@ export function isQuickToParse(text: string): boolean {
  */
 function readWithTexts(value: Record<string, unknown>, text: string): ReturnType<typeof readDesign> {
   const first = readDesign(value);
-  const paths = [...first.issues.filter((issue) => issue.wantsText).map(({ path }) => path), ...metadataPaths(value)];
+  const paths = [...first.issues.filter((issue) => issue.wantsText).map(({ path }) => path), ...configTextPaths(value)];
   let whole: WholeYaml | null = null;
   const hasChanged = putWrittenTexts(value, paths, (path) => (whole ??= readWholeYaml(text)).writtenAt(path));
   return hasChanged ? readDesign(value) : first;

@@ -9,12 +9,16 @@ streams:
   - name: 007
     subjects: [2.50]
     metadata: { version: 1.10, id: 1234567890123456789 }
+  - { name: COPY, description: 1.10, mirror: { name: 007, opt_start_seq: 10 }, placement: { tags: [01] } }
 `);
 
   expect(problems).toEqual([]);
   expect(design).toMatchObject({
     name: '1.10',
     subjects: [{ subject: '2.50', rate: 1.5 }],
-    streams: [{ name: '007', subjects: ['2.50'], metadata: { version: '1.10', id: '1234567890123456789' } }],
+    streams: [
+      { name: '007', subjects: ['2.50'], metadata: { version: '1.10', id: '1234567890123456789' } },
+      { description: '1.10', mirror: { name: '007', opt_start_seq: 10 }, placement: { tags: ['01'] } },
+    ],
   });
 });

@@ -43,16 +43,37 @@ export function putWrittenTexts(
   return hasReplaced;
 }
 
+/** The fields of a stream or consumer, at any depth, in which the server accepts only strings. */
+const TEXT_FIELDS: ReadonlySet<string> = new Set([
+  'name',
+  'durable_name',
+  'description',
+  'metadata',
+  'subjects',
+  'filter_subject',
+  'filter_subjects',
+  'src',
+  'dest',
+  'cluster',
+  'tags',
+  'deliver_subject',
+  'deliver_group',
+  'priority_groups',
+]);
+
 /**
- * Returns the path of each metadata value of a design's streams and consumers. The server accepts only strings there.
+ * Returns the path of each number or boolean in the text fields of a design's streams and consumers. The design's
+ * schema leaves most fields of a configuration unchecked, and so does not find them.
  */
-export function metadataPaths(value: unknown): Path[] {
-  return ['streams', 'consumers'].flatMap((list) => {
-    const items = fieldOf(value, list);
-    return (Array.isArray(items) ? items : []).flatMap((item, at) =>
-      Object.keys(fieldOf(item, 'metadata') ?? {}).map((key) => [list, at, 'metadata', key]),
+export function configTextPaths(design: unknown): Path[] {
+  const pathsIn = (value: unknown, path: Path, isText: boolean): Path[] => {
+    if (!isHolder(value)) return isText && isTyped(value) ? [path] : [];
+    if (Array.isArray(value)) return value.flatMap((item, at) => pathsIn(item, [...path, at], isText));
+    return Object.entries(value).flatMap(([key, item]) =>
+      pathsIn(item, [...path, key], isText || TEXT_FIELDS.has(key)),
     );
-  });
+  };
+  return ['streams', 'consumers'].flatMap((list) => pathsIn(fieldOf(design, list), [list], false));
 }
 
 const isTyped = (value: unknown): boolean => typeof value === 'number' || typeof value === 'boolean';
