@@ -49,7 +49,7 @@ const MAX_TURNS = 1_000;
  * The maximum number of function body lines to read, summed over all calls. Without a limit, nested calls could
  * multiply the lines to read.
  */
-const MAX_CALLED_LINES = 100_000;
+const MAX_CALLED_LINES = 20_000;
 /** Matches a command inside a string argument of another command, as in `sh -c "nats stream add …"`. */
 const INNER = /(?:^|\s)(?:\S*\/)?(?:nats|rpk|kafka-topics(?:\.sh)?)\s/;
 const ASSIGNED = /^\s*(?:export\s+|local\s+|readonly\s+|set\s+|declare\s+(?:-\w+\s+)*)?\$?(?:env:)?(\w+)\s?=\s?([^]*)$/;
