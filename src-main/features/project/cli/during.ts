@@ -20,7 +20,7 @@ export interface ExperimentEnd {
    * The streams that the requests use. `isHit` is true if a fault hit the node that led the stream when the run began.
    */
   streams: { name: string; leader: NodeName | null; isHit: boolean }[];
-  /** The same for the consumers that the requests expect something of. A name has the form `STREAM/CONSUMER`. */
+  /** The leaders of the consumers that the requests' expectations name. A name has the form `STREAM/CONSUMER`. */
   consumers: ExperimentEnd['streams'];
 }
 
@@ -99,7 +99,7 @@ async function consumerLeaders({ host }: Lab, requests: readonly RequestFile[]) 
     try {
       return [{ name, leader: (await host.call('consumer.get', key)).cluster.leader }];
     } catch (error) {
-      // The request itself reports a consumer that cannot be read.
+      // Ignore a consumer that cannot be read, because the expectation that names it reports that error.
       if (isJetlabError(error)) return [];
       throw error;
     }

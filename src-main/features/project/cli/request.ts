@@ -52,7 +52,8 @@ export function requestCommand(request: Command, cli: () => Cli): void {
     .option('--during <experiment>', 'repeat the requests while this experiment runs: one of the catalogue, or a file')
     .action(async (paths: string[], options: Flags) => {
       const { out } = cli();
-      // Written first, so that a run that is interrupted or killed leaves no report of an earlier one.
+      // Write a failed report before the run starts, so that an interrupted run does not leave the report of an earlier
+      // run.
       if (options.junit !== undefined) writeTextFile(options.junit, junitError('The run did not finish.', Date.now()));
       const outcomes = await run(paths, options, cli()).catch((error: unknown) => {
         if (options.junit !== undefined)

@@ -25,7 +25,10 @@ export interface FilesOfKind {
   texts: { path: string; text: string }[];
   /** The YAML files that are not of the wanted kind. Files that a request names as its body are left out. */
   others: string[];
-  /** What else a user may expect to be read, such as symbolic links and hidden YAML files. */
+  /**
+   * The entries that were skipped although a user may expect them to be read, such as symbolic links and hidden YAML
+   * files.
+   */
   unread: Unread[];
 }
 
@@ -67,7 +70,7 @@ function inJsonFiles(kind: keyof typeof SIGNS, folder: string): Unread[] {
     try {
       return isOfKind(kind, readText(path));
     } catch (error) {
-      // A body need not be text.
+      // A file that cannot be read as text is no request or mock. It may be a binary body.
       if (isJetlabError(error)) return false;
       throw error;
     }

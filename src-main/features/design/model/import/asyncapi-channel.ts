@@ -3,7 +3,7 @@ import { queueOf } from './asyncapi-bindings.ts';
 import { keyIn, resolve } from './asyncapi-references.ts';
 import { fields, items, text, type Fields } from './imported-design.ts';
 
-/** The loss of a queue group in an operation that sends. */
+/** The remark for a send operation that names a queue group, which the import leaves out. It follows the subject. */
 export const QUEUE_OF_SENDER = 'has a queue group in an operation that sends, and only a subscriber can have one.';
 
 /** Counts the messages of a channel. */

@@ -74,7 +74,8 @@ const USED = [
 
 /** Reports the fields of an AsyncAPI document that the design lacks. */
 export function ignoredFields(root: Fields, lineOf: LineOf): Remark[] {
-  // Some fields are not read, but say nothing new if they are as Jetlab's own export writes them.
+  // Do not report an ignored field if its value is what Jetlab's own export writes, because the design then loses
+  // nothing.
   const isJson = !/"(?:defaultContentType|contentType)":"(?!application\/json")/.test(JSON.stringify(root));
   const messages = Object.entries(fields(fields(root['components'])['messages']));
   const areNamedById = messages.every(([id, message]) => id === (fields(message)['name'] ?? id));

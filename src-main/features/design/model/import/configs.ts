@@ -93,7 +93,10 @@ function packedConsumers({ type, created, config, state }: Fields, read: number)
   return `${text(fields(config)['name']) ?? 'The stream'} had ${had}, but only the archive of the backup has ${them}, and Jetlab could not read it. Import the whole folder of the backup. If its archive is larger than 5 MB, restore the backup in the lab and create the design from the cluster.`;
 }
 
-/** Names each duration below a second that is no round figure in nanoseconds, and so was probably meant in another unit. */
+/**
+ * Returns a remark for each duration that is probably not in nanoseconds: below a second, and no round figure. For
+ * example, 604800000 is seven days in milliseconds.
+ */
 function oddDurations(config: Fields): string[] {
   return Object.entries(config).flatMap(([field, value]) =>
     NANOS_FIELDS.has(field) && typeof value === 'number' && value < 1e9 && value % 1e8 > 0

@@ -12,7 +12,8 @@ export function conflictsOf(design: Design, other: Design, origin: 'file' | 'par
   return [...itemsOf(other)].flatMap(([name, item]) => {
     const kept = first.get(name);
     if (kept === undefined) return [];
-    // A subject that is only named says nothing. In any other item, a missing field means its default.
+    // For a subject, compare only the fields that the later item sets. For other items compare all fields, because a
+    // missing field means its default.
     const keys = Object.keys(name.startsWith('subject ') ? item : { ...item, ...kept });
     const lost = keys.filter((key) => JSON.stringify(item[key]) !== JSON.stringify(kept[key]));
     if (lost.length === 0) return [];

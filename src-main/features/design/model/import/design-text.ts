@@ -41,15 +41,15 @@ export const importDesignText: ImportFormat = (source) => {
 };
 
 /**
- * Reports what a design may have, but what rarely does what its author meant: a duration without a unit, and a field
- * under the name that another tool has for it.
+ * Reports two things that are valid in a design but probably mistakes: a duration without a unit, and a field name of
+ * another tool.
  */
 function configRemarks(kind: 'stream' | 'consumer', source: ImportSource): Remark[] {
   return items(fields(source.documents[0])[`${kind}s`])
     .map(fields)
     .flatMap((config) => {
       const name = [config['stream'], config['durable_name'] ?? config['name']].filter(Boolean).join('/');
-      // The server has `filter_subject` beside `filter_subjects`.
+      // Do not report `filter_subject` as a misspelling of `filter_subjects`, because the server has both fields.
       const misnamed = Object.keys(config).filter(
         (key) => key !== 'filter_subject' && (fieldNamed(kind, key) ?? key) !== key,
       );

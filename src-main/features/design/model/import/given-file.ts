@@ -13,7 +13,7 @@ export const MAX_FILES = 1_000;
 export const MAX_BYTES = 5_000_000;
 export const MAX_TOTAL_BYTES = 50_000_000;
 
-/** Whether an entry of a folder belongs to a tool, so that nobody expects an import to read it or to name it. */
+/** Whether a file or folder belongs to a development tool. An import skips it without a remark. */
 export function isToolEntry(name: string): boolean {
   return /^(?:node_modules|\.git(?:ignore|attributes|keep)?|\.DS_Store|\.terraform(?:\.lock\.hcl)?)$/.test(name);
 }

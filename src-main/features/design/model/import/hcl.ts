@@ -49,7 +49,8 @@ export function readHcl(text: string, onDefault: OnDefault): { blocks: HclBlock[
     heredocs.set(at, whole.startsWith('<<-') ? withoutIndent(inner) : inner);
     return `""${whole.slice(2).replaceAll(/[^\n]/g, ' ')}`;
   });
-  // The parser ends `1e3` after the 1, so it gets as many digits instead. The values are still read from `plain`.
+  // The parser does not know exponents such as `1e3`, so give it zeros of the same length instead. The values are still
+  // read from `plain`.
   const { topNode } = hclLanguage.parser.parse(plain.replaceAll(EXPONENT, (found) => '0'.repeat(found.length)));
   const body = topNode.getChild('Body');
   const blocks = body === null ? [] : new Module(plain, body, heredocs, onDefault).blocks;

@@ -26,7 +26,10 @@ export function openVariables({ streams, consumers, roles }: Design, source: Imp
 /** Matches a value with a YAML tag of another tool, such as `!secret door_topic`. Also matches comments, to skip them. */
 const TAGGED = /#.*|(?<=[:,[-] {0,20})(![A-Za-z]\w*) +["']?([^\s"',\]}]+)/g;
 
-/** Names each value with a YAML tag that is in the design as written. The tool that reads the file would look it up. */
+/**
+ * Reports each tagged YAML value, such as `!secret door_topic`, that the design has taken literally. The tool that owns
+ * the file would replace it with another value.
+ */
 export function takenTags(design: Design, source: ImportSource): Remark[] {
   const tagged = typeof source.documents[0] === 'object' ? [...source.text.matchAll(TAGGED)] : [];
   const taken = tagged.length === 0 ? '' : JSON.stringify(design);

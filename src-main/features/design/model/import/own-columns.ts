@@ -10,7 +10,10 @@ import { perSecond, secondsOf } from '../table/read-rate.ts';
 export interface OwnColumn {
   id: ColumnId;
   read: (cell: string) => ReadCell;
-  /** The unit that `read` takes for a cell because neither the cell nor the title settles it; otherwise `null`. */
+  /**
+   * Returns the unit that `read` assumes for a cell if neither the cell nor the column's title names one; otherwise
+   * `null`.
+   */
   assumedUnit: (cell: string) => string | null;
 }
 
@@ -89,7 +92,8 @@ export function ownColumn(title: string, cells: readonly string[], chosen: strin
       return COUNT.test(cell) && Number.isNaN(seconds) && !PER_SECOND.test(whole) ? 'messages per second' : null;
     if (column.id === 'size')
       return /^[\d.,\s]+$/.test(cell) && of === '' && !/\bbytes?\b/.test(whole) ? 'bytes' : null;
-    // Keep is the title in Jetlab's own tables, where m is always a minute.
+    // `6m` can mean minutes or months. It is certainly minutes only under the title "Keep", which Jetlab's own tables
+    // use.
     return column.id === 'keep' && /^\d+ ?m$/.test(cell) && whole !== 'keep' && of === '' ? 'minutes' : null;
   };
   return { id: column.id, read, assumedUnit };

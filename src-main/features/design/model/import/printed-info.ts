@@ -34,7 +34,7 @@ export const importPrintedInfo: ImportFormat = (source) => {
     for (const [at, text] of lines.slice(start + 1, heads[i + 1]).entries()) {
       section = SECTION.exec(text)?.[1] ?? section;
       if (section === 'Metadata') {
-        // The server's own entries begin with `_nats`.
+        // Skip the metadata that the server adds, whose keys begin with `_nats`.
         const key = /^\s*(?!_nats)(\S+):\s+\S/.exec(text)?.[1];
         if (key !== undefined) left.push(`the metadata ${key}`);
         continue;

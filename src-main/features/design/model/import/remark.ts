@@ -6,7 +6,10 @@ export interface Remark {
   /** The line of the input. `null` if the remark concerns several lines or none; `text` then names the place. */
   line: number | null;
   text: string;
-  /** Set if the entry of that line says the same. The remark is then only one of the `notes`. */
+  /**
+   * Set if the import's account already says this in the entry for the same line. The remark then appears only in
+   * `notes`.
+   */
   isRepeat?: boolean;
 }
 

@@ -25,17 +25,26 @@ import {
 export interface Command {
   words: string[];
   line: number;
-  /** For a command of a function, the line of the outermost call. It tells when the command runs. */
+  /**
+   * For a command inside a shell function: the line of the outermost call, which gives its place in the order of
+   * execution.
+   */
   outerLine?: number | undefined;
-  /** Whether `line` is that of a call, because the command gets its values from there. */
+  /**
+   * Whether `line` points at a call of the function instead of the command itself, because the call supplies its
+   * values.
+   */
   isAtCall?: boolean;
-  /** A word such as `$JS.API.>` whose `$` is not protected, so that the shell takes `$JS` for a variable. */
+  /** A word such as `$JS.API.>` whose `$` is neither escaped nor in single quotes, so that the shell expands `$JS`. */
   unprotected?: string | undefined;
-  /** The words in which each `$` is protected, and so starts no variable. */
+  /** The words in which every `$` is escaped or in single quotes, and so is literal text. */
   literals?: string[];
   /** Whether the command might not run, for example in a branch of an `if` or after an `exit`. */
   isConditional?: boolean;
-  /** Set for a call of a function that adds something, in a place that is not followed, such as `$(…)`. */
+  /**
+   * Set for a call of a shell function that adds a stream or topic, if the import cannot follow that call, as inside
+   * `$(…)`.
+   */
   isUnfollowed?: boolean;
 }
 
@@ -223,8 +232,8 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       else if (first === 'shift' && scope.given !== null)
         scope.given = runsOnce && /^\d*$/.test(second) ? scope.given.slice(Number(second || 1)) : null;
       else if (first.includes('=') && functions.has(withoutAssignments(words)[0] ?? '')) {
-        // In `A=1 call`, A has that value only during the call. From here on it reads as a substitution, which the
-        // import reports as unknown. Deleting it would let `${A:-default}` take the default.
+        // In `A=1 call`, A has that value only during the call. Set A to a command substitution here, so that the
+        // import reports it as unknown. If A were deleted, `${A:-default}` would wrongly take the default.
         const call = withoutAssignments(words);
         for (const word of words.slice(0, -call.length)) variables.set(word.split('=')[0] ?? '', [`$(${word})`]);
         add(

@@ -22,7 +22,7 @@ export function forgetChanged(words: readonly string[], variables: Map<string, u
 
 /** Whether the arguments of `export` or the like name variables that are known only at run time, as `$(cat .env)` does. */
 function hasComputedName(given: readonly string[]): boolean {
-  // The words after the start of a substitution can be arguments of the command inside it.
+  // Check only up to the first `$(` or backtick. Later words can be arguments of the substituted command.
   const last = given.findIndex((word) => /\$\(|`/.test(word));
   return given.slice(0, last < 0 ? undefined : last + 1).some((word) => /^\w*[$`]/.test(word));
 }
@@ -47,8 +47,9 @@ const PREPARES = /^(?:cd|echo|export|printf|set|sleep)$/;
 const TOOL = /(?:^|\/)(?:nats|rpk|kafka-topics(?:\.sh)?)$/;
 
 /**
- * Whether a command before `&&` or `||` may be a condition, as `grep -q dev .env` is. The imported tools are none: the
- * import assumes that they succeed, and `nats stream info A || nats stream add A` has the stream either way.
+ * Whether a command before `&&` or `||` may be a condition, such as `grep -q dev .env`. Commands of `nats`, `rpk` and
+ * `kafka-topics` never count as conditions: the import assumes that they succeed, and `nats stream info A || nats
+ * stream add A` ends with the stream either way.
  */
 export function mayBeCondition(words: readonly string[]): boolean {
   const [name] = withoutAssignments(words);

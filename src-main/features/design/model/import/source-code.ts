@@ -6,7 +6,10 @@ import { assumedWildcard } from './remark.ts';
 /** Matches a declaration in a programming language, which shows that the text is source code. */
 const CODE =
   /^\s*(?:(?:export|public|private|internal|protected|static|final|readonly|pub|abstract|sealed|data)\s+)*(?:const|let|var|val|enum|class|interface|object|struct|static|String|package|func|def|type)\b[^\n]*(?:[={(;]|$)/m;
-/** Matches a constant of Python or Ruby, which needs no keyword. The spaces tell it from a variable of a shell. */
+/**
+ * Matches the definition of a string constant in Python or Ruby, such as `TOPIC = "a"`. A shell variable has no spaces
+ * around the `=`.
+ */
 const CONSTANT = /^[A-Z][A-Z\d_]*(?:: \w+)? = f?["']/m;
 const OTHER = /^#!.*sh\b|^#{1,6}\s|^```|^\s*\||^\s*syntax\s*=/m;
 /** Matches identifiers of constants, types and functions that contain a word such as subject, topic or channel. */

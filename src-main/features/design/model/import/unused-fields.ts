@@ -37,7 +37,10 @@ export function unusedFields(
   return fieldRemarks(others);
 }
 
-/** Returns the remarks for ignored fields, up to a limit. Fields on adjacent lines share one, with the first line. */
+/**
+ * Returns remarks that name the ignored fields, up to a limit. Fields on adjacent lines share one remark, which has the
+ * first of these lines.
+ */
 export function fieldRemarks(fields: FieldLines): Remark[] {
   const all = [...fields];
   const runs: { line: number | null; paths: string[] }[] = [];

@@ -39,7 +39,7 @@ export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, s
   // look like annotations, such as `test_id` and `x-test-case`.
   const isNote = words[0] === 'x' || /^(?:id|name|notes?|owner|by|on|url)$/.test(words.at(-1) ?? '');
   const isCompound = !isNote && words.some((word) => names.includes(word));
-  // `status: 500` is an expectation in HTTP tools, while `status: draft` is a note.
+  // Treat `status: 500` as a misplaced expectation, as HTTP tools write them. `status: draft` is only a note.
   const isCode = /^(?:status|code)$/.test(words.at(-1) ?? '') && /^\d{3}$/.test(String(value));
   const isInItsPlace =
     isCompound || isCode || nearestName(name, names) !== null || inner.some((key) => section.fields.includes(key));

@@ -51,7 +51,8 @@ export async function planCase(
   const { name, entries, files, secrets, notes } = projectFiles(workspace.files.root);
   const parts: CasePlan['summary']['parts'] = [projectPart(files)];
 
-  // The history outlives files that were deleted or renamed, or that are on another branch.
+  // Leave out the recorded runs of request files that no longer exist, for example after a rename or a change of
+  // branch.
   const requests = folderOf(workspace.files.root, 'requests');
   const kept = new RequestHistory(workspace.files.root).all().filter(({ path }) => existsSync(join(requests, path)));
   const runs = kept.map(({ path, outcomes }) => ({

@@ -52,7 +52,8 @@ export class LiveMock {
         return this.#set({ problem: `It answers as before, because line ${first?.line} is wrong: ${first?.text}.` });
       }
       if (versionOf(text) === this.state.version && this.#disconnect) return this.#set({ problem: null });
-      // Skip the search for other services if the subject stays, because the mock does not answer meanwhile.
+      // If the subject is unchanged, reuse the list of other services on it. Searching again would keep the mock
+      // offline for longer.
       const others = file.subject === this.#file.subject ? this.state.others : undefined;
       await this.#pause();
       this.#file = file;

@@ -88,7 +88,7 @@ async function newestOn(host: Host, { stream, subject }: Expectation['stored'][n
   for (let seq = from; seq <= end;) {
     const { rows, to } = await host.call('message.page', { ...page, seq });
     newest = rows.at(-1)?.seq ?? newest;
-    // A replica that is behind has nothing further yet.
+    // Stop if the page makes no progress, which happens when a replica that is behind answers.
     if (to < seq) break;
     seq = to + 1;
   }

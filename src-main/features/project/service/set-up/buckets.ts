@@ -90,7 +90,10 @@ async function compare<Draft extends BucketDraft>(
   return { stream, change: plainChange({ ...named, does: 'update' }, { fields }), update, create };
 }
 
-/** Gives each removed field its default, because the designer changes only the fields that a configuration has. */
+/**
+ * Sets each removed field to its default. Otherwise it would keep its old value, because an apply changes only the
+ * fields that a configuration has.
+ */
 function withRemovals(config: StreamConfig): StreamConfig {
   const defaults = streamFields.filter(({ name }) => name in config && config[name] === undefined);
   const hasMetadata = 'metadata' in describeWithoutServer(config);

@@ -24,7 +24,8 @@ export async function setUp(context: SetUpContext): Promise<void> {
   if (project.unknownSections.length > 0)
     run.askBeforeDeleting(`jetlab.yaml may still have it, under ${project.unknownSections.join(' or ')}.`);
   let finishLimits = async (): Promise<void> => {};
-  // TLS and the network listener exclude each other. So that listener closes before the logins change, and opens after.
+  // TLS and the network listener cannot be on together. So close that listener before the logins change, but open it
+  // only afterwards.
   const isEarly = (name: ListenerName): boolean => name === 'network' && !project.lab.network;
   const early = ListenerName.options.filter(isEarly);
   const late = ListenerName.options.filter((name) => !isEarly(name));
