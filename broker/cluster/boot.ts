@@ -4,6 +4,7 @@ import { labError } from '#domain/lab/errors.ts';
 import { regionNodes, type LabSite } from '#domain/lab/lab-shape.ts';
 import type { BootStep } from '#domain/lab/lab.ts';
 import type { NodeName, NodePorts, NodeState } from '#domain/lab/node.ts';
+import { hasQuorum } from '#domain/lab/topology.ts';
 import { NodeMonitor } from '../monitor/index.ts';
 import { agreedLeader, countRoutes, unlistedNodes, type RouteCount } from './boot-evidence.ts';
 import { BootLog } from './boot-log.ts';
@@ -24,7 +25,7 @@ const UNHEALTHY_ASSET = /^JetStream (?:stream|consumer) '/;
 export interface BootResult {
   /** The nodes that run although the meta leader does not list them. They get no replicas. */
   unlisted: NodeName[];
-  /** The nodes that are still `joining` because of a stream or consumer, with the reason from `/healthz`. */
+  /** The nodes that are still `joining`, with the reason from `/healthz`. */
   unhealthy: { node: NodeName; reason: string }[];
 }
 
@@ -43,8 +44,8 @@ interface BootOptions {
   /** Limit for the time from the start until all nodes are ready, in milliseconds. */
   timeoutMs: number;
   /**
-   * Whether the start succeeds after `timeoutMs` if only streams or consumers keep nodes from being ready. Such nodes
-   * serve clients, and the user needs them running to save the data or to repair the stream.
+   * Whether the start succeeds after `timeoutMs` if every node answers and a majority works, but some stay `joining`.
+   * Such a lab serves clients, and the user needs it running to save the data or to repair the node.
    */
   acceptsUnhealthy: boolean;
   /** When aborted, the boot rejects with the `reason` of the signal. */
@@ -225,18 +226,22 @@ function exitedAtStart(node: NodeName, state: NodeState): JetlabError {
   return labError('node-exited-at-start', { node, exitCode, signal, fatal });
 }
 
-/** Ends a start whose time is up. Throws unless the nodes that are not ready are acceptably unhealthy. */
+/** Ends a start whose time is up. Throws unless `acceptsUnhealthy` applies. */
 function endLate(options: BootOptions, log: BootLog, waitedMs: number): BootResult {
   const late = options.nodes.filter((node) => options.stateOf(node).at !== 'ready');
   const unhealthy = late.flatMap((node) => {
     const state = options.stateOf(node);
-    return state.at === 'joining' && UNHEALTHY_ASSET.test(state.waitingFor) ? [{ node, reason: state.waitingFor }] : [];
+    return state.at === 'joining' ? [{ node, reason: state.waitingFor }] : [];
   });
+  const members = regionNodes(options.sites);
+  const working = members.filter((member) =>
+    unhealthy.every(({ node, reason }) => node !== member || UNHEALTHY_ASSET.test(reason)),
+  );
+  const serves = unhealthy.length === late.length && log.isDone('routes') && hasQuorum(working.length, members.length);
   const [first] = unhealthy;
-  if (!options.acceptsUnhealthy || first === undefined || unhealthy.length < late.length || !log.isDone('routes'))
-    throw tooLate(options, waitedMs);
+  if (!options.acceptsUnhealthy || first === undefined || !serves) throw tooLate(options, waitedMs);
   // The nodes can disagree here, because a node that is ready is not asked again after a second election.
-  log.done('meta-leader', `${first.node} knows a leader`, null);
+  log.done('meta-leader', 'a majority knows a leader', null);
   log.done('jetstream', `${list(late)} ${late.length === 1 ? 'is' : 'are'} not ready`, first.node);
   return { unlisted: [], unhealthy };
 }

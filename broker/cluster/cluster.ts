@@ -67,7 +67,7 @@ export class Cluster {
    * Opens the links, starts every node that is down and resumes paused ones. Resolves when there is a meta leader and
    * all nodes are ready. If it rejects, the running nodes keep running.
    *
-   * @param options.acceptsUnhealthy after the time limit, resolve even if a stream or consumer keeps nodes `joining`
+   * @param options.acceptsUnhealthy after the time limit, resolve if a majority works and the others stay `joining`
    * @throws JetlabError `port-in-use`, `node-exited-at-start`, `not-ready-in-time`, `broker-host-gone`;
    * `node-wrong-state` while a node is stopping, or if a node is stopped before all are ready
    */

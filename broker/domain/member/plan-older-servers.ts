@@ -49,7 +49,7 @@ export function forOlderServers(draft: Draft, change: MemberChange, input: PlanI
 
 /** Refuses to move a stream that an interrupted move has left in a state from which older servers do not go on. */
 function requireNoStuckMove(checks: PlanChecks, { groups, connected }: Survey, planned: readonly PlannedGroup[]): void {
-  for (const { id, kind, label } of planned) {
+  for (const { id, kind, label, from } of planned) {
     const group = groups.get(id);
     if (kind !== 'stream' || group === undefined) continue;
     const { members, replicas, leader, copies } = group;
@@ -62,7 +62,7 @@ function requireNoStuckMove(checks: PlanChecks, { groups, connected }: Survey, p
     if (members.length === 1 && copies.size > 1) {
       throw checks.impossible(
         `${label} has one replica, but ${[...copies.keys()].join(' and ')} each report a copy`,
-        'Try again in 15 s. If an interrupted move has left a stale copy, `jetlab restart` the node that the stream has left. That empties its memory streams of one replica.',
+        `Try again in 15 s. If an interrupted move off ${from} has left a stale copy there, use \`jetlab restart ${from}\`. That empties its memory streams of one replica.`,
       );
     }
   }

@@ -1,4 +1,5 @@
 import type { NodeName } from '#domain/lab/node.ts';
+import { losesData } from './format.ts';
 import type { MemberResult, PlannedGroup, ReplicaMove } from './member-change.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
 
@@ -50,8 +51,7 @@ export function advance(
   const size = planned.candidates.length > 0 ? Math.min(planned.members.length + 1, planned.replicas) : 0;
   const isPlaced = hasLeft && group.desired === null && group.members.length >= Math.min(size, wantedSize(planned));
   // An older server first spreads a consumer over all members of its stream, and drops the extra replicas later.
-  const isSpread =
-    group.kind === 'consumer' && planned.outcome === 'at-risk' && group.members.length > planned.replicas;
+  const isSpread = group.kind === 'consumer' && losesData(planned) && group.members.length > planned.replicas;
   const isDone = isPlaced && !isSpread && group.leader !== null && (to === null || hasCaughtUp(to, group, before));
   return {
     ...move,

@@ -125,7 +125,7 @@ export class LabService {
   }
 
   /**
-   * Starts the nodes that are down, and resolves when all are ready. If a stream or consumer keeps a node from that, it
+   * Starts the nodes that are down, and resolves when all are ready. If a majority works but a node stays `joining`, it
    * resolves after the time limit, with a notice. A call during a start waits for that same start.
    */
   start(by: Actor | null): Promise<void> {

@@ -68,13 +68,13 @@ export function notifyMetaSize(notices: Notices, misled: readonly NodeName[], si
   );
 }
 
-/** Tells the user which nodes a stream or consumer kept from becoming ready, and how to go on. */
+/** Tells the user which nodes did not become ready in a start, and how to go on. */
 export function notifyUnhealthy(notices: Notices, unhealthy: readonly { node: NodeName; reason: string }[]): void {
   if (unhealthy.length === 0) return notices.dismiss('unhealthy');
   const reasons = unhealthy.map(({ node, reason }) => `${node} was not ready at the end of the start: ${reason}.`);
   notices.post(
     'unhealthy',
-    `${reasons.join(' ')} See \`jetlab why\` for that stream or consumer, and \`jetlab logs\`. A replica that does not catch up may do so after a restart of its node or a step-down of its leader.`,
+    `${reasons.join(' ')} See \`jetlab groups\` and \`jetlab logs\`. If a node does not catch up, restart it or let the leader step down.`,
   );
 }
 

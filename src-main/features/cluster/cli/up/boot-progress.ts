@@ -69,7 +69,7 @@ export function printReady(cli: Cli, lab: LabSnapshot, host: { pid: number }, is
   );
 }
 
-/** Whether the start has ended although a stream or consumer keeps a node from being ready. */
+/** Whether the start has ended although a node is not ready. */
 function isUnhealthy({ phase, notices }: LabSnapshot): boolean {
   return phase === 'degraded' && notices.some(({ id }) => id === 'unhealthy');
 }
