@@ -9,7 +9,13 @@ import {
   skipsSequences,
   startOf,
 } from '#features/diagnosis/model/balance/stream-balance.ts';
-import { describeRepeats, unreadCaveat } from '#features/diagnosis/model/balance/tally.ts';
+import {
+  describeMovedBack,
+  describeRepeats,
+  isMovedBack,
+  MOVED_BACK_EFFECT,
+  unreadCaveat,
+} from '#features/diagnosis/model/balance/tally.ts';
 import { severityOfRepeats, severityOfUnread } from '#features/diagnosis/model/consumer/repeats-and-losses.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { advice, command, timeOf } from '#features/diagnosis/model/format.ts';
@@ -190,6 +196,9 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       };
     },
   },
+  ofReaders('stream.consumer-moved-back', MOVED_BACK_EFFECT, ({ name, figures }) =>
+    isMovedBack(figures) ? describeMovedBack(name, figures) : null,
+  ),
   unread('stream.unread', 'warning'),
   unread('stream.unread-earlier', 'info'),
   {

@@ -69,9 +69,8 @@ export function tallyOf({ config, figures, stream, firstNewSeq, everMatching, wa
   const passed = Math.max(0, position - (start ?? stream.start) + 1);
   const mostDistinct =
     takesAll || everMatching === null ? passed : Math.min(passed, everMatching - figures.num_pending);
-  // When a stream loses its storage, the server moves the consumer back and keeps its count of deliveries. The
-  // deliveries of the lost messages then look like redeliveries. Only that leaves deliveries at position 0.
-  const wasMovedBack = wasEmptied || position === 0;
+  // The deliveries of messages that the stream has lost with its storage would look like redeliveries.
+  const wasMovedBack = wasEmptied || isMovedBack(figures);
   const aboveFloor = repeatsAboveFloor(config, figures);
   const beyond = (distinct: number): number =>
     Math.max(0, aboveFloor, wasMovedBack ? 0 : deliveries - Math.max(distinct, 1));
@@ -90,6 +89,22 @@ export function tallyOf({ config, figures, stream, firstNewSeq, everMatching, wa
   const unread = start === null ? 0 : Math.min(gone, Math.max(0, passed - distinct) + ahead);
   return { ...counted, unread: Math.max(unread, lost), lost };
 }
+
+/**
+ * Whether a consumer counts deliveries although it is before the first message. When a stream loses its storage, the
+ * server moves the consumer back and keeps its count of deliveries. The sign ends with the next delivery.
+ */
+export function isMovedBack({ delivered }: ConsumerFigures): boolean {
+  return delivered.consumer_seq > 0 && delivered.stream_seq === 0;
+}
+
+/** Says what `isMovedBack` has found about the consumer `who`. */
+export function describeMovedBack(who: string, { delivered }: ConsumerFigures): string {
+  return `${who} counts ${formatCountOf(delivered.consumer_seq, 'delivery', 'deliveries')}, but is at sequence 0 of the stream.`;
+}
+
+export const MOVED_BACK_EFFECT =
+  'The server moves a consumer back like this when the stream has lost its storage. Look at the log and the disk of its server.';
 
 /** Returns the ", unless …" clause that `repeats` needs. It is empty if the server itself reports that many. */
 export function repeatsCaveat({ repeats, repeatsWithAnyFilter, reportedRepeats }: Tally): string {

@@ -93,6 +93,7 @@ test('a push consumer without interest may have a wildcard subscriber', () => {
 test('the deliveries of messages that the stream has lost with its storage are not plainly called repetitions', () => {
   const movedBack = { delivered: at(50, 0), ack_floor: at(50, 0), num_pending: 10 };
 
+  expect(said(movedBack)).toContain('counts 50 deliveries, but is at sequence 0');
   expect(said(movedBack)).not.toContain('repeated a message');
   expect(said({ delivered: at(60, 10), ack_floor: at(60, 10) })).toContain('unless the stream once lost its storage');
 });

@@ -4,7 +4,14 @@ import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { Background } from '../background.ts';
 import { limitsAtWork, skipsSequences, type StreamFlow } from '../balance/stream-balance.ts';
-import { describeRepeats, unreadCaveat, type Tally } from '../balance/tally.ts';
+import {
+  describeMovedBack,
+  describeRepeats,
+  isMovedBack,
+  MOVED_BACK_EFFECT,
+  unreadCaveat,
+  type Tally,
+} from '../balance/tally.ts';
 import { nameOfClient } from '../clients.ts';
 import { lastEmptying } from '../emptied.ts';
 import type { Finding } from '../finding.ts';
@@ -136,6 +143,17 @@ export const startedOver: Rule<ConsumerCase> = {
         'Its counters began again then. Messages that clients had acked before can come again, and no counter shows it.',
       ways: isReset ? [] : [createAgain(context, 'Create the consumer again without mem_storage')],
     };
+  },
+};
+
+/** Finds a consumer whose stream seems to have lost its storage. */
+export const movedBack: Rule<ConsumerCase> = {
+  code: 'consumer.moved-back',
+  isAside: true,
+  judge({ second }) {
+    if (!isMovedBack(second)) return null;
+    const cause = describeMovedBack('The consumer', second);
+    return { severity: 'warning', cause, evidence: [], effect: MOVED_BACK_EFFECT, ways: [] };
   },
 };
 
