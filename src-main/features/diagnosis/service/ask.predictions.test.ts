@@ -150,7 +150,7 @@ test('after a restart, consumers are judged by what is left of them', async () =
     if (of.stream.storage !== 'memory' || of.stream.num_replicas !== 1 || of.copies !== 'nothing') return problem;
     const { findings } = await lab.core.call('doctor.consumer', { stream: name, consumer: 'c', watchMs: 700 });
     const reported = JSON.stringify(findings.map(({ cause }) => cause));
-    return problem ?? (/its last sequence is 0|has ever/.test(reported) ? `${name} ${reported}` : null);
+    return problem ?? (reported.includes('is in memory') ? null : `${name} ${reported}`);
   });
 
   const wrong = (await Promise.all(judged)).filter((problem) => problem !== null);

@@ -337,7 +337,7 @@ export const gaveUp: Rule<ConsumerCase> = {
       ],
       effect: describeAfterGivingUp(context.of.retention),
       ways: [
-        ...(context.config.max_deliver === 1 ? [moreTime(context, 'If the work takes longer, give it more time')] : []),
+        ...(context.config.max_deliver === 1 ? [advice('If clients ack late, raise ack_wait for later messages')] : []),
         ...(isEmptyQueue
           ? []
           : givenUpRemedies({ ...context, retention: context.of.retention, canReset: isResettable(context) })),
