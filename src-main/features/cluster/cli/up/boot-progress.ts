@@ -1,4 +1,5 @@
 import type { Cli } from '#cli/cli.ts';
+import { EXIT } from '#cli/exit-codes.ts';
 import { waitFor, type Lab } from '#cli/lab.ts';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
@@ -69,13 +70,14 @@ export function printReady(cli: Cli, lab: LabSnapshot, host: { pid: number }, is
   );
 }
 
-/** Whether the start has ended although a node is not ready. */
+/** Whether the lab has finished starting although a node is not ready. */
 function isUnhealthy({ phase, notices }: LabSnapshot): boolean {
   return phase === 'degraded' && notices.some(({ id }) => id === 'unhealthy');
 }
 
 /**
- * Prints the progress of a lab that starts in another process, until the lab is ready.
+ * Prints the progress of a lab that starts in another process, until the lab is ready. If a node does not become
+ * ready, the lab keeps running and the command ends with 1.
  *
  * @throws the error with which the start failed
  */
@@ -93,4 +95,5 @@ export async function watchBoot(cli: Cli, lab: Lab, { printsSteps = true } = {})
   );
   if (snapshot.failure) throw JetlabError.fromData(snapshot.failure as ErrorData);
   printReady(cli, snapshot, { pid: readRunFile(workspaceFiles(cli.workspaceDir).runFile)?.pid ?? 0 }, !printsSteps);
+  if (isUnhealthy(snapshot)) process.exitCode = EXIT.refused;
 }
