@@ -21,7 +21,7 @@ const UNLISTED = { restartAfterMs: 8_000, giveUpMs: 15_000 };
 /** Matches what `/healthz` says of a server that works, except for one stream or consumer. */
 const UNHEALTHY_ASSET = /^JetStream (?:stream|consumer) '/;
 
-/** The nodes that a start has given up waiting for. */
+/** The result of a start: the nodes that run, but did not become fully ready in time. */
 export interface BootResult {
   /** The nodes that run although the meta leader does not list them. They get no replicas. */
   unlisted: NodeName[];
@@ -226,7 +226,7 @@ function exitedAtStart(node: NodeName, state: NodeState): JetlabError {
   return labError('node-exited-at-start', { node, exitCode, signal, fatal });
 }
 
-/** Ends a start whose time is up. Throws unless `acceptsUnhealthy` applies. */
+/** Handles a start that has reached its time limit. Throws, unless `acceptsUnhealthy` is set and a majority works. */
 function endLate(options: BootOptions, log: BootLog, waitedMs: number): BootResult {
   const late = options.nodes.filter((node) => options.stateOf(node).at !== 'ready');
   const unhealthy = late.flatMap((node) => {

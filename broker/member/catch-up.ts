@@ -78,7 +78,8 @@ function requireNodes(run: ChangeRun, moves: readonly ReplicaMove[]): void {
   for (const { label, to, id } of moves) {
     const isOnlyCopy = run.plan.groups.find((group) => group.id === id)?.members.length === 1;
     const down = [to, isOnlyCopy ? source : null].find((node) => node !== null && states[node]?.at === 'stopped');
-    // `ChangeRun.watch` reports the new node with another way out: it cannot be replaced while the old one is a member.
+    // Skip the new node. `ChangeRun.watch` reports its failure with different advice, because it cannot be replaced
+    // while the old node is still a member.
     if (!down || down === run.plan.newNode) continue;
     throw run.failure(
       `the move of ${label} needs ${down}, which is down`,

@@ -18,7 +18,8 @@ const STUCK_MS = 15_000;
 export async function join(run: ChangeRun, node: NodeName): Promise<string> {
   const { cluster } = run.lab;
   if (!cluster.layout.nodes.includes(node)) {
-    // Without a meta leader, a new node and a wiped one can elect each other, and form a meta group without any stream.
+    // Wait for a meta leader before the new node starts. Otherwise the new node and a wiped one could elect each other,
+    // and form a meta group that knows no stream.
     await run.led();
     await addMember(run, node);
   }

@@ -33,7 +33,7 @@ export function planDeparture(survey: Survey, departure: Departure): PlannedGrou
   const groups = inOrder(survey).filter(
     ({ members, desired }) => members.includes(node) || desired?.members.includes(node),
   );
-  // A stream that is moving already has its room on the new node.
+  // Skip a stream that is already moving, because its new node has already reserved storage for it.
   const resting = groups.filter(({ desired }) => desired === null);
   const full = nodesWithoutRoom(resting, survey, (stream) => candidatesFor(stream, survey, departure));
   return groups.flatMap((group) => {
@@ -162,7 +162,8 @@ function haveAllAcked(nodes: readonly NodeName[], group: SurveyedGroup): boolean
   if (leader !== null && holders.includes(leader)) return true;
   // In the middle of a change of members, only a leader can tell which of them have caught up.
   if (leader === null && desired !== null) return false;
-  // Every acked message is stored on a majority of the members, so each possible majority must include a holder.
+  // An acked message is on some majority of the members. It is certain to be on one of these nodes only if the other
+  // members are too few to form a majority.
   return holders.length > members.length - quorumOf(members.length);
 }
 

@@ -10,7 +10,7 @@ import { meetsAA } from '../../pages/meets-aa.ts';
 async function underLoad(app: App, lab: Lab): Promise<string> {
   await app.ready();
   const host = await HostSocket.open(lab.url);
-  // With direct reads, even a busy machine can check every acked message after a change.
+  // Set `allow_direct`, which makes reading fast enough to check every acked message even on a busy machine.
   await host.call('stream.create', { name: 'ORDERS', subjects: ['orders'], num_replicas: 3, allow_direct: true });
   await host.call('load.start', { stream: 'ORDERS', subjects: ['orders'], rate: 50, size: 128 });
   host.close();

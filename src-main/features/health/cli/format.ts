@@ -53,7 +53,7 @@ function passedLines(checks: ShownReport['checks'], style: Style): string[] {
 function commandLines({ severity, about, code, ways }: ShownReport['findings'][number], style: Style): string[] {
   const commands = ways.filter(({ command, nats }) => command !== null || nats !== null);
   const lines = (commands.length > 0 ? commands : ways).flatMap(remedyLines);
-  // A server that somebody has stopped for good is only a note, but its way out is the point of that note.
+  // Show the remedy for `JETLAB_MEMBER_GONE` even at severity `info`, because the finding exists to offer that remedy.
   const isMinor = severity === 'info' && code !== 'JETLAB_MEMBER_GONE';
   return isMinor || lines.length === 0 ? [] : ['', style.strong(`${nameOfAsset(about)}, ${code}:`), ...lines];
 }

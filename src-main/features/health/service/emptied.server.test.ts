@@ -39,7 +39,8 @@ test('a replicated memory stream is lost only if all its nodes were down at the 
   await using lab = await TestCore.ready({ elections: 'quick' });
   const js = jetstream(await lab.connect(['n1', 'n2', 'n3']), { timeout: 1_000 });
   const nodes = ['n1', 'n2', 'n3'];
-  // With room for one message, the stream has none from before the restarts, whether it was emptied or not.
+  // With `max_msgs: 1` the stream keeps no message from before the restarts, so its contents cannot show whether it was
+  // emptied.
   await lab.call('stream.create', { name: 'MEM', subjects: ['MEM'], storage: 'memory', num_replicas: 3, max_msgs: 1 });
   const isLost = async () => {
     await lab.waitForLab('all nodes are ready', (now) => now.nodes.every(({ state }) => state.at === 'ready'));

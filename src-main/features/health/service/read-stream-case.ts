@@ -32,7 +32,10 @@ import type { StreamCase } from '../model/stream-case.ts';
 
 const MAX_SUBJECTS = 100_000;
 const INFO_TIMEOUT_MS = 3_000;
-/** For how many consumers an extra request is made: for the next message, or for the number of matching ones. */
+/**
+ * The maximum number of consumers for which an extra request is made, to read their next message or to count their
+ * matching messages.
+ */
 const MAX_CLOSER = 10;
 
 /** Takes two samples of a stream and its consumers, and reads its `Background` in between. */
@@ -140,8 +143,8 @@ async function nextMessageTimes(
 }
 
 /**
- * Counts the messages that can ever have matched, for each consumer that has a filter and reports a redelivery. Without
- * that number, the sequences of other subjects hide its redeliveries.
+ * Counts the stream's messages that match the filter, for each consumer that has a filter and reports a redelivery.
+ * Without this count, its redeliveries cannot be computed from its sequences, which include other subjects.
  */
 async function matchingCounts(
   account: AccountSession,

@@ -27,7 +27,7 @@ export function formatPlan(plan: MemberPlan, style: Style): string[] {
   ];
 }
 
-/** Says whether a change that needs a confirmation loses data for certain. */
+/** Returns the warning for a change that needs a confirmation. It says whether data will be lost or may be lost. */
 export function formatRisk({ groups }: MemberPlan): string {
   return groups.some(({ outcome }) => outcome === 'lost') ? 'loses data' : 'may lose data';
 }

@@ -116,7 +116,7 @@ test('streams of one replica that a client creates throughout a replacement keep
   const leaders = new Map<string, string | undefined>();
   while (on.operation.value?.state === 'running' || leaders.size < 12) {
     const name = `S${leaders.size}`;
-    // A request gets no answer if it meets the step-down of the meta leader.
+    // Retry, because a request gets no answer if it arrives while the meta leader steps down.
     const { cluster } = await until(`${name} exists`, () =>
       app.manager.streams.add({ name, subjects: [name] }).catch(() => null),
     );

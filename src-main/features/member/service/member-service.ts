@@ -112,7 +112,7 @@ export class MemberService {
     this.#stopping = stopping;
     this.#changes = new MemberChanges(memberLab(lab, seenStreams));
     this.#operation.set(null);
-    // The notice is about one start. After a resize, another node can have the name that it mentions.
+    // Dismiss the notice of the previous start, because after a resize another node can have the name that it mentions.
     lab.status.notices.dismiss(REMOVAL_NOTICE);
     // Finish an interrupted node removal while the lab is still starting. Until the removal is finished, a Raft group
     // that still counts the removed node may have no majority.

@@ -14,7 +14,7 @@ describe('a lab whose members change', () => {
   beforeAll(async () => {
     lab = await TestCore.ready({ elections: 'quick' });
     on = onLab(lab);
-    // With direct reads, even a busy machine can check every acked message after a change.
+    // Set `allow_direct`, which makes reading fast enough to check every acked message even on a busy machine.
     await on.addStream('ORDERS', { num_replicas: 3, allow_direct: true });
     await on.addStream('ONE', pinnedTo('n1'));
   });

@@ -29,7 +29,10 @@ export const serverHealth: Check = {
   }),
 };
 
-/** Waiting does not help a server whose reason is a consumer that the cluster has refused, so point to its diagnosis. */
+/**
+ * Returns the advice to run `why` on the stream or consumer that an unhealthy server names. Waiting would not help if
+ * the cluster has refused that consumer.
+ */
 function askAboutNamed(reason: string, view: View): Trouble['ways'] {
   const { account, stream, consumer } = NAMED_ASSET.exec(reason)?.groups ?? {};
   if (stream === undefined) return [];
