@@ -15,7 +15,7 @@ export class PublicationRegistry<Line> {
   readonly #records: PublicationRecord<Line>[] = [];
   readonly #numbers = new Map<string, number>();
 
-  /** The records of all publications, including those of earlier plans. */
+  /** The records of all publications, including those that an edit of the design has removed while it is played. */
   get records(): readonly PublicationRecord<Line>[] {
     return this.#records;
   }
