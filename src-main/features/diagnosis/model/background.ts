@@ -131,7 +131,13 @@ export function backgroundGaps({ changes, consumers, subscribers }: Background):
           'Jetlab has no history of these servers, or could not read it',
         )),
     ...(consumers ? [] : gap('background.consumers', 'The consumers of the stream', 'the servers did not list them')),
-    ...(subscribers ? [] : gap('background.subscribers', 'Clients', 'this login cannot see the connections')),
+    ...(subscribers
+      ? []
+      : gap(
+          'background.subscribers',
+          'Clients',
+          'this login cannot see the connections, or they were not listed in time',
+        )),
   ];
 }
 
