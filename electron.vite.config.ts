@@ -48,16 +48,19 @@ const lazyBuiltins: Plugin = {
     }),
 };
 
+/** The files that nearly every CLI command imports: to start, to parse its arguments and to reach the lab. */
+const CLI_CORE = ['src-main/cli/run.ts', 'src-main/cli/arguments.ts', 'src-main/cli/lab.ts'];
+
 /**
- * The modules that every CLI command loads. `loadedAlways` bundles them into two chunks, `common` and `commands`,
+ * The modules that `CLI_CORE` loads. `loadedAlways` bundles them into two chunks, `common` and `commands`,
  * because a small file takes as long to load as a large one. The hosts and `jetlab/cluster` use `common` too.
  */
 let always: Set<string> | null = null;
 const loadedAlways = (name: string, part: RegExp) => ({
   debugName: name,
   name: (id: string, context: Rolldown.ChunkingContext) => {
-    const first = resolve('src-main/cli/run.ts').replaceAll('\\', '/');
-    always ??= withImports(first, (one) => context.getModuleInfo(one)?.importedIds);
+    const importsOf = (one: string) => context.getModuleInfo(one)?.importedIds;
+    always ??= new Set(CLI_CORE.flatMap((file) => [...withImports(resolve(file).replaceAll('\\', '/'), importsOf)]));
     return always.has(id) && part.test(id) ? name : null;
   },
 });

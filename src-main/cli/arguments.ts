@@ -59,3 +59,10 @@ export function parsedBy(parse: (text: string) => number): (text: string) => num
     }
   };
 }
+
+/** Parses one `name: value` header of a repeatable option, and appends it to the earlier ones. */
+export function header(text: string, before: [string, string][] = []): [string, string][] {
+  const at = text.indexOf(':');
+  if (at <= 0) throw new InvalidArgumentError('Write a name, a colon and a value: "Trace-Id: 42".');
+  return [...before, [text.slice(0, at).trim(), text.slice(at + 1).trim()]];
+}

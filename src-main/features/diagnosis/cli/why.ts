@@ -1,12 +1,11 @@
 import { InvalidArgumentError, type Command } from 'commander';
-import { explainArguments, integer, millis } from '#cli/arguments.ts';
+import { explainArguments, header, integer, millis } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { withLab } from '#cli/lab.ts';
 import { askServers, type OnServers } from '#cli/on-servers.ts';
 import { readTextFile, writeTextFile } from '#cli/text-file.ts';
 import { SMALL_FILE } from '#domain/text/file-limit.ts';
-import { header } from '#features/message/cli/publish.ts';
 import type { Verdict } from '../model/finding.ts';
 import { forTarget } from '../model/for-target.ts';
 import { MAX_WATCH_MS } from '../model/watch-time.ts';

@@ -1,5 +1,5 @@
-import { InvalidArgumentError, Option, type Command } from 'commander';
-import { integer, millis } from '#cli/arguments.ts';
+import { Option, type Command } from 'commander';
+import { header, integer, millis } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { confirmLoss } from '#cli/confirm-loss.ts';
 import { EXIT } from '#cli/exit-codes.ts';
@@ -227,11 +227,4 @@ function namingOption(error: unknown): unknown {
   const options: Partial<Record<string, Option>> = streamOptions();
   const option = options[name]?.long;
   return option === undefined ? error : natsError('invalid-config', { ...error.details, field: option });
-}
-
-/** Parses one `name: value` header of a repeatable option, and appends it to the earlier ones. */
-export function header(text: string, before: [string, string][] = []): [string, string][] {
-  const at = text.indexOf(':');
-  if (at <= 0) throw new InvalidArgumentError('Write a name, a colon and a value: "Trace-Id: 42".');
-  return [...before, [text.slice(0, at).trim(), text.slice(at + 1).trim()]];
 }
