@@ -8,7 +8,7 @@ import { natsChangeIn, natsCommandIn } from './nats-command.ts';
 import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
 import { scriptsIn, TOOLS } from './scripts-in-yaml.ts';
 import { commandsIn, fileNameOf } from './shell-commands.ts';
-import { withFunctions } from './shell-functions.ts';
+import { uncalledFunctions, withFunctions } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 import { ToolDefaults } from './tool-defaults.ts';
@@ -117,6 +117,8 @@ export const importCommands: ImportFormat = (source) => {
   const names = [...streams.map(({ name }) => name), ...consumers.map(consumerName)];
   found.remarks.push(...substitutedCommands(source), ...unusedConfigs(source, commands, names));
   found.remarks.push(...usedDefaults(source), ...ofTool.remarks());
+  for (const { name, body } of uncalledFunctions(scriptLines(source.text)))
+    found.remarks.push(leftOut(`The script never calls ${name}. The design lacks what it adds.`, body[0]?.line));
   for (const line of computed) found.remarks.push(leftOut(NOT_WORKED_OUT, line));
   if (ofTopics.size > 0)
     found.remarks.push(leftOut(`Jetlab left out these settings of topics: ${[...ofTopics].join(', ')}.`));

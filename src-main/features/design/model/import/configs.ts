@@ -54,7 +54,14 @@ export const importConfigs: ImportFormat = (source) => {
         remarks.push(assumed(`The file does not name the stream of the consumer. Jetlab calls it ${stream}.`, line));
       const consumer = { ...config, stream };
       if (isKnown(`${stream}/${consumerName(consumer)}`, config, line)) continue;
-      consumers.push(consumer);
+      if (config['ack_policy'] === undefined)
+        remarks.push(
+          assumed(
+            `${consumerName(consumer)} sets no ack_policy. The server then uses none, and so does the design.`,
+            line,
+          ),
+        );
+      consumers.push({ ack_policy: 'none', ...consumer });
       if (text(config['name']) !== undefined && config['name'] !== consumerName(consumer))
         remarks.push(leftOut(`The name ${String(config['name'])} differs from the durable_name, which counts.`, line));
       put('consumer', `${stream}/${consumerName(consumer)}`);

@@ -66,9 +66,13 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
     const name = String(config['name'] ?? '');
     return { name, config: { ...withoutDefaults(is, config), name }, problems, defaults };
   }
-  // `nats` gives a push consumer the ack policy `none` by default (natscli, consumer_command.go). Set that policy
-  // explicitly, because the default in a design is `explicit`.
-  if (at < 0 && 'deliver_subject' in config && !own.some((word) => /^--ack(?:=|$)/.test(word))) {
+  // `nats` uses the ack policy `none` for a push consumer by default (natscli, consumer_command.go), and for a file
+  // without that field. Set that policy explicitly, because the default in a design is `explicit`.
+  const hasNoAcks =
+    at < 0
+      ? 'deliver_subject' in config && !own.some((word) => /^--ack(?:=|$)/.test(word))
+      : typeof file !== 'string' && !('ack_policy' in config);
+  if (hasNoAcks) {
     config['ack_policy'] = 'none';
     defaults.push('ack_policy');
   }

@@ -15,6 +15,8 @@ export interface OwnColumn {
    * `null`.
    */
   assumedUnit: (cell: string) => string | null;
+  /** Says how `read` takes a number such as `1.250` or `1,250` if the table allows both readings; otherwise `null`. */
+  assumedSeparator: (cell: string) => string | null;
 }
 
 /** Patterns for the titles that teams give each column, in addition to the names that `columnNamed` knows. */
@@ -54,10 +56,10 @@ const NO = /^(?:no|n|false|✗|❌|0|low|at[- ]most[- ]once)$/i;
 /**
  * Recognizes a column by its title, including the unit that the title names. Returns `null` for an unknown column.
  *
- * @param cells all cells of the column, from which to tell whether `1.250` means 1.25 or 1250
+ * @param numbers the cells of all columns with numbers, from which to tell whether `1.250` means 1.25 or 1250
  * @param chosen the meaning that the user chose for the column
  */
-export function ownColumn(title: string, cells: readonly string[], chosen: string | null = null): OwnColumn | null {
+export function ownColumn(title: string, numbers: readonly string[], chosen: string | null = null): OwnColumn | null {
   const whole = title
     .replaceAll(/[`*?:]/g, '')
     .trim()
@@ -74,7 +76,7 @@ export function ownColumn(title: string, cells: readonly string[], chosen: strin
     TITLES.find(([, pattern]) => pattern.test(words))?.[0];
   const column = TABLE_COLUMNS.find((column) => column.id === id);
   if (column === undefined) return null;
-  const hasPoints = column.isNumber === true && pointsSeparateThousands(cells);
+  const hasPoints = hasNumbers(column.id) && pointsSeparateThousands(numbers);
   const read = (cell: string): ReadCell => {
     if (column.id === 'durability' && (YES.test(cell) || NO.test(cell)))
       return { patch: { durability: YES.test(cell) === whole.endsWith('lost') ? 'loss-tolerant' : 'loss-critical' } };
@@ -96,7 +98,30 @@ export function ownColumn(title: string, cells: readonly string[], chosen: strin
     // use.
     return column.id === 'keep' && /^\d+ ?m$/.test(cell) && whole !== 'keep' && of === '' ? 'minutes' : null;
   };
-  return { id: column.id, read, assumedUnit };
+  const assumedSeparator = (cell: string): string | null => {
+    const [number, mark] = (hasNumbers(column.id) && ONE_SEPARATOR.exec(cell)) || [];
+    if (number === undefined) return null;
+    const isSettled = mark === '.' ? numbers.some((other) => SETTLED_POINT.test(other)) : !hasDecimalComma(numbers);
+    const isMixed = mark === '.' && !hasPoints && numbers.some((other) => /\d\.\d{3}\./.test(other));
+    if (isSettled && !isMixed) return null;
+    return `${number} as ${hasPoints || mark === ',' ? number.replace(/[.,]/, '') : Number(number)}`;
+  };
+  return { id: column.id, read, assumedUnit, assumedSeparator };
+}
+
+/** Whether the cells of a column are amounts. */
+export function hasNumbers(id: string): boolean {
+  return id === 'rate' || id === 'size' || id === 'keep';
+}
+
+/** Matches a number whose only separator, which it captures, can be a decimal mark or separate thousands. */
+const ONE_SEPARATOR = /(?<![\d.,])[1-9]\d{0,2}([.,])\d{3}(?![\d.,])/;
+/** Matches a number that shows what a point means: `5.400.000`, `1.250,5`, `1,250.5`, `0.125` or `2.5`. */
+const SETTLED_POINT = /\d\.\d{3}[.,]\d|,\d{3}\.\d|(?<![\d.])0\.\d|\d\.\d{1,2}(?!\d)/;
+
+/** Whether a comma in these cells can be a decimal mark, as in `12,5`, or as it is beside `1.250`. */
+function hasDecimalComma(cells: readonly string[]): boolean {
+  return cells.some((cell) => /\d,\d{1,2}(?!\d)|(?<![\d,])0,\d/.test(cell)) || pointsSeparateThousands(cells);
 }
 
 /**
@@ -104,9 +129,9 @@ export function ownColumn(title: string, cells: readonly string[], chosen: strin
  * `5.400.000` show it, and so does a decimal comma, as in `12,5`.
  */
 function pointsSeparateThousands(cells: readonly string[]): boolean {
-  const pointed = cells.filter((cell) => cell.includes('.'));
+  const pointed = cells.filter((cell) => /\d\.\d/.test(cell));
   return (
-    pointed.every((cell) => /^[1-9]\d{0,2}(?:\.\d{3})+(?:,\d+)?$/.test(cell)) &&
+    pointed.every((cell) => /^[1-9]\d{0,2}(?:\.\d{3})+(?:,\d+)?(?: ?[a-z/]+)?$/i.test(cell)) &&
     cells.some((cell) => /\.\d{3}\.|\.000$|^\d+,\d{1,2}$/.test(cell))
   );
 }

@@ -2,7 +2,7 @@ import { consumerName, type PlannedConsumer, type PlannedStream } from '../docum
 import { isPlainlyDesign } from './design-text.ts';
 import { Found } from './found.ts';
 import { fields, text, type Fields, type ImportFormat } from './imported-design.ts';
-import { assumedNanoseconds } from './remark.ts';
+import { assumed, assumedNanoseconds } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { fieldRemarks, type FieldLines } from './unused-fields.ts';
 import { bareDurations, fieldNamed, readWritten } from './written-config.ts';
@@ -139,6 +139,10 @@ function addConsumer({ name, config }: Named, stream: string, into: Assets): voi
   const consumer = { durable_name: name, ...read, stream };
   if (written !== undefined && consumer.durable_name !== name)
     problems.push(`name ${name}, which differs from durable_name`);
+  if (read['ack_policy'] === undefined)
+    into.found.remarks.push(
+      assumed(`${name} sets no ack policy. The design uses explicit.`, into.source.lineWith(name)),
+    );
   into.consumers.push(consumer);
   put(into, 'consumer', `${stream}/${consumerName(consumer)}`, config, [...problems, ...unknown]);
 }

@@ -67,6 +67,16 @@ export function scopeOf({ body }: ShellFunction): { locals: Set<string>; canRetu
 const IN_SUBSHELL = /[(`]\s*(?:\w+=\S*\s+)*([\w-]+)(?![\w=-])/g;
 const ADDS = /\b(?:add|create)\b/;
 
+/** Returns the functions that may add a stream or a topic, but that the script names only in their definition. */
+export function uncalledFunctions(lines: readonly ScriptLine[]): ShellFunction[] {
+  const words = lines.flatMap(({ text }) => text.match(/[\w-]+/g) ?? []);
+  return withFunctions(lines)
+    .filter((part) => 'body' in part)
+    .filter(
+      ({ name, body }) => body.some(({ text }) => ADDS.test(text)) && words.indexOf(name) === words.lastIndexOf(name),
+    );
+}
+
 /** Returns the functions that a line calls inside `(…)`, `$(…)` or backticks, and that may add a stream or a topic. */
 export function hiddenCallsIn(line: string, functions: ReadonlyMap<string, ShellFunction>): string[] {
   const adds = (name: string, seen: Set<string>): boolean => {

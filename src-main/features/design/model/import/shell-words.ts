@@ -34,10 +34,11 @@ export function scriptLines(text: string): ScriptLine[] {
     let whole = lines[at] ?? '';
     if (/^\s*(?:#|::|rem\b)/i.test(whole)) continue;
     for (;;) {
-      const isContinued = CONTINUED.test(whole);
-      const isList = /^\s*(?:\w+=)?\w*=?\($|=\([^)]*$/.test(whole);
-      if (!(isContinued || isList) || at + 1 >= lines.length) break;
-      whole = `${whole.replace(CONTINUED, '')} ${lines[(at += 1)] ?? ''}`;
+      // A backslash at the end of a comment continues nothing.
+      const code = withoutComment(whole);
+      const isList = /^\s*(?:\w+=)?\w*=?\($|=\([^)]*$/.test(code);
+      if (!(CONTINUED.test(code) || isList) || at + 1 >= lines.length) break;
+      whole = `${code.replace(CONTINUED, '')} ${lines[(at += 1)] ?? ''}`;
     }
     const end = closingLine(whole, lines, at);
     if (end > at) {
@@ -47,6 +48,12 @@ export function scriptLines(text: string): ScriptLine[] {
     found.push({ text: whole, line });
   }
   return found;
+}
+
+/** Removes the comment at the end of a line. A line with an open quote is returned unchanged. */
+function withoutComment(line: string): string {
+  const unquoted = line.replaceAll(QUOTED, (quoted) => '_'.repeat(quoted.length));
+  return line.slice(0, /^[^'"]*?(?=\s#)/.exec(unquoted)?.[0].length);
 }
 
 /**

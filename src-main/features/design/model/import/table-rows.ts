@@ -5,7 +5,7 @@ import { toPattern } from '../tokens.ts';
 import { isNothing, type ColumnUse, type TableForm } from './column-uses.ts';
 import type { Found } from './found.ts';
 import type { Fields } from './imported-design.ts';
-import { ownColumn, servicesIn } from './own-columns.ts';
+import { hasNumbers, ownColumn, servicesIn } from './own-columns.ts';
 import { subjectOf } from './read-name.ts';
 import type { Reference } from './reference-tables.ts';
 import { assumed, leftOut } from './remark.ts';
@@ -29,10 +29,10 @@ export function readSubjects(
   streams: PlannedStream[],
   found: Found,
 ): void {
-  const columns = uses.map((use, i) => {
-    const cells = rows.map(({ cells }) => plainCell(cells[i] ?? ''));
-    return /^(?:subject|stream|ignore)$/.test(use) ? null : ownColumn(heads[i] ?? '', cells, use);
-  });
+  const numbers = uses.flatMap((use, i) => (hasNumbers(use) ? rows.map(({ cells }) => plainCell(cells[i] ?? '')) : []));
+  const columns = uses.map((use, i) =>
+    /^(?:subject|stream|ignore)$/.test(use) ? null : ownColumn(heads[i] ?? '', numbers, use),
+  );
   const policy = heads.findIndex((head) => CLEANUP.test(head));
   // A title such as `Topic (r/<robot>/...)` gives the prefix of each name.
   const title = heads[uses.indexOf('subject')] ?? '';
@@ -40,6 +40,7 @@ export function readSubjects(
   const patterns = new Set(before === '' ? [] : found.subjects.map((subject) => toPattern(subject.subject)));
   const stored = new Map<string, string[]>();
   const withAssumedUnit = new Set<number>();
+  const withAssumedSeparator = new Set<number>();
   const last = rows.findLast(({ cells }) => cells.some((cell) => cell !== ''))?.line;
   const areLong = rows.some(({ cells }) => cells.length > 1 && /\w[./]\w/.test(cells[uses.indexOf('subject')] ?? ''));
   for (const row of rows) {
@@ -60,6 +61,11 @@ export function readSubjects(
       if (unit !== null) {
         withAssumedUnit.add(i);
         found.remarks.push(assumed(`${heads[i] ?? ''}: Jetlab reads ${cell} and the like as ${unit}.`, line));
+      }
+      const reading = 'patch' in read && !withAssumedSeparator.has(i) ? column.assumedSeparator(cell) : null;
+      if (reading !== null) {
+        withAssumedSeparator.add(i);
+        found.remarks.push(assumed(`${heads[i] ?? ''}: Jetlab reads ${reading}, and such numbers likewise.`, line));
       }
       if ('wrong' in read) wrong.push(`${heads[i] ?? ''}: ${read.wrong}`);
       // A table can have both a description column and a remarks column. Join them into the purpose.
