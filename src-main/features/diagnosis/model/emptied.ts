@@ -43,8 +43,9 @@ export const wiped: Rule<StreamContext> = {
 };
 
 /**
- * The restart that has emptied a memory stream, or may have. `isSeen` if Jetlab saw all its replicas go down. Otherwise
- * the sign is a last sequence of 0 under a leader that has started since the stream was created.
+ * Returns the restart that has emptied a memory stream, or may have. `isSeen` is true if Jetlab saw all replicas go
+ * down. Otherwise the restart is inferred: the last sequence is 0, and the leader's server started after the stream was
+ * created.
  */
 export function lastRestart(
   context: StreamContext,
@@ -68,7 +69,7 @@ export const memoryLost: Rule<StreamContext> = {
         : notChecked('Whether a restart has emptied the stream', 'it is in memory, and its history is unknown');
     const what = restart.isSeen ? 'all its replicas were restarted' : 'its leader has started since it was created';
     return {
-      // Whoever stops the lab is warned of that loss beforehand.
+      // A restart of the whole lab is only `info`, because Jetlab warns of the loss before it stops the lab.
       severity: restart.isSeen && !restart.isLabStart ? 'warning' : 'info',
       cause: `${context.flow?.config.name} is in memory, and ${what}.`,
       since: restart.at,

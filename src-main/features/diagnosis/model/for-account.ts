@@ -25,7 +25,7 @@ export function forAccount(verdict: Verdict, account: AccountLimits, streams: re
     if (proposal === null || config === undefined) return remedy;
     const most = mostBytes(config, account, streams);
     if (proposal.bytes <= most) return remedy;
-    // A proposal is about twice of what is needed.
+    // The proposed size is about twice the needed one, so a limit above half of it still helps.
     if (most > Math.max(config.max_bytes ?? 0, proposal.bytes / 2))
       return editStream({ config }, 'Raise the limit as far as the account allows', `${OPTION}${most}`);
     return advice(

@@ -30,7 +30,10 @@ export function givenUpRemedies({ stream, consumer, retention, canReset, hasDead
   ];
 }
 
-/** With `max_deliver` 1, which has no upper bound, an ack after `ack_wait` changes no counter of the consumer. */
+/**
+ * Whether the messages may have been acked late instead of given up. With `max_deliver` 1, an ack after `ack_wait`
+ * changes no counter of the consumer, and `most` is then `null`.
+ */
 const mayBeAckedLate = ({ most }: GivenUp): boolean => most === null;
 
 /** Formats the given-up messages for a balance: "3 messages given up". */

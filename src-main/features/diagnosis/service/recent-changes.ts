@@ -85,7 +85,8 @@ export async function recentChanges(
   const groups = [streamGroupId(stream), ...(consumer === undefined ? [] : [consumerGroupId(stream, consumer)])];
   // A reset sets back the counters that the answer about a stream shows for that consumer.
   const isResetInStream = (kind: string): boolean => consumer === undefined && kind === 'consumer.reset';
-  // The history has the changed values, but only from its next sample on, and only if it saw the earlier ones.
+  // Whether the history already lists this edit, with the changed values. It does so only after its next sample, and
+  // only if it has sampled the earlier values.
   const isInHistory = (edited: string, at: number): boolean =>
     report.changes.some(
       (change) => change.what === 'config' && change.thing === edited && Math.abs(change.at - at) < SAMPLED_MS,

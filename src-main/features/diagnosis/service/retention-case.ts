@@ -64,7 +64,8 @@ async function readerOf(target: Sources['target'], consumer: ConsumerDetail, seq
   const { stream, name, config, figures } = consumer;
   const advisories = target.watch.givenUp.of(consumerGroupId(stream, name));
   const counted = givenUp(config, figures, advisories);
-  // The counters can forget a message that was given up once later ones are acked, while its advisory was seen.
+  // Use the advisories if the counters show nothing, because the counters can forget a given-up message once later
+  // messages are acked.
   const gone = counted.most === 0 && advisories > 0 ? { ...counted, most: null } : counted;
   const isOpen = figures.delivered.stream_seq >= seq && (figures.num_ack_pending > 0 || gone.most !== 0);
   const record = isOpen ? await readRecord(target, consumer) : null;

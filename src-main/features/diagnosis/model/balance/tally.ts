@@ -91,8 +91,9 @@ export function tallyOf({ config, figures, stream, firstNewSeq, everMatching, wa
 }
 
 /**
- * Whether a consumer counts deliveries although it is before the first message. When a stream loses its storage, the
- * server moves the consumer back and keeps its count of deliveries. The sign ends with the next delivery.
+ * Whether a consumer has counted deliveries although its position is before the stream's first message. When a stream
+ * loses its storage, the server moves the consumer back but keeps its count of deliveries. This can be seen only until
+ * the next delivery.
  */
 export function isMovedBack({ delivered }: ConsumerFigures): boolean {
   return delivered.consumer_seq > 0 && delivered.stream_seq === 0;

@@ -86,7 +86,8 @@ export const poison: Rule<ConsumerCase> = {
     const isBlocked = isFull(context) && second.num_pending > 0;
     if (isNew || failing === 0 || !isRepeated || !isAsked(context)) return null;
     if (isBlocked && second.num_ack_pending > failing) return null;
-    // Clients that ack more messages than are failing work through redeliveries. `lateAcks` reports that.
+    // If the clients ack more messages than are failing, they are only working through redeliveries. The rule
+    // `lateAcks` reports that case.
     const acked = second.ack_floor.stream_seq - first.ack_floor.stream_seq;
     if (naks.length === 0 && acked > failing) return null;
     const [nak] = naks;

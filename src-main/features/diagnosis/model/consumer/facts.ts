@@ -38,7 +38,8 @@ export function repeatsMeanwhile(context: ConsumerCase): Figure {
   // The consumer's stream sequence decreases only in a reset. Counters from before and after a reset cannot be
   // compared.
   const counted = passed < 0 ? 0 : deliveries - passed;
-  // With a filter, the sequences of other subjects hide repetitions in the counters. A nak names its delivery.
+  // With a filter, the counters can hide redeliveries, because the stream sequence also counts other subjects. So count
+  // the naks of redeliveries too: each advisory has the delivery count.
   const least = Math.max(counted, naks.filter((nak) => nak.deliveries > 1).length);
   const mayBeHidden = deliveries > 0 && !tally(context).takesAll;
   return {

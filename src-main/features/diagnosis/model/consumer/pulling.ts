@@ -96,7 +96,7 @@ function refusal(context: ConsumerCase, pull: Pull): { asked: string; because: s
   return { asked: `max_bytes ${pull.maxBytes}`, because };
 }
 
-/** Finds requests that get no message although one is there, whether or not Jetlab knows why. */
+/** Finds pull requests that get no message although one is waiting, whether or not Jetlab knows why. */
 export const unserved: Rule<ConsumerCase> = {
   code: 'consumer.pulls-unserved',
   isFor: (context) => !isPush(context) && (context.askedForMs ?? 0) > SERVED_MS && standsStill(context),

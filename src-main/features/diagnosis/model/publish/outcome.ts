@@ -43,7 +43,7 @@ export const PublishOutcome = z.discriminatedUnion('at', [
     text: z.string(),
     /** Set if the refusal leaves the stream permanently unable to store messages (see `ruinsStream`). */
     isFatal: z.literal(true).optional(),
-    /** Unchecked conditions under which the message would fit; missing if the refusal depends on none. */
+    /** Conditions that Jetlab could not check, and under which the stream would accept the message after all. */
     unless: z.array(z.string()).optional(),
   }),
   /** The message is part of a batch, and is stored only when the batch is committed. */
