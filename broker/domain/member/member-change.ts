@@ -170,8 +170,9 @@ export const LoadVerdict = z.object({
   /** How many of the `acked` messages are not in the stream at their sequence; `null` if Jetlab could not check. */
   missing: z.number().int().nullable(),
   /**
-   * How many older acked messages were not checked, because a limit or a purge may have deleted them, or because there
-   * were too many to read. Missing in old recordings, whose verdict covers the newest 10,000 messages.
+   * How many older acked messages were not checked, because a limit or a purge may have deleted them, because the
+   * stream had lost them before the change, or because there were too many to read. Missing in old
+   * recordings, whose verdict covers the newest 10,000 messages.
    */
   unchecked: z.number().int().exactOptional(),
   /**

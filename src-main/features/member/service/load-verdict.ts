@@ -24,8 +24,9 @@ export type JudgeLoad = (operation: MemberOperation) => Promise<LoadVerdict | nu
 export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad {
   const before = load.status;
   // Not awaited: a stream without a leader answers late or never, and must not delay the change.
-  const infoBefore =
-    before.at === 'idle' || before.at === 'ended' ? null : infoOf(account, before.plan.stream).catch(() => null);
+  const isRunning = before.at !== 'idle' && before.at !== 'ended';
+  const infoBefore = isRunning ? infoOf(account, before.plan.stream).catch(() => null) : null;
+  const acksBefore = isRunning ? load.acks().catch(() => null) : null;
 
   return async (operation) => {
     const run = load.status;
@@ -40,8 +41,9 @@ export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad
         group.account === null && group.kind === 'stream' && group.stream === stream && group.outcome === 'lost',
     );
     const total = acks?.total ?? run.figures.acked;
-    const counts =
-      acks && (await countMissing(account, run, acks.ranges, { firstBefore, isEmptied }).catch(() => null));
+    // Leave out the messages that the stream had lost before this change began.
+    const ranges = acks?.ranges.slice(isSameRun ? lastRestartIn((await acksBefore)?.ranges ?? []) : 0);
+    const counts = ranges && (await countMissing(account, run, ranges, { firstBefore, isEmptied }).catch(() => null));
     const latest = load.status;
     const { gaps } = latest.at !== 'idle' && latest.runId === run.runId ? latest : run;
     // Count a gap with its full length, as the timeline does, even if it began before the change because a node died.
@@ -55,6 +57,15 @@ export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad
       isWaiting: during.some(({ endedAt }) => endedAt === null),
     };
   };
+}
+
+/** Returns the index of the first range after the stream's sequences last started over; 0 if they never did. */
+function lastRestartIn(ranges: readonly AckRange[]): number {
+  const first = ranges[0]?.[1] ?? 0;
+  return Math.max(
+    0,
+    ranges.findLastIndex(([, sequence]) => sequence <= first),
+  );
 }
 
 interface History {

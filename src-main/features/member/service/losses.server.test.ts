@@ -66,6 +66,8 @@ test('the only copy on a dead node is named and asked for, also when the meta le
   expect(done.result?.groups.find(({ label }) => label === 'ONE')).toMatchObject({ isLost: true, members: ['n4'] });
   expect(await on.messagesOf('ONE')).toBe(0);
   expect(done.load?.missing).toBeGreaterThanOrEqual(10);
+  await until('acks of the new stream', async () => (await on.messagesOf('MEMORY')) >= 10);
+  expect((await on.change({ kind: 'balance' })).load).toMatchObject({ missing: 0 });
 });
 
 test('a durable consumer in the memory of a dead node is named and asked for, and an ephemeral one is not', async () => {
