@@ -41,9 +41,12 @@ export async function exclude(run: ChangeRun, node: NodeName): Promise<string> {
 }
 
 /** Lets the servers place streams on `node` again, if a change has excluded it and then failed to remove it. */
-export async function includeAgain({ lab: { cluster }, operation }: ChangeRun, node: NodeName): Promise<void> {
+export async function includeAgain({ lab, operation }: ChangeRun, node: NodeName): Promise<void> {
+  const { cluster } = lab;
   const wasExcluded = operation.steps.some(({ kind, startedAt }) => kind === 'exclude' && startedAt !== null);
   if (!wasExcluded || !cluster.layout.nodes.includes(node)) return;
+  // The servers may have removed the node already. A reload would then turn its JetStream on again, without its data.
+  if (membersOf(lab.shape())?.leaving === node) return;
   // A node that is down cannot reload. It starts without the tag.
   await cluster.excludeFromPlacement(node, false).catch(() => undefined);
 }

@@ -34,7 +34,10 @@ export async function readSurvey(lab: MemberLab, starting = 0): Promise<Survey> 
   const last = membersOf(lab.shape())?.lastNumber ?? 0;
   const known = [...layout.nodes, ...Array.from({ length: last }, (_, i) => `n${i + 1}`)];
   const names = new Map(known.map((node) => [peerIdOf(node), node]));
-  const size = regionNodes(layout.sites).length;
+  // A node turns its JetStream off when the servers have removed it, and then no longer counts towards the majority.
+  const leaving = membersOf(lab.shape())?.leaving;
+  const isOut = reports.some(({ node, jsz }) => node === leaving && jsz.disabled);
+  const size = regionNodes(layout.sites).length - Number(isOut);
   return surveyOf(reports, { size, starting, account: accountId, nameOf: (peer) => names.get(peer) });
 }
 

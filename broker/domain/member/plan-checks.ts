@@ -6,6 +6,7 @@ import { hasQuorum, quorumOf } from '#domain/lab/topology.ts';
 import { memberError } from './errors.ts';
 import { formatChange } from './format.ts';
 import type { MemberChange, PlannedGroup } from './member-change.ts';
+import { missingForMajority } from './plan-groups.ts';
 import type { PlanInput } from './plan-input.ts';
 
 /** The conditions of a member change. Each `require…` method throws `member-change-impossible` with the way out. */
@@ -83,6 +84,19 @@ export class PlanChecks {
       const names = absent.join(' and ');
       throw this.impossible(
         `${label} has no majority without ${names}, so its replica cannot move`,
+        `Bring ${names} back, or first replace what is gone for good: \`jetlab node replace ${absent[0]}\`.`,
+      );
+    }
+  }
+
+  /** Refuses the removal of a running node if a group has a majority only with that node. */
+  requireMajoritiesWithout(node: NodeName, groups: readonly PlannedGroup[]): void {
+    for (const group of groups) {
+      const absent = missingForMajority(group, this.#input.survey);
+      if (absent.length === 0 || !hasQuorum(group.members.length - absent.length, group.members.length)) continue;
+      const names = absent.join(' and ');
+      throw this.impossible(
+        `${group.label} would have no majority without ${node} and ${names}`,
         `Bring ${names} back, or first replace what is gone for good: \`jetlab node replace ${absent[0]}\`.`,
       );
     }

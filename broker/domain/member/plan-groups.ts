@@ -1,5 +1,5 @@
 import type { NodeName } from '#domain/lab/node.ts';
-import { quorumOf } from '#domain/lab/topology.ts';
+import { hasQuorum, quorumOf } from '#domain/lab/topology.ts';
 import type { GroupOutcome, PlannedGroup } from './member-change.ts';
 import { nodesWithoutRoom } from './room.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
@@ -52,6 +52,13 @@ export function planDeparture(survey: Survey, departure: Departure): PlannedGrou
 /** Whether a stream loses its last replica while no other node can take it. */
 export function isStranded({ kind, outcome, candidates }: PlannedGroup): boolean {
   return kind === 'stream' && outcome === 'lost' && candidates.length === 0;
+}
+
+/** Returns the unreachable members of a group if the others are no majority once `from` has left; otherwise none. */
+export function missingForMajority({ members, from }: PlannedGroup, { connected }: Survey): NodeName[] {
+  const remaining = members.filter((node) => node !== from);
+  const absent = remaining.filter((node) => !connected.includes(node));
+  return hasQuorum(remaining.length - absent.length, remaining.length) ? [] : absent;
 }
 
 /** Returns the names of the sealed, replicated streams that get a new replica. */
@@ -149,7 +156,10 @@ function outcomeOf(
     return others.some(hasCopy) ? 'at-risk' : 'lost';
   }
   const running = others.filter((member) => survey.connected.includes(member));
-  if (!haveAllAcked(running, group) || (group.replicas === 1 && group.leader === node)) return 'at-risk';
+  // A group still reports its leader for some seconds after it has lost its quorum.
+  const reachable = group.members.filter((member) => survey.connected.includes(member));
+  const leader = hasQuorum(reachable.length, group.members.length) ? group.leader : null;
+  if (!haveAllAcked(running, { ...group, leader }) || (group.replicas === 1 && group.leader === node)) return 'at-risk';
   return hasRecipient || others.length >= group.replicas ? 'moves' : 'too-few';
 }
 

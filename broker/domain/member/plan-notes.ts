@@ -4,7 +4,7 @@ import { formatLimitBytes } from '#domain/text/bytes.ts';
 import { formatFew } from '#domain/text/count.ts';
 import { formatDeletion } from './format.ts';
 import type { PlannedGroup } from './member-change.ts';
-import { inOrder, isStranded, streamIdOf } from './plan-groups.ts';
+import { inOrder, isStranded, missingForMajority, streamIdOf } from './plan-groups.ts';
 import type { Survey } from './survey.ts';
 
 /* The warnings and hints that the preview of a member change shows below its groups. */
@@ -33,6 +33,15 @@ export function describeStranded(groups: readonly PlannedGroup[]): string[] {
       (group) =>
         `${group.label} then stays offline, and keeps its name and subjects until you ${formatDeletion(group)}.`,
     );
+}
+
+/** Warns of each stream that has no majority after a removal, because other members are down too. */
+export function describeWithoutMajority(survey: Survey, groups: readonly PlannedGroup[]): string[] {
+  return groups.flatMap((group) => {
+    const absent = group.kind === 'stream' ? missingForMajority(group, survey) : [];
+    if (absent.length === 0) return [];
+    return `${group.label} may have no leader until you bring ${absent.join(' and ')} back, or use \`jetlab node replace ${absent[0]}\` too.`;
+  });
 }
 
 /** Warns of each stream that is being moved. A replica that has not caught up is never elected. */

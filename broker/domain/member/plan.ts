@@ -19,6 +19,7 @@ import {
   describeNoRecipient,
   describeStranded,
   describeUnfinishedMoves,
+  describeWithoutMajority,
 } from './plan-notes.ts';
 import { EVACUATE_SINCE, forOlderServers, PREFERRED_LEADER_SINCE } from './plan-older-servers.ts';
 import { steps } from './plan-steps.ts';
@@ -125,6 +126,7 @@ class Planner {
       throw this.#checks.impossible(reason, `Start, remove or replace ${this.#checks.absent.join(' and ')} first.`);
     }
     const groups = planDeparture(this.#input.survey, { node, how: 'remove', recipients: this.#recipients(lab) });
+    if (this.#connected.includes(node)) this.#checks.requireMajoritiesWithout(node, groups);
     const losing = this.#connected.includes(node) ? groups.filter(losesData) : [];
     // An evacuation cannot move a replica whose placement fits no other node. A replacement can, because the new node
     // gets the old node's tags.
@@ -140,6 +142,7 @@ class Planner {
         ...this.#describeReturn(node, groups),
         ...describeEphemerals(this.#input.survey, node),
         ...describeStranded(groups),
+        ...describeWithoutMajority(this.#input.survey, groups),
         ...describeUnfinishedMoves(this.#input.survey, groups),
         ...describeEvenSize(nodesAfter.length),
       ],
@@ -177,6 +180,7 @@ class Planner {
         ...resumed,
         ...this.#describeReturn(node, groups),
         ...describeEphemerals(this.#input.survey, node),
+        ...describeWithoutMajority(this.#input.survey, groups),
         ...describeUnfinishedMoves(this.#input.survey, groups),
       ],
     };

@@ -105,6 +105,37 @@ test('a replica of a stream without a majority is not promised to move, and the 
   expect(await on.messagesOf('TWO')).toBe(20);
 });
 
+test('the meta leader is replaced while another of three nodes is dead', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  const leader = await on.leaderOf('meta');
+  const dead = leader === 'n3' ? 'n2' : 'n3';
+  await lab.call('node.kill', { node: dead });
+
+  await on.change({ kind: 'replace', node: leader });
+
+  expect(on.names()).toEqual(['n1', 'n2', 'n3', 'n4'].filter((node) => node !== leader));
+  expect(await on.messagesOf('ORDERS')).toBe(20);
+});
+
+test('a removal may not take the majority of a stream, and a replacement says who else it needs', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  await on.change({ kind: 'add' });
+  await on.change({ kind: 'add' });
+
+  await lab.call('node.kill', { node: 'n2' });
+  const living = await on.preview({ kind: 'remove', node: 'n3' });
+  await lab.call('node.kill', { node: 'n3' });
+  const dead = await on.preview({ kind: 'replace', node: 'n3' });
+
+  expect(living.refusal?.message).toContain('ORDERS would have no majority without n3 and n2');
+  expect(dead.confirm).toBe('n3');
+  expect(dead.notes).toContainEqual(expect.stringContaining('ORDERS may have no leader until you bring n2 back'));
+});
+
 test('the meta leader is removed while it runs, and the next one is replaced right after its death', async () => {
   await using lab = await quickLab();
   const on = onLab(lab);
