@@ -108,7 +108,8 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
       )}
       {result?.at === 'acked' && (
         <p className="text-2 fs-12">
-          {result.ack.stream} stored it as message {result.ack.seq}.
+          {result.ack.stream} {result.ack.duplicate ? 'has its message id already, in' : 'stored it as'} message{' '}
+          {result.ack.seq}.
         </p>
       )}
       {text !== null && text !== '' && !isCompared && <Code label="answer" text={text} wrap />}

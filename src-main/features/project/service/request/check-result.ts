@@ -48,6 +48,10 @@ export function checksOf({ how, expect = {} }: Asked, result: PublishResult, ans
     const texts = duplicate ? ([old, fresh] as const) : ([fresh, old] as const);
     checks.push(judged(result.ack.duplicate === duplicate, texts, `the ack has duplicate ${result.ack.duplicate}`));
   }
+  if (result.at === 'acked' && duplicate === undefined && result.ack.duplicate) {
+    const why = `${describeResult(result)}. Use a new id, or expect duplicate: true`;
+    checks.push(failed('The stream did not store the message', why));
+  }
   if (result.at === 'replied') checks.push(...answerChecks(expect, result, answer));
   if (within !== undefined) {
     const [what, limit] = [how === 'request' ? 'The answer' : 'The ack', formatLength(within)];
@@ -161,7 +165,9 @@ function laterAnswerChecks(
 function describeResult(result: PublishResult): string {
   switch (result.at) {
     case 'acked':
-      return `${result.ack.stream} stored it as message ${result.ack.seq}`;
+      return result.ack.duplicate
+        ? `${result.ack.stream} has its message id already, in message ${result.ack.seq}`
+        : `${result.ack.stream} stored it as message ${result.ack.seq}`;
     case 'sent':
       return 'a server took it';
     case 'replied':
