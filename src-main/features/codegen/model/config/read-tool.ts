@@ -78,8 +78,9 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
       problems.push(`no option --${no ?? ''}${name}`);
       // An unknown option usually has a value, so skip the next word too.
       if (field === undefined && given === undefined && !(rest[0] ?? '--').startsWith('--')) rest.shift();
-    } else {
-      const isFlag = field.type === 'boolean' || field.type === 'switch';
+    } else if (isSwitch(field) && given !== undefined && given !== 'true') problems.push(word);
+    else {
+      const isFlag = isSwitch(field);
       const value = isFlag ? no === undefined : (given ?? rest.shift() ?? '');
       if (!isFlag && given === undefined && /^[-@]/.test(String(value))) problems.push(`--${name} ${String(value)}`);
       const isMany = field.type === 'strings' || field.type === 'map';
@@ -220,4 +221,9 @@ function parsed(parse: () => number): number | undefined {
     if (isJetlabError(error, 'invalid-config')) return undefined;
     throw error;
   }
+}
+
+/** Whether an option is on by its presence, and takes no value. */
+function isSwitch({ type }: ToolFields[string]): boolean {
+  return type === 'boolean' || type === 'switch';
 }

@@ -33,6 +33,10 @@ test.each([
   ['app:\n  streams: [{ name: A, subjects: [a], consumers: [{ name: c, filter: a }] }]', 'c sets no ack policy'],
   ['nats stream add A --subjects a \\\n  # --replicas 3 \\\n  --max-age 1h', 'line 3: These options belong to no'],
   ['nats stream add A --subjects a\nmore() {\n  nats stream add B\n}', 'line 2: The script never calls more.'],
+  [
+    'resource "jetstream_stream" "A" {\n  provider = jetstream.edge\n  name = "A"\n}',
+    'line 1: A names its own provider.',
+  ],
   ['const SubjectDone = "orders.%s.done"', 'Assumed, line 1: The design has orders.*.done'],
   ['{ "name": "A", "subjects": ["a"], "max_msgs": 1234567890123456789 }', 'Assumed, line 1: The number'],
   ['Subject,Rate\na.b,5', 'Assumed, line 2: Rate: Jetlab reads 5 and the like as messages per second.'],

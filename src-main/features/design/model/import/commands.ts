@@ -60,7 +60,8 @@ export const importCommands: ImportFormat = (source) => {
         found.remarks.push(assumed(`The command ${UNDER_CONDITION}`, line));
       const name = nameOf(words);
       if (found.lines.length > known) continue;
-      if (COMPUTED_COMMAND.test(words[0] ?? '')) computed.add(line);
+      const isHidden = natsCommandIn(words.map((word) => word.replace(/^[({!@-]+(?=nats$)/, ''))) !== null;
+      if (isHidden || COMPUTED_COMMAND.test(words[0] ?? '')) computed.add(line);
       else if (/^--\w/.test(words[0] ?? '')) found.remarks.push(leftOut(STRAY_OPTIONS, line));
       else if (name !== '' && !others.has(name)) others.set(name, line);
       continue;

@@ -1,4 +1,11 @@
-import { endOfUncertainBlock, endsEarly, forgetChanged, mayBeCondition, withoutAssignments } from './shell-effects.ts';
+import {
+  endOfUncertainBlock,
+  endsEarly,
+  forgetChanged,
+  forgetOtherCases,
+  mayBeCondition,
+  withoutAssignments,
+} from './shell-effects.ts';
 import {
   CALLERS_DOLLAR,
   hiddenCallsIn,
@@ -17,6 +24,7 @@ import {
   splittingOf,
   withDollars,
   withoutQuotes,
+  withoutSubshells,
   type ScriptLine,
   type Splitting,
 } from './shell-words.ts';
@@ -68,7 +76,8 @@ const SYSTEM_PREFIX = /(?<!\$)\$(?:JS|KV|O|SYS)\./;
 const PRINTS = /^@?(?:echo|printf|Write-Host|Write-Output)$/i;
 /** Matches a line with a pipe or a background job. An assignment there stays in a subshell. */
 const SUBSHELL = /(?<!\|)\|(?!\|)|\s&(?:\s|$)/;
-const KEYWORD = /^(?:do|then|else|\{|sudo|time|exec|!|if|elif|while|until)$/;
+/** Matches a word before a command that is no part of it, such as a keyword or the prompt `$` in a manual. */
+const KEYWORD = /^(?:\$|do|then|else|\{|sudo|time|exec|!|if|elif|while|until)$/;
 /** Matches a command substitution or an arithmetic expansion, whose value is known only when the script runs. */
 const COMPUTED = /\$\(|`/;
 /** Matches a word that is one variable or argument, without quotes. */
@@ -128,6 +137,8 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
   let conditions = 0;
   /** For each open block whose commands may not run, the text that closes it (see `endOfUncertainBlock`). */
   const blockEnds: string[] = [];
+  /** For each open subshell, the variables before it. Its assignments end with it. */
+  const outerVariables: Scope['variables'][] = [];
   let mayHaveEnded = false;
   const isUncertain = () => conditions > 0 || blockEnds.length > 0 || loops.some((loop) => loop.isUncertain);
   const endLoop = ({ name, values, from }: Loop): void => {
@@ -187,7 +198,19 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
     }
     let isAfterTest = false;
     const chained = chainedIn(whole);
-    for (const [at, written] of quotedCommandsOf(whole).entries()) {
+    let hasLeftSubshell = false;
+    const leaveSubshell = (): void => {
+      const outer = hasLeftSubshell ? outerVariables.pop() : undefined;
+      hasLeftSubshell = false;
+      if (outer === undefined) return;
+      variables.clear();
+      for (const [name, values] of outer) variables.set(name, values);
+    };
+    for (const [at, quoted] of quotedCommandsOf(whole).entries()) {
+      leaveSubshell();
+      const { words: written, begins, ends } = withoutSubshells(quoted, outerVariables.length);
+      if (begins > 0) outerVariables.push(new Map(variables));
+      hasLeftSubshell = ends > 0;
       const words = written.flatMap(wordsOf);
       // Compute this before `if` is counted below, because the condition of an `if` always runs.
       let isConditional = isUncertain() || isAfterTest || mayHaveEnded;
@@ -251,6 +274,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
           const isArray = whole.includes(`${name}=(`);
           const isSure = isPlain && !isArray && staysInShell(whole) && !isUncertain() && !isAfterOther;
           const assigned = expanded(given, variables).join(' ');
+          if (first.startsWith('$') || first === 'set') forgetOtherCases(name, variables);
           if (isSure && !COMPUTED.test(given)) variables.set(name, [assigned]);
           // The new value is uncertain, so forget the variable, unless it already has that same value.
           else if (variables.get(name)?.[0] !== assigned) variables.delete(name);
@@ -264,6 +288,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
         );
       }
     }
+    leaveSubshell();
     const blockEnd = endOfUncertainBlock(whole);
     if (blockEnd !== undefined) blockEnds.push(blockEnd);
   }
@@ -317,7 +342,7 @@ function staysInShell(line: string): boolean {
 /** The variables that a command sets: `A=1`, `local a=$1 b=$2`, or `$A = 1` in PowerShell. */
 function assignmentsIn(words: readonly string[]): { name: string; given: string }[] {
   const [first = '', second] = words;
-  if (!/^(?:\w+=|export$|local$|readonly$|set$|declare$)/.test(first) && second !== '=') return [];
+  if (!/^(?:\$?(?:env:)?\w+=|export$|local$|readonly$|set$|declare$)/.test(first) && second !== '=') return [];
   const plain = words.filter((word) => /^\w+=/.test(word));
   return (plain.length > 1 ? plain : [words.slice(0, 4).join(' ')]).flatMap((text) => {
     const [, name = '', given] = ASSIGNED.exec(text) ?? [];

@@ -20,6 +20,12 @@ export function forgetChanged(words: readonly string[], variables: Map<string, u
   }
 }
 
+/** Deletes the variables whose name differs from `name` only in case. In PowerShell and cmd.exe, they are the same. */
+export function forgetOtherCases(name: string, variables: Map<string, unknown>): void {
+  for (const other of variables.keys())
+    if (other !== name && other.toLowerCase() === name.toLowerCase()) variables.delete(other);
+}
+
 /** Whether the arguments of `export` or the like name variables that are known only at run time, as `$(cat .env)` does. */
 function hasComputedName(given: readonly string[]): boolean {
   // Check only up to the first `$(` or backtick. Later words can be arguments of the substituted command.
@@ -58,10 +64,11 @@ export function mayBeCondition(words: readonly string[]): boolean {
 
 /**
  * If a line opens a block whose commands might not run, returns the text that closes the block. There are two such
- * blocks: a `{ … }` group after `&&` or `||`, and a here-document that is passed to `cat`, `tee` or `:` instead of
+ * blocks: a `{ … }` group or a subshell after `&&` or `||`, and a here-document that is passed to `cat`, `tee` or `:` instead of
  * being run.
  */
 export function endOfUncertainBlock(line: string): string | undefined {
   if (/(?:&&|\|\|)\s*\{\s*$/.test(line)) return '}';
+  if (/(?:&&|\|\|)\s*\(\s*$/.test(line)) return ')';
   return /^\s*(?:cat|tee|:)\s[^|]*?(?<!<)<<-?\s*['"]?(\w+)[^|]*$/.exec(line)?.[1];
 }

@@ -31,6 +31,28 @@ test.each([
   expect(lines[0]?.why).toContain('$AGE');
 });
 
+test.each([
+  ['is set in a subshell', `AGE=1h\n(\n  AGE=2h\n  ${ADD}\n)`],
+  ['was set in a subshell', `AGE=2h\n(\n  cd /tmp\n  AGE=1h\n)\n${ADD}`],
+  ['was set in a subshell on one line', `AGE=2h\n(AGE=1h; true); ${ADD}`],
+  ['is used in a subshell', `AGE=2h\n(${ADD}) || true`],
+  ['a function uses in a subshell', `add() { ${ADD}; }\nAGE=2h\n(add)`],
+  ['is set after a prompt', `AGE=1h\n$ export AGE=2h\n$ ${ADD}`],
+])('a variable that %s has the value that the shell gives it', (_, script) => {
+  expect(read(script).design.streams).toMatchObject([{ name: 'A', max_age: 2 * HOUR }]);
+});
+
+test.each(["$age = '2h'", "$AGE='2h'"])('a variable of PowerShell does not keep its value after %s', (setting) => {
+  expect(read(`$AGE = '1h'\n${setting}\n${ADD}`).design.streams[0]?.max_age).not.toBe(HOUR);
+});
+
+test('a switch with the value false is not taken as on', () => {
+  const script = 'nats stream add A --subjects a --deny-purge=false';
+
+  expect(read(script).design.streams[0]?.deny_purge).not.toBe(true);
+  expect(gapsOf(script)).toContain('--deny-purge=false');
+});
+
 test('calls that multiply come to an end', () => {
   const doubling = Array.from({ length: 40 }, (_, at) => `f${at + 1}() { f${at}; f${at}; }`);
 
@@ -45,7 +67,6 @@ test('follows a call that has a variable in front of it', () => {
 
 test.each([
   'out=$(mk B 2>&1)',
-  '(mk B)',
   'x=`mk B`',
   'all() { mk B; }\necho "$(all)"',
   'mk "$@"',

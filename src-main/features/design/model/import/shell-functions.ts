@@ -63,8 +63,8 @@ export function scopeOf({ body }: ShellFunction): { locals: Set<string>; canRetu
   };
 }
 
-/** Matches the name of a command at the start of a subshell or a substitution, but not that of a definition. */
-const IN_SUBSHELL = /[(`]\s*(?:\w+=\S*\s+)*([\w-]+)(?![\w=-])/g;
+/** Matches the name of a command at the start of a command substitution or a process substitution. */
+const IN_SUBSTITUTION = /(?:[$<]\(|`)\s*(?:\w+=\S*\s+)*([\w-]+)(?![\w=-])/g;
 const ADDS = /\b(?:add|create)\b/;
 
 /** Returns the functions that may add a stream or a topic, but that the script names only in their definition. */
@@ -77,7 +77,7 @@ export function uncalledFunctions(lines: readonly ScriptLine[]): ShellFunction[]
     );
 }
 
-/** Returns the functions that a line calls inside `(…)`, `$(…)` or backticks, and that may add a stream or a topic. */
+/** Returns the functions that a line calls inside `$(…)`, `<(…)` or backticks, and that may add a stream or a topic. */
 export function hiddenCallsIn(line: string, functions: ReadonlyMap<string, ShellFunction>): string[] {
   const adds = (name: string, seen: Set<string>): boolean => {
     if (seen.has(name) || !functions.has(name)) return false;
@@ -85,7 +85,7 @@ export function hiddenCallsIn(line: string, functions: ReadonlyMap<string, Shell
     const body = (functions.get(name)?.body ?? []).map(({ text }) => text).join('\n');
     return ADDS.test(body) || (body.match(/[\w-]+/g) ?? []).some((word) => adds(word, seen));
   };
-  return [...line.matchAll(IN_SUBSHELL)].flatMap(([, name = '']) => (adds(name, new Set()) ? name : []));
+  return [...line.matchAll(IN_SUBSTITUTION)].flatMap(([, name = '']) => (adds(name, new Set()) ? name : []));
 }
 
 /** Substitutes a function's arguments for `$1`, `$@` and the like in a word. */

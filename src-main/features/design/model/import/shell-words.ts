@@ -36,7 +36,7 @@ export function scriptLines(text: string): ScriptLine[] {
     for (;;) {
       // A backslash at the end of a comment continues nothing.
       const code = withoutComment(whole);
-      const isList = /^\s*(?:\w+=)?\w*=?\($|=\([^)]*$/.test(code);
+      const isList = /^\s*(?:\w+=)?\w+=?\($|=\([^)]*$/.test(code);
       if (!(CONTINUED.test(code) || isList) || at + 1 >= lines.length) break;
       whole = `${code.replace(CONTINUED, '')} ${lines[(at += 1)] ?? ''}`;
     }
@@ -103,6 +103,23 @@ export function quotedCommandsOf(text: string): string[][] {
   return commands.map((words) =>
     words.filter((word, at) => !REDIRECTED.test(word) && !SILENCED.test(word) && !REDIRECTED.test(words[at - 1] ?? '')),
   );
+}
+
+/**
+ * Removes the parentheses of subshells from the quoted words of a command, and counts how many subshells begin before
+ * the command and end after it.
+ *
+ * @param open how many subshells are open already. Any further `)` belongs to something else, such as a `case`
+ */
+export function withoutSubshells(written: readonly string[], open: number) {
+  const words = [...written];
+  const at = words.findIndex((word) => !/^(?:if|elif|then|else|do|while|until|time|!)$/.test(word));
+  const begins = Number(/^\((?!\()/.test(words[at] ?? ''));
+  if (begins > 0) words[at] = words[at]?.slice(1) ?? '';
+  const code = words.join(' ').replaceAll(QUOTED, '');
+  const ends = Number(open + begins > 0 && code.endsWith(')') && code.split(')').length > code.split('(').length);
+  if (ends > 0) words.push(words.pop()?.slice(0, -1) ?? '');
+  return { words: words.filter((word) => word !== ''), begins, ends };
 }
 
 /** For each command that `commandsOf` finds in a line, whether `&&` or `||` follows it. */

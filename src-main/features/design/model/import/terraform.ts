@@ -52,6 +52,8 @@ export const importTerraform: ImportFormat = (source) => {
     const { for_each: each, count } = block.attributes();
     if (each instanceof Open || count instanceof Open)
       found.remarks.push(assumed(`Jetlab cannot work out how many of ${label} there are. The design has one.`, line));
+    if ('provider' in block.attributes())
+      found.remarks.push(leftOut(`${label} names its own provider. A design has one account and one domain.`, line));
     const copies = copiesOf(block);
     if (copies.length === MAX_COPIES && copiesOf(block, MAX_COPIES + 1).length > MAX_COPIES)
       found.remarks.push(leftOut(`${label} has more than ${MAX_COPIES} instances. Jetlab left out the rest.`, line));
