@@ -23,6 +23,10 @@ export function isOfferUnclear(detail: ConsumerDetail, context: ConsumerCase['of
   const max = config.max_ack_pending ?? 0;
   if (isPush(config) || paused || waiting > 0) return false;
   if (held === 0) return mayBeUncounted(detail, context);
+  // Do not probe if a message may have had its last delivery. Any request makes the server give such a message up, and
+  // a higher `max_deliver` would then no longer bring it back.
+  const { max_deliver: maxDeliver = 0 } = config;
+  if (maxDeliver === 1 || (maxDeliver > 1 && figures.num_redelivered > 0)) return false;
   // Do not probe a `last_per_subject` consumer that has pending messages, because the server would not put the probed
   // message back.
   return pending === 0 || (max > 0 && held >= max && config.deliver_policy !== 'last_per_subject');

@@ -31,7 +31,7 @@ test('messages that a limit for each subject removed unread are a loss', async (
   expect(warnings(consumer)).toContain('consumer.missed');
 });
 
-test('ack_policy all with two workers is a warning', async () => {
+test('ack_policy all with two idle workers is named, without a warning', async () => {
   const consumer = await make('PAY', {}, { ack_policy: 'all' }, 0);
   const workers = await Promise.all([1, 2].map(() => consumer.consume({ callback: (message) => message.ack() })));
   await until('both wait', async () => (await consumer.info()).num_waiting === 2);
@@ -39,7 +39,26 @@ test('ack_policy all with two workers is a warning', async () => {
   const verdict = await whyConsumer('PAY');
 
   for (const worker of workers) worker.stop();
-  expect(warnings(verdict)).toEqual(['consumer.acks-all']);
+  expect(verdict.findings).toContainEqual(expect.objectContaining({ code: 'consumer.acks-all', severity: 'info' }));
+});
+
+test('a diagnosis does not make the server give up messages that have had their last delivery', async () => {
+  const consumer = await make('EXHAUSTED', {}, { max_deliver: 2, ack_wait: nanos(100) }, 1);
+  for await (const _unacked of await consumer.fetch({ max_messages: 2 }));
+
+  await whyConsumer('EXHAUSTED');
+  await lab.manager.consumers.update('EXHAUSTED', 'w', { max_deliver: 5 });
+
+  expect((await consumer.next({ expires: 5_000 }))?.seq).toBe(1);
+});
+
+test('a consumer with a filter is warned while a limit removes messages that it has not reached', async () => {
+  await make('OUTRUN', { max_msgs: 5 }, { filter_subject: 'OUTRUN.a' }, 10);
+  const publisher = setInterval(() => lab.connection.publish('OUTRUN.a'), 20);
+
+  const verdict = await whyConsumer('OUTRUN').finally(() => clearInterval(publisher));
+
+  expect(warnings(verdict)).toContain('consumer.missed');
 });
 
 test('a filter outside the stream gets no command that would widen it', async () => {

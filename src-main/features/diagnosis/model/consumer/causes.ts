@@ -186,6 +186,8 @@ function forecast(context: ConsumerCase): NextDelivery {
   const { max_waiting: most = 0 } = context.config;
   if (most > 0 && context.second.num_waiting >= most && isWaiting(context, 'nothing-left', 'held'))
     return { gets: 'unknown', because: 'the server refuses its requests while max_waiting is reached' };
+  if (next.gets === 'messages' && context.config.flow_control === true && context.second.push_bound)
+    return { gets: 'unknown', because: 'the server may wait for its subscriber to answer flow control' };
   const hasRivals = next.gets === 'messages' && (context.second.num_waiting > 0 || !standsStill(context));
   const isTransient = !standsStill(context) && isWaiting(context, 'held', 'window');
   return hasRivals || isTransient

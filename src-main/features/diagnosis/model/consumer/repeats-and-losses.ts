@@ -195,6 +195,8 @@ export const missed: Rule<ConsumerCase> = {
     if (skipsSequences(flow?.config))
       return notChecked(WHETHER_MISSED, `${stream} also skips the sequences of the messages that it filters out`);
     if (!counted.takesAll) {
+      const overtaken = overtakenByLimit(context);
+      if (overtaken !== null) return overtaken;
       const hint =
         of.retention === 'limits' ? '' : `. The diagnosis of ${stream} compares their number with the deliveries`;
       const because = `no server keeps the subjects of the messages that are gone${hint}`;
@@ -222,6 +224,31 @@ export const missed: Rule<ConsumerCase> = {
     };
   },
 };
+
+/**
+ * Finds a consumer with a filter whose stream is removing messages that the consumer has not reached. Their subjects
+ * are unknown, so they cannot be counted.
+ */
+function overtakenByLimit(context: ConsumerCase): Omit<Finding, 'code'> | null {
+  const { stream, flow, first, second, now } = context;
+  if (flow === undefined || (flow.config.retention ?? 'limits') !== 'limits') return null;
+  const limits = limitsAtWork(flow, now);
+  const { first_seq: oldest } = flow.second;
+  const isBehind = first.num_pending > 0 && second.num_pending > 0 && second.delivered.stream_seq < oldest - 1;
+  if (!isBehind || limits.length === 0 || oldest <= flow.first.first_seq) return null;
+  const severity = severityOfUnread({ ...tally(context), lost: 1 }, context);
+  return {
+    severity,
+    cause: `${stream} is removing messages that this consumer has not reached.`,
+    evidence: [
+      { label: 'Delivered up to', value: `sequence ${second.delivered.stream_seq}` },
+      { label: 'Oldest stored', value: `sequence ${oldest}` },
+      ...limits.map((value) => ({ label: 'Limit', value })),
+    ],
+    effect: 'Those that match its filter go without a delivery. No server tells how many match.',
+    ways: severity === 'info' ? [] : [action('stream.edit', { stream }, advice('Raise the limit, or read sooner'))],
+  };
+}
 
 /** Counts the sequences that the consumer passed between the two samples without delivering their messages. */
 function skippedMeanwhile({ first, second, of, config }: ConsumerCase): number {
@@ -351,12 +378,12 @@ export const acksAll: Rule<ConsumerCase> = {
     const sign =
       (clients > 1 && `${clients} clients share it`) ||
       (naks.length > 0 && 'clients refuse messages') ||
-      (clients === 0 && Boolean(context.config.deliver_group) && 'its queue group lets several clients share it') ||
-      (idle > 1 && `${idle} requests for messages wait, so several clients may share it`);
-    if (sign === false) return null;
+      (clients === 0 && Boolean(context.config.deliver_group) && 'its queue group lets several clients share it');
+    if (sign === false && idle < 2) return null;
     return {
-      severity: 'warning',
-      cause: `The consumer has ack_policy all, and ${sign}.`,
+      // Waiting requests alone prove nothing, because one `consume()` can keep two of them open.
+      severity: sign === false ? 'info' : 'warning',
+      cause: `The consumer has ack_policy all, and ${sign || `${idle} requests for messages wait, of one client or of several`}.`,
       evidence: [{ label: 'ack_policy', value: 'all' }, ...pullers(context)],
       effect:
         'An ack also acks all earlier messages, even those that a client still holds or has refused. They count as done, and no counter shows it.',
