@@ -183,7 +183,12 @@ function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departur
   if (group.kind === 'stream') {
     const fitting = recipients.filter((recipient) => fits(group, recipient)).map((recipient) => recipient.node);
     const chosen = chosenWithout(node, group);
-    if (chosen === null) return fitting.filter(isFree);
+    if (chosen === null) {
+      // The servers place all missing replicas at once, or none. Only a node that joins gets one in any case.
+      const free = fitting.filter(isFree);
+      const isEnough = free.length >= neededWithout(node, group);
+      return isEnough ? free : free.filter((name) => !survey.connected.includes(name));
+    }
     // The servers are already moving the stream. Among their chosen members, one that is not current is either
     // receiving the replica or is an old member that is down. Prefer the receiving ones.
     const behind = chosen.filter((name) => name !== group.leader && !group.current.includes(name));
@@ -197,6 +202,11 @@ function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departur
   if (added.length === 0 && departure.how === 'move') return [];
   const staying = stream.members.filter((member) => recipients.some((recipient) => recipient.node === member));
   return [...new Set([...staying, ...added])].filter(isFree);
+}
+
+/** How many new members a group needs to have all its replicas once `node` has left. */
+function neededWithout(node: NodeName, group: SurveyedGroup): number {
+  return group.replicas - group.members.filter((member) => member !== node).length;
 }
 
 /**

@@ -94,9 +94,11 @@ export function describeEvenSize(size: number): string[] {
 
 /** Says why no node can take a replica of the group, and what to do about it. */
 export function describeNoRecipient({ groups, connected }: Survey, group: PlannedGroup, to?: NodeName): string {
-  const { label, tags = [], reserves, members = [] } = groups.get(streamIdOf(group)) ?? {};
+  const { label, tags = [], reserves, members = [], replicas = 0 } = groups.get(streamIdOf(group)) ?? {};
   if (tags.some((tag) => tag.startsWith('node:')))
     return `The placement of ${label} demands ${tags.join(', ')}. Change it, or replace the node.`;
+  if (members.length < replicas && connected.some((node) => !members.includes(node)))
+    return `${label} has ${members.length} of ${replicas} replicas, and the servers move one only if they can place all. Add a node first.`;
   return reserves && connected.some((node) => !members.includes(node))
     ? `${to === undefined ? 'No other node can' : `${to} cannot`} reserve the max_bytes of ${label}, ${formatLimitBytes(reserves.bytes)}. Make room, or use another or a new node.`
     : 'Add a node first, so that every replica has a place.';

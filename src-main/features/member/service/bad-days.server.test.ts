@@ -27,6 +27,22 @@ test('without a spare, the preview and the result say two replicas, and a later 
   expect(await on.messagesOf('ORDERS')).toBe(20);
 });
 
+test('a stream that lacks a replica is not promised a move unless there are nodes for all its replicas', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  await on.change({ kind: 'evacuate', node: 'n1' });
+
+  const move = await on.preview({ kind: 'move', stream: 'ORDERS', from: 'n2', to: 'n1' });
+  const evacuated = await on.change({ kind: 'evacuate', node: 'n2' });
+
+  expect(move.refusal?.help).toContain('ORDERS has 2 of 3 replicas');
+  expect(evacuated.plan.groups.map(({ outcome }) => outcome)).toEqual(['too-few', 'too-few']);
+  expect(membersAfter(evacuated)).toMatchObject({ ORDERS: 'n3' });
+  expect(membersAfter(await on.change({ kind: 'add' }))).toMatchObject({ ORDERS: expect.stringContaining('n3 n4') });
+  expect(await on.messagesOf('ORDERS')).toBe(20);
+});
+
 test('the preview warns that a consumer of one replica may be sent to a dead member of its stream', async () => {
   await using lab = await quickLab();
   const on = onLab(lab);
