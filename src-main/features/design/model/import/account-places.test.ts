@@ -3,6 +3,7 @@ import { accountOf, describeEntry } from './account.ts';
 import { gapsOf, read } from './testing/read-import.ts';
 
 const HOUR = 3_600e9;
+const COMPOSE = 'services:\n  init: { command: nats stream add A --subjects a }\n';
 const ASYNCAPI = 'asyncapi: 3.0.0\ninfo: { title: a }\nchannels:\n  c:\n    address: a.b\n';
 
 test.each([
@@ -37,6 +38,13 @@ test.each([
     'resource "jetstream_stream" "A" {\n  provider = jetstream.edge\n  name = "A"\n}',
     'line 1: A names its own provider.',
   ],
+  ['- `POST /api/orders`\n- `orders.created`', 'It is an HTTP route.'],
+  [
+    '| Subject | Consumer |\n|---|---|\n| a.b | billing/shipping |',
+    'line 3: Jetlab reads billing/shipping as a service',
+  ],
+  [`${COMPOSE}  other: { entrypoint: /setup.sh }`, 'line 3: Jetlab did not read /setup.sh.'],
+  [`${COMPOSE}configs:\n  nats:\n    content: |\n      accounts { APP {} }`, 'a configuration of nats-server.'],
   ['const SubjectDone = "orders.%s.done"', 'Assumed, line 1: The design has orders.*.done'],
   ['{ "name": "A", "subjects": ["a"], "max_msgs": 1234567890123456789 }', 'Assumed, line 1: The number'],
   ['Subject,Rate\na.b,5', 'Assumed, line 2: Rate: Jetlab reads 5 and the like as messages per second.'],
@@ -118,3 +126,12 @@ test.each([
   expect(read(script).design.streams).toMatchObject([{ description: 'in $HOME' }]);
   expect(read(script.replace("'EOF'", 'EOF').replaceAll("'", '"')).design.streams[0]).not.toHaveProperty('description');
 });
+
+test.each(['command: stream add B --subjects b', 'args: [stream, add, B, --subjects, b]'])(
+  'takes %s of a container whose entrypoint is nats',
+  (field) => {
+    const { design } = read(`${COMPOSE}  other: { image: natscli, ${field} }`);
+
+    expect(design.streams).toMatchObject([{ name: 'A' }, { name: 'B', subjects: ['b'] }]);
+  },
+);

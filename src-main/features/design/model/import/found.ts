@@ -18,6 +18,8 @@ import { unnamedLines } from './unnamed-lines.ts';
 /** Matches a variable with a default, as Spring (`${A:b}`) and Compose (`${A:-b}`) write it. */
 const WITH_DEFAULT = /\$\{([\w.-]+):-?([^{}\s$?][^{}\s$]*)\}/g;
 
+const HTTP_ROUTE = /^(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS)\s+\//;
+
 /**
  * Collects the subjects that an importer finds in a file, and records what happened to each line, for the import's
  * report.
@@ -47,6 +49,7 @@ export class Found {
       return value;
     });
     const { subject, placeholders, lost } = readName(withDefaults);
+    if (HTTP_ROUTE.test(name)) return this.leftOut(name, line, 'It is an HTTP route.');
     if (subject === '') return this.leftOut(name, line, 'It names no subject.');
     if (subject === '>')
       return this.leftOut(

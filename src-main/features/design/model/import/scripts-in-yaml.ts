@@ -1,11 +1,15 @@
 import { fields } from './imported-design.ts';
 import { natsCommandIn } from './nats-command.ts';
-import { assumed, type Remark } from './remark.ts';
-import { commandsIn, type Command } from './shell-commands.ts';
+import { assumed, leftOut, type Remark } from './remark.ts';
+import { commandsIn, fileNameOf, type Command } from './shell-commands.ts';
+import { commandsOf } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 
 /** Matches a text that may have commands that Jetlab imports. */
 export const TOOLS = /\b(?:nats|kafka-topics(?:\.sh)?|rpk|PartitionCount)\b/;
+
+/** Matches the keys that say what a container runs. */
+const RUNS = /^(?:command|args|entrypoint)$/;
 
 /**
  * Finds the commands in the strings of a YAML or JSON file, such as those of a service, a job, or a ConfigMap with a
@@ -24,6 +28,18 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
     if (isCommand) commands.push({ words, line: source.lineOf(value, 0) ?? 1 });
     else
       for (const [key, inner] of Object.entries(value)) {
+        if (RUNS.test(key)) {
+          const line = source.lineOf(value, key) ?? 1;
+          const [own = []] = typeof inner === 'string' ? commandsOf(inner) : [[inner].flat().map(String)];
+          // The image's entrypoint, or another field, supplies the word `nats`.
+          if (natsCommandIn(own) === null && natsCommandIn(['nats', ...own]) !== null) {
+            commands.push({ words: ['nats', ...own], line });
+            continue;
+          }
+          const script = own.find((word) => /^\S+\.sh$/.test(word) && !TOOLS.test(fileNameOf(word)));
+          if (script !== undefined && !source.text.includes(`${fileNameOf(script)}: |`))
+            remarks.push(leftOut(`Jetlab did not read ${script}. Import that file too.`, line));
+        }
         if (typeof inner !== 'string') walk(inner);
         else if (key !== 'image' && TOOLS.test(inner)) {
           const at = source.lineOf(value, Array.isArray(value) ? Number(key) : key) ?? 1;

@@ -20,10 +20,10 @@ const OWN_EXPORT = /^# The account of (.+): include it in nats-server\.conf\./;
 /** Matches a shell script: its first line, or a command with a here-document. */
 const SCRIPT = /^#!.*sh\b|^[ \t]*(?:sudo )?(?:cat|tee)\b.*<<-? *['"]?\w+/m;
 
-/** Imports the commands of a script that also writes a configuration, which Jetlab does not read. */
+/** Imports the commands of a script or a YAML file that also contains a configuration, which Jetlab does not read. */
 function importWritingScript(source: ImportSource): ReturnType<ImportFormat> {
   const offset = source.text.search(PLANNED);
-  const text = 'The script writes a configuration of nats-server. Import that file by itself';
+  const text = 'The file contains a configuration of nats-server. Import that by itself';
   const read = importCommands(source);
   if (read === null || 'offset' in read) return { offset, text };
   return { ...read, remarks: [leftOut(`${text}.`, source.lineAt(offset)), ...(read.remarks ?? [])] };
@@ -32,6 +32,8 @@ function importWritingScript(source: ImportSource): ReturnType<ImportFormat> {
 /** Imports the users, permissions and mappings of a nats-server.conf. The system account is left out. */
 export const importServerConf: ImportFormat = (source) => {
   if (PLANNED.test(source.text) && SCRIPT.test(source.text)) return importWritingScript(source);
+  const embedding = source.documents.some(hasConfText) ? importWritingScript(source) : null;
+  if (embedding !== null && !('offset' in embedding)) return embedding;
   const read = optionsIn(source);
   if (read !== null && 'offset' in read && TEMPLATE.test(source.text))
     return {
@@ -176,6 +178,12 @@ function besideOptions(value: unknown, options: unknown, lineOf: LineOf, path = 
       ? besideOptions(inner, options, lineOf, `${path}${key}.`)
       : [[`${path}${key}`, lineOf(value, key)]],
   );
+}
+
+/** Whether a YAML document has a configuration of the server as text, as a ConfigMap does. */
+function hasConfText(document: unknown): boolean {
+  if (typeof document !== 'object' || document === null) return false;
+  return Object.values(document).some((item) => (typeof item === 'string' ? PLANNED.test(item) : hasConfText(item)));
 }
 
 function hasInside(value: unknown, options: unknown): boolean {

@@ -94,5 +94,5 @@ test('a script that writes a configuration of the server is still a script', () 
   const script = 'cat > n.conf <<EOF\naccounts: {\n  APP: { jetstream: true }\n}\nEOF\nnats stream add A\n';
 
   expect(streamsOf(script)).toMatchObject([{ name: 'A' }]);
-  expect(gapsOf(script)).toContain('line 2: The script writes a configuration');
+  expect(gapsOf(script)).toContain('line 2: The file contains a configuration');
 });

@@ -14,6 +14,8 @@ import { keepByKey } from './topic-keep.ts';
 import { readWritten } from './written-config.ts';
 
 const MAX_NOTES = 100;
+/** Matches two words that a slash joins. */
+const SLASHED = /[\w-]+\/[\w-]+/;
 /** Matches a retention in months: `6 months`, `P6M`, or a number followed by a column title such as `Keep (months)`. */
 const MONTHS = /^\d+ ?months?\b|^P(?:\d+Y)?\d+M|^\d+ .*\(months?\)$/i;
 /**
@@ -54,6 +56,10 @@ export function readSubjects(
       const { names, others } = isServices ? servicesIn(cell) : { names: cell, others: [] };
       if (others.length > 0) wrong.push(`${heads[i] ?? ''}: left out ${others.join(', ')}.`);
       if (names === '') continue;
+      // `service/queue` is certain to name a queue group only under the title that Jetlab's own tables have.
+      const [slashed] = (column.id === 'subscribers' && heads[i] !== 'Subscribers' && SLASHED.exec(cell)) || [];
+      if (slashed !== undefined && names.includes(slashed))
+        found.remarks.push(assumed(`Jetlab reads ${slashed} as a service and its queue group.`, line));
       const read = column.read(names);
       if (column.id === 'keep' && 'patch' in read && MONTHS.test(`${cell} ${heads[i] ?? ''}`))
         found.remarks.push(assumed(`${cell} became ${read.patch.keep}, with months of 30 days.`, line));
