@@ -135,3 +135,13 @@ test.each(['command: stream add B --subjects b', 'args: [stream, add, B, --subje
     expect(design.streams).toMatchObject([{ name: 'A' }, { name: 'B', subjects: ['b'] }]);
   },
 );
+
+test.each(['environment: { AGE: 48h }', 'environment: [AGE=48h]', 'env: [{ name: AGE, value: 48h }]'])(
+  'a variable does not take its default in a container with %s',
+  (setting) => {
+    const file = `services:\n  init:\n    ${setting}\n    command: nats stream add A --subjects a --max-age $\${AGE:-1h}`;
+
+    expect(read(file).design.streams[0]).not.toHaveProperty('max_age');
+    expect(gapsOf(file)).toMatch(/^Left out, line 4: .*AGE[^\n]*$/);
+  },
+);

@@ -6,7 +6,7 @@ import { otherOptions, settingsIn, topicsIn } from './kafka-command.ts';
 import { assetOf, filesIn } from './nats-asset.ts';
 import { natsChangeIn, natsCommandIn } from './nats-command.ts';
 import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
-import { scriptsIn, TOOLS } from './scripts-in-yaml.ts';
+import { containerVariables, scriptsIn, TOOLS } from './scripts-in-yaml.ts';
 import { commandsIn, fileNameOf } from './shell-commands.ts';
 import { uncalledFunctions, withFunctions } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
@@ -184,9 +184,10 @@ function usedDefaults(source: ImportSource): Remark[] {
       .filter(([, name = '', , value = '']) => !isForConnection(name, value))
       .map(([, , at]) => assumed(`Argument ${at} of the script has its default.`, line)),
   );
+  const ofContainers = containerVariables(source);
   // The regular expression also matches comments (`#.*`), so that the variables in them are skipped.
   const ofVariables = [...source.text.matchAll(/#.*|\$\{([A-Za-z_]\w*):?-([^{}$]+)\}/g)]
-    .filter(([, name, value = '']) => name !== undefined && !isForConnection(name, value))
+    .filter(([, name, value = '']) => name !== undefined && !ofContainers.has(name) && !isForConnection(name, value))
     .map(({ 1: name, 2: value, index }) => assumed(`${name} has its default, ${value}.`, source.lineAt(index)));
   return [...ofArguments, ...ofVariables];
 }

@@ -1,4 +1,4 @@
-import { fields } from './imported-design.ts';
+import { fields, items } from './imported-design.ts';
 import { natsCommandIn } from './nats-command.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { commandsIn, fileNameOf, type Command } from './shell-commands.ts';
@@ -20,7 +20,12 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
   const commands: Command[] = [];
   // Docker Compose hands `$$` to the shell as `$`.
   const isCompose = source.documents.some((document) => 'services' in fields(document));
-  const asRun = (script: string): string => (isCompose ? script.replaceAll('$$', '$') : script);
+  const ofContainers = containerVariables(source);
+  // A variable that a container sets does not have its default. Without the default, the import names it as unknown.
+  const asRun = (script: string): string =>
+    (isCompose ? script.replaceAll('$$', '$') : script).replaceAll(/\$\{(\w+):?-[^{}]*\}/g, (whole, name: string) =>
+      ofContainers.has(name) ? `\${${name}}` : whole,
+    );
   const walk = (value: unknown): void => {
     if (value === null || typeof value !== 'object') return;
     const words = Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : [];
@@ -53,6 +58,19 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
   };
   for (const document of source.documents) walk(document);
   return commands;
+}
+
+/** Returns the names of the variables that a Compose file or a Kubernetes manifest sets for its containers. */
+export function containerVariables(source: ImportSource): Set<string> {
+  const namesIn = (value: unknown): string[] =>
+    typeof value !== 'object' || value === null
+      ? []
+      : Object.entries(value).flatMap(([key, inner]) => {
+          if (key !== 'env' && key !== 'environment') return namesIn(inner);
+          const listed = items(inner).map((item) => String(fields(item)['name'] ?? item).replace(/=[^]*/, ''));
+          return Array.isArray(inner) ? listed : Object.keys(fields(inner));
+        });
+  return new Set(source.documents.flatMap(namesIn));
 }
 
 /**
