@@ -80,10 +80,29 @@ test('waiting requests are not clients, and at max_waiting a new client is promi
 
 test('the other consumers of a work queue take only their own messages', () => {
   const others = [{ name: 'mail', filters: ['orders.mail'], delivered: 2 }];
+  const config = { ...explicit, filter_subject: 'orders.new' };
 
-  expect(said(unused, { ...unmatched, others, of: { ...stream, retention: 'workqueue' } })).toContain(
+  expect(said(unused, { ...unmatched, config, others, of: { ...stream, retention: 'workqueue' } })).toContain(
     'mail took messages by other filters',
   );
+});
+
+test('a copy of a work queue that takes all subjects is not said to have another filter', () => {
+  const others = [{ name: 'a copy', filters: [], delivered: 2 }];
+
+  expect(said(unused, { ...unmatched, others, of: { ...stream, retention: 'workqueue' } })).not.toContain('by other');
+});
+
+test('a message that could not be read is not said to be missing', () => {
+  const done = { ...unused, delivered: at(3, 3), ack_floor: at(3, 3) };
+  const config = { ...explicit, filter_subject: 'orders.new' };
+
+  const { findings } = diagnoseSample(done, { config, newest: null, isMatched: null });
+
+  expect(findings[0]?.evidence).toContainEqual({
+    label: 'Newest message for it',
+    value: 'unknown, because it was not read',
+  });
 });
 
 test('a push consumer without interest may have a wildcard subscriber', () => {

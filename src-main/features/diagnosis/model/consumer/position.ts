@@ -158,7 +158,11 @@ export const takenByOthers: Rule<ConsumerCase> = {
   code: 'consumer.taken-by-others',
   isFor: ({ of }) => of.retention === 'workqueue',
   judge(context) {
-    const others = context.others.filter(({ delivered }) => delivered > 0);
+    // The consumer of a mirror or a source may overlap the filters of the others, and takes nothing away by its filter.
+    const orAll = (subjects: readonly string[]) => (subjects.length > 0 ? subjects : ['>']);
+    const overlaps = (theirs: readonly string[]): boolean =>
+      orAll(theirs).some((filter) => orAll(filters(context)).some((own) => subjectsCollide(filter, own)));
+    const others = context.others.filter((other) => other.delivered > 0 && !overlaps(other.filters));
     const isEmpty = context.of.messages === 0 || context.isMatched === false;
     if (owed(context) > 0 || !isEmpty || context.second.delivered.consumer_seq > 0 || others.length === 0) return null;
     const own = filters(context).join(', ') || '>';
@@ -328,7 +332,8 @@ export const nothingLeft: Rule<ConsumerCase> = {
   code: 'consumer.caught-up',
   judge(context) {
     if (owed(context) > 0 || nextOf(context).gets === 'messages') return null;
-    const { newest, now } = context;
+    const { newest, isMatched, now } = context;
+    const none = isMatched === false ? 'none is stored now' : 'unknown, because it was not read';
     return {
       severity: 'info',
       cause: 'No cause found. The consumer counts no message as pending or without an ack.',
@@ -336,7 +341,7 @@ export const nothingLeft: Rule<ConsumerCase> = {
       evidence: [
         {
           label: 'Newest message for it',
-          value: newest === null ? 'none is stored now' : `${newest.seq}, ${ago(newest.at, now)}`,
+          value: newest === null ? none : `${newest.seq}, ${ago(newest.at, now)}`,
         },
         { label: 'last_seq', value: String(context.of.last_seq) },
         ...figures(context),
