@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { planBalance, planDeparture, planFilling } from './plan-groups.ts';
+import { resultOf } from './progress.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -45,6 +46,27 @@ test('a removal asks exactly when an acked message can be on no other running no
       expect(['lost', 'at-risk'].includes(group?.outcome ?? '')).toBe(canLose);
     }),
   );
+});
+
+test.each([
+  { after: 0, isLost: true },
+  { after: 3, isLost: false },
+])('a moved consumer whose ack floor goes from 3 to $after has isLost $isLost', ({ after, isLost }) => {
+  const withConsumer = (node: string, ackFloor: number): Survey => {
+    const survey = surveyOf([[node]], NODES);
+    const consumers = [...survey.groups.values()].map((of) => ({
+      ...of,
+      ...groupName(null, of.stream, 'c'),
+      ackFloor,
+    }));
+    return { ...survey, groups: new Map([...survey.groups, ...consumers.map((group) => [group.id, group] as const)]) };
+  };
+  const before = withConsumer('n1', 3);
+  const planned = planDeparture(before, { node: 'n1', how: 'evacuate', recipients: [{ node: 'n2', names: ['n2'] }] });
+
+  const { groups } = resultOf(planned, before, withConsumer('n2', after), false);
+
+  expect(groups).toMatchObject([{ isLost: false }, { consumer: 'c', isLost }]);
 });
 
 test('the partial copy of an interrupted move is not given as the size of a loss', () => {

@@ -38,6 +38,13 @@ export function forOlderServers(draft: Draft, change: MemberChange, input: PlanI
   if (change.kind === 'add') return { ...draft, notes };
   if (isConnected && change.kind !== 'remove') {
     requireNoStuckMove(checks, survey, draft.groups);
+    const single = draft.groups
+      .filter(({ kind, replicas, outcome }) => kind === 'consumer' && replicas === 1 && outcome === 'moves')
+      .map(({ label }) => label);
+    if (single.length > 0)
+      notes.push(
+        `On nats-server ${version}, a move can reset a consumer of one replica to the start: ${formatFew(single)}.`,
+      );
     return { ...draft, notes };
   }
   const groups = withSmallConsumers(survey, draft.groups, node);

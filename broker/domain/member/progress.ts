@@ -85,7 +85,7 @@ export function resultOf(
       const lastSequence = { before: lastSequenceOf(before.groups.get(id)), after: lastSequenceOf(group) };
       const wentBack = (lastSequence.after ?? Infinity) < (lastSequence.before ?? 0);
       const isEmptied = isRemoved && lastSequence.after === 0 && before.groups.get(id)?.hasMessagesOnDisk === true;
-      const isRewound = outcome === 'at-risk' && group?.ackFloor === 0 && (before.groups.get(id)?.ackFloor ?? 0) > 0;
+      const isRewound = group?.ackFloor === 0 && (before.groups.get(id)?.ackFloor ?? 0) > 0;
       return {
         ...groupName(account, stream, consumer),
         replicas: group?.replicas ?? replicas,
