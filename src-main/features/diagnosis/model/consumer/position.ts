@@ -162,13 +162,14 @@ export const takenByOthers: Rule<ConsumerCase> = {
     const orAll = (subjects: readonly string[]) => (subjects.length > 0 ? subjects : ['>']);
     const overlaps = (theirs: readonly string[]): boolean =>
       orAll(theirs).some((filter) => orAll(filters(context)).some((own) => subjectsCollide(filter, own)));
-    const others = context.others.filter((other) => other.delivered > 0 && !overlaps(other.filters));
+    const others = context.others.filter((other) => other.delivered > 0);
+    const areApart = !others.some((other) => overlaps(other.filters));
     const isEmpty = context.of.messages === 0 || context.isMatched === false;
     if (owed(context) > 0 || !isEmpty || context.second.delivered.consumer_seq > 0 || others.length === 0) return null;
     const own = filters(context).join(', ') || '>';
     return {
       severity: 'info',
-      cause: `${context.stream} is a work queue with no message for this consumer. ${others.map(({ name }) => name).join(', ')} took messages by other filters.`,
+      cause: `${context.stream} is a work queue with no message for this consumer. ${others.map(({ name }) => name).join(', ')} took messages${areApart ? ' by other filters' : ''}.`,
       since: null,
       evidence: [
         { label: `filter of ${context.consumer}`, value: own },
@@ -177,9 +178,13 @@ export const takenByOthers: Rule<ConsumerCase> = {
           value: `${theirs.join(', ') || '>'}, ${messages(delivered)} delivered`,
         })),
       ],
-      effect: `In a work queue, each message goes to one consumer only. ${context.consumer} gets those that match ${own}.`,
+      effect: areApart
+        ? `In a work queue, each message goes to one consumer only. ${context.consumer} gets those that match ${own}.`
+        : 'A copy can take messages from a work queue before a consumer for them exists.',
       ways: [
-        advice('Compare the filters. If both need every message, use a stream that keeps them (retention limits)'),
+        advice(
+          `${areApart ? 'Compare the filters. ' : ''}If both need every message, use a stream that keeps them (retention limits)`,
+        ),
       ],
     };
   },
