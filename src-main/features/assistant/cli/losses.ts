@@ -1,7 +1,7 @@
 import { valueOf } from '#cli/lab.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { exceededLimit, filterOf, storedBytes } from '#features/message/cli/publish-losses.ts';
-import { arrivalsOf, type Entry } from '#features/stream/model/arrivals.ts';
+import { filterOf } from '#features/message/model/message-template.ts';
+import type { Entry } from '#features/stream/model/arrivals.ts';
 import type { Call } from './call.ts';
 import { addedByOthers } from './own-writes.ts';
 
@@ -54,6 +54,8 @@ export const UNLIMITED = { count: Infinity, bytes: Infinity };
  */
 export async function lossesByLimits(call: Call, sent: Sent): Promise<string[]> {
   if (sent.entries.length === 0) return [];
+  const { exceededLimit, storedBytes } = await import('#features/message/cli/publish-losses.ts');
+  const { arrivalsOf } = await import('#features/stream/model/arrivals.ts');
   const { planned } = sent;
   const lab = await call.freshLab();
   const [listed, access] = await Promise.all([valueOf(lab, 'stream.list', null), valueOf(lab, 'access.state', null)]);

@@ -5,6 +5,7 @@ import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { arrivalsOf, type Arrival } from '#features/stream/model/arrivals.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
+import { filterOf } from '../model/message-template.ts';
 
 /**
  * An upper bound for the bytes that a stream stores for a message besides its subject and payload. It covers the
@@ -85,15 +86,6 @@ async function reachedStreams(
     return detail === null || detail.state.messages === 0 ? [] : [{ detail, arrival }];
   });
   return (await Promise.all(reached)).flat();
-}
-
-/**
- * Converts a subject with template fields to a filter that matches every subject that the template can produce.
- *
- * @public for optional features
- */
-export function filterOf(subject: string): string {
-  return subject.replaceAll(/\{\{.*?\}\}/g, '*').replaceAll(/[^.]*\*[^.]*/g, '*');
 }
 
 /**

@@ -183,3 +183,8 @@ function uuid(random: () => number): string {
     return (letter === 'x' ? digit : (digit & 0x3) | 0x8).toString(16);
   });
 }
+
+/** Converts a subject with template fields to a filter that matches every subject that the template can produce. */
+export function filterOf(subject: string): string {
+  return subject.replaceAll(/\{\{.*?\}\}/g, '*').replaceAll(/[^.]*\*[^.]*/g, '*');
+}

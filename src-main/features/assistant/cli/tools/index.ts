@@ -16,6 +16,9 @@ import { show, status } from './status.ts';
 import { tryProgram } from './try-program.ts';
 import { why } from './why.ts';
 
+/**
+ * Every tool. All are loaded before the server can answer, so a tool imports what only its run needs when it is called.
+ */
 export const TOOLS: readonly Tool[] = [
   status,
   list,

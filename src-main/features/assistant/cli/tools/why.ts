@@ -4,7 +4,6 @@ import { formatCheck } from '#domain/format-check.ts';
 import { parseAsset } from '#features/diagnosis/cli/parse-asset.ts';
 import { nameOfAsset } from '#features/diagnosis/model/asset.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
-import { remedyFor } from '#features/diagnosis/model/for-target.ts';
 import { StreamSequence } from '#features/message/model/message.ts';
 import { DATA_NOTICE, pageOf } from '../../model/answer.ts';
 import type { Call } from '../call.ts';
@@ -48,7 +47,7 @@ export const why = tool({
     return {
       notice: DATA_NOTICE,
       balance: lines(balance),
-      findings: findings.map((finding) => findingOf(finding, call)),
+      findings: await findingsOf(findings, call),
       facts: lines(facts),
       ...rest,
       notChecked: checks.filter(({ result }) => result === 'not-checked').map(formatCheck),
@@ -60,7 +59,8 @@ export const why = tool({
 
 async function audit(call: Call, offset: number) {
   const { findings, checks } = await (await call.lab()).host.call('health.audit', null);
-  const all = findings.map((finding) => ({ about: nameOfAsset(finding.about), ...findingOf(finding, call) }));
+  const described = await findingsOf(findings, call);
+  const all = findings.map(({ about }, i) => ({ about: nameOfAsset(about), ...described[i] }));
   const { total, rows, more } = pageOf(all, { offset, limit: 10 });
   return {
     notice: total > 0 ? DATA_NOTICE : undefined,
@@ -79,8 +79,9 @@ function lines(figures: readonly Figure[]): string[] {
   return figures.map(({ label, value }) => `${label}: ${value}`);
 }
 
-function findingOf({ code, severity, cause, evidence, since, effect, ways }: Finding, { session }: Call) {
-  return {
+async function findingsOf(findings: readonly Finding[], { session }: Call) {
+  const { remedyFor } = await import('#features/diagnosis/model/for-target.ts');
+  return findings.map(({ code, severity, cause, evidence, since, effect, ways }) => ({
     code,
     severity,
     cause,
@@ -91,5 +92,5 @@ function findingOf({ code, severity, cause, evidence, since, effect, ways }: Fin
       text: remedy.text,
       command: remedyFor(remedy, session.cli.site, null).command ?? undefined,
     })),
-  };
+  }));
 }
