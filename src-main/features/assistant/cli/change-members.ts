@@ -9,9 +9,9 @@ const MAX_GROUPS = 30;
 
 interface Wanted {
   kind: MemberChange['kind'];
-  node?: string;
-  stream?: string;
-  to?: string;
+  node?: string | undefined;
+  stream?: string | undefined;
+  to?: string | undefined;
   preview: boolean;
 }
 

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { valueOf } from '#cli/lab.ts';
 import { isNodeName } from '#domain/lab/node-name.ts';
+import { groupId } from '#features/cluster/cli/format-group.ts';
 import { electionError } from '#features/election/model/errors.ts';
 import type { Election } from '#features/election/model/observed.ts';
 import { nodeAsset, parseAssetId } from '#features/history/model/asset.ts';
@@ -87,7 +88,6 @@ export const election = tool({
   does: 'reads',
   isLabOnly: true,
   async run({ group, picture }, call) {
-    const { groupId } = await import('#features/cluster/cli/format-group.ts');
     const observed = await valueOf(await call.lab(), 'election.last', null);
     const begunAt = ({ messages }: Election) => messages[0]?.at ?? 0;
     const [found] = observed
