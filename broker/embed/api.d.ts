@@ -243,8 +243,10 @@ export interface Members {
     replicas: number;
     members: string[];
     leader: string | null;
-    /** Whether the only copy of this stream or consumer was on the removed node. */
+    /** Whether its only copy was on the removed node, or its last sequence or ack floor went back. */
     isLost: boolean;
+    /** Whether it may have lost data, which the servers' reports can neither show nor rule out. */
+    isUnchecked: boolean;
   }[];
 }
 

@@ -27,13 +27,14 @@ export class RunningMembers {
     return {
       newNode: plan.newNode,
       nodes: result?.meta.members ?? [],
-      groups: (result?.groups ?? []).map(({ stream, consumer, replicas, members, leader, isLost }) => ({
+      groups: (result?.groups ?? []).map(({ stream, consumer, replicas, members, leader, isLost, isUnchecked }) => ({
         stream,
         consumer,
         replicas,
         members,
         leader,
         isLost,
+        isUnchecked: isUnchecked === true,
       })),
     };
   }

@@ -59,8 +59,8 @@ export function formatOutcome(group: PlannedGroup): string {
 }
 
 /** Describes the members and the leader of a stream or consumer after a change: "n1, n2, n4, led by n2". */
-export function formatMembers({ members, absent, leader, replicas, isLost }: ResultGroup): string {
-  const lost = isLost ? '; its data is lost' : '';
+export function formatMembers({ members, absent, leader, replicas, isLost, isUnchecked }: ResultGroup): string {
+  const lost = isLost ? '; its data is lost' : isUnchecked ? '; it may have lost data, which Jetlab cannot check' : '';
   if (members.length === 0) return `no running node has it${lost}`;
   const few = members.length < replicas ? `; only ${members.length} of ${replicas} replicas` : '';
   return `${members.join(', ')}, ${leader === null ? 'without a leader' : `led by ${leader}`}${few}${formatAbsent(absent)}${lost}`;
@@ -104,8 +104,8 @@ export function describeHarm({ groups }: MemberPlan, ownStreams: readonly string
 }
 
 /** Whether a group needs the user's attention after a change. */
-export function isImpaired({ members, absent = [], leader, replicas, isLost }: ResultGroup): boolean {
-  return isLost || leader === null || members.length !== replicas || absent.length > 0;
+export function isImpaired({ members, absent = [], leader, replicas, isLost, isUnchecked }: ResultGroup): boolean {
+  return isLost || isUnchecked === true || leader === null || members.length !== replicas || absent.length > 0;
 }
 
 /**

@@ -81,10 +81,9 @@ export class PlanChecks {
     for (const { label, members, outcome } of groups) {
       const absent = this.absent.filter((node) => node !== starting && members.includes(node));
       if (outcome === 'stays' || hasQuorum(members.length - absent.length, members.length)) continue;
-      const names = absent.join(' and ');
       throw this.impossible(
-        `${label} has no majority without ${names}, so its replica cannot move`,
-        `Bring ${names} back, or first replace what is gone for good: \`jetlab node replace ${absent[0]}\`.`,
+        `${label} has no majority without ${absent.join(' and ')}, so its replica cannot move`,
+        this.#bringBack(absent),
       );
     }
   }
@@ -94,10 +93,9 @@ export class PlanChecks {
     for (const group of groups) {
       const absent = missingForMajority(group, this.#input.survey);
       if (absent.length === 0 || !hasQuorum(group.members.length - absent.length, group.members.length)) continue;
-      const names = absent.join(' and ');
       throw this.impossible(
-        `${group.label} would have no majority without ${node} and ${names}`,
-        `Bring ${names} back, or first replace what is gone for good: \`jetlab node replace ${absent[0]}\`.`,
+        `${group.label} would have no majority without ${[node, ...absent].join(' and ')}`,
+        this.#bringBack(absent),
       );
     }
   }
@@ -108,11 +106,20 @@ export class PlanChecks {
     const at = this.#input.states[node]?.at;
     const state = at === 'stopped' ? 'down' : at;
     const reason = `${node} is ${at === 'ready' || at === 'joining' ? 'cut off, or its JetStream is off' : state}`;
-    throw this.impossible(reason, `Bring it back first. If it is gone for good, use \`jetlab node replace ${node}\`.`);
+    throw this.impossible(reason, `Bring it back first. If it is gone for good, use ${this.#giveUp(node)}.`);
   }
 
   /** Builds the error that refuses the change. */
   impossible(reason: string, wayOut: string): JetlabError {
     return memberError('member-change-impossible', { change: `“${formatChange(this.#change)}”`, reason, wayOut });
+  }
+
+  #bringBack(absent: readonly NodeName[]): string {
+    return `Bring ${absent.join(' and ')} back, or first give up what is gone for good: ${this.#giveUp(absent[0] ?? '')}.`;
+  }
+
+  /** The command for a node that is gone for good. A full lab has no ports for a replacement. */
+  #giveUp(node: NodeName): string {
+    return `\`jetlab node ${this.#nodes.length < MAX_NODES ? 'replace' : 'remove'} ${node}\``;
   }
 }

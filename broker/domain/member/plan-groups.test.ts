@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { formatResult } from './format.ts';
 import { planBalance, planDeparture, planFilling } from './plan-groups.ts';
 import { resultOf } from './progress.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
@@ -21,7 +22,7 @@ function surveyOf(streams: readonly string[][], connected: string[]): Survey {
       copies: new Map(up.map((node) => [node, null])),
     };
   });
-  const meta = { leader: null, members: NODES, current: [] };
+  const meta = { leader: connected[0] ?? null, members: NODES, current: [] };
   return {
     connected,
     answering: connected,
@@ -50,6 +51,7 @@ test('a removal asks exactly when an acked message can be on no other running no
 
 test.each([
   { after: 0, isLost: true },
+  { after: 2, isLost: true },
   { after: 3, isLost: false },
 ])('a moved consumer whose ack floor goes from 3 to $after has isLost $isLost', ({ after, isLost }) => {
   const withConsumer = (node: string, ackFloor: number): Survey => {
@@ -67,6 +69,15 @@ test.each([
   const { groups } = resultOf(planned, before, withConsumer('n2', after), false);
 
   expect(groups).toMatchObject([{ isLost: false }, { consumer: 'c', isLost }]);
+});
+
+test('a stream that a removal put at risk is not reported as whole', () => {
+  const before = surveyOf([['n1', 'n2', 'n3']], ['n3', 'n4', 'n5']);
+  const planned = planDeparture(before, { node: 'n1', how: 'remove', recipients: [{ node: 'n4', names: ['n4'] }] });
+
+  const result = resultOf(planned, before, surveyOf([['n2', 'n3', 'n4']], NODES), true);
+
+  expect(formatResult(result)).toContain('S0: n2, n3, n4, led by n2; it may have lost data');
 });
 
 test('the partial copy of an interrupted move is not given as the size of a loss', () => {

@@ -281,9 +281,8 @@ class Planner {
     if (this.#connected.includes(node) || !groups.some(losesData)) return [];
     // If the node's process has exited, its memory streams are already lost.
     const hasEnded = ['stopped', 'crashed'].includes(this.#input.states[node]?.at ?? '');
-    return [
-      `If ${node} can come back, let it, and replace it then: that keeps the data${hasEnded ? ' on its disk' : ''}.`,
-    ];
+    const kept = hasEnded ? 'its files. What it alone had in memory is lost already' : 'the data';
+    return [`If ${node} can come back, let it, and replace it then: that keeps ${kept}.`];
   }
 
   #recipients({ members }: LabMembers): Recipient[] {

@@ -85,7 +85,10 @@ export function resultOf(
       const lastSequence = { before: lastSequenceOf(before.groups.get(id)), after: lastSequenceOf(group) };
       const wentBack = (lastSequence.after ?? Infinity) < (lastSequence.before ?? 0);
       const isEmptied = isRemoved && lastSequence.after === 0 && before.groups.get(id)?.hasMessagesOnDisk === true;
-      const isRewound = group?.ackFloor === 0 && (before.groups.get(id)?.ackFloor ?? 0) > 0;
+      const position = kind === 'consumer' ? comparePositions(before.groups.get(id), group) : 'unknown';
+      const isLost = wentBack || isEmptied || position === 'reset' || (isRemoved && outcome === 'lost');
+      // A stream's sequences prove no safety: new messages can have taken the places of lost ones.
+      const isUnchecked = !isLost && isRemoved && outcome === 'at-risk' && position === 'unknown';
       return {
         ...groupName(account, stream, consumer),
         replicas: group?.replicas ?? replicas,
@@ -93,10 +96,19 @@ export function resultOf(
         absent: absentOf(group?.members),
         leader: group?.leader ?? null,
         lastSequence: kind === 'stream' ? lastSequence : null,
-        isLost: wentBack || isEmptied || isRewound || (isRemoved && outcome === 'lost'),
+        isLost,
+        ...(isUnchecked && { isUnchecked }),
       };
     }),
   };
+}
+
+/** Compares the ack floors of a consumer before and after a change. */
+function comparePositions(before?: SurveyedGroup, after?: SurveyedGroup): 'kept' | 'reset' | 'unknown' {
+  if (before?.ackFloor === undefined || after?.ackFloor === undefined) return 'unknown';
+  if (after.ackFloor >= before.ackFloor) return 'kept';
+  // The new leader of a replicated consumer can lack the last few acks, which is no reset.
+  return after.ackFloor === 0 || after.replicas === 1 ? 'reset' : 'unknown';
 }
 
 function wantedSize({ members, from }: PlannedGroup): number {

@@ -1,5 +1,5 @@
 import type { RaftGroup } from '#domain/lab/raft.ts';
-import { isImpaired } from '#domain/member/format.ts';
+import { formatAbsent, isImpaired } from '#domain/member/format.ts';
 import type { MemberOperation, ReplicaMove } from '#domain/member/member-change.ts';
 import { count, counted, percent } from '#renderer/ui/figures.ts';
 
@@ -100,6 +100,9 @@ export function verdictOf({ state, plan, result, load }: MemberOperation): {
   if (lost.length > 0) return { kind: 'down', text: `${whose} data` };
   if (state === 'failed') return { kind: 'down', text: 'It was not finished' };
   if (!result?.meta.leader) return { kind: 'late', text: 'No meta leader reports the members' };
+  const inDoubt = result.groups.filter(({ isUnchecked }) => isUnchecked);
+  const which = inDoubt.length === 1 ? inDoubt[0]?.label : `${count(inDoubt.length)} groups`;
+  if (inDoubt.length > 0) return { kind: 'late', text: `${which} may have lost data` };
   if (impaired > 0) return { kind: 'late', text: counted(impaired, 'group is not whole', 'groups are not whole') };
   const stayed = plan.groups.filter(({ id, outcome, from }) => {
     return outcome === 'stays' && result.groups.some((group) => group.id === id && group.members.includes(from ?? ''));
@@ -109,5 +112,9 @@ export function verdictOf({ state, plan, result, load }: MemberOperation): {
   const unchecked = load?.missing === null ? load.acked : load?.unchecked;
   if (unchecked)
     return { kind: 'late', text: `${counted(unchecked, 'acked message was', 'acked messages were')} not checked` };
-  return { kind: 'ok', text: `The members are ${result.meta.members.join(', ')}` };
+  const { members, absent = [] } = result.meta;
+  return {
+    kind: absent.length > 0 ? 'late' : 'ok',
+    text: `The members are ${members.join(', ')}${formatAbsent(absent)}`,
+  };
 }

@@ -56,6 +56,8 @@ test('a change is green only if the servers report whole groups and the load was
   expect(kindOf({ load: { ...load, missing: null } })).toBe('late');
   expect(kindOf({ result: { meta, groups: [{ ...whole, members: ['n1'] }] } })).toBe('late');
   expect(kindOf({ result: { meta, groups: [{ ...whole, isLost: true }] } })).toBe('down');
+  expect(kindOf({ result: { meta, groups: [{ ...whole, isUnchecked: true }] } })).toBe('late');
+  expect(kindOf({ result: { meta: { ...meta, absent: ['n4'] }, groups: [] } })).toBe('late');
   expect(kindOf({ load: { ...load, unchecked: 5 } })).toBe('late');
   expect(kindOf({ load: { ...load, missing: 1 } })).toBe('down');
   expect(kindOf({ state: 'failed' })).toBe('down');

@@ -71,7 +71,7 @@ export function printReady(cli: Cli, lab: LabSnapshot, host: { pid: number }, is
 }
 
 /** Whether the lab has finished starting although a node is not ready. */
-function isUnhealthy({ phase, notices }: LabSnapshot): boolean {
+export function isUnhealthy({ phase, notices }: LabSnapshot): boolean {
   return phase === 'degraded' && notices.some(({ id }) => id === 'unhealthy');
 }
 

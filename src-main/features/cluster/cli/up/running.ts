@@ -1,10 +1,11 @@
 import type { Cli } from '#cli/cli.ts';
+import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { AFTER_UP, BEFORE_UP } from '#features/after-up.ts';
-import { watchBoot } from './boot-progress.ts';
+import { isUnhealthy, watchBoot } from './boot-progress.ts';
 import { applyOptions, type UpOptions } from './up-options.ts';
 
 /**
@@ -47,6 +48,7 @@ async function start(cli: Cli, lab: Lab, options: UpOptions): Promise<void> {
     cli.out.remark(
       `The lab runs, but it is not ready${states.length > 0 ? `: ${states.join(', ')}` : ''}. See \`jetlab status\`.`,
     );
+    if (isUnhealthy(snapshot)) process.exitCode = EXIT.refused;
     return;
   }
   // `lab.start` resolves when the lab is ready, even if a window has already begun the start.
