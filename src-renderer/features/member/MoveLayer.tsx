@@ -7,9 +7,9 @@ import { journeysOf, tagsOf } from './operation-view.ts';
 
 /**
  * The distance in px from the left edge of a node's card to the centre of the card's label, such as "Leaving". At this
- * offset the label lies between the points where links meet the card.
+ * offset the label lies between the node's state and its uptime.
  */
-const TAG_X = 104;
+const TAG_X = 160;
 
 interface Point {
   x: number;
