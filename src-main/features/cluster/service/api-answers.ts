@@ -1,4 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { exchangeStats } from '#broker/cluster/exchange-stats.ts';
+import { portsIn, type Cluster } from '#broker/index.ts';
 import { apiSubjects } from '#domain/api-subjects.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 
@@ -31,6 +33,17 @@ export async function untilApiAnswers(account: AccountSession, over: AbortSignal
     if (await Promise.race([firstAnswer.promise, delay(ASK_EVERY_MS, false)])) return true;
   }
   return false;
+}
+
+/**
+ * Makes the servers of one cluster tell each other their statistics. Until the meta leader has them from every node, it
+ * refuses a stream with "peer offline": with 2.10, after about one start in eight.
+ */
+export async function announcePeers({ layout: { nodes, sites, block }, logins }: Cluster): Promise<void> {
+  const [first] = nodes;
+  if (first === undefined || nodes.length === 1 || sites.length > 1) return;
+  // The servers also send their statistics every 10 s, so a failure is no reason to fail the start.
+  await exchangeStats(portsIn(block, first).directClient, logins.system, nodes.length).catch(() => false);
 }
 
 async function askAccountInfo(account: AccountSession): Promise<void> {

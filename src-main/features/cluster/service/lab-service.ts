@@ -9,7 +9,7 @@ import { DEFAULT_PORT_BASE } from '#domain/lab/port-block.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import { workspaceError } from '#domain/workspace-errors.ts';
 import { hasNoSpace } from '#platform/workspace/disk-space.ts';
-import { untilApiAnswers } from './api-answers.ts';
+import { announcePeers, untilApiAnswers } from './api-answers.ts';
 import { afterAnswer, beforeAnswer, freshSteps, withFailure, withStep } from './boot-steps.ts';
 import { ClientBlock } from './client-block.ts';
 import { NO_LISTENER, type LabListener } from './lab-listener.ts';
@@ -247,6 +247,7 @@ export class LabService {
       await this.#startServers(by, attempt.signal, isStrict);
       const isAnswered = await untilApiAnswers(this.run.account, attempt.signal);
       attempt.signal.throwIfAborted();
+      await announcePeers(this.run.cluster);
       const misled = await wrongMetaSizes(status.nodes, (node) => this.run.monitorOf(node), attempt.signal);
       notifyMetaSize(status.notices, misled, status.nodes.length);
       await reportExposed(this.run, status);
