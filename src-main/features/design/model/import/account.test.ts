@@ -202,7 +202,7 @@ describe('Terraform', () => {
     const text = stream(`${field} = ${value}`);
 
     expect(read(text).design.streams[0]).not.toHaveProperty(field);
-    expect(remarksOf(text)[0]).toMatch(new RegExp(`^Left out, line 1: stream A: .*${field}`));
+    expect(remarksOf(text).join('\n')).toMatch(new RegExp(`^Left out, line 1: stream A: .*${field}`, 'm'));
   });
 });
 

@@ -4,10 +4,11 @@ import { Found } from './found.ts';
 import type { Fields, ImportFormat } from './imported-design.ts';
 import { otherOptions, settingsIn, topicsIn } from './kafka-command.ts';
 import { assetOf, filesIn } from './nats-asset.ts';
-import { natsChangeIn, natsCommandIn } from './nats-command.ts';
+import { natsChangeIn, natsCommandIn, ONLY_LOOKS, serversOf } from './nats-command.ts';
 import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
 import { containerVariables, scriptsIn, TOOLS } from './scripts-in-yaml.ts';
 import { commandsIn, fileNameOf } from './shell-commands.ts';
+import { doubtOfRunner } from './shell-doubts.ts';
 import { uncalledFunctions, withFunctions } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
@@ -34,7 +35,10 @@ export const importCommands: ImportFormat = (source) => {
   const computed = new Set<number>();
   const ofTopics = new Set<string>();
   const ofTool = new ToolDefaults('the nats command');
-  for (const { words, line, outerLine = line, isConditional, isUnfollowed, unprotected, literals = [] } of commands) {
+  const followed: number[] = [];
+  let firstServers: string | undefined;
+  for (const { words, line, outerLine = line, ownLine, isConditional, isUnfollowed, ...more } of commands) {
+    const { unprotected, literals = [], doubts = [] } = more;
     if (isUnfollowed) {
       found.remarks.push(
         leftOut(`Jetlab does not follow ${words[0]} in a subshell. The design lacks what it adds.`, line),
@@ -42,12 +46,13 @@ export const importCommands: ImportFormat = (source) => {
       continue;
     }
     const command = natsCommandIn(words);
+    const change = command === null ? natsChangeIn(words) : null;
+    if (ownLine !== undefined && (command ?? change) !== null) followed.push(ownLine);
     // `xargs` takes the arguments of its command from its input.
     if (command !== null && words.includes('xargs')) {
       found.leftOut(`nats ${command.is} add`, line, 'Jetlab cannot work out the arguments that xargs gives it.');
       continue;
     }
-    const change = command === null ? natsChangeIn(words) : null;
     if (change !== null) {
       found.remarks.push(leftOut(`Jetlab does not follow ${change}. The design lacks what it changes.`, line));
       continue;
@@ -63,7 +68,8 @@ export const importCommands: ImportFormat = (source) => {
       const isHidden = natsCommandIn(words.map((word) => word.replace(/^[({!@-]+(?=nats$)/, ''))) !== null;
       if (isHidden || COMPUTED_COMMAND.test(words[0] ?? '')) computed.add(line);
       else if (/^--\w/.test(words[0] ?? '')) found.remarks.push(leftOut(STRAY_OPTIONS, line));
-      else if (name !== '' && !others.has(name)) others.set(name, line);
+      else if (words[0] === '?') found.remarks.push(leftOut('Jetlab does not read the answers to prompts.', line));
+      else if (name !== '' && !ONLY_LOOKS.test(name) && !others.has(name)) others.set(name, line);
       continue;
     }
     const { name, stream, config, problems, refusal, defaults = [] } = assetOf(command, outerLine, files);
@@ -72,8 +78,8 @@ export const importCommands: ImportFormat = (source) => {
     const braces = command.options.map((word) => BRACES.exec(word)?.[0]).find(Boolean);
     if (open !== null) found.leftOut(shown, line, `Jetlab cannot work out what ${open} is.`);
     else if (braces !== undefined) found.leftOut(shown, line, `It depends on the shell what ${braces} becomes.`);
-    else if (name === '' && command.is !== 'consumer') found.leftOut(shown, line, 'It has no name.');
     else if (refusal !== undefined) found.leftOut(shown, line, refusal);
+    else if (name === '' && command.is !== 'consumer') found.leftOut(shown, line, 'It has no name.');
     else if (stream === '') found.leftOut(shown, line, 'The consumer has no stream.');
     else {
       const [is, became] =
@@ -90,6 +96,11 @@ export const importCommands: ImportFormat = (source) => {
             line,
           ),
         );
+      for (const doubt of [...doubts, doubtOfRunner(command.before)])
+        if (doubt !== undefined) found.remarks.push(assumed(doubt, line));
+      const servers = serversOf(command, words);
+      firstServers ??= servers;
+      if (servers !== undefined && servers !== firstServers) found.remarks.push(assumed(`${shown} ${ELSEWHERE}`, line));
       ofTool.add(known, defaults, line);
       if (isConditional) found.remarks.push(assumed(`${shown} ${UNDER_CONDITION}`, line));
       if (is === 'consumer') consumers.push({ ...known, stream: stream ?? '' });
@@ -117,16 +128,18 @@ export const importCommands: ImportFormat = (source) => {
   if (found.lines.length === 0) return null;
   const names = [...streams.map(({ name }) => name), ...consumers.map(consumerName)];
   found.remarks.push(...substitutedCommands(source), ...unusedConfigs(source, commands, names));
-  found.remarks.push(...usedDefaults(source), ...ofTool.remarks());
-  for (const { name, body } of uncalledFunctions(scriptLines(source.text)))
+  found.remarks.push(...usedDefaults(source), ...otherServers(source), ...ofTool.remarks());
+  for (const { name, body } of uncalledFunctions(scriptLines(source.text))) {
     found.remarks.push(leftOut(`The script never calls ${name}. The design lacks what it adds.`, body[0]?.line));
+    followed.push(...body.map(({ line }) => line));
+  }
   for (const line of computed) found.remarks.push(leftOut(NOT_WORKED_OUT, line));
   if (ofTopics.size > 0)
     found.remarks.push(leftOut(`Jetlab left out these settings of topics: ${[...ofTopics].join(', ')}.`));
   const named = [...others].slice(0, MAX_NAMED).map(([name, line]) => `${name} (line ${line})`);
   const more = others.size > MAX_NAMED ? ` and ${others.size - MAX_NAMED} more` : '';
   if (named.length > 0) found.remarks.push(leftOut(`Jetlab left out the other commands: ${named.join(', ')}${more}.`));
-  return found.withConfigs('Commands', source.name, streams, consumers);
+  return { ...found.withConfigs('Commands', source.name, streams, consumers), followed };
 };
 
 const MAX_NAMED = 20;
@@ -137,6 +150,7 @@ const STRAY_OPTIONS = 'These options belong to no command. The line before them 
 const BRACES = /(?<![${])\{[\w.*>-]*(?:,|\.\.)[\w.*>,-]*\}/;
 /** Matches the options that send a command to the JetStream of another domain or account. */
 const OTHER_DOMAIN = /^--(?:js-domain|domain|js-api-prefix)(?==|$)/;
+const ELSEWHERE = 'names another server or context than an earlier command. The design has both in one cluster.';
 const UNDER_CONDITION = 'may not run, because of a condition, a loop or an exit. Jetlab takes it as run.';
 /**
  * Matches the first word of a command whose name is known only at run time: `eval`, an unresolved `$variable`, or a
@@ -156,6 +170,13 @@ function substitutedCommands(source: ImportSource): Remark[] {
   return [...source.text.matchAll(SUBSTITUTED)]
     .filter(([match]) => !match.startsWith('#'))
     .map(({ index }) => leftOut(text, source.lineAt(index)));
+}
+
+/** Reports the lines at which a script points the `nats` command to other servers than before. */
+function otherServers(source: ImportSource): Remark[] {
+  const all = [...source.text.matchAll(/^[ \t]*(?:export )?NATS_(?:URL|CONTEXT)=(\S+)/gm)];
+  const text = 'The script names other servers from here on. The design has everything in one cluster.';
+  return all.filter(([, value]) => value !== all[0]?.[1]).map(({ index }) => assumed(text, source.lineAt(index)));
 }
 
 /**
@@ -204,12 +225,14 @@ function isForConnection(name: string, value: string): boolean {
   );
 }
 
-/** The name of a command, such as `nats pub` or `sleep`; empty for control statements, and for printing and waiting. */
+/** The name of a command, such as `nats pub` or `sleep`; empty for control statements, and for what adds nothing. */
 function nameOf(words: readonly string[]): string {
   const [first = '', ...rest] = words;
   if (
     !/^[\w./][\w./-]*$/.test(first) ||
-    /^(?:fi|done|case|esac|return|exit|set|shift|true|:|EOF|then|else|echo|printf|sleep)$/.test(first)
+    /^(?:fi|done|case|esac|return|exit|set|shift|true|:|EOF|then|else|echo|printf|sleep|wait|cd|mkdir|grep|test|date|which|false)$/.test(
+      first,
+    )
   )
     return '';
   const own = rest.filter((word) => /^[a-z][\w-]*$/.test(word)).slice(0, /(?:^|\/)nats$/.test(first) ? 2 : 0);

@@ -16,7 +16,7 @@ interface Conf {
   used: Set<string>;
   /** The keys that replace an earlier key of the same map. */
   repeated: { key: string; offset: number }[];
-  /** For each map in `value`, the positions of its keys in the text. */
+  /** For each map in `value`, the positions of its keys in the text, also by their lower case. */
   offsets: Map<unknown, Map<string, number>>;
 }
 
@@ -51,7 +51,15 @@ export function readConf(text: string): Conf | TextProblem {
       else own.set(key, valueOf(value));
     }
     const map = Object.fromEntries(own);
-    conf.offsets.set(map, new Map(entries.map(({ key, start }) => [key, start])));
+    conf.offsets.set(
+      map,
+      new Map(
+        entries.flatMap(({ key, start }) => [
+          [key.toLowerCase(), start],
+          [key, start],
+        ]),
+      ),
+    );
     return map;
   }
 

@@ -41,7 +41,7 @@ test.each([
   ['ttl is "1h"', 'streams:\n  A: { subjects: [a.b], max_age: 7d, ttl: 1h }'],
   ['line 3: consumers', `${PROJECT}consumers:\n  - { stream: A, name: billing }`],
   ['events', `${PROJECT}events: [c.d]`],
-  ['permissions.Publish', 'authorization { users: [{ user: a, permissions: { Publish: [a.b] } }] }'],
+  ['permissions.publsh', 'authorization { users: [{ user: a, permissions: { publsh: [a.b] } }] }'],
   ['allow_responses.ttl', 'authorization { users: [{ user: a, permissions: { allow_responses: { ttl: "1m" } } }] }'],
   ['A imports z.y from Z', 'accounts { A { imports: [{ stream: { account: Z, subject: z.y } }] }, B {} }'],
 ])('the account names %j', (named, text) => {

@@ -289,13 +289,13 @@ const OF_TEXTS = new Set(['lower', 'upper', 'tostring', 'format']);
 
 /** The supported Terraform functions. Each returns `undefined` for arguments that it cannot handle. */
 const FUNCTIONS: Readonly<Record<string, (given: HclValue[]) => HclValue | undefined>> = {
-  toset: ([list]) => list,
+  toset: ([list]) => distinct(list),
   tolist: ([list]) => list,
   tomap: ([map]) => map,
-  distinct: ([list]) => list,
+  distinct: ([list]) => distinct(list),
   compact: ([list]) => asList(list).filter((value) => value !== '' && value !== null),
   concat: (lists) => lists.flatMap(asList),
-  flatten: ([list]) => asList(list).flatMap((value) => (Array.isArray(value) ? value : [value])),
+  flatten: ([list]) => flattened(asList(list)),
   merge: (maps) => Object.assign({}, ...maps) as HclObject,
   keys: ([map]) => entriesOf(map ?? null)?.map(([key]) => key),
   values: ([map]) => asList(map),
@@ -304,9 +304,28 @@ const FUNCTIONS: Readonly<Record<string, (given: HclValue[]) => HclValue | undef
   lower: ([text]) => asText(text).toLowerCase(),
   upper: ([text]) => asText(text).toUpperCase(),
   tostring: ([value]) => asText(value),
-  format: ([form, ...given]) =>
-    /%[^sdv]/.test(asText(form)) ? undefined : asText(form).replaceAll(/%[sdv]/g, () => asText(given.shift())),
+  format: ([form, ...given]) => formatted(asText(form), given),
 };
+
+function distinct(list: HclValue | undefined): HclValue | undefined {
+  return Array.isArray(list) ? [...new Set(list)] : list;
+}
+
+function flattened(value: HclValue): HclValue[] {
+  return Array.isArray(value) ? value.flatMap(flattened) : [value];
+}
+
+/** Terraform's `format` with `%s`, `%d`, `%v` and `%02d`; `undefined` for other verbs, and for lists and maps. */
+function formatted(form: string, given: HclValue[]): string | undefined {
+  const verbs = [...form.matchAll(/%(?:[sdv]|0(\d)d)?/g)];
+  const isKnown = verbs.every(([verb, width], at) => {
+    const value = given[at];
+    if (width !== undefined) return /^\d+$/.test(asText(value));
+    return verb !== '%' && value !== undefined && (typeof value !== 'object' || value instanceof Open);
+  });
+  if (!isKnown) return undefined;
+  return form.replaceAll(/%(?:[sdv]|0(\d)d)/g, (_, width = '0') => asText(given.shift()).padStart(Number(width), '0'));
+}
 
 function entriesOf(value: HclValue): [HclValue, HclValue][] | null {
   if (Array.isArray(value)) return value.map((value, at) => [at, value]);

@@ -59,7 +59,12 @@ export interface ReadLine {
  * name.
  */
 export type ImportFormat = (source: ImportSource) => PartialImport | TextProblem | null;
-export type PartialImport = Pick<ImportedDesign, 'kind' | 'design'> & Partial<ImportedDesign>;
+export interface PartialImport extends Partial<ImportedDesign> {
+  kind: string;
+  design: Design;
+  /** The lines of commands whose entry has another line, such as that of the call of their function. */
+  followed?: number[];
+}
 
 /**
  * Builds a design from imported configuration. The subjects in streams, filters and permissions become planned

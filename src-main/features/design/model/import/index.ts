@@ -10,11 +10,12 @@ import { importDesignText, isLabFile, isPlainlyDesign } from './design-text.ts';
 import type { ImportedDesign, ImportFormat, ReadLine } from './imported-design.ts';
 import { IMPORTS } from './imports.ts';
 import { importKafka } from './kafka.ts';
+import { KUSTOMIZE } from './kubernetes.ts';
 import { importMosquitto } from './mosquitto.ts';
 import { importNack } from './nack.ts';
 import { importNamedValues } from './named-values.ts';
 import { openVariables, takenTags } from './open-variables.ts';
-import { otherKind, printedReport } from './other-kinds.ts';
+import { isMakefile, otherKind, printedReport } from './other-kinds.ts';
 import { importPage } from './page.ts';
 import { importPrintedInfo } from './printed-info.ts';
 import { importProjectStreams } from './project-streams.ts';
@@ -29,6 +30,8 @@ import { importSubjectList } from './subject-list.ts';
 import { importSubjectTree } from './subject-tree.ts';
 import { importTables, plainColumns } from './tables.ts';
 import { importTerraform } from './terraform.ts';
+import { unaccounted, unreadDefinitions } from './unaccounted.ts';
+import { withoutWrongValues } from './wrong-values.ts';
 
 /**
  * The importers. The first that recognizes the text reads it. To add one, create a file in this folder and list it
@@ -60,6 +63,9 @@ const FORMATS: readonly ImportFormat[] = [
 
 /** The maximum length of a text to import. The YAML parser needs several seconds for a text of this length. */
 const MAX_IMPORTED = 5_000_000;
+
+const MAKEFILE = 'It is a Makefile, which Jetlab does not read. Import the commands that make -n TARGET prints.';
+const AS_SCRIPT = 'This looks like a Makefile. Jetlab reads it as a script, and so takes every target as run.';
 
 export type ImportResult =
   | { imported: ImportedDesign; fault: null }
@@ -97,30 +103,38 @@ export function importDesign(
   for (const format of FORMATS) {
     const read = format(source);
     if (read === null) continue;
-    if ('offset' in read) return fault(source.problemAt(read));
+    if ('offset' in read) return fault(isMakefile(source) ? MAKEFILE : source.problemAt(read));
+    const { followed: _, ...result } = read;
     const { remarks = [], lines = [], parts = [] } = read;
-    const { design, twins } = withoutTwins(read.design);
+    const isForeign = format !== importDesignText;
+    const { design: checked, wrong } = isForeign ? withoutWrongValues(read.design, lines) : { ...read, wrong: [] };
+    const { design, twins } = withoutTwins(checked);
     const unpadded = unpaddedNumbers(source.text, design).filter(() => typeof source.documents[0] === 'object');
     const reported = [
+      ...(read.kind === 'Commands' && isMakefile(source) ? [assumed(AS_SCRIPT)] : []),
+      ...(isForeign ? unaccounted(source.text, read) : []),
+      ...wrong,
       ...remarks,
       ...repeatedJsonKeys(source),
       ...twins,
       ...roundedNumbers(source.text, design).map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
       ...unpadded.map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
-      ...(format === importDesignText
-        ? []
-        : [...openVariables(design, source), ...takenTags(design, source), ...namesAsSubjects(design, source)]),
+      ...(isForeign
+        ? [...openVariables(design, source), ...takenTags(design, source), ...namesAsSubjects(design, source, lines)]
+        : []),
       ...refusedIn(design).map((text) => changed(text)),
     ];
     return {
-      imported: { ...read, design, remarks: reported, lines: allLines(design, lines, source), parts },
+      imported: { ...result, design, remarks: reported, lines: allLines(design, lines, source), parts },
       fault: null,
     };
   }
-  const other = otherKind(source);
-  if (other !== null) return fault(other);
+  if (isMakefile(source)) return fault(MAKEFILE);
+  const [other, unread] = [otherKind(source), unreadDefinitions(source.text)];
+  if (other !== null) return fault(other === KUSTOMIZE ? other : (unread ?? other));
   const [problem] = source.problems;
-  if (problem) return fault(source.problemAt(problem));
+  if (problem) return fault([source.problemAt(problem), unread ?? []].flat().join(' '));
+  if (unread !== null) return fault(unread);
   const unclear = plainColumns(source);
   if (unclear.length > 0) return askForColumns(unclear);
   return { imported: null, fault: `It is none of these: ${IMPORTS}.`, isUnknown: true };
@@ -144,14 +158,25 @@ export function isDesignText(text: string): boolean {
 }
 
 /** Reports the streams that have no subjects and copy nothing, because the server gives them their name as a subject. */
-function namesAsSubjects({ streams }: Design, source: ImportSource): Remark[] {
+function namesAsSubjects({ streams }: Design, source: ImportSource, lines: readonly ReadLine[]): Remark[] {
+  // The subjects of a stream can be in the part that the import could not read.
+  const partlyRead = new Set(
+    lines
+      .filter(({ is, why }) => is === 'stream' && /subject|mirror|source|its file|argument/.test(why))
+      .map(({ became }) => became),
+  );
   return streams
     .filter((stream) => !stream.subjects?.length && streamSubjects(stream).includes(stream.name))
     .map(({ name }) =>
-      changed(
-        `${name} has no subjects, so the design has its name as its subject, as the server would.`,
-        source.lineWith(name),
-      ),
+      partlyRead.has(name)
+        ? assumed(
+            `Jetlab found no subjects of ${name}, so the design has its name as its subject.`,
+            source.lineWith(name),
+          )
+        : changed(
+            `${name} has no subjects, so the design has its name as its subject, as the server would.`,
+            source.lineWith(name),
+          ),
     );
 }
 

@@ -26,6 +26,17 @@ const MARK = /value-(\d+)-of-the-chart/;
 export const RENDER =
   'This is a template. Render it first, for example with helm template, to get the values of the chart.';
 
+/** Why a Kustomization is left out. */
+export const KUSTOMIZE =
+  'Jetlab does not apply the patches and names of kustomize. Import what kustomize build prints.';
+
+/** The lines of a Helm template that have only actions, such as `{{ if … }}`, and so decide what the file has. */
+export function controlLines(source: ImportSource): { line: number; action: string }[] {
+  return [...source.text.matchAll(CONTROL)]
+    .map(({ 0: action, index }) => ({ line: source.lineAt(index), action: action.trim() }))
+    .filter(({ action }) => !/^\{\{-?\s*(?:end\b|\/\*|\$\w+\s*:?=)/.test(action));
+}
+
 /** Returns the title of a resource, such as `Stream orders` or `Stream {{ .Values.name }}`. */
 export function titleOf({ kind, name, open }: Resource): string {
   const expression = open.get('metadata.name');

@@ -5,7 +5,7 @@ import { kvBucketOf, kvStreamName, kvSubjectPrefix } from '#features/kv/model/kv
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { kvStream, objectStream } from './buckets.ts';
 import { designOf, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
-import { isTemplate, RENDER, resourcesIn, titleOf, type Resource } from './kubernetes.ts';
+import { controlLines, isTemplate, KUSTOMIZE, RENDER, resourcesIn, titleOf, type Resource } from './kubernetes.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { unusedFields, type FieldLines } from './unused-fields.ts';
 
@@ -44,8 +44,12 @@ export const importNack: ImportFormat = (source) => {
       put('left out', '', error.message);
     }
   }
-  if (isTemplate(source)) remarks.push(leftOut(RENDER));
-  else remarks.push(...unusedFields(source.documents, USED, source.lineOf, ofController(resources)));
+  if (isTemplate(source)) {
+    remarks.push(leftOut(RENDER));
+    if (streams.length + consumers.length > 0)
+      for (const { line, action } of controlLines(source))
+        remarks.push(assumed(`Jetlab reads the file as if ${action} were not there.`, line));
+  } else remarks.push(...unusedFields(source.documents, USED, source.lineOf, ofController(resources)));
   return { kind: 'NACK resources', design: designOf({ name: source.name, streams, consumers }), remarks, lines };
 };
 
@@ -62,6 +66,12 @@ function ofController(resources: readonly Resource[]): FieldLines {
 
 /** Fields without which a resource is useless. */
 const NEEDED = ['name', 'subjects', 'bucket', 'streamName', 'durableName'];
+
+/** For each kind, the fields of which a whole resource has at least one. */
+const IDENTIFYING = new Map([
+  ['Stream', ['name', 'subjects', 'mirror', 'sources']],
+  ['Consumer', ['streamName']],
+]);
 
 /** Why the resource cannot be imported from the template alone; `null` if it can. */
 function missingIn({ open }: Resource): string | null {
@@ -95,14 +105,20 @@ function assetOf(
   remarks: Remark[],
 ): { stream: PlannedStream } | { consumer: PlannedConsumer } | string {
   const { apiVersion, kind, name, spec } = resource;
+  if (kind === 'Kustomization') return KUSTOMIZE;
   if (!apiVersion.startsWith('jetstream.nats.io/')) return 'It is not a resource of JetStream.';
   const unquoted = TEXTS.find((field) => hasNonText(spec[field]));
   if (unquoted !== undefined) return `Its ${unquoted} must be text, also for Kubernetes. Put the value in quotes.`;
+  const identifying = IDENTIFYING.get(kind) ?? [];
+  if (identifying.length > 0 && !identifying.some((field) => field in spec || resource.open.has(field)))
+    return `It has no ${identifying[0]}, so it looks like a patch of another resource. ${KUSTOMIZE}`;
   if (kind === 'KeyValue' || kind === 'ObjectStore') return { stream: bucketOf(resource, remarks) };
   const read = readNack({ apiVersion, kind, spec });
   if (read === null) return 'A design has nothing like it.';
   if (read.kind === 'stream') {
     const own = text(spec['name']) ?? name;
+    if (text(spec['name']) === undefined)
+      remarks.push(assumed(`${name} has no spec.name, so the stream gets the name of the resource.`, resource.line));
     if (spec['storage'] === undefined && !resource.open.has('storage'))
       remarks.push(
         assumed(`${name || own} sets no storage. NACK then uses memory, and so does the design.`, resource.line),
@@ -112,6 +128,10 @@ function assetOf(
     return { stream: { ...config, ...(Boolean(spec['maxAge']) && { max_age: age as number }), name: own } };
   }
   const config: Record<string, unknown> = { ack_policy: 'none', ...read.config };
+  if (spec['deliverPolicy'] && config['deliver_policy'] === undefined)
+    remarks.push(
+      leftOut(`NACK has no deliverPolicy ${String(spec['deliverPolicy'])}, which ${name} sets.`, resource.line),
+    );
   if (text(spec['durableName']) === undefined)
     remarks.push(leftOut(`${name} sets no durableName, so the consumer has no name.`, resource.line));
   if (spec['ackPolicy'] === undefined && !resource.open.has('ackPolicy'))

@@ -25,11 +25,18 @@ interface Asset {
   refusal?: string;
 }
 
+/** Matches a here-document that `cat` writes to a file. The file can be before or after the `<<`. */
+const WRITTEN = /cat\s*(?:>\s*(\S+)\s*)?<<-?\s*['"]?(\w+)['"]?(?:[ \t]*>[ \t]*([^\s>]+))?\n([^]*?)\n\s*\2\n/g;
+/** Matches a program that can change or replace a file that its arguments name. */
+const EDITS = /^(?:sed|perl|yq|jq|awk|mv|cp|tee|sponge|python3?|node)$/;
+
 interface WrittenFile {
   name: string;
   line: number;
   /** Whether the script always writes the file, and not only in a branch or a function. */
   isSure: boolean;
+  /** A command that may change the file after it is written, such as `sed`. */
+  editor: string | undefined;
   /** `null` if the file is not JSON. */
   content: Fields | null;
 }
@@ -42,10 +49,14 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
   const sure = new Set(
     commands.filter(({ isConditional }) => !isConditional).map(({ line, outerLine = line }) => outerLine),
   );
-  const written = source.text.matchAll(/cat\s*>\s*(\S+)\s*<<-?\s*['"]?(\w+)['"]?\n([^]*?)\n\s*\2\n/g);
-  return Array.from(written, ({ 1: path = '', 3: inner = '', index }) => {
+  return Array.from(source.text.matchAll(WRITTEN), ({ 1: before, 3: after, 4: inner = '', index }) => {
+    const path = before ?? after ?? '';
     const line = source.lineAt(index);
-    const file = { name: fileNameOf(path.replaceAll(/["']/g, '')), line, isSure: sure.has(line) };
+    const name = fileNameOf(path.replaceAll(/["']/g, ''));
+    const editor = commands.find(
+      ({ words }) => EDITS.test(words[0] ?? '') && words.some((word) => fileNameOf(word) === name),
+    )?.words[0];
+    const file = { name, line, isSure: sure.has(line), editor };
     try {
       return { ...file, content: fields(configIn(JSON.parse(inner))) };
     } catch {
@@ -57,11 +68,17 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
 /** The stream or consumer that the `nats` command in this line creates. */
 export function assetOf({ is, options }: NatsCommand, line: number, files: readonly WrittenFile[]): Asset {
   if (is === 'kv' || is === 'object') return bucketOf(is, options);
+  const dry = options.map((word) => /^--(?:validate|output|help)(?==|$)/.exec(word)?.[0]).find(Boolean);
+  if (dry !== undefined) return { name: '', config: {}, problems: [], refusal: `With ${dry}, it creates nothing.` };
   const at = options.findIndex((word) => word.startsWith('--config'));
   const inline = options[at]?.split('=')[1];
   const own = at < 0 ? options : options.toSpliced(at, inline === undefined ? 2 : 1);
   const file = contentOf(inline ?? options[at + 1] ?? '', line, files);
   const { config, problems, defaults } = at < 0 ? readNatsOptions(is, own) : readFile(is, own, file);
+  if (at >= 0 && typeof file === 'string' && (config['durable_name'] ?? config['name']) === undefined) {
+    const refusal = `Jetlab cannot read its name and settings: ${file}.`;
+    return { name: '', ...(is === 'consumer' && { stream: streamIn(own) }), config, problems, refusal };
+  }
   if (is === 'stream') {
     const name = String(config['name'] ?? '');
     return { name, config: { ...withoutDefaults(is, config), name }, problems, defaults };
@@ -85,10 +102,11 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
  * unknown, returns the reason as a string.
  */
 function contentOf(path: string, line: number, files: readonly WrittenFile[]): Fields | string {
-  const versions = files.filter(({ name }) => name === fileNameOf(path));
+  const versions = files.filter(({ name }) => name !== '' && name === fileNameOf(path));
   if (versions.length > 1 && !versions.every(({ isSure }) => isSure))
     return 'its file, which the script writes in several places';
   const file = versions.findLast((version) => versions.length === 1 || version.line <= line);
+  if (file?.editor !== undefined) return `its file, which ${file.editor} may change`;
   return file === undefined ? 'its file is not in the script' : (file.content ?? 'its file is not JSON');
 }
 

@@ -3,6 +3,8 @@ export interface NatsCommand {
   is: 'stream' | 'consumer' | 'kv' | 'object';
   /** The command's own arguments, without the global options. */
   options: string[];
+  /** The words before `nats`, such as `docker exec box`. */
+  before: string[];
 }
 
 const KINDS: readonly (readonly [NatsCommand['is'], RegExp])[] = [
@@ -25,7 +27,7 @@ export function natsCommandIn(words: readonly string[]): NatsCommand | null {
   const command = candidatesIn(words).find(
     ({ is, verb }) => /^(?:add|create|new)$/.test(verb) && !(is === 'kv' && verb === 'create'),
   );
-  return command === undefined ? null : { is: command.is, options: command.options };
+  return command === undefined ? null : { is: command.is, options: command.options, before: command.before };
 }
 
 /**
@@ -33,11 +35,22 @@ export function natsCommandIn(words: readonly string[]): NatsCommand | null {
  * `null` for any other command.
  */
 export function natsChangeIn(words: readonly string[]): string | null {
-  // For a bucket, accept only `edit`, because `update` and `del` can also act on a single key or object.
-  const command = candidatesIn(words).find(({ is, verb }) =>
-    is === 'kv' || is === 'object' ? verb === 'edit' : /^(?:edit|update|copy|cp|rm|del|delete)$/.test(verb),
-  );
+  const command = candidatesIn(words).find(({ is, verb, options }) => {
+    if (is === 'stream' || is === 'consumer') return /^(?:edit|update|copy|cp|rm|del|delete|seal|restore)$/.test(verb);
+    // With a second argument, `del` acts on a single key or object.
+    const isOfBucket = options.filter((word) => !word.startsWith('-')).length === 1;
+    return verb === 'edit' || (isOfBucket && /^(?:rm|del|seal)$/.test(verb));
+  });
   return command === undefined ? null : `nats ${command.is} ${command.verb}`;
+}
+
+/** Matches the name of a `nats` command that only looks. */
+export const ONLY_LOOKS =
+  /^nats(?:$| (?:rtt|account (?:info|report)|server (?:check|ping|info|ls|list|report)|\w+ (?:ls|list|info|report|state|status|find|view|get|keys|history|subjects))\b)/;
+
+/** The servers that a `nats` command names with `--context` or `--server`; `undefined` if it names none. */
+export function serversOf({ before }: NatsCommand, words: readonly string[]): string | undefined {
+  return /(?:^| )(?:--context|--server|-s)[ =](\S+)/.exec(words.slice(before.length).join(' '))?.[1];
 }
 
 type Candidate = NatsCommand & { verb: string };
@@ -48,11 +61,11 @@ type Candidate = NatsCommand & { verb: string };
  */
 function candidatesIn(words: readonly string[]): Candidate[] {
   return words.flatMap((word, at) =>
-    /(?:^|[\\/])nats(?:\.exe)?$/.test(word) ? (commandOf(words.slice(at + 1)) ?? []) : [],
+    /(?:^|[\\/])nats(?:\.exe)?$/.test(word) ? (commandOf(words.slice(at + 1), words.slice(0, at)) ?? []) : [],
   );
 }
 
-function commandOf(words: readonly string[]): Candidate | null {
+function commandOf(words: readonly string[], before: string[]): Candidate | null {
   const own: string[] = [];
   const rest = [...words];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
@@ -61,5 +74,5 @@ function commandOf(words: readonly string[]): Candidate | null {
   }
   const [kind = '', verb = '', ...options] = own;
   const is = KINDS.find(([, pattern]) => pattern.test(kind))?.[0];
-  return is === undefined ? null : { is, verb, options: options.filter((word) => word !== '--') };
+  return is === undefined ? null : { is, verb, before, options: options.filter((word) => word !== '--') };
 }

@@ -146,7 +146,7 @@ test.each([
     /^Left out, line 2: publish is set more than once/,
   ],
   ['nats --js-domain hub stream add A --subjects a', /^Left out, line 1: .*--js-domain/],
-  ['nats stream add A --config ./a.json', /^Changed, line 1: A has no subjects/],
+  ['nats stream add A --config ./a.json', /^Assumed, line 1: Jetlab found no subjects of A/],
   [
     'asyncapi: 3.0.0\nchannels:\n  a: { address: a.b, bindings: { nats: { queue: pool } } }',
     /^Left out, line 3: .*queue group pool/,

@@ -2,6 +2,9 @@ import { consumerName, type Design } from '../document.ts';
 import { assumed, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 
+/** Matches what tools and people write for a value to fill in: `${A}`, `$(A)`, `{{ a }}`, `<a>`, `__A__`, `%A%`, `@A@`. */
+const VARIABLE = /\$\{[^{}]+\}|\$\([^()]+\)|\{\{[^{}]+\}\}|<[\w-]+>|(__|%|@)[A-Z][A-Z_]*\1/g;
+
 /**
  * Names each variable, such as `${PREFIX}`, that is still in a name or a subject of an imported design. The tool that
  * reads the original file would fill it in.
@@ -13,14 +16,22 @@ export function openVariables({ streams, consumers, roles }: Design, source: Imp
     ...consumers.flatMap((consumer) => consumer.filter_subjects ?? consumer.filter_subject ?? []),
   ];
   const variables = [
-    ...[...names, ...subjects].flatMap((text) => text.match(/\$\{[^{}]+\}/g) ?? []),
+    ...[...names, ...subjects].flatMap((text) => text.match(VARIABLE) ?? []),
     // `$NAME` without braces counts as a variable only in a user name. In subjects and stream names, `$KV` and
     // `$MQTT_msgs` are literal.
     ...roles.flatMap(({ name }) => name.match(/^\$\w+$/) ?? []),
   ];
   return [...new Set(variables)].map((variable) =>
-    assumed(`Jetlab cannot work out what ${variable} is. The design has it as written.`, source.lineWith(variable)),
+    assumed(
+      `Jetlab cannot work out what ${variable} is. The design has it as written.`,
+      source.lineWith(variable) ?? lineWithPart(source, variable),
+    ),
   );
+}
+
+function lineWithPart(source: ImportSource, part: string): number | null {
+  const offset = source.text.indexOf(part);
+  return offset < 0 ? null : source.lineAt(offset);
 }
 
 /** Matches a value with a YAML tag of another tool, such as `!secret door_topic`. Also matches comments, to skip them. */

@@ -1,5 +1,6 @@
 import { fields, type Fields } from './imported-design.ts';
 import { includesIn } from './includes.ts';
+import { KUSTOMIZE } from './kubernetes.ts';
 import type { ImportSource } from './source.ts';
 
 const SERVER_CONF = 'It looks like a configuration of nats-server, but has no accounts, permissions or mappings.';
@@ -22,6 +23,12 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
   [
     (_, { $schema, properties }) => $schema !== undefined && properties !== undefined,
     'It is a JSON Schema. A schema has no subjects.',
+  ],
+  [
+    (_, { kind, apiVersion, patches, patchesStrategicMerge, resources }) =>
+      kind === 'Kustomization' ||
+      (apiVersion === undefined && Array.isArray(resources) && (patches ?? patchesStrategicMerge) !== undefined),
+    KUSTOMIZE,
   ],
   [
     (_, { apiVersion, kind }) => typeof apiVersion === 'string' && typeof kind === 'string',
@@ -58,6 +65,15 @@ export function otherKind(source: ImportSource): string | null {
   const sentence = KINDS.find(([is]) => is(source, first))?.[1] ?? null;
   const unread = sentence === SERVER_CONF ? includesIn(source.text).join(', ') : '';
   return unread === '' ? sentence : `${SERVER_CONF} It includes ${unread}. Import the whole folder.`;
+}
+
+/** Whether a text is a Makefile: it has a target, and below it a command that begins with a tab. */
+export function isMakefile({ text, documents }: ImportSource): boolean {
+  const hasRule = /^[\w$][\w./$() -]{0,200}:(?!=).*\n(?:#.*\n)*\t[@-]?[\w$./]+[ (]/m.test(text);
+  return (
+    /^\.PHONY\s*:/m.test(text) ||
+    (hasRule && typeof documents[0] !== 'object' && !/^#!|^(?:package|def|class) /m.test(text))
+  );
 }
 
 /** The explanation for stream.tar.s2, which `nats stream backup` writes. */

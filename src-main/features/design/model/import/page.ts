@@ -99,6 +99,7 @@ export const importPage: ImportFormat = (source) => {
     design,
     remarks: [...remarks, ...conflicts, ...(unnamed === null ? [] : [leftOut(unnamed)])],
     lines: read,
+    followed: parts.flatMap((part) => part.followed ?? []),
     ...(first.columns === undefined ? {} : { columns: first.columns }),
   };
 };

@@ -2,7 +2,8 @@ import { fields, items } from './imported-design.ts';
 import { natsCommandIn } from './nats-command.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { commandsIn, fileNameOf, type Command } from './shell-commands.ts';
-import { commandsOf } from './shell-words.ts';
+import { doubtOfRedirection } from './shell-doubts.ts';
+import { commandsOf, quotedCommandsOf } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 
 /** Matches a text that may have commands that Jetlab imports. */
@@ -10,6 +11,13 @@ export const TOOLS = /\b(?:nats|kafka-topics(?:\.sh)?|rpk|PartitionCount)\b/;
 
 /** Matches the keys that say what a container runs. */
 const RUNS = /^(?:command|args|entrypoint)$/;
+
+/** Matches the keys whose text is for people, such as the title of a step. */
+const TITLES = /^(?:image|name|desc|description|summary|title|displayName)$/;
+/** Matches the keys whose values nothing runs, unless a command refers to them. */
+const DATA = /^(?:labels|annotations|env|environment|vars)$/;
+/** Matches the keys with which Compose, Ansible and CI systems run a step only sometimes. */
+const CONDITIONS = /^(?:if|when|unless|profiles|rules|only|except|condition|preconditions)$/;
 
 /**
  * Finds the commands in the strings of a YAML or JSON file, such as those of a service, a job, or a ConfigMap with a
@@ -26,38 +34,57 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
     (isCompose ? script.replaceAll('$$', '$') : script).replaceAll(/\$\{(\w+):?-[^{}]*\}/g, (whole, name: string) =>
       ofContainers.has(name) ? `\${${name}}` : whole,
     );
-  const walk = (value: unknown): void => {
+  const walk = (value: unknown, isUnderCondition: boolean): void => {
     if (value === null || typeof value !== 'object') return;
+    const isConditional = isUnderCondition || Object.keys(value).some((key) => CONDITIONS.test(key));
     const words = Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : [];
     const isCommand = natsCommandIn(words) !== null;
-    if (isCommand) commands.push({ words, line: source.lineOf(value, 0) ?? 1 });
+    if (isCommand) commands.push({ words, line: source.lineOf(value, 0) ?? 1, isConditional });
     else
-      for (const [key, inner] of Object.entries(value)) {
+      for (const [key, inner, holder] of mergedEntries(value)) {
+        // Compose runs an extension such as `x-init` only where a service refers to it.
+        if (isCompose && key.startsWith('x-')) continue;
         if (RUNS.test(key)) {
-          const line = source.lineOf(value, key) ?? 1;
+          const line = source.lineOf(holder, key) ?? 1;
           const [own = []] = typeof inner === 'string' ? commandsOf(inner) : [[inner].flat().map(String)];
           // The image's entrypoint, or another field, supplies the word `nats`.
           if (natsCommandIn(own) === null && natsCommandIn(['nats', ...own]) !== null) {
-            commands.push({ words: ['nats', ...own], line });
+            const doubts = typeof inner === 'string' ? [doubtOfRedirection(quotedCommandsOf(inner)[0] ?? [])] : [];
+            commands.push({ words: ['nats', ...own], line, isConditional, doubts });
             continue;
           }
           const script = own.find((word) => /^\S+\.sh$/.test(word) && !TOOLS.test(fileNameOf(word)));
           if (script !== undefined && !source.text.includes(`${fileNameOf(script)}: |`))
             remarks.push(leftOut(`Jetlab did not read ${script}. Import that file too.`, line));
         }
-        if (typeof inner !== 'string') walk(inner);
-        else if (key !== 'image' && TOOLS.test(inner)) {
-          const at = source.lineOf(value, Array.isArray(value) ? Number(key) : key) ?? 1;
+        if (typeof inner !== 'string') walk(inner, isConditional || DATA.test(key));
+        else if (!TITLES.test(key) && TOOLS.test(inner)) {
+          const at = source.lineOf(holder, Array.isArray(value) ? Number(key) : key) ?? 1;
           const isBlock = /[|>][-+\d]*\s*$/.test(lines[at - 1] ?? '');
           if (isCompose) remarks.push(...replacedByCompose(inner, at));
           const before = at - (isBlock ? 0 : 1);
-          for (const { line, outerLine = line, ...command } of commandsIn(asRun(inner)))
-            commands.push({ ...command, line: before + line, outerLine: before + outerLine });
+          for (const { line, outerLine = line, ownLine, ...command } of commandsIn(asRun(inner)))
+            commands.push({
+              ...command,
+              line: before + line,
+              outerLine: before + outerLine,
+              ownLine: ownLine && before + ownLine,
+              isConditional: isConditional || command.isConditional === true,
+            });
         }
       }
   };
-  for (const document of source.documents) walk(document);
+  for (const document of source.documents) walk(document, false);
   return commands;
+}
+
+/** The entries of a map with those that `<<` merges into it, each with the map that has it. Its own entries win. */
+function mergedEntries(map: object): [key: string, value: unknown, holder: object][] {
+  const own = Object.entries(map).map(([key, value]): [string, unknown, object] => [key, value, map]);
+  if (!('<<' in map)) return own;
+  const merged = [map['<<']].flat().flatMap((other) => mergedEntries(fields(other)));
+  const all = [...own.filter(([key]) => key !== '<<'), ...merged];
+  return all.filter(([key], at) => all.findIndex(([other]) => other === key) === at);
 }
 
 /** Returns the names of the variables that a Compose file or a Kubernetes manifest sets for its containers. */

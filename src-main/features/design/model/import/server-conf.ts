@@ -1,6 +1,7 @@
 import type { PermissionList, PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
 import type { PlannedAccount } from '../document.ts';
 import { importCommands } from './commands.ts';
+import { normalizeOptions } from './conf-keys.ts';
 import { readConf, type ConfMap, type ConfValue } from './conf-reader.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { changed, leftOut, type Remark } from './remark.ts';
@@ -9,7 +10,8 @@ import type { ImportSource } from './source.ts';
 import { unusedFields, type LineOf } from './unused-fields.ts';
 
 /** Matches the nats-server.conf options from which a design can be imported. A file must have at least one of them. */
-const PLANNED = /^[^#\n]*?["']?\b(?:accounts|authorization|mappings|maps)["']?\s*[:=]?\s*\{/m;
+const PLANNED =
+  /^(?:[^#\n]*?["']?\b(?:accounts|authorization|mappings|maps)|Accounts|ACCOUNTS|Authorization|AUTHORIZATION|Mappings|MAPPINGS)["']?\s*[:=]?\s*\{/m;
 
 /**
  * Matches the header of a configuration that Jetlab exported from a design, and captures the design's name. That name
@@ -42,6 +44,11 @@ export const importServerConf: ImportFormat = (source) => {
     };
   if (read === null || 'offset' in read) return read;
   const root = read.value;
+  const lineOf: LineOf = (holder, key) => {
+    const offset = read.offsets.get(holder)?.get(key);
+    return offset === undefined ? source.lineOf(holder, key) : source.lineAt(offset);
+  };
+  const twice = normalizeOptions(root, read.used, lineOf);
   const open = openIn([root['accounts'], root['authorization'], root['mappings']], read.open);
   const system = text(root['system_account'] ?? root['system']) ?? '$SYS';
   const all = Object.entries(fields(root['accounts'])).filter(([account]) => account !== system);
@@ -49,7 +56,7 @@ export const importServerConf: ImportFormat = (source) => {
   const remarks = read.includes.map((file) =>
     leftOut(`Jetlab did not read the included file ${file}. Import the whole folder.`),
   );
-  remarks.push(...read.repeated.map(({ key, offset }) => repeatedKey(key, source.lineAt(offset))));
+  remarks.push(...twice, ...read.repeated.map(({ key, offset }) => repeatedKey(key, source.lineAt(offset))));
   if (open.size > 0)
     remarks.push(
       leftOut(
@@ -122,10 +129,6 @@ export const importServerConf: ImportFormat = (source) => {
   if (all.length + design.roles.length + design.subjects.length === 0) return null;
   for (const [account] of Object.entries(fields(root['accounts'])).filter(([name]) => name === system))
     lines.push({ part: '', line: source.lineWith(account), found: account, is: 'left out', became: '', why: SYSTEM });
-  const lineOf: LineOf = (holder, key) => {
-    const offset = read.offsets.get(holder)?.get(key);
-    return offset === undefined ? source.lineOf(holder, key) : source.lineAt(offset);
-  };
   const beside = source.documents.flatMap((document) =>
     hasInside(document, root) ? besideOptions(document, root, lineOf) : [],
   );
@@ -197,7 +200,12 @@ function hasInside(value: unknown, options: unknown): boolean {
 function optionsIn(source: ImportSource): ReturnType<typeof readConf> | null {
   const conf = PLANNED.test(source.text) ? readConf(source.text) : null;
   // Prefer the server's syntax: some configurations are valid YAML too, but YAML has no variables.
-  if (conf !== null && !('offset' in conf) && PLANNED_KEYS.some((key) => key in conf.value)) return conf;
+  if (
+    conf !== null &&
+    !('offset' in conf) &&
+    Object.keys(conf.value).some((key) => PLANNED_KEYS.includes(key.toLowerCase()))
+  )
+    return conf;
   const inYaml = source.documents.map((document) => accountsIn(document, 0)).find((fields) => fields !== null);
   return inYaml === undefined
     ? conf

@@ -1,9 +1,11 @@
+import { doubtOfRedirection, doubtOfRunner } from './shell-doubts.ts';
 import {
   endOfUncertainBlock,
   endsEarly,
   forgetChanged,
   forgetOtherCases,
   mayBeCondition,
+  templateBlocksIn,
   withoutAssignments,
 } from './shell-effects.ts';
 import {
@@ -16,8 +18,8 @@ import {
   type ShellFunction,
 } from './shell-functions.ts';
 import {
-  chainedIn,
   commandsOf,
+  operatorsIn,
   quotedCommandsOf,
   scriptLines,
   splitAfterArray,
@@ -38,11 +40,10 @@ export interface Command {
    * execution.
    */
   outerLine?: number | undefined;
-  /**
-   * Whether `line` points at a call of the function instead of the command itself, because the call supplies its
-   * values.
-   */
-  isAtCall?: boolean;
+  /** The line of the command itself, if `line` points at a call of its function because the call supplies its values. */
+  ownLine?: number | undefined;
+  /** Sentences that say why the shell may do something else with the command than Jetlab does. */
+  doubts?: (string | undefined)[];
   /** A word such as `$JS.API.>` whose `$` is neither escaped nor in single quotes, so that the shell expands `$JS`. */
   unprotected?: string | undefined;
   /** The words in which every `$` is escaped or in single quotes, and so is literal text. */
@@ -82,6 +83,8 @@ const KEYWORD = /^(?:\$|do|then|else|\{|sudo|time|exec|!|if|elif|while|until)$/;
 const COMPUTED = /\$\(|`/;
 /** Matches a word that is one variable or argument, without quotes. */
 const UNQUOTED = /^\$(?:\w+|[@*]|\{\w+\})$/;
+/** Matches the head of a function in a line that `withFunctions` has not taken for one. */
+const UNREAD_FUNCTION = /^[^'"#]*\w ?\(\)\s*[({]/;
 /** A loop whose values are unknown. Its commands are listed once, with its variable unset. */
 const UNKNOWN_LOOP: Omit<Loop, 'from'> = { name: '', values: [''], isUncertain: true };
 
@@ -162,7 +165,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       for (const command of commandsOfCall(called, given, scope, runsOnce))
         commands.push({
           ...command,
-          ...(isFromCall(command, given) && { line, isAtCall: true }),
+          ...(isFromCall(command, given) && { line, ownLine: command.ownLine ?? command.line }),
           outerLine: line,
           isConditional: isConditional || command.isConditional === true,
         });
@@ -176,6 +179,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
           ...command,
           line: line + (command.outerLine ?? command.line) - 1,
           outerLine: undefined,
+          doubts: [...(command.doubts ?? []), doubtOfRunner(words.slice(0, words.indexOf(inner)))],
           isConditional: isConditional || command.isConditional === true,
         });
   };
@@ -185,6 +189,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       continue;
     }
     const { line } = part;
+    conditions = Math.max(0, conditions + templateBlocksIn(part.text));
     const whole =
       scope.given === null || /\bshift\b/.test(part.text) ? part.text : withAlternatives(part.text, scope.given);
     for (const name of hiddenCallsIn(whole, functions)) commands.push({ line, words: [name], isUnfollowed: true });
@@ -197,7 +202,8 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       continue;
     }
     let isAfterTest = false;
-    const chained = chainedIn(whole);
+    const operators = operatorsIn(whole);
+    const hasUnreadFunction = UNREAD_FUNCTION.test(whole);
     let hasLeftSubshell = false;
     const leaveSubshell = (): void => {
       const outer = hasLeftSubshell ? outerVariables.pop() : undefined;
@@ -213,7 +219,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       hasLeftSubshell = ends > 0;
       const words = written.flatMap(wordsOf);
       // Compute this before `if` is counted below, because the condition of an `if` always runs.
-      let isConditional = isUncertain() || isAfterTest || mayHaveEnded;
+      let isConditional = isUncertain() || isAfterTest || mayHaveEnded || hasUnreadFunction;
       isAfterTest ||= /^(?:\[\[?|test)$/.test(words[0] ?? '');
       for (; KEYWORD.test(words[0] ?? ''); words.shift()) {
         if (words[0] === 'while' || words[0] === 'until') loops.push({ ...UNKNOWN_LOOP, from: commands.length });
@@ -231,7 +237,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       // Drop the pattern of a `case` branch, such as `prod)`, which precedes the branch's first command.
       if (conditions > 0 && /^[^$(=]*\)$/.test(words[0] ?? '')) words.shift();
       const [first = '', second = '', third = ''] = words;
-      isAfterTest ||= chained[at] === true && mayBeCondition(words);
+      isAfterTest ||= mayBeCondition(words, operators[at]);
       forgetChanged(words, variables);
       mayHaveEnded ||= endsEarly(words);
       const assignments = assignmentsIn(words);
@@ -274,18 +280,28 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
           const isArray = whole.includes(`${name}=(`);
           const isSure = isPlain && !isArray && staysInShell(whole) && !isUncertain() && !isAfterOther;
           const assigned = expanded(given, variables).join(' ');
+          const [earlier = ''] = variables.get(name) ?? [];
+          if (earlier !== '' && earlier !== assigned)
+            for (const command of commands.slice(loops[0]?.from ?? commands.length))
+              if (command.words.some((word) => word.includes(earlier)))
+                addDoubt(command, `The loop changes ${name}. Jetlab takes its first value for each turn.`);
           if (first.startsWith('$') || first === 'set') forgetOtherCases(name, variables);
           if (isSure && !COMPUTED.test(given)) variables.set(name, [assigned]);
           // The new value is uncertain, so forget the variable, unless it already has that same value.
           else if (variables.get(name)?.[0] !== assigned) variables.delete(name);
         }
       } else if (words.length > 0 && first !== '}') {
+        const known = commands.length;
         add(
           words.filter((word) => word !== '}').flatMap((word) => expanded(word, variables)),
           line,
           isConditional,
           runsOnce,
         );
+        for (const command of commands.slice(known)) {
+          addDoubt(command, doubtOfRedirection(written));
+          if (command.outerLine === undefined && command.line > line) command.line += part.joined ?? 0;
+        }
       }
     }
     leaveSubshell();
@@ -293,6 +309,10 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
     if (blockEnd !== undefined) blockEnds.push(blockEnd);
   }
   return commands;
+}
+
+function addDoubt(command: Command, doubt: string | undefined): void {
+  if (doubt !== undefined) command.doubts = [...(command.doubts ?? []), doubt];
 }
 
 /**
@@ -327,10 +347,10 @@ function commandsOfCall(called: ShellFunction, given: readonly string[], caller:
  * Whether the call of a function tells the reader more about one of its commands than the command's own line: it does
  * for `add ORDERS`, but not for `main "$@"`.
  */
-function isFromCall({ words, isAtCall = false }: Command, given: readonly string[]): boolean {
+function isFromCall({ words, ownLine }: Command, given: readonly string[]): boolean {
   const tokensOf = (text: string): string => ` ${text.replaceAll(/[^A-Za-z0-9]/g, ' ')} `;
   const isPart = (word: string, value: string): boolean =>
-    !isAtCall && /[A-Za-z0-9]/.test(value) && tokensOf(word).includes(tokensOf(value));
+    ownLine === undefined && /[A-Za-z0-9]/.test(value) && tokensOf(word).includes(tokensOf(value));
   return given.some((value) => value !== '' && words.some((word) => word === value || isPart(word, value)));
 }
 

@@ -1,3 +1,5 @@
+import { natsCommandIn } from './nats-command.ts';
+
 /** Matches a builtin that sets variables to values which only running the script would show. */
 const SETS_NAMED = /^(?:read|unset|local|typeset|let|mapfile|readarray|getopts|printf)$/;
 const DECLARES = /^(?:export|declare|typeset|readonly|local)$/;
@@ -40,11 +42,11 @@ export function withoutAssignments(words: readonly string[]): readonly string[] 
 }
 
 /**
- * Whether a command is a successful `exit` or `return`. Failing exits are ignored, because the import assumes that the
+ * Whether a command is a `goto`, or a successful `exit` or `return`. Failing exits are ignored, because the import assumes that the
  * script succeeds.
  */
 export function endsEarly([name = '', code = '0']: readonly string[]): boolean {
-  return (name === 'exit' || name === 'return') && code === '0';
+  return name === 'goto' || ((name === 'exit' || name === 'return') && code === '0');
 }
 
 /** Matches a command that only prepares the next one. */
@@ -53,22 +55,38 @@ const PREPARES = /^(?:cd|echo|export|printf|set|sleep)$/;
 const TOOL = /(?:^|\/)(?:nats|rpk|kafka-topics(?:\.sh)?)$/;
 
 /**
- * Whether a command before `&&` or `||` may be a condition, such as `grep -q dev .env`. Commands of `nats`, `rpk` and
- * `kafka-topics` never count as conditions: the import assumes that they succeed, and `nats stream info A || nats
- * stream add A` ends with the stream either way.
+ * Whether a command before `&&` or `||` may be a condition, such as `grep -q dev .env`. The import assumes that
+ * commands of `nats`, `rpk` and `kafka-topics` succeed, and `nats stream info A || nats stream add A` ends with the
+ * stream either way. So they are conditions only in `… add A || …` and `… info A && …`.
  */
-export function mayBeCondition(words: readonly string[]): boolean {
+export function mayBeCondition(words: readonly string[], operator = ''): boolean {
   const [name] = withoutAssignments(words);
-  return name !== undefined && !PREPARES.test(name) && !words.some((word) => TOOL.test(word));
+  if (name === undefined || (operator !== '&&' && operator !== '||') || PREPARES.test(name)) return false;
+  if (!words.some((word) => TOOL.test(word))) return true;
+  return operator === '||'
+    ? natsCommandIn(words) !== null
+    : / (?:stream|str|consumer|con|kv) info /.test(words.join(' '));
 }
 
 /**
- * If a line opens a block whose commands might not run, returns the text that closes the block. There are two such
- * blocks: a `{ … }` group or a subshell after `&&` or `||`, and a here-document that is passed to `cat`, `tee` or `:` instead of
- * being run.
+ * If a line opens a block whose commands might not run, returns the text that closes the block. These are a
+ * `{ … }` group or a subshell after `&&` or `||`, any other block with a head that Jetlab does not know, and a
+ * here-document that is passed to anything but a shell.
  */
 export function endOfUncertainBlock(line: string): string | undefined {
   if (/(?:&&|\|\|)\s*\{\s*$/.test(line)) return '}';
   if (/(?:&&|\|\|)\s*\(\s*$/.test(line)) return ')';
-  return /^\s*(?:cat|tee|:)\s[^|]*?(?<!<)<<-?\s*['"]?(\w+)[^|]*$/.exec(line)?.[1];
+  if (/^\s*(?!(?:then|do|else|time)\b)[A-Za-z$][^:\n]*\s\{\s*$/.test(line)) return '}';
+  if (/\(\s*\)\s*\(\s*$/.test(line)) return ')';
+  if (line.includes('\n') || /(?<![\w.-])(?:ba|da|a|z|s)?sh\b/.test(line)) return undefined;
+  return /^[^#]*?(?<!<)<<-?\s*['"]?([A-Za-z_]\w*)/.exec(line)?.[1];
+}
+
+/** How many blocks of a template, such as `{{ if … }}` or `{% for … %}`, a line opens. Negative if it closes them. */
+export function templateBlocksIn(line: string): number {
+  const words = Array.from(
+    line.matchAll(/(?:\{[{%]|%\{)[-~]?\s*(if|for|range|with|end\w*)\b/g),
+    ([, word = '']) => word,
+  );
+  return words.reduce((sum, word) => sum + (word.startsWith('end') ? -1 : 1), 0);
 }

@@ -1,4 +1,4 @@
-import { commandsOf, type ScriptLine } from './shell-words.ts';
+import { commandsOf, startsAfterSemicolon, type ScriptLine } from './shell-words.ts';
 
 /** A function of a script. Its body is read at each call, because the values of its variables are known only then. */
 export interface ShellFunction {
@@ -12,12 +12,13 @@ export interface ShellFunction {
  */
 export const CALLERS_DOLLAR = '\uE001';
 
-const HEAD = /^(\s*)(?:function\s+([\w-]+)\s*(?:\(\s*\))?|([\w-]+)\s*\(\s*\))\s*(?:\{(.*))?$/;
+const HEAD = /^(\s*)(?:function\s+([\w:.-]+)\s*(?:\(\s*\))?|([\w:-]+)\s*\(\s*\))\s*(?:\{(.*))?$/;
 /** Matches a line that ends with a closing brace, or has further commands after it. */
 const CLOSED = /^(|.*[;\s])\}\s*(?:;(.*)|#.*)?$/;
 
 /** Returns the lines of a script, with the lines of each function definition replaced by one `ShellFunction`. */
-export function withFunctions(lines: readonly ScriptLine[]): (ScriptLine | ShellFunction)[] {
+export function withFunctions(script: readonly ScriptLine[]): (ScriptLine | ShellFunction)[] {
+  const lines = script.flatMap(splitBeforeFunctions);
   const parts: (ScriptLine | ShellFunction)[] = [];
   for (let at = 0; at < lines.length; at += 1) {
     const own = lines[at] as ScriptLine;
@@ -35,6 +36,15 @@ export function withFunctions(lines: readonly ScriptLine[]): (ScriptLine | Shell
     at = end;
   }
   return parts;
+}
+
+/** Splits `command; name() { … }` into two lines of the same number, because a function must begin its line. */
+function splitBeforeFunctions(whole: ScriptLine): ScriptLine[] {
+  const { text, line } = whole;
+  if (!/\(\s*\)|\bfunction\s/.test(text)) return [whole];
+  const starts = [0, ...startsAfterSemicolon(text).filter((at) => HEAD.test(text.slice(at)))];
+  const indent = /^\s*/.exec(text)?.[0] ?? '';
+  return starts.map((at, i) => ({ text: indent + text.slice(at, starts[i + 1]).trimStart(), line }));
 }
 
 /**
@@ -69,7 +79,7 @@ const ADDS = /\b(?:add|create)\b/;
 
 /** Returns the functions that may add a stream or a topic, but that the script names only in their definition. */
 export function uncalledFunctions(lines: readonly ScriptLine[]): ShellFunction[] {
-  const words = lines.flatMap(({ text }) => text.match(/[\w-]+/g) ?? []);
+  const words = lines.flatMap(({ text }) => text.match(/[\w-]+(?:(?:::?|\.)[\w-]+)*/g) ?? []);
   return withFunctions(lines)
     .filter((part) => 'body' in part)
     .filter(

@@ -3,6 +3,8 @@ export interface ScriptLine {
   text: string;
   /** The line number, starting at 1. */
   line: number;
+  /** How many continued lines were joined to the first. They leave no line break in `text`. */
+  joined?: number;
 }
 
 const QUOTED = /'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]/g;
@@ -20,14 +22,21 @@ const ARRAY_FIRST =
   /^(\s*(?:(?:local|readonly|declare(?:\s+-\w+)*)\s+)?\w+=\((?:[^()'"]|'[^']*'|"[^"]*")*\))\s*(?:;|(?=#))([^]*)$/;
 
 /** Splits `A=(1 2); command` into two lines of the same number, because an array is read only from a line of its own. */
-export function splitAfterArray({ text, line }: ScriptLine): ScriptLine[] {
+export function splitAfterArray(whole: ScriptLine): ScriptLine[] {
+  const { text, line } = whole;
   const [, array, rest = ''] = ARRAY_FIRST.exec(text) ?? [];
-  return array === undefined ? [{ text, line }] : [{ text: array, line }, ...splitAfterArray({ text: rest, line })];
+  return array === undefined ? [whole] : [{ text: array, line }, ...splitAfterArray({ text: rest, line })];
+}
+
+/** Empties the lines of the here-documents that a script only prints, and of the block comments of PowerShell. */
+export function withoutPrinted(text: string): string {
+  const emptied = (lines: string): string => lines.replaceAll(/[^\n]/g, '');
+  return text.replaceAll(PRINTED, emptied).replaceAll(/^[ \t]*<#[^]{0,10000}?#>/gm, emptied);
 }
 
 /** The lines of a script without comments and printed here-documents. */
 export function scriptLines(text: string): ScriptLine[] {
-  const lines = text.replaceAll(PRINTED, (printed) => printed.replaceAll(/[^\n]/g, '')).split('\n');
+  const lines = withoutPrinted(text).split('\n');
   const found: ScriptLine[] = [];
   for (let at = 0; at < lines.length; at += 1) {
     const line = at + 1;
@@ -40,12 +49,13 @@ export function scriptLines(text: string): ScriptLine[] {
       if (!(CONTINUED.test(code) || isList) || at + 1 >= lines.length) break;
       whole = `${code.replace(CONTINUED, '')} ${lines[(at += 1)] ?? ''}`;
     }
+    const joined = at + 1 - line;
     const end = closingLine(whole, lines, at);
     if (end > at) {
       whole = [whole, ...lines.slice(at + 1, end + 1)].join('\n');
       at = end;
     }
-    found.push({ text: whole, line });
+    found.push({ text: whole, line, joined });
   }
   return found;
 }
@@ -122,9 +132,14 @@ export function withoutSubshells(written: readonly string[], open: number) {
   return { words: words.filter((word) => word !== ''), begins, ends };
 }
 
-/** For each command that `commandsOf` finds in a line, whether `&&` or `||` follows it. */
-export function chainedIn(text: string): boolean[] {
-  return [...text.matchAll(TOKEN)].flatMap(([, end]) => (end === undefined ? [] : end === '&&' || end === '||'));
+/** For each command that `commandsOf` finds in a line, the operator that follows it, such as `&&`. */
+export function operatorsIn(text: string): string[] {
+  return [...text.matchAll(TOKEN)].flatMap(([, end]) => end ?? []);
+}
+
+/** The positions in a line at which a command begins after a `;`. */
+export function startsAfterSemicolon(text: string): number[] {
+  return [...text.matchAll(TOKEN)].flatMap(({ 1: end, index }) => (end === ';' ? index + 1 : []));
 }
 
 /** Where the shell splits the value of an unquoted variable into words. */

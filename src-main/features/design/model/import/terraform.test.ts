@@ -26,7 +26,7 @@ test.each([
   ['more than 1000 instances', resource('kafka_topic', 'count = 1001', 'name = "t${count.index}"')],
   ['no copy', consumer('count = 0')],
   ['ttl', resource('jetstream_kv_bucket', 'name = "k"', 'ttl = "1h"')],
-  ['description', consumer('description = format("%02d", 1)')],
+  ['description', consumer('description = format("%.2f", 1)')],
   ['description', consumer('description = "a%{ if var.on }b%{ endif }"')],
   ['var.env', resource('kafka_topic', 'name = "${var.env}.a"')],
   ['config of', resource('kafka_topic', 'name = "a"', 'config = var.settings')],

@@ -46,7 +46,11 @@ export const importTerraform: ImportFormat = (source) => {
     const [type = '', label = ''] = block.labels;
     const line = source.lineAt(block.offset);
     if (!OF_DESIGNS.test(type)) {
-      found.leftOut(`${type} ${label}`, line, 'A design has nothing like it.');
+      found.leftOut(
+        `${type} ${label}`,
+        line,
+        type.startsWith('jetstream_') ? 'Jetlab does not read this type.' : 'A design has nothing like it.',
+      );
       continue;
     }
     const { for_each: each, count } = block.attributes();
@@ -65,7 +69,7 @@ export const importTerraform: ImportFormat = (source) => {
         found.lines.push({ part: '', line, found: `${type} ${label}`, is, became, why });
       };
       const readConfig = (kind: 'stream' | 'consumer') => {
-        const read = configOf(kind, block, values, (subject, written) =>
+        const read = configOf(kind, block, own, (subject, written) =>
           found.remarks.push(assumedWildcard(subject, written, line)),
         );
         const config = withoutDefaults(kind, read.config);
@@ -75,7 +79,7 @@ export const importTerraform: ImportFormat = (source) => {
       if (type === 'jetstream_stream') {
         const { config, problems } = readConfig('stream');
         const name = plainText(values['name']) ?? label;
-        if (plainText(values['name']) === null) problems.push('a name, which is not in the file');
+        if (plainText(values['name']) === null) problems.push(unknownName('name', values));
         streams.push({ ...config, name });
         put('stream', name, problems);
       } else if (type === 'jetstream_consumer') {
@@ -86,7 +90,7 @@ export const importTerraform: ImportFormat = (source) => {
             assumed(`The file does not name the stream of ${label}. Jetlab calls it ${stream}.`, line),
           );
         const name = plainText(values['durable_name']) ?? label;
-        if (plainText(values['durable_name']) === null) problems.push('a durable_name, which is not in the file');
+        if (plainText(values['durable_name']) === null) problems.push(unknownName('durable_name', values));
         consumers.push({ ...config, stream, durable_name: name });
         put('consumer', `${stream}/${name}`, problems);
       } else if (type === 'jetstream_kv_bucket') {
@@ -106,7 +110,9 @@ export const importTerraform: ImportFormat = (source) => {
         const lost = Object.entries(values).filter(([key, value]) =>
           NUMBERS_OF_BUCKETS.has(key)
             ? value !== null && number(key) === undefined
-            : !OF_BUCKETS.has(key) || openIn(value).length > 0,
+            : !OF_BUCKETS.has(key) ||
+              openIn(value).length > 0 ||
+              (key === 'storage' && !/^(?:file|memory|null)$/.test(String(value))),
         );
         put('stream', stream.name, [...lost.map(([key]) => key), ...block.blocks.map((inner) => inner.type)]);
       } else if (type.endsWith('_topic')) {
@@ -158,6 +164,14 @@ const OF_BUCKETS = new Set(['name', 'description', 'storage', 'count', 'for_each
 const NAMES_OF_BINDINGS = ['source', 'routing_key', 'destination'];
 const OF_BINDINGS = new Set([...NAMES_OF_BINDINGS, 'destination_type', 'count', 'for_each']);
 
+/** Says why the design has the label of a resource in place of its name. */
+function unknownName(field: string, values: HclObject): string {
+  const open = openIn(values[field] ?? null);
+  return open.length === 0
+    ? `a ${field}, which is not in the file`
+    : `its ${field}, because Jetlab cannot work out ${open.join(' and ')}`;
+}
+
 /** The type of each exchange of RabbitMQ, by its name. */
 function exchangeTypes(resources: readonly HclBlock[]): Map<unknown, string | undefined> {
   const types = new Map<unknown, string | undefined>();
@@ -188,13 +202,16 @@ type OnWildcard = (subject: string, written: string) => void;
  * Converts a resource to a stream or consumer configuration. An unresolved value becomes a wildcard in a subject, stays
  * as text in a name, and is otherwise left out and listed in `problems`.
  */
-function configOf(kind: 'stream' | 'consumer', block: HclBlock, values: HclObject, onWildcard: OnWildcard): ToolConfig {
-  const { count: _count, for_each: _each, provider: _provider, depends_on: _after, ...given } = values;
+function configOf(kind: 'stream' | 'consumer', block: HclBlock, own: HclObject, onWildcard: OnWildcard): ToolConfig {
+  const { count: _count, for_each: _each, provider: _provider, depends_on: _after, ...given } = block.attributes(own);
   const inner = Map.groupBy(
     block.blocks.filter((block) => block.type !== 'lifecycle' && block.type !== 'timeouts'),
     (block) => block.type,
   );
-  const all = { ...given, ...Object.fromEntries([...inner].map(([type, of]) => [type, of.map(valuesOf)])) };
+  const all = {
+    ...given,
+    ...Object.fromEntries([...inner].map(([type, of]) => [type, of.map((one) => valuesOf(one, own))])),
+  };
   const open: string[] = [];
   const known = Object.entries(all).flatMap(([field, value]): [string, unknown][] => {
     if (field === 'stream_id' || field === 'name' || field === 'durable_name') return [[field, String(value)]];
@@ -211,11 +228,11 @@ function configOf(kind: 'stream' | 'consumer', block: HclBlock, values: HclObjec
   return { ...read, problems: [...read.problems, ...open] };
 }
 
-function valuesOf(block: HclBlock): HclObject {
+function valuesOf(block: HclBlock, own: HclObject): HclObject {
   const inner = Map.groupBy(block.blocks, (block) => block.type);
   return {
-    ...block.attributes(),
-    ...Object.fromEntries([...inner].map(([type, of]) => [type, of.map(valuesOf)])),
+    ...block.attributes(own),
+    ...Object.fromEntries([...inner].map(([type, of]) => [type, of.map((one) => valuesOf(one, own))])),
   };
 }
 

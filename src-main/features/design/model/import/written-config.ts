@@ -136,6 +136,21 @@ export function fieldNamed(kind: Kind, name: string): string | null {
   return FIELDS[kind].get(plainName(name))?.name ?? null;
 }
 
+/** Says what a value in wire format should be, if the server cannot read it for its field; otherwise `null`. */
+export function expectedInstead(kind: Kind, name: string, value: unknown): string | null {
+  const all: readonly KnownField[] = kind === 'stream' ? streamFields : consumerFields;
+  const field = all.find((one) => one.name === name);
+  if (field === undefined || value === undefined || value === null) return null;
+  const choices = field.choices?.map((choice) => choice.value) ?? [];
+  if (field.unit in UNITS) return typeof value === 'number' && Number.isInteger(value) ? null : 'a whole number';
+  if (field.unit === 'switch') return typeof value === 'boolean' ? null : 'true or false';
+  if (field.unit === 'text' || field.unit === 'subject') return typeof value === 'string' ? null : 'a text';
+  if (field.unit === 'subjects') return Array.isArray(value) ? null : 'a list';
+  return field.unit !== 'choice' || value === '' || choices.includes(value as string)
+    ? null
+    : `one of ${choices.join(', ')}`;
+}
+
 export interface WrittenConfig {
   /** The configuration in wire format. */
   config: Record<string, unknown>;

@@ -1,0 +1,71 @@
+import { assumed, type Remark } from './remark.ts';
+import type { LineOf } from './unused-fields.ts';
+
+/** The options that have several names. The importer takes the first of them that a map has. */
+const SYNONYMS = [
+  ['user', 'username'],
+  ['permissions', 'permission', 'default_permissions'],
+  ['publish', 'pub', 'import'],
+  ['subscribe', 'sub', 'export'],
+  ['allow_responses', 'publish_allow_responses'],
+  ['mappings', 'maps'],
+  ['destination', 'dest'],
+  ['system_account', 'system'],
+];
+const OTHERS =
+  'accounts account authorization users nkey allow deny max expires weight cluster exports imports stream service subject to prefix';
+const OPTIONS = new Set([...SYNONYMS.flat(), ...OTHERS.split(' ')]);
+/** Matches the options whose keys are names that the user has chosen. */
+const OF_NAMES = /^(?:accounts|mappings|maps)$/;
+
+/**
+ * Puts the options of a parsed nats-server.conf into lower case, in place, because the server ignores their case.
+ * Returns a remark for each option that a map has under two names, or with a value that the server refuses.
+ *
+ * @param variables the keys that define variables, and so are no options
+ */
+export function normalizeOptions(root: unknown, variables: ReadonlySet<string>, lineOf: LineOf): Remark[] {
+  const remarks: Remark[] = [];
+  const seen = new Set<unknown>();
+  const walk = (value: unknown, hasNames: boolean): void => {
+    if (typeof value !== 'object' || value === null || seen.has(value)) return;
+    seen.add(value);
+    const map = value as Record<string, unknown>;
+    const options = hasNames
+      ? []
+      : Object.keys(map).filter((key) => OPTIONS.has(key.toLowerCase()) && !variables.has(key));
+    for (const key of options.filter((one) => !(one.toLowerCase() in map))) {
+      map[key.toLowerCase()] ??= map[key];
+      delete map[key];
+    }
+    for (const names of SYNONYMS) {
+      const [first, second] = hasNames ? [] : names.filter((name) => name in map && !variables.has(name));
+      if (second === undefined) continue;
+      const text = `${first} and ${second} are one option, and the server takes either. The design has ${first}.`;
+      remarks.push(assumed(text, lineOf(map, second)));
+    }
+    if (!hasNames) remarks.push(...oddValues(map, lineOf));
+    for (const [key, inner] of Object.entries(map))
+      if (!variables.has(key) || OPTIONS.has(key)) walk(inner, !hasNames && OF_NAMES.test(key));
+  };
+  walk(root, false);
+  return remarks;
+}
+
+function oddValues(map: Record<string, unknown>, lineOf: LineOf): Remark[] {
+  const { weight, allow_responses: responses, password } = map;
+  const remarks: Remark[] = [];
+  if (typeof weight === 'string' && !/^\d+%?$/.test(weight))
+    remarks.push(
+      assumed(`The weight ${weight} is no whole number, so the design can have another.`, lineOf(map, 'weight')),
+    );
+  if (typeof responses === 'string')
+    remarks.push(
+      assumed(`allow_responses is the text ${responses}. The design has true.`, lineOf(map, 'allow_responses')),
+    );
+  if (password !== undefined && !['user', 'username', 'nkey'].some((key) => key in map))
+    remarks.push(
+      assumed('A password has no user. In a list of users, the design calls it user.', lineOf(map, 'password')),
+    );
+  return remarks;
+}

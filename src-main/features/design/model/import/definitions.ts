@@ -1,0 +1,82 @@
+import { withoutPrinted } from './shell-words.ts';
+
+/** A place in a text that looks like the definition or the change of a stream, a consumer or a bucket. */
+export interface Definition {
+  /** The words that make it look so, such as `stream add` or `AddStream`. */
+  words: string;
+  line: number;
+  /** The line at which its statement begins. It is before `line` if lines are continued. */
+  firstLine: number;
+  /** The name that a command gives, if it is written out; otherwise empty. */
+  name: string;
+  /** Whether an importer reads this form at all. */
+  isReadable: boolean;
+}
+
+/** What is between two words of a command: blanks, a continued line, or the punctuation of a list in YAML or JSON. */
+const GAP = String.raw`["']?(?:[ \t]{1,80}|[ \t]{0,80}(?:[\\\x60^]\n|,\n?|\n[ \t]{0,80}- )[ \t]{0,80})["']?`;
+const CHANGES = 'add|create|new|edit|update|copy|cp|rm|del|delete|seal|restore';
+const COMMAND = new RegExp(
+  String.raw`(?<![\w./$-])(?:(stream|str|consumer|con|(?<=nats )[sc])${GAP}(${CHANGES})|(kv|object|obj)${GAP}(add|edit))` +
+    String.raw`(?![\w./-])(?=${GAP}(\w[\w-]*)(?![^\s"',;\]])|)`,
+  'g',
+);
+/** Matches a request to the JetStream API. The same subjects in a list of permissions change nothing. */
+const API_REQUEST =
+  /\b(?:req|request|pub|publish)\b[^\n:=[{]{1,80}?(JS\.API\.(?:STREAM|CONSUMER)\.(?:DURABLE\.)?(?:CREATE|UPDATE|DELETE|RESTORE))/gi;
+/** Matches the calls and types with which the client libraries create, change and delete. */
+const CLIENT_CALL =
+  /(?<=[.>])(?:(?:add|create|update|delete|(?:add|create|get)_?or_?(?:update|create))_?(?:stream|(?:push_?)?consumer|key_?value|object_?store)(?:_?async)?|(?:streams|consumers)\.(?:add|update|delete)|views\.(?:kv|os)|CreateStoreAsync)(?=\()|\b(?:kvm|objm)\.create(?=\()/gi;
+const RESOURCE = /^[ \t]*resource[ \t]+"?(jetstream_\w+)/gm;
+const NACK_KIND = /\bkind"?:[ \t]*["']?(?:Stream|Consumer|KeyValue|ObjectStore)\b/g;
+
+/** Matches the text before a place that is in a comment. */
+const IN_COMMENT = /^\s*(?:#|\/\/|\*\s|::|rem\s)|^[^"']*\s(?:#|\/\/)\s/i;
+/** Matches the text before a place that is in the title of a step or a task. */
+const IN_TITLE = /^[\s-]*(?:name|desc|description|summary|title|displayName):/;
+/** Matches the text before a place that is only printed, unless a pipe or a file takes it. */
+const IN_PRINT = /\b(?:echo|printf|Write-Host|Write-Output)\s(?:[^;&|"']|"[^"]*"|'[^']*')*(?:"[^"]*|'[^']*)?$/i;
+const PASSED_ON = /(?<!\|)\|(?!\|)|["']\s+>>?\s*[\w./$]/;
+/** How much of a line is looked at around a place. A line of JSON can have megabytes. */
+const AROUND = 400;
+
+/**
+ * Finds everything that looks like the definition or the change of a stream, a consumer or a bucket. It knows no
+ * format's grammar on purpose: what an importer overlooks because of its grammar must still be found here.
+ *
+ * @param isScript whether the text is known to have commands. Then the word `nats` can be missing, as after an alias
+ */
+export function definitionsIn(whole: string, isScript: boolean): Definition[] {
+  const text = withoutPrinted(whole).replaceAll(/^[ \t]*\/\*[^]{0,20000}?\*\//gm, (all) =>
+    all.replaceAll(/[^\n]/g, ''),
+  );
+  const lines = text.split('\n');
+  const found: Definition[] = [];
+  const scan = (pattern: RegExp, read: (match: RegExpExecArray, statement: string) => Partial<Definition> | null) => {
+    let [at, start] = [0, 0];
+    for (const match of text.matchAll(pattern)) {
+      for (; start + (lines[at] ?? '').length < match.index; at += 1) start += (lines[at] ?? '').length + 1;
+      const column = match.index - start;
+      const before = (lines[at] ?? '').slice(Math.max(0, column - AROUND), column);
+      const after = (lines[at] ?? '').slice(column, column + AROUND);
+      if (IN_COMMENT.test(before) || IN_TITLE.test(before) || (IN_PRINT.test(before) && !PASSED_ON.test(after)))
+        continue;
+      let first = at;
+      while (at - first < AROUND && /[\\`^]$/.test((lines[first - 1] ?? '').trimEnd())) first -= 1;
+      const own = read(match, before + after);
+      if (own !== null)
+        found.push({ words: match[0], line: at + 1, firstLine: first + 1, name: '', isReadable: true, ...own });
+    }
+  };
+  scan(COMMAND, ({ 0: written, 1: kind, 2: verb, 3: bucket, 4: verbOfBucket, 5: name = '' }, statement) => {
+    const isCommand = isScript || /\bnats\s|\s--\w/.test(statement) || /\n|["'],/.test(written);
+    return isCommand && !/\s(?:--help|-h)\b/.test(statement)
+      ? { words: `${kind ?? bucket} ${verb ?? verbOfBucket}`, name }
+      : null;
+  });
+  scan(API_REQUEST, ([, subject]) => ({ words: `$${subject}`, isReadable: false }));
+  scan(CLIENT_CALL, () => ({ isReadable: false }));
+  scan(RESOURCE, ([, type = '']) => ({ words: type }));
+  if (text.includes('jetstream.nats.io')) scan(NACK_KIND, () => ({}));
+  return found.toSorted((a, b) => a.line - b.line);
+}

@@ -1,0 +1,20 @@
+/** Matches a program that runs the command in its arguments once, and unchanged. */
+const RUNNER =
+  /^(?:\S*\/)?(?:(?:ba|da|a|z)?sh|docker(?:-compose)?|podman(?:-compose)?|nerdctl|kubectl|oc|ssh|env|timeout|nohup|nice|command|call|cmd|pwsh|powershell|eval|RUN|CMD|ENTRYPOINT|&)$/;
+
+/**
+ * Says why a command may not run, if it is an argument of a program that Jetlab does not know, such as `trap`.
+ *
+ * @param before the words before the command
+ */
+export function doubtOfRunner(before: readonly string[]): string | undefined {
+  const runner = before.find((word) => !/^\w+=/.test(word));
+  if (runner === undefined || RUNNER.test(runner)) return undefined;
+  return `Jetlab does not know whether and when ${runner} runs the command. It takes it as run.`;
+}
+
+/** Says what a shell makes of a `>` that is in a word and outside quotes, such as that of `orders.>`. */
+export function doubtOfRedirection(written: readonly string[]): string | undefined {
+  const word = written.find((one) => /[.=,]>/.test(one.replaceAll(/'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]/g, '_')));
+  return word && `Jetlab takes ${word} as it is written. A shell reads its > as a redirection. Put it in quotes.`;
+}

@@ -1,0 +1,69 @@
+import { definitionsIn, type Definition } from './definitions.ts';
+import type { PartialImport } from './imported-design.ts';
+import { leftOut, type Remark } from './remark.ts';
+import { isAboutFields } from './unused-fields.ts';
+
+interface Entry {
+  line: number | null;
+  text: string;
+  /** Whether the entry says that something was taken. It then has the name of that. */
+  isTaken: boolean;
+}
+
+/** How many lines an entry can be from its command. YAML folds lines, and an alias repeats a command elsewhere. */
+const MAX_DISTANCE = 100;
+const MAX_NAMED = 10;
+const COMMAND = /\bnats (?:stream|consumer|kv|object) (\w+)/;
+
+/**
+ * Checks an import against a plain scan of its input. Each place that looks like a definition or a change needs an entry
+ * of its own in the account. Returns a remark for each place that has none.
+ */
+export function unaccounted(text: string, { kind, lines = [], remarks = [], followed = [] }: PartialImport): Remark[] {
+  const entries: Entry[] = [
+    ...lines
+      .filter(({ is }) => is === 'stream' || is === 'consumer' || is === 'left out')
+      .map(({ line, found, is }) => ({ line, text: found, isTaken: is !== 'left out' })),
+    ...followed.map((line) => ({ line, text: '', isTaken: false })),
+    ...remarks
+      .filter((remark) => remark.kind === 'left out' && !isAboutFields(remark))
+      .map((remark) => ({ ...remark, isTaken: false })),
+  ];
+  const unused = Map.groupBy(entries, ({ line }) => line);
+  const takeEntry = (from: number, to: number, fits: (entry: Entry) => boolean): boolean => {
+    for (let line = from; line <= to; line += 1) {
+      const here = unused.get(line) ?? [];
+      const at = here.findIndex(fits);
+      if (at >= 0) return here.splice(at, 1).length > 0;
+    }
+    return false;
+  };
+  const isNamedHere = (place: Definition): boolean =>
+    takeEntry(place.firstLine, place.line, (entry) => !COMMAND.test(entry.text) || isOfCommand(entry, place));
+  const isNamedNearby = (place: Definition): boolean =>
+    takeEntry(place.line - MAX_DISTANCE, place.line + MAX_DISTANCE, (entry) => isOfCommand(entry, place));
+  return definitionsIn(text, kind === 'Commands')
+    .filter((place) => !place.isReadable || !isNamedHere(place))
+    .filter((place) => !place.isReadable || !isNamedNearby(place))
+    .map(({ words, name, line }) =>
+      leftOut(
+        `Jetlab does not follow ${`${words} ${name}`.trim()} here. The design lacks what it adds or changes.`,
+        line,
+      ),
+    );
+}
+
+/** Whether an entry is about a command with the verb and the name of this place. */
+function isOfCommand({ text, isTaken }: Entry, { words, name }: Definition): boolean {
+  const verb = words.replace(/^\w+ /, '').replace(/^(?:create|new)$/, 'add');
+  return COMMAND.exec(text)?.[1] === verb && (!isTaken || text.includes(name));
+}
+
+/** Names the places in a text that no importer reads, but that look like definitions; `null` if there are none. */
+export function unreadDefinitions(text: string): string | null {
+  const places = definitionsIn(text, false);
+  if (places.length === 0) return null;
+  const named = places.slice(0, MAX_NAMED).map(({ words, line }) => `${words} (line ${line})`);
+  const more = places.length > MAX_NAMED ? ` and ${places.length - MAX_NAMED} more` : '';
+  return `It seems to add or change streams, consumers or buckets in a form that Jetlab does not read: ${named.join(', ')}${more}.`;
+}
