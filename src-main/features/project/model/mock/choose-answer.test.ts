@@ -7,7 +7,7 @@ const { answers } = MockFile.parse({
   jetlab: 'mock',
   subject: 'pay.>',
   answers: [
-    { times: 2, error: { code: 503, description: 'busy' } },
+    { times: 2, error: { code: '503', description: 'busy' } },
     { when: { body: { total: 0 } }, body: 'nothing' },
     { when: { subject: 'pay.*.card', headers: { trace: '7' } }, silent: true },
     { when: { subject: 'pay.eu.>' }, body: 'eu' },

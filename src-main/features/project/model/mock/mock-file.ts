@@ -18,7 +18,10 @@ const MockAnswer = z.object({
   ),
   headers: z.record(z.string(), WrittenText).default({}),
   error: z
-    .object({ code: z.number().int().min(1), description: z.string().min(1) })
+    .object({
+      code: WrittenText.regex(/^0*[1-9]\d*$/, 'write a code of digits, such as 404'),
+      description: z.string().min(1),
+    })
     .optional()
     .describe('the way in which services of NATS refuse'),
   silent: z.boolean().default(false).describe('no answer at all'),

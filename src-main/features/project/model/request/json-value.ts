@@ -49,12 +49,19 @@ function normalized(number: string): string {
   return significant === '' ? '0' : `${sign}${significant}e${exponent}`;
 }
 
-/** The part of a value at a path such as `answer.items.0.id`; `undefined` if there is none. */
+/** The part of a value at a path such as `answer.items.0.id` or `answer.items[0].id`; `undefined` if there is none. */
 export function partAt(value: Json, path: string): Json | undefined {
   let part: Json | undefined = value;
   for (const step of path.split('.')) {
-    if (!hasParts(part)) return undefined;
-    part = Array.isArray(part) ? part[Number(step)] : Object.hasOwn(part, step) ? part[step] : undefined;
+    const [, name, indexes = ''] = /^(.+?)((?:\[\d+\])+)$/.exec(step) ?? [];
+    // A field can have brackets in its own name.
+    const isIndexed: boolean = name !== undefined && childOf(part, step) === undefined;
+    for (const key of isIndexed ? [name ?? '', ...(indexes.match(/\d+/g) ?? [])] : [step]) part = childOf(part, key);
   }
   return part;
+}
+
+function childOf(value: Json | undefined, key: string): Json | undefined {
+  if (!hasParts(value)) return undefined;
+  return Array.isArray(value) ? value[Number(key)] : Object.hasOwn(value, key) ? value[key] : undefined;
 }

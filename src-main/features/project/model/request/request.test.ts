@@ -44,6 +44,8 @@ test.each([
 
 test('finds a part by its path', () => {
   expect(partAt({ answer: { items: [{ id: 7 }] } }, 'answer.items.0.id')).toBe(7);
+  expect(partAt({ answer: { items: [1, { id: 7 }] } }, 'answer.items[1].id')).toBe(7);
+  expect(partAt({ answer: { 'items[1]': 7 } }, 'answer.items[1]')).toBe(7);
   expect(partAt({ answer: 'text' }, 'answer.length')).toBeUndefined();
 });
 

@@ -50,6 +50,17 @@ test('a mock fills variables into the names of headers, and refuses them in its 
   expect(reply.headers?.get('Out-A')).toBe('y');
 });
 
+test('a mock sends its error code as it is written', async () => {
+  const text = mock('error: { code: 007, description: secret }');
+  const { id } = await lab.call('mock.start', { name: 'c.yaml', text });
+  const connection = await lab.connect(['n1']);
+
+  const reply = await connection.request('depot', '', { timeout: 5_000 });
+
+  await Promise.all([connection.close(), lab.call('mock.stop', { id })]);
+  expect(reply.headers?.get('Nats-Service-Error-Code')).toBe('007');
+});
+
 test('a mock follows its file, and answers again after a restart of the lab', async () => {
   mkdirSync(join(lab.workspace, 'mocks'), { recursive: true });
   const write = (answer: string) => writeFileSync(join(lab.workspace, 'mocks/depot.yaml'), mock(answer));

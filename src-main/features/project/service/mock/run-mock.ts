@@ -97,7 +97,7 @@ async function answer(file: NamedMock, used: number[], message: Msg, body: strin
   const chosen = chooseAnswer(file.answers, asked, used);
   const how = file.answers[chosen];
   if (how === undefined) {
-    send(message, '', errorHeaders(400, 'no answer of the mock fits this request'), file.name);
+    send(message, '', errorHeaders('400', 'no answer of the mock fits this request'), file.name);
     return { did: 'no answer fits', error: '400 no answer fits' };
   }
   const index = used[chosen] ?? 0;
@@ -118,7 +118,7 @@ function respond(message: Msg, { body, headers, error }: MockAnswer, filler: Fil
   const refusal = error === undefined ? [] : errorHeaders(error.code, filler.text(error.description));
   const [problem] = filler.problems;
   if (problem !== undefined) {
-    send(message, '', errorHeaders(400, `the mock cannot fill in its answer. ${problem}`), name);
+    send(message, '', errorHeaders('400', `the mock cannot fill in its answer. ${problem}`), name);
     return { did: `refused with 400. ${problem}`, error: `400 ${problem}` };
   }
   const isSent = send(message, text, [...pairs, ...refusal], name);
@@ -139,9 +139,9 @@ function send(message: Msg, body: string, pairs: readonly Pair[], name: string):
 }
 
 /** Returns the headers with which a NATS service marks a reply as an error. */
-function errorHeaders(code: number, description: string): Pair[] {
+function errorHeaders(code: string, description: string): Pair[] {
   return [
-    ['Nats-Service-Error-Code', String(code)],
+    ['Nats-Service-Error-Code', code],
     ['Nats-Service-Error', description],
   ];
 }

@@ -1,9 +1,11 @@
+import { isUtf8, type Buffer } from 'node:buffer';
 import { resolve } from 'node:path';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import { PAYLOAD_FILE } from '#features/message/model/payload-limit.ts';
 import { FolderGuard } from '#platform/workspace/files/folder-guard.ts';
 import type { Wrong } from '#platform/workspace/files/yaml/read-yaml-file.ts';
+import { unchecked, type RequestCheck } from '../../model/request/outcome.ts';
 import type { RequestStep } from '../../model/request/request-file.ts';
 import { regularFileSize } from '../read-file.ts';
 
@@ -32,4 +34,13 @@ export function bodyFileRemarks(folder: string, { bodyFile }: RequestStep, path:
   } catch (error) {
     return remark(toErrorData(error, 'request.check').message.replace(/\.$/, ''));
   }
+}
+
+/** Says so if the content of a `bodyFile` has a `{{…}}` field, because a file is sent as it is. */
+export function unfilledFields(bodyFile: string, body: Buffer): RequestCheck[] {
+  if (!body.includes('{{') || !isUtf8(body)) return [];
+  const field = /\{\{ ?[A-Za-z][^{}\n]{0,80}\}\}/.exec(body.toString())?.[0];
+  if (field === undefined) return [];
+  const because = `${bodyFile} has ${field}, and Jetlab fills in no field of a bodyFile. To fill it in, write it as body`;
+  return [unchecked('Whether the body is meant as it was sent', because)];
 }

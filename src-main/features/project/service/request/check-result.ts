@@ -171,10 +171,16 @@ function describeResult(result: PublishResult): string {
     case 'sent':
       return 'a server took it';
     case 'replied':
-      return result.error === null ? 'a service answered' : `the service refused: ${result.error}`;
+      return result.error === null ? 'a service answered' : `the service refused: ${withCode(result.error, result)}`;
     case 'refused':
       return result.error.message;
     case 'indeterminate':
       return result.reason;
   }
+}
+
+/** Puts a service's error code before its description, unless the description is only that code. */
+function withCode(description: string, { headers }: Replied): string {
+  const [, code] = headers.find(([name]) => name === 'Nats-Service-Error-Code') ?? [];
+  return code === undefined || description === `error ${code}` ? description : `${code} ${description}`;
 }

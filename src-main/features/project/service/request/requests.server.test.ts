@@ -55,9 +55,23 @@ const lastOn = async (subject: string) => lab.manager.streams.getMessage('PARCEL
 
 test.each([
   ['body: mute', 'the service refused: error 400'],
+  ['body: heavy', 'the service refused: 400 at most 401 kg'],
   ['expect: { headers: { rate: 1.10 } }', 'the answer has Rate'],
 ])('an error without a description fails, and so does a header in another letter case: %s', async (line, said) => {
   expect((await reasons(`jetlab: request\nsubject: prices\nhow: request\n${line}`)).join()).toContain(said);
+});
+
+test('a run says that a field in a bodyFile is sent as it is', async () => {
+  lab.write('requests/open.json', '{"id":"{{id}}"}');
+
+  const { steps } = await run(
+    'jetlab: request\nvariables: { id: 1 }\nsubject: prices\nhow: request\nbodyFile: open.json',
+  );
+
+  expect(steps[0]?.checks[0]).toMatchObject({
+    result: 'not-checked',
+    found: expect.stringContaining('open.json has {{id}}'),
+  });
 });
 
 const PASSING = [

@@ -11,6 +11,7 @@ import { failed, type RequestOutcome, type StepOutcome } from '../../model/reque
 import type { Expectation, RequestFile, RequestStep, Variables } from '../../model/request/request-file.ts';
 import { findValue, type OutsideValues } from '../outside/outside-values.ts';
 import { checksAfter, positionsOf } from './check-after.ts';
+import { unfilledFields } from './check-body-file.ts';
 import { encoded, schemaChecks, tooLarge } from './check-body.ts';
 import { checksOf } from './check-result.ts';
 import { readBeside } from './request-files.ts';
@@ -82,6 +83,8 @@ async function runStep(
     const draft = { ...written, body };
     const refusal = await tooLarge(options.host, draft.body);
     if (refusal !== null) return withFailure(outcome, NOT_SENT, refusal);
+    if (step.bodyFile !== undefined)
+      outcome.checks.push(...unfilledFields(step.bodyFile, Buffer.from(written.body, 'base64')));
     // Skips the schema check for a step that expects a refusal, which may send an invalid body on purpose.
     if (!expect?.refused && expect?.error === undefined)
       outcome.checks.push(...(await schemaChecks(options.host, subject, draft.body)));
