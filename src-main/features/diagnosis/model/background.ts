@@ -2,8 +2,9 @@ import { z } from 'zod';
 import { notChecked, type Figure } from '#domain/check-result.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
-import type { StreamFlow } from './balance/stream-balance.ts';
+import { countSequences, startOf, type StreamFlow } from './balance/stream-balance.ts';
 import { nameOfClient, Listener } from './clients.ts';
+import { deniedCheck } from './denied-request.ts';
 import type { Verdict } from './finding.ts';
 import { advice, duration } from './format.ts';
 import type { Rule } from './rule.ts';
@@ -37,6 +38,8 @@ const NewestMessages = z.object({
   lastId: z.string().optional(),
   /** How many of these messages repeat the subject and payload of an earlier one. */
   copies: z.number(),
+  /** The newest message with `Nats-Rollup` that concerns the diagnosed subjects. */
+  rollup: z.object({ seq: z.number(), at: z.number(), subject: z.string(), isAll: z.boolean() }).optional(),
   /** Two stored messages with the same `Nats-Msg-Id`. */
   sameId: z.object({ id: z.string(), seqs: z.tuple([z.number(), z.number()]), apartMs: z.number() }).nullable(),
 });
@@ -65,6 +68,8 @@ export const Background = z.object({
   /** Clients that subscribe to the same subjects with core NATS. */
   subscribers: z.array(Listener).nullable(),
   newest: NewestMessages.nullable(),
+  /** The subject of the request for stored messages, if the login may not send it. */
+  deniedRead: z.string().optional(),
   /** For a memory stream whose last sequence is 0: when its leader's server started. */
   leaderStartedAt: z.number().nullable().optional(),
   /** With `discard_new_per_subject`: how many subjects have reached their limit, and some of them. */
@@ -120,9 +125,10 @@ function describeNewest({ count, withId, lastId, copies }: NewestMessages): stri
 }
 
 /** Returns a "not checked" result for each part of the background that Jetlab could not read. */
-export function backgroundGaps({ changes, consumers, subscribers }: Background): Verdict['checks'] {
+export function backgroundGaps({ changes, consumers, subscribers, deniedRead }: Background): Verdict['checks'] {
   const gap = (code: string, text: string, because: string) => [{ code, ...notChecked(text, because) }];
   return [
+    ...deniedCheck('background.messages', 'Single messages, with their ids, times and sizes', deniedRead),
     ...(changes
       ? []
       : gap(
@@ -159,6 +165,23 @@ export const storedTwice: Rule<StreamContext> = {
           `${mirror ? `Its origin ${mirror.name}` : 'The stream'} knows an id only for its duplicate_window. Make that longer than the retries take`,
         ),
       ],
+    };
+  },
+};
+
+/** Finds a stored rollup in a stream that has lost messages. */
+export const rolledUp: Rule<StreamContext> = {
+  code: 'stream.rolled-up',
+  isAside: true,
+  judge({ flow, background }) {
+    const rollup = background?.newest?.rollup;
+    if (!flow || !rollup || countSequences(flow.second, startOf(flow.config)).gone === 0) return null;
+    return {
+      severity: 'info',
+      cause: `Message ${rollup.seq} of ${flow.config.name} is a rollup, which deletes ${rollup.isAll ? 'all earlier messages' : `the earlier messages on ${rollup.subject}`}.`,
+      evidence: [{ label: 'Nats-Rollup', value: rollup.isAll ? 'all' : 'sub' }],
+      effect: 'It does so whether or not consumers have read them. No server records how many it has deleted.',
+      ways: [advice('If readers need each message, let the publisher leave out the header')],
     };
   },
 };

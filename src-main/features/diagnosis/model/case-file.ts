@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { diagnoseConsumer } from './consumer/causes.ts';
+import { diagnoseCounters } from './consumer/counters-only.ts';
 import { DiagnosisCase } from './diagnosis-case.ts';
 import { diagnosisError } from './errors.ts';
 import type { Verdict } from './finding.ts';
@@ -13,6 +14,8 @@ export function judgeCase(context: DiagnosisCase): Verdict {
   switch (context.kind) {
     case 'consumer':
       return diagnoseConsumer(context);
+    case 'counters':
+      return diagnoseCounters(context);
     case 'silent':
       return diagnoseSilence(context);
     case 'publish':

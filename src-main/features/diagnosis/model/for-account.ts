@@ -1,6 +1,7 @@
 import type { AccountLimits } from '#domain/limits/account-limits.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
+import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { Remedy, Verdict } from './finding.ts';
 import { wordsOf } from './for-login.ts';
 import { advice } from './format.ts';
@@ -8,18 +9,24 @@ import { editStream } from './publish/facts.ts';
 
 const OPTION = 'max_bytes=';
 
-/** Whether a verdict proposes a new `max_bytes` for a stream. */
-export function proposesMaxBytes({ findings }: Verdict): boolean {
-  return findings.some(({ ways }) => ways.some((remedy) => proposalOf(remedy) !== null));
+/** Whether a verdict proposes something that an account can limit: a new `max_bytes`, or a new consumer. */
+export function needsAccount({ findings }: Verdict): boolean {
+  return findings.some(({ ways }) =>
+    ways.some((remedy) => proposalOf(remedy) !== null || streamOfNewConsumer(remedy) !== null),
+  );
 }
 
 /**
- * Lowers each proposed `max_bytes` to what the account can reserve. If that would not help, the remedy becomes advice.
+ * Lowers each proposed `max_bytes` to what the account can reserve. If that would not help, or the account allows no
+ * further consumer, the remedy becomes advice.
  *
- * @param streams the streams of the account, each of which reserves its own `max_bytes`
+ * @param details the streams of the account, each of which reserves its own `max_bytes`
  */
-export function forAccount(verdict: Verdict, account: AccountLimits, streams: readonly StreamConfig[]): Verdict {
+export function forAccount(verdict: Verdict, account: AccountLimits, details: readonly StreamDetail[]): Verdict {
+  const streams = details.map(({ config }) => config);
   const fitted = (remedy: Remedy): Remedy => {
+    const extended = details.find(({ config }) => config.name === streamOfNewConsumer(remedy));
+    if (extended !== undefined) return withinConsumers(remedy, extended, account);
     const proposal = proposalOf(remedy);
     const config = streams.find(({ name }) => name === proposal?.stream);
     if (proposal === null || config === undefined) return remedy;
@@ -33,6 +40,18 @@ export function forAccount(verdict: Verdict, account: AccountLimits, streams: re
     );
   };
   return { ...verdict, findings: verdict.findings.map((finding) => ({ ...finding, ways: finding.ways.map(fitted) })) };
+}
+
+function streamOfNewConsumer(remedy: Remedy): string | null {
+  const [kind, verb, stream = null] = wordsOf(remedy);
+  return kind === 'consumer' && verb === 'add' ? stream : null;
+}
+
+/** The account's `max_consumers` applies to each stream. */
+function withinConsumers(remedy: Remedy, { config, state }: StreamDetail, { limits, tiers }: AccountLimits): Remedy {
+  const { max_consumers: most = Infinity } = tiers[`R${Math.max(1, config.num_replicas ?? 1)}`] ?? limits;
+  if (state.consumers < most) return remedy;
+  return advice(`${remedy.text}. That needs a higher max_consumers of the account, which allows ${most} for a stream`);
 }
 
 function proposalOf(remedy: Remedy): { stream: string; bytes: number } | null {

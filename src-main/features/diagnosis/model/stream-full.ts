@@ -3,7 +3,7 @@ import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { StreamContext } from './background.ts';
 import type { StreamFlow } from './balance/stream-balance.ts';
-import { editStream } from './publish/facts.ts';
+import { raiseLimit } from './publish/facts.ts';
 import type { Rule } from './rule.ts';
 
 /**
@@ -23,8 +23,8 @@ export const streamFull: Rule<{ flow?: StreamFlow | undefined }> = {
       cause: `${flow.config.name} is full: it has ${limit.used}, and discard is new.`,
       since: null,
       evidence: [],
-      effect: `It refuses ${limit.refused} (10077), so no consumer gets them.${mayReplace ? ' One that replaces an older message of its subject can still fit.' : ''}`,
-      ways: [editStream(flow, 'Raise the limit', limit.raised)],
+      effect: `It refuses ${limit.refused} (10077).${mayReplace ? ' One that replaces an older message of its subject can still fit.' : ''}`,
+      ways: [raiseLimit(flow, 'Raise the limit', limit.raised)],
     };
   },
 };
@@ -45,7 +45,7 @@ export const subjectsFull: Rule<StreamContext> = {
       cause: `${formatCountOf(full.count, 'subject')} of ${name} ${full.count === 1 ? 'is' : 'are'} at max_msgs_per_subject ${formatCount(each)}: ${full.some.join(', ')}${full.count > full.some.length ? ' and more' : ''}.`,
       evidence: [{ label: 'discard_new_per_subject', value: 'true' }],
       effect: 'The stream refuses a new message on such a subject (10077).',
-      ways: [editStream(flow, 'If that is not intended, raise the limit', `max_msgs_per_subject=${each * 2}`)],
+      ways: [raiseLimit(flow, 'If that is not intended, raise the limit', `max_msgs_per_subject=${each * 2}`)],
     };
   },
 };

@@ -5,6 +5,7 @@ import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import { OF_COPY, OWN_READER, type ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import { readFromLeader } from '#features/message/service/leader-get.ts';
+import type { StoredMessage } from '#features/message/service/stored-message.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
@@ -78,10 +79,10 @@ export async function readBackground(
   const inMemory = consumer?.config.mem_storage
     ? { node: consumer.cluster.leader, since: Date.parse(consumer.created) }
     : undefined;
-  const [listed, subscribers, newest, leaderStartedAt, fullSubjects, changes] = await Promise.all([
+  const [listed, subscribers, messages, leaderStartedAt, fullSubjects, changes] = await Promise.all([
     consumers,
     optional(subscribersOf(target, own.length > 0 ? own : (stream.config.subjects ?? [])), null),
-    optional(readNewest(target.run.account, stream), null),
+    optional(readMessages(target.run.account, stream, own), { newest: null }),
     forgottenAt(target.run, stream),
     optional(readFullSubjects(target.run.account, stream, own), null),
     // The history is on this computer, so wait for it. Without it, the answer would miss a wipe.
@@ -105,7 +106,7 @@ export async function readBackground(
     consumers: others?.filter(({ filters }) => overlaps(filters)) ?? null,
     ...(taken.length > 0 && { takenFilters: taken }),
     subscribers,
-    newest,
+    ...messages,
     leaderStartedAt,
     fullSubjects,
   };
@@ -126,9 +127,43 @@ async function readFullSubjects(
   return { count: full.length, some: full.slice(0, MAX_NAMED) };
 }
 
-/** Compares the newest messages with each other, to see whether a publisher sends messages twice. */
-async function readNewest(account: AccountSession, { config, state }: StreamDetail): Promise<NewestMessages | null> {
-  if (state.messages === 0 || isBucketStream(config.name)) return null;
+/** Reads the newest messages, or finds out that the login may not read any. */
+async function readMessages(
+  account: AccountSession,
+  stream: StreamDetail,
+  filters: readonly string[],
+): Promise<Pick<Background, 'newest' | 'deniedRead'>> {
+  const { config, state } = stream;
+  if (state.messages === 0) return { newest: null };
+  try {
+    if (!isBucketStream(config.name)) return { newest: await readNewest(account, stream, filters) };
+    // Only the permission matters for a bucket, so ask for a message that does not exist.
+    await readFromLeader(account, config.name, { seq: Number.MAX_SAFE_INTEGER });
+    return { newest: null };
+  } catch (error) {
+    return { newest: null, ...(isJetlabError(error, 'not-permitted') && { deniedRead: error.details.subject }) };
+  }
+}
+
+/** Returns the newest rollup that can have deleted messages within `filters`. */
+function lastRollup(messages: readonly StoredMessage[], filters: readonly string[]): NewestMessages['rollup'] {
+  const rollups = messages.flatMap(({ seq, time, subject, headers }) => {
+    const kind = headers.find(([name]) => name === 'Nats-Rollup')?.[1].toLowerCase();
+    // The server itself makes each schedule a rollup.
+    if (!kind || headers.some(([name]) => name === 'Nats-Schedule')) return [];
+    return { seq, at: Date.parse(time), subject, isAll: kind === 'all' };
+  });
+  return rollups.findLast(
+    ({ subject, isAll }) => isAll || filters.length === 0 || filters.some((filter) => subjectMatches(subject, filter)),
+  );
+}
+
+/** Looks among the newest messages for a rollup, and for messages that a publisher has sent twice. */
+async function readNewest(
+  account: AccountSession,
+  { config, state }: StreamDetail,
+  filters: readonly string[],
+): Promise<NewestMessages> {
   const affordable = Math.floor((MAX_NEWEST_BYTES * state.messages) / state.bytes);
   const length = Math.min(MAX_NEWEST, affordable, state.last_seq - state.first_seq + 1);
   const seqs = Array.from({ length }, (_, at) => state.last_seq - length + 1 + at);
@@ -140,8 +175,10 @@ async function readNewest(account: AccountSession, { config, state }: StreamDeta
   const byId = Map.groupBy(messages, ({ headers }) => idOf(headers) ?? '');
   const [id = '', [earlier, later] = []] = [...byId].findLast(([key, same]) => key !== '' && same.length > 1) ?? [];
   const lastId = messages.map(({ headers }) => idOf(headers)).findLast(Boolean);
+  const rollup = config.allow_rollup_hdrs === true ? lastRollup(messages, filters) : undefined;
   return {
     count: messages.length,
+    ...(rollup && { rollup }),
     ...(lastId && { lastId: lastId.slice(0, MAX_ID_LENGTH) }),
     withId: messages.length - (byId.get('')?.length ?? 0),
     copies: messages.length - contents.size,

@@ -1,9 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { isJetlabError } from '#domain/errors.ts';
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { isSlip } from '#domain/subject/near-miss.ts';
 import { storedSubjects } from '#domain/subject/stored-subjects.ts';
+import { subjectsCollide } from '#domain/subject/subject.ts';
 import { isMappedAway } from '#domain/subject/transform/mapping.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import { OF_COPY, type ConsumerDetail } from '#features/consumer/model/consumer.ts';
@@ -16,6 +18,7 @@ import { requireAssetName } from '#features/stream/service/require-up.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { ConsumerCase } from '../model/consumer/case.ts';
+import type { CountersCase } from '../model/consumer/counters-only.ts';
 import { timeOf } from '../model/format.ts';
 import { remarksIn } from '../model/server-remarks.ts';
 import type { SilentCase } from '../model/silence.ts';
@@ -60,15 +63,34 @@ interface Sample {
 export async function consumerCase(
   options: Sources,
   { stream, consumer, watchMs = WATCH_MS }: Key & { watchMs?: number | undefined },
-): Promise<ConsumerCase | SilentCase> {
+): Promise<ConsumerCase | CountersCase | SilentCase> {
   const key = { stream, consumer };
   requireAssetName('stream', key.stream);
   requireAssetName('consumer', key.consumer);
   try {
     return await caseOf(options, key, watchMs);
   } catch (error) {
+    if (isJetlabError(error, 'not-permitted') && error.details.subject.includes('.STREAM.INFO.'))
+      return countersCase(options, key, watchMs, error.details.subject);
     return silentCase(options, key, error);
   }
+}
+
+async function countersCase(options: Sources, key: Key, watchMs: number, deniedRequest: string): Promise<CountersCase> {
+  const first = await takeSample(options, key, ALL_MS);
+  await delay(watchMs);
+  const second = await takeSample(options, key);
+  const { description: _, metadata: __, ...config } = second.detail.config;
+  return {
+    kind: 'counters',
+    ...key,
+    config,
+    first: first.detail.figures,
+    second: second.detail.figures,
+    apartMs: second.at - first.at,
+    now: timeOf(String(second.info['ts'])) ?? Date.now(),
+    deniedRequest,
+  };
 }
 
 async function caseOf(options: Sources, key: Key, watchMs: number): Promise<ConsumerCase | SilentCase> {
@@ -176,17 +198,19 @@ async function surroundings(options: Sources, key: Key, own: ConsumerDetail) {
   const isQuiet = figures.num_pending === 0;
   const isShared = detail.config.retention === 'workqueue' && isQuiet;
   const { deliver_subject: subject = '' } = config;
-  const [copies, newest, origins, others, listeners, cut, denied, background, firstNewSeq] = await Promise.all([
-    copyFacts(account, detail),
-    isQuiet ? optional(newestFor(options, detail, filters), undefined) : undefined,
-    optional(originsOf(account, detail.config), new Map<string, StreamConfig>()),
-    isShared ? optional(othersOf(options, key, consumers), []) : [],
-    subject === '' ? null : listenersOn(target, subject),
-    cutClients(target),
-    options.log && options.extras ? refusals(options.log, options.extras.present) : null,
-    readBackground(options, { stream: detail, consumer: own }, consumers),
-    optional(firstSeqSince(account, detail, own.created), null),
-  ]);
+  const [copies, newest, origins, others, listeners, cut, denied, background, firstNewSeq, idleFilters] =
+    await Promise.all([
+      copyFacts(account, detail),
+      isQuiet ? optional(newestFor(options, detail, filters), undefined) : undefined,
+      optional(originsOf(account, detail.config), new Map<string, StreamConfig>()),
+      isShared ? optional(othersOf(options, key, consumers), []) : [],
+      subject === '' ? null : listenersOn(target, subject),
+      cutClients(target),
+      options.log && options.extras ? refusals(options.log, options.extras.present) : null,
+      readBackground(options, { stream: detail, consumer: own }, consumers),
+      optional(firstSeqSince(account, detail, own.created), null),
+      optional(idleFiltersOf(options, detail, filters), null),
+    ]);
   const concerns = [`.${key.stream}.${key.consumer}`, '_INBOX', ...(subject === '' ? [] : [subject])];
   return {
     of: {
@@ -199,12 +223,13 @@ async function surroundings(options: Sources, key: Key, own: ConsumerDetail) {
     stream,
     background,
     firstNewSeq,
+    idleFilters,
     others,
     listeners,
     newest: newest ?? null,
     isMatched: newest === undefined ? null : newest !== null,
     matching: isShared && newest ? await optional(countOf(options, detail, filters), null) : null,
-    nearest: newest === null ? await optional(nearestTo(options, detail, filters), []) : [],
+    nearest: newest === null ? (await optional(slipsOf(options, detail, filters), [])).slice(0, MAX_NEAR) : [],
     cut: cut?.slice(-MAX_REFUSALS) ?? null,
     // Keep the newest permission violations for each subject in `concerns` separately. With one shared limit, many
     // denied inboxes of other clients could displace the violation that concerns this consumer.
@@ -328,15 +353,30 @@ async function copiesOf(target: Target, origin: string): Promise<string[]> {
  * Returns the subjects that differ from one of the filters by a typo. It searches both the stored subjects and the
  * subjects in the stream's configuration.
  */
-async function nearestTo({ target }: Sources, { config, state }: StreamDetail, filters: readonly string[]) {
+async function slipsOf({ target }: Sources, { config, state }: StreamDetail, filters: readonly string[]) {
   // If the stream has many subjects, read only the subjects that differ from a filter in one token.
   const patterns = state.subjects > MAX_SUBJECTS ? filters.slice(0, MAX_NEAR).flatMap(withOneOpen) : ['>'];
   const stored = await Promise.all(
     patterns.map(async (pattern) => [...(await subjectCounts(target.run.account, config.name, pattern)).counts.keys()]),
   );
-  return [...new Set([...stored.flat(), ...(storedSubjects(config, new Map()) ?? [])])]
-    .filter((subject) => filters.some((filter) => isSlip(subject, filter)))
-    .slice(0, MAX_NEAR);
+  return [...new Set([...stored.flat(), ...(storedSubjects(config, new Map()) ?? [])])].filter((subject) =>
+    filters.some((filter) => isSlip(subject, filter)),
+  );
+}
+
+/** Finds, among several filters, those that match no stored message; `null` if there are too many to look up. */
+async function idleFiltersOf(options: Sources, detail: StreamDetail, filters: readonly string[]) {
+  if (filters.length < 2) return [];
+  if (filters.length > MAX_FILTERS) return null;
+  const newest = await Promise.all(filters.map((filter) => newestFor(options, detail, [filter])));
+  const idle = filters.filter((_, at) => newest[at] === null);
+  const near = idle.length === 0 ? [] : await slipsOf(options, detail, idle);
+  // A subject that another filter takes is not what this one was meant for.
+  const untaken = near.filter((subject) => !filters.some((filter) => subjectsCollide(subject, filter)));
+  return idle.map((filter) => ({
+    filter,
+    nearest: untaken.filter((subject) => isSlip(subject, filter)).slice(0, MAX_NEAR),
+  }));
 }
 
 /** Returns the variants of a filter with one token replaced by a wildcard: `a.b` gives `*.b` and `a.*`. */

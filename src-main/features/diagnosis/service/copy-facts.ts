@@ -90,7 +90,8 @@ async function compared(
       ? []
       : await read((filter) => ({ seq: Math.max(position + 1, startSeq), next_by_subj: filter }));
   const now = Date.parse(String(info['ts'])) || Date.now();
-  return { origin, position, lacks: { forMs: now - Math.max(Date.parse(next.time), Date.parse(copy.created)) } };
+  const forMs = now - Math.max(Date.parse(next.time), Date.parse(copy.created));
+  return { origin, position, lacks: { forMs, bytes: next.headerBytes + next.data.length } };
 }
 
 /**

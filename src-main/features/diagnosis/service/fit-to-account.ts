@@ -2,12 +2,12 @@ import { readAccountLimits } from '#domain/limits/account-limits.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { Verdict } from '../model/finding.ts';
-import { forAccount, proposesMaxBytes } from '../model/for-account.ts';
+import { forAccount, needsAccount } from '../model/for-account.ts';
 import { ANSWER_MS, optional } from './servers.ts';
 
-/** Adapts the remedies that raise `max_bytes` to the account's limits. Changes nothing if those cannot be read. */
+/** Adapts the remedies to the account's limits. Changes nothing if those cannot be read. */
 export async function fitToAccount(target: Target, verdict: Verdict): Promise<Verdict> {
-  if (!proposesMaxBytes(verdict)) return verdict;
+  if (!needsAccount(verdict)) return verdict;
   const { api } = target.run.account;
   const [account, listed] = await Promise.all([
     optional(api.accountInfo({ request: 'the account', timeoutMs: ANSWER_MS }), null),
@@ -15,6 +15,9 @@ export async function fitToAccount(target: Target, verdict: Verdict): Promise<Ve
   ]);
   const streams = listed?.['streams'];
   if (account === null || !Array.isArray(streams)) return verdict;
-  const configs = streams.map((info) => streamDetail(info).config);
-  return forAccount(verdict, readAccountLimits(account), configs);
+  return forAccount(
+    verdict,
+    readAccountLimits(account),
+    streams.map((info) => streamDetail(info)),
+  );
 }

@@ -53,14 +53,20 @@ export async function takenBy(
   const { description: _, metadata: __, ...own } = config;
   const asked = { account, config, state, subject: subjectIn(config, subject).subject, headers };
   const { 'Nats-Msg-Id': id = '', 'Nats-Expected-Last-Msg-Id': lastId = '' } = headers;
+  let deniedRequest: string | undefined;
+  const noteDenial = (error: unknown): null => {
+    if (isJetlabError(error, 'not-permitted')) deniedRequest = error.details.subject;
+    return null;
+  };
   // Retry each read, because right after an election some servers do not know the leader yet.
-  const read = <T>(ask: () => Promise<T>) => optional(retryDuringElection(AbortSignal.timeout(ANSWER_MS), ask), null);
-  const [store, onSubject, lastExpected, isWanted, ids, last, scheduler, counter, hasSchedule, removingConsumers] =
+  const read = <T>(ask: () => Promise<T>) =>
+    optional(retryDuringElection(AbortSignal.timeout(ANSWER_MS), ask).catch(noteDenial), null);
+  const [store, onSubject, lastExpected, interest, ids, last, scheduler, counter, hasSchedule, removingConsumers] =
     await Promise.all([
       storeOf(options, cluster.leader, config.storage ?? 'file'),
       read(() => onSubjectOf(asked)),
       read(() => lastExpectedOf(asked)),
-      config.retention === 'interest' ? read(() => isWantedIn(account, name, asked.subject)) : null,
+      config.retention === 'interest' ? read(() => interestIn(account, name, asked.subject)) : null,
       id === '' ? { duplicate: null, mayForgetId: false } : read(() => findId(account, asked, id)),
       lastId === '' ? null : read(() => lastIdIn(account, asked)),
       read(() => schedulerOf(asked)),
@@ -77,7 +83,9 @@ export async function takenBy(
     store,
     onSubject,
     lastExpected,
-    isWanted,
+    isWanted: null,
+    ...interest,
+    ...(deniedRequest !== undefined && { deniedRequest }),
     lastId: last,
     scheduler,
     counter,
@@ -148,12 +156,19 @@ export async function storeOf(
     : { node, used: memory, most: config.max_memory };
 }
 
-/** Whether a consumer's filter matches the subject; `null` if none does, but some consumers did not answer. */
-async function isWantedIn(account: AccountSession, stream: string, subject: string): Promise<boolean | null> {
+/**
+ * Reads the names of the consumers, and whether the filter of one matches the subject. `isWanted` is `null` if none
+ * does, but some consumers did not answer.
+ */
+async function interestIn(account: AccountSession, stream: string, subject: string) {
   const { infos, missing } = await findConsumers(account, stream);
-  const isWanted = infos.map(consumerDetail).some(({ config }) => {
+  const consumers = infos.map(consumerDetail);
+  const isWanted = consumers.some(({ config }) => {
     const filters = filtersOf(config);
     return filters.length === 0 || filters.some((filter) => subjectMatches(subject, filter));
   });
-  return isWanted || (missing.length === 0 ? false : null);
+  return {
+    isWanted: isWanted || (missing.length === 0 ? false : null),
+    consumerNames: consumers.map(({ name }) => name),
+  };
 }

@@ -1,7 +1,7 @@
 import { notChecked } from '#domain/check-result.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCount } from '#domain/text/count.ts';
-import { backgroundFacts, backgroundGaps, storedTwice } from '#features/diagnosis/model/background.ts';
+import { backgroundFacts, backgroundGaps, rolledUp, storedTwice } from '#features/diagnosis/model/background.ts';
 import { streamBalance } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { memoryLost, wiped } from '#features/diagnosis/model/emptied.ts';
 import type { Finding, Verdict } from '#features/diagnosis/model/finding.ts';
@@ -10,6 +10,7 @@ import { isAway, noLeaderFor, reviveAll, states, type Replica } from '#features/
 import { judgeByAll, type Judged, type Rule } from '#features/diagnosis/model/rule.ts';
 import { streamSettings } from '#features/diagnosis/model/settings.ts';
 import { streamFull, subjectsFull } from '#features/diagnosis/model/stream-full.ts';
+import { tooLargeToCopy } from '#features/diagnosis/model/too-large-to-copy.ts';
 import { BUCKET_RULES } from './bucket-causes.ts';
 import { READER_RULES, readerBalance } from './reader-causes.ts';
 import { SCHEDULE_RULES } from './schedule-causes.ts';
@@ -47,6 +48,7 @@ const RULES = [
   wiped,
   memoryLost,
   serverError,
+  tooLargeToCopy,
   ...STREAM_RULES,
   sourceGaps,
   ...STORAGE_RULES,
@@ -55,6 +57,7 @@ const RULES = [
   streamFull,
   subjectsFull,
   storedTwice,
+  rolledUp,
   ...SCHEDULE_RULES,
 ];
 

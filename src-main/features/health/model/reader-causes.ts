@@ -3,6 +3,7 @@ import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
+import { addConsumer } from '#features/diagnosis/model/add-consumer.ts';
 import {
   countSequences,
   limitsAtWork,
@@ -272,7 +273,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.orphaned',
     isFor: ({ orphans }) => orphans !== null,
-    judge({ who, stream: { config }, orphans }) {
+    judge({ who, stream: { config, state }, consumers, orphans }) {
       const [first] = orphans ?? [];
       if (orphans === null || first === undefined) return null;
       const count = formatCountOf(sumOf(orphans), 'message');
@@ -284,14 +285,10 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
           .map(([label, messages]) => ({ label, value: formatCountOf(messages, 'message') })),
         effect: `Nobody does this work. ${describeUnacked(config)}`,
         ways: [
-          command(
+          addConsumer(
+            { config, count: state.consumers, names: consumers.map(({ name }) => name) },
             'Create a consumer for them',
-            'consumer',
-            'add',
-            config.name,
-            first[0].replaceAll(/[^\w]+/g, '_'),
-            '--filter-subject',
-            first[0],
+            { name: first[0], subject: first[0] },
           ),
           advice('Correct the subject in the publisher, if it is a slip'),
         ],

@@ -104,7 +104,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   },
   {
     code: 'stream.no-interest',
-    isFor: ({ stream }) => stream.config.retention === 'interest',
+    isFor: ({ stream }) => stream.config.retention === 'interest' && stream.config.sealed !== true,
     judge({ who, stream: { state } }) {
       if (state.consumers > 0) return null;
       return {
@@ -112,7 +112,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         cause: `${who} keeps messages only for its consumers, and it has none.`,
         evidence: toFigures({ retention: 'interest', Consumers: 0, 'Last sequence': state.last_seq }),
         effect:
-          'Publishers get an ack, and each message is deleted at once. Deleting its last consumer deletes the stored ones too.',
+          'Each new message is deleted at once, without an error. Deleting its last consumer deletes the stored ones too.',
         ways: [advice('Create a consumer before you publish')],
       };
     },
@@ -174,7 +174,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.no-ack',
     judge({ who, stream }) {
-      if (stream.config.no_ack !== true) return null;
+      if (stream.config.no_ack !== true || stream.config.sealed === true) return null;
       return {
         severity: 'warning',
         cause: `${who} stores messages but sends no acks.`,
@@ -206,7 +206,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.rolls',
     isFor: ({ bucket }) => bucket === null,
-    judge({ who, stream, flow, background, consumers, now }) {
+    judge({ who, stream, flow, background, consumers, copies, now }) {
       const { config, state } = stream;
       const { came, gone } = countSequences(state, startOf(config));
       if (gone === 0 && lastEmptying({ flow, background })) return null;
@@ -219,7 +219,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         (config.retention ?? 'limits') !== 'limits' &&
         consumers.length > 0 &&
         consumers.every(({ tally }) => tally.takesAll && tally.unread + tally.repeats === 0);
-      if (limits.length === 0 || isConsumed) return null;
+      // A sealed stream deletes nothing any more.
+      if (limits.length === 0 || isConsumed || config.sealed === true) return null;
       const isSurprise = config.discard === 'new' && limits.some((limit) => limit.startsWith('max_msgs_per_subject'));
       return {
         severity: isSurprise ? 'warning' : 'info',
@@ -230,7 +231,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         effect:
           'It does so whether or not consumers have read them, and publishers get no error. No server records why a message went.',
         ways: [
-          isSurprise
+          // A copy that refuses a message stops there.
+          isSurprise && copies.length === 0
             ? editStream(stream, 'Let it refuse the new message instead', 'discard_new_per_subject=true')
             : advice('Raise the limit if you need older messages'),
         ],
@@ -239,14 +241,21 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   },
   {
     code: 'stream.removed',
-    judge({ who, stream: { config, state }, flow, now }) {
+    judge({ who, bucket, stream: { config, state }, flow, background, now }) {
       const { gone } = countSequences(state, startOf(config));
-      if (gone === 0 || removersOf(flow, now).length > 0) return null;
+      // A rollup is no limit, so report it here unless `stream.rolled-up` names one. Buckets and schedules use rollups
+      // by design.
+      const mayHideRollup =
+        config.allow_rollup_hdrs === true &&
+        bucket === null &&
+        !config.allow_msg_schedules &&
+        !background.newest?.rollup;
+      if (gone === 0 || removersOf(flow, now).length > Number(mayHideRollup)) return null;
       return {
         severity: 'info',
         cause: `${formatCountOf(gone, 'message')} of ${lower(who)} ${gone === 1 ? 'is' : 'are'} gone, and none of its present limits can have removed ${gone === 1 ? 'it' : 'them'}.`,
         evidence: toFigures({ first_seq: state.first_seq, last_seq: state.last_seq, messages: state.messages }),
-        effect: 'A purge, a deletion, an earlier setting or lost storage leaves these figures.',
+        effect: `A ${mayHideRollup ? 'rollup, a ' : ''}purge, a deletion, an earlier setting or lost storage leaves these figures.`,
         ways: [],
       };
     },

@@ -4,12 +4,14 @@ import type { LogLine, NodeName } from '#domain/lab/node.ts';
 import { META_GROUP } from '#domain/lab/raft-view.ts';
 import { withFaults } from '#features/diagnosis/model/active-faults.ts';
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
+import { countersOf, streamUnchecked, streamUnread } from '#features/diagnosis/model/consumer/counters-only.ts';
 import type { Finding, Verdict, Remedy } from '#features/diagnosis/model/finding.ts';
 import { advice, command } from '#features/diagnosis/model/format.ts';
 import { COMPACT_ACTION } from '#features/diagnosis/model/markers.ts';
 import { judgeByAll, verdictOf, type Judged } from '#features/diagnosis/model/rule.ts';
 import { streamFull } from '#features/diagnosis/model/stream-full.ts';
 import { WATCH_MS } from '#features/diagnosis/model/watch-time.ts';
+import { readConsumers } from '#features/diagnosis/service/background.ts';
 import { fitToAccount } from '#features/diagnosis/service/fit-to-account.ts';
 import type { Past } from '#features/diagnosis/service/recent-changes.ts';
 import { keptLines } from '#features/diagnosis/service/refusals.ts';
@@ -190,8 +192,19 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
   }
   const { error } = looked;
   if (!(error instanceof JetlabError) || isJetlabError(error, 'stream-not-found')) throw error;
-  // Rethrow an error about permissions or a missing JetStream, because it does not mean that the stream has no leader.
-  if (isJetlabError(error, 'not-permitted') || hasNoJetStream(error)) throw error;
+  if (isJetlabError(error, 'not-permitted')) {
+    const { subject } = error.details;
+    const consumers = subject.includes('.STREAM.INFO.') ? await readConsumers(target.run.account, name) : null;
+    // Without a consumer, there is nothing to show.
+    if (!consumers?.length) throw error;
+    const balance = consumers.map(({ name: own, detail }) =>
+      detail ? countersOf(own, detail.figures) : { label: `Consumer ${own}`, value: 'does not answer' },
+    );
+    const findings = [streamUnread(name, subject, [], 'info')];
+    return verdict(asset, { balance, findings, checks: streamUnchecked(subject) }, found);
+  }
+  // Rethrow an error about a missing JetStream, because it does not mean that the stream has no leader.
+  if (hasNoJetStream(error)) throw error;
   const members = await membersOfSilentStream(target, name);
   return verdict(asset, diagnoseSilentStream(who, members, error.message, found), found);
 }

@@ -33,9 +33,10 @@ export const CopyFacts = z.object({
   position: z.number().nullable(),
   /**
    * Whether the copy lacks a message of the origin that matches its filters. If so, `forMs` is how long that message
-   * has waited. `false` if it lacks none; `null` if unknown.
+   * has waited, and `bytes` is its size with its headers, if it was read. `false` if it lacks none; `null` if
+   * unknown.
    */
-  lacks: z.union([z.literal(false), z.object({ forMs: z.number() })]).nullable(),
+  lacks: z.union([z.literal(false), z.object({ forMs: z.number(), bytes: z.number().optional() })]).nullable(),
 });
 export type CopyFacts = z.infer<typeof CopyFacts>;
 

@@ -18,7 +18,8 @@ export function consumerBalance(context: ConsumerCase): Figure[] {
   // Say "last active" and not "last delivery", because the server also updates this time when a client reports
   // progress.
   const active = lastActive(lastDelivery(context), now);
-  const all = `${formatCountOf(deliveries, 'time')}, up to sequence ${position}${active}`;
+  // Say "position", because the server also moves it past messages that were purged, deleted or filtered out.
+  const all = `${formatCountOf(deliveries, 'time')}, position at sequence ${position}${active}`;
   const meanwhile = `${lately <= 0 ? 'none' : formatCount(lately)} in ${formatLength(apartMs)}`;
   return [
     ...(flow

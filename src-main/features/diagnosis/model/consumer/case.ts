@@ -93,6 +93,14 @@ export const ConsumerCase = z.object({
   isOffered: z.boolean().nullable().optional(),
   /** Subjects of the stream that differ from a filter by a typo. */
   nearest: z.array(z.string()),
+  /**
+   * For a consumer with several filters: those that match no stored message, each with the subjects that differ from it
+   * by a typo; `null` if they could not be read. Missing in case files from older versions.
+   */
+  idleFilters: z
+    .array(z.object({ filter: z.string(), nearest: z.array(z.string()) }))
+    .nullable()
+    .optional(),
   /** Other consumers of the stream, with how many messages they got. */
   others: z.array(z.object({ name: z.string(), filters: z.array(z.string()), delivered: z.number() })),
   /**

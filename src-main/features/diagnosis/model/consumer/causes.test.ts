@@ -35,7 +35,7 @@ test.each([
     'that nobody asks, when held messages are overdue for a day',
     { num_pending: 7, num_ack_pending: 3, delivered: at(3, 3, 86_400), ack_floor: at(0, 0) },
     { config: explicit },
-    'consumer.nobody-pulls critical',
+    'consumer.nobody-pulls warning',
   ],
   [
     'the pause before everything that follows from it',

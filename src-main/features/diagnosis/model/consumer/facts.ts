@@ -21,7 +21,7 @@ export function figures(context: ConsumerCase): Evidence {
       : { label: 'num_waiting', value: String(second.num_waiting) },
     {
       label: 'delivered',
-      value: `${formatCountOf(second.delivered.consumer_seq, 'time')}, up to sequence ${second.delivered.stream_seq}`,
+      value: `${formatCountOf(second.delivered.consumer_seq, 'time')}, position at sequence ${second.delivered.stream_seq}`,
     },
     { label: 'delivered.last_active', value: ago(lastDelivery(context), context.now, 'not reported') },
   ];

@@ -1,4 +1,4 @@
-import { ruledOut } from '#domain/check-result.ts';
+import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isSlip } from '#domain/subject/near-miss.ts';
 import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
@@ -242,6 +242,45 @@ export const matchesNothing: Rule<ConsumerCase> = {
   },
 };
 
+/** Finds a filter that seems to be wrong, among several of which others work. */
+export const idleFilter: Rule<ConsumerCase> = {
+  code: 'consumer.idle-filter',
+  isAside: true,
+  // `matchesNothing` reports a consumer of which no filter works.
+  isFor: (context) => context.isMatched !== false || matchesNothing.isFor?.(context) === false,
+  judge(context) {
+    const { idleFilters = [], stream, of } = context;
+    if (idleFilters === null)
+      return notChecked('Whether each of its filters matches a message', 'they were not all looked up');
+    const suspects = idleFilters
+      .map(({ filter, nearest }) => {
+        const isDead = mayMatch({ ...context, config: { filter_subject: filter } }) === false;
+        return { filter, nearest, isDead };
+      })
+      .filter(({ nearest, isDead }) => isDead || nearest.length > 0);
+    if (suspects.length === 0) return null;
+    const sentences = suspects.map(({ filter, nearest, isDead }) => {
+      const near = nearest.length === 0 ? '' : ` The stream has ${nearest.join(', ')}.`;
+      return `No ${isDead ? `new message of ${stream} can match` : `message stored in ${stream} matches`} its filter ${filter}.${near}`;
+    });
+    return {
+      // A correct filter matches nothing too once its messages are acked or gone.
+      severity: of.messages === of.last_seq || suspects.some(({ isDead }) => isDead) ? 'warning' : 'info',
+      cause: sentences.join(' '),
+      since: null,
+      evidence: [{ label: 'filter_subjects', value: filters(context).join(', ') }],
+      effect: 'The consumer gets only what one of its filters matches.',
+      ways: [
+        advice(
+          suspects.some(({ nearest }) => nearest.length > 0)
+            ? 'If that is a slip, read these messages with another consumer. A corrected filter does not go back to earlier ones'
+            : 'Compare the filter with the subjects of the stream',
+        ),
+      ],
+    };
+  },
+};
+
 /**
  * Corrects a typo in `filter` by comparing it with a subject of the stream. The filter `order.new.*` and the subject
  * `orders.>` give `orders.new.*`. Returns `null` if the result would not overlap with the subject, or differs from the
@@ -314,7 +353,9 @@ export const busy: Rule<ConsumerCase> = {
                   ? 'To be faster, let clients ack sooner, or raise max_ack_pending'
                   : isPush(context) && !context.config.deliver_group
                     ? 'To share the work among clients, use a pull consumer or a deliver_group'
-                    : 'To be faster, start more clients',
+                    : context.config.priority_policy === 'pinned_client'
+                      ? 'To be faster, speed up the pinned client'
+                      : 'To be faster, let more clients ask this consumer, if the order does not matter',
               ),
             ],
     };

@@ -3,8 +3,8 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { mayBeAtWork } from '#features/consumer/model/at-work.ts';
 import type { Pull } from '../clients.ts';
-import { action, advice, duration, waiting } from '../format.ts';
-import type { Rule } from '../rule.ts';
+import { action, advice, duration, messages, waiting } from '../format.ts';
+import type { Cause, Rule } from '../rule.ts';
 import {
   isAbandoned,
   isAsked,
@@ -17,7 +17,7 @@ import {
   standsStill,
   type ConsumerCase,
 } from './case.ts';
-import { figures, pullers } from './facts.ts';
+import { blocking, figures, pullers } from './facts.ts';
 
 /** A delivery within this time counts as a sign of a running client, which may pull only occasionally. */
 const RECENT_MS = 60_000;
@@ -44,7 +44,8 @@ export const noPuller: Rule<ConsumerCase> = {
       context.pulls === null
         ? ' Jetlab may not listen for requests, so one that was refused is unknown.'
         : ' Earlier requests that got nothing have left no trace.';
-    return {
+    const mayHaveNothing = context.second.num_ack_pending > 0 && nextOf(context).gets === 'unknown';
+    const finding: Cause = {
       severity: isRecent || mayWork ? 'info' : 'critical',
       cause:
         context.pulls === null
@@ -70,6 +71,15 @@ export const noPuller: Rule<ConsumerCase> = {
             : 'If it runs, compare the stream and the consumer in its code with these',
         ),
       ],
+    };
+    if (!mayHaveNothing) return finding;
+    const lastTry = (context.config.max_deliver ?? -1) > 0 ? ', or have had its last delivery (max_deliver)' : '';
+    return {
+      ...finding,
+      severity: finding.severity === 'info' ? 'info' : 'warning',
+      evidence: [...blocking(context), ...finding.evidence],
+      effect: `That need not be the cause. The consumer counts ${messages(context.second.num_ack_pending)} without an ack. Such a message can be in work, wait for the delay of a nak${lastTry}: then a client that asks does not get it.${unobservedNote}`,
+      ways: [advice('Look whether the client still runs, and whether it has refused a message (nak)')],
     };
   },
 };

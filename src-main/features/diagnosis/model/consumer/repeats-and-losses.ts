@@ -2,7 +2,7 @@ import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import type { Background } from '../background.ts';
+import { rolledUp, type Background } from '../background.ts';
 import { limitsAtWork, skipsSequences, type StreamFlow } from '../balance/stream-balance.ts';
 import {
   describeMovedBack,
@@ -59,6 +59,10 @@ export function severityOfUnread(
   const changes = (background?.changes ?? []).filter(({ at }) => at > (created ?? Infinity));
   if (changes.some((change) => change.kind === 'reset' && (change.consumer ?? consumer) === consumer)) return 'info';
   if (changes.some(({ kind }) => kind === 'removal')) return 'warning';
+  // A consumer that was created long after its stream also counts what earlier rollups have deleted.
+  const isRolledUp = (background?.newest?.rollup?.at ?? 0) > (created ?? Infinity);
+  const isAsOld = (created ?? Infinity) < (flow.created ?? 0) + CREATED_TOGETHER_MS;
+  if (isRolledUp && isAsOld && (retention ?? 'limits') === 'limits') return 'warning';
   const isLimited = limitsAtWork(flow, now).length > 0;
   // Acks remove the messages of such a stream. After a reset that Jetlab did not see, those count as unread.
   if ((retention ?? 'limits') !== 'limits' && !isLimited) return 'info';
@@ -176,6 +180,12 @@ export const skippedStored: Rule<ConsumerCase> = {
   },
 };
 
+/** Finds a rollup that was stored while the consumer existed. */
+export const rolledUpForIt: Rule<ConsumerCase> = {
+  ...rolledUp,
+  isFor: ({ background, created }) => (background?.newest?.rollup?.at ?? 0) > (created ?? 0),
+};
+
 const WHETHER_MISSED = 'Whether messages were gone before it got them';
 
 /** Finds messages that the stream removed before they were delivered. */
@@ -241,7 +251,7 @@ function overtakenByLimit(context: ConsumerCase): Omit<Finding, 'code'> | null {
     severity,
     cause: `${stream} is removing messages that this consumer has not reached.`,
     evidence: [
-      { label: 'Delivered up to', value: `sequence ${second.delivered.stream_seq}` },
+      { label: 'Position', value: `sequence ${second.delivered.stream_seq}` },
       { label: 'Oldest stored', value: `sequence ${oldest}` },
       ...limits.map((value) => ({ label: 'Limit', value })),
     ],

@@ -5,6 +5,7 @@ import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { advice } from '../format.ts';
 import { isAway, quorumOf, reviveAll, SILENT_MS, sinceSilent, states } from '../replicas.ts';
 import type { Rule } from '../rule.ts';
+import { tooLargeToCopy } from '../too-large-to-copy.ts';
 import { isCopyBehind, standsStill, type ConsumerCase } from './case.ts';
 
 /* The rules in this file find problems with the servers of the consumer or of its stream. */
@@ -104,6 +105,11 @@ export const mirrorOrSourceBehind: Rule<ConsumerCase> = {
       since: isSilent && silentMs < Infinity ? now - silentMs : null,
     };
   },
+};
+
+export const copyTooLarge: Rule<ConsumerCase> = {
+  ...tooLargeToCopy,
+  judge: ({ flow, of }) => tooLargeToCopy.judge({ flow, copies: of.copies }),
 };
 
 /** Says that a consumer's counters cannot show messages that its stream has left out when it copied from a source. */

@@ -28,6 +28,10 @@ const TakenStream = z.object({
   lastExpected: z.number().nullable().default(null),
   /** Whether a consumer's filter matches the subject; `null` if that does not matter. */
   isWanted: z.boolean().nullable(),
+  /** The names of the consumers of an interest stream; missing if not looked up. */
+  consumerNames: z.array(z.string()).optional(),
+  /** The subject of a request about the stream that the login may not send. */
+  deniedRequest: z.string().optional(),
   /** The stored message with the same `Nats-Msg-Id`; `null` if none was found among the newest messages. */
   duplicate: z.object({ seq: z.number(), at: z.number() }).nullable(),
   /**

@@ -1,3 +1,4 @@
+import { deniedCheck } from '../denied-request.ts';
 import type { Finding, Verdict } from '../finding.ts';
 import { action, advice, ago, duration } from '../format.ts';
 import { judgeBy, verdictOf, type Rule } from '../rule.ts';
@@ -68,7 +69,11 @@ export function diagnosePublish(context: PublishCase): Verdict {
   return verdictOf({
     ...about,
     findings: [...routed.findings, ...inside.findings, ...(inside.isExplained ? [] : [fine(taken)])],
-    checks: [...routed.checks, ...inside.checks],
+    checks: [
+      ...routed.checks,
+      ...inside.checks,
+      ...deniedCheck('publish.denied-request', 'What the stream has now', stream.deniedRequest),
+    ],
   });
 }
 

@@ -1,7 +1,8 @@
 import { formatBytes } from '#domain/text/bytes.ts';
 import { natsFor } from '#features/codegen/model/nats-command.ts';
+import { originsIn } from '#features/stream/model/copy-facts.ts';
 import type { Remedy } from '../finding.ts';
-import { action, command } from '../format.ts';
+import { action, advice, command } from '../format.ts';
 import { neededBytes } from './capacity-checks.ts';
 import type { Taken, TakenCase } from './case.ts';
 import type { Arrival } from './header-checks.ts';
@@ -43,4 +44,19 @@ export function editStream(
   const reserves = changes.some((change) => change.startsWith('max_bytes='));
   const said = reserves ? `${text}, if the servers can reserve that much` : text;
   return action('stream.edit', { stream: name }, { ...command(said, ...words), nats: natsFor([...words, ...kept]) });
+}
+
+/**
+ * Returns the remedy that raises the limit of a full stream. For a mirror or a stream with sources it proposes no
+ * number, because what waits at the origins can fill any.
+ *
+ * @param change the new limit, such as `max_msgs=200`
+ */
+export function raiseLimit(stream: Pick<Taken, 'config'>, text: string, change: string): Remedy {
+  if (originsIn(stream.config).length === 0) return editStream(stream, text, change);
+  const [limit] = change.split('=');
+  const raise = `Raise ${limit} by more than it has yet to copy`;
+  return limit === 'max_msgs'
+    ? editStream(stream, `${raise}, or remove the limit`, 'max_msgs=-1')
+    : action('stream.edit', { stream: stream.config.name }, advice(raise));
 }

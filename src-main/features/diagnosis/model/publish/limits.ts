@@ -9,7 +9,7 @@ import { labLimit } from '../lab-limit.ts';
 import { compactRemedies, describeMarkers } from '../markers.ts';
 import type { Rule } from '../rule.ts';
 import type { PublishCase, Taken, TakenCase } from './case.ts';
-import { arrivalOf, editStream, neededFor, formatNeeded, NO_SIZE, refusedWith } from './facts.ts';
+import { arrivalOf, editStream, neededFor, formatNeeded, NO_SIZE, raiseLimit, refusedWith } from './facts.ts';
 
 /* The rules in this file find problems with sizes and limits. */
 
@@ -36,6 +36,9 @@ export const overMaxPayload: Rule<PublishCase> = {
   },
 };
 
+/** Room for the headers that clients add by themselves, such as a message id or the expected revision of a key. */
+const HEADER_ROOM_BYTES = 512;
+
 export const tooLarge: Rule<TakenCase> = {
   code: 'publish.too-large',
   judge(takenCase) {
@@ -55,7 +58,7 @@ export const tooLarge: Rule<TakenCase> = {
       evidence: [{ label: 'max_msg_size', value: limit }],
       effect: 'The publish is refused (10054).',
       ways: [
-        editStream(stream, 'Allow larger messages', `max_msg_size=${all}`),
+        editStream(stream, 'Allow larger messages', `max_msg_size=${all + HEADER_ROOM_BYTES}`),
         advice('Put large payloads into an object store'),
       ],
     };
@@ -99,7 +102,7 @@ export const full: Rule<TakenCase> = {
       effect: `${refused} is refused (10077).`,
       ways: [
         ...(isSubject ? [] : compactRemedies(stream.config, keyCounts ?? null)),
-        editStream(stream, 'Raise the limit', limit.option),
+        raiseLimit(stream, 'Raise the limit', limit.option),
         // Do not suggest deleting messages of a bucket: its oldest ones are keys and chunks that are still in use.
         ...(isBucketStream(name) ? [] : isSubject ? subjectRemedies(takenCase, subject) : streamRemedies(stream)),
       ],

@@ -1,8 +1,9 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
+import { addConsumer } from '../add-consumer.ts';
 import type { Remedy } from '../finding.ts';
-import { action, advice, ago, command, duration } from '../format.ts';
+import { action, advice, ago, duration } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import type { Taken, TakenCase } from './case.ts';
 import { editStream, neededFor, formatNeeded } from './facts.ts';
@@ -88,14 +89,10 @@ export const noInterest: Rule<TakenCase> = {
         action(
           'consumer.new',
           { stream: name },
-          command(
+          addConsumer(
+            { config: stream.config, count: consumers, names: stream.consumerNames ?? [] },
             'Create the consumer before you publish',
-            'consumer',
-            'add',
-            name,
-            consumers === 0 ? 'reader' : `reader_${subject.replaceAll(/\W+/g, '_')}`,
-            '--filter-subject',
-            subject,
+            { name: consumers === 0 ? 'reader' : `reader_${subject}`, subject },
           ),
         ),
       ],

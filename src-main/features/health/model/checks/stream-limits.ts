@@ -1,6 +1,6 @@
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { compactRemedies } from '#features/diagnosis/model/markers.ts';
-import { editStream } from '#features/diagnosis/model/publish/facts.ts';
+import { editStream, raiseLimit } from '#features/diagnosis/model/publish/facts.ts';
 import { ofStreams, type Check } from '../check.ts';
 import { nearLimit } from '../share.ts';
 
@@ -32,7 +32,7 @@ export const streamLimits: Check = {
         },
       ],
       (limit, value) => [
-        editStream(
+        (limit === 'max_consumers' ? editStream : raiseLimit)(
           stream,
           isBucketStream(name) ? `Raise ${limit}` : `Raise ${limit}, or use less`,
           `${limit}=${value}`,

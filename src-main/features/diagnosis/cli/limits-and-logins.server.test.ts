@@ -1,0 +1,203 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import {
+  jetstream,
+  jetstreamManager,
+  type ConsumerConfig,
+  type JetStreamClient,
+  type JetStreamManager,
+  type StreamConfig,
+} from '@nats-io/jetstream';
+import { Kvm } from '@nats-io/kv';
+import { headers } from '@nats-io/transport-node';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { ConfiguredServer, until } from '#broker/testing/index.ts';
+import { CliLab } from '#cli/testing/run-cli.ts';
+import type { ShownVerdict } from '../model/for-target.ts';
+
+const ACCOUNTS = `
+accounts {
+  APP {
+    jetstream: { max_consumers: 3 }
+    users: [
+      { user: app, password: app }
+      { user: noinfo, password: noinfo, permissions: { publish: { deny: ["$JS.API.STREAM.INFO.>"] } } }
+      { user: noget, password: noget, permissions: { publish: { deny: ["$JS.API.STREAM.MSG.GET.>"] } } }
+    ]
+  }
+}`;
+
+let server: ConfiguredServer;
+let cli: CliLab;
+let js: JetStreamClient;
+let manager: JetStreamManager;
+const config = mkdtempSync(join(tmpdir(), 'jetlab-contexts-'));
+
+beforeAll(async () => {
+  server = await ConfiguredServer.start(ACCOUNTS);
+  mkdirSync(join(config, 'nats/context'), { recursive: true });
+  for (const user of ['app', 'noinfo', 'noget']) {
+    const context = { url: `nats://127.0.0.1:${server.clientPort}`, user, password: user };
+    writeFileSync(join(config, `nats/context/${user}.json`), JSON.stringify(context));
+  }
+  vi.stubEnv('XDG_CONFIG_HOME', config);
+  cli = await CliLab.make();
+  vi.unstubAllEnvs();
+  const connection = await server.connect({ user: 'app', pass: 'app' });
+  js = jetstream(connection, { timeout: 20_000 });
+  manager = await jetstreamManager(connection, { timeout: 20_000 });
+});
+
+afterAll(async () => {
+  await cli[Symbol.asyncDispose]();
+  await server[Symbol.asyncDispose]();
+  rmSync(config, { recursive: true });
+});
+
+const whyAs = (user: string, ...args: string[]) => cli.run('why', ...args, '--for', '300ms', '--context', user);
+const why = async (...args: string[]) => JSON.parse((await whyAs('app', ...args, '--json')).out) as ShownVerdict;
+const commandsOf = ({ findings }: ShownVerdict) =>
+  findings.flatMap(({ ways }) => ways.flatMap(({ command }) => command ?? []));
+const commandWith = (verdict: ShownVerdict, part: string) => commandsOf(verdict).find((text) => text.includes(part));
+const addConsumer = (stream: string, name: string, more: Partial<ConsumerConfig> = {}) =>
+  manager.consumers.add(stream, { durable_name: name, ack_policy: 'explicit', ...more });
+const hasStored = (stream: string, count: number) =>
+  until(`${stream} has ${count}`, async () => (await manager.streams.info(stream)).state.messages === count, {
+    withinMs: 50_000,
+  });
+
+async function fill(name: string, more: Partial<StreamConfig>, ...tokens: string[]): Promise<void> {
+  await manager.streams.add({ name, subjects: [`${name}.>`], ...more });
+  for (const token of tokens) await js.publish(`${name}.${token}`, 'x');
+}
+
+test.for([
+  { stream: 'JOBS', retention: 'workqueue', taken: 'JOBS_a', question: ['JOBS'] },
+  { stream: 'NEWS', retention: 'interest', taken: 'reader_NEWS_a', question: ['publish', 'NEWS.a'] },
+] as const)(
+  'the consumer that is proposed for $stream has a free name',
+  async ({ stream, retention, taken, question }) => {
+    await fill(stream, { retention }, 'a');
+    await addConsumer(stream, taken, { filter_subject: `${stream}.b` });
+
+    const command = commandWith(await why(...question), 'consumer add') ?? '';
+
+    expect(await cli.shell(command)).toMatchObject({ code: 0 });
+    expect((await manager.streams.info(stream)).state.consumer_count).toBe(2);
+  },
+);
+
+test.for([
+  { stream: 'ONE', limit: 1, consumers: ['b'] },
+  { stream: 'THREE', limit: -1, consumers: ['b', 'c', 'd'] },
+])('no consumer is proposed at the max_consumers of $stream or its account', async ({ stream, limit, consumers }) => {
+  await fill(stream, { retention: 'workqueue', max_consumers: limit }, 'a');
+  for (const name of consumers) await addConsumer(stream, name, { filter_subject: `${stream}.${name}` });
+
+  const { findings } = await why(stream);
+
+  expect(findings.find(({ code }) => code === 'stream.orphaned')?.ways[0]).toMatchObject({
+    command: null,
+    text: expect.stringContaining('max_consumers'),
+  });
+});
+
+test('the way out of a full copy lets it catch up', { timeout: 90_000 }, async () => {
+  await fill('MANY', {}, ...'aaaaaaaaaa');
+  await manager.streams.add({ name: 'FEW', sources: [{ name: 'MANY' }], max_msgs: 2, discard: 'new' });
+  await hasStored('FEW', 2);
+
+  expect(await cli.shell(commandWith(await why('FEW'), 'max_msgs=') ?? '')).toMatchObject({ code: 0 });
+
+  await hasStored('FEW', 10);
+});
+
+test('the way out of a mirror that is stuck at a large message lets it catch up', { timeout: 90_000 }, async () => {
+  await fill('BIG', {}, 'a');
+  for (const size of [500, 5_000, 1]) await js.publish('BIG.a', 'x'.repeat(size));
+  await manager.streams.add({ name: 'NARROW', mirror: { name: 'BIG' }, max_msg_size: 100 });
+  await hasStored('NARROW', 1);
+
+  expect(await cli.shell(commandWith(await why('NARROW'), 'max_msg_size=') ?? '')).toMatchObject({ code: 0 });
+
+  await hasStored('NARROW', 4);
+});
+
+test('the proposed max_msg_size has room for the headers of a put', async () => {
+  await new Kvm(js).create('small', { maxValueSize: 100 });
+
+  await cli.shell(commandWith(await why('publish', '$KV.small.key', '--size', '200'), 'max_msg_size=') ?? '');
+
+  expect(await cli.run('kv', 'put', 'small', 'key', 'x'.repeat(200), '--context', 'app')).toMatchObject({ code: 0 });
+});
+
+test('nobody is told to start a client for a message that may wait for the delay of a nak', async () => {
+  await fill('LATER', {}, 'a');
+  await addConsumer('LATER', 'w', { ack_wait: 2e8, max_deliver: 5 });
+  (await (await js.consumers.get('LATER', 'w')).next())?.nak(3_600_000);
+
+  const { out } = await whyAs('app', 'LATER/w');
+
+  expect(out).toMatch(/delay of a nak.*max_deliver/);
+  expect(out).not.toMatch(/start (the client|it)/i);
+});
+
+test('purged messages are not called delivered', async () => {
+  await fill('PURGED', {}, 'a', 'a', 'a');
+  await addConsumer('PURGED', 'w');
+  await (await (await js.consumers.get('PURGED', 'w')).next())?.ackAck();
+  await manager.streams.purge('PURGED');
+
+  expect((await whyAs('app', 'PURGED/w')).out).toMatch(/Delivered +1 time, position at sequence 3/);
+});
+
+test('a typo in one of several filters is named, and an unused filter is not', async () => {
+  await fill('SHOP', {}, 'orders', 'returns');
+  await addConsumer('SHOP', 'typo', { filter_subjects: ['SHOP.orders', 'SHOP.retruns'] });
+  await addConsumer('SHOP', 'fine', { filter_subjects: ['SHOP.orders', 'SHOP.order', 'SHOP.refunds'] });
+
+  expect((await whyAs('app', 'SHOP/typo')).out).toContain('its filter SHOP.retruns. The stream has SHOP.returns.');
+  expect((await whyAs('app', 'SHOP/fine')).out).not.toContain('its filter');
+});
+
+test('messages that a rollup took from a consumer are a warning', async () => {
+  await fill('ROLLED', { allow_rollup_hdrs: true });
+  await addConsumer('ROLLED', 'w');
+  for (const token of 'baaa') await js.publish(`ROLLED.${token}`);
+  const rollup = headers();
+  rollup.set('Nats-Rollup', 'sub');
+  await js.publish('ROLLED.a', '', { headers: rollup });
+  await hasStored('ROLLED', 2);
+  await addConsumer('ROLLED', 'later');
+  for (const name of ['w', 'later'])
+    for await (const message of await (await js.consumers.get('ROLLED', name)).fetch({ max_messages: 2 }))
+      await message.ackAck();
+
+  for (const about of ['ROLLED', 'ROLLED/w'])
+    expect(await whyAs('app', about)).toMatchObject({
+      code: 10,
+      out: expect.stringMatching(/At least 3 messages[^]*Message 5 of ROLLED is a rollup/),
+    });
+  expect(await whyAs('app', 'ROLLED/later')).toMatchObject({ code: 0 });
+});
+
+test('a login gets what it can see, and the request that it may not send', async () => {
+  await fill('SEEN', {}, 'a', 'a');
+  await addConsumer('SEEN', 'w');
+
+  for (const about of ['SEEN', 'SEEN/w']) {
+    expect((await whyAs('noinfo', about)).out).toMatch(/2 waiting[^]*Not checked:[^]*STREAM\.INFO\.SEEN/);
+    expect((await whyAs('noget', about)).out).toMatch(/Not checked:[^]*STREAM\.MSG\.GET\.SEEN/);
+  }
+  expect((await whyAs('noget', 'publish', 'SEEN.a', '--message-id', '1')).out).toMatch(/Not checked:[^]*MSG\.GET/);
+});
+
+test('a sealed stream is not said to delete or store messages', async () => {
+  await fill('CLOSED', { max_msgs_per_subject: 1 }, 'a', 'a');
+  await manager.streams.update('CLOSED', { no_ack: true, sealed: true });
+
+  const { findings } = await why('CLOSED');
+
+  expect(findings.map(({ code }) => code)).toEqual(['stream.sealed']);
+});

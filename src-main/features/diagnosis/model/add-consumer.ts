@@ -1,0 +1,31 @@
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { Remedy } from './finding.ts';
+import { advice, command } from './format.ts';
+
+/** Leaves room for a number within the server's limit of 255 characters. */
+const MAX_NAME_LENGTH = 200;
+
+interface ConsumersOfStream {
+  config: StreamConfig;
+  /** The number of consumers that the server reports. */
+  count: number;
+  names: readonly string[];
+}
+
+/**
+ * Returns the remedy that creates a consumer for a subject, under a name that is free. It is only advice if the stream
+ * allows no more consumers.
+ */
+export function addConsumer(
+  { config, count, names }: ConsumersOfStream,
+  text: string,
+  { name, subject }: { name: string; subject: string },
+): Remedy {
+  const { max_consumers: most = -1 } = config;
+  if (most > 0 && count >= most)
+    return advice(`${text}. That needs a higher max_consumers: ${config.name} has reached its limit of ${most}`);
+  const stem = name.replaceAll(/\W+/g, '_').slice(0, MAX_NAME_LENGTH);
+  let free = stem;
+  for (let number = 2; names.includes(free); number += 1) free = `${stem}_${number}`;
+  return command(text, 'consumer', 'add', config.name, free, '--filter-subject', subject);
+}
