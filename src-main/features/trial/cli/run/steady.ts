@@ -19,12 +19,12 @@ export function whyNoWork(verdict: ProgramVerdict, context: TrialContext): strin
     return `${what} ${feed ? GIVE_PAYLOAD : 'Its work has not run. --show-output shows what it prints.'}`;
   }
   const { ended } = underTest;
-  if (feed && ended && ended.exitCode !== 0 && underTest.sum('acked') + underTest.sum('replied') === 0)
-    return `It finished none of Jetlab's messages. ${ended.endWords} ${GIVE_PAYLOAD}`;
   const fed = feed ? [...feed.subjects, ...feed.laterStages] : [];
   const hasFailed = Boolean(ended?.exitCode) || verdict.work.some(({ rejected }) => rejected > 0);
   if (fed.length > 1 && hasFailed)
-    return `It failed or rejected a message after Jetlab had sent its own on ${fed.join(' and ')}. If it is a pipeline, give --feed the subject of its first stage. ${GIVE_PAYLOAD}`;
+    return `It failed or rejected a message after Jetlab had sent its own on ${fed.join(' and ')}.${ended?.exitCode ? ` ${ended.endWords}` : ''} If it is a pipeline, give --feed the subject of its first stage. ${GIVE_PAYLOAD}`;
+  if (feed && ended && ended.exitCode !== 0 && underTest.sum('acked') + underTest.sum('replied') === 0)
+    return `It finished none of Jetlab's messages. ${ended.endWords} ${GIVE_PAYLOAD}`;
   if (feed?.refusal && underTest.sum('received') > 0) return `${feed.refusal} ${GIVE_PAYLOAD}`;
   if (drive?.successes === 0 && drive.failure !== null && verdict.stored + verdict.taken === 0)
     return `The command of --drive fails. ${drive.failure}`;

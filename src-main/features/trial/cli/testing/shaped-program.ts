@@ -298,12 +298,16 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
   },
   /** A pipeline of two stages. The second stage crashes on any message that does not come from the first. */
   async 'strict-pipeline'() {
+    // The first stage waits for the second. Otherwise Jetlab may see it publish, and never feed the second stage.
+    const isSecondFed = Promise.withResolvers<void>();
     await Promise.all([
       work(async (message) => {
+        await isSecondFed.promise;
         await store(JSON.stringify({ order: message.json() }), `order-${message.seq}`, 'strict-second.new');
         message.ack();
       }, 'strict-first'),
       work(async (message) => {
+        isSecondFed.resolve();
         const { id } = message.json<{ order: { id: string } }>().order;
         await store(id, id);
         message.ack();
