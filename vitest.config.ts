@@ -48,7 +48,7 @@ function onServers(name: string, include: string[], exclude: string[]) {
 }
 
 /** Defines a Vitest project for tests that take minutes each. */
-function long(name: string, include: string[], exclude: string[], { fileParallelism = false } = {}) {
+function long(name: string, include: string[], exclude: string[], maxWorkers: number) {
   return {
     test: {
       name,
@@ -57,7 +57,7 @@ function long(name: string, include: string[], exclude: string[], { fileParallel
       exclude: ['**/node_modules/**', ...exclude],
       testTimeout: 300_000,
       hookTimeout: 240_000,
-      fileParallelism,
+      maxWorkers,
     },
   };
 }
@@ -115,9 +115,9 @@ export default defineConfig({
       // work of all server tests.
       onServers('cli', CLI, []),
       onServers('predictions', PREDICTIONS, []),
-      long('package', PACKAGE, [], { fileParallelism: true }),
-      long('installers', INSTALLERS, []),
-      long('long', ['{broker,src-main,scripts}/**/*.long.test.ts'], [...PACKAGE, ...INSTALLERS]),
+      long('package', PACKAGE, [], Math.max(1, availableParallelism() - 1)),
+      long('installers', INSTALLERS, [], 1),
+      long('long', ['{broker,src-main,scripts}/**/*.long.test.ts'], [...PACKAGE, ...INSTALLERS], 3),
     ],
   },
 });
