@@ -195,7 +195,7 @@ test('a login gets what it can see, and the request that it may not send', async
 
 test('a sealed stream is not said to delete or store messages', async () => {
   await fill('CLOSED', { max_msgs_per_subject: 1 }, 'a', 'a');
-  await manager.streams.update('CLOSED', { no_ack: true, sealed: true });
+  await manager.streams.update('CLOSED', { no_ack: true, sealed: true } as StreamConfig);
 
   const { findings } = await why('CLOSED');
 
