@@ -128,7 +128,12 @@ export const importCommands: ImportFormat = (source) => {
   if (found.lines.length === 0) return null;
   const names = [...streams.map(({ name }) => name), ...consumers.map(consumerName)];
   found.remarks.push(...substitutedCommands(source), ...unusedConfigs(source, commands, names));
-  found.remarks.push(...usedDefaults(source), ...otherServers(source), ...ofTool.remarks());
+  found.remarks.push(
+    ...usedDefaults(source),
+    ...otherServers(source),
+    ...blanksAfterBackslash(source),
+    ...ofTool.remarks(),
+  );
   for (const { name, body } of uncalledFunctions(scriptLines(source.text))) {
     found.remarks.push(leftOut(`The script never calls ${name}. The design lacks what it adds.`, body[0]?.line));
     followed.push(...body.map(({ line }) => line));
@@ -170,6 +175,12 @@ function substitutedCommands(source: ImportSource): Remark[] {
   return [...source.text.matchAll(SUBSTITUTED)]
     .filter(([match]) => !match.startsWith('#'))
     .map(({ index }) => leftOut(text, source.lineAt(index)));
+}
+
+/** Reports the options that follow a backslash with blanks after it. A shell ends the command at that line. */
+function blanksAfterBackslash(source: ImportSource): Remark[] {
+  const text = 'Jetlab takes the line as continued. A shell does not, because there is a blank after the backslash.';
+  return Array.from(source.text.matchAll(/\\[ \t]+\n[ \t]*-/g), ({ index }) => assumed(text, source.lineAt(index)));
 }
 
 /** Reports the lines at which a script points the `nats` command to other servers than before. */
@@ -230,7 +241,7 @@ function nameOf(words: readonly string[]): string {
   const [first = '', ...rest] = words;
   if (
     !/^[\w./][\w./-]*$/.test(first) ||
-    /^(?:fi|done|case|esac|return|exit|set|shift|true|:|EOF|then|else|echo|printf|sleep|wait|cd|mkdir|grep|test|date|which|false)$/.test(
+    /^(?:fi|done|case|esac|return|exit|set|shift|true|:|EOF|then|else|echo|printf|sleep|wait|cd|mkdir|grep|test|date|which|false|head|tail)$/.test(
       first,
     )
   )

@@ -35,10 +35,12 @@ const IN_COMMENT = /^\s*(?:#|\/\/|\*\s|::|rem\s)|^[^"']*\s(?:#|\/\/)\s/i;
 /** Matches the text before a place that is in the title of a step or a task. */
 const IN_TITLE = /^[\s-]*(?:name|desc|description|summary|title|displayName):/;
 /** Matches the text before a place that is only printed, unless a pipe or a file takes it. */
-const IN_PRINT = /\b(?:echo|printf|Write-Host|Write-Output)\s(?:[^;&|"']|"[^"]*"|'[^']*')*(?:"[^"]*|'[^']*)?$/i;
+const IN_PRINT =
+  /\b(?:echo|printf|Write-Host|Write-Output)\s(?:[^;&|"'`(]|"[^"]*"|'[^']*')*(?:"(?:[^"$]|\$(?!\())*|'[^']*)?$/i;
 const PASSED_ON = /(?<!\|)\|(?!\|)|["']\s+>>?\s*[\w./$]/;
 /** How much of a line is looked at around a place. A line of JSON can have megabytes. */
 const AROUND = 400;
+const MAX_CONTINUED = 60;
 
 /**
  * Finds everything that looks like the definition or the change of a stream, a consumer or a bucket. It knows no
@@ -47,7 +49,7 @@ const AROUND = 400;
  * @param isScript whether the text is known to have commands. Then the word `nats` can be missing, as after an alias
  */
 export function definitionsIn(whole: string, isScript: boolean): Definition[] {
-  const text = withoutPrinted(whole).replaceAll(/^[ \t]*\/\*[^]{0,20000}?\*\//gm, (all) =>
+  const text = withoutPrinted(whole).replaceAll(/^[ \t]*\/\*(?:(?!\/\*)[^]){0,20000}?\*\//gm, (all) =>
     all.replaceAll(/[^\n]/g, ''),
   );
   const lines = text.split('\n');
@@ -62,7 +64,7 @@ export function definitionsIn(whole: string, isScript: boolean): Definition[] {
       if (IN_COMMENT.test(before) || IN_TITLE.test(before) || (IN_PRINT.test(before) && !PASSED_ON.test(after)))
         continue;
       let first = at;
-      while (at - first < AROUND && /[\\`^]$/.test((lines[first - 1] ?? '').trimEnd())) first -= 1;
+      while (at - first < MAX_CONTINUED && /[\\`^]$/.test((lines[first - 1] ?? '').trimEnd())) first -= 1;
       const own = read(match, before + after);
       if (own !== null)
         found.push({ words: match[0], line: at + 1, firstLine: first + 1, name: '', isReadable: true, ...own });

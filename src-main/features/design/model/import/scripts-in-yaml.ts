@@ -39,11 +39,15 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
     const isConditional = isUnderCondition || Object.keys(value).some((key) => CONDITIONS.test(key));
     const words = Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : [];
     const isCommand = natsCommandIn(words) !== null;
+    const split = splitCommandIn(value);
+    if (split !== null)
+      commands.push({ words: split.words, line: source.lineOf(split.holder, split.key) ?? 1, isConditional });
     if (isCommand) commands.push({ words, line: source.lineOf(value, 0) ?? 1, isConditional });
     else
       for (const [key, inner, holder] of mergedEntries(value)) {
         // Compose runs an extension such as `x-init` only where a service refers to it.
         if (isCompose && key.startsWith('x-')) continue;
+        if (split !== null && RUNS.test(key)) continue;
         if (RUNS.test(key)) {
           const line = source.lineOf(holder, key) ?? 1;
           const [own = []] = typeof inner === 'string' ? commandsOf(inner) : [[inner].flat().map(String)];
@@ -76,6 +80,19 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
   };
   for (const document of source.documents) walk(document, false);
   return commands;
+}
+
+/** The `nats` command of a container whose `entrypoint`, `command` and `args` each have only a part of it. */
+function splitCommandIn(container: object): { words: string[]; key: string; holder: object } | null {
+  const entries = mergedEntries(container);
+  const parts = ['entrypoint', 'command', 'args'].flatMap((name) => entries.filter(([key]) => key === name));
+  const [first = [], ...later] = parts.map(([, value]) =>
+    typeof value === 'string' ? (commandsOf(value)[0] ?? []) : items(value).map(String),
+  );
+  const [key = '', , holder = container] = parts[0] ?? [];
+  const words = [...first, ...later.flat()];
+  const isWholeLater = later.some((part) => natsCommandIn(['nats', ...part]) !== null);
+  return words.length > first.length && !isWholeLater && natsCommandIn(words) !== null ? { words, key, holder } : null;
 }
 
 /** The entries of a map with those that `<<` merges into it, each with the map that has it. Its own entries win. */

@@ -31,7 +31,7 @@ export function splitAfterArray(whole: ScriptLine): ScriptLine[] {
 /** Empties the lines of the here-documents that a script only prints, and of the block comments of PowerShell. */
 export function withoutPrinted(text: string): string {
   const emptied = (lines: string): string => lines.replaceAll(/[^\n]/g, '');
-  return text.replaceAll(PRINTED, emptied).replaceAll(/^[ \t]*<#[^]{0,10000}?#>/gm, emptied);
+  return text.replaceAll(PRINTED, emptied).replaceAll(/^[ \t]*<#(?:(?!<#)[^]){0,10000}?#>/gm, emptied);
 }
 
 /** The lines of a script without comments and printed here-documents. */

@@ -14,6 +14,7 @@ const TERRAFORM = 'resource "jetstream_stream" "a" {\n  name = "A"\n  subjects =
 test.each([
   [2, 'stream add B', `${A}n stream add B --subjects b.x`],
   [2, 'stream add B', `${A}echo "${B}" | sh`],
+  [2, 'stream add B', `${A}echo \`n stream add B -f\``],
   [2, 'stream add B', `${A}LATER="${B}"`],
   [2, 'stream add B', `${A}CMD ["nats", "stream", "add", "B"]`],
   [1, 'stream add B', `for s in A C; do nats stream add $s --subjects $s.x; done; n stream add B`],
@@ -44,6 +45,7 @@ test.each([
 test.each([
   [2, 'whether and when trap', `${A}trap '${B}' ERR`],
   [2, 'whether and when logger', `${A}logger ${B}`],
+  [1, 'blank after the backslash', `${B} \\ \n  --replicas 3`],
   [1, 'redirection', 'nats stream add A --subjects a.> --defaults'],
   [5, 'redirection', compose('command: stream add B --subjects=b.>')],
   [1, 'may not run', `${A.trim()} || ${B}`],
@@ -83,6 +85,14 @@ test.each([
   expect(namesOf(text)).toEqual(['A']);
   expect(JSON.stringify(read(text).design)).not.toMatch(/10Gi|three|"stream":/);
   expect(gapsOf(text)).toContain(words);
+});
+
+test.each([
+  'entrypoint: [nats, stream, add, B]\n    command: [--subjects, b.x, --replicas, 3]',
+  'command: [nats, stream]\n    args: [add, B, --subjects, b.x, --replicas, "3"]',
+])('the parts of the command of a container are joined: %j', (service) => {
+  expect(read(compose(service)).design.streams[1]).toMatchObject({ name: 'B', subjects: ['b.x'], num_replicas: 3 });
+  expect(gapsOf(compose(service))).toBe('');
 });
 
 test('Terraform numbers its copies with format', () => {
