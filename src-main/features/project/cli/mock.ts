@@ -1,12 +1,14 @@
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { withOwnedWork, type Lab } from '#cli/lab.ts';
+import { isJetlabError } from '#domain/errors.ts';
 import { formatClock } from '#domain/text/elapsed.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { projectError } from '../model/errors.ts';
 import type { RunningMock } from '../model/mock/mock.ts';
 import { filesOfKind } from '../service/files-of-kind.ts';
@@ -40,13 +42,28 @@ export function mockCommand(mock: Command, cli: () => Cli): void {
         const folders = () => [...mocks.values()].map(({ path }) => dirname(resolve(path)));
         const stopWatching = watchFolders(folders, () => void reload(lab, mocks, cli()));
         out.remark('Press Ctrl C to stop.');
-        await Promise.race([interrupted, lab.lost]).finally(stopPrinting).finally(stopWatching);
-        process.exitCode = EXIT.interrupted;
+        const end = await Promise.race([interrupted, untilDown(lab, cli())])
+          .finally(stopPrinting)
+          .finally(stopWatching);
+        if (end === 'down') out.remark('The lab is stopping, so the mocks have ended.');
+        else process.exitCode = EXIT.interrupted;
       } finally {
         for (const id of mocks.keys()) await lab.host.call('mock.stop', { id }).catch(() => undefined);
       }
     }),
   );
+}
+
+/**
+ * Resolves when the host ends in order, as at `jetlab down`. It then removes its run file before it closes connections.
+ *
+ * @throws JetlabError `host-disconnected` if the host is lost in another way
+ */
+function untilDown({ lost }: Lab, { workspaceDir }: Cli): Promise<'down'> {
+  return lost.catch((error: unknown) => {
+    if (isJetlabError(error, 'host-disconnected') && !existsSync(workspaceFiles(workspaceDir).runFile)) return 'down';
+    throw error;
+  });
 }
 
 /** For each mock whose file has changed, sends the file's new text to the host. */
