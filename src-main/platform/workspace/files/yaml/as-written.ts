@@ -58,6 +58,7 @@ function withReadings(document: Document): Document {
   visit(copy, {
     Scalar(role, node) {
       const { value, source = String(value) } = node;
+      if (role === 'key' && value === null) node.value = source;
       if (typeof value !== 'number' && typeof value !== 'boolean') return;
       node.value = role === 'key' ? source : new Readings(freeValueOf(value, source), source, value);
     },

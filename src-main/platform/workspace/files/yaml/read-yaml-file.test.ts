@@ -76,3 +76,7 @@ test.each(['text: "!important note"', 'text: !!str 12', 'any: { price: "12,50", 
     expect(read(text)).toEqual({ file: expect.anything(), problems: [] });
   },
 );
+
+test('a key that YAML reads as null keeps its characters', () => {
+  expect(read('any: [{ null: 1 }, { ~: null }]').file?.any).toEqual([{ null: 1 }, { '~': null }]);
+});
