@@ -39,3 +39,18 @@ test('a field error in an answer that nothing compares counts as not checked', (
   expect(results('{"error":"no stock"}')).toEqual(['ruled-out', 'not-checked']);
   expect(results('{"error":null}')).toEqual(['ruled-out']);
 });
+
+test('an expectation sees every value of a repeated header', () => {
+  const headers: [string, string][] = [
+    ['Tag', 'a'],
+    ['Tag', 'b'],
+  ];
+  const holds = (expected: string | string[]) =>
+    checksOf(
+      { how: 'request', expect: { headers: { Tag: expected } } },
+      { at: 'replied', tookMs: 1, subject: 'a', headers, payload: '', error: null },
+      '',
+    ).every(({ isMet }) => isMet);
+
+  expect([holds('a'), holds(['a', 'b']), holds('{{any}}')]).toEqual([false, true, true]);
+});

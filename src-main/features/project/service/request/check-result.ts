@@ -131,7 +131,8 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
   if (result.others) checks.push(...laterAnswerChecks({ answer, answers, error, headers }, result));
   for (const [name, expected] of Object.entries(headers ?? {})) {
     const values = valuesOf(name);
-    const wrong = differences(expected, Array.isArray(expected) ? values : values[0]);
+    const isList = Array.isArray(expected) || values.length > 1;
+    const wrong = differences(expected, isList ? values : values[0]);
     // The clients of NATS tell header names apart by their letter case.
     const [similar] = result.headers.find(([other]) => other.toLowerCase() === name.toLowerCase()) ?? [];
     if (values.length === 0 && similar !== undefined) wrong.push(`the answer has ${similar}`);
