@@ -38,7 +38,7 @@ export const importCommands: ImportFormat = (source) => {
   const followed: number[] = [];
   let firstServers: string | undefined;
   for (const { words, line, outerLine = line, ownLine, isConditional, isUnfollowed, ...more } of commands) {
-    const { unprotected, literals = [], doubts = [] } = more;
+    const { unprotected, literals = [], doubts = [], isUnreached } = more;
     if (isUnfollowed) {
       found.remarks.push(
         leftOut(`Jetlab does not follow ${words[0]} in a subshell. The design lacks what it adds.`, line),
@@ -48,6 +48,11 @@ export const importCommands: ImportFormat = (source) => {
     const command = natsCommandIn(words);
     const change = command === null ? natsChangeIn(words) : null;
     if (ownLine !== undefined && (command ?? change) !== null) followed.push(ownLine);
+    if (isUnreached) {
+      const shown = command === null ? (change ?? topicsIn(words).join(', ')) : `nats ${command.is} add`;
+      if (shown !== '') found.leftOut(shown, line, 'It never runs, because of an exit or a return before it.');
+      continue;
+    }
     // `xargs` takes the arguments of its command from its input.
     if (command !== null && words.includes('xargs')) {
       found.leftOut(`nats ${command.is} add`, line, 'Jetlab cannot work out the arguments that xargs gives it.');

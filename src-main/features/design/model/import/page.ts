@@ -68,7 +68,11 @@ export const importPage: ImportFormat = (source) => {
     }
   }
   // Read the blocks as one script, so that a variable of one block is known in the next.
-  const script = lines.map((line, at) => (isInside.has(at) && !FENCE.test(line) ? line : '')).join('\n');
+  // An `exit` at the end of a block does not keep the reader from running the next one.
+  const isLastExit = (at: number): boolean => /^\W*exit\b/.test(lines[at] ?? '') && FENCE.test(lines[at + 1] ?? '');
+  const script = lines
+    .map((line, at) => (isInside.has(at) && !FENCE.test(line) && !isLastExit(at) ? line : ''))
+    .join('\n');
   const commands = importCommands(new ImportSource(script, source.name));
   if (commands !== null && 'design' in commands && hasItems(commands.design)) {
     parts.push(commands);

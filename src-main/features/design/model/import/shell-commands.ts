@@ -1,12 +1,15 @@
 import { doubtOfRedirection, doubtOfRunner } from './shell-doubts.ts';
 import {
+  declaredBy,
   endOfUncertainBlock,
-  endsEarly,
+  endingOf,
   forgetChanged,
   forgetOtherCases,
+  forgetUsersOf,
   mayBeCondition,
   templateBlocksIn,
   withoutAssignments,
+  type Ending,
 } from './shell-effects.ts';
 import {
   CALLERS_DOLLAR,
@@ -50,6 +53,8 @@ export interface Command {
   literals?: string[];
   /** Whether the command might not run, for example in a branch of an `if` or after an `exit`. */
   isConditional?: boolean;
+  /** Whether the command comes after an `exit` or a `return` that always runs. */
+  isUnreached?: boolean;
   /**
    * Set for a call of a shell function that adds a stream or topic, if the import cannot follow that call, as inside
    * `$(…)`.
@@ -105,6 +110,10 @@ interface Scope {
   given: string[] | null;
   called: { lines: number };
   splitting: Splitting;
+  /** Whether the shell has exited. A function passes that on to its caller. */
+  exited: Ending;
+  /** The variables that a function is certain to declare as its own, each with its value until then. */
+  locals: Map<string, string[] | undefined>;
 }
 
 /**
@@ -119,6 +128,8 @@ export function commandsIn(text: string): Command[] {
     given: null,
     called: { lines: 0 },
     splitting: splittingOf(text),
+    exited: 'no',
+    locals: new Map(),
   };
   return expandedCommands(scriptLines(text), scope)
     .map((command) => ({
@@ -142,8 +153,28 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
   const blockEnds: string[] = [];
   /** For each open subshell, the variables before it. Its assignments end with it. */
   const outerVariables: Scope['variables'][] = [];
+  /** For each open `{ … }` group and subshell, whether it follows `&&` or `||`. */
+  const groups: boolean[] = [];
   let mayHaveEnded = false;
-  const isUncertain = () => conditions > 0 || blockEnds.length > 0 || loops.some((loop) => loop.isUncertain);
+  /** The index of the first command that is never reached. */
+  let unreachedFrom = Infinity;
+  /** Whether a here-document has gone to another shell. An `exit` may then end only that one. */
+  let hasOtherShell = false;
+  /** Whether the command follows `&&` or `||`, which can be at the end of the line before. */
+  let isChained = false;
+  /** Whether a command before it in its chain is a condition. */
+  let isAfterTest = false;
+  const isUncertain = () =>
+    conditions > 0 || blockEnds.length > 0 || groups.includes(true) || loops.some((loop) => loop.isUncertain);
+  const end = (ending: Ending, isExit: boolean): void => {
+    if (ending === 'no') return;
+    const isInSubshell = outerVariables.length > 0;
+    mayHaveEnded = true;
+    if (ending === 'yes' && !isInSubshell && loops.length === 0)
+      unreachedFrom = Math.min(unreachedFrom, commands.length);
+    else for (const command of commands.slice(loops[0]?.from ?? commands.length)) command.isConditional = true;
+    if (isExit && !isInSubshell && scope.exited !== 'yes') scope.exited = ending;
+  };
   const endLoop = ({ name, values, from }: Loop): void => {
     const body = commands.splice(from);
     for (const value of values)
@@ -162,19 +193,26 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
     const [name = '', ...given] = words;
     const called = functions.get(name);
     if (called !== undefined && scope.called.lines < MAX_CALLED_LINES) {
-      for (const command of commandsOfCall(called, given, scope, runsOnce))
+      const call = commandsOfCall(called, given, scope, runsOnce);
+      for (const command of call.commands)
         commands.push({
           ...command,
           ...(isFromCall(command, given) && { line, ownLine: command.ownLine ?? command.line }),
           outerLine: line,
           isConditional: isConditional || command.isConditional === true,
         });
+      end(call.exited === 'yes' && (isConditional || !runsOnce) ? 'maybe' : call.exited, true);
       return;
     }
     const inner = PRINTS.test(name) ? undefined : words.find((word, at) => at > 0 && INNER.test(word));
     if (inner === undefined) commands.push({ line, words: [...words], isConditional });
     else
-      for (const command of expandedCommands(scriptLines(withDollars(inner)), { ...scope, given: null }))
+      for (const command of expandedCommands(scriptLines(withDollars(inner)), {
+        ...scope,
+        variables: new Map(variables),
+        locals: new Map(),
+        given: null,
+      }))
         commands.push({
           ...command,
           line: line + (command.outerLine ?? command.line) - 1,
@@ -197,11 +235,12 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
     const [, variable = '', value] = ASSIGNED.exec(whole) ?? [];
     const list = /^\(([^]*)\)\s*$/.exec(value ?? '')?.[1];
     if (list !== undefined) {
-      if (isUncertain() || COMPUTED.test(list)) variables.delete(variable);
+      if (isUncertain() || isChained || COMPUTED.test(list)) variables.delete(variable);
       else variables.set(variable, filledIn(commandsOf(list).flat()));
+      [isChained, isAfterTest] = [false, false];
       continue;
     }
-    let isAfterTest = false;
+    hasOtherShell ||= /sh\b.*<</.test(whole);
     const operators = operatorsIn(whole);
     const hasUnreadFunction = UNREAD_FUNCTION.test(whole);
     let hasLeftSubshell = false;
@@ -209,46 +248,55 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       const outer = hasLeftSubshell ? outerVariables.pop() : undefined;
       hasLeftSubshell = false;
       if (outer === undefined) return;
+      groups.pop();
       variables.clear();
       for (const [name, values] of outer) variables.set(name, values);
     };
     for (const [at, quoted] of quotedCommandsOf(whole).entries()) {
       leaveSubshell();
+      if (quoted.length === 0) continue;
+      const before = loops.length > 0 ? new Map(variables) : [];
       const { words: written, begins, ends } = withoutSubshells(quoted, outerVariables.length);
-      if (begins > 0) outerVariables.push(new Map(variables));
+      if (begins > 0) {
+        outerVariables.push(new Map(variables));
+        groups.push(isAfterTest);
+      }
       hasLeftSubshell = ends > 0;
       const words = written.flatMap(wordsOf);
       // Compute this before `if` is counted below, because the condition of an `if` always runs.
       let isConditional = isUncertain() || isAfterTest || mayHaveEnded || hasUnreadFunction;
-      isAfterTest ||= /^(?:\[\[?|test)$/.test(words[0] ?? '');
-      for (; KEYWORD.test(words[0] ?? ''); words.shift()) {
+      for (; ; words.shift()) {
+        if (words[0] === 'case') {
+          conditions += 1;
+          isConditional = true;
+          // The first branch can begin on the same line, after `case WORD in`.
+          words.splice(0, words.indexOf('in', 2));
+          continue;
+        }
+        // Drop the pattern of a `case` branch, such as `prod)`, which precedes the branch's first command.
+        if (conditions > 0 && /^[^$(=]*\)$/.test(words[0] ?? '')) continue;
+        if (!KEYWORD.test(words[0] ?? '')) break;
         if (words[0] === 'while' || words[0] === 'until') loops.push({ ...UNKNOWN_LOOP, from: commands.length });
         if (words[0] === 'if') conditions += 1;
+        if (words[0] === '{') groups.push(isAfterTest);
         mayHaveEnded ||= words[0] === 'exec' && /^[\w./$-]+$/.test(words[1] ?? '');
       }
-      if (words[0] === 'case') {
-        conditions += 1;
-        isConditional = true;
-        // The first branch can begin on the same line, after `case WORD in`.
-        const branch = words.indexOf('in', 2) + 1;
-        if (branch < words.length) words.splice(0, branch);
-      }
       if (words[0] === 'fi' || words[0] === 'esac') conditions = Math.max(0, conditions - 1);
-      // Drop the pattern of a `case` branch, such as `prod)`, which precedes the branch's first command.
-      if (conditions > 0 && /^[^$(=]*\)$/.test(words[0] ?? '')) words.shift();
       const [first = '', second = '', third = ''] = words;
-      isAfterTest ||= mayBeCondition(words, operators[at]);
+      if (!isUncertain() && !isChained && outerVariables.length === 0)
+        for (const name of declaredBy(words)) if (!scope.locals.has(name)) scope.locals.set(name, variables.get(name));
       forgetChanged(words, variables);
-      mayHaveEnded ||= endsEarly(words);
+      end(endingOf(words, !isConditional && !isChained && !hasOtherShell && staysInShell(whole)), first === 'exit');
       const assignments = assignmentsIn(words);
-      const runsOnce = !isUncertain() && loops.length === 0 && !/&&|\|\|/.test(whole) && staysInShell(whole);
+      const runsOnce = !isUncertain() && loops.length === 0 && !isChained && staysInShell(whole);
       if (first === 'for' || first === 'select') {
         const isSplitKnown = scope.splitting !== 'unknown' || !written.some((word) => UNQUOTED.test(word));
         const values = third === 'in' && first === 'for' && isSplitKnown ? loopValues(words.slice(3), variables) : null;
         variables.delete(second);
+        forgetUsersOf(second, variables);
         loops.push({
           ...UNKNOWN_LOOP,
-          ...(values?.length && { name: second, values, isUncertain: false }),
+          ...(values?.length && { name: second, values, isUncertain: isAfterTest }),
           from: commands.length,
         });
       } else if (first === 'break' || first === 'continue') {
@@ -256,8 +304,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
           loop.isUncertain = true;
           for (const command of commands.slice(loop.from)) command.isConditional = true;
         }
-      } else if (first === 'read' || first === 'unset') continue;
-      else if (first === 'done') for (const loop of loops.splice(-1)) endLoop(loop);
+      } else if (first === 'done') for (const loop of loops.splice(-1)) endLoop(loop);
       else if (first === 'shift' && scope.given !== null)
         scope.given = runsOnce && /^\d*$/.test(second) ? scope.given.slice(Number(second || 1)) : null;
       else if (first.includes('=') && functions.has(withoutAssignments(words)[0] ?? '')) {
@@ -276,21 +323,17 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
         // value.
         const isPlain = first.includes('=') ? withoutAssignments(words).length === 0 : !/^-\w*[ilun]/.test(second);
         for (const { name, given } of assignments) {
-          const isAfterOther = /&&|\|\|/.test(whole.slice(0, whole.indexOf(`${name}=`) + 1));
+          const growsInLoop = loops.length > 0 && new RegExp(`\\$\\{?${name}\\b`).test(given);
           const isArray = whole.includes(`${name}=(`);
-          const isSure = isPlain && !isArray && staysInShell(whole) && !isUncertain() && !isAfterOther;
+          const isSure = isPlain && !isArray && staysInShell(whole) && !isUncertain() && !isChained && !growsInLoop;
           const assigned = expanded(given, variables).join(' ');
-          const [earlier = ''] = variables.get(name) ?? [];
-          if (earlier !== '' && earlier !== assigned)
-            for (const command of commands.slice(loops[0]?.from ?? commands.length))
-              if (command.words.some((word) => word.includes(earlier)))
-                addDoubt(command, `The loop changes ${name}. Jetlab takes its first value for each turn.`);
           if (first.startsWith('$') || first === 'set') forgetOtherCases(name, variables);
+          forgetUsersOf(name, variables);
           if (isSure && !COMPUTED.test(given)) variables.set(name, [assigned]);
           // The new value is uncertain, so forget the variable, unless it already has that same value.
           else if (variables.get(name)?.[0] !== assigned) variables.delete(name);
         }
-      } else if (words.length > 0 && first !== '}') {
+      } else if (words.length > 0 && !/^(?:\}|read|unset)$/.test(first)) {
         const known = commands.length;
         add(
           words.filter((word) => word !== '}').flatMap((word) => expanded(word, variables)),
@@ -303,11 +346,20 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
           if (command.outerLine === undefined && command.line > line) command.line += part.joined ?? 0;
         }
       }
+      for (const [name, [earlier = '']] of before)
+        if (earlier !== '' && earlier !== variables.get(name)?.[0])
+          for (const command of commands.slice(loops[0]?.from ?? commands.length))
+            if (command.words.some((word) => word.includes(earlier)))
+              addDoubt(command, `The loop changes ${name}. Jetlab takes its first value for each turn.`);
+      if (words.includes('}')) groups.pop();
+      isChained = operators[at] === '&&' || operators[at] === '||';
+      isAfterTest = (isChained || operators[at] === '|') && (isAfterTest || mayBeCondition(words, operators[at]));
     }
     leaveSubshell();
     const blockEnd = endOfUncertainBlock(whole);
     if (blockEnd !== undefined) blockEnds.push(blockEnd);
   }
+  for (const command of commands.slice(unreachedFrom)) command.isUnreached = true;
   return commands;
 }
 
@@ -319,28 +371,40 @@ function addDoubt(command: Command, doubt: string | undefined): void {
  * Returns the commands that a function call runs, and updates the caller's variables. A variable that the function
  * changes gets its new value only if the whole function is certain to run. Otherwise the variable becomes unknown.
  */
-function commandsOfCall(called: ShellFunction, given: readonly string[], caller: Scope, runsOnce: boolean): Command[] {
+function commandsOfCall(
+  called: ShellFunction,
+  given: readonly string[],
+  caller: Scope,
+  runsOnce: boolean,
+): { commands: Command[]; exited: Ending } {
   const restored = (word: string): string => word.replaceAll(CALLERS_DOLLAR, '$');
   const variables = new Map(caller.variables);
   // Hide the function from its own body, so that a recursive call is not followed.
   const functions = new Map(caller.functions);
   functions.delete(called.name);
   caller.called.lines += called.body.length;
-  const commands = expandedCommands(called.body, {
+  const scope: Scope = {
     variables,
     functions,
     given: given.map((word) => word.replaceAll('$', CALLERS_DOLLAR)),
     called: caller.called,
     splitting: caller.splitting,
-  });
+    exited: 'no',
+    locals: new Map(),
+  };
+  const commands = expandedCommands(called.body, scope);
   const { locals, canReturn } = scopeOf(called);
   for (const name of new Set([...caller.variables.keys(), ...variables.keys()])) {
-    const value = variables.get(name);
-    if (locals.has(name) || value === caller.variables.get(name)) continue;
-    if (value !== undefined && runsOnce && !canReturn) caller.variables.set(name, value.map(restored));
+    const value = (scope.locals.has(name) ? scope.locals : variables).get(name);
+    if (value === caller.variables.get(name)) continue;
+    if (value !== undefined && runsOnce && !canReturn && !locals.has(name))
+      caller.variables.set(name, value.map(restored));
     else caller.variables.delete(name);
   }
-  return commands.map((command) => ({ ...command, words: command.words.map(restored) }));
+  return {
+    commands: commands.map((command) => ({ ...command, words: command.words.map(restored) })),
+    exited: scope.exited,
+  };
 }
 
 /**

@@ -22,6 +22,18 @@ export function forgetChanged(words: readonly string[], variables: Map<string, u
   }
 }
 
+/** The variables that a command makes local to its function. */
+export function declaredBy([name = '', ...given]: readonly string[]): string[] {
+  if (!/^(?:local|declare|typeset)$/.test(name) || given.some((word) => /^-\w*g/.test(word))) return [];
+  return given.map((word) => word.split('=')[0] ?? '');
+}
+
+/** Deletes the variables that hold an unknown earlier value of `name`, so that they do not get its new one. */
+export function forgetUsersOf(name: string, variables: Map<string, string[]>): void {
+  const uses = (value: string): boolean => [...value.matchAll(/\$\{?(\w+)/g)].some(([, used]) => used === name);
+  for (const [other, values] of variables) if (values.some(uses)) variables.delete(other);
+}
+
 /** Deletes the variables whose name differs from `name` only in case. In PowerShell and cmd.exe, they are the same. */
 export function forgetOtherCases(name: string, variables: Map<string, unknown>): void {
   for (const other of variables.keys())
@@ -41,12 +53,21 @@ export function withoutAssignments(words: readonly string[]): readonly string[] 
   return at < 0 ? [] : words.slice(at);
 }
 
+/** Whether a script or a function has ended before its last line. */
+export type Ending = 'no' | 'maybe' | 'yes';
+
 /**
- * Whether a command is a `goto`, or a successful `exit` or `return`. Failing exits are ignored, because the import assumes that the
- * script succeeds.
+ * Whether a command ends its script or function. A failing exit under a condition does not count, because the import
+ * assumes that the script succeeds.
+ *
+ * @param isCertain whether the command always runs
  */
-export function endsEarly([name = '', code = '0']: readonly string[]): boolean {
-  return name === 'goto' || ((name === 'exit' || name === 'return') && code === '0');
+export function endingOf([name = '', code = '0']: readonly string[], isCertain: boolean): Ending {
+  if (name === 'goto') return 'maybe';
+  if (name !== 'exit' && name !== 'return') return 'no';
+  // In a batch file, `exit /b` is followed by the routines that the script calls.
+  if (isCertain && !code.startsWith('/')) return 'yes';
+  return code === '0' || (name === 'return' && !/^\d+$/.test(code)) ? 'maybe' : 'no';
 }
 
 /** Matches a command that only prepares the next one. */
@@ -61,7 +82,8 @@ const TOOL = /(?:^|\/)(?:nats|rpk|kafka-topics(?:\.sh)?)$/;
  */
 export function mayBeCondition(words: readonly string[], operator = ''): boolean {
   const [name] = withoutAssignments(words);
-  if (name === undefined || (operator !== '&&' && operator !== '||') || PREPARES.test(name)) return false;
+  if (operator !== '&&' && operator !== '||') return false;
+  if (name === undefined || PREPARES.test(name)) return operator === '||';
   if (!words.some((word) => TOOL.test(word))) return true;
   return operator === '||'
     ? natsCommandIn(words) !== null
