@@ -75,16 +75,25 @@ function fieldsOf(owner: Owner): Map<string | null, string> {
 }
 
 function wireOf(owner: Owner, field: string, value: unknown): unknown {
-  const partOf = (part: unknown) => valuesOf(partIn(field), Object.entries(part as object));
+  const refusal = (shape: string) =>
+    natsError('invalid-config', { field: camel(field), reason: `It must be ${shape}` });
+  const partOf = (part: unknown) => {
+    if (typeof part !== 'object' || Array.isArray(part)) throw refusal('a map');
+    return part === null ? undefined : valuesOf(partIn(field), Object.entries(part));
+  };
+  const listOf = (list: unknown): unknown[] => {
+    if (list !== null && !Array.isArray(list)) throw refusal('a list');
+    return list ?? [];
+  };
   switch (UNITS[owner][field]) {
     case 'nanos':
       return parseDuration(String(value));
     case 'nanos-list':
-      return (value as unknown[]).map((item) => parseDuration(String(item)));
+      return listOf(value).map((item) => parseDuration(String(item)));
     case 'object':
       return partOf(value);
     case 'objects':
-      return (value as unknown[]).map(partOf);
+      return listOf(value).map(partOf);
     default:
       return field === 'deliver_policy' ? DeliverPolicy.options.find((option) => camel(option) === value) : value;
   }
