@@ -12,10 +12,24 @@ import { readWritten } from './written-config.ts';
  * `nats stream backup` and `nats account backup` write.
  */
 export const importConfigs: ImportFormat = (source) => {
-  const found = source.documents.flatMap(itemsIn).map(assetOf);
+  const all = source.documents.flatMap((document) => itemsIn(document, ''));
   const lines: ReadLine[] = [];
-  if (found.length === 0 || found.includes(null)) return null;
+  const assets = all.flatMap(({ value, account }) => {
+    const asset = assetOf(value);
+    return asset === null ? [] : { ...asset, account };
+  });
+  if (assets.length === 0 || assets.length < all.length) return null;
+  const accounts = [...new Set(assets.map(({ account }) => account))].filter(Boolean);
+  const found = assets.filter(({ account }) => source.only === null || account === source.only);
   const remarks: Remark[] = [];
+  if (accounts.length > 1 && source.only === null)
+    remarks.push(
+      assumed(
+        `The design has the streams of the accounts ${accounts.join(', ')} in one account. Take one alone to keep them apart.`,
+      ),
+    );
+  /** For each name of a stream, the first account that has it. */
+  const owners = new Map<string, string>();
   const known = new Map<string, string>();
   /**
    * Records the name of a stream or consumer, and returns whether the name was seen before. A duplicate gets a remark
@@ -31,10 +45,9 @@ export const importConfigs: ImportFormat = (source) => {
   const others = new Set(source.documents.flatMap(besideConfigs));
   const streams: PlannedStream[] = [];
   const consumers: PlannedConsumer[] = [];
-  const own = found.filter((asset) => asset?.stream === null);
+  const own = found.filter((asset) => asset.stream === null);
   const onlyStream = own.length === 1 ? text(own[0]?.config['name']) : undefined;
   for (const asset of found) {
-    if (asset === null) continue;
     const { config, problems, unknown } = readWritten(
       asset.stream === null ? 'stream' : 'consumer',
       withoutServerFields(asset.config),
@@ -44,6 +57,15 @@ export const importConfigs: ImportFormat = (source) => {
       unknown.length === 0 ? '' : `No server of a version that Jetlab knows has ${unknown.join(', ')}.`,
     ];
     const line = source.lineOf(asset.config, Object.keys(asset.config)[0] ?? '');
+    const ofStream = asset.stream ?? text(config['name']) ?? '';
+    const owner = owners.get(ofStream) ?? asset.account;
+    owners.set(ofStream, owner);
+    if (owner !== asset.account) {
+      const what = asset.stream === null ? ofStream : `${ofStream}/${consumerName({ ...config, stream: ofStream })}`;
+      const reason = `The design has the stream ${ofStream} of ${owner || 'another account'}.`;
+      lines.push({ part: asset.account, line, found: what, is: 'left out', became: '', why: reason });
+      continue;
+    }
     remarks.push(...oddDurations(config).map((sentence) => assumed(sentence, line)));
     const put = (is: 'stream' | 'consumer', became: string): void => {
       lines.push({ part: '', line, found: became, is, became, why: why.filter(Boolean).join(' ') });
@@ -83,7 +105,14 @@ export const importConfigs: ImportFormat = (source) => {
     remarks.push(
       leftOut(`Jetlab took the configurations, and left out what is beside them: ${[...others].join(', ')}.`),
     );
-  return { kind: 'JetStream configurations', design, remarks, lines };
+  return {
+    kind: 'JetStream configurations',
+    design,
+    remarks,
+    lines,
+    parts: accounts.length > 1 ? accounts : [],
+    hasPart: found.length > 0,
+  };
 };
 
 /**
@@ -129,19 +158,22 @@ function streamNameOf(name: string): string {
 /** The fields that hold lists in API responses and monitoring pages. */
 const LISTS = ['streams', 'consumers', 'account_details', 'stream_detail', 'consumer_detail'];
 
-/** The items of a list, or of the lists inside an API response. */
-function itemsIn(value: unknown): unknown[] {
-  if (Array.isArray(value)) return value.flatMap(itemsIn);
+/** The items of a list, or of the lists inside an API response, each with its account if the response names it. */
+function itemsIn(value: unknown, outer: string): { value: unknown; account: string }[] {
   const map = fields(value);
+  const account = ('stream_detail' in map ? text(map['name']) : undefined) ?? outer;
+  const inside = (item: unknown) => itemsIn(item, account);
+  if (Array.isArray(value)) return value.flatMap(inside);
   // Unwrap the output of `nats server request`, which puts each server's response into `data`.
-  if ('server' in map && 'data' in map) return itemsIn(map['data']);
+  if ('server' in map && 'data' in map) return inside(map['data']);
+  // An account without streams has only its limits and its usage.
+  if ('id' in map && 'reserved_storage' in map && !('stream_detail' in map)) return [];
   const lists = LISTS.flatMap((list) => items(map[list]));
   const isAnswer = text(map['type'])?.startsWith('io.nats.jetstream.api.') === true || 'account_details' in map;
-  if (isAnswer && lists.length > 0) return lists.flatMap(itemsIn);
+  if (isAnswer && lists.length > 0) return lists.flatMap(inside);
   const inner = [map['stream_detail'], map['consumer_detail']].flatMap(items);
-  if (inner.length > 0) return [...('config' in map ? [value] : []), ...inner.flatMap(itemsIn)];
-  const backup = backupIn(map);
-  return backup === undefined ? [value] : [backup];
+  if (inner.length > 0) return [...('config' in map ? [{ value, account }] : []), ...inner.flatMap(inside)];
+  return [{ value: backupIn(map) ?? value, account }];
 }
 
 /** The configuration in a file of `nats account backup`. */

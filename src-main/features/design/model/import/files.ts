@@ -9,7 +9,7 @@ import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { conflictsOf } from './conflicts.ts';
 import { catalogPage, importCatalog, type CatalogPage } from './event-catalog.ts';
 import { MAX_BYTES, MAX_FILES, type GivenFile } from './given-file.ts';
-import type { ImportedDesign, ReadLine } from './imported-design.ts';
+import { missingPart, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import { crossFileVariableRemarks, withoutIncluded, type IncludedText } from './includes.ts';
 import { importDesign, isDesignText, type ImportResult } from './index.ts';
 import { binaryKind, tooLarge } from './other-kinds.ts';
@@ -49,7 +49,7 @@ export async function importFiles(
     return { imported: null, fault: line ? `${line.found} is left out. ${line.why}` : 'The folder is empty.' };
   }
   const read = await (readable.length === 1
-    ? importFile(first, name, only, Text, columns)
+    ? importFile(first, name, only === first.path ? null : only, Text, columns)
     : importFolder(readable, name, only, Text, columns));
   if (read.imported === null || only !== null) return read;
   return { ...read, imported: { ...read.imported, lines: [...read.imported.lines, ...skippedLines] } };
@@ -83,6 +83,7 @@ async function importFile(
   if (binary !== null) return { imported: null, fault: binary };
   const { text, remark } = savedText(path, bytes, Text);
   const page = catalogPage(path, text);
+  if (page !== null && only !== null) return { imported: null, fault: missingPart(only, []) };
   if (page !== null)
     return { imported: { remarks: [], lines: [], parts: [], ...importCatalog([page], name) }, fault: null };
   const read = importDesign(text, name, only, columns);
@@ -107,7 +108,7 @@ async function importFolder(
   const archives = readArchives(files, Text);
   const included = new Map<string, IncludedText[]>();
   const { pages, others: rest } = catalogIn(files, Text);
-  if (pages.length > 0) {
+  if (pages.length > 0 && only === null) {
     const { design: own, lines: read = [], remarks: said = [], kind } = importCatalog(pages, name);
     kinds.add(kind);
     remarks.push(...said);
@@ -146,6 +147,8 @@ async function importFolder(
     lines.push(...read.imported.lines.map((line) => ({ ...line, part: line.part || path })));
     design = applyChange(design, mergeDesign(design, read.imported.design)).design;
   }
+  if (kinds.size === 0 && only !== null)
+    return { imported: null, fault: lines[0] ? `${only} is left out. ${lines[0].why}` : missingPart(only, parts) };
   if (kinds.size === 0)
     return { imported: null, fault: `None of the ${files.length} files has anything for a design.` };
   // One file can list the subjects, and another the permissions for them. Drop the wildcards that only cover listed

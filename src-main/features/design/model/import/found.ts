@@ -11,6 +11,7 @@ import {
 } from '../document.ts';
 import { placeholderNames } from '../tokens.ts';
 import { designOf, type ImportedDesign, type ReadLine } from './imported-design.ts';
+import { doubtOfSubject, isPurpose } from './plain-names.ts';
 import { readName } from './read-name.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { unnamedLines } from './unnamed-lines.ts';
@@ -79,6 +80,20 @@ export class Found {
       why: [why, lost, again, dropped].filter(Boolean).join(' '),
       ...(why + dropped === '' && lost + again !== '' && { whyIs: 'changed' }),
     });
+  }
+
+  /** Like `subject`, for a name from free text. A name that does not look like a subject is reported as assumed. */
+  written(name: string, line: number, facts: Partial<PlannedSubject> = {}, why = ''): void {
+    this.subject(name, line, facts, why);
+    const added = this.lines.at(-1);
+    if (added?.is === 'subject') this.remarks.push(...doubtOfSubject(name, added.became, line));
+  }
+
+  /** Like `written`, for a name in a list. The words after it become its purpose, unless they look like more names. */
+  listed(name: string, line: number, words: string, why = ''): void {
+    if (!isPurpose(words))
+      this.written(name, line, {}, `Left out: “${words}”, which may be another name. ${why}`.trim());
+    else this.written(name, line, words === '' ? {} : { purpose: words }, why);
   }
 
   leftOut(name: string, line: number | null, why: string): void {

@@ -323,7 +323,12 @@ test.each([
   expect(design.placeholders).toEqual([{ name: 'id', type: 'string' }]);
   const rest = text.startsWith('#') ? ['Jetlab took nothing from these lines: 1–3, 10.'] : [];
   const unit = text.includes('Rate') ? ['Rate: Jetlab reads 1.200,0 and the like as messages per second.'] : [];
-  expect(notes).toEqual(['Jetlab left out the columns Partitions.', ...unit, ...rest]);
+  expect(notes).toEqual([
+    expect.stringContaining('An empty cell'),
+    'Jetlab left out the columns Partitions.',
+    ...unit,
+    ...rest,
+  ]);
 });
 
 test('reports an invalid cell and keeps its row', () => {

@@ -64,6 +64,8 @@ export interface PartialImport extends Partial<ImportedDesign> {
   design: Design;
   /** The lines of commands whose entry has another line, such as that of the call of their function. */
   followed?: number[];
+  /** Whether the text has the one account that the user has asked for. */
+  hasPart?: boolean;
 }
 
 /**
@@ -113,4 +115,9 @@ export function items(value: unknown): unknown[] {
 /** Returns the value if it is a non-empty string, otherwise `undefined`. */
 export function text(value: unknown): string | undefined {
   return typeof value === 'string' && value !== '' ? value : undefined;
+}
+
+/** Says that the input has no account, sheet or file of the name that the user has asked for. */
+export function missingPart(only: string, parts: readonly string[]): string {
+  return `It has no account, sheet or file ${only}. ${parts.length > 0 ? `Choose one of these: ${parts.join(', ')}.` : 'Import it as a whole.'}`;
 }

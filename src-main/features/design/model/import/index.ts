@@ -7,7 +7,7 @@ import { importCommands, importCommandsInYaml, importScript } from './commands.t
 import { importConfigs } from './configs.ts';
 import { withoutTwins } from './conflicts.ts';
 import { importDesignText, isLabFile, isPlainlyDesign } from './design-text.ts';
-import type { ImportedDesign, ImportFormat, ReadLine } from './imported-design.ts';
+import { missingPart, type ImportedDesign, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { IMPORTS } from './imports.ts';
 import { importKafka } from './kafka.ts';
 import { KUSTOMIZE } from './kubernetes.ts';
@@ -23,6 +23,7 @@ import { importProse } from './prose.ts';
 import { importRabbitMq } from './rabbitmq.ts';
 import { assumed, changed, type Remark } from './remark.ts';
 import { repeatedJsonKeys } from './repeated-keys.ts';
+import { withoutRetracted } from './retracted.ts';
 import { importServerConf } from './server-conf.ts';
 import { importSourceCode } from './source-code.ts';
 import { ImportSource } from './source.ts';
@@ -97,15 +98,18 @@ export function importDesign(
   if (isLabFile(text)) return fault('It is an experiment or a lesson. Open it on the Learn screen.');
   if (text.length > MAX_IMPORTED && !isPlainlyDesign(text))
     return fault(`It is longer than ${MAX_IMPORTED / 1e6} million characters.`);
-  const source = new ImportSource(text, name, only, columns);
+  const whole = new ImportSource(text, name, only, columns);
+  const retracted = withoutRetracted(whole);
+  const source = retracted.remarks.length === 0 ? whole : new ImportSource(retracted.text, name, only, columns);
   const report = printedReport(source);
   if (report !== null) return fault(report);
   for (const format of FORMATS) {
     const read = format(source);
     if (read === null) continue;
     if ('offset' in read) return fault(isMakefile(source) ? MAKEFILE : source.problemAt(read));
-    const { followed: _, ...result } = read;
+    const { followed: _, hasPart = false, ...result } = read;
     const { remarks = [], lines = [], parts = [] } = read;
+    if (only !== null && !hasPart) return fault(missingPart(only, parts));
     const isForeign = format !== importDesignText;
     const { design: checked, wrong } = isForeign ? withoutWrongValues(read.design, lines) : { ...read, wrong: [] };
     const { design, twins } = withoutTwins(checked);
@@ -115,6 +119,7 @@ export function importDesign(
       ...(isForeign ? unaccounted(source.text, read) : []),
       ...wrong,
       ...remarks,
+      ...retracted.remarks,
       ...repeatedJsonKeys(source),
       ...twins,
       ...roundedNumbers(source.text, design).map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),

@@ -24,7 +24,7 @@ export const importNack: ImportFormat = (source) => {
     const what = titleOf(resource);
     const put = (is: ReadLine['is'], became: string, why: string): void =>
       void lines.push({ part: '', line: resource.line, found: what, is, became, why });
-    const missing = missingIn(resource);
+    const missing = missingIn(resource) ?? ofOtherAccount(resource, resources);
     try {
       const read = missing === null ? assetOf(resource, remarks) : missing;
       if (typeof read === 'string') put('left out', '', read);
@@ -77,6 +77,18 @@ const IDENTIFYING = new Map([
 function missingIn({ open }: Resource): string | null {
   const field = NEEDED.find((item) => open.has(item));
   return field === undefined ? null : `Only the chart has its ${field}: ${open.get(field) ?? ''}.`;
+}
+
+/** Says so if the stream of a consumer in the design is that of another account; otherwise `null`. */
+function ofOtherAccount({ kind, spec }: Resource, resources: readonly Resource[]): string | null {
+  if (kind !== 'Consumer' || !spec['account']) return null;
+  const stream = resources.find(
+    (one) => one.kind === 'Stream' && (one.spec['name'] ?? one.name) === spec['streamName'],
+  );
+  const owner = text(stream?.spec['account']);
+  return !owner || owner === spec['account']
+    ? null
+    : `The design has the stream ${String(spec['streamName'])} of ${owner}.`;
 }
 
 /** The fields whose values must be strings. If such a value has no quotes, YAML reads `007` as 7 and `1.10` as 1.1. */

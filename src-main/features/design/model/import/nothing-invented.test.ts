@@ -47,7 +47,7 @@ test.each([
   ['[{ "source": "shop", "destination": "q", "routing_key": "#" }]', 'its exchange shop'],
   ['[{ "source": "shop", "destination": "q", "routing_key": "#.paid" }]', 'can begin with a wildcard'],
 ])('says why the name in %s is not kept', (text, why) => {
-  expect(remarksOf(text)).toEqual([expect.stringContaining(why)]);
+  expect(remarksOf(text).at(-1)).toContain(why);
 });
 
 test.each([

@@ -86,6 +86,8 @@ export function ownColumn(title: string, numbers: readonly string[], chosen: str
     const hasNoPeriod = isBare || COUNT.test(cell);
     const given = isBare && column.id !== 'rate' ? `${cell} ${of}`.trim() : cell;
     const answer = column.read(withoutUnit(column.id, hasPoints ? given.replaceAll('.', '') : given));
+    if ('patch' in answer && /^[0.]+[a-z]*$/.test(answer.patch.keep ?? ''))
+      return { wrong: `“${cell}” can mean not at all or without end.` };
     if (!('patch' in answer) || answer.patch.rate === undefined || !hasNoPeriod || Number.isNaN(seconds)) return answer;
     return { patch: { rate: perSecond(answer.patch.rate, seconds) } };
   };
@@ -164,7 +166,7 @@ export function servicesIn(cell: string): { names: string; others: string[] } {
       others.push(remark);
       return '';
     });
-  const names = plain.split(/[,;]|\s+(?:\/|&|\+|and)\s+/).map((item) => item.trim());
+  const names = plain.split(/[,;\n]|<br\s*\/?>|\s+(?:\/|&|\+|and)\s+/).map((item) => item.trim());
   others.push(...names.filter((name) => SOURCE_LOCATION.test(name)));
   return { names: names.filter((name) => name !== '' && !SOURCE_LOCATION.test(name)).join(', '), others };
 }

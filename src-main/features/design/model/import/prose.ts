@@ -44,7 +44,7 @@ export const importProse: ImportFormat = (source) => {
     if (pattern !== undefined) {
       const name = pattern === toPattern(mention.subject) ? mention.name : pattern;
       const why = name === mention.name ? '' : 'Its examples have several tokens at the end.';
-      found.subject(name, mention.line, mention.remark === '' ? {} : { purpose: mention.remark }, why);
+      found.listed(name, mention.line, mention.remark, why);
     } else {
       const why =
         mention.is === 'general' ? 'It is the general form of others.' : 'It belongs to a pattern of the page.';
@@ -115,7 +115,7 @@ function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>): Menti
       fence = fence === null ? { isList: LISTS.test(language), isGeneral: GENERAL.test(before) } : null;
     } else if (fence !== null) {
       const [name = '', ...words] = text.trim().split(/\s+/);
-      const remark = words.join(' ').replace(/^(?:[-–—=:>→#/]+|\s)+/, '');
+      const remark = words.join(' ').replace(/^(?:[-–—=:>→#]+|\/\/+|\s)+/, '');
       if (fence.isList) add(name, fence.isGeneral && /[{<[]/.test(name) ? 'general' : 'example', remark);
     } else if (!taken.has(at + 1)) {
       const codes = [...text.matchAll(/`([^`]+)`/g)];

@@ -136,7 +136,7 @@ export const importServerConf: ImportFormat = (source) => {
     ...unusedFields([root], [...USED, ...[...read.used].map((name) => `${name}/**`)], lineOf, new Map(beside)),
   );
   const choices = all.length > 1 ? all.map(([account]) => account) : [];
-  return { kind: 'nats-server configuration', design, remarks, lines, parts: choices };
+  return { kind: 'nats-server configuration', design, remarks, lines, parts: choices, hasPart: taken.length > 0 };
 };
 
 /** Keys whose values are subjects, or lists of them. */

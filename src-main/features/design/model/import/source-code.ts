@@ -1,7 +1,7 @@
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
 import { isFileOrHost, subjectOf } from './read-name.ts';
-import { assumedWildcard } from './remark.ts';
+import { assumed, assumedWildcard } from './remark.ts';
 
 /** Matches a declaration in a programming language, which shows that the text is source code. */
 const CODE =
@@ -24,6 +24,10 @@ const DECLARED = /\b(?:enum|class|object|struct|interface|const|let|var|val)\s+(
 const LOADS = /^\s*(?:import|from|package|using|use|require|#include|namespace)\b/;
 /** Matches a line that is only a comment, such as a constant that is no longer used. */
 const COMMENT = /^\s*(?:\/[/*]|\*\s|#\s|--\s)/;
+/** Matches a docstring or a block comment that begins its line. */
+const DOCUMENTATION = /^[ \t]*(?:[ru]?("""|''')(?![ \t]*[),;])[^]*?\1|\/\*[^]*?(?:\*\/|(?![^])))|("""|''')[^]*?\2/gm;
+/** Matches an identifier for something else that has a subject, or for the name of a setting. */
+const OTHER_MEANING = /mail|jwt|cert|claim|config|setting|propert|header|(?<![a-z])env(?![a-z])/i;
 const TEXT = /(["'`])((?:\$?\{[^{}"'`]*\}|(?!\1)[^\\\s])*)\1/g;
 
 /**
@@ -34,8 +38,13 @@ export const importSourceCode: ImportFormat = (source) => {
   const isProgram = /;\s*$/m.test(source.text) || typeof source.documents[0] !== 'object';
   if (!isProgram || OTHER.test(source.text) || !(CODE.test(source.text) || CONSTANT.test(source.text))) return null;
   const found = new Found();
+  // A string in triple quotes that begins later in its line is matched too, so that its end opens no docstring.
+  const code = source.text.replaceAll(DOCUMENTATION, (match, _, inLine?: string) =>
+    inLine === undefined ? match.replaceAll(/.+/g, '') : match,
+  );
+  const constants = new Set(Array.from(code.matchAll(/\b(\w+)(?:: ?\w+)? *:?= *f?["'`]/g), ([, name]) => name));
   const around: { depth: number; isAbout: boolean }[] = [];
-  for (const [at, line] of source.text.split('\n').map(withJoinedStrings).entries()) {
+  for (const [at, line] of code.split('\n').map(withJoinedStrings).entries()) {
     if (line.trim() === '' || LOADS.test(line) || COMMENT.test(line)) continue;
     const depth = /^\s*/.exec(line)?.[0].length ?? 0;
     while ((around.at(-1)?.depth ?? -1) >= depth) around.pop();
@@ -55,8 +64,18 @@ export const importSourceCode: ImportFormat = (source) => {
       if (/prefix|base/i.test(words)) found.leftOut(name, at + 1, 'It is the beginning of other names.');
       else if (/\+\s*$/.test(label) || (/^\s*\+/.test(line.slice(end)) && !/[./]$/.test(text)))
         found.leftOut(name, at + 1, 'It is only a part of a name that the program puts together.');
+      else if (OTHER_MEANING.test(label) && /^[A-Z][^./]*$/.test(name))
+        found.leftOut(name, at + 1, 'It looks like a title or a setting, and not like a subject.');
       else {
-        found.subject(name, at + 1, remark === '' ? {} : { purpose: remark });
+        found.written(name, at + 1, remark === '' ? {} : { purpose: remark });
+        const [other] = OTHER_MEANING.exec(label) ?? [];
+        if (other !== undefined && !name.toLowerCase().includes(other.toLowerCase()))
+          found.remarks.push(assumed(`Jetlab takes ${name} as a subject, although its name has “${other}”.`, at + 1));
+        for (const [written, variable = ''] of name.matchAll(/\$?\{(?:\w+\.)*(\w+)\}/g))
+          if (constants.has(variable) || /^[A-Z][A-Z\d_]+$|[Pp]refix|[Bb]ase/.test(variable))
+            found.remarks.push(
+              assumed(`${written} looks like a constant. The design has a placeholder for it.`, at + 1),
+            );
         if (name !== text || (name.includes('*') && !source.textOf(at + 1).includes(name)))
           found.remarks.push(assumedWildcard(subjectOf(name), 'a name that the program fills in', at + 1));
       }

@@ -1,6 +1,7 @@
 import { unzipSync, zipSync } from 'fflate';
 import readSheets from 'read-excel-file/universal';
 import type { ChosenColumns } from './column-uses.ts';
+import { missingPart } from './imported-design.ts';
 import { askForColumns, type ImportResult } from './index.ts';
 import { columnsOfRows, importRows, tablesIn } from './tables.ts';
 
@@ -33,6 +34,8 @@ export async function importSpreadsheet(
     const rows = sheets.map(({ data }) => data.map((row, at) => ({ cells: row.map(textOf), line: at + 1 })));
     const tables = sheets.flatMap(({ sheet }, at) => tablesIn(sheet, rows[at] ?? [], columns));
     const parts = tables.length > 1 ? tables.map((table) => table.part) : [];
+    if (only !== null && tables.length > 0 && !tables.some((table) => table.part === only))
+      return fault(missingPart(only, parts));
     const read = importRows(
       tables.filter((table) => only === null || table.part === only),
       name,

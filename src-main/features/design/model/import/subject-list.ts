@@ -48,7 +48,7 @@ export const importSubjectList: ImportFormat = (source) => {
   for (const listed of names) {
     const { name, line, remark } = listed;
     if (isSetting(listed)) found.leftOut(name, line, 'It is a setting with its value, and no name.');
-    else found.subject(name, line, remark === '' ? {} : { purpose: remark });
+    else found.listed(name, line, remark);
   }
   if (!isList) found.addUnnamedLines(source.text);
   return found.imported('List of names', source.name);
@@ -66,14 +66,15 @@ function namesIn(text: string): ListedName[] {
         .filter((cell) => cell !== '');
       const short = cells.map((name): ListedName => ({ name, line: at + 1, remark: '' }));
       const long = short.flatMap((listedName) => {
-        const [name = '', ...words] = listedName.name.split(/\s+/);
+        const [first = '', ...words] = listedName.name.split(/\s+/);
+        const name = first.replace(/["'`]*:?$/, '');
         return SEVERAL_TOKENS.test(subjectOf(name)) ? [{ ...listedName, name, remark: words.join(' ') }] : [];
       });
       const [only] = long;
       if (only !== undefined && long.length === 1)
         only.remark = [only.remark, ...cells.filter((cell) => !cell.startsWith(only.name))]
           .join(' ')
-          .replace(/^(?:[-–—=:>→#/]+|\s)+/, '')
+          .replace(/^(?:[-–—=:>→#]+|\/\/+|\s)+/, '')
           .trim();
       return { long, short };
     })

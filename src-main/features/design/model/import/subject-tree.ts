@@ -33,7 +33,7 @@ export const importSubjectTree: ImportFormat = (source) => {
     // subject, so leave it out.
     if (isContinued && drawn < 2 && !/[/.]/.test(name))
       found.leftOut(name, line, 'The other names have several tokens.');
-    else found.subject(name, line, remark === '' ? {} : { purpose: remark });
+    else found.listed(name, line, remark);
   }
   if (found.subjects.length === 0) return null;
   const own = drawn >= 2 ? drawnLines(lines) : null;

@@ -6,16 +6,16 @@ import { isNothing, type ColumnUse, type TableForm } from './column-uses.ts';
 import type { Found } from './found.ts';
 import type { Fields } from './imported-design.ts';
 import { hasNumbers, ownColumn, servicesIn } from './own-columns.ts';
+import { doubtOfName, doubtOfSubject } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
 import type { Reference } from './reference-tables.ts';
-import { assumed, leftOut } from './remark.ts';
+import { assumed, leftOut, type Remark } from './remark.ts';
+import { doubtsOfServices, isOwnTable } from './table-cells.ts';
 import { plainCell, TOTAL, type TableRow, type TextTable } from './table-text.ts';
 import { keepByKey } from './topic-keep.ts';
 import { readWritten } from './written-config.ts';
 
 const MAX_NOTES = 100;
-/** Matches two words that a slash joins. */
-const SLASHED = /[\w-]+\/[\w-]+/;
 /** Matches a retention in months: `6 months`, `P6M`, or a number followed by a column title such as `Keep (months)`. */
 const MONTHS = /^\d+ ?months?\b|^P(?:\d+Y)?\d+M|^\d+ .*\(months?\)$/i;
 /**
@@ -26,11 +26,17 @@ export const CLEANUP = /^cleanup[ _.]policy$/i;
 
 /** Reads a table in which each row is a subject, with its properties in the other columns. */
 export function readSubjects(
-  { heads, rows, prefix }: TextTable,
+  table: TextTable,
   uses: readonly ColumnUse[],
   streams: PlannedStream[],
   found: Found,
 ): void {
+  const { heads, rows, prefix } = table;
+  const said = new Set<string>();
+  const addOnce = (remark: Remark): void => {
+    if (!said.has(remark.text)) found.remarks.push(remark);
+    said.add(remark.text);
+  };
   const numbers = uses.flatMap((use, i) => (hasNumbers(use) ? rows.map(({ cells }) => plainCell(cells[i] ?? '')) : []));
   const columns = uses.map((use, i) =>
     /^(?:subject|stream|ignore)$/.test(use) ? null : ownColumn(heads[i] ?? '', numbers, use),
@@ -56,10 +62,10 @@ export function readSubjects(
       const { names, others } = isServices ? servicesIn(cell) : { names: cell, others: [] };
       if (others.length > 0) wrong.push(`${heads[i] ?? ''}: left out ${others.join(', ')}.`);
       if (names === '') continue;
-      // `service/queue` is certain to name a queue group only under the title that Jetlab's own tables have.
-      const [slashed] = (column.id === 'subscribers' && heads[i] !== 'Subscribers' && SLASHED.exec(cell)) || [];
-      if (slashed !== undefined && names.includes(slashed))
-        found.remarks.push(assumed(`Jetlab reads ${slashed} as a service and its queue group.`, line));
+      const queues = column.id === 'subscribers' ? (isOwnTable(table) ? 'always' : 'maybe') : 'never';
+      if (isServices) for (const doubt of doubtsOfServices(cell, names, queues, line)) addOnce(doubt);
+      else if (column.id === 'owner' && !isOwnTable(table) && /[^\p{L}\p{N} @_.-]/u.test(cell))
+        addOnce(assumed(`Jetlab takes “${cell}” as the name of one owner.`, line));
       const read = column.read(names);
       if (column.id === 'keep' && 'patch' in read && MONTHS.test(`${cell} ${heads[i] ?? ''}`))
         found.remarks.push(assumed(`${cell} became ${read.patch.keep}, with months of 30 days.`, line));
@@ -89,6 +95,7 @@ export function readSubjects(
     for (const item of wrong)
       if (found.remarks.length < MAX_NOTES) found.remarks.push({ ...leftOut(`Line ${line}: ${item}`), isRepeat: true });
     const stream = plainCell(cells[uses.indexOf('stream')] ?? '');
+    if (!isNothing(stream) && names.length > 0) for (const doubt of doubtOfName(stream, 'stream', line)) addOnce(doubt);
     for (const name of names) {
       const isSentence = /\s/.test(name.replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, '')) && !/[./]/.test(name.slice(0, -1));
       const whole = before === '' ? name : before + name;
@@ -99,7 +106,7 @@ export function readSubjects(
       else if (before !== '' && patterns.has(toPattern(subject)))
         found.leftOut(whole, line, 'Another subject is the same for the server.');
       else {
-        found.subject(whole, line, kept.facts, [...wrong, kept.why].join(' ').trim());
+        found.written(whole, line, kept.facts, [...wrong, kept.why].join(' ').trim());
         if (!isNothing(stream)) stored.set(stream, [...(stored.get(stream) ?? []), toPattern(subject)]);
       }
     }
@@ -134,9 +141,10 @@ export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], fo
       for (const name of namesIn(cells[i] ?? '', line, found)) {
         count += 1;
         const side = use === 'publishes' ? 'publishers' : 'subscribers';
-        found.subject(name, line, isNothing(service) ? {} : { [side]: [service] });
+        found.written(name, line, isNothing(service) ? {} : { [side]: [service] });
       }
     }
+    if (count > 0 && !isNothing(service)) found.remarks.push(...doubtOfName(service, 'service', line));
     if (count === 0 && !isNothing(service)) found.leftOut(service, line, 'The table names no subject for it.');
   }
 }
@@ -167,6 +175,10 @@ export function readAssets({ heads, rows }: TextTable, { is, uses }: TableForm, 
     else {
       if (kind === 'stream') into.streams.push({ name, ...stored, ...config });
       else into.consumers.push({ stream, durable_name: name, ...config });
+      found.remarks.push(...doubtOfName(stream, 'stream', line));
+      if (kind === 'consumer') found.remarks.push(...doubtOfName(name, kind, line));
+      for (const subject of [config['subjects'], config['filter_subject'], config['filter_subjects']].flat())
+        if (typeof subject === 'string') found.remarks.push(...doubtOfSubject(subject, subject, line));
       const became = kind === 'stream' ? name : `${stream}/${name}`;
       found.lines.push({ part: found.part, line, found: became, is: kind, became, why });
     }
@@ -181,6 +193,7 @@ function storedIn(cell: string, line: number, found: Found): Partial<PlannedStre
   const origins = of.split(',').map((name) => ({ name: unescapeMarkdown(name.trim()) }));
   const names = namesIn(how === undefined ? cell : cell.replace(/^[^`]*/, ''), line, found);
   if (names.length === 0 && how === undefined) return null;
+  found.remarks.push(...names.flatMap((name) => doubtOfSubject(name, subjectOf(name), line)));
   return {
     ...(names.length === 0 ? {} : { subjects: names.map((name) => toPattern(subjectOf(name))) }),
     ...(how === undefined ? {} : how === 'copies' ? { sources: origins } : { mirror: origins[0] }),
@@ -195,6 +208,9 @@ function namesIn(cell: string, line: number, found: Found): string[] {
     found.leftOut(name, line, 'It stands in a remark on the names before it.');
     return [];
   });
+  const beside =
+    code.length > 0 ? plainCell(cell.replaceAll(/`[^`]+`/g, ' ')).match(/[\w-]{2,}(?:\.[\w*>{}-]+)+/g) : null;
+  for (const name of beside ?? []) found.leftOut(name, line, 'The other names of its cell are written as code.');
   const names = code.length > 0 ? code : plainCell(cell).split(/[,;\n]|<br\s*\/?>/);
   return names.map((name) => name.trim()).filter((item) => !isNothing(item) || item === '*');
 }

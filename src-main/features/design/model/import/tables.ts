@@ -13,6 +13,7 @@ import { designOf, type ImportFormat, type PartialImport } from './imported-desi
 import { readReference, type Reference } from './reference-tables.ts';
 import { leftOut } from './remark.ts';
 import type { ImportSource } from './source.ts';
+import { withoutDittos } from './table-cells.ts';
 import { CLEANUP, readAssets, readServices, readSubjects } from './table-rows.ts';
 import { csvRows, markdownTables, plainCell, type TableRow, type TextTable } from './table-text.ts';
 import { unnamedLines } from './unnamed-lines.ts';
@@ -175,7 +176,9 @@ export function importRows(
   return { ...read, columns, design: { ...read.design, ...reference, subjects, placeholders } };
 }
 
-function readTable(table: TextTable, form: TableForm, reference: Reference, found: Found): void {
+function readTable(given: TextTable, form: TableForm, reference: Reference, found: Found): void {
+  const { table, remarks } = withoutDittos(given, form.uses);
+  found.remarks.push(...remarks.map((remark) => ({ ...remark, part: table.part })));
   const { heads, rows, above = [] } = table;
   for (const { cells, line } of above)
     if (cells.some((cell) => cell !== '')) found.leftOut(shown(cells), line, 'It stands above the table.');

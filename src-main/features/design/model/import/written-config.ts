@@ -270,7 +270,13 @@ function wireOf(field: KnownField, value: unknown): unknown {
         [choice.value, formatChoice(field.name, choice.value)].some((word) => plainName(word) === start),
       )?.value;
     // The longest match counts, so that `Last Per Subject` is not read as `last`.
-    return starts.map(choiceOf).findLast((choice) => choice !== undefined);
+    const choices = starts.map(choiceOf);
+    const last = choices.findLastIndex((choice) => choice !== undefined);
+    // `file or memory` is neither.
+    const hasOther = words
+      .slice(last + 1)
+      .some((word) => (choiceOf(plainName(word)) ?? choices[last]) !== choices[last]);
+    return hasOther ? undefined : choices[last];
   }
   if (unit === 'subjects' || unit === 'texts')
     return text === null

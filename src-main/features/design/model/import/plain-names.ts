@@ -1,0 +1,33 @@
+import { assumed, type Remark } from './remark.ts';
+
+const NAME = /^[\p{L}\p{N}_][\p{L}\p{N}_.-]*$/u;
+const TOKEN = /^(?:[*>]|\$?(?:[\p{L}\p{N}_-]|\{[^{}]+\})+)$/u;
+/** Matches HTML that would pass for a placeholder in angle brackets. */
+const TAG = /<\/\w+>|<br\s*\/?>/i;
+
+/** Whether a name of a service, a queue, a stream or a consumer has only letters, digits, `-`, `_` and `.`. */
+export function isPlainName(name: string): boolean {
+  return NAME.test(name);
+}
+
+/** Whether each token of a subject is a word, a wildcard or has placeholders. */
+export function isPlainSubject(subject: string): boolean {
+  return subject.split('.').every((token) => TOKEN.test(token));
+}
+
+/** Returns a remark if a name from free text may be more than a name, or several. */
+export function doubtOfName(name: string, of: string, line: number): Remark[] {
+  return isPlainName(name) ? [] : [assumed(`Jetlab takes “${name}” as the name of one ${of}.`, line)];
+}
+
+/** Returns a remark if a subject from free text has other characters than subjects usually have. */
+export function doubtOfSubject(written: string, subject: string, line: number | null): Remark[] {
+  const hasBlanks = /\s/.test(written.trim().replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, 'x'));
+  if (isPlainSubject(subject) && !hasBlanks && !TAG.test(written)) return [];
+  return [assumed(`Jetlab takes “${written}” as the subject ${subject}. It does not look like one.`, line)];
+}
+
+/** Whether the words after a name read as its purpose. `/ logout` and `orders.paid` are rather further names. */
+export function isPurpose(words: string): boolean {
+  return !/^(?:[/|,;&+]|(?:or|and) \S+$|[\w*{}-]{2,}(?:\.[\w*>{}-]+)+(?:$|[\s,]))/.test(words);
+}

@@ -1,0 +1,33 @@
+import { leftOut, type Remark } from './remark.ts';
+import type { ImportSource } from './source.ts';
+
+const MARK = /<!--|~~|<\/(?:del|s|strike)>/;
+/** Matches code and escapes, in which marks are plain text. */
+const LITERAL = /^[ \t]*(?<fence>```|~~~)[^]*?(?:^[ \t]*\k<fence>|(?![^]))|`[^`\n]+`|\\./;
+const COMMENT = /(?<comment><!--[^]*?(?:-->|(?![^])))/;
+const STRUCK = /(?<!~)~~(?![\s~]).{1,500}?(?<![\s~])~~|<(?<tag>del|s|strike)>.{1,500}?<\/\k<tag>>/;
+/** An item of a list that begins with struck text is struck as a whole. */
+const ITEM = /(?:^[ \t]*(?:[-*+]|\d+[.)])[ \t]+(?:~~(?![\s~]).{1,500}?~~).*)/;
+const RETRACTED = new RegExp(`(?<literal>${LITERAL.source})|${COMMENT.source}|${ITEM.source}|${STRUCK.source}`, 'gm');
+
+/**
+ * Removes what the author of a page has commented out or struck through, with a remark for each place. Line numbers
+ * stay the same.
+ */
+export function withoutRetracted(source: ImportSource): { text: string; remarks: Remark[] } {
+  const { text } = source;
+  const remarks: Remark[] = [];
+  if (!MARK.test(text) || text.startsWith('#!') || typeof source.documents[0] === 'object') return { text, remarks };
+  let [rest, from] = ['', 0];
+  for (const { 0: match, index, groups = {} } of text.matchAll(RETRACTED)) {
+    if (groups['literal'] !== undefined) continue;
+    const line = source.lineAt(index);
+    const isComment = groups['comment'] !== undefined;
+    remarks.push(leftOut(isComment ? 'Jetlab does not read a comment.' : `${match.trim()} is struck through.`, line));
+    // An empty row in place of a row keeps the table from ending there.
+    const isRow = match.includes('|') && source.textOf(line - 1).includes('|');
+    rest += text.slice(from, index) + match.replaceAll(/.+/g, isRow ? '|' : '');
+    from = index + match.length;
+  }
+  return { text: rest + text.slice(from), remarks };
+}

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { importDesign } from './index.ts';
+import { gapsOf, read } from './testing/read-import.ts';
+
+const account = (name: string) => ({
+  name,
+  stream_detail: [
+    {
+      name: 'ORDERS',
+      config: { name: 'ORDERS', subjects: [`${name}.>`] },
+      consumer_detail: [{ stream_name: 'ORDERS', config: { durable_name: name, ack_policy: 'explicit' } }],
+    },
+  ],
+});
+const unused = { name: 'NEW', id: 'NEW', reserved_storage: 0 };
+const JSZ = JSON.stringify({ account_details: [account('PROD'), unused, account('TEST')] }, null, 2);
+
+test('a consumer does not land on the stream of another account', () => {
+  expect(read(JSZ)).toMatchObject({ parts: ['PROD', 'TEST'], design: { consumers: [{ durable_name: 'PROD' }] } });
+  expect(gapsOf(JSZ)).toMatch(/TEST, line \d+: ORDERS\/TEST/);
+});
+
+test('one account of /jsz can be taken alone', () => {
+  expect(importDesign(JSZ, 'file', 'TEST').imported?.design).toMatchObject({
+    streams: [{ subjects: ['TEST.>'] }],
+    consumers: [{ durable_name: 'TEST' }],
+  });
+});
+
+test.each([JSZ, 'accounts { A { users: [{ user: a }] }, B {} }', 'a.b\na.c'])(
+  'a part that the input lacks is refused (%#)',
+  (text) => {
+    expect(importDesign(text, 'file', 'NOPE').fault).toContain('no account, sheet or file NOPE');
+  },
+);
+
+test('a consumer of NACK does not land on the stream of another account', () => {
+  const resource = (kind: string, spec: string) =>
+    `apiVersion: jetstream.nats.io/v1beta2\nkind: ${kind}\nspec: ${spec}\n`;
+  const text = [
+    resource('Stream', '{ name: A, subjects: [a], account: prod }'),
+    resource('Consumer', '{ streamName: A, durableName: c, account: test }'),
+  ].join('---\n');
+
+  expect(read(text).design.consumers).toEqual([]);
+});

@@ -1,0 +1,75 @@
+import { isNothing, type ColumnUse } from './column-uses.ts';
+import { doubtOfName } from './plain-names.ts';
+import { assumed, leftOut, type Remark } from './remark.ts';
+import { plainCell, TOTAL, type TextTable } from './table-text.ts';
+
+/** Matches a cell that points to the cell above it. */
+const DITTO = /^(?:["“”„〃↑^]+|''|-"-|ditto|idem|same|(?:same )?(?:as|see) above)\.?$/i;
+/** Matches what may separate two services, or be a part of one name. */
+const JOINED = /\s(\/|&|\+|and)\s/;
+const MAX_LINES = 12;
+
+/** Titles that only Jetlab's own tables have in this order: those of the Designer and of the Markdown export. */
+const OWN_TITLES =
+  /^Subject,Declared,|,Durability,Retention,Stored in,|^Stream,Subjects,Retention,Storage,Replicas,Max age$|^Consumer,Stream,Filters$/;
+
+/** Whether Jetlab wrote the table. An empty cell then means nothing, and `a/b` is a service and its queue group. */
+export function isOwnTable({ heads }: TextTable): boolean {
+  return OWN_TITLES.test(heads.join(','));
+}
+
+/**
+ * Empties the cells that say “ditto”, and names them and the empty cells under a filled one. Merged cells look like
+ * that.
+ */
+export function withoutDittos(table: TextTable, uses: readonly ColumnUse[]): { table: TextTable; remarks: Remark[] } {
+  const remarks: Remark[] = [];
+  if (isOwnTable(table)) return { table, remarks };
+  const rows = table.rows.map((row) => ({ ...row, cells: [...row.cells] }));
+  const items = rows.filter(({ cells }) => cells.some(Boolean) && !cells.some((cell) => TOTAL.test(plainCell(cell))));
+  const places: string[] = [];
+  for (const [at, use] of uses.entries()) {
+    if (use === 'ignore') continue;
+    const title = table.heads[at] ?? '';
+    const empty: number[] = [];
+    let above = '';
+    for (const { cells, line } of items) {
+      const cell = plainCell(cells[at] ?? '');
+      if (DITTO.test(cell)) {
+        remarks.push(leftOut(`${title}: Jetlab does not read ${cell} as the value above. Write the value.`, line));
+        cells[at] = '';
+      } else if (cell !== '') above = cell;
+      else if (!isNothing(above) && use !== 'subject') empty.push(line);
+    }
+    if (empty.length === 0) continue;
+    const more = empty.length > MAX_LINES ? ` and ${empty.length - MAX_LINES} more` : '';
+    const lines = `${empty.length > 1 ? 'lines' : 'line'} ${empty.slice(0, MAX_LINES).join(', ')}${more}`;
+    places.push(`${title} (${lines})`);
+  }
+  if (places.length > 0)
+    remarks.push(assumed(`An empty cell means no value, and not the one above: ${places.join(', ')}.`));
+  return { table: { ...table, rows }, remarks };
+}
+
+/**
+ * Returns a remark for each way in which a cell of services can be read otherwise.
+ *
+ * @param names the services that Jetlab has found in the cell, joined with commas
+ * @param queues whether a slash in a name begins a queue group
+ */
+export function doubtsOfServices(
+  cell: string,
+  names: string,
+  queues: 'never' | 'maybe' | 'always',
+  line: number,
+): Remark[] {
+  const [, joint] = JOINED.exec(cell.replaceAll(/\([^()]*\)/g, '')) ?? [];
+  const ofNames = names.split(', ').flatMap((name) => {
+    const [service = '', queue] = name.split('/');
+    if (queue === undefined || queues === 'never') return doubtOfName(name, 'service', line);
+    if (queues === 'maybe' && !cell.includes(`(queue ${queue})`))
+      return assumed(`Jetlab reads ${name} as a service and its queue group.`, line);
+    return [...doubtOfName(service, 'service', line), ...doubtOfName(queue, 'queue group', line)];
+  });
+  return joint === undefined ? ofNames : [assumed(`Jetlab reads “${joint}” in ${cell} as a comma.`, line), ...ofNames];
+}
