@@ -33,7 +33,8 @@ export function provedBy(
     proved: sentences([
       [played.every(({ wentOn }) => wentOn), `It went on after ${formatCountOf(faults.length, 'fault')}.`],
       [isRuledOut('lost'), `It lost none of the ${formatCountOf(judged, 'message')} that Jetlab judged.`],
-      [isRuledOut('stored-twice'), 'It stored none twice.'],
+      // A message that was handled twice can have its result stored twice.
+      [isRuledOut('stored-twice') && !results('handled-twice').includes('found'), 'It stored none twice.'],
       [
         isRuledOut('handled-twice') && again > 0,
         `It got ${formatCountOf(again, 'message')} again, and handled none twice.`,

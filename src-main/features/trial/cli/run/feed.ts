@@ -1,6 +1,7 @@
 import type { WatchedProgram } from '#domain/program/program.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
+import { FeedPace } from '../../model/feed-pace.ts';
 import { reportsFailure } from '../../model/reply-error.ts';
 import { sourceOf, type FeedSource } from './feed-source.ts';
 import type { LabView } from './lab-view.ts';
@@ -9,19 +10,6 @@ import type { ProgramUnderTest } from './program-under-test.ts';
 export type Consumers = WatchedProgram['consumers'];
 
 const EVERY_MS = 140;
-/**
- * How many of Jetlab's messages may be outstanding for a fast program. A slow program gets one at a time, so that no
- * backlog builds up.
- */
-const AHEAD = 3;
-const SLOW_MS = 1_000;
-/**
- * If the program has not finished a message after this time (or twice its processing time, if that is longer), the next
- * one is sent anyway, because the message may be lost.
- */
-const INPUT_TIMEOUT_MS = 2_000;
-/** Like `INPUT_TIMEOUT_MS`, until the program has finished its first message. */
-const FIRST_INPUT_TIMEOUT_MS = 5_000;
 /** How many characters of a reply a note quotes. */
 const MAX_QUOTED = 200;
 
@@ -79,25 +67,12 @@ export class Feed implements Disposable {
     this.#plan = plan;
     this.subjects = plan.subjects;
     this.#streams = new Set(plan.follows?.().map(({ stream }) => stream));
-    let [credit, counted, sentAt] = [1, this.#done(), 0];
-    /** How long the program took for its first message. */
-    let workMs: number | null = null;
-    /**
-     * The largest number of messages that the program has finished at once. A worker that batches must get that many
-     * before it finishes any.
-     */
-    let batch = 1;
+    const pace = new FeedPace(this.#done());
     this.#timer = setInterval(() => {
       this.#follow();
-      const [done, waited] = [this.#done(), performance.now() - sentAt];
-      if (done > counted && sentAt > 0 && workMs === null) [workMs, credit] = [waited, AHEAD];
-      if (sentAt > 0) batch = Math.min(AHEAD, Math.max(batch, done - counted));
-      credit = Math.min((workMs ?? SLOW_MS) < SLOW_MS ? AHEAD : batch, credit + Math.max(0, done - counted));
-      counted = done;
-      const inputTimeoutMs = workMs === null ? FIRST_INPUT_TIMEOUT_MS : Math.max(INPUT_TIMEOUT_MS, 2 * workMs);
-      if (this.isPaused || underTest.isJob || (credit === 0 && waited < inputTimeoutMs)) return;
-      [credit, sentAt] = [Math.max(0, credit - 1), performance.now()];
-      void this.send();
+      const now = performance.now();
+      pace.observe(this.#done(), now);
+      if (!this.isPaused && !underTest.isJob && pace.take(now)) void this.send();
     }, EVERY_MS);
   }
 
