@@ -19,7 +19,7 @@ import type { ShownVerdict } from '../model/for-target.ts';
 const ACCOUNTS = `
 accounts {
   APP {
-    jetstream: { max_consumers: 3 }
+    jetstream: { max_consumers: 3, max_ack_pending: 10 }
     users: [
       { user: app, password: app }
       { user: noinfo, password: noinfo, permissions: { publish: { deny: ["$JS.API.STREAM.INFO.>"] } } }
@@ -200,4 +200,47 @@ test('a sealed stream is not said to delete or store messages', async () => {
   const { findings } = await why('CLOSED');
 
   expect(findings.map(({ code }) => code)).toEqual(['stream.sealed']);
+  expect(findings[0]?.severity).toBe('info');
+});
+
+test('max_ack_pending is raised only as far as the account allows', async () => {
+  await fill('HELD', {}, ...'aaaaaaaaaaaa');
+  await addConsumer('HELD', 'w', { max_ack_pending: 3, ack_wait: 600e9 });
+  const consumer = await js.consumers.get('HELD', 'w');
+  for await (const _held of await consumer.fetch({ max_messages: 3 }));
+
+  expect(await cli.shell(commandWith(await why('HELD/w'), 'max_ack_pending=10 ') ?? '')).toMatchObject({ code: 0 });
+
+  for await (const _held of await consumer.fetch({ max_messages: 7 }));
+  const atTheLimit = await why('HELD/w');
+  expect(commandWith(atTheLimit, 'max_ack_pending=')).toBeUndefined();
+  expect(JSON.stringify(atTheLimit)).toContain('of the account, which allows 10');
+});
+
+test.for([
+  { stream: 'BOTH', limits: { max_bytes: 130 }, question: ['publish', 'BOTH.a'] },
+  { stream: 'ALSO', limits: { max_bytes: 130 }, question: ['ALSO'] },
+  {
+    stream: 'EACH',
+    limits: { max_msgs_per_subject: 2, discard_new_per_subject: true },
+    question: ['publish', 'EACH.a'],
+  },
+])('the way out of $stream raises every limit that is reached', async ({ stream, limits, question }) => {
+  await fill(stream, { max_msgs: 3, discard: 'new', ...limits }, ...'aab');
+
+  expect(await cli.shell(commandWith(await why(...question), 'max_msgs=') ?? '')).toMatchObject({ code: 0 });
+
+  expect(await js.publish(`${stream}.a`, 'x')).toMatchObject({ seq: 4 });
+});
+
+test('a consumer that came to a full ring and has read everything since is not accused', async () => {
+  await fill('RING', { max_msgs: 2 }, ...'aaaaa');
+  await addConsumer('RING', 'w');
+  const consumer = await js.consumers.get('RING', 'w');
+  for (let round = 0; round < 2; round += 1) {
+    if (round > 0) for (const token of 'aa') await js.publish(`RING.${token}`);
+    for await (const message of await consumer.fetch({ max_messages: 2 })) await message.ackAck();
+  }
+
+  for (const about of ['RING', 'RING/w']) expect(await whyAs('app', about)).toMatchObject({ code: 0 });
 });

@@ -1,6 +1,24 @@
 import type { Injection } from '#domain/lab/fault.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
-import type { Verdict } from './finding.ts';
+import type { Finding, Verdict } from './finding.ts';
+import { wordsOf } from './for-login.ts';
+import { command } from './format.ts';
+import { START_SERVERS } from './replicas.ts';
+
+/** The findings that report servers which do not reach each other. */
+const UNREACHED = new Set([
+  'consumer.no-leader',
+  'consumer.no-quorum',
+  'stream.no-leader',
+  'stream.replica-behind',
+  'stream.replica-down',
+  'publish.offline',
+  'node.cut-off',
+  'META_006',
+  'JETSTREAM_008',
+  'CONSUMER_003',
+  'JETLAB_LEADER',
+]);
 
 /** Puts the lab's active faults first among the facts of a verdict. A slow link, for example, shows in no counter. */
 export function withFaults(verdict: Verdict, faults: readonly Injection[] = []): Verdict {
@@ -10,5 +28,26 @@ export function withFaults(verdict: Verdict, faults: readonly Injection[] = []):
       label: `Active fault ${id}`,
       value: `${title}, for ${formatUptime(Math.max(0, verdict.at - startedAt))}`,
     }));
-  return { ...verdict, facts: [...active, ...verdict.facts] };
+  return { ...verdict, findings: withClearing(verdict.findings, faults), facts: [...active, ...verdict.facts] };
+}
+
+/** Where servers do not reach each other, offers to clear the faults that cut their routes, in place of a search. */
+export function withClearing(findings: readonly Finding[], faults: readonly Injection[] = []): Finding[] {
+  const clear = faults
+    .filter(cutsRoutes)
+    .map(({ id, title }) => command(`Clear the fault “${title}”`, 'fault', 'clear', id));
+  return findings.map((finding) => {
+    if (clear.length === 0 || !UNREACHED.has(finding.code)) return finding;
+    const kept = finding.ways.filter((way) => way.text !== START_SERVERS.text && wordsOf(way)[0] !== 'fault');
+    // A node that is down or paused has to come back first.
+    const isHalted = kept.some((way) => ['start', 'resume'].includes(wordsOf(way)[0] ?? ''));
+    return { ...finding, ways: isHalted ? [...kept, ...clear] : [...clear, ...kept] };
+  });
+}
+
+function cutsRoutes({ recipe, endedAt }: Injection): boolean {
+  if (endedAt !== null) return false;
+  if (recipe.kind === 'link.cut' || recipe.kind === 'link.black-hole' || recipe.kind === 'link.hold')
+    return !('client' in recipe.link);
+  return recipe.kind === 'split' || recipe.kind === 'split.hub';
 }

@@ -2,29 +2,48 @@ import type { AccountLimits } from '#domain/limits/account-limits.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
-import type { Remedy, Verdict } from './finding.ts';
+import type { Finding, Remedy, Verdict } from './finding.ts';
 import { wordsOf } from './for-login.ts';
-import { advice } from './format.ts';
+import { action, advice, command } from './format.ts';
 import { editStream } from './publish/facts.ts';
 
 const OPTION = 'max_bytes=';
+const PENDING = 'max_ack_pending';
 
-/** Whether a verdict proposes something that an account can limit: a new `max_bytes`, or a new consumer. */
+/** Whether a verdict proposes something that an account can limit: `max_bytes`, `max_ack_pending` or a new consumer. */
 export function needsAccount({ findings }: Verdict): boolean {
-  return findings.some(({ ways }) =>
-    ways.some((remedy) => proposalOf(remedy) !== null || streamOfNewConsumer(remedy) !== null),
+  return findings.some(({ ways }) => ways.some(isLimited));
+}
+
+/** Says beside each remedy that an account can limit that those limits are unknown. */
+export function forUnknownAccount(verdict: Verdict): Verdict {
+  return withWays(verdict, (remedy) =>
+    isLimited(remedy) ? { ...remedy, text: `${remedy.text} (the limits of the account could not be read)` } : remedy,
   );
 }
 
+function isLimited(remedy: Remedy): boolean {
+  return proposalOf(remedy) !== null || pendingOf(remedy) !== null || streamOfNewConsumer(remedy) !== null;
+}
+
+function withWays(verdict: Verdict, fit: (remedy: Remedy, finding: Finding) => Remedy): Verdict {
+  const findings = verdict.findings.map((finding) => ({
+    ...finding,
+    ways: finding.ways.map((way) => fit(way, finding)),
+  }));
+  return { ...verdict, findings };
+}
+
 /**
- * Lowers each proposed `max_bytes` to what the account can reserve. If that would not help, or the account allows no
- * further consumer, the remedy becomes advice.
+ * Lowers each proposed `max_bytes` and `max_ack_pending` to what the account allows. If that would not help, or the
+ * account allows no further consumer, the remedy becomes advice.
  *
  * @param details the streams of the account, each of which reserves its own `max_bytes`
  */
 export function forAccount(verdict: Verdict, account: AccountLimits, details: readonly StreamDetail[]): Verdict {
   const streams = details.map(({ config }) => config);
-  const fitted = (remedy: Remedy): Remedy => {
+  const fitted = (remedy: Remedy, finding: Finding): Remedy => {
+    if (pendingOf(remedy) !== null) return withinPending(remedy, finding, account, streams);
     const extended = details.find(({ config }) => config.name === streamOfNewConsumer(remedy));
     if (extended !== undefined) return withinConsumers(remedy, extended, account);
     const proposal = proposalOf(remedy);
@@ -34,12 +53,39 @@ export function forAccount(verdict: Verdict, account: AccountLimits, details: re
     if (proposal.bytes <= most) return remedy;
     // The proposed size is about twice the needed one, so a limit above half of it still helps.
     if (most > Math.max(config.max_bytes ?? 0, proposal.bytes / 2))
-      return editStream({ config }, 'Raise the limit as far as the account allows', `${OPTION}${most}`);
+      return editStream(
+        { config },
+        'Raise the limit as far as the account allows',
+        ...proposal.others,
+        `${OPTION}${most}`,
+      );
     return advice(
       `The account allows ${config.name} a max_bytes of at most ${formatBytes(most)}. For more, raise the limits of the account, or lower max_bytes of other streams`,
     );
   };
-  return { ...verdict, findings: verdict.findings.map((finding) => ({ ...finding, ways: finding.ways.map(fitted) })) };
+  return withWays(verdict, fitted);
+}
+
+function pendingOf(remedy: Remedy): number | null {
+  const [kind, verb, , , change = ''] = wordsOf(remedy);
+  const [field, value] = change.split('=');
+  return kind === 'consumer' && verb === 'edit' && field === PENDING ? Number(value) : null;
+}
+
+function withinPending(
+  remedy: Remedy,
+  { evidence }: Finding,
+  { limits, tiers }: AccountLimits,
+  streams: readonly StreamConfig[],
+): Remedy {
+  const [, , stream = '', consumer = ''] = wordsOf(remedy);
+  const replicas = Math.max(1, streams.find(({ name }) => name === stream)?.num_replicas ?? 1);
+  const { max_ack_pending: most = Infinity } = tiers[`R${replicas}`] ?? limits;
+  if ((pendingOf(remedy) ?? 0) <= most) return remedy;
+  if (most <= Number(evidence.find(({ label }) => label === PENDING)?.value))
+    return advice(`To let clients hold more, first raise ${PENDING} of the account, which allows ${most}`);
+  const lowered = command(remedy.text, 'consumer', 'edit', stream, consumer, `${PENDING}=${most}`);
+  return action('consumer.edit', { stream, consumer }, remedy.nats ? lowered : { ...lowered, nats: null });
 }
 
 function streamOfNewConsumer(remedy: Remedy): string | null {
@@ -54,10 +100,11 @@ function withinConsumers(remedy: Remedy, { config, state }: StreamDetail, { limi
   return advice(`${remedy.text}. That needs a higher max_consumers of the account, which allows ${most} for a stream`);
 }
 
-function proposalOf(remedy: Remedy): { stream: string; bytes: number } | null {
-  const [kind, verb, stream = '', change = ''] = wordsOf(remedy);
-  if (kind !== 'stream' || verb !== 'edit' || !change.startsWith(OPTION)) return null;
-  return { stream, bytes: Number(change.slice(OPTION.length)) };
+function proposalOf(remedy: Remedy): { stream: string; bytes: number; others: string[] } | null {
+  const [kind, verb, stream = '', ...changes] = wordsOf(remedy);
+  const change = changes.find((word) => word.startsWith(OPTION));
+  if (kind !== 'stream' || verb !== 'edit' || change === undefined) return null;
+  return { stream, bytes: Number(change.slice(OPTION.length)), others: changes.filter((word) => word !== change) };
 }
 
 /** The highest `max_bytes` that the account accepts for a stream (`checkBytesLimits` in server/jetstream.go). */

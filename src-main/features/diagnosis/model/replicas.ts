@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { NodeState } from '#domain/lab/node.ts';
 import type { Remedy } from './finding.ts';
 import { action, advice, command, type Evidence } from './format.ts';
 
@@ -19,14 +20,28 @@ export const Replica = z.object({
 });
 export type Replica = z.infer<typeof Replica>;
 
+/** The command that brings a node of the lab back from each state. A node in any other state would refuse both. */
+export const REVIVE: Partial<Record<NodeState['at'], Replica['revive']>> = {
+  stopped: 'start',
+  crashed: 'start',
+  paused: 'resume',
+};
+
 /**
  * A replica or origin counts as unreachable after this time without contact. Normally there is contact once a second.
  */
 export const SILENT_MS = 5_000;
 
 export const START_SERVERS = advice(
-  'Start the servers that are down, if any. With several replicas, an election then takes up to 9 s. If no leader follows, restart a server that has a replica',
+  'Start the servers that are down, if any, and check the routes between the others. With several replicas, an election then takes up to 9 s',
 );
+
+/** Every way out that restarts a server has to say this. */
+export const RESTART_LOSS =
+  'A restart deletes what only this server has in memory: the messages of memory streams, and the state of consumers in memory';
+
+/** A server that does not answer Jetlab may only be cut off, so its own clients can fare better. */
+export const IF_CUT_OFF = 'A server that is only cut off can still serve its own clients from a single replica.';
 
 /** The advice for a group that still lists removed nodes. Only its leader can drop them. */
 export function afterRemoval(nodes: readonly string[]): Remedy {
@@ -49,7 +64,12 @@ export function reviveAll(replicas: readonly Replica[]): Remedy[] {
   if (cutOff.length > 0)
     return [command(`Look for a fault that cuts off ${cutOff.join(' and ')}, whose process runs`, 'fault', 'list')];
   const away = replicas.filter(isAway).map(({ node }) => node);
-  return [away.length === 0 ? START_SERVERS : advice(`Start ${away.join(' and ')}`)];
+  return [away.length === 0 ? START_SERVERS : startOrReconnect(away)];
+}
+
+/** The advice for servers that do not answer, and whose processes Jetlab cannot see. */
+export function startOrReconnect(nodes: readonly string[]): Remedy {
+  return advice(`Start ${nodes.join(' and ')} if down, or else check the routes to the other servers`);
 }
 
 export const isAway = ({ isDown, silentMs, current }: Replica): boolean =>
@@ -61,16 +81,21 @@ export function noLeaderFor(name: string, members: readonly Replica[]): string {
   const [current, needed] = [members.filter((member) => member.current).length, Math.floor(members.length / 2) + 1];
   if (away.length === 0 && members.length > 1 && current < needed)
     return `${name} has no leader. Reported as current: ${current} of ${members.length} replicas, and a quorum is ${needed}.`;
-  if (away.length === 0) return `No leader answers for ${name}. Its servers may be down, busy, or in an election.`;
+  if (away.length === 0)
+    return `No leader answers for ${name}. Its servers may be down, cut off, busy, or in an election.`;
   const silent = `${away.join(' and ')} ${away.length === 1 ? 'does' : 'do'} not answer`;
   const online = members.length - away.length;
-  if (members.length === 1) return `${silent}, so ${name} has no leader: its only replica is there.`;
+  if (members.length === 1) return `${silent}, and the only replica of ${name} is there.`;
   return `${silent}, so ${name} has no leader${online > members.length / 2 ? '' : ` and no quorum: ${online} of ${members.length} replicas`}.`;
 }
 
 /** Whether there is a quorum: the leader and the reachable followers in `replicas` form a majority. */
 export const quorumOf = (replicas: readonly Replica[]): boolean =>
   replicas.filter((replica) => !isAway(replica)).length + 1 > (replicas.length + 1) / 2;
+
+/** Whether the only replica of a group may still run, although it does not answer. */
+export const mayBeCutOff = (members: readonly Replica[]): boolean =>
+  members.length <= 1 && members.every(({ revive, isRemoved }) => revive === null && !isRemoved);
 
 export function states(replicas: readonly Replica[]): Evidence {
   return replicas.map((replica) => ({ label: `replica ${replica.node}`, value: stateOf(replica) }));

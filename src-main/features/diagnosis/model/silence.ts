@@ -3,7 +3,7 @@ import type { NextDelivery } from '#features/consumer/model/next-delivery.ts';
 import { Background, changeFacts } from './background.ts';
 import type { Finding, Verdict } from './finding.ts';
 import { advice, command } from './format.ts';
-import { isAway, noLeaderFor, Replica, reviveAll, states } from './replicas.ts';
+import { IF_CUT_OFF, isAway, mayBeCutOff, noLeaderFor, Replica, reviveAll, states } from './replicas.ts';
 import { verdictOf } from './rule.ts';
 import { strandedCause } from './stranded.ts';
 
@@ -22,6 +22,8 @@ export const SilentCase = z.object({
   said: z.string(),
   /** All replicas of the consumer; empty if they are not known. */
   replicas: z.array(Replica),
+  /** Set if `replicas` are those of the stream, because the consumer's own are not known. It can have fewer. */
+  areOfStream: z.literal(true).optional(),
   /** Existing names that are similar to the requested one. */
   nearest: z.array(z.string()),
   /** Set if the cluster has the consumer's configuration, but no server runs the consumer. */
@@ -48,13 +50,19 @@ export function diagnoseSilence(context: SilentCase): Verdict {
  * lost its quorum, or its stream is stranded. Otherwise the result is `unknown`, because servers that are too busy to
  * respond can still deliver messages.
  */
-function nextOf({ what, replicas, isStranded }: SilentCase): NextDelivery {
-  const isLost = replicas.length > 0 && replicas.filter(isAway).length >= replicas.length / 2;
+function nextOf(context: SilentCase): NextDelivery {
+  const { what, replicas, isStranded } = context;
+  const isLost = hasLostQuorum(context) && !mayBeCutOff(replicas);
   if (what !== 'silent' || isLost || isStranded) return { gets: 'nothing', because: what, until: null, unknown: null };
-  return { gets: 'unknown', because: 'no leader answers: its servers may be down, busy, or in an election' };
+  return { gets: 'unknown', because: 'no leader answers: its servers may be down, cut off, busy, or in an election' };
 }
 
-function causeOf({ stream, consumer, what, said, replicas, nearest, isNotRunning, isStranded }: SilentCase): Finding {
+function hasLostQuorum({ replicas, areOfStream }: SilentCase): boolean {
+  return replicas.length > 0 && replicas.filter(isAway).length >= replicas.length / (areOfStream ? 1 : 2);
+}
+
+function causeOf(context: SilentCase): Finding {
+  const { stream, consumer, what, said, replicas, nearest, isNotRunning, isStranded } = context;
   const evidence = [{ label: 'Answer', value: said }, ...states(replicas)];
   const near = nearest.length === 0 ? '' : ` There is ${nearest.join(', ')}.`;
   if (what === 'no-stream')
@@ -93,17 +101,23 @@ function causeOf({ stream, consumer, what, said, replicas, nearest, isNotRunning
         ),
       ],
     };
-  const away = replicas.filter(isAway);
-  const isLost = replicas.length - away.length <= replicas.length / 2;
+  const away = replicas.filter(isAway).map(({ node }) => node);
+  const isLost = hasLostQuorum(context);
+  const ofStream =
+    away.length === 0 ? '' : ` Of the servers of its stream, no answer comes from ${away.join(' and ')}.`;
   return {
     code: replicas.length > 1 && isLost ? 'consumer.no-quorum' : 'consumer.no-leader',
     severity: 'critical',
-    cause: noLeaderFor(`${stream}/${consumer}`, replicas),
+    cause:
+      context.areOfStream && replicas.length > 1
+        ? `No leader answers for ${stream}/${consumer}.${ofStream}`
+        : noLeaderFor(`${stream}/${consumer}`, replicas),
     evidence,
-    effect:
-      isLost && away.length > 0
+    effect: mayBeCutOff(replicas)
+      ? `Clients get messages only if they reach its leader. ${IF_CUT_OFF}`
+      : isLost
         ? 'Clients get nothing until a server is back.'
-        : 'Clients get nothing while it has no leader.',
+        : 'Clients get messages only if they reach its leader.',
     ways: reviveAll(replicas),
   };
 }

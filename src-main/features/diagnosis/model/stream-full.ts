@@ -15,16 +15,17 @@ export const streamFull: Rule<{ flow?: StreamFlow | undefined }> = {
   judge({ flow }) {
     // Skip a sealed stream: it has `discard: new` too, but a higher limit would not help it.
     if (flow?.config.discard !== 'new' || flow.config.sealed === true) return null;
-    const limit = reachedLimit(flow);
-    if (limit === null || flow.second.last_seq > flow.first.last_seq) return null;
+    const reached = reachedLimits(flow.config, flow.second);
+    const [limit] = reached;
+    if (limit === undefined || flow.second.last_seq > flow.first.last_seq) return null;
     const mayReplace = (flow.config.max_msgs_per_subject ?? 0) > 0 && flow.config.discard_new_per_subject !== true;
     return {
       severity: 'warning',
-      cause: `${flow.config.name} is full: it has ${limit.used}, and discard is new.`,
+      cause: `${flow.config.name} is full: it has ${reached.map(({ used }) => used).join(' and has ')}, and discard is new.`,
       since: null,
       evidence: [],
       effect: `It refuses ${limit.refused} (10077).${mayReplace ? ' One that replaces an older message of its subject can still fit.' : ''}`,
-      ways: [raiseLimit(flow, 'Raise the limit', limit.raised)],
+      ways: [raiseLimit(flow, 'Raise the limit', ...reached.map(({ raised }) => raised))],
     };
   },
 };
@@ -50,19 +51,23 @@ export const subjectsFull: Rule<StreamContext> = {
   },
 };
 
-function reachedLimit({ config, second: { messages, bytes } }: StreamFlow) {
-  const { max_msgs: maxMessages = -1, max_bytes: maxBytes = -1 } = config;
-  if (maxMessages > 0 && messages >= maxMessages) {
-    const used = `reached max_msgs ${formatCount(maxMessages)}`;
-    return { used, refused: 'messages that would exceed it', raised: `max_msgs=${messages * 2}` };
-  }
-  if (maxBytes > 0 && messages > 0 && bytes + bytes / messages > maxBytes) {
-    const used = `${formatBytes(bytes)} of max_bytes ${formatBytes(maxBytes)}`;
-    return {
-      used,
-      refused: 'messages as large as its average one',
-      raised: `max_bytes=${Math.max(bytes, maxBytes) * 2}`,
-    };
-  }
-  return null;
+/** The limits of a stream that leave no room for another message of average size, each with a higher value. */
+export function reachedLimits(
+  { max_msgs: maxMessages = -1, max_bytes: maxBytes = -1 }: Partial<StreamFlow['config']>,
+  { messages, bytes }: { messages: number; bytes: number },
+): { used: string; refused: string; raised: string }[] {
+  const ofMessages = {
+    used: `reached max_msgs ${formatCount(maxMessages)}`,
+    refused: 'messages that would exceed it',
+    raised: `max_msgs=${messages * 2}`,
+  };
+  const ofBytes = {
+    used: `${formatBytes(bytes)} of max_bytes ${formatBytes(maxBytes)}`,
+    refused: 'messages as large as its average one',
+    raised: `max_bytes=${Math.max(bytes, maxBytes) * 2}`,
+  };
+  return [
+    ...(maxMessages > 0 && messages >= maxMessages ? [ofMessages] : []),
+    ...(maxBytes > 0 && messages > 0 && bytes + bytes / messages > maxBytes ? [ofBytes] : []),
+  ];
 }

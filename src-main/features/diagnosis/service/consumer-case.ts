@@ -251,7 +251,7 @@ function isPlain(config: StreamConfig, origins: ReadonlyMap<string, StreamConfig
 }
 
 function factsOf(
-  { config, state, mirror, sources }: StreamDetail,
+  { config, state, cluster, mirror, sources }: StreamDetail,
   replicas: ConsumerCase['replicas'],
   stored: string[] | null,
 ) {
@@ -264,6 +264,7 @@ function factsOf(
     last_seq: state.last_seq,
     lastAt: timeOf(state.last_ts),
     replicas,
+    isLeaderless: cluster.leader === null,
     mirror,
     sources,
   };

@@ -103,7 +103,7 @@ test('a copy is found wrong exactly where a new message of its origin does not a
       const { findings } = await core.core
         .hostFor('cli', `context/${site}`)
         .call('doctor.thing', { kind: 'stream', stream });
-      return JSON.stringify(findings).includes('the origin does not tell its state') ? null : findings;
+      return JSON.stringify(findings).includes('could not compare the two') ? null : findings;
     });
   await Promise.all(
     all.map(async (item) => {

@@ -38,7 +38,7 @@ export function copyFacts(account: Servers, copy: StreamDetail): Promise<CopyFac
         const errorText = isJetlabError(error, 'no-leader')
           ? 'no server answers: it has no leader, does not exist, or its account does not export STREAM.INFO'
           : toErrorData(error, 'doctor').message.replace(/\.$/, '');
-        return { ...unread, origin: { at: 'unknown', because: `the origin does not tell its state (${errorText})` } };
+        return { ...unread, origin: { at: 'unknown', because: `Jetlab could not compare the two (${errorText})` } };
       }
     }),
   );

@@ -2,10 +2,10 @@ import { readAccountLimits } from '#domain/limits/account-limits.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { Verdict } from '../model/finding.ts';
-import { forAccount, needsAccount } from '../model/for-account.ts';
+import { forAccount, forUnknownAccount, needsAccount } from '../model/for-account.ts';
 import { ANSWER_MS, optional } from './servers.ts';
 
-/** Adapts the remedies to the account's limits. Changes nothing if those cannot be read. */
+/** Adapts the remedies to the account's limits. If those cannot be read, the remedies say so. */
 export async function fitToAccount(target: Target, verdict: Verdict): Promise<Verdict> {
   if (!needsAccount(verdict)) return verdict;
   const { api } = target.run.account;
@@ -14,7 +14,7 @@ export async function fitToAccount(target: Target, verdict: Verdict): Promise<Ve
     optional(api.listStreams({ request: 'the streams', timeoutMs: ANSWER_MS }), null),
   ]);
   const streams = listed?.['streams'];
-  if (account === null || !Array.isArray(streams)) return verdict;
+  if (account === null || !Array.isArray(streams)) return forUnknownAccount(verdict);
   return forAccount(
     verdict,
     readAccountLimits(account),

@@ -1,11 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
 import { peerIdOf } from '#broker/cluster/peer-id.ts';
-import type { NodeState } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
 import { findStreams } from '#features/target/service/find-streams.ts';
 import type { Target } from '#features/target/service/target.ts';
-import type { Replica } from '../model/replicas.ts';
+import { REVIVE, type Replica } from '../model/replicas.ts';
 
 /** The timeout for one request. Servers on one machine respond within milliseconds, unless they are busy. */
 export const ANSWER_MS = 1_200;
@@ -19,12 +18,6 @@ export const ALL_MS = 2_200;
 export function optional<T, U>(answer: Promise<T>, unknown: U): Promise<T | U> {
   return Promise.race([answer.catch(() => unknown), delay(ANSWER_MS, unknown, { ref: false })]);
 }
-
-const REVIVE: Partial<Record<NodeState['at'], Replica['revive']>> = {
-  stopped: 'start',
-  crashed: 'start',
-  paused: 'resume',
-};
 
 /** The schema of the replica list in a stream's or consumer's info. The leader does not list itself. */
 const Cluster = z.object({

@@ -48,6 +48,7 @@ export async function silentCase(
     ...(isStranded(target, stream) && { isStranded: true }),
     changes: await optional(recentChanges(past, { stream, consumer }), null),
     replicas: what === 'silent' ? (members.length > 0 ? members : await membersOfSilentStream(target, stream)) : [],
+    ...(what === 'silent' && members.length === 0 && { areOfStream: true }),
     nearest: names.filter((name) => typeof name === 'string' && isSlip(name, own)).slice(0, MAX_NEAR) as string[],
   };
 }

@@ -6,7 +6,15 @@ import { streamBalance } from '#features/diagnosis/model/balance/stream-balance.
 import { memoryLost, wiped } from '#features/diagnosis/model/emptied.ts';
 import type { Finding, Verdict } from '#features/diagnosis/model/finding.ts';
 import { advice } from '#features/diagnosis/model/format.ts';
-import { isAway, noLeaderFor, reviveAll, states, type Replica } from '#features/diagnosis/model/replicas.ts';
+import {
+  IF_CUT_OFF,
+  isAway,
+  mayBeCutOff,
+  noLeaderFor,
+  reviveAll,
+  states,
+  type Replica,
+} from '#features/diagnosis/model/replicas.ts';
 import { judgeByAll, type Judged, type Rule } from '#features/diagnosis/model/rule.ts';
 import { streamSettings } from '#features/diagnosis/model/settings.ts';
 import { streamFull, subjectsFull } from '#features/diagnosis/model/stream-full.ts';
@@ -106,9 +114,11 @@ export function diagnoseSilentStream(who: string, members: Replica[], said: stri
     severity: 'critical',
     cause: noLeaderFor(lower(who), members),
     evidence: [{ label: 'Answer', value: said }, ...states(members)],
-    effect: isLost
-      ? `It has ${members.length - away} of ${members.length} replicas, which is no quorum, so it takes no messages until a server is back.`
-      : 'Without a leader it takes no messages.',
+    effect: mayBeCutOff(members)
+      ? `Publishers get an ack only if they reach its leader. ${IF_CUT_OFF}`
+      : isLost
+        ? `It has ${members.length - away} of ${members.length} replicas, which is no quorum, so it takes no messages until a server is back.`
+        : 'Publishers get an ack only if they reach its leader.',
     ways: reviveAll(members),
   };
   return { findings: [silent], checks };

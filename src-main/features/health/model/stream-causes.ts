@@ -7,7 +7,7 @@ import { lastEmptying, lastRestart } from '#features/diagnosis/model/emptied.ts'
 import { advice, command, timeOf } from '#features/diagnosis/model/format.ts';
 import { editStream } from '#features/diagnosis/model/publish/facts.ts';
 import { acksRemedy } from '#features/diagnosis/model/publish/stored.ts';
-import { isAway, reviveAll, states } from '#features/diagnosis/model/replicas.ts';
+import { isAway, RESTART_LOSS, reviveAll, states } from '#features/diagnosis/model/replicas.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { causeOf } from './check.ts';
@@ -46,11 +46,12 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
     judge({ who, stream: { config } }) {
       if (config.sealed !== true) return ruledOut('It is not sealed.', { sealed: false });
       return {
-        severity: 'warning',
+        // Only `info`, because a seal is set on purpose. The diagnosis of a publish reports the refusal.
+        severity: 'info',
         cause: `${who} is sealed: nobody can add, change or delete anything in it.`,
         evidence: toFigures({ sealed: 'true' }),
         effect: 'Each publish is refused (10109).',
-        ways: [advice('A seal cannot be undone. Copy the messages into a new stream')],
+        ways: [advice('A seal cannot be undone. To go on writing, copy the messages into a new stream')],
       };
     },
   },
@@ -87,7 +88,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   },
   {
     code: 'stream.moving',
-    judge({ who, stream: { move, cluster } }) {
+    judge({ who, stream: { move, cluster, config } }) {
       if (move === null || move.to.length === 0 || cluster.leader === null) return null;
       const cause = `${who} is being moved or scaled to ${move.to.toSorted().join(', ')}.`;
       const evidence = toFigures({ 'The server says': move.text });
@@ -98,7 +99,10 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         cause: `${cause} It is still only on ${cluster.leader}.`,
         evidence,
         effect: 'A scale-up usually leaves this state at once. If it stays in it, publishes can time out.',
-        ways: [advice(`If all nodes run and this stays so, restart ${cluster.leader}`)],
+        ways:
+          config.storage === 'memory'
+            ? []
+            : [advice(`If all nodes run and this stays so, restart ${cluster.leader}. ${RESTART_LOSS}`)],
       };
     },
   },

@@ -2,7 +2,7 @@ import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { LogLine, NodeName } from '#domain/lab/node.ts';
 import { META_GROUP } from '#domain/lab/raft-view.ts';
-import { withFaults } from '#features/diagnosis/model/active-faults.ts';
+import { withClearing, withFaults } from '#features/diagnosis/model/active-faults.ts';
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
 import { countersOf, streamUnchecked, streamUnread } from '#features/diagnosis/model/consumer/counters-only.ts';
 import type { Finding, Verdict, Remedy } from '#features/diagnosis/model/finding.ts';
@@ -80,7 +80,7 @@ async function judgeAsset(examiner: Examiner, asset: Asset): Promise<Verdict> {
         examiner.checksAbout(asset),
       ]);
       const others = found.filter(({ code }) => !diagnosis.findings.some((own) => own.code === SAME_AS[code]));
-      return { ...diagnosis, findings: [...diagnosis.findings, ...others] };
+      return { ...diagnosis, findings: [...diagnosis.findings, ...withClearing(others, examiner.past.faults?.())] };
     }
     case 'node':
       return onNode(examiner, asset);

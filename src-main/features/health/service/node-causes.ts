@@ -67,7 +67,7 @@ export function processCause(node: string, state: NodeState): Finding | null {
         cause: `${node} ${state.at === 'stopping' ? 'is being stopped' : 'was put into lame duck mode'}${formatByActor(state.by)}.`,
         evidence: [since],
         effect: 'It sends its clients to other nodes, then ends.',
-        ways: [start],
+        ways: [advice('Wait until it has ended, then start it')],
       };
   }
 }

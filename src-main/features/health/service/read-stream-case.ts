@@ -53,6 +53,7 @@ export async function readStreamCase(
   };
   const first = await sample();
   const { config, state } = first.detail;
+  const serverVersion = run.account.pick('the version of the server').info?.version;
   const firstReading = readConsumers(run.account, name);
   const sampling = Promise.all([firstReading, delay(watchMs)]).then(sample);
   const reading = sampling.then(() => readConsumers(run.account, name));
@@ -106,6 +107,7 @@ export async function readStreamCase(
         firstNewSeq: null,
         everMatching: everMatching.get(consumer) ?? null,
         wasEmptied: wasEmptiedSince({ flow, background: seen }, timeOf(created)),
+        serverVersion,
       }),
       nextAt: nextAt.get(consumer) ?? null,
       advisories: wasReset(consumer) ? 0 : sources.target.watch.givenUp.of(consumerGroupId(name, consumer)),

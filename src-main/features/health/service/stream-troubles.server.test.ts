@@ -306,7 +306,7 @@ test('a node that is cut off is not called down, and nobody is told to start it'
       `the answer about the ${asset.kind} names a fault`,
       async () => {
         const offered = commands(await own.call('doctor.thing', { ...asset, watchMs: 300 }));
-        return offered.join().includes('fault list') && offered.join();
+        return offered.join().includes('fault clear') && offered.join();
       },
       { withinMs: 40_000 },
     );
@@ -315,6 +315,30 @@ test('a node that is cut off is not called down, and nobody is told to start it'
   expect(await about({ kind: 'node', node: 'n3' })).not.toContain('start');
   const { facts } = await own.call('doctor.thing', { kind: 'node', node: 'n1' });
   expect(facts[0]?.value).toContain(title);
+});
+
+test('the way out for a memory stream on a node that is cut off or paused keeps its messages', async () => {
+  await using own = await TestCore.ready({ elections: 'quick' });
+  await own.call('stream.create', { name: 'MEM', subjects: ['mem'], storage: 'memory', placement: on('n3') });
+  const offers = (part: string) =>
+    until(
+      `the way out is ${part}`,
+      async () => {
+        const verdict = await own.call('doctor.thing', { kind: 'stream', stream: 'MEM', watchMs: 300 });
+        return String(commands(verdict)[0]) === `jetlab ${part}` && JSON.stringify(verdict.findings);
+      },
+      { withinMs: 40_000 },
+    );
+  const { id } = await own.call('fault.inject', {
+    recipe: { kind: 'split', groups: [[{ by: 'node', node: 'n3' }]], how: 'cut' },
+  });
+
+  expect(await offers(`fault clear ${id}`)).not.toMatch(/start |takes no messages/i);
+
+  await own.call('fault.clear', { id });
+  await own.call('node.pause', { node: 'n3' });
+
+  expect(await offers('resume n3')).not.toContain('start n3');
 });
 
 test('a work queue whose consumers have filters shows what a limit removed unread', async () => {

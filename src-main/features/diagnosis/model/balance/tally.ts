@@ -32,6 +32,8 @@ export interface TallyInput {
   everMatching: number | null;
   /** Whether Jetlab saw the stream lose all its replicas since the consumer was created. */
   wasEmptied: boolean;
+  /** The version of the server, if it is known. */
+  serverVersion: string | null | undefined;
 }
 
 /**
@@ -59,16 +61,19 @@ export interface Tally {
   lost: number;
 }
 
-export function tallyOf({ config, figures, stream, firstNewSeq, everMatching, wasEmptied }: TallyInput): Tally {
+export function tallyOf(input: TallyInput): Tally {
+  const { config, figures, stream, firstNewSeq, everMatching, wasEmptied } = input;
   const { consumer_seq: deliveries, stream_seq: position } = figures.delivered;
   const filters = filtersOf(config);
   const covers = (subject: string): boolean => filters.some((filter) => isSubset(subject, filter));
   const takesAll = filters.length === 0 || (stream.subjects ?? ['>']).every(covers);
   const { gone, between } = countSequences(stream, stream.start);
   const start = startOf(config, stream, firstNewSeq);
-  const passed = Math.max(0, position - (start ?? stream.start) + 1);
+  const passedFrom = (first: number): number => Math.max(0, position - first + 1);
+  const passed = passedFrom(start ?? stream.start);
+  const mostPassed = mayHaveBegunEarlier(input) ? passedFrom(stream.start) : passed;
   const mostDistinct =
-    takesAll || everMatching === null ? passed : Math.min(passed, everMatching - figures.num_pending);
+    takesAll || everMatching === null ? mostPassed : Math.min(mostPassed, everMatching - figures.num_pending);
   // The deliveries of messages that the stream has lost with its storage would look like redeliveries.
   const wasMovedBack = wasEmptied || isMovedBack(figures);
   const aboveFloor = repeatsAboveFloor(config, figures);
@@ -76,7 +81,7 @@ export function tallyOf({ config, figures, stream, firstNewSeq, everMatching, wa
     Math.max(0, aboveFloor, wasMovedBack ? 0 : deliveries - Math.max(distinct, 1));
   const repeats = beyond(mostDistinct);
   const reportedRepeats = Math.min(repeats, figures.num_redelivered);
-  const counted = { takesAll, gone, repeats, repeatsWithAnyFilter: beyond(passed), reportedRepeats };
+  const counted = { takesAll, gone, repeats, repeatsWithAnyFilter: beyond(mostPassed), reportedRepeats };
   if (!takesAll || stream.skipsSequences) return { ...counted, unread: 0, lost: 0 };
 
   const distinct = deliveries - repeats;
@@ -126,6 +131,17 @@ export function describeRepeats(tally: Tally, deliveries: number, consumer?: str
 export function unreadCaveat({ lost, unread }: Tally, isMirror: boolean): string {
   const older = lost < unread ? ' or created later' : '';
   return `, unless the consumer was reset${older}${isMirror ? ', or the mirror never had them' : ''}`;
+}
+
+/**
+ * Whether a consumer may have begun before its `opt_start_seq`. Before 2.11, a server moves a start beyond the end of
+ * the stream back to that end, and does not report it.
+ */
+function mayHaveBegunEarlier({ config, figures, serverVersion }: TallyInput): boolean {
+  if (config.deliver_policy !== 'by_start_sequence') return false;
+  const [major = 0, minor = 0] = (serverVersion ?? '').split('.').map(Number);
+  const keepsStart = major > 2 || (major === 2 && minor >= 11);
+  return !keepsStart || figures.delivered.stream_seq < (config.opt_start_seq ?? 0);
 }
 
 /** The sequence at which the consumer began; `null` if it cannot be derived from what the server reports. */

@@ -231,7 +231,9 @@ function holdMore(context: ConsumerCase): Remedy {
   }
   const most = Math.min(ofStream > 0 ? ofStream : Infinity, limits?.values.max_ack_pending ?? Infinity);
   const raised = Math.min(second.num_ack_pending * 10, most);
-  return edit(context, 'Let clients hold more, if the work takes that long', `max_ack_pending=${raised}`);
+  // Only the lab's settings tell the limit of the servers.
+  const unknown = limits === undefined ? ' and the servers allow that many' : '';
+  return edit(context, `Let clients hold more, if the work takes that long${unknown}`, `max_ack_pending=${raised}`);
 }
 
 /**

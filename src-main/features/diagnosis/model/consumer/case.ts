@@ -60,6 +60,8 @@ export const ConsumerCase = z.object({
     /** When the last message was stored; `null` if there was none. */
     lastAt: z.number().nullable(),
     replicas: z.array(Replica),
+    /** Whether the stream reports no leader. `replicas` then has all its members. */
+    isLeaderless: z.boolean().optional(),
     mirror: StreamCopy.nullable(),
     sources: z.array(StreamCopy),
     /**
@@ -298,5 +300,6 @@ export function tally(context: ConsumerCase): Tally {
     firstNewSeq: firstNewSeq ?? null,
     everMatching: everMatching ?? null,
     wasEmptied: wasEmptiedSince(context, context.created),
+    serverVersion: context.serverVersion,
   });
 }

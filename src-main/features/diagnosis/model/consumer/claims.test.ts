@@ -116,3 +116,29 @@ test('the deliveries of messages that the stream has lost with its storage are n
   expect(said(movedBack)).not.toContain('repeated a message');
   expect(said({ delivered: at(60, 10), ack_floor: at(60, 10) })).toContain('unless the stream once lost its storage');
 });
+
+test('a stream without a leader lists all its replicas, and says nothing of what its consumer delivers', () => {
+  const replicas = ['n1', 'n2', 'n3'].map((node) => ({ ...replica, node, isDown: node !== 'n3' }));
+
+  const text = said({ ...unused, num_pending: 10 }, { of: { ...stream, replicas, isLeaderless: true } });
+
+  expect(text).toContain('2 of the 3 replicas of ORDERS');
+  expect(text).not.toContain('Clients get no messages');
+});
+
+test.each([
+  ['2.10.27', 1_000, false],
+  ['2.10.27', 20, false],
+  ['2.14.0', 1_000, false],
+  ['2.14.0', 20, true],
+])(
+  '20 deliveries up to sequence 25 on %s with opt_start_seq %i show repetitions: %s',
+  (serverVersion, start, shows) => {
+    const config = { ...explicit, deliver_policy: 'by_start_sequence', opt_start_seq: start } as const;
+    const of = { ...stream, messages: 25, last_seq: 25 };
+
+    const text = said({ delivered: at(20, 25, 9), ack_floor: at(20, 25, 9) }, { config, of, serverVersion });
+
+    expect(text.includes('consumer.repeats')).toBe(shows);
+  },
+);

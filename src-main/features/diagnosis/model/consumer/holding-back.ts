@@ -124,13 +124,10 @@ export const stalled: Rule<ConsumerCase> = {
   isFor: (context) => isPush(context) && context.config.flow_control === true,
   judge(context) {
     if (!isHeldBack(context)) return null;
-    const slow = context.listeners?.find(({ pendingBytes }) => pendingBytes > 0);
     return {
       severity: 'critical',
-      cause:
-        slow === undefined
-          ? 'A client subscribes and gets nothing, as happens when it does not answer flow control.'
-          : `${nameOfClient(slow)} has not read what the server has sent, and the consumer has flow control.`,
+      // Bytes that are not sent yet do not prove a slow reader: a heartbeat can be on its way at any moment.
+      cause: 'A client subscribes and gets nothing, as happens when it does not read, or does not answer flow control.',
       since: null,
       evidence: [
         { label: 'flow_control', value: 'true' },
@@ -141,11 +138,7 @@ export const stalled: Rule<ConsumerCase> = {
         ...figures(context),
       ],
       effect: `${waiting(context.second.num_pending)}.`,
-      ways: [
-        slow === undefined
-          ? advice('Use a client library that answers flow control, or a pull consumer')
-          : advice('Find out what the client is busy with, or end it'),
-      ],
+      ways: [advice('Check that the client reads, and that its library answers flow control. Or use a pull consumer')],
     };
   },
 };

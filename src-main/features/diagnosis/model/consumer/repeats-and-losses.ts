@@ -15,7 +15,7 @@ import {
 import { nameOfClient } from '../clients.ts';
 import { lastEmptying } from '../emptied.ts';
 import type { Finding } from '../finding.ts';
-import { action, advice, duration, messages, timeOf } from '../format.ts';
+import { action, advice, duration, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { isCopyBehind, isPush, lastStartOver, standsStill, tally, type ConsumerCase } from './case.ts';
 import { blocking, createAgain, pullers, repeatsMeanwhile } from './facts.ts';
@@ -69,14 +69,15 @@ export function severityOfUnread(
   return lost > 0 || (isLimited && wasThereFirst(flow, created ?? Infinity, now)) ? 'warning' : 'info';
 }
 
-/** Whether a consumer was probably created before the stream's limits removed their first message. */
-function wasThereFirst({ config, created: streamCreated, second }: StreamFlow, created: number, now: number): boolean {
-  const expiryBegan = (streamCreated ?? 0) + (config.max_age ? config.max_age / 1e6 : Infinity);
-  if (config.mirror != null || created >= Math.min((streamCreated ?? 0) + CREATED_TOGETHER_MS, expiryBegan))
-    return false;
-  // A stored message that is older than the consumer shows that publishers were at work before it.
-  const hasOlder = second.messages > 0 && (timeOf(second.first_ts) ?? Infinity) < created;
-  return !hasOlder || now >= expiryBegan;
+/**
+ * Whether a consumer was created before the stream's limits removed their first message. Only `max_age` tells when that
+ * was: any other limit can be reached in the first moment of a stream.
+ */
+function wasThereFirst(flow: StreamFlow, created: number, now: number): boolean {
+  const { config, created: streamCreated } = flow;
+  if (!config.max_age || config.mirror != null) return false;
+  const isOnlyAge = limitsAtWork(flow, now).every((limit) => limit.startsWith('max_age'));
+  return isOnlyAge && created < (streamCreated ?? 0) + Math.min(CREATED_TOGETHER_MS, config.max_age / 1e6);
 }
 
 interface UnreadContext {
@@ -99,7 +100,7 @@ export const repeated: Rule<ConsumerCase> = {
     if (counted.repeats === 0) return null;
     // A backoff replaces ack_wait with its first value.
     const setting = config.backoff?.length ? 'the first value of backoff' : 'ack_wait';
-    const wait = `${setting}, ${duration(config.ack_wait)}`;
+    const wait = `${setting}, which is now ${duration(config.ack_wait)} and may have been shorter`;
     const failing = [...(held ?? []), ...naks].findLast((message) => message.deliveries >= FEW.repeats);
     return {
       severity: failing ? 'warning' : severityOfRepeats(counted, deliveries),
@@ -118,7 +119,7 @@ export const repeated: Rule<ConsumerCase> = {
         advice(
           failing
             ? 'Correct the client, or let it end the message with term'
-            : `If a client needs longer for all messages that it takes at once, raise ${setting}, or let it report progress`,
+            : `If it goes on, and a client needs longer for all messages that it takes at once, raise ${setting}, or let it report progress`,
         ),
       ],
     };

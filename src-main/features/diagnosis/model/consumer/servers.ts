@@ -3,7 +3,7 @@ import { causeOf } from '#features/health/model/check.ts';
 import { compareCopy } from '#features/health/model/compare-copy.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { advice } from '../format.ts';
-import { isAway, quorumOf, reviveAll, SILENT_MS, sinceSilent, states } from '../replicas.ts';
+import { isAway, reviveAll, SILENT_MS, sinceSilent, states, type Replica } from '../replicas.ts';
 import type { Rule } from '../rule.ts';
 import { tooLargeToCopy } from '../too-large-to-copy.ts';
 import { isCopyBehind, standsStill, type ConsumerCase } from './case.ts';
@@ -12,24 +12,37 @@ import { isCopyBehind, standsStill, type ConsumerCase } from './case.ts';
 
 export const noQuorum: Rule<ConsumerCase> = {
   code: 'consumer.no-quorum',
-  judge({ replicas, of: { replicas: ofStream }, now, consumer, stream }) {
-    const [what, group] = quorumOf(replicas) ? [stream, ofStream] : [consumer, replicas];
-    const away = group.filter(isAway).length;
-    if (quorumOf(group))
-      return ruledOut('The stream and the consumer have a quorum.', {
-        replicas: group.length + 1,
-        'not answering': away,
-      });
+  judge({ replicas, leader, of, flow, now, consumer, stream }) {
+    const own = groupOf(replicas, leader === null);
+    // An older case file lacks `isLeaderless`.
+    const ofStream = groupOf(of.replicas, of.isLeaderless ?? of.replicas.length === flow?.config.num_replicas);
+    const { listed, size, away, hasQuorum, isSure } = own.hasQuorum ? ofStream : own;
+    const name = own.hasQuorum ? stream : consumer;
+    if (hasQuorum)
+      return ruledOut('The stream and the consumer have a quorum.', { replicas: size, 'not answering': away });
     return {
       severity: 'critical',
-      cause: `${away} of the ${group.length + 1} replicas of ${what} do not answer, so it has no quorum.`,
-      since: sinceSilent(group, now),
-      evidence: states(group),
-      effect: 'Its leader can record nothing. Clients get no messages, although it may still answer for a while.',
-      ways: reviveAll(group),
+      cause: isSure
+        ? `${away} of the ${size} replicas of ${name} ${away === 1 ? 'does' : 'do'} not answer, so it has no quorum.`
+        : `${name} has no leader, and only ${size - away} of its ${size} replicas ${size - away === 1 ? 'is' : 'are'} reported as current.`,
+      since: sinceSilent(listed, now),
+      evidence: states(listed),
+      effect: own.hasQuorum
+        ? 'The stream can store no new message. The consumer may still deliver stored ones.'
+        : 'It can record no delivery and no ack, although it may still answer for a while.',
+      ways: reviveAll(listed),
     };
   },
 };
+
+/** Counts the members of one Raft group. A leader does not list itself; without a leader, the list is complete. */
+function groupOf(listed: readonly Replica[], isLeaderless: boolean) {
+  const size = Math.max(1, listed.length + Number(!isLeaderless));
+  const away = listed.filter(isAway).length;
+  // Only a leader tracks its followers, so during an election a running replica can look absent.
+  const isSure = !isLeaderless || listed.filter(isAway).every(({ isDown }) => isDown);
+  return { listed, size, away, isSure, hasQuorum: size - away > size / 2 };
+}
 
 export const leaderBehind: Rule<ConsumerCase> = {
   code: 'consumer.leader-behind',

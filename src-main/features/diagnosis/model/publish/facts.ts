@@ -50,13 +50,14 @@ export function editStream(
  * Returns the remedy that raises the limit of a full stream. For a mirror or a stream with sources it proposes no
  * number, because what waits at the origins can fill any.
  *
- * @param change the new limit, such as `max_msgs=200`
+ * @param changes the new value of each limit that is reached, such as `max_msgs=200`
  */
-export function raiseLimit(stream: Pick<Taken, 'config'>, text: string, change: string): Remedy {
-  if (originsIn(stream.config).length === 0) return editStream(stream, text, change);
-  const [limit] = change.split('=');
-  const raise = `Raise ${limit} by more than it has yet to copy`;
-  return limit === 'max_msgs'
+export function raiseLimit(stream: Pick<Taken, 'config'>, text: string, ...changes: string[]): Remedy {
+  const limits = changes.map((change) => change.split('=')[0]).join(' and ');
+  if (originsIn(stream.config).length === 0)
+    return editStream(stream, changes.length > 1 ? `Raise ${limits}` : text, ...changes);
+  const raise = `Raise ${limits} by more than it has yet to copy`;
+  return limits === 'max_msgs'
     ? editStream(stream, `${raise}, or remove the limit`, 'max_msgs=-1')
     : action('stream.edit', { stream: stream.config.name }, advice(raise));
 }

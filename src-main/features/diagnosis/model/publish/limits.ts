@@ -76,11 +76,28 @@ export const full: Rule<TakenCase> = {
     const { state, onSubject, keyCounts } = stream;
     const isSubject = refusal.text.includes('subject');
     const proposedBytes = Math.max(bytes * 2, state.bytes + neededFor(takenCase) * 2);
-    const limit = isSubject
-      ? { words: `${messages(each)} for each subject`, option: `max_msgs_per_subject=${each * 2}` }
-      : refusal.text.includes('bytes')
-        ? { words: formatBytes(bytes), option: `max_bytes=${proposedBytes}` }
-        : { words: messages(most), option: `max_msgs=${most * 2}` };
+    const ofSubject = {
+      words: `${messages(each)} for each subject`,
+      option: `max_msgs_per_subject=${each * 2}`,
+      isReached: stream.config.discard_new_per_subject === true && each > 0 && (onSubject?.messages ?? 0) >= each,
+    };
+    const ofBytes = {
+      words: formatBytes(bytes),
+      option: `max_bytes=${proposedBytes}`,
+      isReached: bytes > 0 && state.bytes + neededFor(takenCase) > bytes,
+    };
+    const ofMessages = {
+      words: messages(most),
+      option: `max_msgs=${most * 2}`,
+      isReached: most > 0 && state.messages >= most,
+    };
+    const limit = isSubject ? ofSubject : refusal.text.includes('bytes') ? ofBytes : ofMessages;
+    // The server names only the first limit that refuses a message.
+    const others = [ofSubject, ofMessages, ofBytes].filter((other) => other !== limit && other.isReached);
+    const also =
+      others.length === 0
+        ? ''
+        : ` The message is also over its limit of ${others.map(({ words }) => words).join(', and of ')}.`;
     const refused = isSubject
       ? 'Each publish on this subject'
       : refusal.text.includes('bytes')
@@ -89,7 +106,7 @@ export const full: Rule<TakenCase> = {
     const markers = keyCounts?.markers && !isSubject ? ` ${describeMarkers(keyCounts, state.messages)}.` : '';
     return {
       severity: 'critical',
-      cause: `${isSubject ? `${subject} in ${name}` : name} is full: it holds at most ${limit.words}, and refuses new messages instead of deleting old ones.${markers}`,
+      cause: `${isSubject ? `${subject} in ${name}` : name} is full: it holds at most ${limit.words}, and refuses new messages instead of deleting old ones.${also}${markers}`,
       since: null,
       evidence: [
         { label: 'messages', value: String(state.messages) },
@@ -101,10 +118,14 @@ export const full: Rule<TakenCase> = {
       ],
       effect: `${refused} is refused (10077).`,
       ways: [
-        ...(isSubject ? [] : compactRemedies(stream.config, keyCounts ?? null)),
-        raiseLimit(stream, 'Raise the limit', limit.option),
+        ...(ofSubject.isReached ? [] : compactRemedies(stream.config, keyCounts ?? null)),
+        raiseLimit(stream, 'Raise the limit', ...[limit, ...others].map(({ option }) => option)),
         // Do not suggest deleting messages of a bucket: its oldest ones are keys and chunks that are still in use.
-        ...(isBucketStream(name) ? [] : isSubject ? subjectRemedies(takenCase, subject) : streamRemedies(stream)),
+        ...(isBucketStream(name)
+          ? []
+          : isSubject && others.length === 0
+            ? subjectRemedies(takenCase, subject)
+            : streamRemedies(stream)),
       ],
     };
   },

@@ -1,7 +1,7 @@
 import { formatCountOf, formatPercent } from '#domain/text/count.ts';
 import { ackWaitMs, mayBeAtWork } from '#features/consumer/model/at-work.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
-import { edit } from '#features/diagnosis/model/consumer/facts.ts';
+import { action, advice } from '#features/diagnosis/model/format.ts';
 import { inconclusive, nextOf, ofConsumers, passes, type Check } from '../check.ts';
 import { ownLimit } from '../monitor-keys.ts';
 import { LASTING_MS } from '../share.ts';
@@ -40,10 +40,13 @@ export const consumerWindow: Check = {
       effect: `${formatCountOf(pending, 'message')} wait${pending === 1 ? 's' : ''}. ${describeNext(nextOf(consumer, view))}`,
       ways: [
         ['Check that the clients ack each message', 'why', `${stream}/${name}`],
-        edit(
-          { stream, consumer: name, config },
-          'Let clients hold more, if the work takes that long',
-          `max_ack_pending=${max * 10}`,
+        // No number, because a snapshot lacks the limits that the account and the servers set for it.
+        action(
+          'consumer.edit',
+          { stream, consumer: name },
+          advice(
+            'If the work takes that long, raise max_ack_pending as far as the stream, the account and the servers allow',
+          ),
         ),
       ],
     };

@@ -1,5 +1,5 @@
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
-import { afterRemoval } from '#features/diagnosis/model/replicas.ts';
+import { afterRemoval, IF_CUT_OFF, REVIVE, reviveAll, startOrReconnect } from '#features/diagnosis/model/replicas.ts';
 import { strandedCause } from '#features/diagnosis/model/stranded.ts';
 import {
   coverage,
@@ -58,9 +58,25 @@ function nameOf(group: Group): string {
 
 function waysBack(away: readonly string[], { nodes }: View): Trouble['ways'] {
   if (away.length === 0) return ['Start the servers that are down'];
-  const isLab = nodes.some(({ process }) => process !== null);
-  const startable = isLab ? away.filter((node) => nodes.some(({ name }) => name === node)) : away;
-  return startable.length === 0 ? [afterRemoval(away)] : startable.map((node) => [`Start ${node}`, 'start', node]);
+  if (nodes.every(({ process }) => process === null)) return [startOrReconnect(away)];
+  const known = nodes.filter(({ name }) => away.includes(name));
+  if (known.length === 0) return [afterRemoval(away)];
+  return reviveAll(
+    known.map(({ name, process }) => ({
+      node: name,
+      current: false,
+      isDown: true,
+      revive: (process && REVIVE[process.at]) ?? null,
+      ...(process?.at === 'ready' && { isRunning: true }),
+      lag: 0,
+      silentMs: null,
+    })),
+  );
+}
+
+/** Whether Jetlab knows that the process of a node has ended or is paused. */
+function isHalted(node: string, { nodes }: View): boolean {
+  return nodes.some(({ name, process }) => name === node && process !== null && process.at in REVIVE);
 }
 
 function quorum(kind: Group['kind'], about: Pick<Check, 'code' | 'title' | 'why'>): Check {
@@ -81,7 +97,10 @@ function quorum(kind: Group['kind'], about: Pick<Check, 'code' | 'title' | 'why'
       return {
         cause: `${nameOf(group)} has ${has.online} of ${has.needed} replicas that it needs.`,
         evidence: { Online: has.online, Needed: has.needed, Offline: away.join(', ') || 'unknown' },
-        effect: EFFECTS[kind],
+        effect:
+          members.length === 1 && !away.some((node) => isHalted(node, view))
+            ? `Clients of the other servers do not reach it. ${IF_CUT_OFF}`
+            : EFFECTS[kind],
         ways: waysBack(away, view),
       };
     }),
@@ -130,7 +149,7 @@ export const leaders: Check = {
       cause: `${nameOf(group)} has no leader, although enough replicas are online.`,
       evidence: { Online: has.online, Needed: has.needed, Replicas: members.map(({ node }) => node).join(', ') },
       effect: EFFECTS[kind],
-      ways: ['Check the routes between its servers', 'Restart one of its servers, so that they elect again'],
+      ways: ['Check the routes between its servers'],
     };
   }),
 };

@@ -1,3 +1,4 @@
+import { RESTART_LOSS } from '#features/diagnosis/model/replicas.ts';
 import { ofNodes, passes, unreported, type Check } from '../check.ts';
 
 export const serverJetStream: Check = {
@@ -15,7 +16,7 @@ export const serverJetStream: Check = {
       effect: 'Its replicas are offline, and streams with a single replica there do not work.',
       ways: [
         ['Look for the reason in its log', 'logs', name],
-        ['Make space on the disk, then restart it', 'restart', name],
+        [`Make space on the disk, then restart it. ${RESTART_LOSS}`, 'restart', name],
       ],
     };
   }),

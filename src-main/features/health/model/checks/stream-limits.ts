@@ -1,6 +1,8 @@
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { action, advice } from '#features/diagnosis/model/format.ts';
 import { compactRemedies } from '#features/diagnosis/model/markers.ts';
-import { editStream, raiseLimit } from '#features/diagnosis/model/publish/facts.ts';
+import { raiseLimit } from '#features/diagnosis/model/publish/facts.ts';
+import { reachedLimits } from '#features/diagnosis/model/stream-full.ts';
 import { ofStreams, type Check } from '../check.ts';
 import { nearLimit } from '../share.ts';
 
@@ -31,14 +33,17 @@ export const streamLimits: Check = {
           effect: 'At the limit it refuses new consumers.',
         },
       ],
-      (limit, value) => [
-        (limit === 'max_consumers' ? editStream : raiseLimit)(
-          stream,
-          isBucketStream(name) ? `Raise ${limit}` : `Raise ${limit}, or use less`,
-          `${limit}=${value}`,
-        ),
-        ...(limit === 'max_consumers' ? [] : compactRemedies(stream.config, null)),
-      ],
+      (limit, value) => {
+        const reached = refuses ? reachedLimits(config, state).map(({ raised }) => raised) : [];
+        if (limit === 'max_consumers') {
+          const text = 'Raise max_consumers, if the account allows more. Older servers refuse to change it';
+          const room = reached.length === 0 ? [] : [raiseLimit(stream, 'It is full too. Raise that limit', ...reached)];
+          return [action('stream.edit', { stream: name }, advice(text)), ...room];
+        }
+        const others = reached.filter((change) => !change.startsWith(`${limit}=`));
+        const text = isBucketStream(name) ? `Raise ${limit}` : `Raise ${limit}, or use less`;
+        return [raiseLimit(stream, text, `${limit}=${value}`, ...others), ...compactRemedies(stream.config, null)];
+      },
     );
     return 'result' in judgement && judgement.result === 'ruled-out'
       ? { ...judgement, evidence: [{ label: 'discard', value: config.discard ?? 'old' }, ...judgement.evidence] }
