@@ -85,7 +85,8 @@ export function noLeaderFor(name: string, members: readonly Replica[]): string {
     return `No leader answers for ${name}. Its servers may be down, cut off, busy, or in an election.`;
   const silent = `${away.join(' and ')} ${away.length === 1 ? 'does' : 'do'} not answer`;
   const online = members.length - away.length;
-  if (members.length === 1) return `${silent}, and the only replica of ${name} is there.`;
+  if (mayBeCutOff(members)) return `${silent}, so no leader answers for ${name}: its only replica is there.`;
+  if (members.length === 1) return `${silent}, so ${name} has no leader: its only replica is there.`;
   return `${silent}, so ${name} has no leader${online > members.length / 2 ? '' : ` and no quorum: ${online} of ${members.length} replicas`}.`;
 }
 
