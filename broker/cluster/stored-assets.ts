@@ -10,8 +10,8 @@ export interface StoredAsset {
   replicas: number;
   /** The tags that a stream's placement demands. */
   tags?: string[];
-  /** Whether a stream has stored any message. */
-  hasMessages?: boolean;
+  /** Whether a stream has stored any message, or a consumer has delivered one. */
+  hasData?: boolean;
 }
 
 interface StoredConfig {
@@ -31,11 +31,12 @@ export async function storedAssets(storeDir: string): Promise<StoredAsset[]> {
     for (const stream of await namesIn(join(root, account, 'streams'))) {
       const dir = join(root, account, 'streams', stream);
       const { num_replicas = 1, placement } = await configIn(dir);
-      const details = { replicas: num_replicas, tags: placement?.tags ?? [], hasMessages: await hasMessages(dir) };
+      const details = { replicas: num_replicas, tags: placement?.tags ?? [], hasData: await hasMessages(dir) };
       assets.push({ account, stream, consumer: null, ...details });
       for (const consumer of await namesIn(join(dir, 'obs'))) {
-        const { durable_name, num_replicas: replicas = 0 } = await configIn(join(dir, 'obs', consumer));
-        if (durable_name) assets.push({ account, stream, consumer, replicas });
+        const own = join(dir, 'obs', consumer);
+        const { durable_name, num_replicas: replicas = 0 } = await configIn(own);
+        if (durable_name) assets.push({ account, stream, consumer, replicas, hasData: await hasDelivered(own) });
       }
     }
   }
@@ -55,6 +56,16 @@ async function hasMessages(streamDir: string): Promise<boolean> {
     if (name.endsWith('.blk') && (await stat(join(dir, name)).catch(() => null))?.size) return true;
   }
   return false;
+}
+
+/**
+ * Reads a consumer's state file. It begins with two bytes for its format and two varints for the ack floor. The next
+ * varint counts the deliveries.
+ */
+async function hasDelivered(consumerDir: string): Promise<boolean> {
+  const state = await readFile(join(consumerDir, 'o.dat')).catch(() => Buffer.alloc(0));
+  const [, , lastByteOfCount = 0] = state.subarray(2).filter((byte) => byte < 0x80);
+  return lastByteOfCount > 0;
 }
 
 async function configIn(dir: string): Promise<StoredConfig> {

@@ -70,11 +70,13 @@ async function withSilentNode(node: NodeName, lab: MemberLab, survey: Survey): P
     ...asset,
     account: asset.account === cluster.accountId ? null : asset.account,
   }));
-  const filled = new Set(
-    onDisk.filter(({ hasMessages }) => hasMessages).map(({ account, stream }) => groupName(account, stream, null).id),
+  const stored = new Map(
+    onDisk.map(({ account, stream, consumer, hasData }) => [groupName(account, stream, consumer).id, hasData]),
   );
+  const hasMemory = !['stopped', 'crashed'].includes(cluster.node(node).state.at);
+  const copyOf = (id: string) => (stored.get(id) ? 'filled' : hasMemory && !stored.has(id) ? 'unknown' : 'empty');
   const groups = [...survey.groups.values(), ...(await groupsOnlyOn(node, onDisk, lab, survey))];
-  return new Map(groups.map((group) => [group.id, { ...group, hasMessagesOnDisk: filled.has(group.id) }]));
+  return new Map(groups.map((group) => [group.id, { ...group, silentCopy: copyOf(group.id) }]));
 }
 
 /**
@@ -111,8 +113,11 @@ async function groupsOnlyOn(
       (account === null && existing?.includes(stream) === false) ||
       (consumer !== null && replicas !== 1 && survey.groups.has(groupName(account, stream, null).id));
     if (isDeleted || survey.groups.has(name.id)) return [];
-    const last = account === null && consumer === null ? seen.find((item) => item.name === stream) : undefined;
-    const group = { ...name, replicas: replicas || 1, isDurable: true, tags, leader: null, current: [] };
+    const ofStream = stored.findLast((item) => item.account === account && item.stream === stream && !item.consumer);
+    const size = replicas || (ofStream?.replicas ?? 1);
+    const isOnAllMembers = account === null && (consumer === null || size === ofStream?.replicas);
+    const last = isOnAllMembers ? seen.find((item) => item.name === stream) : undefined;
+    const group = { ...name, replicas: size, isDurable: true, tags, leader: null, current: [] };
     return [{ ...group, members: [...(last?.replicas ?? [node])], desired: null, copies: new Map([[node, null]]) }];
   });
 }

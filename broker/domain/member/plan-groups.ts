@@ -149,7 +149,8 @@ function outcomeOf(
     if (hasRecipient || others.length >= group.replicas) return 'moves';
     return how === 'move' || others.length === 0 ? 'stays' : 'too-few';
   }
-  if (others.length === 0) return 'lost';
+  // Of a replicated group that no running node has, Jetlab may know only the member whose disk it has read.
+  if (others.length === 0) return group.replicas > 1 && !survey.answering.includes(node) ? 'at-risk' : 'lost';
   // The only replica was being moved when its node went down. Only that node knows whether the new replica is complete.
   if (group.replicas === 1 && group.leader === null) {
     const hasCopy = (member: NodeName) => group.copies.has(member) && group.copies.get(member)?.last_seq !== 0;
@@ -165,10 +166,11 @@ function outcomeOf(
 
 /** Whether every acked message of a group is certain to be on one of these members. */
 function haveAllAcked(nodes: readonly NodeName[], group: SurveyedGroup): boolean {
-  const { members, leader, desired, copies, hasMessagesOnDisk } = group;
-  // A member that is new or was wiped has no copy, or an empty one, until it has caught up.
-  const hasMessages = hasMessagesOnDisk || [...copies.values()].some((state) => state?.last_seq);
-  const holders = nodes.filter((node) => copies.has(node) && !(hasMessages && copies.get(node)?.last_seq === 0));
+  const { members, leader, desired, copies, emptyOn = [], silentCopy } = group;
+  // A member that is new, was wiped or has lost its memory has no copy, or an empty one, until it has caught up.
+  const mayHaveData =
+    silentCopy === 'filled' || (silentCopy === 'unknown' && leader === null) || copies.size > emptyOn.length;
+  const holders = nodes.filter((node) => copies.has(node) && !(mayHaveData && emptyOn.includes(node)));
   if (leader !== null && holders.includes(leader)) return true;
   // In the middle of a change of members, only a leader can tell which of them have caught up.
   if (leader === null && desired !== null) return false;

@@ -40,7 +40,7 @@ export function describeWithoutMajority(survey: Survey, groups: readonly Planned
   return groups.flatMap((group) => {
     const absent = group.kind === 'stream' ? missingForMajority(group, survey) : [];
     if (absent.length === 0) return [];
-    return `${group.label} may have no leader until you bring ${absent.join(' and ')} back, or use \`jetlab node replace ${absent[0]}\` too.`;
+    return `${group.label} may have no leader until you bring ${absent.join(' and ')} back, or use \`jetlab node replace ${absent[0]}\` too. It can stay without one even then, so bring a member back first if you can.`;
   });
 }
 

@@ -81,10 +81,13 @@ export function resultOf(
     groups: groups.flatMap(({ id, kind, account, stream, consumer, replicas, outcome }) => {
       const group = now.groups.get(id);
       // Leave out a consumer that no node reports: its client has deleted it.
-      if (group === undefined && kind === 'consumer' && outcome !== 'lost') return [];
+      if (group === undefined && kind === 'consumer' && outcome !== 'lost' && outcome !== 'at-risk') return [];
       const lastSequence = { before: lastSequenceOf(before.groups.get(id)), after: lastSequenceOf(group) };
       const wentBack = (lastSequence.after ?? Infinity) < (lastSequence.before ?? 0);
-      const isEmptied = isRemoved && lastSequence.after === 0 && before.groups.get(id)?.hasMessagesOnDisk === true;
+      const isEmptied =
+        isRemoved &&
+        before.groups.get(id)?.silentCopy === 'filled' &&
+        group?.emptyOn?.includes(group.leader ?? '') === true;
       const position = kind === 'consumer' ? comparePositions(before.groups.get(id), group) : 'unknown';
       const isLost = wentBack || isEmptied || position === 'reset' || (isRemoved && outcome === 'lost');
       // A stream's sequences prove no safety: new messages can have taken the places of lost ones.

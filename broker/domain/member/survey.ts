@@ -46,8 +46,13 @@ export interface SurveyedGroup extends GroupName {
   desired: { members: NodeName[]; status: ServerStatus | null } | null;
   /** The nodes that report the group, each with the state of its replica of the stream; `null` for a consumer. */
   copies: ReadonlyMap<NodeName, StreamDetail['state'] | null>;
-  /** Whether a node that does not answer has messages of the stream on its disk. Known only for a departing node. */
-  hasMessagesOnDisk?: boolean;
+  /** The nodes whose replica has never stored a message or, for a consumer, never delivered one. */
+  emptyOn?: readonly NodeName[];
+  /**
+   * What the replica of a departing node holds, if that node does not answer. `unknown`: the replica is in the memory
+   * of a process that still exists.
+   */
+  silentCopy?: 'filled' | 'empty' | 'unknown';
 }
 
 /** Which nodes hold the streams and consumers of all accounts at one moment. */
@@ -105,6 +110,7 @@ interface GroupReport {
   isSealed?: boolean;
   reserves?: Reservation | undefined;
   ackFloor?: number | undefined;
+  isEmpty: boolean;
   /** `null` if the group has as many replicas as it has members. */
   replicas: number | null;
   isDurable: boolean;
@@ -175,11 +181,13 @@ function groupReportsOf({ node, jsz }: NodeReport, ownAccount: string): GroupRep
         const own = consumer.config?.num_replicas || (isDurable ? replicas : null);
         const named = groupName(account, stream, consumer.name);
         const settings = { replicas: own, isDurable, tags: [], ackFloor: consumer.ack_floor?.stream_seq };
-        return { node, name: named, placement: consumer.cluster, state: null, ...settings };
+        const isEmpty = consumer.delivered?.consumer_seq === 0;
+        return { node, name: named, placement: consumer.cluster, state: null, isEmpty, ...settings };
       });
       const named = groupName(account, stream, null);
       const settings = { replicas, tags, isSealed: config?.['sealed'] === true, reserves: reservationOf(config) };
-      return [{ node, name: named, placement: cluster, isDurable: true, state, ...settings }, ...consumers];
+      const isEmpty = state.last_seq === 0;
+      return [{ node, name: named, placement: cluster, isDurable: true, state, isEmpty, ...settings }, ...consumers];
     });
   });
 }
@@ -214,6 +222,7 @@ function groupOf(all: readonly GroupReport[], connected: readonly NodeName[], op
       current: namesOf(lead?.placement?.replicas.filter(isCurrent) ?? [], options),
       desired: desired ? { members: sorted(namesOf(desired.replicas, options)), status: desired.status } : null,
       copies: new Map(all.map(({ node, state }) => [node, state])),
+      emptyOn: all.flatMap(({ node, isEmpty }) => (isEmpty ? node : [])),
     },
   ];
 }

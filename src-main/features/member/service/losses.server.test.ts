@@ -175,3 +175,49 @@ test('replacing the second of two dead nodes asks first if the third replica is 
 
   expect([groups[0]?.outcome, confirm]).toEqual(['at-risk', second]);
 });
+
+test('replacing a paused node asks first if it has the last copy of a memory stream', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('MEMORY', { num_replicas: 3, storage: 'memory' });
+  await lab.call('node.pause', { node: 'n3' });
+  for (const node of ['n1', 'n2']) await lab.call('node.stop', { node });
+  for (const node of ['n1', 'n2']) await lab.call('node.start', { node });
+
+  await lab.waitForLab('a meta leader', ({ meta }) => meta.leader !== null && meta.leader !== 'n3');
+  const { groups, confirm } = await until('an empty replica is reported', async () => {
+    const plan = await on.preview({ kind: 'replace', node: 'n3' });
+    return plan.groups[0]?.messages === 0 ? plan : null;
+  });
+
+  expect([groups[0]?.outcome, confirm]).toEqual(['at-risk', 'n3']);
+});
+
+test('a consumer of two replicas is at risk, not lost or safe, while its other member is down or wiped', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await lab.call('lab.resize', { size: 5 });
+  await on.addStream('TWO', { num_replicas: 2 });
+  const [dead = '', other = ''] = on.membersOf('stream/TWO') ?? [];
+  {
+    await using app = await on.client();
+    const consumer = await app.js.consumers.get('TWO', 'c');
+    for await (const message of await consumer.fetch({ max_messages: 4 })) await message.ackAck();
+  }
+  await lab.call('lab.lookAgain', null);
+  const outcomes = async () => {
+    const { groups } = await on.preview({ kind: 'replace', node: dead });
+    return Object.fromEntries(groups.map(({ label, outcome, messages }) => [label, `${outcome} ${messages}`]));
+  };
+
+  for (const node of [dead, other]) await lab.call('node.stop', { node });
+  expect(await outcomes()).toEqual({ TWO: 'at-risk null', 'TWO / c': 'at-risk null' });
+
+  await lab.call('node.wipe', { node: other, confirm: other });
+  await lab.call('node.start', { node: other });
+  await until('the empty replicas are reported', async () => {
+    const { TWO = '', 'TWO / c': consumer } = await outcomes();
+    return TWO.endsWith(' 0') && consumer;
+  });
+  expect(await outcomes()).toEqual({ TWO: 'at-risk 0', 'TWO / c': 'at-risk null' });
+});
