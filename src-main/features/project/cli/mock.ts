@@ -46,7 +46,7 @@ export function mockCommand(mock: Command, cli: () => Cli): void {
           .finally(stopPrinting)
           .finally(stopWatching);
         if (end === 'down') out.remark('The lab is stopping, so the mocks have ended.');
-        else process.exitCode = EXIT.interrupted;
+        process.exitCode = end === 'down' ? EXIT.lostContact : EXIT.interrupted;
       } finally {
         for (const id of mocks.keys()) await lab.host.call('mock.stop', { id }).catch(() => undefined);
       }
