@@ -1,6 +1,7 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { differences } from '../request/differences.ts';
 import { ANY, type Filler } from '../request/fill-in.ts';
+import { oneOrAll, type HeaderValues } from '../request/header-values.ts';
 import { hasParts, type Json } from '../request/json-value.ts';
 import type { Variables } from '../request/request-file.ts';
 import type { MockAnswer } from './mock-file.ts';
@@ -8,7 +9,7 @@ import type { MockAnswer } from './mock-file.ts';
 /** A request that a mock has received, with the parts that the `when` condition of an answer can test. */
 export interface AskedMock {
   subject: string;
-  headers: Readonly<Record<string, string>>;
+  headers: Readonly<HeaderValues>;
   body: Json;
 }
 
@@ -42,14 +43,15 @@ function fits({ subject, headers, body }: NonNullable<MockAnswer['when']>, asked
   return (
     (subject === undefined || subjectMatches(asked.subject, subject)) &&
     Object.entries(headers).every(([name, value]) =>
-      value === ANY ? headerOf(asked, name) !== undefined : headerOf(asked, name) === value,
+      valuesOf(asked, name).some((one) => value === ANY || one === value),
     ) &&
     (body === undefined || differences(body, asked.body).length === 0)
   );
 }
 
-function headerOf({ headers }: AskedMock, wanted: string): string | undefined {
-  return Object.entries(headers).find(([name]) => name.toLowerCase() === wanted.toLowerCase())?.[1];
+/** All values of a header, whatever the letter case of its name. */
+function valuesOf({ headers }: AskedMock, wanted: string): string[] {
+  return Object.entries(headers).flatMap(([name, value]) => (name.toLowerCase() === wanted.toLowerCase() ? value : []));
 }
 
 /** The maximum number of fields in a request body that become variables, so that a huge body does not slow the mock. */
@@ -57,12 +59,17 @@ const MAX_FIELDS = 2_000;
 
 /**
  * Returns the variables that a mock's answer can use from a request: `request.id`, `subject`, `subject.2`,
- * `headers.Trace`.
+ * `headers.Trace`. A header is also there in the letter case in which `answer` writes it.
  */
-export function variablesOf({ subject, headers, body }: AskedMock): Variables {
+export function variablesOf(asked: AskedMock, answer?: MockAnswer): Variables {
+  const { subject, headers, body } = asked;
   const all: Variables = { subject };
   for (const [i, token] of subject.split('.').entries()) all[`subject.${i + 1}`] = token;
   for (const [name, value] of Object.entries(headers)) all[`headers.${name}`] = value;
+  for (const [, name = ''] of JSON.stringify(answer ?? '').matchAll(/\{\{\s*headers\.([^{}\s]+)/g)) {
+    const values = valuesOf(asked, name);
+    if (values.length > 0) all[`headers.${name}`] ??= oneOrAll(values);
+  }
   let left = MAX_FIELDS;
   const add = (path: string, value: Json): void => {
     if ((left -= 1) < 0) return;

@@ -50,6 +50,19 @@ test('a mock fills variables into the names of headers, and refuses them in its 
   expect(reply.headers?.get('Out-A')).toBe('y');
 });
 
+test('a mock sees every value of a repeated header, in any letter case', async () => {
+  const text = mock("{ when: { headers: { trace: b } }, body: { seen: '{{headers.trace}}' } }");
+  const { id } = await lab.call('mock.start', { name: 'd.yaml', text });
+  const connection = await lab.connect(['n1']);
+  const asked = headers();
+  for (const value of ['a', 'b']) asked.append('Trace', value);
+
+  const reply = await connection.request('depot', '', { headers: asked, timeout: 5_000 });
+
+  await Promise.all([connection.close(), lab.call('mock.stop', { id })]);
+  expect(reply.string()).toBe('{"seen":["a","b"]}');
+});
+
 test('a mock sends its error code as it is written', async () => {
   const text = mock('error: { code: 007, description: secret }');
   const { id } = await lab.call('mock.start', { name: 'c.yaml', text });

@@ -8,6 +8,7 @@ import type { MockAnswer, MockFile } from '../../model/mock/mock-file.ts';
 import type { MockCall } from '../../model/mock/mock.ts';
 import { MOCK_HEADER } from '../../model/mock/who-answered.ts';
 import { ANY, Filler } from '../../model/request/fill-in.ts';
+import { headerValues } from '../../model/request/header-values.ts';
 import { jsonOr } from '../../model/request/json-value.ts';
 
 const SHOWN_CHARACTERS = 500;
@@ -90,8 +91,8 @@ const responses = new TurnQueue();
 
 /** Sends the mock's answer to one request. */
 async function answer(file: NamedMock, used: number[], message: Msg, body: string): Promise<Answered> {
-  const headers = Object.fromEntries(
-    message.headers?.keys().map((name) => [name, message.headers?.get(name) ?? '']) ?? [],
+  const headers = headerValues(
+    [...(message.headers ?? [])].flatMap(([name, values]) => values.map((value): Pair => [name, value])),
   );
   const asked: AskedMock = { subject: message.subject, headers, body: jsonOr(body) };
   const chosen = chooseAnswer(file.answers, asked, used);
@@ -104,7 +105,7 @@ async function answer(file: NamedMock, used: number[], message: Msg, body: strin
   used[chosen] = index + 1;
   if (how.silent) return { did: 'silent' };
   const filler = new Filler(
-    { ...file.variables, ...variablesOf(asked) },
+    { ...file.variables, ...variablesOf(asked, how) },
     { index, now: Date.now(), random: Math.random },
   );
   const waits = how.delay + Math.random() * how.jitter;
