@@ -52,7 +52,8 @@ function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss
   const earlier = planned.schema;
   const payload = jsonSchemaOf(message, onLoss);
   const ref = text(fields(payload)['$ref']);
-  if (ref?.startsWith('#/components/schemas/') === true) planned.schema = keyIn(ref.slice(ref.lastIndexOf('/') + 1));
+  if (ref !== undefined && /^#\/components\/schemas\/[^/]+$/.test(ref))
+    planned.schema = keyIn(ref.slice(ref.lastIndexOf('/') + 1));
   else if (typeof payload === 'boolean') planned.schema = payload;
   else if (typeof payload === 'object' && payload !== null) planned.schema = fields(payload);
   if (earlier !== undefined && JSON.stringify(earlier) !== JSON.stringify(planned.schema)) {

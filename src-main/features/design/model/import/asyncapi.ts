@@ -8,6 +8,7 @@ import { addFacts, addOperations2, addService, messagesOf, QUEUE_OF_SENDER, type
 import { ignoredFields } from './asyncapi-fields.ts';
 import { addParameter, lostType, placeholderOf } from './asyncapi-parameters.ts';
 import { keyIn, openReferences, resolve } from './asyncapi-references.ts';
+import { furtherDocuments } from './further-documents.ts';
 import { fields, text, type Fields, type ImportedDesign, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { isOnlyDescribed, readName } from './read-name.ts';
 import { assumed, changed, leftOut, type Remark } from './remark.ts';
@@ -21,8 +22,13 @@ export const importAsyncApiText: ImportFormat = (source) => {
   const { asyncapi, channels } = fields(document);
   if (asyncapi === undefined && !Object.values(fields(channels)).some(isChannel)) return null;
   if (channels === undefined) return { offset: 0, text: 'The AsyncAPI document has no channels' };
-  return importAsyncApi(document, source.lineOf);
+  const read = importAsyncApi(document, source.lineOf);
+  return { ...read, remarks: [...furtherDocuments(source), ...read.remarks] };
 };
+
+function isLocalReference(value: unknown): boolean {
+  return text(fields(value)['$ref'])?.startsWith('#') === true;
+}
 
 function isChannel(value: unknown): boolean {
   return ['publish', 'subscribe', 'address', 'messages'].some((key) => key in fields(value));
@@ -139,7 +145,7 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     const operation = resolve(root, raw);
     const line = lineIn(root['operations'], id);
     const ref = text(fields(operation['channel'])['$ref']) ?? '';
-    const on = byChannel.get(keyIn(ref.slice(ref.lastIndexOf('/') + 1)));
+    const on = ref.startsWith('#') ? byChannel.get(keyIn(ref.slice(ref.lastIndexOf('/') + 1))) : undefined;
     if (on === undefined) {
       remarks.push(
         leftOut(
@@ -156,6 +162,8 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     // Without `x-service`, take the service from the operation id, which Jetlab's own export writes as
     // `billing.receive.ordersPaid`.
     const service = text(operation['x-service']) ?? /^(.+?)\.(?:send|receive)\./.exec(id)?.[1] ?? design.name;
+    if (service !== design.name && operation['x-service'] === undefined && !(OWN_PARTS in root))
+      remarks.push(assumed(`Jetlab takes ${service}, from the id ${id}, as the name of a service.`, line));
     if (operation['action'] === 'send' && queueOf(operation, root) !== undefined)
       remarks.push(...on.planned.map(({ subject }) => leftOut(`${subject} ${QUEUE_OF_SENDER}`, line)));
     const queue = queueOf(operation, root) ?? queueOf(on.channel, root);
@@ -173,7 +181,15 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
   design.schemas = Object.entries(schemas).map(([name, schema]) => ({ name, schema }));
   // Check only the imported channels, because the skipped ones are already reported.
   const taken = [...byChannel.values()].flatMap(({ channel, planned }) => (planned.length > 0 ? channel : []));
-  const open = [...new Set(openReferences(root, [taken, root['components']]))];
+  const open = [
+    ...new Set(
+      openReferences(root, [
+        taken,
+        Object.values(fields(root['channels'])).filter(isLocalReference),
+        root['components'],
+      ]),
+    ),
+  ];
   const more = open.length > MAX_NAMED ? ` and ${open.length - MAX_NAMED} more` : '';
   if (open.length > 0)
     remarks.push(

@@ -3,7 +3,7 @@ import { unset, withKnownValues } from './command-values.ts';
 import { Found } from './found.ts';
 import type { Fields, ImportFormat } from './imported-design.ts';
 import { otherOptions, settingsIn, topicsIn } from './kafka-command.ts';
-import { assetOf, filesIn } from './nats-asset.ts';
+import { assetOf, filesIn, isInJson } from './nats-asset.ts';
 import { natsChangeIn, natsCommandIn, ONLY_LOOKS, serversOf } from './nats-command.ts';
 import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
 import { containerVariables, scriptsIn, TOOLS } from './scripts-in-yaml.ts';
@@ -12,6 +12,7 @@ import { doubtOfRunner } from './shell-doubts.ts';
 import { uncalledFunctions, withFunctions } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
+import { isJustfile, takenTasks } from './tasks.ts';
 import { ToolDefaults } from './tool-defaults.ts';
 import { keepOfTopic, otherSettings } from './topic-keep.ts';
 import { unusedConfigs } from './unused-configs.ts';
@@ -26,7 +27,8 @@ export const importCommands: ImportFormat = (source) => {
   const found = new Found();
   const streams: PlannedStream[] = [];
   const consumers: PlannedConsumer[] = [];
-  const commands = typeof source.documents[0] === 'object' ? scriptsIn(source, found.remarks) : commandsIn(source.text);
+  const isYaml = typeof source.documents[0] === 'object' && !isJustfile(source);
+  const commands = isYaml ? scriptsIn(source, found.remarks) : commandsIn(source.text);
   const files = filesIn(source, commands);
   const quoted = source.text.match(QUOTED_HERE_DOCUMENT) ?? [];
   /** Maps each command that adds nothing to a design to the first line where it occurs. */
@@ -59,16 +61,18 @@ export const importCommands: ImportFormat = (source) => {
       continue;
     }
     if (change !== null) {
-      found.remarks.push(leftOut(`Jetlab does not follow ${change}. The design lacks what it changes.`, line));
+      const at = ownLine === undefined ? lineOfChange(source, line, change) : line;
+      found.remarks.push(leftOut(`Jetlab does not follow ${change}. The design lacks what it changes.`, at));
       continue;
     }
     if (command === null) {
       const known = found.lines.length;
       for (const topic of topicsIn(words)) addTopic(found, topic, line, settingsIn(words));
       if (found.lines.length > known) for (const option of otherOptions(words)) ofTopics.add(option);
-      if (found.lines.length > known && isConditional)
-        found.remarks.push(assumed(`The command ${UNDER_CONDITION}`, line));
-      const name = nameOf(words);
+      if (found.lines.length > known)
+        for (const doubt of [...doubts, isConditional ? `The command ${UNDER_CONDITION}` : undefined])
+          if (doubt !== undefined) found.remarks.push(assumed(doubt, line));
+      const name = files.some((file) => isInJson(file, line)) ? '' : nameOf(words);
       if (found.lines.length > known) continue;
       const isHidden = natsCommandIn(words.map((word) => word.replace(/^[({!@-]+(?=nats$)/, ''))) !== null;
       if (isHidden || COMPUTED_COMMAND.test(words[0] ?? '')) computed.add(line);
@@ -134,6 +138,7 @@ export const importCommands: ImportFormat = (source) => {
   const names = [...streams.map(({ name }) => name), ...consumers.map(consumerName)];
   found.remarks.push(...substitutedCommands(source), ...unusedConfigs(source, commands, names));
   found.remarks.push(
+    ...(isYaml ? [] : takenTasks(source, found.lines)),
     ...usedDefaults(source),
     ...otherServers(source),
     ...blanksAfterBackslash(source),
@@ -180,6 +185,15 @@ function substitutedCommands(source: ImportSource): Remark[] {
   return [...source.text.matchAll(SUBSTITUTED)]
     .filter(([match]) => !match.startsWith('#'))
     .map(({ index }) => leftOut(text, source.lineAt(index)));
+}
+
+/** The line that has the verb of a command such as `nats stream edit`, among the continued lines from `first` on. */
+function lineOfChange(source: ImportSource, first: number, change: string): number {
+  const verb = new RegExp(String.raw`\s${change.replace(/.* /, '')}\s`);
+  for (let line = first; ; line += 1) {
+    if (verb.test(source.textOf(line))) return line;
+    if (!source.textOf(line).endsWith('\\')) return first;
+  }
 }
 
 /** Reports the options that follow a backslash with blanks after it. A shell ends the command at that line. */

@@ -1,4 +1,5 @@
 import { consumerName, type Design } from '../document.ts';
+import type { ReadLine } from './imported-design.ts';
 import { leftOut, type Remark } from './remark.ts';
 
 /**
@@ -26,7 +27,7 @@ export function conflictsOf(design: Design, other: Design, origin: 'file' | 'par
 /**
  * Keeps only the first stream or consumer of each name. A script can create the same one in both branches of an `if`.
  */
-export function withoutTwins(design: Design): { design: Design; twins: Remark[] } {
+export function withoutTwins(design: Design, lines: readonly ReadLine[]): { design: Design; twins: Remark[] } {
   const twins = new Set<string>();
   const unique = <T>(items: readonly T[], nameOf: (item: T) => string): T[] => {
     const known = new Map<string, T>();
@@ -43,7 +44,10 @@ export function withoutTwins(design: Design): { design: Design; twins: Remark[] 
     (entry) => `${entry.stream}/${consumerName(entry) || JSON.stringify(entry)}`,
   );
   const reported = [...twins].map((name) =>
-    leftOut(`The file has ${name} more than once, and the design has the first one.`),
+    leftOut(
+      `The file has ${name} more than once, and the design has the first one.`,
+      lines.findLast(({ is, became }) => became === name && is !== 'subject')?.line,
+    ),
   );
   return { design: { ...design, streams, consumers }, twins: reported };
 }

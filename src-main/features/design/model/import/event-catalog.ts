@@ -2,6 +2,7 @@ import { parseYaml } from '#domain/yaml/parse-yaml.ts';
 import type { Placeholder, PlannedSubject } from '../document.ts';
 import { Found } from './found.ts';
 import { fields, items, text, type Fields, type PartialImport } from './imported-design.ts';
+import { assumed, leftOut } from './remark.ts';
 import { unusedFields } from './unused-fields.ts';
 
 /** A Markdown page of an EventCatalog site, with its parsed front matter. */
@@ -67,9 +68,12 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
     pages.flatMap((page) => (page.is === 'channels' ? [[String(page.fields['id']), page]] : [])),
   );
   const used = new Set<string>();
+  const addresses = new Set(Array.from(channels.values(), (page) => page.fields['address']));
+  const ofIds = new Set<string>();
   const add = (page: CatalogPage, subject: string, facts: Partial<PlannedSubject>): void => {
     found.part = page.path;
     found.subject(subject, null, facts);
+    if (!addresses.has(subject)) ofIds.add(subject);
   };
   const addressOf = (id: string): string => {
     used.add(id);
@@ -109,6 +113,13 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
     () => null,
   );
   const remarks = [...read.remarks, ...unused];
+  if (ofIds.size > 0)
+    remarks.push(
+      assumed(`No channel gives an address for these, so their ids are subjects: ${[...ofIds].join(', ')}.`),
+    );
+  for (const { path, is, fields: own } of pages)
+    if (is !== 'services' && items(own['owners']).length > 1)
+      remarks.push({ ...leftOut('It has several owners, and the design has the first one.'), part: path });
   return { ...read, design: { ...read.design, placeholders }, remarks };
 }
 

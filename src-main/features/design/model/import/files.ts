@@ -124,6 +124,10 @@ async function importFolder(
       leftOut(path, 'Jetlab does not read the values of variables, so the design can have other ones.');
       continue;
     }
+    if (pages.length > 0 && only === null && path.includes('/versioned/')) {
+      leftOut(path, 'It belongs to an earlier version.');
+      continue;
+    }
     if (OVERRIDE.test(path)) {
       leftOut(path, 'Jetlab does not apply overrides, so the design has the values of the other files.');
       continue;

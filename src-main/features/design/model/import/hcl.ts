@@ -51,10 +51,31 @@ export function readHcl(text: string, onDefault: OnDefault): { blocks: HclBlock[
   });
   // The parser does not know exponents such as `1e3`, so give it zeros of the same length instead. The values are still
   // read from `plain`.
-  const { topNode } = hclLanguage.parser.parse(plain.replaceAll(EXPONENT, (found) => '0'.repeat(found.length)));
+  const readable = withoutTypes(plain).replaceAll(EXPONENT, (found) => '0'.repeat(found.length));
+  const { topNode } = hclLanguage.parser.parse(readable);
   const body = topNode.getChild('Body');
   const blocks = body === null ? [] : new Module(plain, body, heredocs, onDefault).blocks;
   return { blocks, errorAt: firstErrorIn(topNode) };
+}
+
+/** Puts a number in place of each type such as `map(object({ … }))`, because the parser fails on some of them. */
+function withoutTypes(text: string): string {
+  let [rest, from] = ['', 0];
+  for (const { index } of text.matchAll(/(?<=\btype[ \t]*=[ \t]*)(?:map|list|set|object|tuple)\(/g)) {
+    if (index < from) continue;
+    const marks = /"(?:[^"\\\n]|\\.)*"|(?:#|\/\/).*|[()]/g;
+    marks.lastIndex = index;
+    let depth = 0;
+    for (const { 0: mark, index: at } of text.matchAll(marks)) {
+      depth += Number(mark === '(') - Number(mark === ')');
+      if (depth > 0) continue;
+      rest += `${text.slice(from, index)}0${text.slice(index + 1, at + 1).replaceAll(/[^\n]/g, ' ')}`;
+      from = at + 1;
+      break;
+    }
+    if (depth > 0) break;
+  }
+  return rest + text.slice(from);
 }
 
 /** Removes the indentation that all lines share, as Terraform does in a heredoc that begins with `<<-`. */
@@ -73,6 +94,8 @@ const EXPONENT = /(?<=\d)e[+-]?\d+\b/gi;
 const HEREDOC = /<<-?(\w+)\n([^]*?)\n?[ \t]*\1\b/g;
 
 const MAX_STEPS = 200_000;
+/** Matches the `...` that spreads the arguments of a call, or groups the results of a `for`. */
+const SPREAD = /\.{3}\s*(?:[)}]|if\b)/;
 const STEP = /^(?:GetAttr|Index|Splat)$/;
 
 class Module {
@@ -84,12 +107,15 @@ class Module {
   readonly #locals = new Map<string, Node>();
   /** The references being evaluated, to detect cycles. */
   readonly #open = new Set<string>();
+  /** The names of the attributes that a type declares as optional. */
+  readonly #optional: ReadonlySet<string | undefined>;
   #steps = 0;
 
   constructor(text: string, body: Node, heredocs: ReadonlyMap<number, string>, onDefault: OnDefault) {
     this.#text = text;
     this.#heredocs = heredocs;
     this.#onDefault = onDefault;
+    this.#optional = new Set(Array.from(text.matchAll(/\b([\w-]+)\s*[=:]\s*optional\(/g), ([, name]) => name));
     for (const block of body.getChildren('Block')) {
       if (this.#name(block.getChild('BlockType')) !== 'locals') continue;
       for (const node of block.getChild('Body')?.getChildren('Attribute') ?? [])
@@ -197,6 +223,12 @@ class Module {
   #template(node: Node, own: HclObject): HclValue {
     // Directives such as `%{ if … }` are not evaluated.
     if (/(?<!%)%\{/.test(this.#written(node))) return new Open(this.#written(node));
+    const [only, ...others] = childrenOf(node).filter(({ name }) => /^Template(?:Literal|Interpolation)$/.test(name));
+    if (only?.name === 'TemplateInterpolation' && others.length === 0) {
+      // Terraform hands on a list, a map or null that is the only part of a text, as in `"${var.subjects}"`.
+      const value = this.#value(only.getChild('Expression'), own);
+      return typeof value === 'object' && !(value instanceof Open) ? value : String(value);
+    }
     const parts = childrenOf(node).map((part) => {
       if (part.name === 'TemplateLiteral') return unescaped(this.#written(part));
       if (part.name !== 'TemplateInterpolation') return '';
@@ -218,7 +250,7 @@ class Module {
     const names = (intro?.getChildren('Identifier') ?? []).map((node) => this.#written(node));
     const over = this.#value(intro?.getChild('Expression') ?? null, own);
     const entries = entriesOf(over);
-    if (entries === null) return new Open(this.#written(node));
+    if (entries === null || SPREAD.test(this.#written(node))) return new Open(this.#written(node));
     const [first = null, second = null] = node.getChildren('Expression');
     const condition = node.getChild('ForCond')?.getChild('Expression') ?? null;
     const results: [HclValue, HclValue][] = [];
@@ -242,6 +274,13 @@ class Module {
     // A string function keeps an unresolved argument visible as `${…}`. A list or map function would silently drop that
     // argument, so leave such a call unresolved.
     if (!OF_TEXTS.has(name) && given.some((value) => value instanceof Open)) return new Open(this.#written(node));
+    // An optional attribute that a value lacks is null or has its default, so `lookup` does find it.
+    const isOptional = name === 'lookup' && this.#optional.has(asText(given[1]));
+    if (
+      SPREAD.test(this.#written(node)) ||
+      (isOptional && !Object.hasOwn(Object(given[0]) as object, asText(given[1])))
+    )
+      return new Open(this.#written(node));
     return FUNCTIONS[name]?.(given) ?? new Open(this.#written(node));
   }
 
@@ -289,7 +328,7 @@ const OF_TEXTS = new Set(['lower', 'upper', 'tostring', 'format']);
 
 /** The supported Terraform functions. Each returns `undefined` for arguments that it cannot handle. */
 const FUNCTIONS: Readonly<Record<string, (given: HclValue[]) => HclValue | undefined>> = {
-  toset: ([list]) => distinct(list),
+  toset: ([list]) => setOf(list),
   tolist: ([list]) => list,
   tomap: ([map]) => map,
   distinct: ([list]) => distinct(list),
@@ -299,7 +338,7 @@ const FUNCTIONS: Readonly<Record<string, (given: HclValue[]) => HclValue | undef
   merge: (maps) => Object.assign({}, ...maps) as HclObject,
   keys: ([map]) => entriesOf(map ?? null)?.map(([key]) => key),
   values: ([map]) => asList(map),
-  lookup: ([map, key, otherwise]) => (map as HclObject | undefined)?.[asText(key)] ?? otherwise,
+  lookup: ([map, key, otherwise]) => (asText(key).includes('${') ? undefined : valueIn(map, asText(key), otherwise)),
   join: ([separator, list]) => asList(list).map(asText).join(asText(separator)),
   lower: ([text]) => asText(text).toLowerCase(),
   upper: ([text]) => asText(text).toUpperCase(),
@@ -309,6 +348,19 @@ const FUNCTIONS: Readonly<Record<string, (given: HclValue[]) => HclValue | undef
 
 function distinct(list: HclValue | undefined): HclValue | undefined {
   return Array.isArray(list) ? [...new Set(list)] : list;
+}
+
+/** The lists that `toset` has made. In a set, each value is its own key. */
+const SETS = new WeakSet<HclValue[]>();
+
+function setOf(list: HclValue | undefined): HclValue | undefined {
+  const set = distinct(list);
+  if (Array.isArray(set)) SETS.add(set);
+  return set;
+}
+
+function valueIn(map: HclValue | undefined, key: string, otherwise: HclValue | undefined): HclValue | undefined {
+  return Object.hasOwn(Object(map) as object, key) ? (map as HclObject)[key] : otherwise;
 }
 
 function flattened(value: HclValue): HclValue[] {
@@ -328,15 +380,15 @@ function formatted(form: string, given: HclValue[]): string | undefined {
 }
 
 function entriesOf(value: HclValue): [HclValue, HclValue][] | null {
-  if (Array.isArray(value)) return value.map((value, at) => [at, value]);
+  if (Array.isArray(value)) return value.map((item, at) => [SETS.has(value) ? item : at, item]);
   if (value === null || typeof value !== 'object' || value instanceof Open) return null;
-  return Object.entries(value);
+  // Terraform goes through a map in the order of its keys.
+  return Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1));
 }
 
 function calculated(sign: string, a: HclValue, b: HclValue | undefined): HclValue | undefined {
   if (sign === '!' && typeof a === 'boolean') return !a;
-  if (sign === '==' || sign === '!=')
-    return a instanceof Open || b instanceof Open ? undefined : (a === b) === (sign === '==');
+  if (sign === '==' || sign === '!=') return canCompare(a, b ?? null) ? (a === b) === (sign === '==') : undefined;
   if (typeof a === 'boolean' && typeof b === 'boolean') return sign === '&&' ? a && b : a || b;
   if (typeof a !== 'number') return undefined;
   if (b === undefined) return sign === '-' ? -a : undefined;
@@ -355,6 +407,14 @@ function calculated(sign: string, a: HclValue, b: HclValue | undefined): HclValu
     default:
       return undefined;
   }
+}
+
+/** Whether `===` gives what Terraform's `==` does: both values are known, and at most one is a list or a map. */
+function canCompare(...both: HclValue[]): boolean {
+  return (
+    both.every((value) => !(value instanceof Open || (typeof value === 'string' && value.includes('${')))) &&
+    both.some((value) => value === null || typeof value !== 'object')
+  );
 }
 
 function unescaped(text: string): string {

@@ -112,7 +112,7 @@ export function importDesign(
     if (only !== null && !hasPart) return fault(missingPart(only, parts));
     const isForeign = format !== importDesignText;
     const { design: checked, wrong } = isForeign ? withoutWrongValues(read.design, lines) : { ...read, wrong: [] };
-    const { design, twins } = withoutTwins(checked);
+    const { design, twins } = withoutTwins(checked, lines);
     const unpadded = unpaddedNumbers(source.text, design).filter(() => typeof source.documents[0] === 'object');
     const reported = [
       ...(read.kind === 'Commands' && isMakefile(source) ? [assumed(AS_SCRIPT)] : []),

@@ -1,5 +1,6 @@
 import type { PlannedSubject } from '../document.ts';
 import { Found } from './found.ts';
+import { furtherDocuments } from './further-documents.ts';
 import { fields, items, text, type Fields, type ImportFormat, type PartialImport } from './imported-design.ts';
 import { isTemplate, RENDER, resourcesIn, titleOf } from './kubernetes.ts';
 import { leftOut } from './remark.ts';
@@ -21,7 +22,8 @@ function importResources(source: ImportSource): PartialImport | null {
   for (const resource of resources) {
     const { kind, name, spec, open, line } = resource;
     const expression = ['topicName', 'name', 'metadata.name'].map((item) => open.get(item)).find(Boolean);
-    const topic = text(spec['topicName']) ?? text(spec['name']) ?? name;
+    const isOpen = open.has('topicName') || open.has('name');
+    const topic = text(spec['topicName']) ?? text(spec['name']) ?? (isOpen ? '' : name);
     if (!kind.endsWith('Topic')) found.leftOut(titleOf(resource), line, 'It is no topic.');
     else if (topic !== '') {
       const { facts, why } = keepOfTopic(fields(spec['config'] ?? spec['configs']));
@@ -59,6 +61,7 @@ function importJulie(source: ImportSource): PartialImport | null {
         ...servicesOf('subscribers', [...items(project['consumers']), ...items(topic['consumers'])]),
       });
   for (const topic of items(root['special_topics']).map(fields)) add(topic, [], {});
+  found.remarks.push(...furtherDocuments(source));
   found.remarks.push(leftOut('Jetlab took the declared topics, and not those that only have access rights.'));
   addUnused(found, source, [...DESCRIPTOR, ...Object.keys(others).filter((key) => isPart(others[key]))]);
   return found.imported('JulieOps descriptor', source.name);

@@ -17,7 +17,8 @@ export interface Resource {
 /**
  * Matches a Helm template action, such as `{{ .Values.name }}`, but not a subject transform such as `{{wildcard(1)}}`.
  */
-const TEMPLATE = /\{\{-?\s*(?:[.$]|(?:if|range|with|end|include|tpl|toYaml|define|template)\b)/;
+const TEMPLATE =
+  /\{\{-?\s*(?:[.$]|(?:if|range|with|end|include|tpl|toYaml|define|template|default|quote|required|printf|toJson)\b)/;
 const CONTROL = /^[ \t]*(?:\{\{-?\s*(?:\/\*[^]*?\*\/|[^{}]*)\s*-?\}\}[ \t]*)+$/gm;
 const VALUE = /\{\{-?\s*([^{}]*?)\s*-?\}\}/g;
 const MARK = /value-(\d+)-of-the-chart/;

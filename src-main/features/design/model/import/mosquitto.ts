@@ -35,6 +35,8 @@ export const importMosquitto: ImportFormat = (source) => {
       );
     else if (topic !== rule)
       found.remarks.push(assumed(`${name} has ${subject}, but Mosquitto fills in ${rule} only in a pattern.`, at + 1));
+    if (/(?:^|[./])(?:[*>]|\{[^{}]*\})(?:[./]|$)/.test(rule))
+      found.remarks.push(assumed(`${name} has ${subject}, but ${rule} has no such wildcard for Mosquitto.`, at + 1));
     const role = roles.get(name) ?? { name };
     const side = access === 'deny' ? 'deny' : 'allow';
     for (const list of LISTS) {

@@ -4,7 +4,7 @@ import { FOR_CONTROLLER, readNack } from '#features/codegen/model/config/read-na
 import { kvBucketOf, kvStreamName, kvSubjectPrefix } from '#features/kv/model/kv-key.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { kvStream, objectStream } from './buckets.ts';
-import { designOf, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
+import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { controlLines, isTemplate, KUSTOMIZE, RENDER, resourcesIn, titleOf, type Resource } from './kubernetes.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { unusedFields, type FieldLines } from './unused-fields.ts';
@@ -209,6 +209,8 @@ function bucketOf({ apiVersion, kind, name, spec: given, line }: Resource, remar
     remarks.push(assumed(`${name} names no bucket, so it gets its own name.`, line));
   const unused = Object.keys(others).filter((field) => ![...OF_STREAMS, ...FOR_CONTROLLER].includes(field));
   if (unused.length > 0) remarks.push(leftOut(`A bucket has no ${unused.join(', ')}.`, line));
+  if (kind === 'KeyValue' && items(spec['sources']).some((origin) => 'subjectTransforms' in fields(origin)))
+    remarks.push(leftOut(`The sources of ${bucket} map all keys, without their subjectTransforms.`, line));
   const metadata = spec['metadata'] === undefined ? {} : { metadata: spec['metadata'] as Record<string, string> };
   return kind === 'KeyValue'
     ? copyingKv(bucket, { ...kvStream(bucket, options), ...shared })

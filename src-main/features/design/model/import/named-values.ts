@@ -14,6 +14,7 @@ const NAMED =
 const SHORT =
   /^(?:stat|cmd|avty|json_attr|pos|set_pos|bri_stat|bri_cmd|pl|act|temp_stat|temp_cmd|mode_stat|mode_cmd)_t$/;
 const SEVERAL_TOKENS = /^(?![\d.]+$)[^\s.:]+(?:\.[^\s.]+)+$/;
+const NEGATED = /^(?:exclude|ignore|den(?:y|ied)|skip|blocked|blacklist|disabled|deprecated|removed|deleted)/i;
 const TOKEN = /^[^\s.:/"'`]+$/;
 
 /**
@@ -36,7 +37,11 @@ export const importNamedValues: ImportFormat = (source) => {
     if (document !== null && typeof document === 'object') walk(document, source, found, baseOf(document));
   if (found.subjects.length > 0) {
     const others = new Set<string>();
-    for (const document of source.documents) addOthers(document, others);
+    const taken = new Set([
+      ...found.lines.map((line) => line.found),
+      ...found.subjects.flatMap((one) => one.purpose ?? []),
+    ]);
+    for (const document of source.documents) addOthers(document, others, taken, false);
     const more = others.size > MAX_OTHERS ? ` and ${others.size - MAX_OTHERS} more` : '';
     const named = [...others].slice(0, MAX_OTHERS).join(', ');
     if (named !== '')
@@ -52,14 +57,24 @@ export const importNamedValues: ImportFormat = (source) => {
 };
 
 const MAX_OTHERS = 25;
+/** Matches the keys of a topic's settings whose values can have dots, too. */
+const OF_SETTINGS = /schema|class|type|file|path|host|url|group|serde|serializer|version|owner|key$/i;
 
-/** Collects the keys whose values are not topic names. */
-function addOthers(value: unknown, to: Set<string>): void {
+/**
+ * Collects the keys whose values are not topic names, also those of the settings of a topic.
+ *
+ * @param taken the names and texts that the import has taken, or has left out by themselves
+ * @param isBelowNames whether `value` is below a key such as `topics`
+ */
+function addOthers(value: unknown, to: Set<string>, taken: ReadonlySet<string>, isBelowNames: boolean): void {
   if (value === null || typeof value !== 'object') return;
   for (const [key, inner] of Object.entries(value)) {
-    if (NAMED.test(key) || SHORT.test(key)) continue;
-    if (inner !== null && typeof inner === 'object') addOthers(inner, to);
-    else if (!Array.isArray(value) && !/^(?:description|purpose|destination|~)$/.test(key)) to.add(key);
+    const isNamed = NAMED.test(key) || SHORT.test(key);
+    const isRead = isBelowNames
+      ? inner === null || taken.has(String(inner)) || (SIDE.test(key) && typeof inner === 'string')
+      : isNamed || (/^(?:description|purpose)$/.test(key) ? taken.has(String(inner)) : /^(?:destination|~)$/.test(key));
+    if (inner !== null && typeof inner === 'object') addOthers(inner, to, taken, isBelowNames || isNamed);
+    else if (!isRead && !Array.isArray(value)) to.add(key);
   }
 }
 
@@ -74,7 +89,9 @@ function walk(value: unknown, source: ImportSource, found: Found, base: string):
   const holder = value as Fields;
   const own = baseOf(value) || base;
   for (const [key, inner] of Object.entries(holder)) {
-    if (NAMED.test(key) || SHORT.test(key)) take(inner, holder, key, source, found, own);
+    if (NAMED.test(key) && NEGATED.test(key))
+      found.leftOut(key, source.lineOf(holder, key), 'It seems to list what is not used.');
+    else if (NAMED.test(key) || SHORT.test(key)) take(inner, holder, key, source, found, own);
     else walk(inner, source, found, own);
     // Spring Cloud Stream has its topics under `bindings`.
     if (key !== 'bindings') continue;
@@ -103,7 +120,12 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
       );
     if (/\{\{|\{%/.test(name)) found.leftOut(name, line, 'A template makes the name.');
     else if (/^[a-z][\w+.-]*:\/\//i.test(name) || /\s.*\s/.test(name)) found.leftOut(name, line, 'It is no name.');
-    else found.subject(name, line, factsOf(holder));
+    else {
+      found.subject(name, line, factsOf(holder));
+      // A mail has a subject too, and a chat or a release has a channel.
+      if (/^(?:.*channel|(?:.*mail.*)?subject)$/i.test(key) && !/^[^\s#]+[./]\S+$/.test(name))
+        found.remarks.push(assumed(`Jetlab takes “${name}” as a subject, because its key is ${key}.`, line));
+    }
   } else if (typeof value === 'number') {
     found.leftOut(`${key}: ${value}`, line, 'It is a number. Put it in quotes if it is a name.');
   } else if (Array.isArray(value)) {
@@ -112,6 +134,7 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
       else {
         const named = ['name', 'topic', 'subject', 'pattern'].find((field) => typeof fields(item)[field] === 'string');
         if (named !== undefined) take(fields(item)[named], fields(item), named, source, found, base);
+        else found.leftOut(`item ${at + 1} of ${key}`, source.lineOf(value, at), 'It has no name, topic or subject.');
       }
     }
   } else if (value !== null && typeof value === 'object') {
@@ -121,15 +144,41 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
       return;
     }
     const leaves = namesIn(value as Fields);
-    const dotted = leaves.filter(([, , name]) => SEVERAL_TOKENS.test(subjectOf(name)));
-    for (const [inner, name, text] of dotted) found.subject(text, source.lineOf(inner, name));
-    if (dotted.length > 0) return;
+    const dotted = leaves.filter(([, , name]) => !/\s|:\/\//.test(name) && SEVERAL_TOKENS.test(subjectOf(name)));
+    for (const [inner, name, text] of dotted) {
+      const at = source.lineOf(inner, name);
+      found.subject(text, at);
+      if (inner !== value && !Array.isArray(inner) && !NAMED.test(String(name)) && OF_SETTINGS.test(String(name)))
+        found.remarks.push(assumed(`Jetlab takes ${text} as a subject, although its key is ${name}.`, at));
+    }
+    if (dotted.length > 0) {
+      const read = new Set(dotted.map(([, , text]) => text));
+      for (const [name, inner] of sides)
+        if (!namesIn({ inner }).some(([, , text]) => read.has(text)))
+          found.leftOut(name, source.lineOf(value, name), 'The other entries have a name of several tokens.');
+      return;
+    }
     // No value looks like a subject, so take the keys as names: `topics: { orders: { partitions: 3 } }`, or a tree of
     // tokens.
     const tree = branchesIn(value, []);
     if (tree !== null && tree.length > 0)
       for (const branch of tree) found.subject(branch.path.join('.'), source.lineOf(branch.holder, branch.key));
-    else for (const name of Object.keys(value)) found.subject(name, source.lineOf(value, name));
+    else
+      for (const [name, inner] of sides) {
+        const at = source.lineOf(value, name);
+        // `created: order-created` and `created: { name: order-created }` give the name that the key only stands for.
+        const own: unknown = typeof inner === 'string' ? inner : (fields(inner)['name'] ?? fields(inner)['topic']);
+        if (inner !== null && typeof inner !== 'object' && typeof inner !== 'string') {
+          found.leftOut(name, at, 'It can be a setting or a name.');
+          continue;
+        }
+        if (typeof own === 'string' && /^[\w-]+$/.test(own)) {
+          found.subject(own, at);
+          found.remarks.push(assumed(`Jetlab takes ${own} as the name, and not its key ${name}.`, at));
+        } else if (typeof own === 'string' && own.includes('${'))
+          found.leftOut(name, at, 'Its value is set elsewhere.');
+        else found.subject(name, at);
+      }
   }
 }
 

@@ -33,6 +33,7 @@ const EDITS = /^(?:sed|perl|yq|jq|awk|mv|cp|tee|sponge|python3?|node)$/;
 interface WrittenFile {
   name: string;
   line: number;
+  lastLine: number;
   /** Whether the script always writes the file, and not only in a branch or a function. */
   isSure: boolean;
   /** A command that may change the file after it is written, such as `sed`. */
@@ -49,20 +50,25 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
   const sure = new Set(
     commands.filter(({ isConditional }) => !isConditional).map(({ line, outerLine = line }) => outerLine),
   );
-  return Array.from(source.text.matchAll(WRITTEN), ({ 1: before, 3: after, 4: inner = '', index }) => {
+  return Array.from(source.text.matchAll(WRITTEN), ({ 0: whole, 1: before, 3: after, 4: inner = '', index }) => {
     const path = before ?? after ?? '';
     const line = source.lineAt(index);
     const name = fileNameOf(path.replaceAll(/["']/g, ''));
     const editor = commands.find(
       ({ words }) => EDITS.test(words[0] ?? '') && words.some((word) => fileNameOf(word) === name),
     )?.words[0];
-    const file = { name, line, isSure: sure.has(line), editor };
+    const file = { name, line, lastLine: source.lineAt(index + whole.length - 1), isSure: sure.has(line), editor };
     try {
       return { ...file, content: fields(configIn(JSON.parse(inner))) };
     } catch {
       return { ...file, content: null };
     }
   });
+}
+
+/** Whether a line is a part of the JSON that a script writes to a file, and so is no command. */
+export function isInJson({ content, line: first, lastLine }: WrittenFile, line: number): boolean {
+  return content !== null && line > first && line <= lastLine;
 }
 
 /** The stream or consumer that the `nats` command in this line creates. */

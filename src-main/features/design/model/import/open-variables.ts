@@ -1,4 +1,5 @@
 import { consumerName, type Design } from '../document.ts';
+import { fields } from './imported-design.ts';
 import { assumed, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 
@@ -9,17 +10,20 @@ const VARIABLE = /\$\{[^{}]+\}|\$\([^()]+\)|\{\{[^{}]+\}\}|<[\w-]+>|(__|%|@)[A-Z
  * Names each variable, such as `${PREFIX}`, that is still in a name or a subject of an imported design. The tool that
  * reads the original file would fill it in.
  */
-export function openVariables({ streams, consumers, roles }: Design, source: ImportSource): Remark[] {
+export function openVariables({ streams, consumers, roles, mappings }: Design, source: ImportSource): Remark[] {
   const names = [...streams, ...roles].map(({ name }) => name).concat(consumers.map(consumerName));
   const subjects = [
     ...streams.flatMap((stream) => stream.subjects ?? []),
     ...consumers.flatMap((consumer) => consumer.filter_subjects ?? consumer.filter_subject ?? []),
-  ];
+    ...streams.flatMap(({ mirror, sources }) => [mirror, sources].flat().map((origin) => fields(origin)['name'])),
+    ...consumers.flatMap((consumer) => [consumer.stream, consumer['deliver_subject'], consumer['deliver_group']]),
+  ].filter((value) => typeof value === 'string');
   const variables = [
     ...[...names, ...subjects].flatMap((text) => text.match(VARIABLE) ?? []),
-    // `$NAME` without braces counts as a variable only in a user name. In subjects and stream names, `$KV` and
+    // `$NAME` without braces counts as a variable only as a whole user name or destination. In subjects and stream names, `$KV` and
     // `$MQTT_msgs` are literal.
     ...roles.flatMap(({ name }) => name.match(/^\$\w+$/) ?? []),
+    ...mappings.flatMap(({ to }) => to.flatMap(({ subject }) => subject.match(/^\$[A-Za-z_]\w*$/) ?? [])),
   ];
   return [...new Set(variables)].map((variable) =>
     assumed(

@@ -89,7 +89,7 @@ export const importPage: ImportFormat = (source) => {
   if (first.design.description !== undefined) design.description = first.design.description;
   const conflicts: Remark[] = [];
   for (const part of parts) {
-    const { design: own, twins } = withoutTwins(part.design);
+    const { design: own, twins } = withoutTwins(part.design, part.lines ?? []);
     conflicts.push(...twins, ...conflictsOf(design, own, 'part of the page'));
     design = applyChange(design, mergeDesign(design, own)).design;
   }

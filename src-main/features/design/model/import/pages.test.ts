@@ -88,7 +88,10 @@ test('opens an EventCatalog: channels, messages, and the services that use them'
     { subject: 'refund', kind: 'command' },
   ]);
   expect(imported?.design.placeholders).toEqual([{ name: 'env', type: 'enum', values: ['dev', 'prod'] }]);
-  expect(notesOf(imported ?? { remarks: [] })).toEqual(['Jetlab left out these fields: protocols.']);
+  expect(notesOf(imported ?? { remarks: [] })).toEqual([
+    'Jetlab left out these fields: protocols.',
+    'No channel gives an address for these, so their ids are subjects: refund.',
+  ]);
 });
 
 test('names a template of a server configuration, and reads fields of NACK that are empty', () => {

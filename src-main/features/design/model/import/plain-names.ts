@@ -5,6 +5,9 @@ const TOKEN = /^(?:[*>]|\$?(?:[\p{L}\p{N}_-]|\{[^{}]+\})+)$/u;
 /** Matches HTML that would pass for a placeholder in angle brackets. */
 const TAG = /<\/\w+>|<br\s*\/?>/i;
 
+/** Matches the name of a file or a host, unless its end is also a usual last token, such as `json` or `dev`. */
+const FILE = /\.(?:md|go|tsx?|js|mjs|py|rs|java|cs|sh|ya?ml|toml|html|txt|com|exe)$/;
+
 /** Whether a name of a service, a queue, a stream or a consumer has only letters, digits, `-`, `_` and `.`. */
 export function isPlainName(name: string): boolean {
   return NAME.test(name);
@@ -23,7 +26,7 @@ export function doubtOfName(name: string, of: string, line: number): Remark[] {
 /** Returns a remark if a subject from free text has other characters than subjects usually have. */
 export function doubtOfSubject(written: string, subject: string, line: number | null): Remark[] {
   const hasBlanks = /\s/.test(written.trim().replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, 'x'));
-  if (isPlainSubject(subject) && !hasBlanks && !TAG.test(written)) return [];
+  if (isPlainSubject(subject) && !hasBlanks && !TAG.test(written) && !FILE.test(written)) return [];
   return [assumed(`Jetlab takes “${written}” as the subject ${subject}. It does not look like one.`, line)];
 }
 

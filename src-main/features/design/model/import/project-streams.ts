@@ -20,6 +20,8 @@ interface Assets {
   isForeign: boolean;
   /** The keys of scalar values outside the streams and consumers. The import reports them as left out. */
   others: FieldLines;
+  /** The line of each list of streams. */
+  lists: (number | null)[];
 }
 
 /**
@@ -28,7 +30,15 @@ interface Assets {
  */
 export const importProjectStreams: ImportFormat = (source) => {
   if (isPlainlyDesign(source.text)) return null;
-  const into: Assets = { found: new Found(), streams: [], consumers: [], source, isForeign: false, others: new Map() };
+  const into: Assets = {
+    found: new Found(),
+    streams: [],
+    consumers: [],
+    source,
+    isForeign: false,
+    others: new Map(),
+    lists: [],
+  };
   for (const document of source.documents) {
     // Skip a Jetlab design, which has `version` and `subjects` at the top level.
     if (typeof fields(document)['version'] === 'number' && Array.isArray(fields(document)['subjects'])) return null;
@@ -36,6 +46,8 @@ export const importProjectStreams: ImportFormat = (source) => {
   }
   if (into.streams.length === 0 || !into.isForeign) return null;
   into.found.remarks.push(...fieldRemarks(into.others));
+  for (const line of into.lists.slice(1))
+    into.found.remarks.push(assumed('This is a further list of streams. The design has all in one cluster.', line));
   return into.found.withConfigs('Streams of a project', source.name, into.streams, into.consumers);
 };
 
@@ -48,6 +60,8 @@ function walk(value: unknown, into: Assets, depth: number): void {
       into.others.set(key, into.source.lineOf(value, key));
     if (assets.length === 0 && !(depth === 0 && key === 'consumers')) walk(inner, into, depth + 1);
     if (depth > 0 && assets.length > 0) into.isForeign = true;
+    if (assets.length > 0 && (Array.isArray(inner) || assets[0]?.isByName))
+      into.lists.push(into.source.lineOf(value, key));
     for (const asset of assets) addStream(asset, into);
   }
   if (depth > 0) return;

@@ -5,6 +5,7 @@ import { toPattern } from '../tokens.ts';
 import { Found } from './found.ts';
 import { designOf, isSystemSubject, type ImportFormat } from './imported-design.ts';
 import { isFileOrHost, subjectOf } from './read-name.ts';
+import { assumed } from './remark.ts';
 import { streamsIn } from './stream-sections.ts';
 
 /** A name in the text, classified by the words around it. */
@@ -18,6 +19,8 @@ interface Mention {
    */
   is: 'defined' | 'general' | 'example';
   remark: string;
+  /** Whether the name stands in a sentence, a script or an example, and not at the start of an item of a list. */
+  isGuessed: boolean;
 }
 
 const SEVERAL_TOKENS = /^(?![\d.]+$)[^\s.:()=;,"']+(?:\.[^\s.:()=;,"']+)+$/;
@@ -35,7 +38,7 @@ export const importProse: ImportFormat = (source) => {
   if (!/^#{1,6}\s|^```|^[-*] .*`/m.test(source.text) || typeof source.documents[0] === 'object') return null;
   const lines = source.text.split('\n');
   const streams = streamsIn(lines);
-  const mentions = mentionsIn(lines, new Set(streams.flatMap((stream) => stream.lines)));
+  const { mentions, passed } = mentionsIn(lines, new Set(streams.flatMap((stream) => stream.lines)));
   if (mentions.length === 0 && streams.length === 0) return null;
   const found = new Found();
   const patterns = patternsIn(mentions);
@@ -45,6 +48,10 @@ export const importProse: ImportFormat = (source) => {
       const name = pattern === toPattern(mention.subject) ? mention.name : pattern;
       const why = name === mention.name ? '' : 'Its examples have several tokens at the end.';
       found.listed(name, mention.line, mention.remark, why);
+      if (mention.isGuessed)
+        found.remarks.push(
+          assumed(`Jetlab takes ${mention.name} as a subject, from the text around it.`, mention.line),
+        );
     } else {
       const why =
         mention.is === 'general' ? 'It is the general form of others.' : 'It belongs to a pattern of the page.';
@@ -55,8 +62,16 @@ export const importProse: ImportFormat = (source) => {
   for (const {
     stream,
     lines: [line = null],
-  } of streams)
-    found.lines.push({ part: '', line, found: stream.name, is: 'stream', became: stream.name, why: '' });
+    problems,
+  } of streams) {
+    const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
+    found.lines.push({ part: '', line, found: stream.name, is: 'stream', became: stream.name, why });
+    if (stream.name !== stream.name.toUpperCase() && !source.text.includes(`\`${stream.name}\``))
+      found.remarks.push(assumed(`Jetlab takes “${stream.name}” as the name of a stream.`, line));
+  }
+  const takenLines = new Set(found.lines.map(({ line }) => line));
+  for (const { name, line } of passed)
+    if (takenLines.has(line)) found.leftOut(name, line, 'It does not look like a subject of several tokens.');
   found.addUnnamedLines(
     source.text,
     streams.flatMap((stream) => stream.lines),
@@ -98,25 +113,32 @@ function patternsIn(mentions: readonly Mention[]): Map<Mention, string> {
   return patterns;
 }
 
-function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>): Mention[] {
+/** Finds the names that can be subjects. `passed` has those that stand in the same places, but cannot. */
+function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>) {
   const mentions: Mention[] = [];
-  let fence: { isList: boolean; isGeneral: boolean } | null = null;
+  const passed: { name: string; line: number }[] = [];
+  let fence: { isList: boolean; isScript: boolean; isGeneral: boolean } | null = null;
   let before = '';
   const hasTopics = lines.some((line) => /mqtt|\btopics?\b/i.test(line));
   for (const [at, text] of lines.entries()) {
-    const add = (name: string, is: Mention['is'], remark: string): void => {
+    const add = (name: string, is: Mention['is'], remark: string, isGuessed = false): void => {
       const subject = subjectOf(name);
-      if (!SEVERAL_TOKENS.test(subject) || isFileOrHost(name) || isSystemSubject(subject)) return;
+      if (!SEVERAL_TOKENS.test(subject) || isFileOrHost(name) || isSystemSubject(subject))
+        return void passed.push({ name, line: at + 1 });
       const isOpen = tokensOf(subject).every((token) => token.is !== 'literal');
-      mentions.push({ name, subject, line: at + 1, is: isOpen ? 'general' : is, remark });
+      mentions.push({ name, subject, line: at + 1, is: isOpen ? 'general' : is, remark, isGuessed });
     };
     const language = /^\s*```\s*([\w+-]*)/.exec(text)?.[1];
     if (language !== undefined) {
-      fence = fence === null ? { isList: LISTS.test(language), isGeneral: GENERAL.test(before) } : null;
+      fence =
+        fence === null
+          ? { isList: LISTS.test(language), isScript: /sh|console/i.test(language), isGeneral: GENERAL.test(before) }
+          : null;
     } else if (fence !== null) {
       const [name = '', ...words] = text.trim().split(/\s+/);
       const remark = words.join(' ').replace(/^(?:[-–—=:>→#]+|\/\/+|\s)+/, '');
-      if (fence.isList) add(name, fence.isGeneral && /[{<[]/.test(name) ? 'general' : 'example', remark);
+      if (fence.isList)
+        add(name, fence.isGeneral && /[{<[]/.test(name) ? 'general' : 'example', remark, fence.isScript);
     } else if (!taken.has(at + 1)) {
       const codes = [...text.matchAll(/`([^`]+)`/g)];
       const [start = '', alone = ''] = NAME_ALONE.exec(text) ?? [];
@@ -127,11 +149,12 @@ function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>): Menti
       const remark = isItem && codes.length === 1 ? remarkIn(text.replace(/^.*?`[^`]+`/, '')) : '';
       const label = text.slice(0, codes[0]?.index ?? 0);
       const is = GENERAL.test(label) ? 'general' : EXAMPLE.test(label) ? 'example' : 'defined';
-      if (isItem || is !== 'defined' || ABOUT.test(label)) for (const [, name = ''] of codes) add(name, is, remark);
+      if (isItem || is !== 'defined' || ABOUT.test(label))
+        for (const [i, [, name = '']] of codes.entries()) add(name, is, remark, !isItem || i > 0);
     }
     if (text.trim() !== '' && fence === null) before = text;
   }
-  return mentions;
+  return { mentions, passed };
 }
 
 /** The remark after a name, without the separator. */

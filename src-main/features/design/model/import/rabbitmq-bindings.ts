@@ -1,5 +1,5 @@
 import type { Found } from './found.ts';
-import { changed, leftOut } from './remark.ts';
+import { assumed, changed, leftOut } from './remark.ts';
 
 /** A RabbitMQ binding. `exchange`, `key` and `destination` are empty strings if the file does not give them. */
 export interface Binding {
@@ -10,8 +10,9 @@ export interface Binding {
   line: number | null;
 }
 
-/** The types of RabbitMQ's built-in exchanges that ignore the routing key, by exchange name. */
+/** The types of RabbitMQ's built-in exchanges that do not match patterns, by exchange name. */
 const BUILT_IN = new Map([
+  ['amq.direct', 'direct'],
   ['amq.fanout', 'fanout'],
   ['amq.headers', 'headers'],
   ['amq.match', 'headers'],
@@ -59,6 +60,8 @@ export function addBindings(
     else if (needsExchange)
       found.remarks.push(changed(`The key ${key} has the name of its exchange ${exchange} before it.`, line));
     else if (exchange !== '' && !dropped.has(exchange)) dropped.set(exchange, line);
+    const doubt = usesKey ? doubtOfKey(key, type) : null;
+    if (doubt !== null) found.remarks.push(assumed(doubt, line));
     if (isToExchange)
       found.remarks.push(leftOut(`The design does not pass ${subject} on to the exchange ${destination}.`, line));
   }
@@ -66,4 +69,12 @@ export function addBindings(
     found.remarks.push(
       leftOut(`Jetlab left out the name of the exchange ${exchange}, and took its keys as subjects.`, line),
     );
+}
+
+/** Says why the key of a binding may not mean what its subject means; `null` if it does. */
+function doubtOfKey(key: string, type = 'topic'): string | null {
+  if (type !== 'topic' && type !== 'direct')
+    return `Jetlab does not know exchanges of the type ${type}. It takes ${key} as a routing key.`;
+  const plain = key.split(/[./]/).find((token) => (type === 'direct' ? /^[*#+>]$/ : /^[+>]$/).test(token));
+  return plain === undefined ? null : `The design has a wildcard for ${plain} in ${key}. A ${type} exchange does not.`;
 }

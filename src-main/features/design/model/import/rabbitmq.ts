@@ -1,8 +1,9 @@
 import { Found } from './found.ts';
+import { furtherDocuments } from './further-documents.ts';
 import { fields, items, text, type Fields, type ImportFormat } from './imported-design.ts';
 import { isTemplate, RENDER, resourcesIn } from './kubernetes.ts';
 import { addBindings } from './rabbitmq-bindings.ts';
-import { changed, leftOut } from './remark.ts';
+import { assumed, leftOut } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { unusedFields } from './unused-fields.ts';
 
@@ -10,6 +11,8 @@ interface Topology {
   exchanges: Fields[];
   queues: Fields[];
   bindings: Fields[];
+  /** Whether it is made of the resources of the operator, and so of all documents of the file. */
+  isOfResources?: boolean;
 }
 
 /**
@@ -43,8 +46,9 @@ export const importRabbitMq: ImportFormat = (source) => {
   const hosts = new Set([...bindings, ...queues].flatMap((fields) => text(fields['vhost']) ?? []));
   if (hosts.size > 1)
     found.remarks.push(
-      changed(`The virtual hosts ${[...hosts].join(', ')} are one design now, but RabbitMQ keeps them apart.`),
+      assumed(`The virtual hosts ${[...hosts].join(', ')} are one design now, but RabbitMQ keeps them apart.`),
     );
+  if (!topology.isOfResources) found.remarks.push(...furtherDocuments(source));
   if (isTemplate(source)) found.remarks.push(leftOut(RENDER));
   found.remarks.push(...unusedFields(source.documents, USED, source.lineOf));
   return found.imported('RabbitMQ definitions', source.name);
@@ -78,7 +82,7 @@ function topologyIn(source: ImportSource): Topology | null {
           routing_key: spec['routingKey'],
           destination_type: spec['destinationType'],
         }));
-    const topology = { exchanges: of('Exchange'), queues: of('Queue'), bindings: of('Binding') };
+    const topology = { exchanges: of('Exchange'), queues: of('Queue'), bindings: of('Binding'), isOfResources: true };
     return topology.exchanges.length + topology.queues.length + topology.bindings.length === 0 ? null : topology;
   }
   const [root] = source.documents;

@@ -1,4 +1,4 @@
-import { fields, items } from './imported-design.ts';
+import { fields, items, type Fields } from './imported-design.ts';
 import { natsCommandIn } from './nats-command.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { commandsIn, fileNameOf, type Command } from './shell-commands.ts';
@@ -12,12 +12,21 @@ export const TOOLS = /\b(?:nats|kafka-topics(?:\.sh)?|rpk|PartitionCount)\b/;
 /** Matches the keys that say what a container runs. */
 const RUNS = /^(?:command|args|entrypoint)$/;
 
+/** Matches the keys whose text, or list of texts, is known to be run: those of containers, CI systems and script files. */
+const SCRIPT_KEYS =
+  /(?:^|[._-]|(?<=[a-z]))(?:commands?|args|argv|entrypoint|run|(?:run)?cmds?|scripts?|shell|(?:ba)?sh|exec|inline)$/i;
+/** Matches an item of a list of commands that ends a block of earlier items, or the whole script. */
+const ENDS_BLOCK = /^\s*(?:fi|done|esac|exit)\b|\bexit 0/;
+
 /** Matches the keys whose text is for people, such as the title of a step. */
 const TITLES = /^(?:image|name|desc|description|summary|title|displayName)$/;
 /** Matches the keys whose values nothing runs, unless a command refers to them. */
 const DATA = /^(?:labels|annotations|env|environment|vars)$/;
 /** Matches the keys with which Compose, Ansible and CI systems run a step only sometimes. */
-const CONDITIONS = /^(?:if|when|unless|profiles|rules|only|except|condition|preconditions)$/;
+const CONDITIONS = /^(?:if|when|unless|profiles|rules|only|except|condition|preconditions|skip)$/;
+/** Matches the keys below which the commands run only on an event, or where a job refers to them. */
+const ON_EVENT =
+  /^(?:\.[\w-]+|preStop|pre_stop|healthcheck|(?:liveness|readiness|startup)Probe|handlers|rescue|after_failure)$/;
 
 /**
  * Finds the commands in the strings of a YAML or JSON file, such as those of a service, a job, or a ConfigMap with a
@@ -34,10 +43,12 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
     (isCompose ? script.replaceAll('$$', '$') : script).replaceAll(/\$\{(\w+):?-[^{}]*\}/g, (whole, name: string) =>
       ofContainers.has(name) ? `\${${name}}` : whole,
     );
-  const walk = (value: unknown, isUnderCondition: boolean): void => {
+  const walk = (value: unknown, isUnderCondition: boolean, outerKey = ''): void => {
     if (value === null || typeof value !== 'object') return;
-    const isConditional = isUnderCondition || Object.keys(value).some((key) => CONDITIONS.test(key));
     const words = Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : [];
+    const hasBlocks = words.some((item) => !TOOLS.test(item) && ENDS_BLOCK.test(item));
+    const isConditional =
+      hasBlocks || isUnderCondition || mergedEntries(value).some(([key, inner]) => mayPrevent(key, inner));
     const isCommand = natsCommandIn(words) !== null;
     const split = splitCommandIn(value);
     if (split !== null)
@@ -48,6 +59,8 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
         // Compose runs an extension such as `x-init` only where a service refers to it.
         if (isCompose && key.startsWith('x-')) continue;
         if (split !== null && RUNS.test(key)) continue;
+        if (key === 'include' ? outerKey === '' : key === 'extends' && 'file' in fields(inner))
+          remarks.push(leftOut(`Jetlab did not read the files of ${key}.`, source.lineOf(holder, key)));
         if (RUNS.test(key)) {
           const line = source.lineOf(holder, key) ?? 1;
           const [own = []] = typeof inner === 'string' ? commandsOf(inner) : [[inner].flat().map(String)];
@@ -61,15 +74,20 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
           if (script !== undefined && !source.text.includes(`${fileNameOf(script)}: |`))
             remarks.push(leftOut(`Jetlab did not read ${script}. Import that file too.`, line));
         }
-        if (typeof inner !== 'string') walk(inner, isConditional || DATA.test(key));
+        if (typeof inner !== 'string')
+          walk(inner, isConditional || DATA.test(key) || ON_EVENT.test(key), Array.isArray(value) ? outerKey : key);
         else if (!TITLES.test(key) && TOOLS.test(inner)) {
           const at = source.lineOf(holder, Array.isArray(value) ? Number(key) : key) ?? 1;
           const isBlock = /[|>][-+\d]*\s*$/.test(lines[at - 1] ?? '');
           if (isCompose) remarks.push(...replacedByCompose(inner, at));
           const before = at - (isBlock ? 0 : 1);
+          const own = Array.isArray(value) ? outerKey : key;
+          const isScript = own === '' || SCRIPT_KEYS.test(own) || inner.startsWith('#!');
+          const doubt = isScript ? undefined : `Jetlab takes the text of ${own} as run.`;
           for (const { line, outerLine = line, ownLine, ...command } of commandsIn(asRun(inner)))
             commands.push({
               ...command,
+              doubts: [...(command.doubts ?? []), doubt],
               line: before + line,
               outerLine: before + outerLine,
               ownLine: ownLine && before + ownLine,
@@ -78,8 +96,31 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
         }
       }
   };
-  for (const document of source.documents) walk(document, false);
+  for (const document of source.documents) {
+    const from = commands.length;
+    walk(document, false);
+    const doubt = doubtOfDocument(fields(document));
+    for (const command of commands.slice(from)) command.doubts = [...(command.doubts ?? []), doubt];
+  }
   return commands;
+}
+
+/** Whether a field can keep the service, job or step that has it from running. */
+function mayPrevent(key: string, value: unknown): boolean {
+  if (key === 'deploy') return mergedEntries(fields(value)).some(([inner, one]) => mayPrevent(inner, one));
+  if (/^(?:replicas|scale|parallelism|completions)$/.test(key)) return value !== null && !(Number(value) > 0);
+  if (/^(?:suspend|disabled?)$/.test(key)) return value !== false;
+  if (key === 'tags') return [value].flat().includes('never');
+  return key === 'enabled' ? value !== true : CONDITIONS.test(key);
+}
+
+/** Says why the commands of a whole document run only on demand; `undefined` if nothing says so. */
+function doubtOfDocument({ version, tasks, scripts, metadata }: Fields): string | undefined {
+  const hook = fields(fields(metadata)['annotations'])['helm.sh/hook'];
+  if (typeof hook === 'string' && !hook.includes('install'))
+    return `Helm runs the command only for ${hook}. Jetlab takes it as run.`;
+  const hasTasks = Object.keys(fields(tasks ?? scripts)).length > 0 || (Array.isArray(tasks) && version !== undefined);
+  return hasTasks ? 'The command belongs to a task. Jetlab takes every task as run.' : undefined;
 }
 
 /** The `nats` command of a container whose `entrypoint`, `command` and `args` each have only a part of it. */

@@ -64,8 +64,8 @@ export const importServerConf: ImportFormat = (source) => {
       ),
     );
   const everyPart = [
-    readPart('', root, fields(root['authorization'])),
-    ...taken.map(([account, value]) => readPart(account, fields(value), fields(value))),
+    readPart('', root, fields(root['authorization']), lineOf),
+    ...taken.map(([account, value]) => readPart(account, fields(value), fields(value), lineOf)),
   ];
   // The first part holds the top-level settings, outside all accounts. Drop it if it has no users or mappings. Its
   // default permissions then apply to nobody, so only the subjects that they name are imported.
@@ -84,9 +84,9 @@ export const importServerConf: ImportFormat = (source) => {
   if (areApart) remarks.push(...parts.flatMap((part) => lostImports(part, names, source)));
   const roles = new Map<string, PlannedRole>();
   const lines: ReadLine[] = [];
-  for (const { account, users, mappings } of parts) {
+  for (const { account, users, mappings, userLines, mappingLines } of parts) {
     const part = areApart ? account : '';
-    for (const user of users) {
+    for (const [at, user] of users.entries()) {
       const first = roles.has(user.name) && account !== '' ? `${account}-${user.name}` : user.name;
       let name = first;
       for (let n = 2; roles.has(name); n += 1) name = `${first}-${n}`;
@@ -94,7 +94,7 @@ export const importServerConf: ImportFormat = (source) => {
       const why = name === user.name ? '' : 'An earlier user has the same name.';
       lines.push({
         part,
-        line: source.lineWith(user.name),
+        line: userLines[at] ?? source.lineWith(user.name),
         found: user.name,
         is: 'role',
         became: name,
@@ -102,8 +102,15 @@ export const importServerConf: ImportFormat = (source) => {
         whyIs: 'changed',
       });
     }
-    for (const { subject } of mappings)
-      lines.push({ part, line: source.lineWith(subject), found: subject, is: 'mapping', became: subject, why: '' });
+    for (const [at, { subject }] of mappings.entries())
+      lines.push({
+        part,
+        line: mappingLines[at] ?? source.lineWith(subject),
+        found: subject,
+        is: 'mapping',
+        became: subject,
+        why: '',
+      });
   }
   if (areApart) {
     const usages = usagesOf(parts);
@@ -132,6 +139,12 @@ export const importServerConf: ImportFormat = (source) => {
   const beside = source.documents.flatMap((document) =>
     hasInside(document, root) ? besideOptions(document, root, lineOf) : [],
   );
+  if (source.documents.some((document) => hasInside(document, root)))
+    for (const other of source.documents.map(fields).filter((document) => !hasInside(document, root)))
+      for (const key of Object.keys(other).slice(0, 1))
+        remarks.push(leftOut('Jetlab took nothing from the document that begins here.', source.lineOf(other, key)));
+  if (Array.isArray(root['accounts']))
+    remarks.push(leftOut('Jetlab does not read accounts that are only a list of names.', lineOf(root, 'accounts')));
   remarks.push(
     ...unusedFields([root], [...USED, ...[...read.used].map((name) => `${name}/**`)], lineOf, new Map(beside)),
   );
@@ -319,6 +332,8 @@ interface Part {
   account: string;
   users: PlannedRole[];
   mappings: PlannedMapping[];
+  userLines: (number | null)[];
+  mappingLines: (number | null)[];
   /** The subjects in the default permissions, which apply to users without permissions of their own. */
   usual: readonly string[];
   /** Subjects in exports and imports. */
@@ -333,7 +348,8 @@ interface Part {
  * @param authorization the map that has the users: the account itself, or the `authorization` option of a server
  * without accounts
  */
-function readPart(account: string, own: Fields, authorization: Fields): Part {
+function readPart(account: string, own: Fields, authorization: Fields, lineOf: LineOf): Part {
+  const mappings = fields(own['mappings'] ?? own['maps']);
   const usual = permissionsOf(authorization);
   const [exports, imports] = [items(own['exports']).map(fields), items(own['imports']).map(fields)];
   return {
@@ -342,7 +358,9 @@ function readPart(account: string, own: Fields, authorization: Fields): Part {
       name: text(user['user'] ?? user['username'] ?? user['nkey']) ?? 'user',
       ...(permissionsOf(user) ?? usual),
     })),
-    mappings: mappingsOf(fields(own['mappings'] ?? own['maps'])),
+    mappings: mappingsOf(mappings),
+    userLines: usersOf(authorization).map((user) => lineOf(user, 'user') ?? lineOf(user, 'nkey')),
+    mappingLines: Object.keys(mappings).map((subject) => lineOf(mappings, subject)),
     usual: [...(usual?.publish?.allow ?? []), ...(usual?.subscribe?.allow ?? [])],
     shared: [...exports, ...imports].flatMap(({ service, stream, to }) => [
       subjectIn(service ?? stream),

@@ -16,7 +16,7 @@ const OTHER = /^#!.*sh\b|^#{1,6}\s|^```|^\s*\||^\s*syntax\s*=/m;
 const ABOUT = /(?:[Ss]ubj(?:ect)?|[Tt]opic|[Cc]hannel|[Rr]outing_?[Kk]ey)s?(?![a-z])|SUBJ|TOPIC|CHANNEL|ROUTING_?KEY/;
 const USES = /\b(?:publish|subscribe|request)\w*\(|@(?:Message|Event)Pattern\(/i;
 /** Lines with log or error messages. */
-const LOG_LINE = /\blog(?:ger|ging)?\b|Logger|\bconsole\b|print|Error\(/;
+const LOG_LINE = /\blog(?:ger|ging)?\b|Logger|\bconsole\b|(?<![Ss])print|Error\(/;
 /** Matches the syntax that precedes an assigned value, such as `name =` or `name:`. */
 const LABEL = /[\w\s>\])][=:]\s*[[{]?\s*$|@\w+\($/;
 const DECLARED = /\b(?:enum|class|object|struct|interface|const|let|var|val)\s+(\w+)/;
@@ -28,6 +28,10 @@ const COMMENT = /^\s*(?:\/[/*]|\*\s|#\s|--\s)/;
 const DOCUMENTATION = /^[ \t]*(?:[ru]?("""|''')(?![ \t]*[),;])[^]*?\1|\/\*[^]*?(?:\*\/|(?![^])))|("""|''')[^]*?\2/gm;
 /** Matches an identifier for something else that has a subject, or for the name of a setting. */
 const OTHER_MEANING = /mail|jwt|cert|claim|config|setting|propert|header|(?<![a-z])env(?![a-z])/i;
+/** Matches an identifier for what often stands among subjects, such as the name of their stream. */
+const OTHER_ASSET = /stream|queue|durable|consumer|group|bucket|exchange|version/i;
+/** Matches the text before the first argument of a call that sends or receives. A context can come first. */
+const FIRST_ARGUMENT = /(?:(?:publish|subscribe|request)\w*|Pattern)\(\s*(?:ctx,\s*)?[f$]?$/i;
 const TEXT = /(["'`])((?:\$?\{[^{}"'`]*\}|(?!\1)[^\\\s])*)\1/g;
 
 /**
@@ -54,13 +58,24 @@ export const importSourceCode: ImportFormat = (source) => {
     around.push({ depth, isAbout: isInside || ABOUT.test(DECLARED.exec(words)?.[1] ?? '') });
     if (LOG_LINE.test(words) || !(isAbout || USES.test(words))) continue;
     const remark = /(?:\/\/|\s#|--)\s*([^/].*)$/.exec(words)?.[1]?.trim() ?? '';
+    const comment = line
+      .replaceAll(/(["'`])(?:(?!\1)[^\\]|\\.)*\1/g, (text) => '_'.repeat(text.length))
+      .search(/\/[/*]|\s#/);
+    const known = found.lines.length;
+    const passed: string[] = [];
     let end = 0;
     for (const { index, 0: quoted, 2: text = '' } of line.matchAll(TEXT)) {
+      if (comment >= 0 && index > comment) break;
       const label = line.slice(end, index);
+      const isFirst = end === 0;
       end = index + quoted.length;
       const name = withWildcards(text);
       const isWhole = subjectOf(name).includes('.') || ((isInside || ABOUT.test(label)) && LABEL.test(label));
-      if (!isWhole || isFileOrHost(name) || !/^[^./:][^()=;,]*[^./:]$/.test(name)) continue;
+      if (!isWhole || isFileOrHost(name) || !/^[^./:][^()=;,]*[^./:]$/.test(name)) {
+        // A text before a colon is a key.
+        if (text !== '' && !/^\s*(?::|=>)/.test(line.slice(end))) passed.push(text);
+        continue;
+      }
       if (/prefix|base/i.test(words)) found.leftOut(name, at + 1, 'It is the beginning of other names.');
       else if (/\+\s*$/.test(label) || (/^\s*\+/.test(line.slice(end)) && !/[./]$/.test(text)))
         found.leftOut(name, at + 1, 'It is only a part of a name that the program puts together.');
@@ -68,8 +83,10 @@ export const importSourceCode: ImportFormat = (source) => {
         found.leftOut(name, at + 1, 'It looks like a title or a setting, and not like a subject.');
       else {
         found.written(name, at + 1, remark === '' ? {} : { purpose: remark });
-        const [other] = OTHER_MEANING.exec(label) ?? [];
-        if (other !== undefined && !name.toLowerCase().includes(other.toLowerCase()))
+        if (!isAbout && !(isFirst && FIRST_ARGUMENT.test(label)))
+          found.remarks.push(assumed(`Jetlab takes ${name} as a subject, although it is no first argument.`, at + 1));
+        const [other] = OTHER_MEANING.exec(label) ?? (ABOUT.test(label) ? null : OTHER_ASSET.exec(label)) ?? [];
+        if (other !== undefined && !(name.includes('.') && name.toLowerCase().includes(other.toLowerCase())))
           found.remarks.push(assumed(`Jetlab takes ${name} as a subject, although its name has “${other}”.`, at + 1));
         for (const [written, variable = ''] of name.matchAll(/\$?\{(?:\w+\.)*(\w+)\}/g))
           if (constants.has(variable) || /^[A-Z][A-Z\d_]+$|[Pp]refix|[Bb]ase/.test(variable))
@@ -80,6 +97,8 @@ export const importSourceCode: ImportFormat = (source) => {
           found.remarks.push(assumedWildcard(subjectOf(name), 'a name that the program fills in', at + 1));
       }
     }
+    if (isAbout && found.lines.length > known)
+      for (const text of passed) found.leftOut(text, at + 1, 'It does not look like a subject.');
   }
   if (found.subjects.length === 0) return null;
   found.addUnnamedLines(source.text);

@@ -1,8 +1,12 @@
 import { unzipSync, zipSync } from 'fflate';
 import readSheets from 'read-excel-file/universal';
 import type { ChosenColumns } from './column-uses.ts';
+import { withoutTwins } from './conflicts.ts';
 import { missingPart } from './imported-design.ts';
 import { askForColumns, type ImportResult } from './index.ts';
+import { assumed, leftOut, type Remark } from './remark.ts';
+import { placeOf, sheetMarks, type SheetMarks } from './sheet-marks.ts';
+import type { TableRow } from './table-text.ts';
 import { columnsOfRows, importRows, tablesIn } from './tables.ts';
 
 /** The limit for the unpacked size in bytes, because a small file can unpack to a huge size. */
@@ -32,6 +36,8 @@ export async function importSpreadsheet(
     const { buffer } = zipSync(files, { level: 0 });
     const sheets = await readSheets(buffer as ArrayBuffer);
     const rows = sheets.map(({ data }) => data.map((row, at) => ({ cells: row.map(textOf), line: at + 1 })));
+    const marks = sheetMarks(files);
+    const ofSheets = sheets.map(({ sheet }, at) => applyMarks(rows[at] ?? [], marks.get(sheet)));
     const tables = sheets.flatMap(({ sheet }, at) => tablesIn(sheet, rows[at] ?? [], columns));
     const parts = tables.length > 1 ? tables.map((table) => table.part) : [];
     if (only !== null && tables.length > 0 && !tables.some((table) => table.part === only))
@@ -47,10 +53,43 @@ export async function importSpreadsheet(
       return unclear.length > 0
         ? askForColumns(unclear)
         : fault('It is a spreadsheet, but no sheet has a column Subject or Topic.');
-    return { imported: { remarks: [], lines: [], ...read, parts }, fault: null };
+    const said = sheets.flatMap(({ sheet }, at) => {
+      const isFilled = rows[at]?.some(({ cells }) => cells.some(Boolean)) === true;
+      if (only !== null && sheet !== only) return [];
+      const isRead = tables.some(({ part }) => part === sheet);
+      const own = isRead ? (ofSheets[at] ?? []) : isFilled ? [leftOut('No column of this sheet has subjects.')] : [];
+      return own.map((remark) => ({ ...remark, part: sheet }));
+    });
+    const { lines = [], remarks = [] } = read;
+    const { design, twins } = withoutTwins(read.design, lines);
+    return { imported: { ...read, design, lines, remarks: [...said, ...remarks, ...twins], parts }, fault: null };
   } catch {
     return fault('It is a damaged spreadsheet or archive.');
   }
+}
+
+const MAX_NAMED = 12;
+
+/** Empties the cells that are struck through or have no value, and says where the sheet shows something else. */
+function applyMarks(rows: readonly TableRow[], marks: SheetMarks | undefined): Remark[] {
+  if (marks === undefined) return [];
+  const remarks = marks.isHidden ? [assumed('The sheet is hidden. Jetlab reads it like the others.')] : [];
+  const add = (remarkOf: typeof assumed, sentence: string, places: readonly (string | number)[]): void => {
+    const more = places.length > MAX_NAMED ? ` and ${places.length - MAX_NAMED} more` : '';
+    if (places.length > 0) remarks.push(remarkOf(`${sentence}: ${places.slice(0, MAX_NAMED).join(', ')}${more}.`));
+  };
+  const isFilled = (cell: string): boolean => Boolean(rows[placeOf(cell).row - 1]?.cells[placeOf(cell).column - 1]);
+  const struck = marks.struck.filter(isFilled);
+  for (const { row, column } of [...struck, ...marks.unsaved].map(placeOf)) {
+    const { cells = [] } = rows[row - 1] ?? {};
+    if (column > 0 && column <= cells.length) cells[column - 1] = '';
+  }
+  const hidden = marks.hiddenRows.filter((row) => rows[row - 1]?.cells.some(Boolean));
+  add(assumed, 'Jetlab reads hidden rows like the others', hidden);
+  add(assumed, 'Jetlab reads the saved numbers, without the unit or the scale of their format', marks.formatted);
+  add(leftOut, 'These cells have text that is struck through', struck);
+  add(leftOut, 'These cells have an error, or a formula without a saved result', marks.unsaved);
+  return remarks;
 }
 
 function textOf(cell: unknown): string {

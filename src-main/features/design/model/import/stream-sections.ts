@@ -1,61 +1,53 @@
-import { parseDuration } from '#domain/text/duration.ts';
 import type { PlannedStream } from '../document.ts';
+import type { Fields } from './imported-design.ts';
+import { isPlainSubject } from './plain-names.ts';
+import { plainCell } from './table-text.ts';
+import { fieldNamed, readWritten } from './written-config.ts';
 
 /** A stream that a Markdown page describes with a heading and a list below it. */
 export interface StreamSection {
   stream: PlannedStream;
-  /** The line numbers of the heading and the list, starting at 1. */
+  /** The line numbers of the heading and of the items that were read, starting at 1. */
   lines: number[];
+  /** What these items say and the stream lacks. */
+  problems: string[];
 }
 
 const HEADING = /^#{1,6}\s.*\bstream\b/i;
+/** Matches an item such as `- **Max age**: 7d`. An indented item belongs to something else, such as a consumer. */
+const ITEM = /^ ?[-*+]\s+\W*([A-Za-z][\w ]*?)\W*?:(?:\*\*|__)?\s*(.*)$/;
 
 /** The streams that a Markdown page describes, each with a list such as `- **Subjects**: orders.>`. */
 export function streamsIn(lines: readonly string[]): StreamSection[] {
   return lines.flatMap((heading, at): StreamSection[] => {
     if (!HEADING.test(heading)) return [];
     const end = lines.findIndex((line, i) => i > at && /^#{1,6}\s/.test(line));
-    const items = lines.slice(at + 1, end < 0 ? undefined : end).flatMap((line, i) => {
-      const [, title = '', value = ''] = /^\s*[-*+]\s+\W*([A-Za-z ]+?)\W*:\W*?\s*(.*)$/.exec(line) ?? [];
-      return title === '' ? [] : [{ title: title.trim().toLowerCase(), value, line: at + 2 + i }];
-    });
-    const subjects = items.find(({ title }) => /^subjects?$/.test(title));
-    const name = nameIn(heading);
-    if (subjects === undefined || name === null) return [];
-    const options = items.flatMap(({ title, value }) => optionOf(title, value.toLowerCase()));
-    const named = subjects.value.replaceAll(/[`*_]+(?=\s|,|$)|^[`*_]+(?=[^.])/g, (mark) =>
-      /^\*$/.test(mark) ? mark : '',
-    );
-    const stream = {
-      name,
-      subjects: named
-        .split(/[,\s]+/)
-        .map((item) => item.replaceAll('`', ''))
-        .filter((item) => item !== ''),
-      ...Object.fromEntries(options),
-    };
-    return [{ stream, lines: [at + 1, ...items.map((item) => item.line)] }];
+    const given: Fields = {};
+    const read = [at + 1];
+    for (const [i, line] of lines.slice(at + 1, end < 0 ? undefined : end).entries()) {
+      const [, title = '', written = ''] = ITEM.exec(line) ?? [];
+      const value = plainCell(written);
+      // A retention with a number is the maximum age, not the retention policy.
+      const field = /^retention$/i.test(title) && /^\d/.test(value) ? 'max_age' : fieldNamed('stream', title);
+      if (field === null || field.startsWith('!') || field in given || value === '') continue;
+      given[field] = value;
+      read.push(at + 2 + i);
+    }
+    const { config, problems } = readWritten('stream', given);
+    const name = (config['name'] as string | undefined) ?? nameIn(heading);
+    const words = (config['subjects'] ?? []) as string[];
+    // Single words are subjects only if there is nothing else. Beside other names they are rather a remark.
+    const subjects = words.filter((word) => isPlainSubject(word) && (words.length === 1 || word.includes('.')));
+    if (subjects.length === 0 || name === null) return [];
+    const others = words.filter((word) => !subjects.includes(word));
+    if (others.length > 0) problems.push(`“${others.join(' ')}” among its subjects`);
+    return [{ stream: { ...config, name, subjects }, lines: read, problems }];
   });
 }
 
 /** Returns the stream name in a heading: its inline code, or the word beside "stream". */
 function nameIn(heading: string): string | null {
-  const [, code, after, before] =
-    /`([\w-]+)`|\bstream\b\s*[:–—-]\s*([\w-]+)|([\w-]+)\s+stream\b/i.exec(heading.replace(/^#+\s*/, '')) ?? [];
-  return code ?? after ?? before ?? null;
-}
-
-function optionOf(title: string, value: string): [string, unknown][] {
-  if (title === 'storage') return [['storage', value.includes('memory') ? 'memory' : 'file']];
-  const amount = /\d+/.exec(value.replaceAll(/[,_](?=\d{3})/g, ''))?.[0];
-  if (title === 'replicas' && amount !== undefined) return [['num_replicas', Number(amount)]];
-  if (title === 'max messages' && amount !== undefined) return [['max_msgs', Number(amount)]];
-  const age = /\d+\s*(?:days?|hours?|minutes?|d|h|m)\b/.exec(value)?.[0];
-  const policy = ['interest', 'workqueue', 'limits'].find((item) => value.replaceAll(/[\s-]/g, '').includes(item));
-  if (title === 'retention')
-    return [
-      ...(policy === undefined ? [] : [['retention', policy] as [string, unknown]]),
-      ...(age === undefined ? [] : [['max_age', parseDuration(age)] as [string, unknown]]),
-    ];
-  return title === 'max age' && age !== undefined ? [['max_age', parseDuration(age)]] : [];
+  const title = heading.replace(/^#+\s*/, '');
+  const [, after, before] = /\bstream\b\s*[:–—-]\s*([\w-]+)|([\w-]+)\s+stream\b/i.exec(title) ?? [];
+  return /`([\w-]+)`/.exec(title)?.[1] ?? after ?? before ?? null;
 }

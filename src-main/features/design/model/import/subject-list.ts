@@ -1,5 +1,6 @@
 import { Found } from './found.ts';
-import type { ImportFormat } from './imported-design.ts';
+import { furtherDocuments } from './further-documents.ts';
+import { fields, type ImportFormat } from './imported-design.ts';
 import { subjectOf } from './read-name.ts';
 import { ImportSource } from './source.ts';
 import { importTables, plainColumns } from './tables.ts';
@@ -17,6 +18,8 @@ interface ListedName {
   name: string;
   /** The rest of the line, without the name. */
   remark: string;
+  /** The other cells of the line that are neither a name of several tokens nor a remark. */
+  beside?: string[];
 }
 
 /**
@@ -33,7 +36,7 @@ export function subjectsIn(text: string): string[] {
 export const importSubjectList: ImportFormat = (source) => {
   const [document] = source.documents;
   const isList = Array.isArray(document) && document.every((item) => typeof item === 'string');
-  if (typeof document === 'object' && !isList) return null;
+  if (typeof document === 'object' && !isList && !isDescribed(document)) return null;
   const names: ListedName[] = isList
     ? document.map((name, at) => ({ name, line: source.lineOf(document, at) ?? 1, remark: '' }))
     : namesIn(source.text);
@@ -46,13 +49,29 @@ export const importSubjectList: ImportFormat = (source) => {
   if (names.every(isSetting)) return null;
   const found = new Found();
   for (const listed of names) {
-    const { name, line, remark } = listed;
+    const { name, line, remark, beside = [] } = listed;
+    for (const word of beside) found.leftOut(word, line, 'The other names of its line have several tokens.');
     if (isSetting(listed)) found.leftOut(name, line, 'It is a setting with its value, and no name.');
     else found.listed(name, line, remark);
   }
-  if (!isList) found.addUnnamedLines(source.text);
+  if (isList) found.remarks.push(...furtherDocuments(source));
+  else found.addUnnamedLines(source.text);
   return found.imported('List of names', source.name);
 };
+
+/** Whether a YAML document is a list in which each line is `subject: what it is for`, with or without bullets. */
+function isDescribed(document: unknown): boolean {
+  const entries = [document]
+    .flat()
+    .flatMap((item) => Object.entries(typeof item === 'string' ? { [item]: null } : fields(item)));
+  const described = entries.filter(([, value]) => typeof value === 'string' && value.includes(' '));
+  return (
+    described.length * 2 > entries.length &&
+    entries.every(
+      ([key, value]) => SEVERAL_TOKENS.test(subjectOf(key)) && (value === null || typeof value === 'string'),
+    )
+  );
+}
 
 function namesIn(text: string): ListedName[] {
   const lines = text
@@ -71,8 +90,13 @@ function namesIn(text: string): ListedName[] {
         return SEVERAL_TOKENS.test(subjectOf(name)) ? [{ ...listedName, name, remark: words.join(' ') }] : [];
       });
       const [only] = long;
-      if (only !== undefined && long.length === 1)
-        only.remark = [only.remark, ...cells.filter((cell) => !cell.startsWith(only.name))]
+      if (only === undefined) return { long, short };
+      const others = cells.filter((cell) => !long.some(({ name }) => cell.startsWith(name)));
+      // A single word after a comma is rather another name than a purpose.
+      const areNames = only.remark === '' && !line.includes('\t') && others.every((cell) => PLAIN.test(cell));
+      if (long.length > 1 || areNames) only.beside = others;
+      else
+        only.remark = [only.remark, ...others]
           .join(' ')
           .replace(/^(?:[-–—=:>→#]+|\/\/+|\s)+/, '')
           .trim();

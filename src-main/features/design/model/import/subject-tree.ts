@@ -11,6 +11,8 @@ interface TreeLine {
   column: number;
   name: string;
   remark: string;
+  /** Whether other names are nested below it, so that it is no subject itself. */
+  isBranch?: boolean;
 }
 
 /**
@@ -28,10 +30,11 @@ export const importSubjectTree: ImportFormat = (source) => {
   if (read === null) return null;
   if ('offset' in read) return read;
   const found = new Found();
-  for (const { line, name, remark } of read) {
+  for (const { line, name, remark, isBranch } of read) {
     // In a tree where each line continues the name in the line above, a single word is a setting or a heading and not a
     // subject, so leave it out.
-    if (isContinued && drawn < 2 && !/[/.]/.test(name))
+    if (isBranch) found.leftOut(`${name} ${remark}`, line, 'Only the ends of the branches are subjects.');
+    else if (isContinued && drawn < 2 && !/[/.]/.test(name))
       found.leftOut(name, line, 'The other names have several tokens.');
     else found.listed(name, line, remark);
   }
@@ -54,7 +57,7 @@ function lineOf(text: string, line: number): TreeLine | null {
   return { line, column: start.length, name: name.replace(/:$/, ''), remark };
 }
 
-/** Nests the lines by the columns of their names. Only the leaves are subjects. */
+/** Nests the lines by the columns of their names. Returns the leaves, and the branches that have a remark. */
 function nested(lines: readonly TreeLine[]): TreeLine[] {
   const open: TreeLine[] = [];
   return lines.flatMap((line, at) => {
@@ -67,7 +70,8 @@ function nested(lines: readonly TreeLine[]): TreeLine[] {
     };
     open.push(whole);
     const next = lines[at + 1];
-    return next !== undefined && next.column > line.column ? [] : [whole];
+    const isBranch = next !== undefined && next.column > line.column;
+    return isBranch && line.remark === '' ? [] : [{ ...whole, isBranch }];
   });
 }
 
@@ -104,7 +108,8 @@ function indentedTree(lines: readonly string[]): TreeLine[] | null {
     read.push(line);
   }
   const tree = nested(read);
-  return tree.length < 2 || tree.every((line) => !/[./]/.test(line.name)) ? null : tree;
+  const leaves = tree.filter(({ isBranch }) => !isBranch);
+  return leaves.length < 2 || leaves.every((line) => !/[./]/.test(line.name)) ? null : tree;
 }
 
 const TABS = [4, 8, 2, 3];

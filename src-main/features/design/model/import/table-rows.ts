@@ -45,8 +45,14 @@ export function readSubjects(
   // A title such as `Topic (r/<robot>/...)` gives the prefix of each name.
   const title = heads[uses.indexOf('subject')] ?? '';
   const before = prefix || (/\(`?([^()`]+[/.])(?:\.{3}|…)?`?\)/.exec(title)?.[1] ?? '');
+  if (before !== '')
+    found.remarks.push({
+      ...assumed(`Jetlab puts ${before} before each name of the table.`, table.line),
+      part: found.part,
+    });
   const patterns = new Set(before === '' ? [] : found.subjects.map((subject) => toPattern(subject.subject)));
   const stored = new Map<string, string[]>();
+  const firstLines = new Map<string, number>();
   const withAssumedUnit = new Set<number>();
   const withAssumedSeparator = new Set<number>();
   const last = rows.findLast(({ cells }) => cells.some((cell) => cell !== ''))?.line;
@@ -86,7 +92,12 @@ export function readSubjects(
       else Object.assign(facts, read.patch);
     }
     // A compacted Kafka topic keeps the last message per key, so `last` overrides any retention time in the row.
-    if (cells[policy]?.includes('compact') === true) facts.keep = 'last';
+    if (cells[policy]?.includes('compact') === true) {
+      if ((facts.keep ?? 'forever') !== 'forever')
+        wrong.push(`Left out: the retention ${facts.keep} of a compacted topic.`);
+      facts.keep = 'last';
+    } else if (!isNothing(cells[policy] ?? '') && !/delete/i.test(cells[policy] ?? ''))
+      wrong.push(`${heads[policy]}: left out ${cells[policy]}.`);
     // A row with a single word is a heading between groups of rows.
     const isHeading = areLong && cells.filter((cell) => cell !== '').length === 1 && /^[\w-]+$/.test(cells.join(''));
     const names = uses.flatMap((use, i) =>
@@ -107,6 +118,7 @@ export function readSubjects(
         found.leftOut(whole, line, 'Another subject is the same for the server.');
       else {
         found.written(whole, line, kept.facts, [...wrong, kept.why].join(' ').trim());
+        if (!firstLines.has(stream)) firstLines.set(stream, line);
         if (!isNothing(stream)) stored.set(stream, [...(stored.get(stream) ?? []), toPattern(subject)]);
       }
     }
@@ -114,7 +126,14 @@ export function readSubjects(
   }
   for (const [name, subjects] of stored) {
     streams.push({ name, subjects: withoutOverlap(subjects) });
-    found.lines.push({ part: found.part, line: null, found: name, is: 'stream', became: name, why: '' });
+    found.lines.push({
+      part: found.part,
+      line: firstLines.get(name) ?? null,
+      found: name,
+      is: 'stream',
+      became: name,
+      why: '',
+    });
   }
 }
 
@@ -144,6 +163,7 @@ export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], fo
         found.written(name, line, isNothing(service) ? {} : { [side]: [service] });
       }
     }
+    if (count > 0 && isNothing(service)) found.remarks.push(leftOut('The row names no service.', line));
     if (count > 0 && !isNothing(service)) found.remarks.push(...doubtOfName(service, 'service', line));
     if (count === 0 && !isNothing(service)) found.leftOut(service, line, 'The table names no subject for it.');
   }
@@ -166,6 +186,9 @@ export function readAssets({ heads, rows }: TextTable, { is, uses }: TableForm, 
     if (/^\d+ ?m$/.test(String(given['max_age'])))
       found.remarks.push(assumed(`Jetlab reads the retention ${String(given['max_age'])} as minutes.`, line));
     const { config, problems } = readWritten(kind, given);
+    problems.push(
+      ...cells.slice(heads.length).flatMap((extra) => (extra === '' ? [] : `“${extra}”, which is in no column`)),
+    );
     const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
     const [stream, consumer] = [cell('stream'), cell('consumer')];
     const stored = storedIn(cells[uses.indexOf('subject')] ?? '', line, found);

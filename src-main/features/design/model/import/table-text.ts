@@ -23,7 +23,8 @@ export interface TableRow {
 }
 
 const RULER = /^\|?\s*:?-+:?\s*(?:\|\s*:?-+:?\s*)*\|?$/;
-const PREFIX = /^\W*(?:(?:base|topic|subject|common)\s+)*prefix\W+`?([^\s`*]+)`?/i;
+/** Matches a line that has only the prefix of the names below it: `Prefix: shop.`. */
+const PREFIX = /^\W*(?:(?:base|topic|subject|common)\s+)*prefix(?:\W*:[\s*]*`?|[\s*]+`)([^\s`*]+)(?:`.*|[\s*]*)$/i;
 
 /** The tables of a Markdown page. */
 export function markdownTables(text: string): TextTable[] {
@@ -89,7 +90,7 @@ export function csvRows(text: string): TableRow[] {
   const count = (separator: string): number => text.slice(0, 10_000).split(separator).length;
   const separator = ['\t', ';', ',', '|'].reduce((best, item) => (count(item) > count(best) ? item : best));
   const between = separator === '|' ? '\\|' : separator;
-  const cell = new RegExp(`(?:"((?:[^"]|"")*)"[ ]*|([^"\\n${between}][^\\n${between}]*|))(${between}|\\n|$)`, 'y');
+  const cell = new RegExp(`(?:"((?:[^"]|"")*)"[ ]*|([^\\n${between}]*))(${between}|\\n|$)`, 'y');
   const rows: TableRow[] = [];
   let row: TableRow = { cells: [], line: 1 };
   let line = 1;

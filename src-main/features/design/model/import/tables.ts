@@ -188,7 +188,11 @@ function readTable(given: TextTable, form: TableForm, reference: Reference, foun
       ? [head || `number ${at + 1}`]
       : [];
   });
-  if (others.length > 0) found.remarks.push(leftOut(`Jetlab left out the columns ${others.join(', ')}.`));
+  if (others.length > 0)
+    found.remarks.push({
+      ...leftOut(`Jetlab left out the columns ${others.join(', ')}.`, table.line),
+      part: table.part,
+    });
   if (form.is === 'services') readServices(table, form.uses, found);
   else if (form.is === 'subjects') readSubjects(table, form.uses, reference.streams, found);
   else readAssets(table, form, reference, found);

@@ -15,6 +15,8 @@ const RESOURCE = /^\s*(?:resource|module|variable|locals|provider|data)\b[^\n={]
 /** The types of resources that this importer reads. */
 const OF_DESIGNS = /^(?:jetstream_(?:stream|consumer|kv_bucket)|rabbitmq_binding)$|_topic$/;
 const MAX_NAMED = 25;
+/** Matches an attribute of a type that has a default, such as `replicas = optional(number, 3)`. */
+const WITH_DEFAULT = /\b([\w-]+)\s*[=:]\s*optional\((?:[^(),]|\((?:[^()]|\([^()]*\))*\))*,/g;
 const UNREADABLE =
   'Jetlab cannot read this line or the one before. Values and resources from there on can be wrong or missing.';
 /** The attributes of topics that this importer reads. */
@@ -54,7 +56,7 @@ export const importTerraform: ImportFormat = (source) => {
       continue;
     }
     const { for_each: each, count } = block.attributes();
-    if (each instanceof Open || count instanceof Open)
+    if (each instanceof Open || typeof each === 'string' || (count !== undefined && !/^\d+$/.test(String(count))))
       found.remarks.push(assumed(`Jetlab cannot work out how many of ${label} there are. The design has one.`, line));
     if ('provider' in block.attributes())
       found.remarks.push(leftOut(`${label} names its own provider. A design has one account and one domain.`, line));
@@ -154,8 +156,12 @@ export const importTerraform: ImportFormat = (source) => {
     const shown = typeof value === 'object' ? '' : `, ${JSON.stringify(value)}`;
     found.remarks.push(assumed(`var.${labels[0]} has its default${shown}.`, source.lineAt(offset)));
   }
+  for (const { 1: name, index } of source.text.matchAll(WITH_DEFAULT))
+    found.remarks.push(leftOut(`Jetlab does not fill in the default of the optional ${name}.`, source.lineAt(index)));
   found.remarks.push(...ofTool.remarks());
-  if (others.size > 0) found.remarks.push(leftOut(`Jetlab left out ${[...others].slice(0, MAX_NAMED).join(', ')}.`));
+  const more = others.size > MAX_NAMED ? ` and ${others.size - MAX_NAMED} more` : '';
+  if (others.size > 0)
+    found.remarks.push(leftOut(`Jetlab left out ${[...others].slice(0, MAX_NAMED).join(', ')}${more}.`));
   return found.withConfigs('Terraform', source.name, streams, consumers);
 };
 
@@ -189,8 +195,8 @@ function exchangeTypes(resources: readonly HclBlock[]): Map<unknown, string | un
  */
 function copiesOf(block: HclBlock, max = MAX_COPIES): HclObject[] {
   const { for_each: each, count } = block.attributes();
-  if (typeof count === 'number')
-    return Array.from({ length: Math.min(count, max) }, (_, index) => ({ count: { index } }));
+  if (/^\d+$/.test(String(count)))
+    return Array.from({ length: Math.min(Number(count), max) }, (_, index) => ({ count: { index } }));
   if (each === undefined || each === null || typeof each !== 'object' || each instanceof Open) return [{}];
   const entries = Array.isArray(each) ? each.map((value) => [value, value] as const) : Object.entries(each);
   return entries.slice(0, max).map(([key, value]) => ({ each: { key, value } }));

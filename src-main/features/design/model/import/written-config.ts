@@ -179,6 +179,8 @@ export function readWritten(kind: Kind, values: Record<string, unknown>): Writte
       if (read === undefined)
         problems.push(`${key} is ${JSON.stringify(value)}, which is no ${UNITS[field.unit] ?? 'value of it'}`);
       else {
+        if (field.unit === 'choice' && hasMoreThan(String(value), field, read as string))
+          problems.push(`what “${String(value)}” says beyond ${key} ${read as string}`);
         const wire = field.name.startsWith('!') ? read === false : read;
         // Two keys can mean the same field, as `filter_subject` and `filter_subjects` do. If one of them has an empty
         // list, use the value of the other.
@@ -195,6 +197,12 @@ export function readWritten(kind: Kind, values: Record<string, unknown>): Writte
     problems,
     unknown,
   };
+}
+
+/** Whether a text says more than the choice that it begins with, as `file, 10 GB` does. */
+function hasMoreThan(text: string, { name }: KnownField, choice: string): boolean {
+  const plain = (words: string): string => plainName(words).replaceAll(/policy|storage|based|default/g, '');
+  return ![choice, formatChoice(name, choice)].some((word) => plain(word) === plain(text));
 }
 
 function isEmptyList(value: unknown): boolean {
@@ -249,7 +257,7 @@ function wireOf(field: KnownField, value: unknown): unknown {
     return parsed(parseBytes, text.replace(/(\d\s*[KMGT])$/i, '$1iB'));
   }
   if (unit === 'count' || unit === 'sequence' || unit === 'bits-per-second') {
-    const number = text === null ? Number(value) : countOf(text);
+    const number = text === null ? value : countOf(text);
     return Number.isInteger(number) ? number : undefined;
   }
   if (unit === 'switch') {

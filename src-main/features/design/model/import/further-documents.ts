@@ -1,0 +1,12 @@
+import { fields } from './imported-design.ts';
+import { leftOut, type Remark } from './remark.ts';
+import type { ImportSource } from './source.ts';
+
+/** Names the documents after the first, for an importer that reads only the first. */
+export function furtherDocuments({ documents, lineOf }: ImportSource): Remark[] {
+  return documents.slice(1).flatMap((document, at) => {
+    if (document === null || document === undefined) return [];
+    const line = lineOf(document, Object.keys(fields(document))[0] ?? 0);
+    return leftOut(`Jetlab reads only the first document of the file. Import document ${at + 2} by itself.`, line);
+  });
+}

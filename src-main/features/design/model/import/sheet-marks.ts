@@ -1,0 +1,89 @@
+import { strFromU8 } from 'fflate';
+
+/** What a spreadsheet says about a sheet beside the values of its cells. Cells are named as in `B3`. */
+export interface SheetMarks {
+  isHidden: boolean;
+  hiddenRows: number[];
+  /** The cells in which any text is struck through. */
+  struck: string[];
+  /** The cells whose format shows another number or a unit, as `0 "days"` and `0%` do. */
+  formatted: string[];
+  /** The cells with an error, or with a formula whose result is not saved. */
+  unsaved: string[];
+}
+
+/** The built-in number formats for percentages. */
+const PERCENT = new Set(['9', '10']);
+/** Matches a number format that has a word or a percent sign, or that divides by thousands. */
+const SHOWS_MORE = /(?:"|&quot;)[ /]*\p{L}|\\\p{L}|%|[0#],+(?![0#,])/u;
+
+/** Reads the marks of each sheet from the unpacked files of an xlsx file, by the name of the sheet. */
+export function sheetMarks(files: Readonly<Record<string, Uint8Array>>): Map<string, SheetMarks> {
+  const xml = (path: string): string => strFromU8(files[path] ?? new Uint8Array());
+  const styles = xml('xl/styles.xml');
+  const fonts = elements(elements(styles, 'fonts')[0] ?? '', 'font');
+  const formats = new Map(
+    elements(styles, 'numFmt').map((one) => [valueOf(one, 'numFmtId'), valueOf(one, 'formatCode')]),
+  );
+  const looks = elements(elements(styles, 'cellXfs')[0] ?? '', 'xf').map((style) => ({
+    isStruck: isStruck(fonts[Number(valueOf(style, 'fontId'))] ?? ''),
+    showsMore:
+      PERCENT.has(valueOf(style, 'numFmtId')) || SHOWS_MORE.test(formats.get(valueOf(style, 'numFmtId')) ?? ''),
+  }));
+  const struckTexts = elements(xml('xl/sharedStrings.xml'), 'si').map(isStruck);
+  const relations = elements(xml('xl/_rels/workbook.xml.rels'), 'Relationship');
+  const marks = new Map<string, SheetMarks>();
+  for (const sheet of elements(xml('xl/workbook.xml'), 'sheet')) {
+    const target = valueOf(relations.find((one) => valueOf(one, 'Id') === valueOf(sheet, 'id')) ?? '', 'Target');
+    const data = xml(target.startsWith('/') ? target.slice(1) : `xl/${target}`);
+    const own: SheetMarks = {
+      isHidden: /hidden/i.test(valueOf(sheet, 'state')),
+      hiddenRows: [],
+      struck: [],
+      formatted: [],
+      unsaved: [],
+    };
+    for (const [at, row] of elements(data, 'row').entries()) {
+      if (/^(?:1|true)$/.test(valueOf(row, 'hidden'))) own.hiddenRows.push(Number(valueOf(row, 'r')) || at + 1);
+      for (const cell of elements(row, 'c')) {
+        const [name, type, look] = [valueOf(cell, 'r'), valueOf(cell, 't'), looks[Number(valueOf(cell, 's'))]];
+        const saved = /<(?:\w+:)?v>([^<]+)/.exec(cell)?.[1];
+        if (look?.isStruck || isStruck(cell) || (type === 's' && struckTexts[Number(saved)])) own.struck.push(name);
+        else if (type === 'e' || (saved === undefined && type !== 'str' && /<(?:\w+:)?f[\s>/]/.test(cell)))
+          own.unsaved.push(name);
+        else if (look?.showsMore && saved !== undefined && /^n?$/.test(type)) own.formatted.push(name);
+      }
+    }
+    marks.set(withoutEntities(valueOf(sheet, 'name')), own);
+  }
+  return marks;
+}
+
+/** The row and the column of a cell such as `B3`, both starting at 1. */
+export function placeOf(cell: string): { row: number; column: number } {
+  const letters = cell.match(/[A-Z]/g) ?? [];
+  const column = letters.reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0);
+  return { row: Number(cell.slice(letters.length)), column };
+}
+
+/** The elements of one name, which must not be nested in each other. The xlsx library has checked the syntax. */
+function elements(xml: string, name: string): string[] {
+  return xml.match(new RegExp(`<(?:\\w+:)?${name}(?:\\s[^<>]*?)?(?:/>|>[^]*?</(?:\\w+:)?${name}>)`, 'g')) ?? [];
+}
+
+/** An attribute of an element's first tag; empty if it has none. */
+function valueOf(element: string, attribute: string): string {
+  return new RegExp(`^[^>]*?[\\s:]${attribute}=(["'])(.*?)\\1`).exec(element)?.[2] ?? '';
+}
+
+function isStruck(xml: string): boolean {
+  return /<(?:\w+:)?strike(?:\s+val=["'](?:1|true)["'])?\s*\/?>/.test(xml);
+}
+
+const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
+
+function withoutEntities(text: string): string {
+  return text.replaceAll(/&(?:#(x?[\da-f]+)|(\w+));/gi, (whole, code?: string, name = '') =>
+    code === undefined ? (ENTITIES[name] ?? whole) : String.fromCodePoint(Number(`0${code}`)),
+  );
+}

@@ -1,0 +1,70 @@
+import { strToU8, zipSync } from 'fflate';
+import { expect, test } from 'vitest';
+import { accountOf, describeEntry } from './account.ts';
+import { importSpreadsheet } from './spreadsheet.ts';
+
+const MAIN = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"';
+const RELATIONS = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
+const STYLES = `<styleSheet ${MAIN}><numFmts><numFmt numFmtId="164" formatCode="0&quot; KB&quot;"/></numFmts>
+<fonts><font/><font><strike/></font></fonts>
+<cellXfs><xf numFmtId="0" fontId="0"/><xf numFmtId="0" fontId="1"/><xf numFmtId="164" fontId="0"/></cellXfs></styleSheet>`;
+
+const text = (at: string, value: string, style = 0) =>
+  `<c r="${at}" s="${style}" t="inlineStr"><is><t>${value}</t></is></c>`;
+const row = (at: number, cells: string, more = '') => `<row r="${at}"${more}>${cells}</row>`;
+const TITLES = row(2, text('B2', 'Subject') + text('C2', 'Size (bytes)'));
+const PAID = row(3, text('B3', 'orders.paid'));
+
+async function imported(...sheets: [attributes: string, rows: string][]) {
+  const each = (part: (at: number, attributes: string) => string) =>
+    sheets.map(([own], at) => part(at + 1, own)).join('');
+  const files = {
+    'xl/workbook.xml': `<workbook ${MAIN} xmlns:r="${RELATIONS}"><sheets>${each((at, own) => `<sheet ${own} sheetId="${at}" r:id="r${at}"/>`)}</sheets></workbook>`,
+    'xl/_rels/workbook.xml.rels': `<Relationships>${each((at) => `<Relationship Id="r${at}" Type="${RELATIONS}/worksheet" Target="worksheets/sheet${at}.xml"/>`)}</Relationships>`,
+    'xl/styles.xml': STYLES,
+    ...Object.fromEntries(
+      sheets.map(([, rows], at) => [
+        `xl/worksheets/sheet${at + 1}.xml`,
+        `<worksheet ${MAIN}><sheetData>${rows}</sheetData></worksheet>`,
+      ]),
+    ),
+  };
+  const bytes = zipSync(Object.fromEntries(Object.entries(files).map(([path, xml]) => [path, strToU8(xml)])));
+  const { imported: read, fault } = await importSpreadsheet(bytes, 'file', null, {});
+  if (read === null) throw new Error(fault);
+  const gaps = accountOf(read).filter(({ kind }) => kind !== 'taken');
+  return { subjects: read.design.subjects.map(({ subject }) => subject), gaps: gaps.map(describeEntry).join('\n') };
+}
+
+test('a plain sheet needs no remark', async () => {
+  expect(await imported(['name="A"', TITLES + PAID], ['name="Empty"', ''])).toEqual({
+    subjects: ['orders.paid'],
+    gaps: '',
+  });
+});
+
+test('a hidden sheet, and a sheet without subjects, are named', async () => {
+  const { gaps } = await imported(
+    ['name="Old &amp; gone" state="hidden"', TITLES + PAID],
+    ['name="Notes"', row(1, text('A1', 'Ask Ann'))],
+  );
+
+  expect(gaps).toContain('Assumed, Old & gone: The sheet is hidden');
+  expect(gaps).toContain('Left out, Notes: No column');
+});
+
+test('a cell that is struck through is left out', async () => {
+  const { subjects, gaps } = await imported(['name="A"', TITLES + PAID + row(5, text('B5', 'orders.old', 1))]);
+
+  expect(subjects).toEqual(['orders.paid']);
+  expect(gaps).toContain('struck through: B5');
+});
+
+test.each([
+  [row(4, text('B4', 'a.b'), ' hidden="1"'), 'hidden rows like the others: 4'],
+  [row(4, `${text('B4', 'a.b')}<c r="C4" s="2"><v>2</v></c>`), 'their format: C4'],
+  [row(4, '<c r="B4"><f>B3&amp;".v2"</f></c>'), 'saved result: B4'],
+  [row(4, '<c r="B4" t="e"><f>X</f><v>#REF!</v></c>'), 'saved result: B4'],
+])('what a cell shows otherwise than it is saved is named: %#', async (more, said) => {
+  expect((await imported(['name="A"', TITLES + PAID + more])).gaps).toContain(said);
+});
