@@ -27,7 +27,7 @@ export const importCommands: ImportFormat = (source) => {
   const found = new Found();
   const streams: PlannedStream[] = [];
   const consumers: PlannedConsumer[] = [];
-  const isYaml = typeof source.documents[0] === 'object' && !isJustfile(source);
+  const isYaml = typeof source.documents[0] === 'object' && !/^#!.*sh\b/.test(source.text) && !isJustfile(source);
   const commands = isYaml ? scriptsIn(source, found.remarks) : commandsIn(source.text);
   const files = filesIn(source, commands);
   const quoted = source.text.match(QUOTED_HERE_DOCUMENT) ?? [];

@@ -35,6 +35,10 @@ describe('commands', () => {
     expect(gapsOf(text)).toBe('Assumed, line 1: Jetlab takes the task setup as run.');
   });
 
+  test('a script that is also valid YAML is read as a script', () => {
+    expect(gapsOf(`#!/bin/sh\necho Creating: streams\n  ${add('A')}\n`)).toBe('');
+  });
+
   test('a line of JSON is no command', () => {
     const json = '{\n"name": "A", "subjects": ["a"],\n"placement": { "tags": [\n"ssd"\n] }\n}';
     expect(gapsOf(`cat > a.json <<'EOF'\n${json}\nEOF\nnats stream add --config a.json\n`)).not.toContain('ssd');
@@ -133,6 +137,7 @@ describe('names in YAML', () => {
 
   test('a key that stands for a name is no subject', () => {
     expect(subjectsOf('topics:\n  orderCreated: order-created')).toEqual(['order-created']);
+    expect(subjectsOf('topics:\n  created: ${TOPIC:orders.created}')).toEqual(['orders.created']);
   });
 });
 
@@ -154,6 +159,11 @@ describe('free text', () => {
     },
   );
 
+  test('a later list is not about the stream', () => {
+    const text = '## ORDERS stream\n- Subjects: a.b\n\nIts consumer:\n- Name: billing\n- Replicas: 1';
+    expect(read(text).design.streams).toEqual([{ name: 'ORDERS', subjects: ['a.b'] }]);
+  });
+
   test('the list of a stream is read value by value', () => {
     const items = ['Subjects: `a.>` (all)', 'Max messages: 1M', 'Max age: 1.5 hours', 'Replicas: 1 or 3', 'Team: x'];
     const text = `## ORDERS stream\n${items.map((item) => `- ${item}\n`).join('')}`;
@@ -166,12 +176,13 @@ describe('free text', () => {
     ['Stream,Subjects,Discard\nA,a.>,new per subject\n', 'beyond Discard new'],
     ['Topic,Retention,cleanup.policy\na.{id},7d,"compact,delete"\n', 'the retention 7d'],
     ['a.b, a.c, audit\na.d', 'line 1: audit'],
+    ['app.title: My shop\napp.error: It failed', 'keys of the file'],
     ['a.b, audit\na.d', 'line 1: audit'],
     ['orders  # also a subject\n  paid\n  sent', 'line 1: orders also a subject'],
     ['src\n├── main.go\n└── README.md', 'does not look like one'],
     ['# Events\n\n- `a.b` has the field `order.id`', 'takes order.id as a subject'],
     ['# Events\n\n- `a.b`, `audit`', 'line 3: audit'],
-    ['const x = 1;\nnc.publish(name, "hello.world");', 'no first argument'],
+    ['const x = 1;\nnc.publish(name, "hello.world");', 'its line publishes'],
     ['const SUBJECTS = ["a.b", "audit"];', 'line 1: audit'],
     ['class Subjects {\n  PAID = "a.b";\n  QUEUE = "workers";\n}', 'although its name has “QUEUE”'],
   ])('%j is not taken in silence', (text, said) => {

@@ -162,7 +162,12 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
     // tokens.
     const tree = branchesIn(value, []);
     if (tree !== null && tree.length > 0)
-      for (const branch of tree) found.subject(branch.path.join('.'), source.lineOf(branch.holder, branch.key));
+      for (const branch of tree)
+        found.subject(
+          branch.path.join('.'),
+          source.lineOf(branch.holder, branch.key),
+          factsOf({ purpose: branch.remark || null }),
+        );
     else
       for (const [name, inner] of sides) {
         const at = source.lineOf(value, name);
@@ -172,12 +177,12 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
           found.leftOut(name, at, 'It can be a setting or a name.');
           continue;
         }
-        if (typeof own === 'string' && /^[\w-]+$/.test(own)) {
+        if (typeof own === 'string' && /^(?:[\w-]+|\$\{[\w.-]+:-?[\w.-]+\})$/.test(own)) {
           found.subject(own, at);
           found.remarks.push(assumed(`Jetlab takes ${own} as the name, and not its key ${name}.`, at));
         } else if (typeof own === 'string' && own.includes('${'))
           found.leftOut(name, at, 'Its value is set elsewhere.');
-        else found.subject(name, at);
+        else found.subject(name, at, factsOf(typeof inner === 'string' ? { purpose: inner } : fields(inner)));
       }
   }
 }

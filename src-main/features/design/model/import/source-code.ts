@@ -67,7 +67,6 @@ export const importSourceCode: ImportFormat = (source) => {
     for (const { index, 0: quoted, 2: text = '' } of line.matchAll(TEXT)) {
       if (comment >= 0 && index > comment) break;
       const label = line.slice(end, index);
-      const isFirst = end === 0;
       end = index + quoted.length;
       const name = withWildcards(text);
       const isWhole = subjectOf(name).includes('.') || ((isInside || ABOUT.test(label)) && LABEL.test(label));
@@ -83,9 +82,12 @@ export const importSourceCode: ImportFormat = (source) => {
         found.leftOut(name, at + 1, 'It looks like a title or a setting, and not like a subject.');
       else {
         found.written(name, at + 1, remark === '' ? {} : { purpose: remark });
-        if (!isAbout && !(isFirst && FIRST_ARGUMENT.test(label)))
-          found.remarks.push(assumed(`Jetlab takes ${name} as a subject, although it is no first argument.`, at + 1));
-        const [other] = OTHER_MEANING.exec(label) ?? (ABOUT.test(label) ? null : OTHER_ASSET.exec(label)) ?? [];
+        if (!isAbout && !FIRST_ARGUMENT.test(label))
+          found.remarks.push(
+            assumed(`Jetlab takes ${name} as a subject, because its line publishes or subscribes.`, at + 1),
+          );
+        const [other] =
+          OTHER_MEANING.exec(label) ?? (!isAbout || ABOUT.test(label) ? null : OTHER_ASSET.exec(label)) ?? [];
         if (other !== undefined && !(name.includes('.') && name.toLowerCase().includes(other.toLowerCase())))
           found.remarks.push(assumed(`Jetlab takes ${name} as a subject, although its name has “${other}”.`, at + 1));
         for (const [written, variable = ''] of name.matchAll(/\$?\{(?:\w+\.)*(\w+)\}/g))

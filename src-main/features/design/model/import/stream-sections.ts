@@ -25,6 +25,8 @@ export function streamsIn(lines: readonly string[]): StreamSection[] {
     const given: Fields = {};
     const read = [at + 1];
     for (const [i, line] of lines.slice(at + 1, end < 0 ? undefined : end).entries()) {
+      // A paragraph ends the list. A later list can be about something else, such as a consumer.
+      if (/^(?![-*+]\s)\S/.test(line) && 'subjects' in given) break;
       const [, title = '', written = ''] = ITEM.exec(line) ?? [];
       const value = plainCell(written);
       // A retention with a number is the maximum age, not the retention policy.

@@ -2,6 +2,7 @@ import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, type ImportFormat } from './imported-design.ts';
 import { subjectOf } from './read-name.ts';
+import { assumed } from './remark.ts';
 import { ImportSource } from './source.ts';
 import { importTables, plainColumns } from './tables.ts';
 
@@ -54,6 +55,8 @@ export const importSubjectList: ImportFormat = (source) => {
     if (isSetting(listed)) found.leftOut(name, line, 'It is a setting with its value, and no name.');
     else found.listed(name, line, remark);
   }
+  if (Object.keys(fields(document)).length > 0)
+    found.remarks.push(assumed('Jetlab takes the keys of the file as subjects, and their values as purposes.'));
   if (isList) found.remarks.push(...furtherDocuments(source));
   else found.addUnnamedLines(source.text);
   return found.imported('List of names', source.name);

@@ -19,6 +19,7 @@ export function isJustfile({ text, documents }: ImportSource): boolean {
 
 /** Returns a remark for each task of a Makefile or a justfile from which the import has taken something. */
 export function takenTasks(source: ImportSource, lines: readonly ReadLine[]): Remark[] {
+  if (/^#!.*sh\b/.test(source.text)) return [];
   const taken = new Set(lines.flatMap(({ is, line }) => (is === 'left out' ? [] : [line])));
   const remarks: Remark[] = [];
   let task: Remark | null = null;
