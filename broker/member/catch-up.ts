@@ -1,10 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { JetlabError } from '#domain/errors.ts';
 import { formatDeletion } from '#domain/member/format.ts';
 import type { ReplicaMove } from '#domain/member/member-change.ts';
 import { nodeOfChange } from '#domain/member/plan-input.ts';
 import { advance } from '#domain/member/progress.ts';
 import type { Survey } from '#domain/member/survey.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import type { ChangeRun } from './change-run.ts';
 
 /** A change of the cluster's members fails if moving its replicas makes no progress for this long. */
@@ -14,6 +15,7 @@ const STALL_MS = 60_000;
  * majority. The servers need about 8 s to create a lost stream again.
  */
 const UNSURE_MS = 20_000;
+const MAX_NAMED = 5;
 
 /**
  * Tracks the replica moves of a member change until they are done, and returns a summary sentence.
@@ -42,18 +44,31 @@ export async function catchUp(run: ChangeRun): Promise<string> {
     const [stalled] = promised;
     if (stalled === undefined) return open().length === 0 || idleMs > UNSURE_MS;
     if (idleMs < STALL_MS) return false;
-    const members = now.groups.get(stalled.id)?.members.join(', ') ?? 'no running node';
-    const status = ` (${stalled.status?.description ?? `it is on ${members}`})`;
-    const next =
-      stalled.state === 'waiting'
-        ? 'The servers have not begun this move, perhaps because no node has room. Look at `jetlab logs`, then do it again.'
-        : 'See `jetlab groups` and the faults that are set. The servers go on by themselves when they can.';
-    throw run.failure(`${stalled.label} has made no progress for ${STALL_MS / 1_000} s${status}`, next);
+    throw stallError(run, stalled, now);
   }, Infinity);
   requireLeaders(run, open(), last);
   const { length: all } = run.operation.moves;
   if (all === 0) return 'No replica is moving.';
-  return `${all - open().length} of ${formatCountOf(all, 'group')} ${all === 1 ? 'has' : 'have'} settled.`;
+  const unsettled = open().map(({ label }) => label);
+  const settled = `${all - unsettled.length} of ${formatCountOf(all, 'group')} ${all === 1 ? 'has' : 'have'} settled.`;
+  return unsettled.length === 0 ? settled : `${settled} Jetlab stopped waiting for ${formatFew(unsettled, MAX_NAMED)}.`;
+}
+
+/** Builds the error for a move that has made no progress for `STALL_MS`. */
+function stallError(run: ChangeRun, move: ReplicaMove, { groups }: Survey): JetlabError {
+  const group = groups.get(move.id);
+  const stalled = `${move.label} has made no progress for ${STALL_MS / 1_000} s`;
+  if (group?.leader === null) {
+    const wayOut =
+      'Start its members that are down, and clear the faults. If it still has no leader, see “When it goes wrong” in docs/members.md.';
+    return run.failure(`${stalled} (it is on ${group.members.join(', ')}, without a leader)`, wayOut);
+  }
+  const status = move.status?.description ?? `it is on ${group?.members.join(', ') ?? 'no running node'}`;
+  const wayOut =
+    move.state === 'waiting'
+      ? 'The servers have not begun this move, perhaps because no node has room. Look at `jetlab logs`, then do it again.'
+      : 'See `jetlab groups` and the faults that are set. The servers go on by themselves when they can.';
+  return run.failure(`${stalled} (${status})`, wayOut);
 }
 
 /** Throws if a group has no leader, and no node is left that the user could start to give it one. */

@@ -9,7 +9,7 @@ import type { Survey } from './survey.ts';
 
 /* The warnings and hints that the preview of a member change shows below its groups. */
 
-const MAX_NAMED_EPHEMERALS = 10;
+const MAX_NAMED = 10;
 
 /**
  * Names the ephemeral consumers that the servers delete when `node` is removed. A client may rely on one that has a
@@ -21,7 +21,7 @@ export function describeEphemerals(survey: Survey, node: NodeName): string[] {
     .filter(({ isDurable, members }) => !isDurable && members.length === 1 && members[0] === node)
     .map(({ label }) => label);
   if (labels.length === 0) return [];
-  const named = formatFew(labels, MAX_NAMED_EPHEMERALS);
+  const named = formatFew(labels, MAX_NAMED);
   return [`The servers delete the ephemeral consumers of ${node}, with their positions: ${named}.`];
 }
 
@@ -42,6 +42,15 @@ export function describeWithoutMajority(survey: Survey, groups: readonly Planned
     if (absent.length === 0) return [];
     return `${group.label} may have no leader until you bring ${absent.join(' and ')} back, or use \`jetlab node replace ${absent[0]}\` too. It can stay without one even then, so bring a member back first if you can.`;
   });
+}
+
+/** Warns of each group that has to move, but has no leader. Only a leader can change the members of its group. */
+export function describeLeaderless(survey: Survey, groups: readonly PlannedGroup[]): string[] {
+  const labels = groups
+    .filter(({ id, outcome }) => outcome === 'moves' && survey.groups.get(id)?.leader === null)
+    .map(({ label }) => label);
+  if (labels.length === 0) return [];
+  return [`Without a leader now: ${formatFew(labels, MAX_NAMED)}. A replica moves only once its group has a leader.`];
 }
 
 /** Warns of each stream that is being moved. A replica that has not caught up is never elected. */

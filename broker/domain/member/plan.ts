@@ -16,6 +16,7 @@ import {
   describeAbsentTargets,
   describeEphemerals,
   describeEvenSize,
+  describeLeaderless,
   describeNoRecipient,
   describeStranded,
   describeUnfinishedMoves,
@@ -62,7 +63,10 @@ class Planner {
     if (change.kind === 'balance') return this.#balance();
     const lab = this.#checks.requireChangeable();
     this.#checks.requireClearSides();
-    return forOlderServers(this.#changeOf(lab, change), change, this.#input);
+    const draft = forOlderServers(this.#changeOf(lab, change), change, this.#input);
+    if (this.#input.survey.meta.leader !== null) return draft;
+    const waiting = 'The meta group has no leader now. The change waits for one, and fails if none is elected.';
+    return { ...draft, notes: [waiting, ...(draft.notes ?? [])] };
   }
 
   #changeOf(lab: LabMembers, change: Exclude<MemberChange, { kind: 'balance' }>): Draft {
@@ -249,7 +253,7 @@ class Planner {
       return {
         groups,
         steps: [steps.evacuate(node), steps.catchUp()],
-        notes: describeAbsentTargets(survey, groups, starting),
+        notes: [...describeLeaderless(survey, groups), ...describeAbsentTargets(survey, groups, starting)],
       };
     }
     const planned = planDeparture(survey, { node, how: 'move', recipients });
@@ -264,6 +268,7 @@ class Planner {
       ],
       notes: [
         `nats-server ${version} cannot evacuate a server, as 2.15 can. Jetlab moves each stream by itself.`,
+        ...describeLeaderless(survey, groups),
         ...describeAbsentTargets(survey, groups, starting),
       ],
     };

@@ -6,7 +6,8 @@ import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import { losesData, lossesOf } from '#domain/member/format.ts';
+import { memberError } from '#domain/member/errors.ts';
+import { formatChange, losesData, lossesOf } from '#domain/member/format.ts';
 import type { MemberChange, MemberOperation, MemberPlan, ResultGroup } from '#domain/member/member-change.ts';
 import { NODE_HELP, nodeOf } from '#features/cluster/cli/node-of.ts';
 import { formatGroups, formatOperation, formatPlan, formatRisk, formatStep } from './format-members.ts';
@@ -64,10 +65,14 @@ async function changeMembers(lab: Lab, cli: Cli, change: MemberChange, options: 
   if (plan.refusal) throw JetlabError.fromData(plan.refusal as ErrorData);
   if (options.dryRun) return out.answer(plan, (style) => formatPlan(plan, style));
 
+  const earlier = await valueOf(lab, 'member.operation', null);
+  // The host would refuse too, but only after this command has printed a preview of a half-changed lab.
+  if (earlier?.state === 'running')
+    throw memberError('member-change-running', { running: `“${formatChange(earlier.plan.change)}”` });
+
   const remark = (lines: readonly string[]): void => lines.forEach((line) => out.isJson || out.remark(line));
   remark([...formatGroups(plan, out.style), ...plan.notes]);
   const confirm = options.confirm ?? (await askForLoss(cli, plan));
-  const earlier = await valueOf(lab, 'member.operation', null);
   const progress = progressLines(cli);
   const stop = lab.host.watch('member.operation', null, (operation) => {
     if (operation === null || operation.id === earlier?.id) return;
