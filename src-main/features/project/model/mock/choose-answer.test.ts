@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { ANY, Filler } from '../request/fill-in.ts';
+import { jsonOr } from '../request/json-value.ts';
 import { chooseAnswer, variablesOf, withFilledCondition } from './choose-answer.ts';
 import { MockFile } from './mock-file.ts';
 
@@ -16,6 +17,7 @@ const { answers } = MockFile.parse({
 const asked = (subject: string, body: object, headers: Record<string, string> = {}) => ({
   subject,
   headers,
+  text: JSON.stringify(body),
   body: { ...body },
 });
 
@@ -46,4 +48,19 @@ test('a condition can have variables, and a header with any value', () => {
   expect(chooseAnswer(filled, asked('pay', { id: 7, total: 1 }, { Trace: 'a' }), [])).toBe(0);
   expect(chooseAnswer(filled, asked('pay', { id: 8, total: 1 }, { Trace: 'a' }), [])).toBe(-1);
   expect(chooseAnswer(filled, asked('pay', { id: 7, total: 1 }), [])).toBe(-1);
+});
+
+test.for(['42', 'true', '{"a":1}', '1234567890123456789', 'ping'])('the text %s fits its own payload only', (text) => {
+  const file = MockFile.parse({ jetlab: 'mock', subject: 'pay', answers: [{ when: { body: text } }] });
+  const chosen = (payload: string) =>
+    chooseAnswer(file.answers, { subject: 'pay', headers: {}, text: payload, body: jsonOr(payload) }, []);
+
+  expect([chosen(text), chosen(`${text}0`)]).toEqual([0, -1]);
+});
+
+test('an answer can name an item of a list with brackets', () => {
+  const file = MockFile.parse({ jetlab: 'mock', subject: 'pay', answers: [{ body: '{{request.items[1].sku}}' }] });
+  const variables = variablesOf(asked('pay', { items: [{ sku: 'a' }, { sku: 'b' }] }), file.answers[0]);
+
+  expect(variables['request.items[1].sku']).toBe('b');
 });

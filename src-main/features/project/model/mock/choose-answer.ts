@@ -2,7 +2,7 @@ import { subjectMatches } from '#domain/subject/subject.ts';
 import { differences } from '../request/differences.ts';
 import { ANY, type Filler } from '../request/fill-in.ts';
 import { oneOrAll, type HeaderValues } from '../request/header-values.ts';
-import { hasParts, type Json } from '../request/json-value.ts';
+import { hasParts, partAt, type Json } from '../request/json-value.ts';
 import type { Variables } from '../request/request-file.ts';
 import type { MockAnswer } from './mock-file.ts';
 
@@ -10,6 +10,9 @@ import type { MockAnswer } from './mock-file.ts';
 export interface AskedMock {
   subject: string;
   headers: Readonly<HeaderValues>;
+  /** The payload as it came. */
+  text: string;
+  /** The payload parsed as JSON, or its text if it is no JSON. */
   body: Json;
 }
 
@@ -45,7 +48,7 @@ function fits({ subject, headers, body }: NonNullable<MockAnswer['when']>, asked
     Object.entries(headers).every(([name, value]) =>
       valuesOf(asked, name).some((one) => value === ANY || one === value),
     ) &&
-    (body === undefined || differences(body, asked.body).length === 0)
+    (body === undefined || body === asked.text || differences(body, asked.body).length === 0)
   );
 }
 
@@ -59,14 +62,16 @@ const MAX_FIELDS = 2_000;
 
 /**
  * Returns the variables that a mock's answer can use from a request: `request.id`, `subject`, `subject.2`,
- * `headers.Trace`. A header is also there in the letter case in which `answer` writes it.
+ * `headers.Trace`. A header is also there in the letter case in which `answer` writes it, and an item of a list in
+ * the form `request.items[0]`.
  */
 export function variablesOf(asked: AskedMock, answer?: MockAnswer): Variables {
   const { subject, headers, body } = asked;
   const all: Variables = { subject };
   for (const [i, token] of subject.split('.').entries()) all[`subject.${i + 1}`] = token;
   for (const [name, value] of Object.entries(headers)) all[`headers.${name}`] = value;
-  for (const [, name = ''] of JSON.stringify(answer ?? '').matchAll(/\{\{\s*headers\.([^{}\s]+)/g)) {
+  const written = JSON.stringify(answer ?? '');
+  for (const [, name = ''] of written.matchAll(/\{\{\s*headers\.([^{}\s]+)/g)) {
     const values = valuesOf(asked, name);
     if (values.length > 0) all[`headers.${name}`] ??= oneOrAll(values);
   }
@@ -78,5 +83,9 @@ export function variablesOf(asked: AskedMock, answer?: MockAnswer): Variables {
     for (const [key, one] of Object.entries(value)) add(`${path}.${key}`, one);
   };
   add('request', body);
+  for (const [, path = ''] of written.matchAll(/\{\{\s*(request[.[][^{}\s]+)/g)) {
+    const part = partAt({ request: body }, path);
+    if (part !== undefined) all[path] ??= part;
+  }
   return all;
 }

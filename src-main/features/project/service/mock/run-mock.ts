@@ -94,7 +94,7 @@ async function answer(file: NamedMock, used: number[], message: Msg, body: strin
   const headers = headerValues(
     [...(message.headers ?? [])].flatMap(([name, values]) => values.map((value): Pair => [name, value])),
   );
-  const asked: AskedMock = { subject: message.subject, headers, body: jsonOr(body) };
+  const asked: AskedMock = { subject: message.subject, headers, text: body, body: jsonOr(body) };
   const chosen = chooseAnswer(file.answers, asked, used);
   const how = file.answers[chosen];
   if (how === undefined) {

@@ -54,3 +54,12 @@ test('an expectation sees every value of a repeated header', () => {
 
   expect([holds('a'), holds(['a', 'b']), holds('{{any}}')]).toEqual([false, true, true]);
 });
+
+test('an expectation that says nothing does not pass: an empty error, or an empty answer for an ack', () => {
+  const reply = { at: 'replied', tookMs: 1, subject: 'a', payload: '' } as const;
+  const refusal = { ...reply, headers: [], error: 'no stock' };
+  const ack = { ...reply, headers: [], error: null, ackOf: 'ORDERS' };
+
+  expect(checksOf({ how: 'request', expect: { error: '' } }, refusal, '').at(-1)?.isMet).toBe(false);
+  expect(checksOf({ how: 'request', expect: { answer: {} } }, ack, '{"seq":1}').at(-1)?.isMet).toBe(false);
+});

@@ -46,7 +46,9 @@ export function checksOf({ how, expect = {} }: Asked, result: PublishResult, ans
   if (result.at === 'acked' && duplicate !== undefined) {
     const [old, fresh] = ['The stream has the message id already', 'The message id is new to the stream'];
     const texts = duplicate ? ([old, fresh] as const) : ([fresh, old] as const);
-    checks.push(judged(result.ack.duplicate === duplicate, texts, `the ack has duplicate ${result.ack.duplicate}`));
+    const isMet = result.ack.duplicate === duplicate;
+    const found = `the ack has duplicate ${result.ack.duplicate}${isMet ? '' : `, and should have ${duplicate}`}`;
+    checks.push(judged(isMet, texts, found));
   }
   if (result.at === 'acked' && duplicate === undefined && result.ack.duplicate) {
     const why = `${describeResult(result)}. Use a new id, or expect duplicate: true`;
@@ -83,7 +85,7 @@ function arrivalCheck(how: Asked['how'], expect: Expected, result: PublishResult
   if (how === 'request') {
     // A stream's PubAck does not count as a service's reply. If the step expects a specific reply body, accept the
     // PubAck here, because a separate check compares the body.
-    const takesAnyAnswer = expect.answer === undefined || expect.answer === ANY;
+    const takesAnyAnswer = expect.answer === undefined || [ANY, '{}'].includes(textOf(expect.answer));
     if (result.at === 'replied' && result.ackOf !== undefined && !result.others && takesAnyAnswer)
       return failed('No service answered', describeAckAsReply(result.ackOf));
     const isMet = result.at === 'replied' && (error !== undefined || result.error === null);
@@ -116,8 +118,10 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
       description: result.error,
     };
     const reported = [...codes, description].filter(Boolean).join(' ');
-    const isMet = isCode(error) ? codes.includes(error) : reported !== '' && reported.includes(error);
-    const texts = [`The service refuses with ${error}`, `The service did not refuse with ${error}`] as const;
+    // An empty variable leaves an empty text, which would be a part of every error.
+    const isMet = isCode(error) ? codes.includes(error) : error !== '' && reported.includes(error);
+    const wanted = error === '' ? 'an empty text' : error;
+    const texts = [`The service refuses with ${wanted}`, `The service did not refuse with ${wanted}`] as const;
     checks.push(judged(isMet, texts, reported === '' ? 'it sent no error' : `it sent ${reported}`));
   }
   if (error === undefined && (answer ?? ANY) === ANY && hasErrorField(text))
