@@ -244,3 +244,61 @@ test('a consumer that came to a full ring and has read everything since is not a
 
   for (const about of ['RING', 'RING/w']) expect(await whyAs('app', about)).toMatchObject({ code: 0 });
 });
+
+test('a consumer that came after a rollup, or starts at a message that was gone before, is not accused', async () => {
+  await fill('STATE', { allow_rollup_hdrs: true }, ...'aaa');
+  const rollup = headers();
+  rollup.set('Nats-Rollup', 'sub');
+  await js.publish('STATE.a', '', { headers: rollup });
+  await hasStored('STATE', 1);
+  await addConsumer('STATE', 'w');
+  await addConsumer('STATE', 'first', { deliver_policy: 'by_start_sequence', opt_start_seq: 1 });
+  const consumer = await js.consumers.get('STATE', 'w');
+  await (await consumer.next())?.ackAck();
+  await js.publish('STATE.a', '', { headers: rollup });
+  await (await consumer.next())?.ackAck();
+
+  expect(await whyAs('app', 'STATE/w')).toMatchObject({ code: 0 });
+  const { findings } = await why('STATE');
+  expect(findings.map(({ code }) => code)).not.toContain('stream.unread');
+});
+
+test('a publish and a message are not checked without STREAM.INFO, and say so', async () => {
+  await fill('HIDDEN', {}, 'a');
+
+  const answers = [await whyAs('noinfo', 'publish', 'HIDDEN.a'), await whyAs('noinfo', 'message', 'HIDDEN', '1')];
+
+  for (const { code, out } of answers) {
+    expect(out).toContain('was not checked, because this login may not publish to $JS.API.STREAM.INFO.HIDDEN');
+    expect(out).not.toMatch(/No stream|settings ends it/);
+    expect(code).toBe(0);
+  }
+});
+
+test('a login without MSG.GET learns that the origin of a mirror was created again', { timeout: 90_000 }, async () => {
+  await fill('FIRST', {}, ...'aaa');
+  await manager.streams.add({ name: 'IMAGE', mirror: { name: 'FIRST' } });
+  await hasStored('IMAGE', 3);
+  await manager.streams.delete('FIRST');
+  await fill('FIRST', {}, 'a');
+
+  expect((await whyAs('noget', 'IMAGE')).out).toContain('its origin FIRST only at 1');
+});
+
+test('a sealed stream that was read to its end is no warning', async () => {
+  await fill('DONE', { max_msgs: 2 }, ...'aa');
+  await addConsumer('DONE', 'w');
+  for await (const message of await (await js.consumers.get('DONE', 'w')).fetch({ max_messages: 2 }))
+    await message.ackAck();
+  await manager.streams.update('DONE', { sealed: true } as StreamConfig);
+
+  for (const about of ['DONE', 'DONE/w']) expect(await whyAs('app', about)).toMatchObject({ code: 0 });
+});
+
+test('a work queue whose first job is being worked on is no warning', async () => {
+  await fill('FRESH', { retention: 'workqueue' }, ...'aa');
+  await addConsumer('FRESH', 'w');
+  await (await js.consumers.get('FRESH', 'w')).next();
+
+  expect(await whyAs('app', 'FRESH')).toMatchObject({ code: 0 });
+});

@@ -23,7 +23,9 @@ export function givenUpRemedies({ stream, consumer, retention, canReset, hasDead
   return [
     canReset && retention === 'workqueue'
       ? action('consumer.reset', { stream, consumer }, command(text, ...reset))
-      : advice('Correct the client, then publish them again, unless a client has finished them late'),
+      : advice(
+          'Correct the client. Unless it has finished them late, publish them again with a new message id. Other consumers of their subjects get them again too',
+        ),
     ...(hasDeadLetters
       ? [command('List those that were captured as dead letters', 'dead-letters', 'ls', stream, consumer)]
       : []),

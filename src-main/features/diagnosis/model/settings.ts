@@ -25,7 +25,11 @@ export function streamSettings(config: StreamConfig): string {
     retention:
       (config.retention ?? 'limits') === 'limits' &&
       `acks remove no message${isUnlimited ? ', and no limit is set' : ''}`,
-    max_msgs_per_subject: replacesOldest && 'deletes the oldest, in spite of discard new',
+    max_msgs_per_subject:
+      (replacesOldest && 'deletes the oldest, in spite of discard new') ||
+      (config.name.startsWith('KV_') &&
+        config.max_msgs_per_subject === 1 &&
+        'no history: only the newest value of each key'),
     allow_direct: (config.num_replicas ?? 1) > 1 && 'any replica answers a get, also one that is behind',
     subject_delete_marker_ttl: config.max_msgs_per_subject !== 1 && 'also the shortest TTL of a message',
     duplicate_window:

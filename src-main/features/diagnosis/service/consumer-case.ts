@@ -25,7 +25,7 @@ import type { SilentCase } from '../model/silence.ts';
 import { WATCH_MS } from '../model/watch-time.ts';
 import { readBackground, readConsumers } from './background.ts';
 import { cutClients, listenersOn, namedPulls } from './clients.ts';
-import { heldMessages } from './consumer-record.ts';
+import { heldMessages, storedGivenUp } from './consumer-record.ts';
 import { copyFacts } from './copy-facts.ts';
 import { listen, type Observed } from './listen.ts';
 import { notRunning } from './not-running.ts';
@@ -109,11 +109,12 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
     const { figures, config, cluster } = second.detail;
     const theirs = observed.pulls?.filter(({ reply }) => reply !== offer?.reply) ?? null;
     const isUncounted = mayBeUncounted(second.detail, around.of);
-    const [pulls, held, next, later] = await Promise.all([
+    const [pulls, held, next, later, givenUpSeqs] = await Promise.all([
       theirs && namedPulls(options.target, theirs),
       options.isOwn || figures.num_ack_pending === 0 ? heldMessages(options.target, second.detail) : null,
       isUncounted || figures.num_pending > 0 ? optional(nextOf(options, second.detail), undefined) : undefined,
       readAgain(account, stream, second.detail),
+      options.isOwn ? optional(storedGivenUp(options.target, second.detail), []) : [],
     ]);
     const { description: _, metadata: __, ...own } = config;
     return {
@@ -131,6 +132,7 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
       ...later,
       background: { ...around.background, remarks: [...stream.remarks, ...remarksIn(second.info)] },
       givenUp: options.target.watch.givenUp.of(consumerGroupId(key.stream, key.consumer)),
+      ...(givenUpSeqs.length > 0 && { givenUpSeqs }),
       lost: options.losses.of(key.stream, key.consumer),
       pulls,
       ...(theirs?.[0] && { askedForMs: second.at - theirs[0].at }),

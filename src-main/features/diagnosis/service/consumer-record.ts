@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { waitForAck } from '#features/consumer/model/config/redeliveries.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { givenUp as givenUpBy } from '#features/consumer/model/given-up.ts';
 import type { HeldMessage } from '#features/consumer/model/next-delivery.ts';
 import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { Target } from '#features/target/service/target.ts';
@@ -112,6 +113,17 @@ export async function heldMessages(target: Target, consumer: ConsumerDetail): Pr
 
 function isLastDelivery(seq: number, deliveries: number, figures: ConsumerDetail['figures']): boolean {
   return deliveries === 1 && seq === figures.delivered.stream_seq && figures.num_redelivered === 0;
+}
+
+const MAX_NAMED = 5;
+
+/** Returns the first sequences that the consumer gave up and the stream still has. Empty without the state file. */
+export async function storedGivenUp(target: Target, consumer: ConsumerDetail): Promise<number[]> {
+  const { stream, config, figures } = consumer;
+  if (givenUpBy(config, figures).most === 0) return [];
+  const seqs = ((await readRecord(target, consumer))?.givenUp ?? []).toSorted((a, b) => a - b).slice(0, MAX_NAMED);
+  const stored = await Promise.all(seqs.map((seq) => readFromLeader(target.run.account, stream, { seq })));
+  return stored.flatMap((message) => message?.seq ?? []);
 }
 
 /** The consumer's state file; `null` if it cannot be read, or does not agree with the consumer's counters. */

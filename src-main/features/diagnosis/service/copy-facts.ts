@@ -44,27 +44,42 @@ export function copyFacts(account: Servers, copy: StreamDetail): Promise<CopyFac
   );
 }
 
-async function compared(
-  account: Servers,
-  copy: StreamDetail,
-  from: StreamSource,
-  { isMirror, filters, startSeq }: Pick<CopyFacts, 'isMirror' | 'filters' | 'startSeq'>,
-): Promise<Pick<CopyFacts, 'origin' | 'position' | 'lacks'>> {
-  const there = reaching(account, from);
+type Compared = Pick<CopyFacts, 'origin' | 'position' | 'lacks'>;
+type Told = Extract<CopyFacts['origin'], { at: 'told' }>;
+type Own = Pick<CopyFacts, 'isMirror' | 'filters' | 'startSeq'>;
+
+/** Reads the origin's state, which stays in the answer even if the login may not read messages. */
+async function compared(account: Servers, copy: StreamDetail, from: StreamSource, own: Own): Promise<Compared> {
   const context = { request: `the state of ${from.name}`, stream: from.name, timeoutMs: ANSWER_MS };
-  const info = await there.api.streamInfo(from.name, context);
+  const info = await reaching(account, from).api.streamInfo(from.name, context);
   const reported = streamDetail(info);
-  const { config, state, created } = reported;
-  const differs = isMirror ? await differenceOf([account, copy], [there, reported]) : {};
-  const { messages, first_seq, last_seq } = state;
-  const told = {
+  const { messages, first_seq, last_seq } = reported.state;
+  const told: Told = {
     at: 'told',
     messages,
     first_seq,
     last_seq,
-    subjects: storedSubjects(config, new Map()),
-    ...differs,
-  } as const;
+    subjects: storedSubjects(reported.config, new Map()),
+  };
+  const now = Date.parse(String(info['ts'])) || Date.now();
+  try {
+    return await comparedByMessages(account, copy, { from, reported, state: told, now }, own);
+  } catch (error) {
+    if (!isJetlabError(error, 'not-permitted')) throw error;
+    const isWhole = own.isMirror && copy.state.last_seq === last_seq && !mayBeOfEarlierOrigin(copy, reported);
+    return { origin: told, position: own.isMirror ? copy.state.last_seq : null, lacks: isWhole ? false : null };
+  }
+}
+
+async function comparedByMessages(
+  account: Servers,
+  copy: StreamDetail,
+  { from, reported, state, now }: { from: StreamSource; reported: StreamDetail; state: Told; now: number },
+  { isMirror, filters, startSeq }: Own,
+): Promise<Compared> {
+  const there = reaching(account, from);
+  const [{ created }, { messages }] = [reported, state];
+  const told = { ...state, ...(isMirror && (await differenceOf([account, copy], [there, reported]))) };
   if (filters.length > MAX_FILTERS)
     return { origin: told, position: isMirror ? copy.state.last_seq : null, lacks: null };
   const read = async (query: (filter: string) => DirectQuery): Promise<StoredMessage[]> => {
@@ -89,7 +104,6 @@ async function compared(
     position === 0 && from.opt_start_time
       ? []
       : await read((filter) => ({ seq: Math.max(position + 1, startSeq), next_by_subj: filter }));
-  const now = Date.parse(String(info['ts'])) || Date.now();
   const forMs = now - Math.max(Date.parse(next.time), Date.parse(copy.created));
   return { origin, position, lacks: { forMs, bytes: next.headerBytes + next.data.length } };
 }
@@ -102,13 +116,18 @@ async function differenceOf(
   [here, mirror]: [Servers, StreamDetail],
   [there, origin]: [Servers, StreamDetail],
 ): Promise<{ differsAt?: number }> {
-  if (mirror.state.messages === 0 || Date.parse(mirror.state.first_ts) >= Date.parse(origin.created)) return {};
+  if (!mayBeOfEarlierOrigin(mirror, origin)) return {};
   const own = await readFromLeader(here, mirror.config.name, {
     seq: Math.max(1, origin.state.first_seq),
     next_by_subj: '>',
   });
   const theirs = own && (await readFromLeader(there, origin.config.name, { seq: own.seq }));
   return own && theirs && own.time !== theirs.time ? { differsAt: own.seq } : {};
+}
+
+/** Whether a mirror has a message that is older than its origin. */
+function mayBeOfEarlierOrigin({ state }: StreamDetail, origin: StreamDetail): boolean {
+  return state.messages > 0 && Date.parse(state.first_ts) < Date.parse(origin.created);
 }
 
 /** Returns the API that reaches a source's origin. The API of another domain or account has another prefix. */

@@ -1,3 +1,4 @@
+import { isJetlabError } from '#domain/errors.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { withFaults } from '../model/active-faults.ts';
 import { judgeCase } from '../model/case-file.ts';
@@ -9,7 +10,7 @@ import { consumerCase } from './consumer-case.ts';
 import { fitToAccount } from './fit-to-account.ts';
 import { fitToLogin } from './fit-to-login.ts';
 import { publishCase } from './publish-case.ts';
-import { retentionCase } from './retention-case.ts';
+import { retentionCase, uncheckedRetention } from './retention-case.ts';
 import type { Sources } from './sources.ts';
 
 type Question = Parameters<typeof consumerCase>[1] | Parameters<typeof publishCase>[1];
@@ -28,5 +29,10 @@ export async function diagnose(sources: Sources, question: Question): Promise<Ve
 
 /** Says what keeps a message in its stream, and what will delete it. */
 export async function explainMessage(sources: Sources, message: InputOf<'doctor.message'>): Promise<Retention> {
-  return explainRetention(await retentionCase(sources, message));
+  try {
+    return explainRetention(await retentionCase(sources, message));
+  } catch (error) {
+    if (!isJetlabError(error, 'not-permitted') || !error.details.subject.includes('.STREAM.INFO.')) throw error;
+    return uncheckedRetention(sources, message, error.details.subject);
+  }
 }

@@ -1,3 +1,4 @@
+import { isJetlabError } from '#domain/errors.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { isSlip } from '#domain/subject/near-miss.ts';
 import { mayPublish } from '#domain/subject/permission.ts';
@@ -53,12 +54,10 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
     account.messageLimit(account.pick('the limits of a server'), size ?? 0),
     options.isOwn ? null : userInfo(account.pick('the permissions'), ANSWER_MS),
   ]);
-  const name =
-    mapped === null
-      ? await capturingStream(here, subject)
-      : (mapped.find(({ stream }) => stream !== null)?.stream ?? null);
   const to = mapped?.find(({ stream }) => stream !== null)?.subject ?? subject;
-  const others = name === null ? await allStreams(options) : [];
+  const taker = await takerOf(here, { mapped, subject: to, until }, reported);
+  const isUntaken = taker.stream === null && taker.unread === undefined;
+  const others = isUntaken ? await allStreams(options) : [];
   const now = Date.now();
   const found: PublishCase = {
     kind: 'publish',
@@ -72,7 +71,7 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
     maxPayload,
     receivers: listeners && countReceivers(listeners),
     nearest: nearSubjects(others, subject),
-    ...(name === null && { isNameTaken: others.some((other) => other.name === streamNameFor(subject)) }),
+    ...(isUntaken && { isNameTaken: others.some((other) => other.name === streamNameFor(subject)) }),
     mirror,
     denied:
       denied?.filter(
@@ -81,12 +80,33 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
     ...(user?.permissions && !mayPublish(user.permissions, subject).allowed && { isDeniedToLogin: true }),
     account: facts && quotasOf(facts),
     limits: options.target.run.limits,
-    stream: name === null ? null : await takenBy(here, { name, subject: to, until }, reported),
+    ...taker,
     edges: (
       await Promise.all([...edges].map((edge) => atEdge(options, edge, { subject: to, until, headers: reported })))
     ).flat(),
   };
   return withKeyCounts(account, found);
+}
+
+/**
+ * Finds and reads the stream that captures the subject, or names the request that the login may not send for that.
+ *
+ * @throws JetlabError `not-permitted` for a message that expects a last id. A wrong one can ruin a stream, so Jetlab
+ * must not send it unchecked
+ */
+async function takerOf(
+  here: StreamSources,
+  { mapped, subject, until }: Pick<PublishCase, 'mapped' | 'subject'> & { until: number },
+  headers: Record<string, string>,
+): Promise<Pick<PublishCase, 'stream' | 'unread'>> {
+  let name = mapped?.find(({ stream }) => stream !== null)?.stream ?? null;
+  try {
+    if (mapped === null) name = await capturingStream(here, subject);
+    return { stream: name === null ? null : await takenBy(here, { name, subject, until }, headers) };
+  } catch (error) {
+    if (!isJetlabError(error, 'not-permitted') || 'Nats-Expected-Last-Msg-Id' in headers) throw error;
+    return { stream: null, unread: { request: error.details.subject, stream: name } };
+  }
 }
 
 /** Counts the user's clients among the subscribers; `null` if there may be some only behind a leaf node. */

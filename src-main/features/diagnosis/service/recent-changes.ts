@@ -34,6 +34,8 @@ interface Asked {
 
 const RECENT_MS = 24 * 3_600_000;
 const MAX_KEPT = 20;
+/** These changes set counters back, so the rules need them however many changes came later. */
+const ALWAYS_KEPT = new Set<RecentChange['kind']>(['wipe', 'restart', 'memory-lost', 'reset']);
 /** The history notices a changed configuration within this time. */
 const SAMPLED_MS = 10_000;
 
@@ -111,7 +113,8 @@ export async function recentChanges(
     if (isOfReader && facts['stream'] === stream) return 'other';
     if (isResetInStream(kind) && facts['stream'] === stream && severity === 'info') return 'reset';
     const isOwn = facts['stream'] === stream && (facts['consumer'] ?? consumer) === consumer;
-    if (isOwn && isTerminatedByDeletion(facts)) return 'unacked';
+    const isOfAnyConsumer = consumer === undefined && facts['stream'] === stream;
+    if ((isOwn || isOfAnyConsumer) && isTerminatedByDeletion(facts)) return 'unacked';
     if (kind === 'stream.update' || kind === 'consumer.update') {
       const edited = kind === 'stream.update' ? `stream/${stream}` : `consumer/${stream}/${consumer}`;
       return isOwn && severity === 'info' && !isInHistory(edited, at) ? 'other' : undefined;
@@ -137,7 +140,5 @@ export async function recentChanges(
       .filter(({ what, thing }) => (what === 'config' || what === 'rate') && things.includes(thing))
       .map(({ at, text }) => ({ at, text, kind: 'other' as const })),
   ];
-  return all
-    .toSorted((a, b) => b.at - a.at)
-    .filter(({ kind }, at) => at < MAX_KEPT || kind === 'wipe' || kind === 'restart' || kind === 'memory-lost');
+  return all.toSorted((a, b) => b.at - a.at).filter(({ kind }, at) => at < MAX_KEPT || ALWAYS_KEPT.has(kind));
 }

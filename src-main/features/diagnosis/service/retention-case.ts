@@ -13,6 +13,7 @@ import { serverHeaders } from '../model/publish/server-headers.ts';
 import { explainGone } from '../model/retention/explain-gone.ts';
 import type { RetentionCase } from '../model/retention/explain-retention.ts';
 import type { Reader } from '../model/retention/readers.ts';
+import type { Retention } from '../model/retention/retention.ts';
 import { readRecord } from './consumer-record.ts';
 import { optional } from './servers.ts';
 import type { Sources } from './sources.ts';
@@ -58,6 +59,23 @@ export async function retentionCase(
           : `${found.missing.join(' and ')} did not answer`,
     now: Date.now(),
   };
+}
+
+/**
+ * Says whether a message is stored, for a login that may not read the state of its stream.
+ *
+ * @throws JetlabError `message-not-found`
+ */
+export async function uncheckedRetention(
+  { target }: Pick<Sources, 'target'>,
+  { stream, seq }: { stream: string; seq: number },
+  deniedRequest: string,
+): Promise<Retention> {
+  const because = `was not checked, because this login may not publish to ${deniedRequest}.`;
+  const message = await readFromLeader(target.run.account, stream, { seq });
+  if (message === null) throw messageError('message-not-found', { stream, seq, explanation: `The reason ${because}` });
+  const keeps = [`It is stored. What keeps or ends it ${because}`];
+  return { stream, seq, subject: message.subject, at: Date.now(), keeps, ends: [], isUnchecked: true };
 }
 
 async function readerOf(target: Sources['target'], consumer: ConsumerDetail, seq: number): Promise<Reader> {

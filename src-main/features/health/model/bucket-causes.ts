@@ -176,20 +176,6 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
       };
     },
   },
-  {
-    code: 'bucket.history',
-    isFor: ({ bucket, copies }) => bucket === 'kv' && copies.length === 0,
-    judge({ who, stream }) {
-      if (stream.config.max_msgs_per_subject !== 1) return null;
-      return {
-        severity: 'info',
-        cause: `${who} keeps only the newest value of each key.`,
-        evidence: toFigures({ History: 1 }),
-        effect: 'Nobody can read what a key was before.',
-        ways: [],
-      };
-    },
-  },
 ];
 
 function isNearLimit({ config: { max_msgs: messages = -1, max_bytes: bytes = -1 }, state }: StreamDetail): boolean {

@@ -1,7 +1,13 @@
 import { notChecked } from '#domain/check-result.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCount } from '#domain/text/count.ts';
-import { backgroundFacts, backgroundGaps, rolledUp, storedTwice } from '#features/diagnosis/model/background.ts';
+import {
+  backgroundFacts,
+  backgroundGaps,
+  deletedBeforeAck,
+  rolledUp,
+  storedTwice,
+} from '#features/diagnosis/model/background.ts';
 import { streamBalance } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { memoryLost, wiped } from '#features/diagnosis/model/emptied.ts';
 import type { Finding, Verdict } from '#features/diagnosis/model/finding.ts';
@@ -66,6 +72,7 @@ const RULES = [
   subjectsFull,
   storedTwice,
   rolledUp,
+  deletedBeforeAck,
   ...SCHEDULE_RULES,
 ];
 

@@ -137,19 +137,28 @@ function stillForMs(
 }
 
 /**
- * Creates a rule that reports the consumers that deliver nothing although messages wait. Only a long standstill is a
- * warning, because a short one can be the pause of a client that works in batches.
+ * Whether a consumer has stood still for longer than a client's pause or its work explains. A short standstill can be
+ * the pause of a client that works in batches.
  */
+function isStalled(reader: StreamReader, context: StreamCase): boolean {
+  const { figures, config } = reader;
+  const stillMs = stillForMs(reader, context);
+  const { max_ack_pending: most = 0 } = config;
+  const isBlocked = most > 0 && figures.num_ack_pending >= most && figures.num_pending > 0;
+  // A client that holds messages may work on them for ack_wait. One that asks or subscribes is still there.
+  const mayWork =
+    figures.num_ack_pending > 0 &&
+    (stillMs <= ackWaitMs(config) || figures.num_waiting > 0 || figures.push_bound === true);
+  return stillMs > ACTIVE_MS && !figures.paused && (isBlocked || !mayWork);
+}
+
+/** Creates a rule that reports the consumers that deliver nothing although messages wait. */
 function standstill(code: string, severity: Finding['severity']): Rule<StreamCase> {
   const describe = (reader: StreamReader, context: StreamCase): string | null => {
     if (!standsStill(reader)) return null;
-    const { name, figures, config } = reader;
+    const { name, figures } = reader;
     const stillMs = stillForMs(reader, context);
-    // A client that holds messages may work on them for ack_wait. One that asks or subscribes is still there.
-    const mayWork =
-      figures.num_ack_pending > 0 &&
-      (stillMs <= ackWaitMs(config) || figures.num_waiting > 0 || figures.push_bound === true);
-    const isLong = stillMs > ACTIVE_MS && !figures.paused && !mayWork;
+    const isLong = isStalled(reader, context);
     if (isLong !== (severity === 'warning')) return null;
     const before = isLong ? ` Its counters show no delivery for ${formatUptime(stillMs)} or longer.` : '';
     return `${name}${figures.paused ? ' is paused, and' : ''} has delivered none of its ${formatCountOf(figures.num_pending, 'waiting message')} in ${formatLength(context.flow.apartMs)}.${before}`;
@@ -241,11 +250,12 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       const limits = limitsAtWork(flow, now);
       if (gone <= deliveries || consumers.length === 0 || limits.length === 0) return null;
       return {
-        severity: 'warning',
+        // Only `info`, because these messages may have gone before its present consumers existed.
+        severity: 'info',
         cause: `At least ${formatCountOf(gone - deliveries, 'message')} of ${lower(who)} went without a delivery, unless a consumer was reset or deleted.`,
         evidence: limits.map((value) => ({ label: 'Limit', value })),
         effect: 'The stream does not have them now.',
-        ways: [advice('Raise the limit, or read sooner')],
+        ways: [advice('If a limit has removed them, raise it, or read sooner')],
       };
     },
   },
@@ -309,11 +319,17 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       const unclaimed = unclaimedOf(held, context);
       if (holding.length === 0 && unclaimed <= 0) return null;
       const isActive = ({ figures }: StreamReader) => now - (timeOf(figures.ack_floor.last_active) ?? 0) < ACTIVE_MS;
+      // A busy stream always has some messages in flight.
+      if (holding.length > 0 && holding.every((reader) => isActive(reader) && reader.figures.num_pending === 0))
+        return null;
+      const isStuck =
+        holding.length > 0
+          ? holding.some((reader) => !isActive(reader) && isStalled(reader, context))
+          : !consumers.some(isActive);
       const kept = formatCountOf(held, 'message that waits', 'messages that wait');
       const asked = holding.length > 0 ? holding.slice(0, 1) : consumers.slice(0, MAX_ASKED);
       return {
-        // Report only `info` while the consumers get acks, because a busy work queue always holds some messages.
-        severity: (holding.length > 0 ? holding.every(isActive) : consumers.some(isActive)) ? 'info' : 'warning',
+        severity: isStuck ? 'warning' : 'info',
         cause:
           holding.length === 0
             ? `${who} has ${unclaimed < held ? 'at least ' : ''}${formatCountOf(unclaimed + given, 'message')} that no consumer counts as waiting or delivered.`

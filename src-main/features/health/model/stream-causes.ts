@@ -1,10 +1,10 @@
 import { ruledOut, toFigures } from '#domain/check-result.ts';
 import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
-import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import { formatLength } from '#domain/text/elapsed.ts';
 import { countSequences, limitsAtWork, removersOf, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { lastEmptying, lastRestart } from '#features/diagnosis/model/emptied.ts';
-import { advice, command, timeOf } from '#features/diagnosis/model/format.ts';
+import { advice, command } from '#features/diagnosis/model/format.ts';
 import { editStream } from '#features/diagnosis/model/publish/facts.ts';
 import { acksRemedy } from '#features/diagnosis/model/publish/stored.ts';
 import { isAway, RESTART_LOSS, reviveAll, states } from '#features/diagnosis/model/replicas.ts';
@@ -15,8 +15,6 @@ import { compareCopy } from './compare-copy.ts';
 import { LASTING_MS } from './share.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 
-/** A stream that has stored no new message for this long is reported as quiet. */
-const QUIET_MS = 60_000;
 const MAX_ASKED = 3;
 
 /**
@@ -165,7 +163,9 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       const unsure = copies.filter(({ lacks }) => lacks === null);
       if (unsure.length === 0) return null;
       const because = ({ origin }: CopyFacts): string =>
-        origin.at === 'unknown' ? origin.because : 'its newest messages do not tell how far it has copied';
+        origin.at === 'unknown'
+          ? origin.because
+          : `${origin.at === 'told' ? `it is at sequence ${origin.last_seq}, and ` : ''}Jetlab could not compare their messages`;
       return {
         severity: 'info',
         cause: `Whether ${lower(who)} has all messages of ${formatFew(unsure.map(({ name }) => name))} is unknown.`,
@@ -266,22 +266,17 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   },
   {
     code: 'stream.quiet',
-    judge({ who, bucket, stream: { config, state }, flow, background, copies, now }) {
+    judge({ who, bucket, stream: { config, state }, flow, background, copies }) {
       const came = state.last_seq - flow.first.last_seq;
       if (came > 0) return ruledOut('New messages arrive.', { [`in ${formatLength(flow.apartMs)}`]: came });
-      const lastAt = timeOf(state.last_ts);
-      const hasNone = state.last_seq < startOf(config);
-      const age = now - (lastAt ?? now);
-      // `stream.memory-lost` explains a stream that is empty after a restart.
-      if (hasNone ? lastRestart({ flow, background }) : age < QUIET_MS) return null;
+      // The balance has the time of the last write, and `stream.memory-lost` explains a stream that a restart emptied.
+      if (state.last_seq >= startOf(config) || lastRestart({ flow, background })) return null;
       const isCopy = copies.length > 0;
       const subjects = (config.subjects ?? []).join(', ') || 'none';
       const what = bucket === null ? 'message' : bucket === 'kv' ? 'key' : 'object';
       return {
         severity: 'info',
-        cause: hasNone
-          ? `${who} has no ${what}s. Either none has arrived, or its storage was lost: both leave it at its first sequence.`
-          : `The last write to ${lower(who)} was ${config.mirror ? 'stored by its origin ' : ''}${formatUptime(age)} ago.`,
+        cause: `${who} has no ${what}s. Either none has arrived, or its storage was lost: both leave it at its first sequence.`,
         evidence: toFigures({ 'Last sequence': state.last_seq, ...(isCopy ? {} : { Subjects: subjects }) }),
         effect: 'Readers that have caught up get nothing new.',
         ways: isCopy

@@ -386,3 +386,44 @@ test('repetitions that a wider filter hides are not counted as 0', async () => {
 
   expect(row(await whyConsumer('HIDDEN'), 'Repeated')).toMatch(/^unknown/);
 });
+
+test('a purge of messages that a later consumer has read is no warning', async () => {
+  await make('SWEPT', { max_msgs: 2 }, {}, 5);
+  await lab.manager.consumers.delete('SWEPT', 'w');
+  await lab.manager.consumers.add('SWEPT', { durable_name: 'w', ack_policy: 'explicit' });
+  await ackAll(await lab.js.consumers.get('SWEPT', 'w'), 2);
+
+  await lab.core.call('stream.purge', { name: 'SWEPT', confirm: 'SWEPT', purge: {} });
+
+  const verdicts = await Promise.all([whyConsumer('SWEPT'), whyStream('SWEPT')]);
+  expect(verdicts.flatMap(warnings)).toEqual([]);
+});
+
+test('the answer about a stream names messages that it deleted before their ack', async () => {
+  const consumer = await make('EARLY', { max_msgs: 1 }, {}, 1);
+  await consumer.next();
+  await lab.js.publish('EARLY.a');
+
+  const verdict = await until('the advisory has arrived', async () => {
+    const now = await whyStream('EARLY');
+    return now.findings.some(({ code }) => code === 'stream.deleted-unacked') ? now : null;
+  });
+
+  expect(said(verdict)).not.toContain('No cause found');
+});
+
+test('a message that was given up is named by its sequence', async () => {
+  const consumer = await make('NAMED', {}, { max_deliver: 2 }, 3);
+  const worker = await consumer.consume({ callback: (message) => (message.seq === 2 ? message.nak() : message.ack()) });
+  await until('it is given up', async () => {
+    const { delivered, num_ack_pending: open } = await consumer.info();
+    return delivered.consumer_seq === 4 && open === 0;
+  });
+  worker.stop();
+
+  await until('the state file has it', async () =>
+    commands(await whyConsumer('NAMED'))
+      .join()
+      .includes('messages NAMED --from 2 --to 2'),
+  );
+});

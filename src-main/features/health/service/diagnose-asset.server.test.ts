@@ -80,7 +80,7 @@ test('a bucket answers to its own name, in the words of buckets', async () => {
 
   const { codes, text } = await why({ kind: 'stream', stream: 'settings' });
 
-  expect(codes).toEqual(['bucket.ttl', 'stream.quiet', 'bucket.history']);
+  expect(codes).toEqual(['bucket.ttl', 'stream.quiet']);
   expect(text).toContain('The bucket settings deletes each key 1 h after it was last written.');
 });
 

@@ -8,6 +8,7 @@ import { countersOf, streamUnchecked, streamUnread } from '#features/diagnosis/m
 import type { Finding, Verdict, Remedy } from '#features/diagnosis/model/finding.ts';
 import { advice, command } from '#features/diagnosis/model/format.ts';
 import { COMPACT_ACTION } from '#features/diagnosis/model/markers.ts';
+import { withNoCauseLast } from '#features/diagnosis/model/no-cause.ts';
 import { judgeByAll, verdictOf, type Judged } from '#features/diagnosis/model/rule.ts';
 import { streamFull } from '#features/diagnosis/model/stream-full.ts';
 import { WATCH_MS } from '#features/diagnosis/model/watch-time.ts';
@@ -41,7 +42,7 @@ const REPLACED_BY: Readonly<Record<string, readonly string[]>> = {
   'stream.no-leader': ['JETSTREAM_008', 'JETLAB_LEADER'],
 };
 /** Findings that are true of many healthy streams. They come after the others, and do not count as a cause. */
-const NOTES = new Set(['stream.quiet', 'bucket.history']);
+const NOTES = new Set(['stream.quiet']);
 const BUCKET = /^(?:KV|OBJ)_/;
 
 export interface Examiner {
@@ -80,7 +81,8 @@ async function judgeAsset(examiner: Examiner, asset: Asset): Promise<Verdict> {
         examiner.checksAbout(asset),
       ]);
       const others = found.filter(({ code }) => !diagnosis.findings.some((own) => own.code === SAME_AS[code]));
-      return { ...diagnosis, findings: [...diagnosis.findings, ...withClearing(others, examiner.past.faults?.())] };
+      const all = [...diagnosis.findings, ...withClearing(others, examiner.past.faults?.())];
+      return { ...diagnosis, findings: withNoCauseLast(all) };
     }
     case 'node':
       return onNode(examiner, asset);
@@ -145,7 +147,7 @@ async function onNode({ target, checksAbout }: Examiner, asset: Asset & { kind: 
       label,
       value: `${members.find((member) => member.node === node)?.behind ?? 'unknown'} behind`,
     })),
-    effect: 'It cannot lead them, and reads from it miss the newest messages.',
+    effect: 'Reads from its replicas can miss the newest messages.',
     ways: [command('Wait if it has just started. Otherwise check its disk and its links', 'status')],
   };
   return verdict(asset, { findings: [late], checks: [] }, found);
@@ -157,7 +159,7 @@ function cutOff(node: string): Finding {
     severity: 'warning',
     cause: `${node} runs, but the meta group has no contact with it.`,
     evidence: [],
-    effect: 'Its replicas fall behind, and its clients reach only what it has itself.',
+    effect: 'Its replicas can fall behind, and its clients may not reach the streams of other nodes.',
     ways: [command('Look for a fault that cuts it off', 'fault', 'list')],
   };
 }

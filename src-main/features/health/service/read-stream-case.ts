@@ -17,7 +17,13 @@ import { copyFacts } from '#features/diagnosis/service/copy-facts.ts';
 import { quotasOf } from '#features/diagnosis/service/publish-case.ts';
 import { membersOf, optional, replicasOf } from '#features/diagnosis/service/servers.ts';
 import type { Sources } from '#features/diagnosis/service/sources.ts';
-import { flowOf, originsOf, readAgain, type StreamSample } from '#features/diagnosis/service/stream-flow.ts';
+import {
+  firstSeqSince,
+  flowOf,
+  originsOf,
+  readAgain,
+  type StreamSample,
+} from '#features/diagnosis/service/stream-flow.ts';
 import { storeOf } from '#features/diagnosis/service/taken-stream.ts';
 import { countKeysOfStream } from '#features/kv/service/count-keys.ts';
 import { listSchedules } from '#features/message/service/read-schedules.ts';
@@ -71,8 +77,9 @@ export async function readStreamCase(
   const details = (listed ?? []).flatMap(({ detail }) => detail ?? []);
   const earlier = ((await firstReading) ?? []).flatMap(({ detail }) => detail ?? []);
   const kind = config.storage ?? 'file';
-  const [nextAt, everMatching, quotas, server, copies, orphans] = await Promise.all([
+  const [nextAt, firstNew, everMatching, quotas, server, copies, orphans] = await Promise.all([
     nextMessageTimes(sources, details, earlier),
+    firstNewSequences(run.account, second.detail, details),
     matchingCounts(run.account, second, details),
     optional(accountFacts(run.account).then(quotasOf), null),
     optional(storeOf(sources, second.detail.cluster.leader, kind), null),
@@ -85,6 +92,7 @@ export async function readStreamCase(
     start: startOf(config),
     subjects: storedSubjects(config, origins),
     skipsSequences: skipsSequences(config),
+    isMirror: config.mirror != null,
   };
   const flow = flowOf(first, second);
   const seen = { ...background, remarks: second.remarks };
@@ -104,7 +112,7 @@ export async function readStreamCase(
         config: own,
         figures,
         stream: counted,
-        firstNewSeq: null,
+        firstNewSeq: firstNew.get(consumer) ?? null,
         everMatching: everMatching.get(consumer) ?? null,
         wasEmptied: wasEmptiedSince({ flow, background: seen }, timeOf(created)),
         serverVersion,
@@ -142,6 +150,22 @@ async function nextMessageTimes(
       return [consumer.name, timeOf(next?.time)] as const;
     });
   return new Map(await Promise.all(times));
+}
+
+/**
+ * Reads the first sequence that the stream stored after each consumer was created. It shows which gaps between stored
+ * messages arose while the consumer existed, so a stream without gaps needs none.
+ */
+async function firstNewSequences(
+  account: AccountSession,
+  stream: StreamDetail,
+  consumers: readonly ConsumerDetail[],
+): Promise<Map<string, number | null>> {
+  if (stream.state.deleted === 0) return new Map();
+  const sequences = consumers
+    .slice(0, MAX_CLOSER)
+    .map(async ({ name, created }) => [name, await optional(firstSeqSince(account, stream, created), null)] as const);
+  return new Map(await Promise.all(sequences));
 }
 
 /**

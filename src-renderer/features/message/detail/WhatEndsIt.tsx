@@ -16,7 +16,7 @@ export function WhatEndsIt({ stream, seq }: { stream: string; seq: number }) {
       <p>
         <SafeText text={answer.keeps.join(' ')} />
       </p>
-      {answer.ends.length === 0 && <p>Nothing ends it but the end of the stream.</p>}
+      {answer.ends.length === 0 && !answer.isUnchecked && <p>None of the present settings ends it.</p>}
       <ul>
         {answer.ends.map(({ by, text }) => (
           <li key={by}>

@@ -19,6 +19,8 @@ export interface TallyInput {
      * copy.
      */
     skipsSequences: boolean;
+    /** A mirror also skips the sequences that its origin no longer has. */
+    isMirror: boolean;
   };
   /**
    * The sequence of the first stored message that arrived after the consumer was created. One more than the last
@@ -57,7 +59,7 @@ export interface Tally {
    * consumer was created.
    */
   unread: number;
-  /** The part of `unread` that the stream removed while the consumer existed. */
+  /** The part of `unread` that the stream has provably removed while the consumer existed. */
   lost: number;
 }
 
@@ -89,10 +91,13 @@ export function tallyOf(input: TallyInput): Tally {
   const newer = firstNewSeq === null ? 0 : stream.last_seq - firstNewSeq + 1;
   const mayStartLater = config.deliver_policy === 'by_start_sequence' || config.deliver_policy === 'by_start_time';
   const skipped = mayStartLater ? 0 : Math.min(between, newer - distinct - figures.num_pending);
-  const lost = Math.max(overtaken, skipped);
+  const passedBy = Math.max(overtaken, skipped);
+  // A consumer stays at its `opt_start_seq` until its first delivery, even if that message went before its creation.
+  const isAtStart = config.deliver_policy === 'by_start_sequence' && deliveries === 0;
+  const lost = isAtStart || stream.isMirror ? 0 : passedBy;
   const ahead = Math.min(overtaken + between, Math.max(0, stream.last_seq - position - figures.num_pending));
   const unread = start === null ? 0 : Math.min(gone, Math.max(0, passed - distinct) + ahead);
-  return { ...counted, unread: Math.max(unread, lost), lost };
+  return { ...counted, unread: Math.max(unread, passedBy), lost };
 }
 
 /**

@@ -1,7 +1,8 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
+import { GIVEN_UP } from '#features/consumer/model/given-up.ts';
 import { describeRepeats } from '../balance/tally.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
@@ -192,16 +193,19 @@ export const full: Rule<ConsumerCase> = {
       return ruledOut('It is below its limit of messages without an ack.', counters);
     }
     const lastAck = timeOf(second.ack_floor.last_active);
-    // Without redeliveries, the clients may just be busy with long jobs, so the severity is `info`. It is `warning` if
+    // Without redeliveries, the clients may just be busy, so the severity is `info` at first. It is `warning` at once if
     // ack_wait has passed without a redelivery, which only a delayed nak or in-progress acks can explain.
     const isOverdue = now - (lastDelivery(context) ?? now) > ackWaitMs(config) && (config.backoff ?? []).length === 0;
     const isAtWork = retried(context) === 0;
     const delayed = isOverdue && isAtWork && isAsked(context);
+    const stuckMs = blockedForMs(context);
+    const isStuck = stuckMs > STUCK_MS;
+    const still = isStuck ? ` Its counters show no delivery and no ack for ${formatUptime(stuckMs)} or longer.` : '';
     const isAbove = second.num_ack_pending > (config.max_ack_pending ?? 0);
     const own = labLimit(context.limits, 'max_ack_pending', config.max_ack_pending);
     return {
-      severity: isAtWork ? (delayed ? 'warning' : 'info') : 'critical',
-      cause: `Clients hold ${messages(second.num_ack_pending)} without an ack. That is ${isAbove ? 'above ' : ''}the limit of the consumer, so it delivers no new one.${delayed ? ' None was delivered again within ack_wait, as after a report of progress or a nak with a delay.' : ''}${own.sentence}`,
+      severity: isAtWork ? (delayed || isStuck ? 'warning' : 'info') : 'critical',
+      cause: `Clients hold ${messages(second.num_ack_pending)} without an ack. That is ${isAbove ? 'above ' : ''}the limit of the consumer, so it delivers no new one.${still}${delayed ? ' None was delivered again within ack_wait, as after a report of progress or a nak with a delay.' : ''}${own.sentence}`,
       since: null,
       evidence: [
         { label: 'max_ack_pending', value: String(config.max_ack_pending) },
@@ -220,6 +224,16 @@ export const full: Rule<ConsumerCase> = {
     };
   },
 };
+
+/** A consumer at its `max_ack_pending` counts as stuck after this time without a delivery or an ack. */
+const STUCK_MS = 60_000;
+
+/** Returns a lower bound for how long a message has waited while clients neither got nor acked one; 0 if unknown. */
+function blockedForMs(context: ConsumerCase): number {
+  const { second, next, of, now } = context;
+  const storedAt = next?.at ?? of.lastAt ?? now;
+  return now - Math.max(storedAt, lastDelivery(context) ?? now, timeOf(second.ack_floor.last_active) ?? 0);
+}
 
 /** Returns the remedy that raises `max_ack_pending`, within the limits of the stream and the lab. */
 function holdMore(context: ConsumerCase): Remedy {
@@ -329,12 +343,14 @@ export const gaveUp: Rule<ConsumerCase> = {
       const because = gone.unknown?.replace(/^\w/, (first) => first.toLowerCase()).replace(/\.$/, '');
       return because === undefined ? null : notChecked('Whether it has given up messages', because);
     }
+    const { givenUpSeqs: seqs = [] } = context;
     return {
       severity: 'warning',
       cause: describeGivingUp('The consumer', gone),
       since: null,
       evidence: [
         { label: 'max_deliver', value: String(context.config.max_deliver) },
+        ...(seqs.length === 0 ? [] : [{ label: 'Stored among them', value: `sequence ${seqs.join(', ')}` }]),
         ...(gone.unknown === null ? [] : [{ label: 'Exact number', value: `unknown. ${gone.unknown}` }]),
         ...figures(context),
       ],
@@ -344,10 +360,19 @@ export const gaveUp: Rule<ConsumerCase> = {
         ...(isEmptyQueue
           ? []
           : givenUpRemedies({ ...context, retention: context.of.retention, canReset: isResettable(context) })),
+        findGivenUp(context),
       ],
     };
   },
 };
+
+/** Returns the way to the given-up messages. Outside the lab, only the advisories name their sequences. */
+function findGivenUp({ stream, consumer, givenUpSeqs: [first] = [] }: ConsumerCase): Remedy {
+  if (first !== undefined)
+    return command(`Read message ${first}`, 'messages', stream, '--from', String(first), '--to', String(first));
+  const subject = `${GIVEN_UP.maxDeliveries.slice(0, -1)}${stream}.${consumer}`;
+  return command('No counter has their sequences. Listen for those that it gives up from now on', 'sub', subject);
+}
 
 /**
  * Returns the finding for messages that reached `max_deliver` according to the advisories, but that the consumer's

@@ -109,6 +109,8 @@ export const ConsumerCase = z.object({
    * The number of messages that have reached the consumer's `max_deliver` since Jetlab subscribed to its advisories.
    */
   givenUp: z.number(),
+  /** The first stored messages that the consumer's state file lists as given up; missing if it was not read. */
+  givenUpSeqs: z.array(z.number()).optional(),
   /**
    * Messages that the stream deleted because this consumer was changed, newest first. Missing in case files from older
    * versions.
@@ -296,6 +298,7 @@ export function tally(context: ConsumerCase): Tally {
       start: startOf(flow?.config),
       subjects: isOpen ? null : of.subjects,
       skipsSequences: skipsSequences(flow?.config),
+      isMirror: of.mirror !== null,
     },
     firstNewSeq: firstNewSeq ?? null,
     everMatching: everMatching ?? null,

@@ -5,6 +5,7 @@ import { consumerBalance } from '../balance/consumer-balance.ts';
 import { memoryLost, wiped } from '../emptied.ts';
 import type { Finding, Verdict } from '../finding.ts';
 import { command, waiting } from '../format.ts';
+import { withNoCauseLast } from '../no-cause.ts';
 import { judgeBy, verdictOf, type Rule } from '../rule.ts';
 import { consumerSettings, streamSettings } from '../settings.ts';
 import { streamFull, subjectsFull } from '../stream-full.ts';
@@ -157,15 +158,16 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
   const isKnown = judged.isExplained || findings.some(({ code }) => !MINOR.has(code));
   // Lower the other findings of a paused consumer to `info`: a pause is intentional, and the user may have stopped the
   // clients too. Findings about lost or repeated messages keep their severity.
-  const lowered = besideOthers(findings).map((finding) =>
+  const lowered = findings.map((finding) =>
     isPaused && !MINOR.has(finding.code) ? { ...finding, severity: 'info' as const } : finding,
   );
+  const all = [...lowered, ...(isKnown ? [] : [standstill(context)])];
   const isAside = ({ code, severity }: Finding): number => Number(severity === 'info' && MINOR.has(code));
   return verdictOf({
     about: `${context.stream}/${context.consumer}`,
     at: now,
     balance: consumerBalance(context),
-    findings: [...lowered, ...(isKnown ? [] : [standstill(context)])].toSorted((a, b) => isAside(a) - isAside(b)),
+    findings: withNoCauseLast(all.toSorted((a, b) => isAside(a) - isAside(b))),
     facts: [
       { label: 'Consumer', value: consumerSettings(config) },
       ...(flow ? [{ label: 'Stream', value: streamSettings(flow.config) }] : []),
@@ -174,15 +176,6 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
     next: forecast(context),
     checks: [...judged.checks, ...(background ? backgroundGaps(background) : [])],
   });
-}
-
-/** Rewords “No cause found” if other findings stand beside it. */
-function besideOthers(findings: readonly Finding[]): readonly Finding[] {
-  if (findings.length < 2) return findings;
-  return findings.map((finding) => ({
-    ...finding,
-    cause: finding.cause.replace(/^No cause found/, 'No other cause found'),
-  }));
 }
 
 /**

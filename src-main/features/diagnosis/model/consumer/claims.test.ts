@@ -142,3 +142,20 @@ test.each([
     expect(text.includes('consumer.repeats')).toBe(shows);
   },
 );
+
+test.each([
+  [20, 'info'],
+  [300, 'warning'],
+])('a consumer that has been at max_ack_pending for %i s is %s', (seconds, severity) => {
+  const counters = { ...unused, delivered: at(5, 5, seconds), num_pending: 5, num_ack_pending: 5 };
+
+  const { findings } = diagnoseSample(counters, { config: { ...explicit, max_ack_pending: 5 } });
+
+  expect(findings).toMatchObject([{ code: 'consumer.full', severity }]);
+});
+
+test('“No other cause found” comes after the findings', () => {
+  const { findings } = diagnoseSample({ delivered: at(11, 10, 60), ack_floor: at(11, 10, 60) });
+
+  expect(findings.map(({ cause }) => cause.slice(0, 14))).toEqual(['At least 1 of ', 'No other cause']);
+});

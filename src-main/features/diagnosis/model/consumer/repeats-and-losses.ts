@@ -2,7 +2,7 @@ import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { rolledUp, type Background } from '../background.ts';
+import { deletedBeforeAck, rolledUp, type Background } from '../background.ts';
 import { limitsAtWork, skipsSequences, type StreamFlow } from '../balance/stream-balance.ts';
 import {
   describeMovedBack,
@@ -33,8 +33,6 @@ const MANY = 0.1;
  * it is at least `FEW.share` of all deliveries.
  */
 const FEW = { repeats: 10, share: 0.4 };
-/** A consumer that was created this soon after its stream is unlikely to have missed messages before its creation. */
-const CREATED_TOGETHER_MS = 60_000;
 
 /** The severity of repeated deliveries. A few old redeliveries are normal. */
 export function severityOfRepeats(tally: Tally, deliveries: number): Finding['severity'] {
@@ -44,40 +42,26 @@ export function severityOfRepeats(tally: Tally, deliveries: number): Finding['se
 }
 
 /**
- * The severity of messages that are gone without a delivery. It is a warning only if they were probably removed while
- * the consumer existed.
+ * The severity of messages that are gone without a delivery. It is a warning only if the counters prove that they were
+ * removed while the consumer existed. A purge, a rollup or a limit is no such proof: it may have removed only messages
+ * that the consumer had read, while the others went before its creation.
  */
 export function severityOfUnread(
   { lost }: Tally,
   { flow, background, consumer, created, now }: UnreadContext,
 ): Finding['severity'] {
-  if (flow === undefined) return lost > 0 ? 'warning' : 'info';
+  if (lost === 0) return 'info';
+  if (flow === undefined) return 'warning';
   // Report only `info` for a bucket, or a stream that keeps one message per subject: they are meant to replace old
   // values.
-  const { name, max_msgs_per_subject: each, discard, retention } = flow.config;
+  const { name, max_msgs_per_subject: each, discard, retention = 'limits' } = flow.config;
   if (isBucketStream(name) || (each === 1 && discard !== 'new')) return 'info';
   const changes = (background?.changes ?? []).filter(({ at }) => at > (created ?? Infinity));
   if (changes.some((change) => change.kind === 'reset' && (change.consumer ?? consumer) === consumer)) return 'info';
-  if (changes.some(({ kind }) => kind === 'removal')) return 'warning';
-  // A consumer that was created long after its stream also counts what earlier rollups have deleted.
-  const isRolledUp = (background?.newest?.rollup?.at ?? 0) > (created ?? Infinity);
-  const isAsOld = (created ?? Infinity) < (flow.created ?? 0) + CREATED_TOGETHER_MS;
-  if (isRolledUp && isAsOld && (retention ?? 'limits') === 'limits') return 'warning';
-  const isLimited = limitsAtWork(flow, now).length > 0;
-  // Acks remove the messages of such a stream. After a reset that Jetlab did not see, those count as unread.
-  if ((retention ?? 'limits') !== 'limits' && !isLimited) return 'info';
-  return lost > 0 || (isLimited && wasThereFirst(flow, created ?? Infinity, now)) ? 'warning' : 'info';
-}
-
-/**
- * Whether a consumer was created before the stream's limits removed their first message. Only `max_age` tells when that
- * was: any other limit can be reached in the first moment of a stream.
- */
-function wasThereFirst(flow: StreamFlow, created: number, now: number): boolean {
-  const { config, created: streamCreated } = flow;
-  if (!config.max_age || config.mirror != null) return false;
-  const isOnlyAge = limitsAtWork(flow, now).every((limit) => limit.startsWith('max_age'));
-  return isOnlyAge && created < (streamCreated ?? 0) + Math.min(CREATED_TOGETHER_MS, config.max_age / 1e6);
+  // Acks remove the messages of a work queue or an interest stream. After a reset that Jetlab did not see, those count
+  // as unread.
+  const hasOtherRemover = limitsAtWork(flow, now).length > 0 || changes.some(({ kind }) => kind === 'removal');
+  return retention === 'limits' || hasOtherRemover ? 'warning' : 'info';
 }
 
 interface UnreadContext {
@@ -272,25 +256,12 @@ function skippedMeanwhile({ first, second, of, config }: ConsumerCase): number {
   return deliveries < 0 ? 0 : Math.max(0, moved - deliveries);
 }
 
-/**
- * Finds messages that the stream deleted after their delivery but before their ack. The ack floor moves past such
- * messages although nobody acked them.
- */
+/** Finds messages that the stream deleted while this consumer waited for their ack. */
 export const deletedUnacked: Rule<ConsumerCase> = {
+  ...deletedBeforeAck,
   code: 'consumer.deleted-unacked',
-  isAside: true,
-  judge({ stream, background }) {
-    const last = background?.changes?.find(({ kind }) => kind === 'unacked');
-    if (last === undefined) return null;
-    return {
-      severity: 'info',
-      cause: `${stream} has deleted messages that were delivered and not acked yet.`,
-      since: last.at,
-      evidence: [],
-      effect: 'The counters treat them as done. A client that has them in its buffer can still work through them.',
-      ways: [],
-    };
-  },
+  isFor: ({ background, created }) =>
+    (background?.changes ?? []).some(({ kind, at }) => kind === 'unacked' && at > (created ?? 0)),
 };
 
 /** Finds messages that a client has terminated. The counters treat them as acked. */

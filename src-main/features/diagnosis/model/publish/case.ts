@@ -111,6 +111,8 @@ export const PublishCase = z.object({
     .nullable(),
   /** The limits that the user has set in the lab. */
   limits: LabLimits.optional(),
+  /** Set if the login may not send the request that finds or reads the stream. `stream` is then `null`. */
+  unread: z.object({ request: z.string(), stream: z.string().nullable() }).optional(),
   /** The stream that captures the subject; `null` if there is none. */
   stream: TakenStream.nullable(),
   /** Streams of edges that also capture the subject, because a leaf connection carries messages to them. */

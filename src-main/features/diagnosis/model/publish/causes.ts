@@ -19,6 +19,7 @@ const ROUTING_RULES: readonly Rule<PublishCase>[] = [
   place.denied,
   place.mapped,
   place.mirror,
+  place.unread,
   place.noStream,
 ];
 const IN_THE_STREAM: readonly Rule<TakenCase>[] = [
@@ -62,8 +63,14 @@ export function diagnosePublish(context: PublishCase): Verdict {
     ? [{ label: 'This login', value: `may not publish to ${context.subject}` }]
     : [];
   const about = { about: context.subject, at: context.now, outcome, facts };
-  if (stream === null || routed.isExplained)
-    return verdictOf({ ...about, findings: routed.findings, checks: routed.checks });
+  if (stream === null || routed.isExplained) {
+    const unread = deniedCheck(
+      'publish.denied-request',
+      'The settings and limits of the stream',
+      context.unread?.request,
+    );
+    return verdictOf({ ...about, findings: routed.findings, checks: [...routed.checks, ...unread] });
+  }
   const taken = { ...context, stream, account, outcome };
   const inside = judgeBy(IN_THE_STREAM, taken);
   return verdictOf({

@@ -77,6 +77,7 @@ function predictAt(context: PublishCase): PublishOutcome {
   const targets = (mapped ?? []).filter(({ share }) => share > 0);
   if (targets.length > 1 || (targets[0]?.share ?? 100) < 100)
     return unknown('a mapping of the account sends each message to one of several subjects by chance');
+  if (context.unread) return unknown(`this login may not publish to ${context.unread.request}`);
   if (stream === null) return { at: 'unheard' };
   const { name, no_ack } = stream.config;
   if (!stream.isUp) return unknown(`${name} has no leader that answers`);

@@ -87,6 +87,22 @@ export const mirror: Rule<PublishCase> = {
   },
 };
 
+/** Says that the rules about the stream cannot run, because the login may not read it. */
+export const unread: Rule<PublishCase> = {
+  code: 'stream.not-permitted',
+  judge({ unread: denied, subject }) {
+    if (denied === undefined) return null;
+    const taker = denied.stream === null ? '' : `${denied.stream} takes ${subject}. `;
+    return {
+      severity: 'info',
+      cause: `${taker}Whether the message is stored was not checked, because this login may not publish to ${denied.request}.`,
+      evidence: [],
+      effect: 'The ack will say it.',
+      ways: [advice(`Ask with a login that may publish to ${denied.request}`)],
+    };
+  },
+};
+
 export const noStream: Rule<PublishCase> = {
   code: 'publish.no-stream',
   isFor: ({ mapped: targets, subject }) => targets?.every((target) => target.subject === subject) ?? true,

@@ -36,9 +36,11 @@ export const Retention = z.object({
   at: z.number(),
   keeps: z.array(z.string()),
   /**
-   * The events that delete the message: automatic ones first, the soonest at the top. Nothing else deletes it, except
-   * the deletion of its stream.
+   * The events that delete the message: automatic ones first, the soonest at the top. A change of the stream's
+   * settings, or the loss of its storage, can delete it too.
    */
   ends: z.array(End),
+  /** Set if the stream could not be read. `keeps` then says why, and `ends` is empty because they are unknown. */
+  isUnchecked: z.literal(true).optional(),
 });
 export type Retention = z.infer<typeof Retention>;
