@@ -26,6 +26,7 @@ accounts {
       { user: noget, password: noget, permissions: { publish: { deny: ["$JS.API.STREAM.MSG.GET.>"] } } }
     ]
   }
+  SIZED { jetstream: { max_bytes_required: true }, users: [{ user: sized, password: sized }] }
 }`;
 
 let server: ConfiguredServer;
@@ -37,7 +38,7 @@ const config = mkdtempSync(join(tmpdir(), 'jetlab-contexts-'));
 beforeAll(async () => {
   server = await ConfiguredServer.start(ACCOUNTS);
   mkdirSync(join(config, 'nats/context'), { recursive: true });
-  for (const user of ['app', 'noinfo', 'noget']) {
+  for (const user of ['app', 'noinfo', 'noget', 'sized']) {
     const context = { url: `nats://127.0.0.1:${server.clientPort}`, user, password: user };
     writeFileSync(join(config, `nats/context/${user}.json`), JSON.stringify(context));
   }
@@ -301,4 +302,43 @@ test('a work queue whose first job is being worked on is no warning', async () =
   await (await js.consumers.get('FRESH', 'w')).next();
 
   expect(await whyAs('app', 'FRESH')).toMatchObject({ code: 0 });
+});
+
+test('no command creates a stream that the account would refuse', async () => {
+  const { out } = await whyAs('sized', 'publish', 'nowhere.a');
+
+  expect(out).toContain('The account requires a max_bytes');
+  expect(out).not.toContain('stream add');
+});
+
+test('a message that is larger than its empty stream is not offered a deletion', async () => {
+  await fill('TINY', { max_bytes: 100, discard: 'new' });
+
+  const verdict = await why('publish', 'TINY.a', '--size', '500');
+
+  expect(verdict.findings[0]?.cause).toContain('has no room for this message');
+  expect(commandWith(verdict, 'discard=old')).toBeUndefined();
+});
+
+test('a subject may have the name of a mirror', async () => {
+  await manager.streams.add({ name: 'TRAIL', subjects: ['audit'] });
+  await manager.streams.add({ name: 'audit', mirror: { name: 'TRAIL' } });
+
+  expect(await whyAs('app', 'publish', 'audit')).toMatchObject({ code: 0 });
+});
+
+test('a delete marker of the server is not blamed on a publisher', async () => {
+  await fill('MARKED', { allow_msg_ttl: true, subject_delete_marker_ttl: 600e9, max_msgs_per_subject: 1 });
+  await js.publish('MARKED.a', 'x', { ttl: '1s' });
+  await until('the marker is stored', async () => (await manager.streams.info('MARKED')).state.last_seq === 2);
+
+  expect((await whyAs('app', 'MARKED')).out).not.toContain('is a rollup');
+});
+
+test('a lowered limit is not ruled out as the end of a message', async () => {
+  await fill('LOWERED', { discard: 'new' }, ...'aaa');
+  await manager.streams.update('LOWERED', { max_msgs: 1 });
+
+  expect((await whyAs('app', 'LOWERED')).out).not.toContain('none of its present limits');
+  expect((await whyAs('app', 'message', 'LOWERED', '1')).err).toContain('a change of its settings');
 });

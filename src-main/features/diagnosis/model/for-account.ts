@@ -10,7 +10,7 @@ import { editStream } from './publish/facts.ts';
 const OPTION = 'max_bytes=';
 const PENDING = 'max_ack_pending';
 
-/** Whether a verdict proposes something that an account can limit: `max_bytes`, `max_ack_pending` or a new consumer. */
+/** Whether a verdict proposes something that an account can limit: `max_bytes`, `max_ack_pending`, a stream or a consumer. */
 export function needsAccount({ findings }: Verdict): boolean {
   return findings.some(({ ways }) => ways.some(isLimited));
 }
@@ -23,7 +23,12 @@ export function forUnknownAccount(verdict: Verdict): Verdict {
 }
 
 function isLimited(remedy: Remedy): boolean {
-  return proposalOf(remedy) !== null || pendingOf(remedy) !== null || streamOfNewConsumer(remedy) !== null;
+  return (
+    proposalOf(remedy) !== null ||
+    pendingOf(remedy) !== null ||
+    streamOfNewConsumer(remedy) !== null ||
+    addsStream(remedy)
+  );
 }
 
 function withWays(verdict: Verdict, fit: (remedy: Remedy, finding: Finding) => Remedy): Verdict {
@@ -44,6 +49,7 @@ export function forAccount(verdict: Verdict, account: AccountLimits, details: re
   const streams = details.map(({ config }) => config);
   const fitted = (remedy: Remedy, finding: Finding): Remedy => {
     if (pendingOf(remedy) !== null) return withinPending(remedy, finding, account, streams);
+    if (addsStream(remedy)) return withinStreams(remedy, account, streams.length);
     const extended = details.find(({ config }) => config.name === streamOfNewConsumer(remedy));
     if (extended !== undefined) return withinConsumers(remedy, extended, account);
     const proposal = proposalOf(remedy);
@@ -86,6 +92,19 @@ function withinPending(
     return advice(`To let clients hold more, first raise ${PENDING} of the account, which allows ${most}`);
   const lowered = command(remedy.text, 'consumer', 'edit', stream, consumer, `${PENDING}=${most}`);
   return action('consumer.edit', { stream, consumer }, remedy.nats ? lowered : { ...lowered, nats: null });
+}
+
+function addsStream(remedy: Remedy): boolean {
+  const [kind, verb] = wordsOf(remedy);
+  return kind === 'stream' && verb === 'add';
+}
+
+function withinStreams(remedy: Remedy, { limits, tiers }: AccountLimits, count: number): Remedy {
+  const { max_streams: most = Infinity } = limits;
+  if (count >= most)
+    return advice(`${remedy.text}. That needs a higher max_streams of the account, which allows ${most}`);
+  const needsSize = [limits, ...Object.values(tiers)].some(({ max_bytes_required: isRequired }) => isRequired);
+  return needsSize ? advice(`${remedy.text}. The account requires a max_bytes for it`) : remedy;
 }
 
 function streamOfNewConsumer(remedy: Remedy): string | null {

@@ -149,8 +149,8 @@ async function readMessages(
 function lastRollup(messages: readonly StoredMessage[], filters: readonly string[]): NewestMessages['rollup'] {
   const rollups = messages.flatMap(({ seq, time, subject, headers }) => {
     const kind = headers.find(([name]) => name === 'Nats-Rollup')?.[1].toLowerCase();
-    // The server itself makes each schedule a rollup.
-    if (!kind || headers.some(([name]) => name === 'Nats-Schedule')) return [];
+    // The server itself makes each schedule and each delete marker a rollup.
+    if (!kind || headers.some(([name]) => name === 'Nats-Schedule' || name === 'Nats-Marker-Reason')) return [];
     return { seq, at: Date.parse(time), subject, isAll: kind === 'all' };
   });
   return rollups.findLast(

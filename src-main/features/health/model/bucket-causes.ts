@@ -73,7 +73,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
       if (!counted?.markers || counted.markers * 2 < stream.state.messages) return null;
       return {
         severity: isNearLimit(stream) ? 'warning' : 'info',
-        cause: `${who} keeps ${formatCountOf(counted.markers, 'marker')} of deleted objects, which are most of its messages.`,
+        cause: `${who} keeps ${formatCountOf(counted.markers, 'marker')} of deleted objects, which are at least half of its messages.`,
         evidence: toFigures({ 'Size of the objects': formatBytes(counted.objectBytes) }),
         effect: 'Each deleted name leaves one until a TTL removes it. They count towards the limits of the bucket.',
         ways: [advice('Use the names again, or give the bucket a TTL, which also deletes objects of that age')],
@@ -83,14 +83,19 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'bucket.discards',
     isFor: ({ bucket, stream }) => bucket !== null && stream.config.discard !== 'new',
-    judge({ who, bucket, stream }) {
+    judge({ who, bucket, stream, copies }) {
       if (!isNearLimit(stream)) return null;
       return {
         severity: 'warning',
         cause: `${who} is full or nearly full, and makes room by deleting its oldest messages.`,
         evidence: toFigures({ Messages: stream.state.messages, Bytes: stream.state.bytes, discard: 'old' }),
         effect: `${bucket === 'kv' ? 'Keys with a value' : 'Chunks of stored objects'} disappear, and nobody gets an error.`,
-        ways: [editStream(stream, 'Let it refuse writes instead', 'discard=new')],
+        // A copy that refuses a message stops there.
+        ways: [
+          copies.length > 0
+            ? advice('Raise its limits')
+            : editStream(stream, 'Let it refuse writes instead', 'discard=new'),
+        ],
       };
     },
   },
@@ -127,7 +132,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
         severity: 'info',
         cause: `${who} is a mirror, and stores its keys under the subjects of its origin: ${formatFew(theirs)}.`,
         evidence: [],
-        effect: 'A client that looks under the name of the mirror finds no key.',
+        effect: 'A client that looks under the name of the mirror may find no key.',
         ways: [advice('Open the bucket by the name of the origin, or create a second mirror with a subject transform')],
       };
     },
@@ -139,10 +144,11 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
       const origin = origins.get(config.mirror?.name ?? '');
       if (origin?.allow_msg_ttl !== true) return null;
       return {
-        severity: 'warning',
+        // Only `info`, because the origin may have no key with a TTL.
+        severity: 'info',
         cause: `${who} does not allow TTLs, and its origin ${origin.name} does.`,
         evidence: toFigures({ allow_msg_ttl: false }),
-        effect: 'Nothing with a TTL expires in the mirror: it keeps such keys and markers, and counts them.',
+        effect: 'The mirror ignores the TTL of a key or a marker, so it can keep what the origin has deleted.',
         ways: [advice('Create a second mirror with allow_msg_ttl, and let the clients read that one')],
       };
     },
@@ -178,7 +184,10 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
   },
 ];
 
-function isNearLimit({ config: { max_msgs: messages = -1, max_bytes: bytes = -1 }, state }: StreamDetail): boolean {
+function isNearLimit({ config, state }: StreamDetail): boolean {
+  const { max_msgs: messages = -1, max_bytes: bytes = -1, sealed } = config;
+  // A sealed bucket takes no writes at any limit.
+  if (sealed === true) return false;
   return (messages > 0 && state.messages > messages * NEAR) || (bytes > 0 && state.bytes > bytes * NEAR);
 }
 

@@ -6,6 +6,7 @@ import { scheduleRisks } from '#features/stream/model/schedule-risks.ts';
 import type { StreamCase } from './stream-case.ts';
 
 const MAX_SHOWN = 10;
+const EXEMPT = 'Only a schedule with the TTL never is exempt.';
 
 const hasSchedules = ({ stream }: StreamCase): boolean => stream.config.allow_msg_schedules === true;
 
@@ -26,7 +27,9 @@ export const SCHEDULE_RULES: readonly Rule<StreamCase>[] = [
       if (risks.length === 0) return null;
       return {
         severity: risks.some(({ cause }) => cause === 'acked' && !reported.has(cause)) ? 'warning' : 'info',
-        cause: risks.map(({ text }) => text).join(' '),
+        cause: risks
+          .map(({ cause, text }) => (cause === 'expires' && config.allow_msg_ttl ? `${text} ${EXEMPT}` : text))
+          .join(' '),
         evidence: [{ label: 'Stored schedules', value: String(schedules.schedules.length) }],
         effect: 'The publisher gets an ack, and a removed schedule leaves no trace.',
         ways: [advice('Ask about one schedule: jetlab why publish SUBJECT, with its headers as -H')],

@@ -60,9 +60,9 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       if (cluster.leader !== null || cluster.replicas.length === 0) return null;
       return {
         severity: 'critical',
-        cause: `${who} has no leader.`,
+        cause: `${who} has no leader that the answering replica knows of.`,
         evidence: [{ label: 'cluster.leader', value: 'none' }],
-        effect: 'Without a leader it takes no messages. The figures are those of one replica.',
+        effect: 'Publishers get an ack only if they reach a leader. The figures are those of one replica.',
         ways: reviveAll(members),
       };
     },
@@ -107,10 +107,11 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.no-interest',
     isFor: ({ stream }) => stream.config.retention === 'interest' && stream.config.sealed !== true,
-    judge({ who, stream: { state } }) {
+    judge({ who, stream: { config, state } }) {
       if (state.consumers > 0) return null;
       return {
-        severity: 'warning',
+        // A new stream has had no message to lose.
+        severity: state.last_seq < startOf(config) ? 'info' : 'warning',
         cause: `${who} keeps messages only for its consumers, and it has none.`,
         evidence: toFigures({ retention: 'interest', Consumers: 0, 'Last sequence': state.last_seq }),
         effect:
@@ -180,7 +181,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
     judge({ who, stream }) {
       if (stream.config.no_ack !== true || stream.config.sealed === true) return null;
       return {
-        severity: 'warning',
+        // Only `info`, because a stream that records core messages has it on purpose.
+        severity: 'info',
         cause: `${who} stores messages but sends no acks.`,
         evidence: toFigures({ no_ack: true }),
         effect: 'A publisher that waits for an ack reports a timeout. Each retry without a message id is stored again.',
@@ -227,7 +229,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       if (limits.length === 0 || isConsumed || config.sealed === true) return null;
       const isSurprise = config.discard === 'new' && limits.some((limit) => limit.startsWith('max_msgs_per_subject'));
       return {
-        severity: isSurprise ? 'warning' : 'info',
+        // Only `info`, because it may be intended. `stream.unread` warns if a consumer has missed a message.
+        severity: 'info',
         cause: isSurprise
           ? `${who} deletes the oldest message of a full subject, although it has discard new.`
           : `${who} deletes its oldest messages to keep within ${limits.join(' and ')}.`,
@@ -257,9 +260,9 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       if (gone === 0 || removersOf(flow, now).length > Number(mayHideRollup)) return null;
       return {
         severity: 'info',
-        cause: `${formatCountOf(gone, 'message')} of ${lower(who)} ${gone === 1 ? 'is' : 'are'} gone, and none of its present limits can have removed ${gone === 1 ? 'it' : 'them'}.`,
+        cause: `${formatCountOf(gone, 'message')} of ${lower(who)} ${gone === 1 ? 'is' : 'are'} gone.`,
         evidence: toFigures({ first_seq: state.first_seq, last_seq: state.last_seq, messages: state.messages }),
-        effect: `A ${mayHideRollup ? 'rollup, a ' : ''}purge, a deletion, an earlier setting or lost storage leaves these figures.`,
+        effect: `A ${mayHideRollup ? 'rollup, a ' : ''}purge, a deletion, a change of its settings or lost storage leaves these figures.`,
         ways: [],
       };
     },

@@ -22,13 +22,15 @@ export const CONNECTION_RULES: readonly Rule<ConnectionCase>[] = [
     code: 'connection.permission',
     isFor: ({ log }) => log !== null,
     judge({ who, log }) {
-      const refused = (log ?? []).filter(({ text }) => /Violation/.test(text)).slice(-MAX_LINES);
+      const refused = (log ?? [])
+        .filter(({ text }) => /(?:Publish|Subscription) Violation/.test(text))
+        .slice(-MAX_LINES);
       const last = refused.at(-1);
       if (last === undefined) return null;
       const what = /((?:Publish|Subscription) Violation.*)$/.exec(last.text)?.[1] ?? last.text;
       return {
         severity: 'critical',
-        cause: `The user of ${who} may not do what the client asks for: ${what}`,
+        cause: `The server has denied ${who} a subject: ${what}`,
         evidence: refused.map(({ text }) => ({ label: 'Log', value: text })),
         effect: 'The server drops these messages or subscriptions. Many client libraries only report it as an event.',
         ways: [advice('Allow the subject in the permissions of the user')],
@@ -44,9 +46,9 @@ export const CONNECTION_RULES: readonly Rule<ConnectionCase>[] = [
       return {
         severity: isSlow || isStale ? 'critical' : 'info',
         cause: isSlow
-          ? `The server closed ${who}, because the client read too slowly.`
+          ? `The server closed ${who} as a slow consumer: the client or its network did not take the data in time.`
           : isStale
-            ? `The server closed ${who}, because the client did not answer its pings.`
+            ? `The server closed ${who}, because no answer to its pings arrived.`
             : `${who} is closed: ${reason ?? 'the reason is unknown'}.`,
         evidence: [
           { label: 'Reason', value: reason ?? 'unknown' },
@@ -54,7 +56,7 @@ export const CONNECTION_RULES: readonly Rule<ConnectionCase>[] = [
         ],
         effect: isSlow
           ? 'Core messages that waited for it are lost.'
-          : 'The client gets nothing until it connects again.',
+          : 'If the client has connected again, that connection has another id.',
         ways: [
           isSlow
             ? advice('Let the client do slow work outside its callback, or ask for smaller batches')
@@ -67,16 +69,17 @@ export const CONNECTION_RULES: readonly Rule<ConnectionCase>[] = [
     code: 'connection.pending',
     judge({ who, connection, mostPending }) {
       const pending = connection.pending_bytes ?? 0;
-      if (pending === 0) return null;
+      if (pending === 0 || connection.stop !== null) return null;
       return {
-        severity: pending > mostPending / 2 ? 'critical' : 'warning',
-        cause: `${formatBytes(pending)} wait for ${who}, which does not read them.`,
+        // One sample cannot tell a client that is stuck from a busy one, for which some bytes always wait.
+        severity: mostPending > 0 && pending > mostPending / 2 ? 'critical' : 'info',
+        cause: `The server has ${formatBytes(pending)} that it has not sent to ${who} yet.`,
         evidence: [
           { label: 'pending_bytes', value: String(pending) },
-          { label: 'max_pending', value: String(mostPending) },
+          { label: 'max_pending', value: String(mostPending || 'unknown') },
         ],
         effect: 'The server closes it at max_pending, or when a write takes longer than write_deadline.',
-        ways: [advice('Check whether the client is busy or paused'), advice('Subscribe to less')],
+        ways: [advice('If that grows, check whether the client is busy or paused, or let it subscribe to less')],
       };
     },
   },
@@ -87,7 +90,7 @@ export const CONNECTION_RULES: readonly Rule<ConnectionCase>[] = [
       if (connection.stop !== null || idle === null || idle < IDLE_MS) return null;
       return {
         severity: 'info',
-        cause: `${who} has sent and received nothing for ${connection.idle}.`,
+        cause: `${who} has sent and received no message for ${connection.idle}.`,
         evidence: [
           { label: 'Idle', value: connection.idle ?? '' },
           { label: 'Subscriptions', value: String(connection.subscriptions ?? 'unknown') },

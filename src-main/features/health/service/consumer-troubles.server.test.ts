@@ -26,7 +26,8 @@ test('messages that a limit for each subject removed unread are a loss', async (
   const [stream, consumer] = await Promise.all([whyStream('CMDS'), whyConsumer('CMDS')]);
 
   expect(row(stream, 'Gone')).toMatch(/^3, possibly by max_msgs_per_subject 2/);
-  expect(warnings(stream)).toEqual(expect.arrayContaining(['stream.rolls', 'stream.unread']));
+  expect(warnings(stream)).toContain('stream.unread');
+  expect(said(stream)).toContain('although it has discard new');
   expect(row(consumer, 'Gone unread')).toMatch(/^at least 3/);
   expect(warnings(consumer)).toContain('consumer.missed');
 });

@@ -13,7 +13,7 @@ const HOW = { 'never-started': 'was never started', stopped: 'was stopped', kill
 export function processCause(node: string, state: NodeState): Finding | null {
   const since = { label: 'Since', value: formatClock(state.since) };
   const start = command(`Start ${node}`, 'start', node);
-  const away = 'Its clients connect to other nodes, and its streams have one replica less.';
+  const away = 'It serves no clients, and its replicas are not available.';
   switch (state.at) {
     case 'ready':
       return null;
@@ -30,7 +30,9 @@ export function processCause(node: string, state: NodeState): Finding | null {
       return {
         code: 'node.crashed',
         severity: 'critical',
-        cause: `${node} crashed: ${state.fatal ?? state.logTail.at(-1) ?? 'its log does not say why'}`,
+        cause: state.fatal
+          ? `${node} crashed: ${state.fatal}`
+          : `The process of ${node} ended, and Jetlab did not end it.`,
         evidence: [
           since,
           { label: 'Crashes', value: String(state.crashes) },
@@ -46,7 +48,7 @@ export function processCause(node: string, state: NodeState): Finding | null {
         severity: 'info',
         cause: `${node} was paused${formatByActor(state.by)}. Its process exists, but does not run.`,
         evidence: [since],
-        effect: 'Clients that are connected to it wait without an error.',
+        effect: 'Clients that are connected to it get no answers, and stay until their pings time out.',
         ways: [command('Resume it', 'resume', node)],
       };
     case 'starting':
@@ -56,8 +58,8 @@ export function processCause(node: string, state: NodeState): Finding | null {
         severity: 'info',
         cause: `${node} is starting${state.at === 'joining' ? `, and waits: ${state.waitingFor}` : ''}.`,
         evidence: [since],
-        effect: 'It is not up to date with its streams yet.',
-        ways: [advice('Wait until it has caught up')],
+        effect: 'Its replicas may not be up to date yet.',
+        ways: [advice('Wait. If it stays so, check that it reaches a majority of the nodes')],
       };
     case 'lame-duck':
     case 'stopping':
@@ -66,7 +68,7 @@ export function processCause(node: string, state: NodeState): Finding | null {
         severity: 'info',
         cause: `${node} ${state.at === 'stopping' ? 'is being stopped' : 'was put into lame duck mode'}${formatByActor(state.by)}.`,
         evidence: [since],
-        effect: 'It sends its clients to other nodes, then ends.',
+        effect: 'It closes the connections of its clients, then ends.',
         ways: [advice('Wait until it has ended, then start it')],
       };
   }

@@ -93,7 +93,8 @@ test('a stream on *.* is told that it stores inboxes, and is not offered acks th
 
   const verdict = await own.call('doctor.thing', { kind: 'stream', stream: 'STAR', watchMs: 300 });
 
-  expect(warnings(verdict)).toEqual(['stream.no-ack', 'stream.captures-inboxes']);
+  expect(warnings(verdict)).toEqual(['stream.captures-inboxes']);
+  expect(said(verdict)).toContain('sends no acks');
   expect(verdict.findings.flatMap(({ ways }) => ways.flatMap(({ command }) => command ?? []))).toEqual([]);
 });
 

@@ -118,7 +118,7 @@ function fine({ stream: { config, state, lastAt }, outcome, subject, headers, no
       hasId
         ? 'the id of a deleted message still counts for the duplicate_window'
         : 'an id that was used before stores nothing (ask with --message-id)'
-    }. A request on this subject gets that ack as its answer, also if a service subscribes.`,
+    }. A request on this subject can get that ack as its answer, also if a service subscribes.`,
     ways: [
       action('publish.open', { subject }, advice('Follow one message through the servers: publish it with a trace')),
     ],

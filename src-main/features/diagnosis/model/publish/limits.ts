@@ -103,10 +103,12 @@ export const full: Rule<TakenCase> = {
       : refusal.text.includes('bytes')
         ? `A publish that adds more than the ${formatBytes(Math.max(0, bytes - state.bytes))} that are left`
         : 'A publish that adds a message';
+    // With room for smaller messages, the stream is not full.
+    const hasRoom = limit === ofBytes && others.length === 0 && state.bytes * 2 < bytes;
     const markers = keyCounts?.markers && !isSubject ? ` ${describeMarkers(keyCounts, state.messages)}.` : '';
     return {
       severity: 'critical',
-      cause: `${isSubject ? `${subject} in ${name}` : name} is full: it holds at most ${limit.words}, and refuses new messages instead of deleting old ones.${also}${markers}`,
+      cause: `${isSubject ? `${subject} in ${name}` : name} ${hasRoom ? 'has no room for this message' : 'is full'}: it holds at most ${limit.words}, and refuses new messages instead of deleting old ones.${also}${markers}`,
       since: null,
       evidence: [
         { label: 'messages', value: String(state.messages) },
@@ -121,7 +123,8 @@ export const full: Rule<TakenCase> = {
         ...(ofSubject.isReached ? [] : compactRemedies(stream.config, keyCounts ?? null)),
         raiseLimit(stream, 'Raise the limit', ...[limit, ...others].map(({ option }) => option)),
         // Do not suggest deleting messages of a bucket: its oldest ones are keys and chunks that are still in use.
-        ...(isBucketStream(name)
+        // No deletion makes room for a message that is larger than the whole stream.
+        ...(isBucketStream(name) || (bytes > 0 && neededFor(takenCase) > bytes)
           ? []
           : isSubject && others.length === 0
             ? subjectRemedies(takenCase, subject)
@@ -251,7 +254,7 @@ function subjectRemedies({ stream }: TakenCase, subject: string): Remedy[] {
  */
 function streamRemedies(stream: Taken): Remedy[] {
   const { name, retention = 'limits', discard_new_per_subject: isPerSubject } = stream.config;
-  if (retention !== 'limits') return [command('Each ack makes room. Find out what keeps its messages', 'why', name)];
+  if (retention !== 'limits') return [command('Acks make room. Find out what keeps its messages', 'why', name)];
   const changes = ['discard=old', ...(isPerSubject === true ? ['discard_new_per_subject=false'] : [])];
   return [editStream(stream, 'Let each new message delete the oldest ones instead, read or not', ...changes)];
 }

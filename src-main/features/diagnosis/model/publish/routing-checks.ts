@@ -51,7 +51,7 @@ export const mapped: Rule<PublishCase> = {
     const share = first.share === 100 ? 'moves' : `moves ${formatPercent(first.share)} of`;
     const to = first.subject === null ? 'nowhere: they are dropped' : first.subject;
     return {
-      severity: lost.length > 0 ? 'critical' : 'warning',
+      severity: lost.length > 0 ? 'critical' : 'info',
       cause: `A mapping of the account ${share} the messages on ${subject} to ${to}${
         first.stream !== null
           ? `, which ${first.stream} stores`
@@ -64,16 +64,21 @@ export const mapped: Rule<PublishCase> = {
         label: target.subject ?? 'dropped',
         value: `${formatPercent(target.share)}, ${target.stream ?? 'no stream'}`,
       })),
-      effect: `A stream that has the subject ${subject} does not see these messages.`,
-      ways: [advice('Change the mapping in the design of the account, or publish to another subject')],
+      effect: `These messages do not arrive as ${subject}.`,
+      ways: [
+        advice(
+          'If that is not intended, change the mapping in the design of the account, or publish to another subject',
+        ),
+      ],
     };
   },
 };
 
 export const mirror: Rule<PublishCase> = {
   code: 'publish.mirror',
-  judge({ mirror: found, subject }) {
-    if (found === null) return null;
+  judge({ mirror: found, subject, stream, unread: denied }) {
+    // A subject that a stream takes can have the name of a mirror by chance.
+    if (found === null || (found.name === subject && (stream !== null || denied !== undefined))) return null;
     return {
       severity: 'critical',
       cause: `${found.name} is a mirror of ${found.origin}, so you cannot publish to it.`,
@@ -191,7 +196,7 @@ export const subscribed: Rule<TakenCase> = {
       cause: `${formatCountOf(receivers, 'client subscribes', 'clients subscribe')} to ${subject}, and ${config.name} captures it too.`,
       since: null,
       evidence: [{ label: `subjects of ${config.name}`, value: (config.subjects ?? []).join(', ') }],
-      effect: `A request on it is stored, and gets the ack of ${config.name} as an answer. A caller takes the first answer, so it can miss that of a service.`,
+      effect: `A request on it goes to ${config.name} too, which answers it. A caller takes the first answer, so it can miss that of a service.`,
       ways: [advice(`If a service answers there, give it a subject that ${config.name} does not capture`)],
     };
   },

@@ -14,12 +14,13 @@ import { ttlSeconds } from './server-headers.ts';
 export const transformed: Rule<TakenCase> = {
   code: 'publish.transformed',
   isAside: true,
-  judge({ stream: { config }, subject }) {
-    const { subject: stored } = subjectIn(config, subject);
-    if (stored === subject) return null;
+  judge({ stream: { config }, subject, mapped }) {
+    const arrives = mapped?.find(({ stream }) => stream !== null)?.subject ?? subject;
+    const { subject: stored } = subjectIn(config, arrives);
+    if (stored === arrives) return null;
     return {
       severity: 'info',
-      cause: `${config.name} stores ${subject} as ${stored}.`,
+      cause: `${config.name} stores ${arrives} as ${stored}.`,
       since: null,
       evidence: [
         {
@@ -60,7 +61,7 @@ export const noAck: Rule<TakenCase> = {
       since: null,
       evidence: [{ label: 'no_ack', value: 'true' }],
       effect:
-        'Publishers report a timeout, although the message is stored. Each retry without a message id stores it again.',
+        'A publisher that waits for an ack reports a timeout, although the message is stored. Each retry without a message id stores it again.',
       ways: [acksRemedy(stream)],
     };
   },
@@ -129,11 +130,12 @@ export const staged: Rule<TakenCase> = {
   judge({ outcome, headers }) {
     if (outcome.at !== 'staged') return null;
     return {
-      severity: 'warning',
+      severity: 'info',
       cause: `The message is a part of the batch ${outcome.batch}, and ${outcome.stream} stores a batch only as a whole.`,
       since: null,
       evidence: Object.entries(headers).map(([label, value]) => ({ label, value })),
-      effect: 'The ack is empty. If the batch does not end within 10 seconds, the server drops it.',
+      effect:
+        'The ack is empty. The server drops a batch that gets no further message in time, by default within 10 seconds.',
       ways: [advice('End the batch: send its last message with the header Nats-Batch-Commit: 1')],
     };
   },

@@ -14,18 +14,17 @@ export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'st
     state.messages === 0 ? 'none' : `${formatCount(state.messages)}, from ${formatCount(state.first_seq)} on`;
   const isInterior = state.messages > 0 && seq > state.first_seq;
   const causes = automaticCauses({ config, state }, isInterior);
-  const byHand = [config.deny_delete !== true && 'a delete', config.deny_purge !== true && 'a purge']
-    .filter(Boolean)
-    .join(' or ');
+  const others = [config.deny_delete !== true && 'a delete', config.deny_purge !== true && 'a purge'].filter(Boolean);
+  const otherwise = `${others.join(', ')}${others.length === 0 ? '' : ' or '}a change of its settings`;
   return [
     mirror
       ? `It is gone, or this mirror never copied it. ${name} is at sequence ${formatCount(state.last_seq)}, and has ${held}.`
       : `It is gone. ${name} has given out ${formatCount(used)} sequences, and has ${held}: ${messages(used - state.messages)} went.`,
     isInterior && 'Older ones are still there.',
     causes.length === 0
-      ? 'None of its present settings deletes such a message.'
+      ? 'None of its present settings deletes such a message by itself.'
       : `Of its present settings, ${causes.length === 1 ? 'only this one deletes' : 'these delete'} such a message: ${causes.join('; ')}.`,
-    byHand !== '' && `The counters would look the same after ${byHand}.`,
+    `The counters would look the same after ${otherwise}.`,
   ]
     .filter(Boolean)
     .join(' ');

@@ -47,10 +47,12 @@ export function explainRetention(retentionCase: RetentionCase): Retention {
     seq: message.seq,
     subject: message.subject,
     at: now,
-    keeps: keptBy(retentionCase, waiting),
+    keeps: [...keptBy(retentionCase, waiting), ...(config.storage === 'memory' ? [IN_MEMORY] : [])],
     ends: ends.toSorted((a, b) => (a.at ?? Infinity) - (b.at ?? Infinity) || 0),
   };
 }
+
+const IN_MEMORY = 'The stream is in memory, so the message is lost when all replicas stop.';
 
 const LIMITS: Partial<Record<End['by'], string>> = {
   'max-age': 'max_age',
@@ -92,7 +94,7 @@ function limitsThatDelete(config: StreamConfig): string[] {
 
 function keptBy({ config: { name, retention }, unanswered }: RetentionCase, holders: readonly Holder[]): string[] {
   const givenUp = holders.filter(({ stage }) => stage === 'given-up');
-  const back = givenUp.map((holder) => `The diagnosis of ${name}/${holder.name} says how to get it back.`);
+  const back = givenUp.map((holder) => `The diagnosis of ${name}/${holder.name} has the ways out.`);
   if (retention !== 'interest' && retention !== 'workqueue')
     return [
       `${name} has retention limits, so an ack does not delete a message.`,
@@ -109,7 +111,7 @@ function keptBy({ config: { name, retention }, unanswered }: RetentionCase, hold
     ...back,
     ...(unanswered === null ? [] : [`Not checked: ${unanswered}.`]),
   ];
-  return [rule, ...(who.length > 0 ? who : ['No consumer waits for it, so no ack ends it.'])];
+  return [rule, ...(who.length > 0 ? who : ['None of its present consumers waits for it.'])];
 }
 
 function* byTime({ config, message, now }: RetentionCase): Generator<End> {
@@ -127,6 +129,8 @@ function inTime(by: End['by'], at: number, now: number, what: string): End {
   return { by, at, after: null, text: `${at <= now ? 'Any moment' : `At ${moment(at)}`}, when ${what}.` };
 }
 
+const UNLESS_OTHERS = ', unless others leave before';
+
 /**
  * Yields each stream limit that will delete this message when newer messages arrive. Skips limits at which the stream
  * refuses new messages instead.
@@ -134,10 +138,9 @@ function inTime(by: End['by'], at: number, now: number, what: string): End {
 function* byLimits({ config, state, older, onSubject }: RetentionCase): Generator<End> {
   const { max_msgs: most = -1, max_bytes: bytes = -1, max_msgs_per_subject: each = -1, discard, sealed } = config;
   if (sealed === true) return;
-  // Add a caveat if newer messages can leave the stream first, by expiring or by being acked. The limit then deletes
-  // this message later than computed.
-  const unless =
-    config.allow_msg_ttl === true || (config.retention ?? 'limits') !== 'limits' ? ', unless others leave before' : '';
+  // Add a caveat if newer messages can leave the stream first, by expiring, by being acked or by being replaced. The
+  // limit then deletes this message later than computed.
+  const unless = config.allow_msg_ttl === true || (config.retention ?? 'limits') !== 'limits' ? UNLESS_OTHERS : '';
   if (each > 0 && !(discard === 'new' && config.discard_new_per_subject === true)) {
     const after = onSubject === null ? null : Math.max(1, each - onSubject.messages + onSubject.older + 1);
     const count = after === null ? 'Newer messages' : `${messages(after)} more`;
@@ -155,7 +158,7 @@ function* byLimits({ config, state, older, onSubject }: RetentionCase): Generato
       by: 'max-msgs',
       at: null,
       after,
-      text: `${after === null ? 'Newer messages' : `${messages(after)} more`} in the stream (max_msgs ${most})${unless}.`,
+      text: `${after === null ? 'Newer messages' : `${messages(after)} more`} in the stream (max_msgs ${most})${each > 0 || config.allow_rollup_hdrs === true ? UNLESS_OTHERS : unless}.`,
     };
   }
   if (bytes > 0) {
@@ -172,7 +175,7 @@ function* byReaders({ config: { retention }, unanswered }: RetentionCase, holder
     ...(unanswered === null ? [] : ['any consumer that wants it and did not answer']),
   ].join(' and ');
   if (names === '') return;
-  const again = waiting.some(({ stage }) => stage === 'given-up') ? ', after a reset has delivered it again' : '';
+  const again = waiting.some(({ stage }) => stage === 'given-up') ? ', if it is delivered again' : '';
   yield { by: 'ack', at: null, after: null, text: `The ack of ${names}${again}.` };
   if (retention === 'interest')
     yield { by: 'no-interest', at: null, after: null, text: `The end of ${names}: what no consumer wants is deleted.` };
