@@ -13,6 +13,7 @@ import * as access from './access.ts';
 import * as acks from './acks.ts';
 import { isWaiting, nextOf, owed, standsStill, type ConsumerCase } from './case.ts';
 import { figures } from './facts.ts';
+import * as filtering from './filtering.ts';
 import * as holding from './holding-back.ts';
 import * as listening from './listening.ts';
 import * as position from './position.ts';
@@ -66,7 +67,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   repeatsAndLosses.skippedStored,
   repeatsAndLosses.missed,
   repeatsAndLosses.rolledUpForIt,
-  position.idleFilter,
+  filtering.idleFilter,
   storedTwice,
   wiped,
   memoryLost,
@@ -75,8 +76,8 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   // `passedOver` and `lost` can both match. `passedOver` must come first, because only its finding offers a remedy.
   position.passedOver,
   position.lost,
-  position.takenByOthers,
-  position.matchesNothing,
+  filtering.takenByOthers,
+  filtering.matchesNothing,
   pulling.crowded,
   pulling.pullsExpire,
   servers.replicaBehind,
@@ -108,7 +109,7 @@ const MINOR = new Set(
     repeatsAndLosses.skippedStored,
     repeatsAndLosses.missed,
     repeatsAndLosses.rolledUpForIt,
-    position.idleFilter,
+    filtering.idleFilter,
     servers.copyTooLarge,
     storedTwice,
     wiped,
@@ -134,7 +135,7 @@ const POSSIBLE_CAUSES = new Set(
     repeatsAndLosses.startedOver,
     repeatsAndLosses.skippedStored,
     repeatsAndLosses.rolledUpForIt,
-    position.idleFilter,
+    filtering.idleFilter,
     acks.gaveUp,
     memoryLost,
     subjectsFull,

@@ -1,6 +1,4 @@
-import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { isSlip } from '#domain/subject/near-miss.ts';
-import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
+import { hasWildcard } from '#domain/subject/subject.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { describeLosses, reasonOfLoss } from '#features/consumer/model/retained.ts';
 import { advice, ago, command, messages, moment, waiting, timeOf } from '../format.ts';
@@ -18,9 +16,9 @@ import {
   standsStill,
   type ConsumerCase,
 } from './case.ts';
-import { edit, editFilter, figures, restart } from './facts.ts';
+import { edit, figures, restart } from './facts.ts';
 
-/* The rules in this file find problems with the consumer's position, or with the messages that match its filter. */
+/* The rules in this file find problems with the consumer's position. */
 
 export const futureStart: Rule<ConsumerCase> = {
   code: 'consumer.future-start',
@@ -153,148 +151,6 @@ export const lost: Rule<ConsumerCase> = {
     };
   },
 };
-
-export const takenByOthers: Rule<ConsumerCase> = {
-  code: 'consumer.taken-by-others',
-  isFor: ({ of }) => of.retention === 'workqueue',
-  judge(context) {
-    // The consumer of a mirror or a source may overlap the filters of the others, and takes nothing away by its filter.
-    const orAll = (subjects: readonly string[]) => (subjects.length > 0 ? subjects : ['>']);
-    const overlaps = (theirs: readonly string[]): boolean =>
-      orAll(theirs).some((filter) => orAll(filters(context)).some((own) => subjectsCollide(filter, own)));
-    const others = context.others.filter((other) => other.delivered > 0);
-    const areApart = !others.some((other) => overlaps(other.filters));
-    const isEmpty = context.of.messages === 0 || context.isMatched === false;
-    if (owed(context) > 0 || !isEmpty || context.second.delivered.consumer_seq > 0 || others.length === 0) return null;
-    const own = filters(context).join(', ') || '>';
-    return {
-      severity: 'info',
-      cause: `${context.stream} is a work queue with no message for this consumer. ${others.map(({ name }) => name).join(', ')} took messages${areApart ? ' by other filters' : ''}.`,
-      since: null,
-      evidence: [
-        { label: `filter of ${context.consumer}`, value: own },
-        ...others.map(({ name, filters: theirs, delivered }) => ({
-          label: `filter of ${name}`,
-          value: `${theirs.join(', ') || '>'}, ${messages(delivered)} delivered`,
-        })),
-      ],
-      effect: areApart
-        ? `In a work queue, each message goes to one consumer only. ${context.consumer} gets those that match ${own}.`
-        : 'A copy can take messages from a work queue before a consumer for them exists.',
-      ways: [
-        advice(
-          `${areApart ? 'Compare the filters. ' : ''}If both need every message, use a stream that keeps them (retention limits)`,
-        ),
-      ],
-    };
-  },
-};
-
-/**
- * Whether the stream is empty, but new messages may match the consumer's filter. In that state, finding no matching
- * message does not show that the filter is wrong.
- */
-const isEmptied = (context: ConsumerCase): boolean => context.of.messages === 0 && mayMatch(context) !== false;
-
-export const matchesNothing: Rule<ConsumerCase> = {
-  code: 'consumer.matches-nothing',
-  isFor: (context) =>
-    filters(context).length > 0 &&
-    context.isMatched !== null &&
-    (context.isMatched || (owed(context) === 0 && context.second.delivered.consumer_seq === 0 && !isEmptied(context))),
-  judge(context) {
-    const own = filters(context);
-    const { subjects, messages: stored, mappedAway = [] } = context.of;
-    if (context.newest !== null)
-      return ruledOut('Its filter matches a stored message.', { sequence: context.newest.seq });
-    if (context.isMatched === true) return null;
-    const canMatch = mayMatch(context) !== false;
-    const near = context.nearest.length === 0 ? '' : ` The stream has ${context.nearest.join(', ')}.`;
-    const named = own.join(', ');
-    const [corrected, ...alternatives] = new Set(
-      context.nearest.flatMap((subject) => correctFilter(named, subject) ?? []),
-    );
-    return {
-      severity: canMatch && near === '' ? 'info' : 'warning',
-      cause: canMatch
-        ? `${context.stream} has ${messages(stored)}, and none matches ${named}.${near}`
-        : mappedAway.length > 0
-          ? `No message can match ${named}, because a mapping of the account sends them elsewhere.`
-          : `No message can match ${named}, because ${context.stream} stores messages only as ${subjects.join(', ')}.${near}`,
-      since: null,
-      evidence: [
-        { label: 'filter_subject', value: named },
-        { label: 'subjects of the stream', value: subjects.join(', ') || 'those of its origins' },
-        { label: 'Matching messages', value: '0' },
-      ],
-      effect: canMatch ? 'The consumer waits for such a message.' : 'With these settings, the consumer gets nothing.',
-      // Offer a command only to correct a typo in the filter. A filter that Jetlab guessed otherwise could give the
-      // clients messages that are not meant for them.
-      ways:
-        corrected === undefined || alternatives.length > 0 || own.length > 1
-          ? [
-              advice(
-                `If it should get some of these messages, choose a filter within ${subjects.join(', ') || 'their subjects'}`,
-              ),
-            ]
-          : editFilter(context, 'Correct the filter', corrected),
-    };
-  },
-};
-
-/** Finds a filter that seems to be wrong, among several of which others work. */
-export const idleFilter: Rule<ConsumerCase> = {
-  code: 'consumer.idle-filter',
-  isAside: true,
-  // `matchesNothing` reports a consumer of which no filter works.
-  isFor: (context) => context.isMatched !== false || matchesNothing.isFor?.(context) === false,
-  judge(context) {
-    const { idleFilters = [], stream, of } = context;
-    if (idleFilters === null)
-      return notChecked('Whether each of its filters matches a message', 'they were not all looked up');
-    const suspects = idleFilters
-      .map(({ filter, nearest }) => {
-        const isDead = mayMatch({ ...context, config: { filter_subject: filter } }) === false;
-        return { filter, nearest, isDead };
-      })
-      .filter(({ nearest, isDead }) => isDead || nearest.length > 0);
-    if (suspects.length === 0) return null;
-    const sentences = suspects.map(({ filter, nearest, isDead }) => {
-      const near = nearest.length === 0 ? '' : ` The stream has ${nearest.join(', ')}.`;
-      return `No ${isDead ? `new message of ${stream} can match` : `message stored in ${stream} matches`} its filter ${filter}.${near}`;
-    });
-    return {
-      // A correct filter matches nothing too once its messages are acked or gone.
-      severity: of.messages === of.last_seq || suspects.some(({ isDead }) => isDead) ? 'warning' : 'info',
-      cause: sentences.join(' '),
-      since: null,
-      evidence: [{ label: 'filter_subjects', value: filters(context).join(', ') }],
-      effect: 'The consumer gets only what one of its filters matches.',
-      ways: [
-        advice(
-          suspects.some(({ nearest }) => nearest.length > 0)
-            ? 'If that is a slip, read these messages with another consumer. A corrected filter does not go back to earlier ones'
-            : 'Compare the filter with the subjects of the stream',
-        ),
-      ],
-    };
-  },
-};
-
-/**
- * Corrects a typo in `filter` by comparing it with a subject of the stream. The filter `order.new.*` and the subject
- * `orders.>` give `orders.new.*`. Returns `null` if the result would not overlap with the subject, or differs from the
- * filter by more than a typo.
- */
-function correctFilter(filter: string, subject: string): string | null {
-  if (!hasWildcard(filter)) return hasWildcard(subject) ? null : subject;
-  const tokens = subject.split('.');
-  const corrected = filter
-    .split('.')
-    .map((own, at) => (hasWildcard(own) || hasWildcard(tokens[at] ?? '>') ? own : tokens[at]))
-    .join('.');
-  return subjectsCollide(corrected, subject) && isSlip(corrected, filter) ? corrected : null;
-}
 
 export const onlyNew: Rule<ConsumerCase> = {
   code: 'consumer.only-new',
