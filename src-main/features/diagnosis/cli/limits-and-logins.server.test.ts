@@ -335,10 +335,11 @@ test('a delete marker of the server is not blamed on a publisher', async () => {
   expect((await whyAs('app', 'MARKED')).out).not.toContain('is a rollup');
 });
 
-test('a lowered limit is not ruled out as the end of a message', async () => {
-  await fill('LOWERED', { discard: 'new' }, ...'aaa');
+test('the way out of a stream that is far above a lowered limit makes room', async () => {
+  await fill('LOWERED', { discard: 'new' }, ...'aaaaa');
   await manager.streams.update('LOWERED', { max_msgs: 1 });
 
-  expect((await whyAs('app', 'LOWERED')).out).not.toContain('none of its present limits');
-  expect((await whyAs('app', 'message', 'LOWERED', '1')).err).toContain('a change of its settings');
+  await cli.shell(commandWith(await why('publish', 'LOWERED.a'), 'max_msgs=') ?? '');
+
+  expect(await js.publish('LOWERED.a', 'x')).toMatchObject({ seq: 6 });
 });

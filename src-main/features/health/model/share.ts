@@ -39,7 +39,7 @@ export function nearLimit(
     cause: `${who} uses ${formatPercent((100 * used) / max)} of ${of}.`,
     evidence: { Used: used, [of]: max },
     effect,
-    ways: remediesFor?.(of, max * 2) ?? [`Raise ${of}, or use less`],
+    ways: remediesFor?.(of, Math.max(max, used) * 2) ?? [`Raise ${of}, or use less`],
   };
 }
 

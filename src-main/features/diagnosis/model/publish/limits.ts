@@ -88,7 +88,8 @@ export const full: Rule<TakenCase> = {
     };
     const ofMessages = {
       words: messages(most),
-      option: `max_msgs=${most * 2}`,
+      // With discard new, a stream can keep more messages than a limit that was lowered.
+      option: `max_msgs=${Math.max(most, state.messages) * 2}`,
       isReached: most > 0 && state.messages >= most,
     };
     const limit = isSubject ? ofSubject : refusal.text.includes('bytes') ? ofBytes : ofMessages;
@@ -108,7 +109,7 @@ export const full: Rule<TakenCase> = {
     const markers = keyCounts?.markers && !isSubject ? ` ${describeMarkers(keyCounts, state.messages)}.` : '';
     return {
       severity: 'critical',
-      cause: `${isSubject ? `${subject} in ${name}` : name} ${hasRoom ? 'has no room for this message' : 'is full'}: it holds at most ${limit.words}, and refuses new messages instead of deleting old ones.${also}${markers}`,
+      cause: `${isSubject ? `${subject} in ${name}` : name} ${hasRoom ? 'has no room for this message' : 'is full'}: its limit is ${limit.words}, and it refuses new messages instead of deleting old ones.${also}${markers}`,
       since: null,
       evidence: [
         { label: 'messages', value: String(state.messages) },
