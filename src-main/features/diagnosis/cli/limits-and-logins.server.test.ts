@@ -343,3 +343,10 @@ test('the way out of a stream that is far above a lowered limit makes room', asy
 
   expect(await js.publish('LOWERED.a', 'x')).toMatchObject({ seq: 6 });
 });
+
+test('a stream that has only sources is not said to store a message on its name', async () => {
+  await fill('WELL', {});
+  await manager.streams.add({ name: 'POOL', sources: [{ name: 'WELL' }] });
+
+  expect((await why('publish', 'POOL')).outcome).toEqual({ at: 'unheard' });
+});

@@ -102,7 +102,9 @@ async function takerOf(
   let name = mapped?.find(({ stream }) => stream !== null)?.stream ?? null;
   try {
     if (mapped === null) name = await capturingStream(here, subject);
-    return { stream: name === null ? null : await takenBy(here, { name, subject, until }, headers) };
+    const stream = name === null ? null : await takenBy(here, { name, subject, until }, headers);
+    // A mirror or a stream with only sources is listed under its name, but takes no publish.
+    return { stream: stream?.isUp && !stream.config.subjects?.length ? null : stream };
   } catch (error) {
     if (!isJetlabError(error, 'not-permitted') || 'Nats-Expected-Last-Msg-Id' in headers) throw error;
     return { stream: null, unread: { request: error.details.subject, stream: name } };
@@ -167,7 +169,9 @@ async function capturingStream({ account, streams }: StreamSources, subject: str
   const context = { request: 'the names of streams', timeoutMs: ANSWER_MS };
   const ask = async (): Promise<string | null> => {
     const answer = await account.api.streamNames(context, { subject });
-    const [name] = Array.isArray(answer['streams']) ? answer['streams'] : [];
+    const names: unknown[] = Array.isArray(answer['streams']) ? answer['streams'] : [];
+    // The server also lists a stream without subjects whose name is the subject.
+    const name = names.find((listed) => listed !== subject) ?? names[0];
     return typeof name === 'string' ? name : null;
   };
   try {

@@ -76,9 +76,9 @@ export const mapped: Rule<PublishCase> = {
 
 export const mirror: Rule<PublishCase> = {
   code: 'publish.mirror',
-  judge({ mirror: found, subject, stream, unread: denied }) {
+  judge({ mirror: found, subject, stream }) {
     // A subject that a stream takes can have the name of a mirror by chance.
-    if (found === null || (found.name === subject && (stream !== null || denied !== undefined))) return null;
+    if (found === null || (found.name === subject && stream !== null && stream.config.name !== found.name)) return null;
     return {
       severity: 'critical',
       cause: `${found.name} is a mirror of ${found.origin}, so you cannot publish to it.`,
