@@ -1,7 +1,6 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { differences } from '../request/differences.ts';
 import { ANY, type Filler } from '../request/fill-in.ts';
-import { oneOrAll, type HeaderValues } from '../request/header-values.ts';
 import { hasParts, partAt, type Json } from '../request/json-value.ts';
 import type { Variables } from '../request/request-file.ts';
 import type { MockAnswer } from './mock-file.ts';
@@ -9,7 +8,8 @@ import type { MockAnswer } from './mock-file.ts';
 /** A request that a mock has received, with the parts that the `when` condition of an answer can test. */
 export interface AskedMock {
   subject: string;
-  headers: Readonly<HeaderValues>;
+  /** Each header with its value, or with all its values. */
+  headers: Readonly<Record<string, string | string[]>>;
   /** The payload as it came. */
   text: string;
   /** The payload parsed as JSON, or its text if it is no JSON. */
@@ -69,11 +69,11 @@ export function variablesOf(asked: AskedMock, answer?: MockAnswer): Variables {
   const { subject, headers, body } = asked;
   const all: Variables = { subject };
   for (const [i, token] of subject.split('.').entries()) all[`subject.${i + 1}`] = token;
-  for (const [name, value] of Object.entries(headers)) all[`headers.${name}`] = value;
+  for (const [name, value] of Object.entries(headers)) all[`headers.${name}`] = [value].flat()[0] ?? '';
   const written = JSON.stringify(answer ?? '');
   for (const [, name = ''] of written.matchAll(/\{\{\s*headers\.([^{}\s]+)/g)) {
-    const values = valuesOf(asked, name);
-    if (values.length > 0) all[`headers.${name}`] ??= oneOrAll(values);
+    const [first] = valuesOf(asked, name);
+    if (first !== undefined) all[`headers.${name}`] ??= first;
   }
   let left = MAX_FIELDS;
   const add = (path: string, value: Json): void => {

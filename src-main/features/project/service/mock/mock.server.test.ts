@@ -50,7 +50,7 @@ test('a mock fills variables into the names of headers, and refuses them in its 
   expect(reply.headers?.get('Out-A')).toBe('y');
 });
 
-test('a mock sees every value of a repeated header, in any letter case', async () => {
+test('a condition sees every value of a repeated header and an answer the first, in any letter case', async () => {
   const text = mock("{ when: { headers: { trace: b } }, body: { seen: '{{headers.trace}}' } }");
   const { id } = await lab.call('mock.start', { name: 'd.yaml', text });
   const connection = await lab.connect(['n1']);
@@ -60,7 +60,7 @@ test('a mock sees every value of a repeated header, in any letter case', async (
   const reply = await connection.request('depot', '', { headers: asked, timeout: 5_000 });
 
   await Promise.all([connection.close(), lab.call('mock.stop', { id })]);
-  expect(reply.string()).toBe('{"seen":["a","b"]}');
+  expect(reply.string()).toBe('{"seen":"a"}');
 });
 
 test('a mock sends its error code as it is written', async () => {

@@ -8,7 +8,6 @@ import type { MockAnswer, MockFile } from '../../model/mock/mock-file.ts';
 import type { MockCall } from '../../model/mock/mock.ts';
 import { MOCK_HEADER } from '../../model/mock/who-answered.ts';
 import { ANY, Filler } from '../../model/request/fill-in.ts';
-import { headerValues } from '../../model/request/header-values.ts';
 import { jsonOr } from '../../model/request/json-value.ts';
 
 const SHOWN_CHARACTERS = 500;
@@ -91,9 +90,7 @@ const responses = new TurnQueue();
 
 /** Sends the mock's answer to one request. */
 async function answer(file: NamedMock, used: number[], message: Msg, body: string): Promise<Answered> {
-  const headers = headerValues(
-    [...(message.headers ?? [])].flatMap(([name, values]) => values.map((value): Pair => [name, value])),
-  );
+  const headers = Object.fromEntries(message.headers ?? []);
   const asked: AskedMock = { subject: message.subject, headers, text: body, body: jsonOr(body) };
   const chosen = chooseAnswer(file.answers, asked, used);
   const how = file.answers[chosen];

@@ -273,22 +273,6 @@ test('a folder passes kept values on, and runs or names each of its files', asyn
   await expect(send()).rejects.toThrow('lacks the line jetlab: request');
 });
 
-test('a repeated header is kept with all its values', async () => {
-  const connection = await lab.core.connect(['n1']);
-  connection.subscribe('mirror', {
-    callback: (_, message) => void message.respond(message.data, { headers: message.headers ?? headers() }),
-  });
-  await connection.flush();
-  const request = (more: string) => `jetlab: request\nsubject: mirror\nhow: request\n${more}`;
-  lab.write('requests/both/1.yaml', request('headers: { Via: [a, b] }\nkeep: { via: headers.Via }'));
-  lab.write('requests/both/2.yaml', request("body: { via: '{{via}}' }\nexpect: { answer: { via: [a, b] } }"));
-
-  const { sent } = await lab.core.call('request.runFolder', { folder: 'both/', environment: null });
-
-  await connection.close();
-  expect(sent.map(({ outcome }) => outcome.isMet)).toEqual([true, true]);
-});
-
 test('after a file has failed to keep a value, no later file sends the earlier one', async () => {
   lab.write('requests/stale/1.yaml', 'jetlab: request\nsubject: prices\nhow: request\nkeep: { id: answer.id }');
   lab.write('requests/stale/2.yaml', 'jetlab: request\nsubject: nobody\nhow: request\nkeep: { id: answer.id }');

@@ -6,7 +6,6 @@ import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 import { optionHeaders, type PublishDraft } from '#features/message/model/publish-draft.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { ANY, Filler, withoutFields } from '../../model/request/fill-in.ts';
-import { headerValues } from '../../model/request/header-values.ts';
 import { jsonOr, partAt, textOf, type Json } from '../../model/request/json-value.ts';
 import { failed, type RequestOutcome, type StepOutcome } from '../../model/request/outcome.ts';
 import type { Expectation, RequestFile, RequestStep, Variables } from '../../model/request/request-file.ts';
@@ -218,7 +217,7 @@ function answerOf(result: PublishResult): string | null {
 function valuesOf(result: PublishResult, answer: string | null): Json {
   if (result.at === 'acked') return { ack: result.ack as unknown as Json };
   if (result.at !== 'replied') return {};
-  return { answer: answer === null ? null : jsonOr(answer), headers: headerValues(result.headers) };
+  return { answer: answer === null ? null : jsonOr(answer), headers: Object.fromEntries(result.headers) };
 }
 
 /** Shorter values are not masked: they are no real secrets, and masking them would hide common words. */
