@@ -24,8 +24,8 @@ test.each([
     `${ASYNCAPI}operations:\n  o: { action: send, channel: { $ref: '#/channels/c' }, bindings: { nats: { queue: q } } }`,
     'line 7: a.b has a queue group',
   ],
-  ['Subject;Retention (days)\na.b;3.650', 'Assumed, line 2: Retention (days): Jetlab reads 3.650 as 3.65,'],
-  ['Subject;Messages per day;Retention (days)\na.b;20.000;3.650', 'Retention (days): Jetlab reads 3.650 as 3650,'],
+  ['Subject;Retention (days)\na.b;3.650', 'line 2: subject a.b: Retention (days): left out 3.650'],
+  ['Subject;Messages per day;Retention (days)\na.b;20.000;3.650', 'left out 3.650, whose number can be 3.65 or 3650'],
   ['Subject;Messages per second\na.b;1,250\na.c;0,5', 'line 2: Messages per second: Jetlab reads 1,250 as 1250,'],
   [
     '{"stream_name":"A","config":{"durable_name":"c","deliver_policy":"all"}}',
@@ -49,7 +49,7 @@ test.each([
   ['{ "name": "A", "subjects": ["a"], "max_msgs": 1234567890123456789 }', 'Assumed, line 1: The number'],
   ['Subject,Rate\na.b,5', 'Assumed, line 2: Rate: Jetlab reads 5 and the like as messages per second.'],
   ['Subject,Throughput (MB/s)\na.b,5', 'is not a plain number of messages'],
-  ['Stream,Subjects,Retention\nA,a.>,6m', 'as minutes'],
+  ['Stream,Subjects,Retention\nA,a.>,6m', 'minutes or months'],
   [`${ASYNCAPI}    description: one\n    summary: two`, 'has a summary'],
   [`${ASYNCAPI}    parameters: { id: {} }`, 'line 6: The parameter id is not in the subject'],
   [`${ASYNCAPI.replace('a.b', 'a.{id}')}    parameters: { id: { schema: { type: number } } }`, 'not number'],
@@ -61,7 +61,7 @@ test.each([
     "line 3: Jetlab takes the script's value for $s",
   ],
   ['Subject,Size\na.b,5', 'as bytes'],
-  ['Subject,Retention\na.b,6m', 'as minutes'],
+  ['Subject,Retention\na.b,6m', 'minutes or months'],
 ])('the account of %j has %j', (text, entry) => {
   expect(gapsOf(text)).toContain(entry);
 });

@@ -183,13 +183,13 @@ describe('Terraform', () => {
     expect(remarksOf(`${variable}\n${other}\n${stream('max_age = 60')}`).join()).not.toContain('Assumed');
   });
 
-  test('names the file of a default, and the values that it does not read', async () => {
+  test('leaves out a value that a .tfvars file sets', async () => {
     const texts = { 'main.tf': stream('max_age = var.age'), 'variables.tf': variable, 'terraform.tfvars': 'age = 9' };
     const files = Object.entries(texts).map(([path, text]) => ({ path, bytes: new TextEncoder().encode(text) }));
     const { imported } = await importFiles(files, 'module', null, TextDecoder);
     const account = (imported === null ? [] : accountOf(imported)).map(describeEntry);
 
-    expect(account[0]).toBe('Assumed, variables.tf, line 1: var.age has its default, 3600.');
+    expect(account[0]).toBe('Left out, main.tf, line 1: stream A: max_age (var.age).');
     expect(account[1]).toContain('terraform.tfvars. Jetlab does not read the values of variables');
   });
 

@@ -1,6 +1,7 @@
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { ImportedDesign, ReadLine } from './imported-design.ts';
 import type { Remark } from './remark.ts';
+import { sharedNames } from './shared-names.ts';
 import { isAboutFields, withFieldsJoined } from './unused-fields.ts';
 
 /** The kinds of entries in an import's report, the most severe first. */
@@ -21,7 +22,7 @@ export function accountOf({ lines, remarks }: Pick<ImportedDesign, 'lines' | 're
     remarks.filter(isAboutFields),
     remarks.filter((remark) => !isAboutFields(remark) && !remark.isRepeat),
   ];
-  const all = [...kept.flatMap(entriesOf), ...others, ...dropped.flatMap(entriesOf), ...fields];
+  const all = [...kept.flatMap(entriesOf), ...others, ...sharedNames(kept), ...dropped.flatMap(entriesOf), ...fields];
   const unique = new Map(all.map((entry) => [JSON.stringify(entry), entry]));
   return [...unique.values()].toSorted((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
 }

@@ -87,6 +87,7 @@ export const importCommands: ImportFormat = (source) => {
     const braces = command.options.map((word) => BRACES.exec(word)?.[0]).find(Boolean);
     if (open !== null) found.leftOut(shown, line, `Jetlab cannot work out what ${open} is.`);
     else if (braces !== undefined) found.leftOut(shown, line, `It depends on the shell what ${braces} becomes.`);
+    else if (/[<>]/.test(`${stream}${name}`)) found.leftOut(shown, line, 'A name with < or > is a placeholder.');
     else if (refusal !== undefined) found.leftOut(shown, line, refusal);
     else if (name === '' && command.is !== 'consumer') found.leftOut(shown, line, 'It has no name.');
     else if (stream === '') found.leftOut(shown, line, 'The consumer has no stream.');

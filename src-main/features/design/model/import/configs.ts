@@ -51,6 +51,7 @@ export const importConfigs: ImportFormat = (source) => {
     const { config, problems, unknown } = readWritten(
       asset.stream === null ? 'stream' : 'consumer',
       withoutServerFields(asset.config),
+      'program',
     );
     const why = [
       problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`,

@@ -2,7 +2,7 @@ import { parseYaml } from '#domain/yaml/parse-yaml.ts';
 import type { Placeholder, PlannedSubject } from '../document.ts';
 import { Found } from './found.ts';
 import { fields, items, text, type Fields, type PartialImport } from './imported-design.ts';
-import { assumed, leftOut } from './remark.ts';
+import { assumed, changed, leftOut, type Remark } from './remark.ts';
 import { unusedFields } from './unused-fields.ts';
 
 /** A Markdown page of an EventCatalog site, with its parsed front matter. */
@@ -94,8 +94,16 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
     for (const subject of subjectsOf(String(page.fields['id']), []))
       add(page, subject, { ...factsOf(page), ...(kind === undefined ? {} : { kind }) });
   }
-  for (const page of pages.filter((page) => page.is === 'services')) {
-    const service = text(page.fields['name']) ?? String(page.fields['id']);
+  const services = pages.filter((page) => page.is === 'services');
+  for (const page of services) {
+    const id = String(page.fields['id']);
+    const twins = services.filter((other) => titleOf(other) === titleOf(page) && other.fields['id'] !== id);
+    const service = twins.length === 0 ? titleOf(page) : id;
+    if (twins.length > 0) {
+      const ids = [id, ...twins.map((other) => String(other.fields['id']))].join(' and ');
+      const remark = changed(`The services ${ids} have one name, ${titleOf(page)}. The design has their ids.`);
+      found.remarks.push({ ...remark, part: page.path });
+    }
     for (const [list, side, way] of [
       ['sends', 'publishers', 'to'],
       ['receives', 'subscribers', 'from'],
@@ -112,7 +120,7 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
     USED,
     () => null,
   );
-  const remarks = [...read.remarks, ...unused];
+  const remarks = [...read.remarks, ...sharedIds(pages), ...unused];
   if (ofIds.size > 0)
     remarks.push(
       assumed(`No channel gives an address for these, so their ids are subjects: ${[...ofIds].join(', ')}.`),
@@ -121,6 +129,24 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
     if (is !== 'services' && items(own['owners']).length > 1)
       remarks.push({ ...leftOut('It has several owners, and the design has the first one.'), part: path });
   return { ...read, design: { ...read.design, placeholders }, remarks };
+}
+
+function titleOf(page: CatalogPage): string {
+  return text(page.fields['name']) ?? String(page.fields['id']);
+}
+
+/** Reports the pages that have the id of another one. Links find only one message or channel, and services merge. */
+function sharedIds(pages: readonly CatalogPage[]): Remark[] {
+  const byId = Map.groupBy(pages, ({ is, fields: own }) => `${is in KINDS ? 'messages' : is} ${String(own['id'])}`);
+  return [...byId.values()].flatMap((same) => {
+    const last = same.at(-1);
+    return same.slice(0, -1).map(({ path, is, fields: own }) => {
+      const text = `${last?.path} has the id ${String(own['id'])} too.`;
+      const remark =
+        is === 'services' ? assumed(`${text} Jetlab takes both.`) : leftOut(`${text} The design has that one.`);
+      return { ...remark, part: path };
+    });
+  });
 }
 
 function factsOf({ fields: { summary, owners } }: CatalogPage): Partial<PlannedSubject> {

@@ -8,12 +8,15 @@ import { archivedConsumers } from './backup-archive.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { conflictsOf } from './conflicts.ts';
 import { catalogPage, importCatalog, type CatalogPage } from './event-catalog.ts';
+import { FolderLinks } from './folder-links.ts';
 import { MAX_BYTES, MAX_FILES, type GivenFile } from './given-file.ts';
 import { missingPart, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import { crossFileVariableRemarks, withoutIncluded, type IncludedText } from './includes.ts';
 import { importDesign, isDesignText, type ImportResult } from './index.ts';
 import { binaryKind, tooLarge } from './other-kinds.ts';
 import { assumed, type Remark } from './remark.ts';
+import type { Surroundings } from './source.ts';
+import { withMovedLines } from './tool-defaults.ts';
 
 /** Matches a Terraform override file. Its resources change those of the same address in the other files. */
 const OVERRIDE = /(?:^|[/_])override\.tf(?:\.json)?$/;
@@ -72,6 +75,7 @@ async function importFile(
   only: string | null,
   Text: Decoder,
   columns: ChosenColumns = {},
+  around?: Surroundings,
 ): Promise<ImportResult> {
   if (bytes === null) return { imported: null, fault: tooLarge(path, MAX_BYTES) };
   // Every zip archive, and so every spreadsheet, begins with these two bytes.
@@ -86,7 +90,7 @@ async function importFile(
   if (page !== null && only !== null) return { imported: null, fault: missingPart(only, []) };
   if (page !== null)
     return { imported: { remarks: [], lines: [], parts: [], ...importCatalog([page], name) }, fault: null };
-  const read = importDesign(text, name, only, columns);
+  const read = importDesign(text, name, only, columns, around);
   if (read.imported === null || remark === null) return read;
   return { ...read, imported: { ...read.imported, remarks: [...read.imported.remarks, assumed(remark)] } };
 }
@@ -115,13 +119,15 @@ async function importFolder(
     lines.push(...read);
     design = { ...own, name };
   }
+  const links = new FolderLinks(rest, Text);
+  const results: { path: string; place: string; read: ImportResult }[] = [];
   for (const { path, group } of groupsOf(withoutIncluded(rest, included, Text), archives)) {
     if (only !== null && path !== only) {
       parts.push(path);
       continue;
     }
     if (/\.tfvars(?:\.json)?$/.test(path)) {
-      leftOut(path, 'Jetlab does not read the values of variables, so the design can have other ones.');
+      leftOut(path, 'Jetlab does not read the values of variables, so the design lacks what depends on them.');
       continue;
     }
     if (pages.length > 0 && only === null && path.includes('/versioned/')) {
@@ -134,21 +140,26 @@ async function importFolder(
     }
     let read: ImportResult;
     try {
-      read = await readGroup(group, archives, included, Text, columns);
+      read = await readGroup(group, archives, included, Text, columns, links.around(path));
     } catch (error) {
       if (!isJetlabError(error, 'file-not-text')) throw error;
       read = { imported: null, fault: 'It is no text.' };
     }
+    results.push({ path, place: path.endsWith('*.tf') ? group.map((file) => file.path).join(', ') : path, read });
+  }
+  for (const { path, place, read } of results) {
+    // The command of a script has the content of such a file already.
+    if (links.usedFiles.has(path)) continue;
     if (read.imported === null) {
-      leftOut(path, read.isUnknown ? 'It has nothing for a design.' : read.fault);
+      leftOut(place, read.isUnknown ? 'It has nothing for a design.' : read.fault);
       continue;
     }
     parts.push(path);
     kinds.add(read.imported.kind);
     understood.push(...(read.imported.columns ?? []));
     const said = [...read.imported.remarks, ...conflictsOf(design, read.imported.design, 'file')];
-    remarks.push(...said.map((remark) => ({ ...remark, part: remark.part || path })));
-    lines.push(...read.imported.lines.map((line) => ({ ...line, part: line.part || path })));
+    remarks.push(...said.map((remark) => ({ ...remark, part: remark.part || place })));
+    lines.push(...read.imported.lines.map((line) => ({ ...line, part: line.part || place })));
     design = applyChange(design, mergeDesign(design, read.imported.design)).design;
   }
   if (kinds.size === 0 && only !== null)
@@ -228,12 +239,13 @@ async function readGroup(
   included: ReadonlyMap<string, IncludedText[]>,
   Text: Decoder,
   columns: ChosenColumns,
+  around: Surroundings,
 ): Promise<ImportResult> {
   const [first, ...others] = group;
   const name = (first?.path ?? '').replace(/^.*\//, '').replace(/\.\w+$/, '');
   const pieces = included.get(first?.path ?? '');
   if (pieces === undefined && (first === undefined || others.length === 0))
-    return importFile(first ?? { path: '', bytes: new Uint8Array() }, name, null, Text, columns);
+    return importFile(first ?? { path: '', bytes: new Uint8Array() }, name, null, Text, columns, around);
   const texts =
     pieces ??
     group.map(({ path, bytes }) => ({
@@ -241,9 +253,9 @@ async function readGroup(
       text: archives.get(path) ?? fileText(path, bytes ?? new Uint8Array(), Text),
       from: 0,
     }));
-  const { imported, fault } = importDesign(texts.map((text) => text.text).join('\n'), name);
+  const { imported, fault } = importDesign(texts.map((text) => text.text).join('\n'), name, null, {}, around);
   if (fault !== null) return { imported: null, fault };
-  const inItsFile = <T extends ReadLine | Remark>(entry: T): T => {
+  const inItsFile = <T extends Pick<Remark, 'part' | 'line'>>(entry: T): T => {
     let { line } = entry;
     for (const { path, text, from } of texts) {
       const own = text.split('\n').length;
@@ -254,8 +266,12 @@ async function readGroup(
     return entry;
   };
   const lines = imported.lines.map(inItsFile);
+  const placeOf = (line: number): string => {
+    const own = inItsFile({ part: '', line });
+    return `${own.line} of ${own.part}`;
+  };
   const remarks = [
-    ...imported.remarks.map((remark) => (remark.line === null ? remark : inItsFile(remark))),
+    ...imported.remarks.map((remark) => (remark.line === null ? remark : inItsFile(withMovedLines(remark, placeOf)))),
     ...crossFileVariableRemarks(pieces ?? []).map((text) => assumed(text)),
   ];
   return { imported: { ...imported, lines, remarks }, fault: null };

@@ -26,6 +26,8 @@ export interface HclBlock {
   type: string;
   labels: string[];
   offset: number;
+  /** Whether the block has a syntax error, so that its values can be wrong or missing. */
+  isBroken: boolean;
   /** Evaluates the block's attributes. `own` holds the variables that exist only inside this block, such as `each`. */
   attributes(own?: HclObject): HclObject;
   blocks: HclBlock[];
@@ -40,8 +42,13 @@ type OnDefault = (variable: HclBlock, value: HclValue) => void;
  *
  * @param text the text of one file or of several, because the files of a folder form one module
  * @param onDefault called whenever the default of a variable is used
+ * @param setVariables the variables whose defaults do not count, because another file sets them
  */
-export function readHcl(text: string, onDefault: OnDefault): { blocks: HclBlock[]; errorAt: number | null } {
+export function readHcl(
+  text: string,
+  onDefault: OnDefault,
+  setVariables: ReadonlySet<string> = new Set(),
+): { blocks: HclBlock[]; errorAt: number | null } {
   const heredocs = new Map<number, string>();
   // Replace each heredoc with an empty string, padded to keep all offsets and lines, because the parser needs many
   // seconds for a long heredoc.
@@ -54,7 +61,7 @@ export function readHcl(text: string, onDefault: OnDefault): { blocks: HclBlock[
   const readable = withoutTypes(plain).replaceAll(EXPONENT, (found) => '0'.repeat(found.length));
   const { topNode } = hclLanguage.parser.parse(readable);
   const body = topNode.getChild('Body');
-  const blocks = body === null ? [] : new Module(plain, body, heredocs, onDefault).blocks;
+  const blocks = body === null ? [] : new Module(plain, body, heredocs, onDefault, setVariables).blocks;
   return { blocks, errorAt: firstErrorIn(topNode) };
 }
 
@@ -90,6 +97,10 @@ function firstErrorIn(node: Node): number | null {
   return null;
 }
 
+function hasError(node: Node): boolean {
+  return node.type.isError || childrenOf(node).some(hasError);
+}
+
 const EXPONENT = /(?<=\d)e[+-]?\d+\b/gi;
 const HEREDOC = /<<-?(\w+)\n([^]*?)\n?[ \t]*\1\b/g;
 
@@ -104,6 +115,7 @@ class Module {
   /** The texts of the heredocs, by offset. */
   readonly #heredocs: ReadonlyMap<number, string>;
   readonly #onDefault: OnDefault;
+  readonly #setVariables: ReadonlySet<string>;
   readonly #locals = new Map<string, Node>();
   /** The references being evaluated, to detect cycles. */
   readonly #open = new Set<string>();
@@ -111,13 +123,20 @@ class Module {
   readonly #optional: ReadonlySet<string | undefined>;
   #steps = 0;
 
-  constructor(text: string, body: Node, heredocs: ReadonlyMap<number, string>, onDefault: OnDefault) {
+  constructor(
+    text: string,
+    body: Node,
+    heredocs: ReadonlyMap<number, string>,
+    onDefault: OnDefault,
+    setVariables: ReadonlySet<string>,
+  ) {
+    this.#setVariables = setVariables;
     this.#text = text;
     this.#heredocs = heredocs;
     this.#onDefault = onDefault;
     this.#optional = new Set(Array.from(text.matchAll(/\b([\w-]+)\s*[=:]\s*optional\(/g), ([, name]) => name));
     for (const block of body.getChildren('Block')) {
-      if (this.#name(block.getChild('BlockType')) !== 'locals') continue;
+      if (this.#name(block.getChild('BlockType')) !== 'locals' || hasError(block)) continue;
       for (const node of block.getChild('Body')?.getChildren('Attribute') ?? [])
         this.#locals.set(this.#name(node), node);
     }
@@ -131,6 +150,7 @@ class Module {
       type: this.#name(node.getChild('BlockType')),
       labels: node.getChildren('BlockLabel').map((label) => this.#written(label).replaceAll('"', '')),
       offset: node.from,
+      isBroken: hasError(node),
       attributes: (own = {}) =>
         Object.fromEntries(
           attributes.map((attribute) => [this.#name(attribute), this.#value(attribute.getChild('Expression'), own)]),
@@ -281,7 +301,13 @@ class Module {
       (isOptional && !Object.hasOwn(Object(given[0]) as object, asText(given[1])))
     )
       return new Open(this.#written(node));
-    return FUNCTIONS[name]?.(given) ?? new Open(this.#written(node));
+    const result = FUNCTIONS[name]?.(given) ?? new Open(this.#written(node));
+    // For the same reason, an optional attribute of the last map can replace the value of an earlier one.
+    if (name === 'merge')
+      for (const key of Object.keys(result))
+        if (this.#optional.has(key) && !Object.hasOwn(Object(given.at(-1)) as object, key))
+          (result as HclObject)[key] = new Open(`the optional ${key}`);
+    return result;
   }
 
   #operation(node: Node, own: HclObject, after: Node | null): HclValue {
@@ -307,7 +333,8 @@ class Module {
       const isMine = ({ type, labels }: HclBlock): boolean =>
         root === 'var' ? type === 'variable' && labels[0] === first : labels[0] === root && labels[1] === first;
       const block = this.blocks.find(isMine);
-      if (block === undefined) return [new Open(name), []];
+      if (block === undefined || block.isBroken || (root === 'var' && this.#setVariables.has(first)))
+        return [new Open(name), []];
       const attributes = block.attributes();
       // A resource with `for_each` or `count` is a collection of instances, so a reference to it stays unresolved.
       if ('for_each' in attributes || 'count' in attributes) return [new Open(name), []];
@@ -324,6 +351,8 @@ class Module {
 const asText = (value: HclValue | undefined): string => String(value ?? '');
 const asList = (value: HclValue | undefined): HclValue[] => entriesOf(value ?? null)?.map(([, value]) => value) ?? [];
 
+/** Matches each part of a text, and captures it if it is an unresolved `${…}`. */
+const KNOWN_PART = /(\$\{[^}]*\})|[^$]+/g;
 const OF_TEXTS = new Set(['lower', 'upper', 'tostring', 'format']);
 
 /** The supported Terraform functions. Each returns `undefined` for arguments that it cannot handle. */
@@ -340,8 +369,8 @@ const FUNCTIONS: Readonly<Record<string, (given: HclValue[]) => HclValue | undef
   values: ([map]) => asList(map),
   lookup: ([map, key, otherwise]) => (asText(key).includes('${') ? undefined : valueIn(map, asText(key), otherwise)),
   join: ([separator, list]) => asList(list).map(asText).join(asText(separator)),
-  lower: ([text]) => asText(text).toLowerCase(),
-  upper: ([text]) => asText(text).toUpperCase(),
+  lower: ([text]) => asText(text).replaceAll(KNOWN_PART, (part, open?: string) => open ?? part.toLowerCase()),
+  upper: ([text]) => asText(text).replaceAll(KNOWN_PART, (part, open?: string) => open ?? part.toUpperCase()),
   tostring: ([value]) => asText(value),
   format: ([form, ...given]) => formatted(asText(form), given),
 };

@@ -61,7 +61,7 @@ export function includesIn(text: string): string[] {
 }
 
 /** Resolves an include path: `./accounts.conf` in `shop/server.conf` is `shop/accounts.conf`. */
-function resolved(from: string, name: string): string {
+export function resolved(from: string, name: string): string {
   const parts = name.startsWith('/') ? [] : from.split('/').slice(0, -1);
   for (const part of name.split('/')) {
     if (part === '..') parts.pop();

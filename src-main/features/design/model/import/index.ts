@@ -26,7 +26,7 @@ import { repeatedJsonKeys } from './repeated-keys.ts';
 import { withoutRetracted } from './retracted.ts';
 import { importServerConf } from './server-conf.ts';
 import { importSourceCode } from './source-code.ts';
-import { ImportSource } from './source.ts';
+import { ImportSource, type Surroundings } from './source.ts';
 import { importSubjectList } from './subject-list.ts';
 import { importSubjectTree } from './subject-tree.ts';
 import { importTables, plainColumns } from './tables.ts';
@@ -92,15 +92,16 @@ export function importDesign(
   name: string,
   only: string | null = null,
   columns: ChosenColumns = {},
+  around?: Surroundings,
 ): ImportResult {
   const fault = (sentence: string): ImportResult => ({ imported: null, fault: sentence });
   if (text.trim() === '') return fault('It is empty.');
   if (isLabFile(text)) return fault('It is an experiment or a lesson. Open it on the Learn screen.');
   if (text.length > MAX_IMPORTED && !isPlainlyDesign(text))
     return fault(`It is longer than ${MAX_IMPORTED / 1e6} million characters.`);
-  const whole = new ImportSource(text, name, only, columns);
+  const whole = new ImportSource(text, name, only, columns, around);
   const retracted = withoutRetracted(whole);
-  const source = retracted.remarks.length === 0 ? whole : new ImportSource(retracted.text, name, only, columns);
+  const source = retracted.remarks.length === 0 ? whole : new ImportSource(retracted.text, name, only, columns, around);
   const report = printedReport(source);
   if (report !== null) return fault(report);
   for (const format of FORMATS) {

@@ -41,7 +41,7 @@ export const importNack: ImportFormat = (source) => {
       }
     } catch (error) {
       if (!isJetlabError(error, 'invalid-config')) throw error;
-      put('left out', '', error.message);
+      put('left out', '', `${error.message} The design lacks the whole resource.`);
     }
   }
   if (isTemplate(source)) {

@@ -7,7 +7,7 @@ import {
 import { configIn } from '#features/config/model/config-in.ts';
 import { kvStream, objectStream } from './buckets.ts';
 import { fields, text, type Fields } from './imported-design.ts';
-import type { NatsCommand } from './nats-command.ts';
+import { natsCommandIn, type NatsCommand } from './nats-command.ts';
 import { fileNameOf, type Command } from './shell-commands.ts';
 import type { ImportSource } from './source.ts';
 import { withoutDefaults } from './without-defaults.ts';
@@ -43,27 +43,48 @@ interface WrittenFile {
 }
 
 /**
- * Finds the files that a script writes with `cat` and a here-document. A file that is written several times has several
+ * Finds the files that a script writes with `cat` and a here-document, and those of its folder that it names. A file that is written several times has several
  * entries.
  */
 export function filesIn(source: ImportSource, commands: readonly Command[]): WrittenFile[] {
   const sure = new Set(
     commands.filter(({ isConditional }) => !isConditional).map(({ line, outerLine = line }) => outerLine),
   );
-  return Array.from(source.text.matchAll(WRITTEN), ({ 0: whole, 1: before, 3: after, 4: inner = '', index }) => {
-    const path = before ?? after ?? '';
-    const line = source.lineAt(index);
-    const name = fileNameOf(path.replaceAll(/["']/g, ''));
-    const editor = commands.find(
-      ({ words }) => EDITS.test(words[0] ?? '') && words.some((word) => fileNameOf(word) === name),
-    )?.words[0];
-    const file = { name, line, lastLine: source.lineAt(index + whole.length - 1), isSure: sure.has(line), editor };
-    try {
-      return { ...file, content: fields(configIn(JSON.parse(inner))) };
-    } catch {
-      return { ...file, content: null };
-    }
+  const editorOf = (name: string): string | undefined =>
+    commands.find(({ words }) => EDITS.test(words[0] ?? '') && words.some((word) => fileNameOf(word) === name))
+      ?.words[0];
+  const written = Array.from(
+    source.text.matchAll(WRITTEN),
+    ({ 0: whole, 1: before, 3: after, 4: inner = '', index }) => {
+      const path = before ?? after ?? '';
+      const line = source.lineAt(index);
+      const name = fileNameOf(path.replaceAll(/["']/g, ''));
+      const lastLine = source.lineAt(index + whole.length - 1);
+      return { name, line, lastLine, isSure: sure.has(line), editor: editorOf(name), content: jsonIn(inner) };
+    },
+  );
+  const paths = new Set(commands.flatMap(({ words }) => configPathIn(natsCommandIn(words)?.options ?? []) ?? []));
+  const beside = [...paths].flatMap((path) => {
+    const name = fileNameOf(path);
+    const isOwn = written.some((file) => file.name === name) || editorOf(name) !== undefined;
+    const isShared = [...paths].some((other) => other !== path && fileNameOf(other) === name);
+    const json = isOwn || isShared ? null : source.around.configFile(path);
+    return json === null ? [] : { name, line: 0, lastLine: 0, isSure: true, editor: undefined, content: jsonIn(json) };
   });
+  return [...written, ...beside];
+}
+
+function jsonIn(json: string): Fields | null {
+  try {
+    return fields(configIn(JSON.parse(json)));
+  } catch {
+    return null;
+  }
+}
+
+function configPathIn(options: readonly string[]): string | undefined {
+  const at = options.findIndex((word) => word.startsWith('--config'));
+  return at < 0 ? undefined : (options[at]?.split('=')[1] ?? options[at + 1]);
 }
 
 /** Whether a line is a part of the JSON that a script writes to a file, and so is no command. */
@@ -79,7 +100,7 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
   const at = options.findIndex((word) => word.startsWith('--config'));
   const inline = options[at]?.split('=')[1];
   const own = at < 0 ? options : options.toSpliced(at, inline === undefined ? 2 : 1);
-  const file = contentOf(inline ?? options[at + 1] ?? '', line, files);
+  const file = contentOf(configPathIn(options) ?? '', line, files);
   const { config, problems, defaults } = at < 0 ? readNatsOptions(is, own) : readFile(is, own, file);
   if (at >= 0 && typeof file === 'string' && (config['durable_name'] ?? config['name']) === undefined) {
     const refusal = `Jetlab cannot read its name and settings: ${file}.`;
@@ -108,6 +129,7 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
  * unknown, returns the reason as a string.
  */
 function contentOf(path: string, line: number, files: readonly WrittenFile[]): Fields | string {
+  if (/^(?:-$|\/dev\/|\/proc\/)/.test(path)) return 'its file is the standard input or the output of a command';
   const versions = files.filter(({ name }) => name !== '' && name === fileNameOf(path));
   if (versions.length > 1 && !versions.every(({ isSure }) => isSure))
     return 'its file, which the script writes in several places';
@@ -177,15 +199,19 @@ function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset {
     else if (OF_BUCKETS.has(option) || (is === 'kv' && OF_KV.has(option))) given[option] = value ?? rest.shift() ?? '';
     else problems.push(`--${option} ${value ?? (rest[0]?.startsWith('--') === false ? rest.shift() : '')}`.trim());
   }
-  const read = readWritten('stream', {
-    max_age: given['ttl'],
-    num_replicas: given['replicas'],
-    max_bytes: sizeOfNats(String(given['max-bucket-size'] ?? '')),
-    max_msg_size: sizeOfNats(String(given['max-value-size'] ?? '')),
-    max_msgs_per_subject: given['history'],
-    storage: storageOfNats(String(given['storage'] ?? '')),
-    subject_delete_marker_ttl: given['marker-ttl'],
-  });
+  const read = readWritten(
+    'stream',
+    {
+      max_age: given['ttl'],
+      num_replicas: given['replicas'],
+      max_bytes: sizeOfNats(String(given['max-bucket-size'] ?? '')),
+      max_msg_size: sizeOfNats(String(given['max-value-size'] ?? '')),
+      max_msgs_per_subject: given['history'],
+      storage: storageOfNats(String(given['storage'] ?? '')),
+      subject_delete_marker_ttl: given['marker-ttl'],
+    },
+    'program',
+  );
   const { config } = read;
   const number = (field: string): number | undefined => config[field] as number | undefined;
   const bucket = {

@@ -38,6 +38,10 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
     ({ text }) => /^\s*(?:resource|module|variable|provider)\s+"/m.test(text),
     'It is a Terraform file without streams, consumers or topics.',
   ],
+  [
+    (_, first) => 'server_id' in first && ('account_details' in first || 'reserved_storage' in first),
+    'It is the page /jsz without configurations. Ask for /jsz?accounts=true&streams=true&consumers=true&config=true.',
+  ],
   [({ text }) => /^\s*syntax\s*=\s*"proto\d"/m.test(text), 'It is a Protobuf file. A schema has no subjects.'],
   [
     ({ text }) => /^\s*(?:port|listen|jetstream|leafnodes|cluster|server_name|http_port)\s*[:={ ]/m.test(text),

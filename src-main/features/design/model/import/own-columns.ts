@@ -2,6 +2,7 @@ import { isJetlabError } from '#domain/errors.ts';
 import { parseBytes } from '#domain/text/bytes.ts';
 import { columnNamed, TABLE_COLUMNS, type ColumnId, type ReadCell } from '../table/columns.ts';
 import { perSecond, secondsOf } from '../table/read-rate.ts';
+import { BARE, COUNT, readAmount, type Amount, type AmountPlace } from './amounts.ts';
 
 /**
  * A recognized column of a team's hand-written table of subjects: which field of a subject it holds, and how to parse
@@ -9,14 +10,8 @@ import { perSecond, secondsOf } from '../table/read-rate.ts';
  */
 export interface OwnColumn {
   id: ColumnId;
-  read: (cell: string) => ReadCell;
-  /**
-   * Returns the unit that `read` assumes for a cell if neither the cell nor the column's title names one; otherwise
-   * `null`.
-   */
-  assumedUnit: (cell: string) => string | null;
-  /** Says how `read` takes a number such as `1.250` or `1,250` if the table allows both readings; otherwise `null`. */
-  assumedSeparator: (cell: string) => string | null;
+  /** @param isOwn whether Jetlab wrote the table, in which `6m` is minutes */
+  read: (cell: string, isOwn: boolean) => Amount<ReadCell>;
 }
 
 /** Patterns for the titles that teams give each column, in addition to the names that `columnNamed` knows. */
@@ -44,9 +39,6 @@ const COUNTED = /^(?:\w+ )?(?:msgs?|messages|events|records|rate|volume|throughp
  * Matches the unit at the end of a column title: `Retention (days)`, `Messages per day`, `Size in KB`, `retention.ms`.
  */
 const UNIT = /\s*(?:[([](?:.*[/ ])?(\w+)[)\]]|(?:\/\s*|\b(?:per|in)\s+|[._](?=ms$))(\w+))$/;
-/** Matches a message count that names no period of time: `12k`, `~12000`, `1.2E+04`, `500 msgs`. */
-const COUNT =
-  /^(?:[~≈<>]|[a-z. ]+ )?\s*[\d.,\s]+(?:e[+-]?\d+)?\s*[km]?\s*\+?\s*(?:msgs?|messages?|events?|records?|requests?)?$/i;
 const PER_SECOND = /\b(?:[rmtqe]ps|hz)\b/;
 /** Matches a title whose rate counts thousands or bytes: `Rate (k/s)`, `Throughput (MB/s)`. */
 const SCALED = /\b(?:k|[kmg]i?b(?:its?|ps)?|bytes?|thousands?|millions?|x? ?1,?000s?)\b/;
@@ -76,66 +68,36 @@ export function ownColumn(title: string, numbers: readonly string[], chosen: str
     TITLES.find(([, pattern]) => pattern.test(words))?.[0];
   const column = TABLE_COLUMNS.find((column) => column.id === id);
   if (column === undefined) return null;
-  const hasPoints = hasNumbers(column.id) && pointsSeparateThousands(numbers);
-  const read = (cell: string): ReadCell => {
+  const parse = (cell: string): ReadCell => {
     if (column.id === 'durability' && (YES.test(cell) || NO.test(cell)))
       return { patch: { durability: YES.test(cell) === whole.endsWith('lost') ? 'loss-tolerant' : 'loss-critical' } };
     if (column.id === 'rate' && SCALED.test(whole) && COUNT.test(cell))
       return { wrong: `“${cell}” is not a plain number of messages.` };
-    const isBare = /^[\d.,\s]+$/.test(cell);
+    const isBare = BARE.test(cell);
     const hasNoPeriod = isBare || COUNT.test(cell);
     const given = isBare && column.id !== 'rate' ? `${cell} ${of}`.trim() : cell;
-    const answer = column.read(withoutUnit(column.id, hasPoints ? given.replaceAll('.', '') : given));
+    const answer = column.read(withoutUnit(column.id, given));
     if ('patch' in answer && /^[0.]+[a-z]*$/.test(answer.patch.keep ?? ''))
       return { wrong: `“${cell}” can mean not at all or without end.` };
     if (!('patch' in answer) || answer.patch.rate === undefined || !hasNoPeriod || Number.isNaN(seconds)) return answer;
     return { patch: { rate: perSecond(answer.patch.rate, seconds) } };
   };
-  const assumedUnit = (cell: string): string | null => {
-    if (column.id === 'rate')
-      return COUNT.test(cell) && Number.isNaN(seconds) && !PER_SECOND.test(whole) ? 'messages per second' : null;
-    if (column.id === 'size')
-      return /^[\d.,\s]+$/.test(cell) && of === '' && !/\bbytes?\b/.test(whole) ? 'bytes' : null;
-    // `6m` can mean minutes or months. It is certainly minutes only under the title "Keep", which Jetlab's own tables
-    // use.
-    return column.id === 'keep' && /^\d+ ?m$/.test(cell) && whole !== 'keep' && of === '' ? 'minutes' : null;
+  const kind = AMOUNTS[column.id];
+  if (kind === undefined) return { id: column.id, read: (cell) => ({ value: parse(cell) }) };
+  const hasUnit =
+    kind === 'rate' ? !Number.isNaN(seconds) || PER_SECOND.test(whole) : of !== '' || /\bbytes?\b/.test(whole);
+  const place = { kind, hasUnit, isLimit: kind === 'duration', others: numbers };
+  return {
+    id: column.id,
+    read: (cell, isOwn) => readAmount(cell, { ...place, mayBeMonths: kind === 'duration' && !isOwn }, parse),
   };
-  const assumedSeparator = (cell: string): string | null => {
-    const [number, mark] = (hasNumbers(column.id) && ONE_SEPARATOR.exec(cell)) || [];
-    if (number === undefined) return null;
-    const isSettled = mark === '.' ? numbers.some((other) => SETTLED_POINT.test(other)) : !hasDecimalComma(numbers);
-    const isMixed = mark === '.' && !hasPoints && numbers.some((other) => /\d\.\d{3}\./.test(other));
-    if (isSettled && !isMixed) return null;
-    return `${number} as ${hasPoints || mark === ',' ? number.replace(/[.,]/, '') : Number(number)}`;
-  };
-  return { id: column.id, read, assumedUnit, assumedSeparator };
 }
+
+const AMOUNTS: Partial<Record<string, AmountPlace['kind']>> = { rate: 'rate', size: 'size', keep: 'duration' };
 
 /** Whether the cells of a column are amounts. */
 export function hasNumbers(id: string): boolean {
-  return id === 'rate' || id === 'size' || id === 'keep';
-}
-
-/** Matches a number whose only separator, which it captures, can be a decimal mark or separate thousands. */
-const ONE_SEPARATOR = /(?<![\d.,])[1-9]\d{0,2}([.,])\d{3}(?![\d.,])/;
-/** Matches a number that shows what a point means: `5.400.000`, `1.250,5`, `1,250.5`, `0.125` or `2.5`. */
-const SETTLED_POINT = /\d\.\d{3}[.,]\d|,\d{3}\.\d|(?<![\d.])0\.\d|\d\.\d{1,2}(?!\d)/;
-
-/** Whether a comma in these cells can be a decimal mark, as in `12,5`, or as it is beside `1.250`. */
-function hasDecimalComma(cells: readonly string[]): boolean {
-  return cells.some((cell) => /\d,\d{1,2}(?!\d)|(?<![\d,])0,\d/.test(cell)) || pointsSeparateThousands(cells);
-}
-
-/**
- * Whether the numbers use points to separate thousands, as in German and Spanish. Cells such as `180.000` and
- * `5.400.000` show it, and so does a decimal comma, as in `12,5`.
- */
-function pointsSeparateThousands(cells: readonly string[]): boolean {
-  const pointed = cells.filter((cell) => /\d\.\d/.test(cell));
-  return (
-    pointed.every((cell) => /^[1-9]\d{0,2}(?:\.\d{3})+(?:,\d+)?(?: ?[a-z/]+)?$/i.test(cell)) &&
-    cells.some((cell) => /\.\d{3}\.|\.000$|^\d+,\d{1,2}$/.test(cell))
-  );
+  return id in AMOUNTS;
 }
 
 /** Converts a size with a unit, such as `620 B`, to a number of bytes. */

@@ -14,6 +14,7 @@ import { importServerConf } from './server-conf.ts';
 import { ImportSource } from './source.ts';
 import { importTables, linesOfTables } from './tables.ts';
 import { importTerraform } from './terraform.ts';
+import { withMovedLines } from './tool-defaults.ts';
 import { unnamedLines } from './unnamed-lines.ts';
 
 /**
@@ -61,7 +62,8 @@ export const importPage: ImportFormat = (source) => {
           ...entry,
           line: entry.line === null ? null : entry.line + from + 1,
         });
-        parts.push({ ...read, lines: (read.lines ?? []).map(onPage), remarks: (read.remarks ?? []).map(onPage) });
+        const remarks = (read.remarks ?? []).map((remark) => withMovedLines(remark, (line) => `${line + from + 1}`));
+        parts.push({ ...read, lines: (read.lines ?? []).map(onPage), remarks: remarks.map(onPage) });
         taken.push(...range(from + 1, to + 1));
       }
       break;

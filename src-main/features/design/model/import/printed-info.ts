@@ -54,7 +54,7 @@ export const importPrintedInfo: ImportFormat = (source) => {
       else if (fieldNamed(kind, label) !== null && !DESCRIBED.has(fieldNamed(kind, label) ?? '')) given[label] = value;
       else left.push(`${label} ${value}`);
     }
-    const { config, problems } = readWritten(kind, given);
+    const { config, problems } = readWritten(kind, given, 'program');
     const own = withoutDefaults(kind, config);
     const remarks = [...left, ...problems];
     const why = remarks.length === 0 ? '' : `Left out: ${remarks.join(', ')}.`;

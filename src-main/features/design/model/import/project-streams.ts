@@ -114,8 +114,8 @@ function isAsset(config: Fields): boolean {
 }
 
 function addStream({ name, config, isByName }: Named, into: Assets): void {
-  const own = Object.entries(config).filter(([key]) => !holdsConsumers(key));
-  const { config: read, problems, unknown } = readWritten('stream', Object.fromEntries(own));
+  const own = Object.entries(withPoints(config, into.source)).filter(([key]) => !holdsConsumers(key));
+  const { config: read, problems, unknown } = readWritten('stream', Object.fromEntries(own), 'program');
   into.isForeign ||=
     isByName || own.some(([key]) => fieldNamed('stream', key) !== key) || own.length < Object.keys(config).length;
   const remarks = [...problems, ...unknown];
@@ -123,6 +123,15 @@ function addStream({ name, config, isByName }: Named, into: Assets): void {
   into.streams.push({ ...read, name });
   put(into, 'stream', name, config, remarks);
   for (const [key, inner] of Object.entries(config)) if (holdsConsumers(key)) addConsumers(key, inner, name, into);
+}
+
+/** Puts back the text of a number such as `100.000`, which YAML has read as 100. */
+function withPoints(config: Fields, source: ImportSource): Fields {
+  const written = (key: string): string | undefined =>
+    /^["']?\s*:\s*(\d+\.\d{3})(?!\d)/.exec(source.textOf(source.lineOf(config, key)).split(key)[1] ?? '')?.[1];
+  return Object.fromEntries(
+    Object.entries(config).map(([key, value]) => [key, typeof value === 'number' ? (written(key) ?? value) : value]),
+  );
 }
 
 /** Whether a key of a stream lists its consumers. `max_consumers` does not. */
@@ -147,8 +156,8 @@ function consumersIn(value: unknown, title: string, line: number | null, { found
 }
 
 function addConsumer({ name, config }: Named, stream: string, into: Assets): void {
-  const { stream: _, stream_name: _named, streamName: _other, name: written, ...own } = config;
-  const { config: read, problems, unknown } = readWritten('consumer', own);
+  const { stream: _, stream_name: _named, streamName: _other, name: written, ...own } = withPoints(config, into.source);
+  const { config: read, problems, unknown } = readWritten('consumer', own, 'program');
   for (const key of unknown) delete read[key];
   const consumer = { durable_name: name, ...read, stream };
   if (written !== undefined && consumer.durable_name !== name)

@@ -145,9 +145,10 @@ export const importServerConf: ImportFormat = (source) => {
         remarks.push(leftOut('Jetlab took nothing from the document that begins here.', source.lineOf(other, key)));
   if (Array.isArray(root['accounts']))
     remarks.push(leftOut('Jetlab does not read accounts that are only a list of names.', lineOf(root, 'accounts')));
-  remarks.push(
-    ...unusedFields([root], [...USED, ...[...read.used].map((name) => `${name}/**`)], lineOf, new Map(beside)),
+  const variables = [...read.used].flatMap((name) =>
+    ['', 'authorization/', 'accounts/*/'].map((map) => `${map}${name}/**`),
   );
+  remarks.push(...unusedFields([root], [...USED, ...variables], lineOf, new Map(beside)));
   const choices = all.length > 1 ? all.map(([account]) => account) : [];
   return { kind: 'nats-server configuration', design, remarks, lines, parts: choices, hasPart: taken.length > 0 };
 };

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { accountOf, hasGaps } from './account.ts';
 import { importDesign } from './index.ts';
+import { commandsIn } from './shell-commands.ts';
 import { gapsOf, read } from './testing/read-import.ts';
 
 /** Stands for a command that adds a stream. Each gets a name of its own. */
@@ -68,6 +69,50 @@ test.skipIf(process.platform !== 'linux')('an import without gaps has what bash 
   expect(stderr).toBe('');
   expect(certain.length).toBeGreaterThan(100);
   expect(wrong.toSorted((a, b) => a.script.length - b.script.length).slice(0, 8)).toEqual([]);
+});
+
+const redirection = fc.constantFrom(
+  ...['<', '>', '>>', '2>', '&>', '0<', '<>', '<<<'].flatMap((sign) => [` ${sign}/dev/null`, ` ${sign} /dev/null`]),
+  ' 2>&1',
+  ' <&0',
+  ' <<< ""',
+  ' <<<"a b"',
+  ' < <(echo a b)',
+  '>/dev/null',
+  '</dev/null',
+  '',
+  '',
+  '',
+  ' <<END',
+  " <<'END'",
+  ' << END',
+  ' <<-END',
+  '<<END',
+);
+
+test.skipIf(process.platform !== 'linux')('a command has the arguments that bash passes', () => {
+  const words = ['nats', 'consumer', 'add', 'A', '--filter', '"a.>"', '--config', "<(echo '{ }' | cat)", "'<b'"];
+  const lines = fc
+    .sample(fc.array(redirection, { minLength: words.length, maxLength: words.length }), { seed: 1, numRuns: 200 })
+    .map((after) => {
+      const line = words.map((word, at) => word + (word.startsWith('<') ? '' : after[at])).join(' ');
+      return `${line}\n${'END\n'.repeat(line.split('END').length - 1)}`;
+    });
+  const input = ['exec 9>&1', 'nats() { echo "nats $*" >&9; }', ...lines].join('\n');
+  const { stdout } = spawnSync('bash', { input, env: { PATH: process.env['PATH'] }, encoding: 'utf8' });
+  const runs = stdout
+    .replaceAll(/\/dev\/fd\/\d+/g, '/dev/fd/63')
+    .trimEnd()
+    .split('\n');
+
+  expect(lines.map((line) => commandsIn(line)[0]?.words.join(' '))).toEqual(runs);
+});
+
+test.each(['/dev/stdin <<EOF\n{"name":"B"}\nEOF', `<(echo '{"name":"B"}')`])('--config %j adds no stream', (rest) => {
+  const script = `nats stream add A --subjects a\nnats stream add --config ${rest}`;
+
+  expect(read(script).design.streams).toMatchObject([{ name: 'A' }]);
+  expect(gapsOf(script)).toMatch(/^Left out, line 2: .*standard input or the output of a command/);
 });
 
 test('a value that a condition may change on the same line is left out', () => {

@@ -84,10 +84,13 @@ function isOpen(text: string): boolean {
 }
 
 const TOKEN =
-  /(&&|\|\||[;|]|(?<=\s)&(?=\s|$))|(?<=^|\s)(#.*)|((?:\$\{\w+:?\+(?:[^{}]|\{\w+\})*\}|[^\s'"\\;|]|'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]|['"\\])+)/g;
-const REDIRECTED = /^\d?(?:>>?|<)(?:&\d)?$/;
-/** A redirection that has its target in the same word: `2>&1`, `>/dev/null`. */
-const SILENCED = /^[\d&]?>(?:&\d|\/dev\/null)$/;
+  /(&&|\|\||[;|]|(?<=\s)&(?=\s|$))|(?<=^|\s)(#.*)|((?:(?<!<)<[\w-]+(?: [A-Za-z][\w-]*)+>(?![\w/&])|[<>]\((?:'[^']*'|"(?:[^"\\]|\\[^])*"|[^()'"]|\([^()]*\))*\)|\$\{\w+:?\+(?:[^{}]|\{\w+\})*\}|[^\s'"\\;|]|'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]|['"\\])+)/g;
+/** Matches the operator of a redirection or a here-document. The `>` of `orders.>` counts as a part of its subject. */
+const REDIRECTION = /(?:^(?:\d+|[&*]))?(?:<<<|<<-?|<[&>]?|(?<![.=,])>[>&]?)/;
+/** Matches the parts of a word that have no redirection: what is quoted, `${…}`, and a placeholder such as `<id>`. */
+const SHIELDED = new RegExp(String.raw`${QUOTED.source}|\$\{[^{}]*\}|(?<!<)<[\w -]+>`, 'g');
+/** What bash passes in place of a process substitution, `<(…)`. */
+const PIPE_FILE = '/dev/fd/63';
 
 /** A marker that replaces a literal `$` (in single quotes or after a backslash), so that it starts no variable. */
 const PLAIN_DOLLAR = '\uE000';
@@ -110,9 +113,24 @@ export function quotedCommandsOf(text: string): string[][] {
     if (end === undefined) commands.at(-1)?.push(word ?? '');
     else commands.push([]);
   }
-  return commands.map((words) =>
-    words.filter((word, at) => !REDIRECTED.test(word) && !SILENCED.test(word) && !REDIRECTED.test(words[at - 1] ?? '')),
-  );
+  return commands.map(withoutRedirections);
+}
+
+/** Keeps the words that the shell passes as arguments. */
+function withoutRedirections(words: readonly string[]): string[] {
+  const masked = (word: string): string => word.replaceAll(SHIELDED, (part) => '_'.repeat(part.length));
+  let isTarget = false;
+  return words.flatMap((written) => {
+    const pipe = masked(written).search(/(?<!\.)[<>]\(.*\)/);
+    const word = pipe < 0 ? written : written.slice(0, pipe) + PIPE_FILE;
+    const code = masked(word);
+    const at = isTarget ? 0 : code.search(REDIRECTION);
+    if (at < 0) return word;
+    isTarget = /(?:[<>]&?|<<-)$/.test(code.slice(at));
+    // A parenthesis after the target closes a subshell.
+    const closing = code.includes('(', at) ? '' : (/\)+$/.exec(code)?.[0] ?? '');
+    return word.slice(0, at) + closing || [];
+  });
 }
 
 /**

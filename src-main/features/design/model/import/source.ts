@@ -11,6 +11,16 @@ const YAML = /^(?:[ \t]*(?:#.*)?\n)*[ \t]*(?:---|%YAML|[{[]|-[ \n]|["'\w$.~/<*-]
  */
 const HEAD = 50_000;
 
+/** What the other files of its folder add to a text. */
+export interface Surroundings {
+  /** The variables of Terraform that another file sets. Their defaults do not count. */
+  setVariables: ReadonlySet<string>;
+  /** The text of the JSON file that a script names; `null` if the folder does not have it for certain. */
+  configFile(path: string): string | null;
+}
+
+const ALONE: Surroundings = { setVariables: new Set(), configFile: () => null };
+
 /**
  * A text to import. It parses the text once, and offers the lookups of documents and line numbers that all importers
  * use.
@@ -28,8 +38,10 @@ export class ImportSource {
 
   /** The meanings that the user chose for the columns of tables. */
   readonly columns: ChosenColumns;
+  readonly around: Surroundings;
 
-  constructor(text: string, name: string, only: string | null = null, columns: ChosenColumns = {}) {
+  constructor(text: string, name: string, only: string | null = null, columns: ChosenColumns = {}, around = ALONE) {
+    this.around = around;
     this.columns = columns;
     this.text = plainText(text);
     this.name = name;

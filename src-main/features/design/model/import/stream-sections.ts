@@ -23,19 +23,21 @@ export function streamsIn(lines: readonly string[]): StreamSection[] {
     if (!HEADING.test(heading)) return [];
     const end = lines.findIndex((line, i) => i > at && /^#{1,6}\s/.test(line));
     const given: Fields = {};
+    const known = new Set<string>();
     const read = [at + 1];
     for (const [i, line] of lines.slice(at + 1, end < 0 ? undefined : end).entries()) {
       // A paragraph ends the list. A later list can be about something else, such as a consumer.
-      if (/^(?![-*+]\s)\S/.test(line) && 'subjects' in given) break;
+      if (/^(?![-*+]\s)\S/.test(line) && known.has('subjects')) break;
       const [, title = '', written = ''] = ITEM.exec(line) ?? [];
       const value = plainCell(written);
       // A retention with a number is the maximum age, not the retention policy.
       const field = /^retention$/i.test(title) && /^\d/.test(value) ? 'max_age' : fieldNamed('stream', title);
-      if (field === null || field.startsWith('!') || field in given || value === '') continue;
-      given[field] = value;
+      if (field === null || field.startsWith('!') || known.has(field) || value === '') continue;
+      known.add(field);
+      given[fieldNamed('stream', title) === field ? title : field] = value;
       read.push(at + 2 + i);
     }
-    const { config, problems } = readWritten('stream', given);
+    const { config, problems } = readWritten('stream', given, 'person');
     const name = (config['name'] as string | undefined) ?? nameIn(heading);
     const words = (config['subjects'] ?? []) as string[];
     // Single words are subjects only if there is nothing else. Beside other names they are rather a remark.

@@ -9,7 +9,7 @@ import { hasNumbers, ownColumn, servicesIn } from './own-columns.ts';
 import { doubtOfName, doubtOfSubject } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
 import type { Reference } from './reference-tables.ts';
-import { assumed, leftOut, type Remark } from './remark.ts';
+import { assumed, changed, leftOut, type Remark } from './remark.ts';
 import { doubtsOfServices, isOwnTable } from './table-cells.ts';
 import { plainCell, TOTAL, type TableRow, type TextTable } from './table-text.ts';
 import { keepByKey } from './topic-keep.ts';
@@ -53,8 +53,8 @@ export function readSubjects(
   const patterns = new Set(before === '' ? [] : found.subjects.map((subject) => toPattern(subject.subject)));
   const stored = new Map<string, string[]>();
   const firstLines = new Map<string, number>();
-  const withAssumedUnit = new Set<number>();
-  const withAssumedSeparator = new Set<number>();
+  /** The doubts that are reported already. Each kind is reported once for a column. */
+  const doubted = new Set<string>();
   const last = rows.findLast(({ cells }) => cells.some((cell) => cell !== ''))?.line;
   const areLong = rows.some(({ cells }) => cells.length > 1 && /\w[./]\w/.test(cells[uses.indexOf('subject')] ?? ''));
   for (const row of rows) {
@@ -72,18 +72,18 @@ export function readSubjects(
       if (isServices) for (const doubt of doubtsOfServices(cell, names, queues, line)) addOnce(doubt);
       else if (column.id === 'owner' && !isOwnTable(table) && /[^\p{L}\p{N} @_.-]/u.test(cell))
         addOnce(assumed(`Jetlab takes “${cell}” as the name of one owner.`, line));
-      const read = column.read(names);
+      const amount = column.read(names, isOwnTable(table) || heads.includes('Msg/s'));
+      const [read, doubts] = 'value' in amount ? [amount.value, []] : [amount.guess, amount.doubts];
+      if (column.id === 'keep' && 'patch' in read && doubts.length > 0) {
+        wrong.push(`${heads[i] ?? ''}: left out ${cell}, ${doubts.map(({ reason }) => reason).join(' and ')}.`);
+        continue;
+      }
       if (column.id === 'keep' && 'patch' in read && MONTHS.test(`${cell} ${heads[i] ?? ''}`))
         found.remarks.push(assumed(`${cell} became ${read.patch.keep}, with months of 30 days.`, line));
-      const unit = 'patch' in read && !withAssumedUnit.has(i) ? column.assumedUnit(cell) : null;
-      if (unit !== null) {
-        withAssumedUnit.add(i);
-        found.remarks.push(assumed(`${heads[i] ?? ''}: Jetlab reads ${cell} and the like as ${unit}.`, line));
-      }
-      const reading = 'patch' in read && !withAssumedSeparator.has(i) ? column.assumedSeparator(cell) : null;
-      if (reading !== null) {
-        withAssumedSeparator.add(i);
-        found.remarks.push(assumed(`${heads[i] ?? ''}: Jetlab reads ${reading}, and such numbers likewise.`, line));
+      for (const { of, reading } of 'patch' in read ? doubts : []) {
+        if (!doubted.has(`${i} ${of}`))
+          found.remarks.push(assumed(`${heads[i] ?? ''}: Jetlab reads ${reading}.`, line));
+        doubted.add(`${i} ${of}`);
       }
       if ('wrong' in read) wrong.push(`${heads[i] ?? ''}: ${read.wrong}`);
       // A table can have both a description column and a remarks column. Join them into the purpose.
@@ -123,6 +123,10 @@ export function readSubjects(
       }
     }
     if (names.length === 0) leaveOutRow(row, found);
+  }
+  if (stored.size > 0 && uses.includes('keep') && !isOwnTable(table)) {
+    const text = `Each row is a subject, so ${heads[uses.indexOf('keep')] ?? ''} became its keep. The streams have no max_age.`;
+    found.remarks.push({ ...changed(text, table.line), part: found.part });
   }
   for (const [name, subjects] of stored) {
     streams.push({ name, subjects: withoutOverlap(subjects) });
@@ -170,7 +174,8 @@ export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], fo
 }
 
 /** Reads a table in which each row is a stream or consumer with its settings. */
-export function readAssets({ heads, rows }: TextTable, { is, uses }: TableForm, into: Reference, found: Found): void {
+export function readAssets(table: TextTable, { is, uses }: TableForm, into: Reference, found: Found): void {
+  const { heads, rows } = table;
   const kind = is === 'streams' ? 'stream' : 'consumer';
   for (const row of rows) {
     const { cells, line } = row;
@@ -180,12 +185,10 @@ export function readAssets({ heads, rows }: TextTable, { is, uses }: TableForm, 
       const value = plainCell(cells[i] ?? '');
       const title = heads[i] ?? '';
       // A Retention column with a number holds the maximum age, not the retention policy.
-      if (use === 'setting' && !isNothing(value))
-        given[/^retention/i.test(title) && /\d/.test(value) ? 'max_age' : title] = value;
+      const key = /^retention/i.test(title) && /\d/.test(value) ? 'max_age' : title;
+      if (use === 'setting' && !isNothing(value)) given[key] = value;
     }
-    if (/^\d+ ?m$/.test(String(given['max_age'])))
-      found.remarks.push(assumed(`Jetlab reads the retention ${String(given['max_age'])} as minutes.`, line));
-    const { config, problems } = readWritten(kind, given);
+    const { config, problems } = readWritten(kind, given, isOwnTable(table) ? 'program' : 'person');
     problems.push(
       ...cells.slice(heads.length).flatMap((extra) => (extra === '' ? [] : `“${extra}”, which is in no column`)),
     );

@@ -14,11 +14,17 @@ import { withoutDefaults } from './without-defaults.ts';
 const RESOURCE = /^\s*(?:resource|module|variable|locals|provider|data)\b[^\n={]*\{/m;
 /** The types of resources that this importer reads. */
 const OF_DESIGNS = /^(?:jetstream_(?:stream|consumer|kv_bucket)|rabbitmq_binding)$|_topic$/;
+const NAME_FIELDS: Readonly<Record<string, string>> = {
+  jetstream_stream: 'name',
+  jetstream_consumer: 'durable_name',
+  jetstream_kv_bucket: 'name',
+};
+const MODULE = 'Jetlab does not follow the call of a module. The design lacks what depends on it.';
 const MAX_NAMED = 25;
 /** Matches an attribute of a type that has a default, such as `replicas = optional(number, 3)`. */
 const WITH_DEFAULT = /\b([\w-]+)\s*[=:]\s*optional\((?:[^(),]|\((?:[^()]|\([^()]*\))*\))*,/g;
 const UNREADABLE =
-  'Jetlab cannot read this line or the one before. Values and resources from there on can be wrong or missing.';
+  'Jetlab cannot read this line or the one before. It leaves out that block, and what follows can be missing.';
 /** The attributes of topics that this importer reads. */
 const OF_TOPICS = new Set(['topic_name', 'name', 'topic_id', 'config', 'for_each', 'count']);
 /**
@@ -35,7 +41,11 @@ const MAX_COPIES = 1_000;
 export const importTerraform: ImportFormat = (source) => {
   if (!RESOURCE.test(source.text) || /^\s*[{[]/.test(source.text)) return null;
   const defaults = new Map<HclBlock, HclValue>();
-  const { blocks, errorAt } = readHcl(source.text, (variable, value) => defaults.set(variable, value));
+  const { blocks, errorAt } = readHcl(
+    source.text,
+    (variable, value) => defaults.set(variable, value),
+    source.around.setVariables,
+  );
   const resources = blocks.filter((block) => block.type === 'resource' && block.labels.length === 2);
   const found = new Found();
   if (errorAt !== null) found.remarks.push(assumed(UNREADABLE, source.lineAt(errorAt)));
@@ -55,9 +65,11 @@ export const importTerraform: ImportFormat = (source) => {
       );
       continue;
     }
-    const { for_each: each, count } = block.attributes();
-    if (each instanceof Open || typeof each === 'string' || (count !== undefined && !/^\d+$/.test(String(count))))
-      found.remarks.push(assumed(`Jetlab cannot work out how many of ${label} there are. The design has one.`, line));
+    if (block.isBroken) {
+      found.leftOut(`${type} ${label}`, line, 'Jetlab cannot read all of it.');
+      continue;
+    }
+    const known = found.lines.length;
     if ('provider' in block.attributes())
       found.remarks.push(leftOut(`${label} names its own provider. A design has one account and one domain.`, line));
     const copies = copiesOf(block);
@@ -70,6 +82,13 @@ export const importTerraform: ImportFormat = (source) => {
         const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
         found.lines.push({ part: '', line, found: `${type} ${label}`, is, became, why });
       };
+      const nameField = NAME_FIELDS[type];
+      const openName = nameField === undefined ? [] : openIn(values[nameField] ?? null);
+      if (openName.length > 0) {
+        const why = `Jetlab cannot work out its ${nameField}, which depends on ${openName.join(' and ')}.`;
+        found.leftOut(`${type} ${label}`, line, why);
+        continue;
+      }
       const readConfig = (kind: 'stream' | 'consumer') => {
         const read = configOf(kind, block, own, (subject, written) =>
           found.remarks.push(assumedWildcard(subject, written, line)),
@@ -81,18 +100,22 @@ export const importTerraform: ImportFormat = (source) => {
       if (type === 'jetstream_stream') {
         const { config, problems } = readConfig('stream');
         const name = plainText(values['name']) ?? label;
-        if (plainText(values['name']) === null) problems.push(unknownName('name', values));
+        if (plainText(values['name']) === null) problems.push('a name, which is not in the file');
         streams.push({ ...config, name });
         put('stream', name, problems);
       } else if (type === 'jetstream_consumer') {
-        const { config, problems } = readConfig('consumer');
         const { stream, isKnown } = streamOf(values['stream_id'], resources);
+        if (!isKnown && resources.some(({ labels }) => labels[0] === 'jetstream_stream' && labels[1] === stream)) {
+          found.leftOut(`${type} ${label}`, line, 'Jetlab cannot work out the name of its stream.');
+          continue;
+        }
+        const { config, problems } = readConfig('consumer');
         if (!isKnown)
           found.remarks.push(
             assumed(`The file does not name the stream of ${label}. Jetlab calls it ${stream}.`, line),
           );
         const name = plainText(values['durable_name']) ?? label;
-        if (plainText(values['durable_name']) === null) problems.push(unknownName('durable_name', values));
+        if (plainText(values['durable_name']) === null) problems.push('a durable_name, which is not in the file');
         consumers.push({ ...config, stream, durable_name: name });
         put('consumer', `${stream}/${name}`, problems);
       } else if (type === 'jetstream_kv_bucket') {
@@ -146,11 +169,22 @@ export const importTerraform: ImportFormat = (source) => {
         for (const name of Object.keys(values)) if (!OF_BINDINGS.has(name)) others.add(`${name} of ${type}`);
       }
     }
+    const { for_each: each, count } = block.attributes();
+    const isOpen =
+      each instanceof Open || typeof each === 'string' || (count !== undefined && !/^\d+$/.test(String(count)));
+    if (isOpen && found.lines[known]?.is !== 'left out')
+      found.remarks.push(assumed(`Jetlab cannot work out how many of ${label} there are. The design has one.`, line));
   }
+  const modules = blocks.filter(({ type }) => type === 'module');
+  for (const { labels, offset } of modules) found.leftOut(`module ${labels.join(' ')}`, source.lineAt(offset), MODULE);
   addBindings(found, bindings, exchangeTypes(resources));
-  if (streams.length + consumers.length + found.subjects.length === 0) return importCommands(source);
+  if (streams.length + consumers.length + found.subjects.length === 0) {
+    const commands = importCommands(source);
+    const hasOwn = modules.length > 0 || resources.some(({ labels }) => OF_DESIGNS.test(labels[0] ?? ''));
+    if (commands !== null || !hasOwn) return commands;
+  }
   for (const { type, labels } of blocks)
-    if (!/^(?:resource|variable|locals|terraform)$/.test(type)) others.add([type, ...labels].join(' '));
+    if (!/^(?:resource|module|variable|locals|terraform)$/.test(type)) others.add([type, ...labels].join(' '));
   // Report each default that the import used, because the user of Terraform can override any variable.
   for (const [{ labels, offset }, value] of defaults) {
     const shown = typeof value === 'object' ? '' : `, ${JSON.stringify(value)}`;
@@ -169,14 +203,6 @@ const NUMBERS_OF_BUCKETS = new Set(['history', 'ttl', 'max_value_size', 'max_buc
 const OF_BUCKETS = new Set(['name', 'description', 'storage', 'count', 'for_each']);
 const NAMES_OF_BINDINGS = ['source', 'routing_key', 'destination'];
 const OF_BINDINGS = new Set([...NAMES_OF_BINDINGS, 'destination_type', 'count', 'for_each']);
-
-/** Says why the design has the label of a resource in place of its name. */
-function unknownName(field: string, values: HclObject): string {
-  const open = openIn(values[field] ?? null);
-  return open.length === 0
-    ? `a ${field}, which is not in the file`
-    : `its ${field}, because Jetlab cannot work out ${open.join(' and ')}`;
-}
 
 /** The type of each exchange of RabbitMQ, by its name. */
 function exchangeTypes(resources: readonly HclBlock[]): Map<unknown, string | undefined> {

@@ -6,8 +6,10 @@ import { formatChoice } from '#features/config/model/format-choice.ts';
 import { consumerFields } from '#features/consumer/model/config/fields/all.ts';
 import { streamFields } from '#features/stream/model/config/fields/all.ts';
 import { readNumber } from '../table/read-number.ts';
+import { readAmount, type Amount, type AmountPlace } from './amounts.ts';
 
 type Kind = 'stream' | 'consumer';
+type Reader = 'person' | 'program';
 
 interface KnownField {
   name: string;
@@ -162,9 +164,11 @@ export interface WrittenConfig {
 
 /**
  * Converts a configuration as people write it (`replicas: 3`, `maxAge: 7d`, `Max bytes: 10 GB`) to wire format. Fields
- * that no server knows stay as they are.
+ * that no server knows stay as they are. An amount that can be read in two ways is left out, and listed in `problems`.
+ *
+ * @param reader who the text is for. For a program, `6m` is minutes and a size without a unit is bytes
  */
-export function readWritten(kind: Kind, values: Record<string, unknown>): WrittenConfig {
+export function readWritten(kind: Kind, values: Record<string, unknown>, reader: Reader): WrittenConfig {
   const config: Record<string, unknown> = {};
   const problems: string[] = [];
   const unknown: string[] = [];
@@ -174,10 +178,13 @@ export function readWritten(kind: Kind, values: Record<string, unknown>): Writte
       config[key] = value;
       unknown.push(key);
     } else if (value !== null && value !== undefined && value !== '') {
-      const read = wireOf(field, value);
+      const amount = amountOf(field, key, value, reader);
+      const read = 'value' in amount ? amount.value : amount.guess;
       const name = field.name.replace('!', '');
       if (read === undefined)
         problems.push(`${key} is ${JSON.stringify(value)}, which is no ${UNITS[field.unit] ?? 'value of it'}`);
+      else if ('doubts' in amount)
+        problems.push(`${key} is ${JSON.stringify(value)}, ${amount.doubts.map(({ reason }) => reason).join(' and ')}`);
       else {
         if (field.unit === 'choice' && hasMoreThan(String(value), field, read as string))
           problems.push(`what “${String(value)}” says beyond ${key} ${read as string}`);
@@ -241,6 +248,26 @@ export function bareDurations(kind: Kind, values: Record<string, unknown>): stri
 function innerDurations({ name }: KnownField, value: unknown): unknown[] {
   if (name === 'backoff' && Array.isArray(value)) return value;
   return name === 'consumer_limits' ? [(value as Record<string, unknown>)['inactive_threshold']] : [];
+}
+
+const AMOUNTS: Partial<Record<FieldUnit, AmountPlace['kind']>> = {
+  nanos: 'duration',
+  bytes: 'size',
+  count: 'count',
+  sequence: 'count',
+  'bits-per-second': 'count',
+};
+
+/** Like `wireOf`, with the doubts of an amount that is written as text under the title `key`. */
+function amountOf(field: KnownField, key: string, value: unknown, reader: Reader): Amount<unknown> {
+  const kind = AMOUNTS[field.unit];
+  // No program of NATS has `max_size`, so its unit is unknown for every reader.
+  const isForeign = plainName(key) === 'maxsize';
+  if (kind === undefined || (typeof value !== 'string' && !isForeign)) return { value: wireOf(field, value) };
+  const text = String(value).trim();
+  const hasUnit = (reader === 'program' && !isForeign) || (/bytes/i.test(key) && !/[.,]\d{1,2}$/.test(text));
+  const place = { kind, hasUnit, isLimit: true, mayBeMonths: field.name === 'max_age', others: [text] };
+  return readAmount(text, place, (plain) => wireOf(field, plain));
 }
 
 /** Converts a written value to wire format. Returns `undefined` if the value is not valid. */

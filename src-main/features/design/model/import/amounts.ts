@@ -1,0 +1,92 @@
+/** What is known of the place in which a person has written an amount. */
+export interface AmountPlace {
+  kind: 'count' | 'size' | 'duration' | 'rate';
+  /** Whether the title of the column or item gives the unit. */
+  hasUnit: boolean;
+  /** Whether a wrong value deletes or refuses messages. Other cells then settle nothing. */
+  isLimit: boolean;
+  /** Whether `6m` can mean months here. */
+  mayBeMonths: boolean;
+  /** The amounts around it, from which to tell whether `1.250` means 1.25 or 1250. */
+  others: readonly string[];
+}
+
+/** One way in which an amount can be read otherwise. */
+export interface Doubt {
+  of: 'unit' | 'separator';
+  /** How the guess reads it: `1.250 as 1250, and such numbers likewise`. */
+  reading: string;
+  /** Why that is not certain, as a relative clause: `which has no unit`. */
+  reason: string;
+}
+
+/** An amount. A doubtful one has no `value`, so that no caller can take it without its doubts. */
+export type Amount<T> = { value: T } | { guess: T; doubts: Doubt[] };
+
+/** Matches a message count that names no period of time: `12k`, `~12000`, `1.2E+04`, `500 msgs`. */
+export const COUNT =
+  /^(?:[~≈<>]|[a-z. ]+ )?\s*[\d.,\s]+(?:e[+-]?\d+)?\s*[km]?\s*\+?\s*(?:msgs?|messages?|events?|records?|requests?)?$/i;
+/** Matches a number without a unit. */
+export const BARE = /^[\d.,\s]+$/;
+/** Matches a number whose only separator, which it captures, can be a decimal mark or separate thousands. */
+const ONE_SEPARATOR = /(?<![\d.,])[1-9]\d{0,2}([.,])\d{3}(?![\d.,])/;
+/** Matches a number that shows what a point means: `5.400.000`, `1.250,5`, `1,250.5`, `0.125` or `2.5`. */
+const SETTLED_POINT = /\d\.\d{3}[.,]\d|,\d{3}\.\d|(?<![\d.])0\.\d|\d\.\d{1,2}(?!\d)/;
+
+/**
+ * Reads a number, size, duration or rate that a person has written. Every importer of free text reads amounts with it.
+ *
+ * @param parse converts the text, from which points that separate thousands are removed
+ */
+export function readAmount<T>(text: string, place: AmountPlace, parse: (text: string) => T): Amount<T> {
+  const hasPoints = pointsSeparateThousands(place.others);
+  const value = parse(hasPoints ? text.replaceAll('.', '') : text);
+  const doubts = [doubtOfUnit(text, place), doubtOfSeparator(text, place, hasPoints)].filter((one) => one !== null);
+  return doubts.length === 0 ? { value } : { guess: value, doubts };
+}
+
+function doubtOfUnit(text: string, { kind, hasUnit, mayBeMonths }: AmountPlace): Doubt | null {
+  const doubt = (unit: string, reason: string): Doubt => ({
+    of: 'unit',
+    reading: `${text} and the like as ${unit}`,
+    reason,
+  });
+  if (hasUnit) return null;
+  if (kind === 'rate' && COUNT.test(text)) return doubt('messages per second', 'which names no period');
+  if (kind === 'size' && BARE.test(text) && /[1-9]/.test(text)) return doubt('bytes', 'which has no unit');
+  const isMinutesOrMonths = mayBeMonths && /^\D*[\d.,]+ ?m\b/.test(text) && !/\d ?[sh]\b|\dh\d/.test(text);
+  return isMinutesOrMonths ? doubt('minutes', 'which can be minutes or months') : null;
+}
+
+function doubtOfSeparator(text: string, { kind, isLimit, others }: AmountPlace, hasPoints: boolean): Doubt | null {
+  const [number, mark] = ONE_SEPARATOR.exec(text) ?? [];
+  if (number === undefined) return null;
+  // Messages and bytes are counted in whole numbers, so `100,000` has no fraction.
+  if (isLimit && mark === ',' && number === text && (kind === 'count' || kind === 'size')) return null;
+  const isSettled = mark === '.' ? others.some((other) => SETTLED_POINT.test(other)) : !hasDecimalComma(others);
+  const isMixed = mark === '.' && !hasPoints && others.some((other) => /\d\.\d{3}\./.test(other));
+  if (isSettled && !isMixed && !isLimit) return null;
+  const [whole, fraction] = [number.replace(/[.,]/, ''), Number(number.replace(',', '.'))];
+  return {
+    of: 'separator',
+    reading: `${number} as ${hasPoints || mark === ',' ? whole : fraction}, and such numbers likewise`,
+    reason: `whose number can be ${fraction} or ${whole}`,
+  };
+}
+
+/** Whether a comma in these cells can be a decimal mark, as in `12,5`, or as it is beside `1.250`. */
+function hasDecimalComma(cells: readonly string[]): boolean {
+  return cells.some((cell) => /\d,\d{1,2}(?!\d)|(?<![\d,])0,\d/.test(cell)) || pointsSeparateThousands(cells);
+}
+
+/**
+ * Whether the numbers use points to separate thousands, as in German and Spanish. Cells such as `180.000` and
+ * `5.400.000` show it, and so does a decimal comma, as in `12,5`.
+ */
+function pointsSeparateThousands(cells: readonly string[]): boolean {
+  const pointed = cells.filter((cell) => /\d\.\d/.test(cell));
+  return (
+    pointed.every((cell) => /^[1-9]\d{0,2}(?:\.\d{3})+(?:,\d+)?(?: ?[a-z/]+)?$/i.test(cell)) &&
+    cells.some((cell) => /\.\d{3}\.|\.000$|^\d+,\d{1,2}$/.test(cell))
+  );
+}

@@ -1,0 +1,60 @@
+import { savedText, type Decoder } from '#domain/text/file-text.ts';
+import type { GivenFile } from './given-file.ts';
+import { readHcl } from './hcl.ts';
+import { resolved } from './includes.ts';
+import { binaryKind } from './other-kinds.ts';
+import type { Surroundings } from './source.ts';
+
+/** What the files of a folder say of each other. */
+export class FolderLinks {
+  /** The paths of the files that a script has read with `--config`. */
+  readonly usedFiles = new Set<string>();
+  readonly #json: ReadonlyMap<string, () => string>;
+  /** The variables of Terraform that a `module` block or a `.tfvars` file sets, by the folder of their module. */
+  readonly #variables = new Map<string, Set<string>>();
+
+  constructor(files: readonly GivenFile[], Text: Decoder) {
+    const texts = files.flatMap(({ path, bytes }) =>
+      bytes === null || binaryKind(bytes) !== null || bytes.includes(0)
+        ? []
+        : [[path, () => savedText(path, bytes, Text).text] as const],
+    );
+    this.#json = new Map(texts.filter(([path]) => path.endsWith('.json')));
+    const modules = texts.filter(([path]) => path.endsWith('.tf')).map(([path]) => resolved(path, '.'));
+    for (const [path, text] of texts) {
+      if (/\.tfvars(?:\.json)?$/.test(path)) {
+        // A file such as `env/prod.tfvars` belongs to a module in another folder.
+        const owners = modules.includes(resolved(path, '.')) ? [resolved(path, '.')] : modules;
+        const names = Array.from(text().matchAll(/(?:^|[{,])\s*"?([\w-]+)"?\s*[=:]/gm), ([, name = '']) => name);
+        for (const owner of new Set(owners)) this.#add(owner, names);
+      } else if (path.endsWith('.tf') && /^\s*module\s/m.test(text()))
+        for (const block of readHcl(text(), () => {}).blocks.filter(({ type }) => type === 'module')) {
+          const { source, ...given } = block.attributes();
+          if (typeof source === 'string') this.#add(resolved(path, source), Object.keys(given));
+        }
+    }
+  }
+
+  /** The surroundings of the file with this path. */
+  around(path: string): Surroundings {
+    return {
+      setVariables: this.#variables.get(resolved(path, '.')) ?? new Set(),
+      configFile: (written) => this.#configFile(path, written),
+    };
+  }
+
+  #add(folder: string, names: readonly string[]): void {
+    this.#variables.set(folder, new Set([...(this.#variables.get(folder) ?? []), ...names]));
+  }
+
+  /** The working directory of a script is unknown, so a file counts only if no other has its name. */
+  #configFile(script: string, written: string): string | null {
+    const given = `/${written.replace(/^(?:\.\.?\/)+/, '')}`;
+    const name = given.slice(given.lastIndexOf('/'));
+    const [path, ...others] = [...this.#json.keys()].filter((one) => `/${one}`.endsWith(name));
+    if (path === undefined || others.length > 0 || path === script) return null;
+    if (!`/${path}`.endsWith(given) && !given.endsWith(`/${path}`)) return null;
+    this.usedFiles.add(path);
+    return this.#json.get(path)?.() ?? null;
+  }
+}

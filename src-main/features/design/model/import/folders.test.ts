@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import { accountOf, describeEntry } from './account.ts';
+import { importFiles } from './files.ts';
+
+async function readFolder(texts: Record<string, string>) {
+  const files = Object.entries(texts).map(([path, text]) => ({ path, bytes: new TextEncoder().encode(text) }));
+  const { imported, fault } = await importFiles(files, 'folder', null, TextDecoder);
+  if (imported === null) throw new Error(fault);
+  return { ...imported.design, account: accountOf(imported).map(describeEntry).join('\n') };
+}
+
+const stream = (label: string, ...lines: string[]): string =>
+  `resource "jetstream_stream" "${label}" {\n${lines.join('\n')}\n}\n`;
+
+test('a module gets no default for what its callers set, and each call is named', async () => {
+  const call = (name: string): string => `module "${name}" {\nsource = "./modules/s"\nname = "${name}"\nage = 0\n}\n`;
+  const { streams, account } = await readFolder({
+    'main.tf': call('orders') + call('audit'),
+    'modules/s/main.tf': [
+      'variable "name" { default = "X" }\nvariable "age" { default = 3600 }\n',
+      stream('this', 'name = var.name'),
+      stream('log', 'name = "LOG"', 'subjects = ["log"]', 'max_age = var.age'),
+    ].join(''),
+  });
+
+  expect(streams).toMatchObject([{ name: 'LOG' }]);
+  expect(streams[0]).not.toHaveProperty('max_age');
+  expect(account).toContain('main.tf, line 1: module orders.');
+  expect(account).toContain('main.tf, line 6: module audit.');
+  expect(account).not.toMatch(/has its default|without streams|\*\.tf/);
+});
+
+test('a resource with a syntax error is left out', async () => {
+  const { streams } = await readFolder({
+    'a.tf': stream('a', 'name = "A"'),
+    'b.tf': stream('b', 'name = "B"', 'max_msgs = 1_000'),
+  });
+
+  expect(streams).toMatchObject([{ name: 'A' }]);
+});
+
+test('a further line is that of its own file', async () => {
+  const { account } = await readFolder({ 'a.tf': stream('a', 'name = "A"'), 'b.tf': stream('b', 'name = "B"') });
+
+  expect(account).toContain('Also at line 1 of b.tf.');
+});
+
+test('a script reads the JSON files of its folder', async () => {
+  const { streams, consumers } = await readFolder({
+    'init.sh': 'nats stream add B --config streams/b.json\nnats consumer add B w --config ./streams/w.json',
+    'streams/b.json': '{"name":"B","subjects":["b.>"],"num_replicas":3}',
+    'streams/w.json': '{"durable_name":"w","ack_policy":"explicit"}',
+  });
+
+  expect(streams).toMatchObject([{ name: 'B', subjects: ['b.>'], num_replicas: 3 }]);
+  expect(consumers).toMatchObject([{ stream: 'B', durable_name: 'w' }]);
+});
+
+test('two services of a catalog with one name stay two', async () => {
+  const page = (id: string): string => `---\nid: ${id}\nname: Shipping\nversion: 1\nreceives: [{ id: a.b }]\n---\n`;
+  const { subjects, account } = await readFolder({
+    'services/a/index.md': page('own'),
+    'services/b/index.md': page('carrier'),
+  });
+
+  expect(subjects).toMatchObject([{ subscribers: ['own', 'carrier'] }]);
+  expect(account).toContain('own and carrier have one name');
+});
+
+test('two names that become one subject are both named', async () => {
+  const { account } = await readFolder({ 'a.txt': 'orders/new\norders/paid', 'b.txt': 'orders.new\norders.sent' });
+
+  expect(account).toContain('orders/new (a.txt, line 1) and orders.new (b.txt, line 1) are one subject orders.new');
+});
+
+test('a variable that a configuration uses is not called left out', async () => {
+  const conf = 'authorization {\nSVC = { publish: ["a.>"] }\nusers = [{ user: a, permissions: $SVC }]\n}';
+
+  expect((await readFolder({ 'nats.conf': conf })).account).not.toContain('Left out');
+});
