@@ -147,12 +147,20 @@ async function importFolder(
     }
     results.push({ path, place: path.endsWith('*.tf') ? group.map((file) => file.path).join(', ') : path, read });
   }
+  /** For each title of an AsyncAPI document, which names its service, the first file that has it. */
+  const titles = new Map<string, string>();
   for (const { path, place, read } of results) {
     // The command of a script has the content of such a file already.
     if (links.usedFiles.has(path)) continue;
     if (read.imported === null) {
       leftOut(place, read.isUnknown ? 'It has nothing for a design.' : read.fault);
       continue;
+    }
+    if (read.imported.kind.startsWith('AsyncAPI')) {
+      const title = read.imported.design.name;
+      const first = titles.get(title);
+      if (first === undefined) titles.set(title, path);
+      else remarks.push({ ...assumed(`${first} has the title ${title} too. Both are one service.`), part: path });
     }
     parts.push(path);
     kinds.add(read.imported.kind);

@@ -78,3 +78,21 @@ test('a variable that a configuration uses is not called left out', async () => 
 
   expect((await readFolder({ 'nats.conf': conf })).account).not.toContain('Left out');
 });
+
+test('a max_age in the file of a script is left out if it looks like milliseconds', async () => {
+  const { streams, account } = await readFolder({
+    'init.sh': 'nats stream add --config a.json',
+    'a.json': '{"name":"A","subjects":["a"],"max_age":604800000}',
+  });
+
+  expect(streams[0]).not.toHaveProperty('max_age');
+  expect(account).toContain('max_age is 604800000');
+});
+
+test('two AsyncAPI documents with one title are both named', async () => {
+  const api = (address: string): string =>
+    `asyncapi: 3.0.0\ninfo: { title: API }\nchannels: { c: { address: ${address} } }`;
+  const { account } = await readFolder({ 'a.yaml': api('a.x'), 'b.yaml': api('b.x') });
+
+  expect(account).toContain('b.yaml: a.yaml has the title API too.');
+});

@@ -11,7 +11,7 @@ import { natsCommandIn, type NatsCommand } from './nats-command.ts';
 import { fileNameOf, type Command } from './shell-commands.ts';
 import type { ImportSource } from './source.ts';
 import { withoutDefaults } from './without-defaults.ts';
-import { fieldNamed, readWritten } from './written-config.ts';
+import { bareDurations, fieldNamed, readWritten } from './written-config.ts';
 
 interface Asset {
   name: string;
@@ -163,8 +163,11 @@ function readFile(kind: 'stream' | 'consumer', options: readonly string[], file:
   const config: Fields = {};
   const problems = typeof file === 'string' ? [file] : [];
   for (const [key, value] of Object.entries(fields(file))) {
+    const isBare = bareDurations(kind, { [key]: value }).length > 0;
+    const doubts = isBare ? readWritten(kind, { [key]: value }, 'program').problems : [];
+    if (doubts.length > 0) problems.push(...doubts);
     // `nats` knows only the server's names: `num_replicas`, but not `replicas`.
-    if (key === 'filter_subject' || (fieldNamed(kind, key) ?? key) === key) config[key] = value;
+    else if (key === 'filter_subject' || (fieldNamed(kind, key) ?? key) === key) config[key] = value;
     else problems.push(`${key} in its file, which is no field of the server`);
   }
   const given = readNatsOptions(kind, options).config;

@@ -19,7 +19,8 @@ const NAME_FIELDS: Readonly<Record<string, string>> = {
   jetstream_consumer: 'durable_name',
   jetstream_kv_bucket: 'name',
 };
-const MODULE = 'Jetlab does not follow the call of a module. The design lacks what depends on it.';
+const MODULE =
+  'Jetlab does not follow the call of a module. If its files are in the folder, the design has once what needs none of its arguments.';
 const MAX_NAMED = 25;
 /** Matches an attribute of a type that has a default, such as `replicas = optional(number, 3)`. */
 const WITH_DEFAULT = /\b([\w-]+)\s*[=:]\s*optional\((?:[^(),]|\((?:[^()]|\([^()]*\))*\))*,/g;
@@ -105,7 +106,8 @@ export const importTerraform: ImportFormat = (source) => {
         put('stream', name, problems);
       } else if (type === 'jetstream_consumer') {
         const { stream, isKnown } = streamOf(values['stream_id'], resources);
-        if (!isKnown && resources.some(({ labels }) => labels[0] === 'jetstream_stream' && labels[1] === stream)) {
+        const isOwn = resources.some(({ labels }) => labels[0] === 'jetstream_stream' && labels[1] === stream);
+        if (!isKnown && (isOwn || !/^[\w-]+$/.test(stream))) {
           found.leftOut(`${type} ${label}`, line, 'Jetlab cannot work out the name of its stream.');
           continue;
         }
