@@ -10,10 +10,13 @@ import { peerIdOf } from '../cluster/peer-id.ts';
 import type { StoredAsset } from '../cluster/stored-assets.ts';
 import { jetStreamOn } from '../jetstream/ask-once.ts';
 import { MonitorError, NodeMonitor } from '../monitor/index.ts';
+import { pollUntil } from '../wait/index.ts';
 import type { MemberLab } from './member-lab.ts';
 
 /** The timeout for a node's monitoring response. It is long, so that a slow node is not mistaken for a dead one. */
 const ANSWER_MS = 10_000;
+/** A node that has just started is ready before it has all its routes. The others dial it again once a second. */
+const ROUTES = { timeoutMs: 5_000, everyMs: 100 };
 
 /** A stream or consumer of one node. `account` is `null` for the lab's account for applications. */
 type Asset = Omit<StoredAsset, 'account'> & { account: string | null };
@@ -47,8 +50,9 @@ export async function readPlanInput(lab: MemberLab, change: MemberChange): Promi
   // If an interrupted replacement is resumed and its new node is down, Jetlab restarts that node. The survey therefore
   // counts the new node as starting, because the majority may depend on it.
   const spare = members && change.kind === 'replace' ? successorOf(members, change.node)?.name : undefined;
+  const read = () => readSurvey(lab, spare === undefined || isRunning(lab, spare) ? 0 : 1);
   const [survey, versions] = await Promise.all([
-    readSurvey(lab, spare === undefined || isRunning(lab, spare) ? 0 : 1),
+    pollUntil(read, ({ partlyConnected }) => partlyConnected.length === 0, ROUTES),
     askRunning(lab, async (monitor) => (await monitor.varz()).version),
   ]);
   const node = nodeOfChange(change);

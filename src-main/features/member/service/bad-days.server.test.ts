@@ -218,6 +218,21 @@ test('no change is planned while a node reaches some of the others, but no major
   expect((await on.preview({ kind: 'replace', node: 'n2' })).refusal?.help).toContain('Clear the faults');
 });
 
+test('a change right after the restart of a node waits for its routes', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.change({ kind: 'add' });
+
+  const refusals = [];
+  for (const node of ['n2', 'n3', 'n2', 'n3']) {
+    await lab.call('node.restart', { node });
+    await lab.waitForLab('all are ready', ({ nodes }) => nodes.every(({ state }) => state.at === 'ready'));
+    refusals.push((await on.preview({ kind: 'evacuate', node: 'n1' })).refusal);
+  }
+
+  expect(refusals).toEqual([null, null, null, null]);
+});
+
 test('adding a node keeps the streams while a wiped node leaves the meta group without a leader', async () => {
   await using lab = await quickLab();
   const on = onLab(lab);
