@@ -48,8 +48,19 @@ const lazyBuiltins: Plugin = {
     }),
 };
 
-/** The files that nearly every CLI command imports: to start, to parse its arguments and to reach the lab. */
-const CLI_CORE = ['src-main/cli/run.ts', 'src-main/cli/arguments.ts', 'src-main/cli/lab.ts'];
+/** The files that nearly every CLI command imports, and the commands that scripts call most often. */
+const CLI_CORE = [
+  'src-main/cli/run.ts',
+  'src-main/cli/arguments.ts',
+  'src-main/cli/lab.ts',
+  'src-main/features/cluster/cli/status.ts',
+  'src-main/features/stream/cli/stream-list.ts',
+  'src-main/features/consumer/cli/consumer-list.ts',
+  'src-main/features/message/cli/publish.ts',
+  'src-main/features/kv/cli/kv.ts',
+  'src-main/features/diagnosis/cli/why.ts',
+  'src-main/features/timeline/cli/events.ts',
+];
 
 /**
  * The modules that `CLI_CORE` loads. `loadedAlways` bundles them into two chunks, `common` and `commands`,
