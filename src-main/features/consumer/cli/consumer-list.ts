@@ -17,14 +17,14 @@ export function consumersCommand(command: Command, cli: () => Cli): void {
   command.action((stream: string | undefined) =>
     withLab(cli(), async (lab) => {
       await refreshLists(lab, cli());
-      const consumers =
+      const [consumers, streams] = await Promise.all([
         stream === undefined && cli().context !== null
-          ? await allElsewhere(lab, cli())
-          : await valueOf(lab, 'consumer.list', { stream: stream ?? null });
+          ? allElsewhere(lab, cli())
+          : valueOf(lab, 'consumer.list', { stream: stream ?? null }),
+        valueOf(lab, 'stream.list', null),
+      ]);
       if (stream !== undefined && consumers.length === 0) await requireStream(lab, stream);
-      const silent = (await valueOf(lab, 'stream.list', null))
-        .filter(({ name, untold }) => untold && (stream ?? name) === name)
-        .map(({ name }) => name);
+      const silent = streams.filter(({ name, untold }) => untold && (stream ?? name) === name).map(({ name }) => name);
       const unlisted = `The consumers of ${silent.join(', ')} cannot be listed, because no server answers for ${silent.length === 1 ? 'that stream' : 'those streams'}.`;
       cli().out.answer(consumers.map(withoutUntold), (style) =>
         consumers.length === 0 && silent.length > 0 ? [] : consumerLines(consumers, style),
