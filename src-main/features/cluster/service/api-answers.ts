@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { exchangeStats } from '#broker/cluster/exchange-stats.ts';
 import { portsIn, type Cluster } from '#broker/index.ts';
 import { apiSubjects } from '#domain/api-subjects.ts';
+import { compareVersions } from '#domain/config/config-field.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 
 /**
@@ -37,11 +38,15 @@ export async function untilApiAnswers(account: AccountSession, over: AbortSignal
 
 /**
  * Makes the servers of one cluster tell each other their statistics. Until the meta leader has them from every node, it
- * refuses a stream with "peer offline": with 2.10, after about one start in eight.
+ * refuses a stream with "peer offline": with 2.10, after about one start in eight. This was not seen with 2.15, which
+ * is spared the wait of up to a second.
+ *
+ * @param version the oldest version among the nodes
  */
-export async function announcePeers({ layout: { nodes, sites, block }, logins }: Cluster): Promise<void> {
+export async function announcePeers({ layout, logins }: Cluster, version: string): Promise<void> {
+  const { nodes, sites, block } = layout;
   const [first] = nodes;
-  if (first === undefined || nodes.length === 1 || sites.length > 1) return;
+  if (first === undefined || nodes.length === 1 || sites.length > 1 || compareVersions(version, '2.15.0') >= 0) return;
   // The servers also send their statistics every 10 s, so a failure is no reason to fail the start.
   await exchangeStats(portsIn(block, first).directClient, logins.system, nodes.length).catch(() => false);
 }

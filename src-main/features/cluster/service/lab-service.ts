@@ -247,7 +247,7 @@ export class LabService {
       await this.#startServers(by, attempt.signal, isStrict);
       const isAnswered = await untilApiAnswers(this.run.account, attempt.signal);
       attempt.signal.throwIfAborted();
-      await announcePeers(this.run.cluster);
+      if (status.program) await announcePeers(this.run.cluster, status.program.version);
       const misled = await wrongMetaSizes(status.nodes, (node) => this.run.monitorOf(node), attempt.signal);
       notifyMetaSize(status.notices, misled, status.nodes.length);
       await reportExposed(this.run, status);
