@@ -8,6 +8,7 @@ import type { RaftGroup, RaftLog } from '#domain/lab/raft.ts';
 import { GivenUpCounts } from '#features/target/service/given-up-counts.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
 import { setTimeoutInTurn, type TurnTimer } from '#platform/rpc/turns.ts';
+import { findDeletedGroups } from './deleted-groups.ts';
 import type { LabListener } from './lab-listener.ts';
 import type { LabRun } from './lab-run.ts';
 import type { LabStatus } from './lab-status.ts';
@@ -28,6 +29,8 @@ const SECOND_MS = 1_000;
  * other.
  */
 const GATHER_MS = 15;
+/** How often to ask whether a group whose members are all down has been deleted. */
+const DELETED_EVERY_MS = 5_000;
 
 /**
  * Keeps `LabStatus` up to date while the lab runs. When a process exits or becomes ready, the node's state and roles
@@ -50,6 +53,8 @@ export class LabPoller {
   #gathering: TurnTimer | null = null;
   #isPublishDue = false;
   #groupsKey = '';
+  #deletedAskedAt = -Infinity;
+  readonly #deletedStreams = new Set<string>();
 
   constructor(status: LabStatus, listener: LabListener) {
     this.#status = status;
@@ -74,6 +79,10 @@ export class LabPoller {
 
   get stranded(): StreamDetail[] {
     return this.#stranded?.streams ?? [];
+  }
+
+  get deletedStreams(): ReadonlySet<string> {
+    return this.#deletedStreams;
   }
 
   readonly givenUp = new GivenUpCounts();
@@ -107,7 +116,7 @@ export class LabPoller {
     await Promise.race([Promise.all(polls), deadline]);
     if (this.#run !== run) return;
     this.#derive();
-    await Promise.race([this.#findStranded(), deadline]);
+    await Promise.race([Promise.all([this.#findStranded(), this.#forgetDeleted()]), deadline]);
   }
 
   /**
@@ -272,6 +281,7 @@ export class LabPoller {
   #forget(): void {
     this.#raft = new RaftTracker(this.#status.nodes);
     this.#edges.clear();
+    this.#deletedStreams.clear();
     for (const node of this.#status.allNodes) {
       if (!this.#status.nodes.includes(node)) this.#edges.set(node, new RaftTracker([node]));
     }
@@ -285,7 +295,19 @@ export class LabPoller {
     this.#reportGroups(this.#raft.derive(), Date.now());
     this.#listener.onGroups(this.#status.groups.value);
     void this.#findStranded();
+    if (performance.now() - this.#deletedAskedAt > DELETED_EVERY_MS) void this.#forgetDeleted();
     this.#notifyAssets();
+  }
+
+  async #forgetDeleted(): Promise<void> {
+    const run = this.#run;
+    if (run === null || this.#status.intent !== 'running') return;
+    this.#deletedAskedAt = performance.now();
+    const deleted = await findDeletedGroups(run.account, this.#raft.groups);
+    if (deleted.length === 0 || this.#run !== run) return;
+    this.#raft.forget(deleted.map(({ id }) => id));
+    for (const { kind, stream } of deleted) if (kind === 'stream' && stream !== null) this.#deletedStreams.add(stream);
+    this.#derive();
   }
 
   async #findStranded(): Promise<void> {

@@ -51,6 +51,11 @@ export class RaftTracker {
     this.#memory = { ...this.#memory, groups };
   }
 
+  /** Forgets groups that no node reports, because they have been deleted. */
+  forget(groupIds: readonly string[]): void {
+    this.#memory = { ...this.#memory, groups: this.#memory.groups.filter(({ id }) => !groupIds.includes(id)) };
+  }
+
   get groups(): RaftGroup[] {
     return this.#groups;
   }

@@ -221,3 +221,24 @@ test('a consumer of two replicas is at risk, not lost or safe, while its other m
   });
   expect(await outcomes()).toEqual({ TWO: 'at-risk 0', 'TWO / c': 'at-risk null' });
 });
+
+test('a stream and a consumer that are deleted while their only node is dead are forgotten, and others are not', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  for (const name of ['GONE', 'KEPT']) await on.addStream(name, pinnedTo('n3'));
+  await lab.call('node.kill', { node: 'n3' });
+  await lab.waitForLab('a meta leader', ({ meta }) => meta.leader !== null && meta.leader !== 'n3');
+  await using app = await on.client();
+  const groups = lab.topic('raft.groups', null);
+
+  // The meta leader deletes them, but the response would have to come from the dead node.
+  void app.manager.streams.delete('GONE').catch(() => null);
+  void app.manager.consumers.delete('KEPT', 'c').catch(() => null);
+  await until('both are forgotten', () => groups.value.length === 2);
+
+  const { findings } = await lab.call('health.audit', null);
+  const wipe = await lab.call('node.previewWipe', { node: 'n3' });
+  expect(groups.value.map(({ id }) => id)).toEqual(['meta', 'stream/KEPT']);
+  expect(JSON.stringify(findings)).not.toContain('GONE ');
+  expect(wipe.streams.map(({ name }) => name)).toEqual(['KEPT']);
+});

@@ -98,7 +98,7 @@ export class StreamService {
     if (this.#target.runOrNull === null) return this.#save();
     if (status.meta.leader === null) return;
     const ready = new Set(watch.answers.flatMap(({ node, jsz }) => (jsz === null || jsz.disabled ? [] : [node])));
-    const next = rememberStreams(this.#seen, listed, ready);
+    const next = rememberStreams(this.#seen, listed, ready, watch.deletedStreams);
     if (next === this.#seen) return;
     const isNew = !isSameShape(next, this.#seen);
     this.#seen = next;

@@ -68,6 +68,8 @@ export interface TargetPoller {
   readonly answers: readonly NodeAnswer[];
   /** The lab's streams whose last replica was on a removed node. They have no Raft group, and are not in `answers`. */
   readonly stranded?: readonly StreamDetail[];
+  /** The lab's streams that were deleted while all their nodes were down. */
+  readonly deletedStreams?: ReadonlySet<string>;
   /** The poll interval in milliseconds, if it is longer than a few seconds. */
   readonly apartMs?: number;
   /**
