@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
-import { headers } from '@nats-io/transport-node';
+import { headers, type Msg } from '@nats-io/transport-node';
 import protobuf from 'protobufjs';
 import { expect, test } from 'vitest';
 import { isMap, isScalar, parseDocument, visit, type Document, type Scalar } from 'yaml';
@@ -251,6 +251,25 @@ test('a body of fields is sent as the Protobuf type of its subject', async () =>
   expect(await reasons('jetlab: request\nsubject: scans\nbody: { parcel_id: a, parcelId: b }')).toEqual([
     'The body does not fit its Protobuf type: parcelId is a second value of parcel_id',
   ]);
+});
+
+test.for(['core', 'request'])('the options of a step are sent as headers with how: %s too', async (how) => {
+  await using connection = await lab.core.connect(['n1']);
+  const seen = connection.subscribe(`options.${how}`, { max: 1 })[Symbol.asyncIterator]().next();
+  await connection.flush();
+  const options = 'options: { messageId: a1, ttl: 5s, expectedLastSequence: 0 }';
+  lab.write(`requests/${how}/1.yaml`, `jetlab: request\nsubject: options.${how}\nhow: ${how}\n${options}`);
+
+  const run = lab.core.call('request.runFolder', { folder: `${how}/`, environment: null });
+  const message = (await seen).value as Msg;
+  message.respond('');
+  await run;
+
+  expect(Object.fromEntries(message.headers ?? [])).toEqual({
+    'Nats-Msg-Id': ['a1'],
+    'Nats-TTL': ['5s'],
+    'Nats-Expected-Last-Sequence': ['0'],
+  });
 });
 
 test('a folder passes kept values on, and runs or names each of its files', async () => {

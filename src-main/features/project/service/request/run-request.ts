@@ -182,22 +182,26 @@ function draftOf(step: RequestStep, subject: string, filler: Filler, { folder }:
   const { how, timeout: timeoutMs, options, headers, bodyFile } = step;
   const plain = (text: string): string => withoutFields(filler.text(text));
   const bytes = bodyFile === undefined ? bodyOf(step, filler) : readBeside(folder, filler.text(bodyFile));
+  const written = Object.entries(headers).flatMap(([name, values]) =>
+    [values].flat().map((value): [string, string] => [plain(name), plain(value)]),
+  );
+  const asked = {
+    ...EMPTY_DRAFT.options,
+    ...Object.fromEntries(
+      Object.entries(options).map(([name, value]) => [name, typeof value === 'string' ? plain(value) : value]),
+    ),
+  };
+  // The Publish form applies its options only to a JetStream publish. A file gets them however it sends.
+  const isJetStream = how === 'jetstream';
   return {
     ...EMPTY_DRAFT,
     how,
     timeoutMs,
     subject: withoutFields(subject),
-    headers: Object.entries(headers).flatMap(([name, values]) =>
-      [values].flat().map((value): [string, string] => [plain(name), plain(value)]),
-    ),
+    headers: isJetStream ? written : [...written, ...optionHeaders(asked)],
     body: bytes.toString('base64'),
     encoding: 'base64',
-    options: {
-      ...EMPTY_DRAFT.options,
-      ...Object.fromEntries(
-        Object.entries(options).map(([name, value]) => [name, typeof value === 'string' ? plain(value) : value]),
-      ),
-    },
+    options: isJetStream ? asked : EMPTY_DRAFT.options,
   };
 }
 

@@ -42,7 +42,8 @@ function templateText(
     ...(body !== '' && { body }),
     ...(encoding === 'base64' && { encoding }),
     ...(timeoutMs !== 5_000 && { timeout: `${timeoutMs}ms` }),
-    ...(changed.length > 0 && { options: Object.fromEntries(changed) }),
+    // The form ignores its options unless it publishes to JetStream. A file would send them.
+    ...(how === 'jetstream' && changed.length > 0 && { options: Object.fromEntries(changed) }),
   });
 }
 
