@@ -4,21 +4,7 @@ import type { Finding, Verdict } from './finding.ts';
 import { wordsOf } from './for-login.ts';
 import { command } from './format.ts';
 import { START_SERVERS } from './replicas.ts';
-
-/** The findings that report servers which do not reach each other. */
-const UNREACHED = new Set([
-  'consumer.no-leader',
-  'consumer.no-quorum',
-  'stream.no-leader',
-  'stream.replica-behind',
-  'stream.replica-down',
-  'publish.offline',
-  'node.cut-off',
-  'META_006',
-  'JETSTREAM_008',
-  'CONSUMER_003',
-  'JETLAB_LEADER',
-]);
+import { UNREACHED, withoutUnsureForecast } from './unsure-forecast.ts';
 
 /** Puts the lab's active faults first among the facts of a verdict. A slow link, for example, shows in no counter. */
 export function withFaults(verdict: Verdict, faults: readonly Injection[] = []): Verdict {
@@ -28,7 +14,17 @@ export function withFaults(verdict: Verdict, faults: readonly Injection[] = []):
       label: `Active fault ${id}`,
       value: `${title}, for ${formatUptime(Math.max(0, verdict.at - startedAt))}`,
     }));
-  return { ...verdict, findings: withClearing(verdict.findings, faults), facts: [...active, ...verdict.facts] };
+  const { findings, ...rest } = withoutUnsureForecast(verdict, cuttingOff(faults));
+  return { ...rest, findings: withClearing(findings, faults), facts: [...active, ...verdict.facts] };
+}
+
+const CUTS_OFF = new Set(['link.cut', 'link.black-hole', 'link.hold', 'split', 'split.hub', 'node.pause']);
+
+/** The titles of the active faults under which a client can be connected, and still not reach a leader. */
+export function cuttingOff(faults: readonly Injection[] = []): string[] {
+  return faults
+    .filter(({ recipe, endedAt }) => endedAt === null && CUTS_OFF.has(recipe.kind))
+    .map(({ title }) => title);
 }
 
 /** Where servers do not reach each other, offers to clear the faults that cut their routes, in place of a search. */

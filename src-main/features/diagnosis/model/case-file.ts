@@ -7,19 +7,20 @@ import type { Verdict } from './finding.ts';
 import { diagnosePublish } from './publish/causes.ts';
 import { namesOfOldCase } from './publish/server-headers.ts';
 import { diagnoseSilence } from './silence.ts';
+import { withoutUnsureForecast } from './unsure-forecast.ts';
 import '#domain/problem-texts.ts';
 
 /** Applies the rules of its kind to a case. */
 export function judgeCase(context: DiagnosisCase): Verdict {
   switch (context.kind) {
     case 'consumer':
-      return diagnoseConsumer(context);
+      return withoutUnsureForecast(diagnoseConsumer(context), context.cutOffBy);
     case 'counters':
       return diagnoseCounters(context);
     case 'silent':
       return diagnoseSilence(context);
     case 'publish':
-      return diagnosePublish(context);
+      return withoutUnsureForecast(diagnosePublish(context), context.cutOffBy);
   }
 }
 

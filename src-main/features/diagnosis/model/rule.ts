@@ -1,5 +1,6 @@
 import type { NotChecked, RuledOut } from '#domain/check-result.ts';
 import type { Finding, Verdict } from './finding.ts';
+import { withoutUnsureForecast } from './unsure-forecast.ts';
 
 /** The part of a finding that a rule returns; `judgeBy` adds the rule's code. */
 export type Cause = Omit<Finding, 'code'>;
@@ -58,9 +59,9 @@ function run<Case>({ code, isFor, judge }: Rule<Case>, context: Case, { findings
   return true;
 }
 
-/** Completes a verdict: adds `excluded`, and empty lists for the parts that it lacks. */
+/** Completes a verdict: adds `excluded` and the lists that it lacks, and withdraws a forecast that its findings put in doubt. */
 export function verdictOf(parts: Pick<Verdict, 'about' | 'at' | 'findings'> & Partial<Verdict>): Verdict {
   const { balance = [], facts = [], checks = [] } = parts;
   const excluded = checks.flatMap(({ result, text }) => (result === 'ruled-out' ? text : []));
-  return { ...parts, balance, facts, checks, excluded };
+  return withoutUnsureForecast({ ...parts, balance, facts, checks, excluded });
 }

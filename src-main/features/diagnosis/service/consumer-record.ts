@@ -37,13 +37,14 @@ export function parseConsumerRecord(file: Uint8Array): ConsumerRecord | null {
   const [magic, version] = file;
   if (magic !== MAGIC || version !== VERSION) return null;
   let at = 2;
+  // Sequences are stored as their distance from the ack floor. For one below the floor, that wraps around at 64 bits.
   const next = (): number => {
-    let value = 0;
-    for (let weight = 1; ; weight *= 128) {
+    let value = 0n;
+    for (let shift = 0n; ; shift += 7n) {
       const byte = file[at++];
       if (byte === undefined) throw new RangeError('the file ends too early');
-      value += (byte & 127) * weight;
-      if (byte < 128) return value;
+      value += BigInt(byte & 127) << shift;
+      if (byte < 128) return Number(BigInt.asIntN(64, value));
     }
   };
   const signed = (): number => {

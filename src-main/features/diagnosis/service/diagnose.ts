@@ -1,6 +1,6 @@
 import { isJetlabError } from '#domain/errors.ts';
 import type { InputOf } from '#features/contracts.ts';
-import { withFaults } from '../model/active-faults.ts';
+import { cuttingOff, withFaults } from '../model/active-faults.ts';
 import { judgeCase } from '../model/case-file.ts';
 import type { DiagnosisCase } from '../model/diagnosis-case.ts';
 import type { Verdict } from '../model/finding.ts';
@@ -16,8 +16,14 @@ import type { Sources } from './sources.ts';
 type Question = Parameters<typeof consumerCase>[1] | Parameters<typeof publishCase>[1];
 
 /** Reads the facts about a consumer or a publish. A consumer's counters are read twice, to see whether they change. */
-export function readCase(sources: Sources, question: Question): Promise<DiagnosisCase> {
-  return 'consumer' in question ? consumerCase(sources, question) : publishCase(sources, question);
+export async function readCase(sources: Sources, question: Question): Promise<DiagnosisCase> {
+  const found: DiagnosisCase = await ('consumer' in question
+    ? consumerCase(sources, question)
+    : publishCase(sources, question));
+  const cutOffBy = cuttingOff(sources.past?.faults?.());
+  return cutOffBy.length > 0 && (found.kind === 'consumer' || found.kind === 'publish')
+    ? { ...found, cutOffBy }
+    : found;
 }
 
 /** Reads the facts about a consumer or a publish, and applies the rules to them. */

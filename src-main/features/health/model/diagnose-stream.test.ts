@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { Background } from '#features/diagnosis/model/background.ts';
+import { at, figures } from '#features/diagnosis/model/consumer/testing/sample-case.ts';
 import { diagnoseSilentStream, diagnoseStream } from './diagnose-stream.ts';
+import type { StreamReader } from './stream-case.ts';
 
 const STORED = '2026-12-24T12:00:00Z';
 const NOW = Date.parse(STORED) + 3_600_000;
 
 /** The diagnosis, as text, of a stream that stored two messages an hour ago. */
-function said(config: StreamConfig, background: Partial<Background> = {}): string {
+function said(config: StreamConfig, background: Partial<Background> = {}, consumers: StreamReader[] = []): string {
   const range = { first_seq: 1, first_ts: STORED, last_seq: 2, last_ts: STORED };
   const state = { ...range, messages: 2, bytes: 80, consumers: 0, subjects: 1, deleted: 0 };
   const cluster = { leader: null, group: null, replicas: [] };
@@ -20,7 +22,7 @@ function said(config: StreamConfig, background: Partial<Background> = {}): strin
       bucket: config.name.startsWith('KV_') ? 'kv' : null,
       keyCounts: null,
       unusedChunks: null,
-      consumers: [],
+      consumers,
       silentConsumers: [],
       schedules: { schedules: [], unread: 0 },
       orphans: null,
@@ -72,4 +74,23 @@ test('a mirror cannot get a transform later', () => {
 
 test('a stream whose replicas are unknown is promised no election', () => {
   expect(JSON.stringify(diagnoseSilentStream('S', [], 'stream is offline', []))).not.toContain('An election');
+});
+
+test.each([
+  [3, '"code":"stream.backlog-grows","severity":"info"'],
+  [400, '"code":"stream.falls-behind","severity":"warning"'],
+])('a growing backlog whose next message has waited for %i s', (seconds, finding) => {
+  const reader = {
+    name: 'w',
+    config: {},
+    filters: [],
+    created: NOW - 3_600_000,
+    earlier: { ...figures, num_pending: 50 },
+    figures: { ...figures, num_pending: 60, delivered: at(14, 14) },
+    tally: { takesAll: true, gone: 0, repeats: 0, repeatsWithAnyFilter: 0, reportedRepeats: 0, unread: 0, lost: 0 },
+    nextAt: NOW - seconds * 1_000,
+    advisories: 0,
+  };
+
+  expect(said({ name: 'S' }, {}, [reader])).toContain(finding);
 });

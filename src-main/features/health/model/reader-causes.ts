@@ -179,6 +179,12 @@ function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: Stre
   return `The backlog of ${name} grew ${growth} in ${formatLength(flow.apartMs)}, with ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`;
 }
 
+/** Whether the consumer's next message has waited for it longer than a burst explains. */
+function isLate({ nextAt, created }: StreamReader, { stream, now }: StreamCase): boolean {
+  // The messages of a mirror keep the origin's timestamps, which do not show when they arrived.
+  return stream.config.mirror == null && now - Math.max(nextAt ?? now, created ?? now) > ACTIVE_MS;
+}
+
 /**
  * Returns a lower bound for the number of stored messages that no consumer has pending or in flight. Counts only
  * messages that the stream had in both samples. Any other message may have been acked between the read of the stream
@@ -261,10 +267,13 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   },
   standstill('stream.consumer-stalled', 'warning'),
   standstill('stream.consumer-idle', 'info'),
+  ofReaders('stream.falls-behind', 'Its next message has waited for over a minute.', (reader, context) =>
+    isLate(reader, context) ? describeGrowth(reader, context) : null,
+  ),
   ofReaders(
     'stream.backlog-grows',
     'If this is more than a burst, its messages come later and later.',
-    describeGrowth,
+    (reader, context) => (isLate(reader, context) ? null : describeGrowth(reader, context)),
     'info',
   ),
   ofReaders(
@@ -275,8 +284,8 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   ofReaders(
     'stream.repeats',
     'The diagnosis of the consumer shows whether that goes on.',
-    ({ name, tally, figures, config }) =>
-      givenUp(config, figures).least === 0 && severityOfRepeats(tally, figures.delivered.consumer_seq) === 'warning'
+    ({ name, tally, earlier, figures, config }) =>
+      givenUp(config, figures).least === 0 && severityOfRepeats(tally, earlier, figures) === 'warning'
         ? describeRepeats(tally, figures.delivered.consumer_seq, name)
         : null,
   ),

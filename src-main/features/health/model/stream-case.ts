@@ -16,7 +16,7 @@ export interface StreamReader extends Pick<ConsumerDetail, 'name' | 'config' | '
   /** The consumer's counters at the time of the stream's first sample; `null` if the consumer did not answer then. */
   earlier: ConsumerDetail['figures'] | null;
   tally: Tally;
-  /** When the next undelivered message was stored. Read only if the consumer delivered nothing between the samples. */
+  /** When the next undelivered message was stored. Read only if the consumer delivered nothing, or its backlog grew. */
   nextAt?: number | null;
   /** How many advisories about `max_deliver` Jetlab has seen since the consumer's last known reset. */
   advisories: number;

@@ -1,4 +1,4 @@
-import { ruledOut, toFigures } from '#domain/check-result.ts';
+import { notChecked, ruledOut, toFigures } from '#domain/check-result.ts';
 import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
@@ -177,6 +177,14 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
     },
   },
   {
+    code: 'stream.origin-unread',
+    judge({ copies }) {
+      const names = copies.filter(({ origin }) => origin.at === 'unknown').map(({ name }) => name);
+      if (names.length === 0) return null;
+      return notChecked(`Whether it can copy from ${formatFew(names)}`, 'Jetlab could not read the origin');
+    },
+  },
+  {
     code: 'stream.no-ack',
     judge({ who, stream }) {
       if (stream.config.no_ack !== true || stream.config.sealed === true) return null;
@@ -283,7 +291,15 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         evidence: toFigures({ 'Last sequence': state.last_seq, ...(isCopy ? {} : { Subjects: subjects }) }),
         effect: 'Readers that have caught up get nothing new.',
         ways: isCopy
-          ? copies.slice(0, MAX_ASKED).map(({ name }) => advice(`Look whether ${name} gets messages`))
+          ? copies
+              .slice(0, MAX_ASKED)
+              .map(({ name, origin }) =>
+                advice(
+                  origin.at === 'unknown'
+                    ? `Check the name ${name} in its settings, and the domain or API prefix if it has one`
+                    : `Look whether ${name} gets messages`,
+                ),
+              )
           : [advice('If it should get more, ask about the subject of the application with jetlab why publish')],
       };
     },

@@ -2,7 +2,7 @@ import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { LogLine, NodeName } from '#domain/lab/node.ts';
 import { META_GROUP } from '#domain/lab/raft-view.ts';
-import { withClearing, withFaults } from '#features/diagnosis/model/active-faults.ts';
+import { cuttingOff, withClearing, withFaults } from '#features/diagnosis/model/active-faults.ts';
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
 import { countersOf, streamUnchecked, streamUnread } from '#features/diagnosis/model/consumer/counters-only.ts';
 import type { Finding, Verdict, Remedy } from '#features/diagnosis/model/finding.ts';
@@ -11,6 +11,7 @@ import { COMPACT_ACTION } from '#features/diagnosis/model/markers.ts';
 import { withNoCauseLast } from '#features/diagnosis/model/no-cause.ts';
 import { judgeByAll, verdictOf, type Judged } from '#features/diagnosis/model/rule.ts';
 import { streamFull } from '#features/diagnosis/model/stream-full.ts';
+import { withoutUnsureForecast } from '#features/diagnosis/model/unsure-forecast.ts';
 import { WATCH_MS } from '#features/diagnosis/model/watch-time.ts';
 import { readConsumers } from '#features/diagnosis/service/background.ts';
 import { fitToAccount } from '#features/diagnosis/service/fit-to-account.ts';
@@ -82,7 +83,10 @@ async function judgeAsset(examiner: Examiner, asset: Asset): Promise<Verdict> {
       ]);
       const others = found.filter(({ code }) => !diagnosis.findings.some((own) => own.code === SAME_AS[code]));
       const all = [...diagnosis.findings, ...withClearing(others, examiner.past.faults?.())];
-      return { ...diagnosis, findings: withNoCauseLast(all) };
+      return withoutUnsureForecast(
+        { ...diagnosis, findings: withNoCauseLast(all) },
+        cuttingOff(examiner.past.faults?.()),
+      );
     }
     case 'node':
       return onNode(examiner, asset);

@@ -141,9 +141,14 @@ async function nextMessageTimes(
   consumers: readonly ConsumerDetail[],
   earlier: readonly ConsumerDetail[],
 ): Promise<Map<string, number | null>> {
-  const deliveries = new Map(earlier.map(({ name, figures }) => [name, figures.delivered.consumer_seq]));
+  const before = new Map(earlier.map(({ name, figures }) => [name, figures]));
+  const lags = ({ name, figures }: ConsumerDetail): boolean => {
+    const first = before.get(name);
+    if (first === undefined || figures.num_pending === 0) return false;
+    return figures.delivered.consumer_seq === first.delivered.consumer_seq || figures.num_pending > first.num_pending;
+  };
   const times = consumers
-    .filter(({ name, figures }) => figures.num_pending > 0 && figures.delivered.consumer_seq === deliveries.get(name))
+    .filter(lags)
     .slice(0, MAX_CLOSER)
     .map(async (consumer) => {
       const next = await optional(firstAfter(sources, consumer, consumer.figures.delivered.stream_seq), undefined);

@@ -21,7 +21,7 @@ export const paused: Rule<ConsumerCase> = {
       cause: `Somebody paused the consumer until ${until}.`,
       since: null,
       evidence: [{ label: 'pause_until', value: until }, ...figures(context)],
-      effect: `No client gets a message until then. ${waiting(owed(context))}.`,
+      effect: `No client gets a message until then. ${waiting(owed(context))}. After a resume, a client that already waits may not get them at once.`,
       ways: [
         action('consumer.resume', on, command('Resume it now', 'consumer', 'resume', context.stream, context.consumer)),
       ],
@@ -46,7 +46,8 @@ export const denied: Rule<ConsumerCase> = {
   code: 'consumer.denied',
   isFor: (context) => owed(context) > 0,
   judge(context) {
-    if (context.denied === null) return notChecked('Missing permissions', 'only the logs of the servers show them');
+    if (context.denied === null)
+      return notChecked('Missing permissions', 'Jetlab could not read the logs of the servers, which show them');
     const denial = denialOf(context);
     if (denial === undefined) return null;
     const { operation, subject } = denial;

@@ -381,7 +381,7 @@ function findGivenUp({ stream, consumer, givenUpSeqs: [first] = [] }: ConsumerCa
 function gaveUpEarlier({ givenUp: count, config, of }: ConsumerCase): Cause {
   return {
     severity: 'info',
-    cause: `The server has reported ${messages(count)} that reached max_deliver, ${config.max_deliver}, since Jetlab began to listen.`,
+    cause: `Since Jetlab began to listen, the server has reported ${messages(count)} that reached max_deliver.`,
     evidence: [{ label: 'max_deliver', value: String(config.max_deliver) }],
     effect: `The counters do not tell whether they were acked late, are gone from the stream, or are still stored without an ack.${of.retention === 'interest' ? ` ${INTEREST_MAY_DELETE}` : ''}`,
     ways: [],

@@ -133,6 +133,8 @@ export const ConsumerCase = z.object({
    * older versions.
    */
   acks: z.number().nullable().optional(),
+  /** The titles of the lab's active faults that cut nodes or clients off; missing if there is none. */
+  cutOffBy: z.array(z.string()).optional(),
   /** The limits that the user has set in the lab. */
   limits: LabLimits.optional(),
   /** The stream's configuration and counters. This and the following fields are missing in older case files. */
@@ -290,7 +292,7 @@ export const filters = ({ config }: ConsumerCase): string[] => filtersOf(config)
 export function tally(context: ConsumerCase): Tally {
   const { config, second: figures, of, flow, firstNewSeq, everMatching } = context;
   const isOpen = of.isOpen ?? (of.mirror !== null || of.sources.length > 0);
-  return tallyOf({
+  const counted = tallyOf({
     config,
     figures,
     stream: {
@@ -305,4 +307,20 @@ export function tally(context: ConsumerCase): Tally {
     wasEmptied: wasEmptiedSince(context, context.created),
     serverVersion: context.serverVersion,
   });
+  // The second sample can fall into a moment in which all repeated messages are acked.
+  const seen = Math.min(repeatsSeen(context), figures.delivered.consumer_seq);
+  return {
+    ...counted,
+    repeats: Math.max(counted.repeats, seen),
+    repeatsWithAnyFilter: Math.max(counted.repeatsWithAnyFilter, seen),
+    reportedRepeats: Math.max(counted.reportedRepeats, seen),
+  };
+}
+
+/** A lower bound for the redeliveries that the server has reported before the second sample. */
+function repeatsSeen({ config, first, second, naks }: ConsumerCase): number {
+  const wasReset = second.delivered.consumer_seq < first.delivered.consumer_seq;
+  if (wasReset || config.ack_policy === 'none' || config.max_deliver === 1) return 0;
+  const refusedAgain = new Set(naks.filter((nak) => nak.deliveries > 1).map((nak) => `${nak.seq} ${nak.deliveries}`));
+  return Math.max(first.num_redelivered, refusedAgain.size);
 }

@@ -56,10 +56,12 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   acks.gaveUp,
   acks.lateAcks,
   repeatsAndLosses.repeated,
+  repeatsAndLosses.hiddenRepeats,
   repeatsAndLosses.acksAll,
   repeatsAndLosses.sharedSubject,
   repeatsAndLosses.fannedOut,
   repeatsAndLosses.deletedUnacked,
+  repeatsAndLosses.maybeDeletedUnacked,
   repeatsAndLosses.terminated,
   repeatsAndLosses.recreated,
   repeatsAndLosses.startedOver,
@@ -118,7 +120,7 @@ const MINOR = new Set(
     subjectsFull,
   ].map(({ code }) => code),
 );
-/** Findings that explain why deliveries repeat. Each replaces the finding `repeated`, which only counts them. */
+/** Findings that explain why deliveries repeat. Unless it is a note, each replaces the finding `repeated`. */
 const EXPLAIN_REPEATS = new Set([acks.poison, acks.lateAcks, acks.backoff, acks.gaveUp].map(({ code }) => code));
 
 /**
@@ -146,7 +148,9 @@ const POSSIBLE_CAUSES = new Set(
 export function diagnoseConsumer(context: ConsumerCase): Verdict {
   const { flow, background, config, now } = context;
   const judged = judgeBy(RULES, context);
-  const isRepeatExplained = judged.findings.some(({ code }) => EXPLAIN_REPEATS.has(code));
+  const isRepeatExplained = judged.findings.some(
+    ({ code, severity }) => EXPLAIN_REPEATS.has(code) && severity !== 'info',
+  );
   const isLossExplained = judged.findings.some(({ code }) => code === position.lost.code);
   const isTroubled = judged.findings.some(({ code, severity }) => severity !== 'info' || POSSIBLE_CAUSES.has(code));
   const findings = judged.findings.filter(

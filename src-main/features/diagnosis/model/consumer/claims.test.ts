@@ -159,3 +159,82 @@ test('“No other cause found” comes after the findings', () => {
 
   expect(findings.map(({ cause }) => cause.slice(0, 14))).toEqual(['At least 1 of ', 'No other cause']);
 });
+
+const filtered = {
+  config: { ...explicit, filter_subject: 'orders.new' },
+  of: { ...stream, first_seq: 181, last_seq: 342, messages: 162 },
+};
+const naks = [330, 336].map((seq) => ({ seq, deliveries: 1 }));
+
+test.each([
+  ['several in flight', { num_redelivered: 8 }, { num_redelivered: 8 }, [], true],
+  ['several in flight at the first sample', {}, { num_redelivered: 8 }, [], true],
+  ['naks', {}, {}, naks, true],
+  ['one redelivery', { num_redelivered: 1 }, { num_redelivered: 1 }, [], false],
+  ['a pause', { num_redelivered: 8, paused: true }, { num_redelivered: 8 }, [], false],
+  ['none', {}, {}, [], false],
+])('repetitions behind a filter and a limit: %s', (_name, now, before, heard, warns) => {
+  const held = { num_ack_pending: 11, num_waiting: 1, ack_floor: at(170, 276, 0) };
+
+  const { findings, checks } = diagnoseSample(
+    { ...held, delivered: at(208, 337, 0), ...now },
+    { ...filtered, naks: heard },
+    { ...held, delivered: at(181, 295, 2), ...before },
+  );
+
+  expect(findings.some(({ severity }) => severity !== 'info')).toBe(warns);
+  expect(checks).toContainEqual(expect.objectContaining({ code: 'consumer.hidden-repeats', result: 'not-checked' }));
+});
+
+test('a note about max_deliver does not hide a warning about repetitions', () => {
+  const facts = { config: { ...explicit, max_deliver: 2 }, givenUp: 10 };
+
+  const { findings } = diagnoseSample({ delivered: at(20, 10, 5) }, facts);
+
+  expect(findings[0]).toMatchObject({ code: 'consumer.repeats', severity: 'warning' });
+});
+
+test('a request that is too small for the next message is not blamed on the consumer', () => {
+  const pulls = [
+    {
+      batch: 1,
+      expires: 1_000,
+      maxBytes: 1_000,
+      noWait: false,
+      group: null,
+      client: null,
+      minPending: null,
+      minAckPending: null,
+    },
+  ];
+
+  expect(said({ ...unused, num_pending: 10 }, { pulls, next: { seq: 1, size: 5_000 } })).toContain(
+    'Raise max_bytes in',
+  );
+});
+
+test('a filter within the subjects of the stream is not told to be within them', () => {
+  const config = { ...explicit, filter_subject: 'orders.rare' };
+
+  expect(said(unused, { ...unmatched, config })).toContain('compare its filter');
+});
+
+test('without a history, jobs that expired after their delivery are not checked', () => {
+  const state = {
+    messages: 0,
+    bytes: 0,
+    first_seq: 11,
+    last_seq: 10,
+    first_ts: '',
+    last_ts: '',
+    consumers: 1,
+    subjects: 0,
+    deleted: 0,
+  };
+  const config = { name: 'ORDERS', retention: 'workqueue', max_age: 2e9 } as const;
+  const flow = { config, created: null, first: state, second: state, apartMs: 700 };
+
+  const { checks } = diagnoseSample({}, { flow, of: { ...stream, messages: 0, first_seq: 11 } });
+
+  expect(checks.map(({ code }) => code)).toContain('consumer.maybe-deleted-unacked');
+});

@@ -88,7 +88,9 @@ export const matchesNothing: Rule<ConsumerCase> = {
         corrected === undefined || alternatives.length > 0 || own.length > 1
           ? [
               advice(
-                `If it should get some of these messages, choose a filter within ${subjects.join(', ') || 'their subjects'}`,
+                canMatch
+                  ? 'If it should get some of these messages, compare its filter with their subjects'
+                  : `If it should get some of these messages, choose a filter within ${subjects.join(', ') || 'their subjects'}`,
               ),
             ]
           : editFilter(context, 'Correct the filter', corrected),

@@ -85,7 +85,7 @@ export const noPuller: Rule<ConsumerCase> = {
 };
 
 /** Returns why the server refuses a pull request at once; `null` if it accepts it. */
-function refusal(context: ConsumerCase, pull: Pull): { asked: string; because: string } | null {
+function refusal(context: ConsumerCase, pull: Pull): { asked: string; because: string; way?: string } | null {
   const { config, next, stream, consumer } = context;
   const { max_batch: batch = 0, max_expires: expires = 0, max_bytes: bytes = 0, priority_groups: groups } = config;
   const over = (asked: number | null, max: number) => max > 0 && (asked ?? 0) > max;
@@ -103,7 +103,7 @@ function refusal(context: ConsumerCase, pull: Pull): { asked: string; because: s
   const size = next.size + ACK_SUBJECT_BYTES + stream.length + consumer.length;
   if (!over(size, pull.maxBytes ?? 0)) return null;
   const because = `the next message has at least ${size} bytes with its subject and ack subject`;
-  return { asked: `max_bytes ${pull.maxBytes}`, because };
+  return { asked: `max_bytes ${pull.maxBytes}`, because, way: 'Raise max_bytes in the request of the client' };
 }
 
 /** Finds pull requests that get no message although one is waiting, whether or not Jetlab knows why. */
@@ -157,7 +157,10 @@ export const pullRefused: Rule<ConsumerCase> = {
       ],
       effect: `They get an error (409 or 400) instead of messages. ${waiting(context.second.num_pending)}.`,
       ways: [
-        advice('Change the request in the client, so that it keeps within the limits of the consumer, or raise those'),
+        advice(
+          first.way ??
+            'Change the request in the client, so that it keeps within the limits of the consumer, or raise those',
+        ),
       ],
     };
   },

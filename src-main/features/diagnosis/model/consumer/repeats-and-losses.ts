@@ -2,6 +2,7 @@ import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
+import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
 import { deletedBeforeAck, rolledUp, type Background } from '../background.ts';
 import { limitsAtWork, skipsSequences, type StreamFlow } from '../balance/stream-balance.ts';
 import {
@@ -34,8 +35,30 @@ const MANY = 0.1;
  */
 const FEW = { repeats: 10, share: 0.4 };
 
-/** The severity of repeated deliveries. A few old redeliveries are normal. */
-export function severityOfRepeats(tally: Tally, deliveries: number): Finding['severity'] {
+/**
+ * Whether the server reports several repetitions at present: as messages in flight, or as more deliveries between the
+ * samples than sequences passed. Neither a filter nor a limit of the stream can fake these.
+ */
+function repeatsNow(first: ConsumerFigures | null, second: ConsumerFigures): boolean {
+  if (second.paused) return false;
+  const inFlight = (sample: ConsumerFigures): number => Math.min(sample.num_redelivered, sample.num_ack_pending);
+  if (first === null) return inFlight(second) > 1;
+  const passed = second.delivered.stream_seq - first.delivered.stream_seq;
+  const meanwhile = passed < 0 ? 0 : second.delivered.consumer_seq - first.delivered.consumer_seq - passed;
+  return Math.max(inFlight(first), inFlight(second), meanwhile) > 1;
+}
+
+/**
+ * The severity of repeated deliveries. A few old redeliveries are normal. Present ones are a warning at any share,
+ * because `tally` is only a lower bound, and can be far too low.
+ */
+export function severityOfRepeats(
+  tally: Tally,
+  first: ConsumerFigures | null,
+  second: ConsumerFigures,
+): Finding['severity'] {
+  if (tally.repeats > 0 && repeatsNow(first, second)) return 'warning';
+  const deliveries = second.delivered.consumer_seq;
   // A changed filter is a harmless explanation only while the server reports no redelivered message.
   const repeats = tally.reportedRepeats > 0 ? tally.repeats : tally.repeatsWithAnyFilter;
   return repeats > 1 && repeats >= deliveries * (repeats < FEW.repeats ? FEW.share : MANY) ? 'warning' : 'info';
@@ -78,17 +101,21 @@ export const repeated: Rule<ConsumerCase> = {
   isAside: true,
   isFor: ({ second }) => second.delivered.consumer_seq > 0,
   judge(context) {
-    const { config, second, naks, held } = context;
+    const { config, first, second, naks, held } = context;
     const counted = tally(context);
     const deliveries = second.delivered.consumer_seq;
-    if (counted.repeats === 0) return null;
+    const isRefusing = naks.length > 1 && config.max_deliver !== 1;
+    if (counted.repeats === 0 && !isRefusing) return null;
     // A backoff replaces ack_wait with its first value.
     const setting = config.backoff?.length ? 'the first value of backoff' : 'ack_wait';
     const wait = `${setting}, which is now ${duration(config.ack_wait)} and may have been shorter`;
     const failing = [...(held ?? []), ...naks].findLast((message) => message.deliveries >= FEW.repeats);
     return {
-      severity: failing ? 'warning' : severityOfRepeats(counted, deliveries),
-      cause: describeRepeats(counted, deliveries),
+      severity: failing || isRefusing ? 'warning' : severityOfRepeats(counted, first, second),
+      cause:
+        counted.repeats === 0
+          ? `Clients refused ${formatCount(naks.length)} deliveries (nak) while Jetlab listened.`
+          : describeRepeats(counted, deliveries),
       evidence: [
         repeatsMeanwhile(context),
         ...(naks.length === 0 ? [] : [{ label: 'Refused (nak)', value: `${naks.length} while Jetlab listened` }]),
@@ -103,10 +130,25 @@ export const repeated: Rule<ConsumerCase> = {
         advice(
           failing
             ? 'Correct the client, or let it end the message with term'
-            : `If it goes on, and a client needs longer for all messages that it takes at once, raise ${setting}, or let it report progress`,
+            : isRefusing
+              ? 'Find out why the clients refuse messages'
+              : `If it goes on, and a client needs longer for all messages that it takes at once, raise ${setting}, or let it report progress`,
         ),
       ],
     };
+  },
+};
+
+/** Says that the counters of a consumer with a filter can hide any number of repetitions. */
+export const hiddenRepeats: Rule<ConsumerCase> = {
+  code: 'consumer.hidden-repeats',
+  isAside: true,
+  isFor: ({ config, second }) =>
+    config.ack_policy !== 'none' && config.max_deliver !== 1 && second.delivered.consumer_seq > 1,
+  judge(context) {
+    const { takesAll, gone } = tally(context);
+    if (takesAll || (gone === 0 && context.everMatching != null)) return null;
+    return notChecked('How many deliveries were repeated', 'it is unknown how many messages have matched its filter');
   },
 };
 
@@ -262,6 +304,22 @@ export const deletedUnacked: Rule<ConsumerCase> = {
   code: 'consumer.deleted-unacked',
   isFor: ({ background, created }) =>
     (background?.changes ?? []).some(({ kind, at }) => kind === 'unacked' && at > (created ?? 0)),
+};
+
+/** Says that a limit may have removed messages that clients still held. Only the lab's history shows that. */
+export const maybeDeletedUnacked: Rule<ConsumerCase> = {
+  code: 'consumer.maybe-deleted-unacked',
+  isAside: true,
+  isFor: ({ config, second, background }) =>
+    config.ack_policy !== 'none' && second.delivered.consumer_seq > 0 && !background?.changes,
+  judge(context) {
+    const { flow, now } = context;
+    if (flow === undefined || tally(context).gone === 0 || limitsAtWork(flow, now).length === 0) return null;
+    return notChecked(
+      'Whether a limit removed delivered messages before their ack',
+      'the counters then look as after an ack',
+    );
+  },
 };
 
 /** Finds messages that a client has terminated. The counters treat them as acked. */

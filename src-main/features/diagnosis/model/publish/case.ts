@@ -68,6 +68,8 @@ export type Taken = z.infer<typeof TakenStream>;
 /** The facts from which the diagnosis rules predict what happens to a published message. */
 export const PublishCase = z.object({
   kind: z.literal('publish'),
+  /** The titles of the lab's active faults that cut nodes or clients off; missing if there is none. */
+  cutOffBy: z.array(z.string()).optional(),
   /** The subject as the publisher sends it, before any mapping. */
   subject: z.string(),
   /** The destinations to which the account's mappings send the message; `null` if Jetlab does not know the mappings. */

@@ -1,7 +1,9 @@
 import { deniedCheck } from '../denied-request.ts';
 import type { Finding, Verdict } from '../finding.ts';
 import { action, advice, ago, duration } from '../format.ts';
+import { isAway } from '../replicas.ts';
 import { judgeBy, verdictOf, type Rule } from '../rule.ts';
+import { PUBLISHER_CUT_OFF } from '../unsure-forecast.ts';
 import type { PublishCase, TakenCase } from './case.ts';
 import { deletesOlder } from './deletes-older.ts';
 import { formatOutcome } from './format-outcome.ts';
@@ -91,6 +93,7 @@ export function diagnosePublish(context: PublishCase): Verdict {
 function withCaveats({ outcome, stream, account, mapped }: TakenCase): PublishOutcome {
   if (outcome.at !== 'stored') return outcome;
   const unless = [
+    stream.replicas.some((replica) => isAway(replica) && !replica.isDown) && PUBLISHER_CUT_OFF,
     stream.store === null && 'the server is full',
     account === null && 'the account is full',
     stream.config.retention === 'interest' && stream.isWanted === null && 'no consumer wants it',

@@ -32,6 +32,9 @@ export function formatNeeded(takenCase: TakenCase): string {
   return `${formatBytes(neededFor(takenCase))}, ${takenCase.size === null ? 'the average of the stored ones' : 'with its subject'}`;
 }
 
+/** The changes that a server does not take back. */
+const ONE_WAY = /^(allow_msg_ttl|allow_msg_schedules|deny_delete|deny_purge|sealed)=true$/;
+
 /** A remedy that edits the stream: with its form in the window, or with `field=value` arguments in a terminal. */
 export function editStream(
   { config: { name, no_ack } }: Pick<Taken, 'config'>,
@@ -42,7 +45,11 @@ export function editStream(
   // Pass `no_ack=true` again, because `nats stream edit` would otherwise turn acks on.
   const kept = no_ack === true && !changes.includes('no_ack=false') ? ['no_ack=true'] : [];
   const reserves = changes.some((change) => change.startsWith('max_bytes='));
-  const said = reserves ? `${text}, if the servers can reserve that much` : text;
+  const forGood = changes.flatMap((change) => ONE_WAY.exec(change)?.[1] ?? []);
+  const said = [
+    reserves ? `${text}, if the servers can reserve that much` : text,
+    ...forGood.map((field) => `Nobody can turn ${field} off again`),
+  ].join('. ');
   return action('stream.edit', { stream: name }, { ...command(said, ...words), nats: natsFor([...words, ...kept]) });
 }
 

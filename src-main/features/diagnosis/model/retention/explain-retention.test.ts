@@ -15,3 +15,20 @@ test('a delete or a purge ends a message of a mirror', () => {
 
   expect(ends.map(({ by }) => by)).toEqual(['delete', 'purge']);
 });
+
+test('a message that a consumer may have given up does not read like an acked one', () => {
+  const givenUp = { least: 2, most: 2, unknown: null };
+
+  const { keeps } = explainRetention({
+    config: { name: 'ORDERS' },
+    state: { messages: 9, bytes: 400 },
+    message: { seq: 3, subject: 'orders', at: 0, headers: {} },
+    older: 2,
+    onSubject: null,
+    readers: [{ name: 'billing', filters: [], ackFloor: 2, delivered: 9, inFlight: 0, givenUp, recorded: null }],
+    unanswered: null,
+    now: 0,
+  });
+
+  expect(keeps.join(' ')).toContain('Not checked: whether billing gave it up');
+});

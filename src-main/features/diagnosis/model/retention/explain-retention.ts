@@ -100,6 +100,10 @@ function keptBy({ config: { name, retention }, unanswered }: RetentionCase, hold
       `${name} has retention limits, so an ack does not delete a message.`,
       ...givenUp.map(describeHolder),
       ...back,
+      ...holders
+        .filter(({ stage }) => stage === 'maybe-given-up')
+        .map((holder) => `Not checked: whether ${holder.name} gave it up after max_deliver. Its counters do not tell.`),
+      ...(unanswered === null ? [] : [`Not checked: whether a consumer gave it up, because ${unanswered}.`]),
     ];
   const rule =
     retention === 'interest'

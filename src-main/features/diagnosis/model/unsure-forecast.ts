@@ -1,0 +1,70 @@
+import { notChecked } from '#domain/check-result.ts';
+import { describeNext } from '#features/consumer/model/describe-next.ts';
+import type { NextDelivery } from '#features/consumer/model/next-delivery.ts';
+import type { Finding, Verdict } from './finding.ts';
+import { formatOutcome } from './publish/format-outcome.ts';
+import type { PublishOutcome } from './publish/outcome.ts';
+
+/** The findings that report servers which do not reach each other. */
+export const UNREACHED = new Set([
+  'consumer.no-leader',
+  'consumer.no-quorum',
+  'stream.no-leader',
+  'stream.replica-behind',
+  'stream.replica-down',
+  'publish.offline',
+  'node.cut-off',
+  'META_006',
+  'JETSTREAM_008',
+  'CONSUMER_003',
+  'JETLAB_LEADER',
+]);
+
+/** The condition under which a publish fails although the stream would store it. */
+export const PUBLISHER_CUT_OFF = 'the publisher is cut off from the stream’s leader';
+
+/** The reasons for getting nothing that do not rest on working servers. */
+const ABSENT = new Set(['no-stream', 'no-consumer', 'silent']);
+/** The sentences of `describeNext`, which end the effect of some findings. */
+const FORECAST = /A client that starts now gets .*$/;
+
+/**
+ * Withdraws the forecasts of a verdict if its findings or a fault can contradict them. A forecast follows from counters
+ * and settings, so it holds only while clients and servers reach each other.
+ *
+ * @param cutOffBy the titles of the active faults that cut nodes or clients off
+ */
+export function withoutUnsureForecast(verdict: Verdict, cutOffBy: readonly string[] = []): Verdict {
+  const because = obstacleOf(verdict.findings, cutOffBy);
+  if (because === null) return verdict;
+  const unknown: NextDelivery = { gets: 'unknown', because };
+  const { next, checks } = verdict;
+  const isKept = next === undefined || next.gets === 'unknown' || (next.gets === 'nothing' && ABSENT.has(next.because));
+  const outcome = verdict.outcome && unsureOutcome(verdict.outcome, because);
+  const code = 'publish.reaches';
+  const isNamed = outcome === undefined || outcome.at === 'unknown' || checks.some((check) => check.code === code);
+  return {
+    ...verdict,
+    ...(!isKept && { next: unknown }),
+    ...(outcome && { outcome }),
+    findings: verdict.findings.map((finding) => ({
+      ...finding,
+      ...(outcome && finding.code === 'publish.fine' && { cause: formatOutcome(outcome) }),
+      effect: finding.effect.replace(FORECAST, () => describeNext(unknown)),
+    })),
+    checks: isNamed ? checks : [...checks, { code, ...notChecked('Whether the message arrives at all', because) }],
+  };
+}
+
+function obstacleOf(findings: readonly Finding[], [fault]: readonly string[]): string | null {
+  if (fault !== undefined) return `the fault “${fault}” is active`;
+  const isTroubled = findings.some(({ code }) => UNREACHED.has(code) || code === 'consumer.leader-behind');
+  return isTroubled ? 'not all of its servers are known to be reachable and up to date' : null;
+}
+
+/** A refusal stays: it promises nothing, and one that would ruin the stream has to be known. */
+function unsureOutcome(outcome: PublishOutcome, because: string): PublishOutcome {
+  if (outcome.at === 'duplicate' || outcome.at === 'staged') return { at: 'unknown', because };
+  if (outcome.at !== 'stored') return outcome;
+  return { ...outcome, unless: [...new Set([PUBLISHER_CUT_OFF, ...(outcome.unless ?? [])])] };
+}
