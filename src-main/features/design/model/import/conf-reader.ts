@@ -20,6 +20,16 @@ interface Conf {
   offsets: Map<unknown, Map<string, number>>;
 }
 
+/**
+ * The file that an entry of `text` includes; `null` if the entry is no include. The server takes the word in any letter
+ * case, but only without quotes, `:` or `=`.
+ */
+export function includedName(text: string, { start, value }: ConfBlock['entries'][number]): string | null {
+  if (!/^include\s+$/i.test(text.slice(start, value.start)) || value.kind === 'map' || value.kind === 'list')
+    return null;
+  return value.kind === 'text' ? value.value : text.slice(value.start, value.end);
+}
+
 /** Reads a nats-server.conf as plain values. Replaces variables that the text defines. */
 export function readConf(text: string): Conf | TextProblem {
   const file = parseConf(text);
@@ -45,10 +55,12 @@ export function readConf(text: string): Conf | TextProblem {
 
   function mapOf({ entries }: ConfBlock): ConfMap {
     const own = new Map<string, ConfValue>();
-    for (const { key, start, value } of entries) {
+    for (const entry of entries) {
+      const { key, start, value } = entry;
+      const included = includedName(text, entry);
       if (own.has(key)) conf.repeated.push({ key, offset: start });
-      if (key === 'include') conf.includes.push(String(valueOf(value)));
-      else own.set(key, valueOf(value));
+      if (included === null) own.set(key, valueOf(value));
+      else conf.includes.push(included);
     }
     const map = Object.fromEntries(own);
     conf.offsets.set(

@@ -46,3 +46,45 @@ test('names a Terraform override file, and invents no stream for it', async () =
   expect(imported?.design.streams).toMatchObject([{ name: 'ORDERS' }]);
   expect(imported?.lines).toContainEqual(expect.objectContaining({ part: 'override.tf', is: 'left out' }));
 });
+
+const USERS = '# The users\nusers: [{ user: a, permissions: { publish: "a.>" } }]\n';
+const ROLE = { name: 'a', publish: { allow: ['a.>'] } };
+
+test.each<[string, Record<string, string>]>([
+  ['authorization {\n  include users.conf # the users\n}', { 'users.conf': USERS }],
+  ['authorization {\n  include users.conf // the users\n}', { 'users.conf': USERS }],
+  ['authorization { include users.conf }', { 'users.conf': USERS }],
+  ['authorization { timeout: 2; INCLUDE users.conf; }', { 'users.conf': USERS }],
+  ['accounts { A { jetstream: enabled, include ./users.conf }, B {} }', { 'users.conf': USERS }],
+  ['authorization { include "conf.d/all users.nats" }', { 'conf.d/all users.nats': USERS }],
+  ["include 'd/auth.conf'", { 'd/auth.conf': 'authorization { include ../e/users.conf }', 'e/users.conf': USERS }],
+  ['authorization { include users.json }', { 'users.json': `{ ${USERS} }` }],
+  ['authorization { users: [{ include a.conf }] }', { 'a.conf': 'user: a\npermissions { publish: "a.>" }' }],
+])('follows the include of %j', async (conf, others) => {
+  const { imported } = await importFiles(given({ 'nats.conf': conf, ...others }), 'shop', null, TextDecoder);
+
+  expect(imported?.design.roles).toMatchObject([ROLE]);
+  expect(imported?.lines.filter(({ is }) => is === 'left out')).toEqual([]);
+});
+
+test('keeps the lines of both files around an include inside a line', async () => {
+  const conf = 'port: 4222\naccounts { A { include users.conf }, B { users: [{ user: b }] } }';
+
+  const { imported } = await importFiles(given({ 'nats.conf': conf, 'users.conf': USERS }), 'shop', null, TextDecoder);
+
+  expect(imported?.lines.filter(({ is }) => is === 'role')).toMatchObject([
+    { became: 'a', part: 'users.conf', line: 2 },
+    { became: 'b', part: 'nats.conf', line: 2 },
+  ]);
+});
+
+test.each(['# include users.conf', 'note: "\ninclude users.conf\n"', 'include ../users.conf'])(
+  'does not take the users of the folder for %j',
+  async (line) => {
+    const files = given({ 'nats.conf': `mappings { a: b }\nauthorization {\n${line}\n}`, 'users.conf': USERS });
+
+    const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+
+    expect(imported?.design.roles).toEqual([]);
+  },
+);

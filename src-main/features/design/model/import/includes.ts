@@ -1,5 +1,7 @@
 import { isJetlabError } from '#domain/errors.ts';
+import { parseConf, type ConfNode } from '#domain/server-config/parse-conf.ts';
 import { fileText, type Decoder } from '#domain/text/file-text.ts';
+import { includedName } from './conf-reader.ts';
 import type { GivenFile } from './given-file.ts';
 
 /** A part of a server configuration, from the file itself or from one that it includes. */
@@ -10,11 +12,18 @@ export interface IncludedText {
   from: number;
 }
 
-const INCLUDE = /^[ \t]*include[ \t]*[=:]?[ \t]*["']?([^\s"';]+)["']?[ \t]*;?[ \t]*$/;
+interface Include {
+  name: string;
+  start: number;
+  end: number;
+}
+
+/** Matches the files that are searched for includes. An included file can have any name. */
+const CONF_NAME = /\.(?:conf|cfg|config|txt|inc)$|\/[^.]*$|^[^.]*$/;
 const MAX_LEVELS = 10;
 
 /**
- * Returns the files of a folder, except those that a nats-server configuration names in an `include` line. Such a file
+ * Returns the files of a folder, except those that a nats-server configuration names in an `include`. Such a file
  * is not imported on its own, but as part of that configuration.
  *
  * @param included an output: for each configuration with includes, its path is mapped to its parts in reading order
@@ -24,32 +33,38 @@ export function withoutIncluded(
   included: Map<string, IncludedText[]>,
   Text: Decoder,
 ): GivenFile[] {
-  const texts = new Map<string, string>();
-  for (const { path, bytes } of files) {
-    if (bytes === null || !/\.(?:conf|cfg|config|txt|inc)$|\/[^.]*$|^[^.]*$/.test(path)) continue;
+  const contents = new Map(files.map(({ path, bytes }) => [path, bytes]));
+  const textOf = (path: string): string | null => {
+    const bytes = contents.get(path) ?? null;
     try {
-      texts.set(path, fileText(path, bytes, Text).replaceAll(/\r\n?/g, '\n'));
+      return bytes === null ? null : fileText(path, bytes, Text).replaceAll(/\r\n?/g, '\n');
     } catch (error) {
       if (!isJetlabError(error, 'file-not-text')) throw error;
+      return null;
     }
-  }
-  const taken = new Set<string>();
-  const partsOf = (path: string, level: number): IncludedText[] => {
-    const lines = (texts.get(path) ?? '').split('\n');
-    const parts: IncludedText[] = [];
-    let from = 0;
-    for (const [at, line] of lines.entries()) {
-      const name = INCLUDE.exec(line)?.[1];
-      const target = name === undefined ? '' : resolved(path, name);
-      if (!texts.has(target) || target === path || level > MAX_LEVELS) continue;
-      taken.add(target);
-      parts.push({ path, text: lines.slice(from, at).join('\n'), from }, ...partsOf(target, level + 1));
-      from = at + 1;
-    }
-    return [...parts, { path, text: lines.slice(from).join('\n'), from }];
   };
-  for (const path of texts.keys()) {
-    const parts = partsOf(path, 0);
+  const taken = new Set<string>();
+  const partsOf = (path: string, text: string, outer: readonly string[]): IncludedText[] => {
+    const chain = [...outer, path];
+    const partAt = (start: number, end?: number): IncludedText => ({
+      path,
+      text: text.slice(start, end),
+      from: text.slice(0, start).split('\n').length - 1,
+    });
+    const parts: IncludedText[] = [];
+    let at = 0;
+    for (const { name, start, end } of outer.length > MAX_LEVELS ? [] : includesOf(text)) {
+      const target = includedPath(path, name);
+      const inner = target === null || chain.includes(target) ? null : textOf(target);
+      if (target === null || inner === null) continue;
+      taken.add(target);
+      parts.push(partAt(at, start), ...partsOf(target, withoutOuterBraces(inner), chain));
+      at = end;
+    }
+    return [...parts, partAt(at)];
+  };
+  for (const { path } of files.filter((file) => CONF_NAME.test(file.path))) {
+    const parts = partsOf(path, textOf(path) ?? '', []);
     if (parts.length > 1) included.set(path, parts);
   }
   return files.filter(({ path }) => !taken.has(path));
@@ -57,7 +72,41 @@ export function withoutIncluded(
 
 /** The files that a server configuration includes. */
 export function includesIn(text: string): string[] {
-  return text.split('\n').flatMap((line) => INCLUDE.exec(line)?.[1] ?? []);
+  return includesOf(text).map(({ name }) => name);
+}
+
+/** The includes of a configuration in reading order, with their positions. A text with a syntax error has none. */
+function includesOf(text: string): Include[] {
+  const within = (node: ConfNode): Include[] => {
+    if (node.kind === 'list') return node.items.flatMap(within);
+    if (node.kind !== 'map') return [];
+    return node.entries.flatMap((entry) => {
+      const name = includedName(text, entry);
+      return name === null ? within(entry.value) : [{ name, start: entry.start, end: entry.value.end }];
+    });
+  };
+  const file = /include/i.test(text) ? parseConf(text) : null;
+  return file === null || 'offset' in file ? [] : within(file);
+}
+
+/** Blanks the braces that can enclose a whole file, so that its options can stand among those of another. */
+function withoutOuterBraces(text: string): string {
+  const file = parseConf(text);
+  if ('offset' in file) return text;
+  const [start, end] = [file.entries[0]?.start ?? 0, file.entries.at(-1)?.value.end ?? 0];
+  const blank = (part: string): string => part.replaceAll(/[{}]/g, ' ');
+  return blank(text.slice(0, start)) + text.slice(start, end) + blank(text.slice(end));
+}
+
+/**
+ * The path of an included file; `null` if it lies outside the folder. The server looks for it from the folder of the
+ * including file, even if its name begins with a slash.
+ */
+function includedPath(from: string, name: string): string | null {
+  // No file has this name, so a path that leaves the folder cannot come back into it.
+  const root = '\0/';
+  const path = resolved(root + from, `./${name}`);
+  return path.startsWith(root) ? path.slice(root.length) : null;
 }
 
 /** Resolves an include path: `./accounts.conf` in `shop/server.conf` is `shop/accounts.conf`. */
