@@ -1,3 +1,4 @@
+import { writeDuration, type Nanos } from '#domain/text/duration.ts';
 import type { Fields } from './imported-design.ts';
 import { fieldNamed } from './written-config.ts';
 
@@ -51,7 +52,9 @@ export function withKnownValues(
     const open = isLiteral ? null : unsetIn(value);
     const isOfTool = fieldNamed(kind, field) === null || (field === 'backoff' && !Array.isArray(value));
     if (open === null && !isOfTool) continue;
-    problems.push(open === null ? `${field} ${String(value)}` : `${field}, because the script does not set ${open}`);
+    const isDuration = /^backoff_m(?:in|ax)$/.test(field) && typeof value === 'number';
+    const shown = isDuration ? writeDuration(value as Nanos) : String(value);
+    problems.push(open === null ? `${field} ${shown}` : `${field}, because the script does not set ${open}`);
     delete others[field];
   }
   return {

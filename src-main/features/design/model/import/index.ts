@@ -10,7 +10,7 @@ import { importDesignText, isLabFile, isPlainlyDesign } from './design-text.ts';
 import { missingPart, type ImportedDesign, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { IMPORTS } from './imports.ts';
 import { importKafka } from './kafka.ts';
-import { KUSTOMIZE } from './kubernetes.ts';
+import { isTemplate, KUSTOMIZE, RENDER } from './kubernetes.ts';
 import { importMosquitto } from './mosquitto.ts';
 import { importNack } from './nack.ts';
 import { importNamedValues } from './named-values.ts';
@@ -139,7 +139,7 @@ export function importDesign(
   const [other, unread] = [otherKind(source), unreadDefinitions(source.text)];
   if (other !== null) return fault(other === KUSTOMIZE ? other : (unread ?? other));
   const [problem] = source.problems;
-  if (problem) return fault([source.problemAt(problem), unread ?? []].flat().join(' '));
+  if (problem) return fault([source.problemAt(problem), isTemplate(source) ? RENDER : (unread ?? [])].flat().join(' '));
   if (unread !== null) return fault(unread);
   const unclear = plainColumns(source);
   if (unclear.length > 0) return askForColumns(unclear);
