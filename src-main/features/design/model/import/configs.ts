@@ -21,7 +21,7 @@ export const importConfigs: ImportFormat = (source) => {
   if (assets.length === 0 || assets.length < all.length) return null;
   const accounts = [...new Set(assets.map(({ account }) => account))].filter(Boolean);
   const found = assets.filter(({ account }) => source.only === null || account === source.only);
-  const remarks: Remark[] = [];
+  const remarks: Remark[] = missingNodes(source.documents);
   if (accounts.length > 1 && source.only === null)
     remarks.push(
       assumed(
@@ -115,6 +115,24 @@ export const importConfigs: ImportFormat = (source) => {
     hasPart: found.length > 0,
   };
 };
+
+/** Returns a remark if the documents are /jsz of only some nodes of a cluster. A node lists only its own replicas. */
+function missingNodes(documents: readonly unknown[]): Remark[] {
+  const pages = documents
+    .flat()
+    .map((document) => fields(fields(document)['data'] ?? document))
+    .filter((page) => 'meta_cluster' in page);
+  if (pages.length === 0) return [];
+  const nodes = new Set(pages.map((page) => page['server_id'])).size;
+  const sizes = pages.map((page) => Number(fields(page['meta_cluster'])['cluster_size']));
+  if (sizes.every((size) => size > 0 && size <= nodes)) return [];
+  const [which, there] = nodes === 1 ? ['one node', 'that node'] : [`${nodes} nodes`, 'these nodes'];
+  return [
+    leftOut(
+      `This is /jsz of ${which} of a cluster. Streams and consumers without a replica on ${there} are missing. Create the design from the cluster to get all of them.`,
+    ),
+  ];
+}
 
 /**
  * Returns a remark for the user if a backup's `backup.json` counts consumers that could not be read from its archive;

@@ -63,6 +63,7 @@ export const importServerConf: ImportFormat = (source) => {
         `The file uses ${[...open].join(', ')} for subjects and does not say what it is. Jetlab left it out. Import the whole folder if another file has it.`,
       ),
     );
+  remarks.push(...ignoredPermissions(fields(root['authorization']), lineOf));
   const everyPart = [
     readPart('', root, fields(root['authorization']), lineOf),
     ...taken.map(([account, value]) => readPart(account, fields(value), fields(value), lineOf)),
@@ -357,7 +358,7 @@ function readPart(account: string, own: Fields, authorization: Fields, lineOf: L
     account,
     users: usersOf(authorization).map((user) => ({
       name: text(user['user'] ?? user['username'] ?? user['nkey']) ?? 'user',
-      ...(permissionsOf(user) ?? usual),
+      ...(permissionsOf(user) ?? (singleUser(authorization) === undefined ? usual : {})),
     })),
     mappings: mappingsOf(mappings),
     userLines: usersOf(authorization).map((user) => lineOf(user, 'user') ?? lineOf(user, 'nkey')),
@@ -385,9 +386,27 @@ function sharedOf(value: unknown): { account: string; subject: string } {
 }
 
 function usersOf(authorization: Fields): Fields[] {
-  const { users, user } = authorization;
-  if (Array.isArray(users)) return users.map(fields);
-  return user === undefined ? [] : [{ user }];
+  const user = singleUser(authorization);
+  return user === undefined ? items(authorization['users']).map(fields) : [{ user }];
+}
+
+/** The user that `authorization` has in place of a list of users. */
+function singleUser({ users, user, username }: Fields): unknown {
+  return Array.isArray(users) ? undefined : (user ?? username);
+}
+
+/** A remark about permissions beside a single user. The server applies them only to a list of users. */
+function ignoredPermissions(authorization: Fields, lineOf: LineOf): Remark[] {
+  const user = singleUser(authorization);
+  const key = ['permissions', 'permission', 'default_permissions'].find((name) => name in authorization);
+  if (user === undefined || key === undefined) return [];
+  const name = text(user) ?? 'user';
+  return [
+    leftOut(
+      `The server ignores ${key} beside a single user, so ${name} may do everything, also in the design. To restrict ${name}, put it into a list of users.`,
+      lineOf(authorization, key),
+    ),
+  ];
 }
 
 function subjectIn(shared: unknown): string {

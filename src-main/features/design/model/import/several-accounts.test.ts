@@ -44,3 +44,12 @@ test('a consumer of NACK does not land on the stream of another account', () => 
 
   expect(read(text).design.consumers).toEqual([]);
 });
+
+test('/jsz of some nodes of a cluster says that streams can be missing', () => {
+  const page = (id: string) => ({ server_id: id, meta_cluster: { cluster_size: 2 }, account_details: [account('A')] });
+  const answers = ['n1', 'n2'].map((id) => ({ server: { id }, data: page(id) }));
+
+  expect(gapsOf(JSON.stringify(page('n1')))).toContain('without a replica on that node are missing');
+  expect(gapsOf(JSON.stringify(answers))).not.toContain('without a replica');
+  expect(gapsOf(JSZ)).not.toContain('without a replica');
+});

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { gapsOf, read } from './testing/read-import.ts';
+
+test.each([
+  ['user', 'permissions'],
+  ['username', 'default_permissions'],
+])('a single %s is not restricted by %s, which the server ignores', (user, key) => {
+  const text = `authorization {\n  ${user}: solo\n  password: x\n  ${key}: { publish: "solo.>" }\n}\n`;
+
+  expect(read(text).design.roles).toEqual([{ name: 'solo' }]);
+  expect(gapsOf(text)).toContain(`Left out, line 4: The server ignores ${key} beside a single user`);
+});
+
+test('the permissions beside a list of users apply to them', () => {
+  const text = 'authorization { users: [{ user: a }], permissions: { publish: "a.>" } }';
+
+  expect(read(text).design.roles).toEqual([{ name: 'a', publish: { allow: ['a.>'] } }]);
+});
