@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { JetlabError } from '#domain/errors.ts';
-import { formatDeletion } from '#domain/member/format.ts';
+import { formatDeletion, REFILL } from '#domain/member/format.ts';
 import type { ReplicaMove } from '#domain/member/member-change.ts';
 import { nodeOfChange } from '#domain/member/plan-input.ts';
 import { advance } from '#domain/member/progress.ts';
@@ -47,6 +47,7 @@ export async function catchUp(run: ChangeRun): Promise<string> {
     throw stallError(run, stalled, now);
   }, Infinity);
   requireLeaders(run, open(), last);
+  requireFilled(run, last);
   const { length: all } = run.operation.moves;
   if (all === 0) return 'No replica is moving.';
   const unsettled = open().map(({ label }) => label);
@@ -84,6 +85,21 @@ function requireLeaders(run: ChangeRun, moves: readonly ReplicaMove[], { groups,
     `${first.label} has no leader${more}, although all its remaining members run`,
     `The change is otherwise complete. A replica that has not caught up is never elected. If \`jetlab groups\` still shows no leader, ${formatDeletion(first)}.`,
   );
+}
+
+/** Throws if a stream that has a leader did not get the replica that the plan promised on the new node. */
+function requireFilled(run: ChangeRun, { groups }: Survey): void {
+  const skipped = run.plan.groups.filter(({ id, kind, outcome, members }) => {
+    const group = groups.get(id);
+    const isUnchanged = group?.members.length === members.length && group.desired === null;
+    return kind === 'stream' && outcome === 'fills' && isUnchanged && group.leader !== null;
+  });
+  if (skipped.length === 0) return;
+  const names = formatFew(
+    skipped.map(({ label }) => label),
+    MAX_NAMED,
+  );
+  throw run.failure(`${run.plan.newNode} has joined, but the servers gave it no replica of ${names}`, REFILL);
 }
 
 /** Throws if a node that a replica is copied from or to has no process. */

@@ -1,8 +1,9 @@
 import { compareVersions } from '#domain/config/config-field.ts';
 import { formatFew } from '#domain/text/count.ts';
+import { REFILL } from './format.ts';
 import type { MemberChange, PlannedGroup } from './member-change.ts';
 import { PlanChecks } from './plan-checks.ts';
-import { sealedWithNewReplica, withSmallConsumers } from './plan-groups.ts';
+import { inOrder, sealedWithNewReplica, streamIdOf, withSmallConsumers } from './plan-groups.ts';
 import { nodeOfChange, type Draft, type PlanInput } from './plan-input.ts';
 import type { Survey } from './survey.ts';
 
@@ -35,7 +36,7 @@ export function forOlderServers(draft: Draft, change: MemberChange, input: PlanI
     notes.unshift(`${reason}. ${wayOut}`);
   }
 
-  if (change.kind === 'add') return { ...draft, notes };
+  if (change.kind === 'add') return { ...draft, notes: [...notes, ...describeFilling(survey, draft.groups, version)] };
   if (isConnected && change.kind !== 'remove') {
     requireNoStuckMove(checks, survey, draft.groups);
     const single = draft.groups
@@ -52,6 +53,24 @@ export function forOlderServers(draft: Draft, change: MemberChange, input: PlanI
   if (small.length > 0)
     notes.push(`To keep the position of ${formatFew(small)}, first give each as many replicas as its stream.`);
   return { ...draft, groups, notes };
+}
+
+/**
+ * Warns of what an older server does when a node joins. It tries only once to give the node the missing replicas, and it
+ * spreads each durable consumer of such a stream over all its members.
+ */
+function describeFilling(survey: Survey, groups: readonly PlannedGroup[], version: string): string[] {
+  if (groups.length === 0) return [];
+  const filled = groups.map(({ id }) => id);
+  const small = inOrder(survey)
+    .filter((group) => group.isDurable && !filled.includes(group.id) && filled.includes(streamIdOf(group)))
+    .map(({ label }) => label);
+  return [
+    `nats-server ${version} can skip a stream, above all one that has been moved. ${REFILL}`,
+    ...(small.length === 0
+      ? []
+      : [`It can also move a consumer with fewer replicas, and reset its position: ${formatFew(small)}.`]),
+  ];
 }
 
 /** Refuses to move a stream that an interrupted move has left in a state from which older servers do not go on. */

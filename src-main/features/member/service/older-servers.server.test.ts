@@ -98,3 +98,24 @@ steps:
 
   expect(verdict?.word, [verdict?.because, ...steps.map(({ evidence }) => evidence)].join('\n')).toBe('pass');
 });
+
+test('on nats-server 2.10, a new node gets the missing replica of a moved stream, or the change fails', async ({
+  skip,
+}) => {
+  const old = await oldServerProgram();
+  if ('absent' in old) return skip(old.absent);
+  await using lab = await quickLab({ env: { ...process.env, JETLAB_NATS_SERVER: old.path } });
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  await on.change({ kind: 'replace', node: 'n3' });
+  await on.change({ kind: 'remove', node: 'n4' });
+
+  const { notes } = await on.preview({ kind: 'add' });
+  const outcome = await on.change({ kind: 'add' }).then(
+    (done) => membersAfter(done)['ORDERS'],
+    (error: Error) => error.message,
+  );
+
+  expect(notes.join(' ')).toContain('can skip a stream');
+  expect(outcome).toMatch(/^n1 n2 n5$|gave it no replica of ORDERS/);
+});

@@ -170,7 +170,10 @@ export const missingReplicas: Check = {
       cause: `${nameOf(group)} has ${members.length} of ${replicas} replicas.`,
       evidence,
       effect: 'It survives fewer failures than its configuration says.',
-      ways: ['Add a server that fits its placement, or lower num_replicas'],
+      ways: [
+        'If no server can take a replica, add one, or lower num_replicas',
+        'If one can, lower num_replicas to the members that it has, and raise it again',
+      ],
     };
   }),
 };
