@@ -63,3 +63,17 @@ test('an expectation that says nothing does not pass: an empty error, or an empt
   expect(checksOf({ how: 'request', expect: { error: '' } }, refusal, '').at(-1)?.isMet).toBe(false);
   expect(checksOf({ how: 'request', expect: { answer: {} } }, ack, '{"seq":1}').at(-1)?.isMet).toBe(false);
 });
+
+test.for([
+  ['USER_NOT_FOUND', 'no such account', true],
+  ['such acc', 'no such account', true],
+  ['USER_NOT_FOUND no such', 'no such account', true],
+  ['NOT_FOUND', 'no such account', false],
+  ['USER_NOT', 'no such account', false],
+  ['NOT_FOUND', 'error USER_NOT_FOUND', false],
+] as const)('the error %s, for the code USER_NOT_FOUND with “%s”, is met: %s', ([error, description, isMet]) => {
+  const headers: [string, string][] = [['Nats-Service-Error-Code', 'USER_NOT_FOUND']];
+  const reply = { at: 'replied', tookMs: 1, subject: 'a', headers, payload: '', error: description } as const;
+
+  expect(checksOf({ how: 'request', expect: { error } }, reply, '').at(-1)?.isMet).toBe(isMet);
+});

@@ -108,6 +108,18 @@ function isReason(expected: string, { message, details }: Extract<PublishResult,
   return message.includes(`(${expected})`) || String(details['serverCode']) === expected;
 }
 
+/** Whether the expected error is a whole code, a part of the description, or a code followed by the description. */
+function isError(expected: string, codes: readonly string[], description: string): boolean {
+  if (codes.includes(expected)) return true;
+  // An empty variable leaves an empty text, which would be a part of every description.
+  if (expected === '' || isCode(expected)) return false;
+  // For a service that sends only a code, the description is made from that code.
+  const own = description === `error ${codes[0]}` ? '' : description;
+  return (
+    own.includes(expected) || (expected.includes(' ') && ` ${codes.join(' ')} ${description}`.includes(` ${expected}`))
+  );
+}
+
 function answerChecks({ answer, answers, error, headers }: Expected, result: Replied, text: string | null) {
   const valuesOf = (wanted: string): string[] =>
     result.headers.flatMap(([name, value]) => (name === wanted ? value : []));
@@ -118,8 +130,7 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
       description: result.error,
     };
     const reported = [...codes, description].filter(Boolean).join(' ');
-    // An empty variable leaves an empty text, which would be a part of every error.
-    const isMet = isCode(error) ? codes.includes(error) : error !== '' && reported.includes(error);
+    const isMet = isError(error, codes, description ?? '');
     const wanted = error === '' ? 'an empty text' : error;
     const texts = [`The service refuses with ${wanted}`, `The service did not refuse with ${wanted}`] as const;
     checks.push(judged(isMet, texts, reported === '' ? 'it sent no error' : `it sent ${reported}`));
