@@ -60,7 +60,15 @@ test('wipes a node only after its name was typed and the node was stopped', asyn
     code: 'confirmation-mismatch',
     details: { expected: 'n2' },
   });
-  await expect(lab.call('fault.inject', { ...wipe, confirm: 'n2' })).rejects.toMatchObject({ code: 'node-store-held' });
+  // A replica may still be catching up after an earlier test, which is another reason to refuse.
+  const code = await until('the other replicas are whole', async () => {
+    const refusal = await lab.call('fault.inject', { ...wipe, confirm: 'n2' }).then(
+      () => 'none',
+      (error: { code: string }) => error.code,
+    );
+    return refusal === 'second-replica' ? null : refusal;
+  });
+  expect(code).toBe('node-store-held');
   expect(injections.value.filter(({ endedAt }) => endedAt === null)).toEqual([]);
 });
 

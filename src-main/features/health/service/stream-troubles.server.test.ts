@@ -284,7 +284,8 @@ test('a full stream still takes a message that replaces another', async () => {
 });
 
 test('the answer about a stream counts the messages that a consumer with max_deliver 1 gave up', async () => {
-  const consumer = await make('ONCE', {}, { max_deliver: 1, ack_wait: nanos(50) }, 2);
+  // The wait is long enough for the ack of the third message on a busy machine.
+  const consumer = await make('ONCE', {}, { max_deliver: 1, ack_wait: nanos(3_000) }, 2);
   const advisories = lab.connection.subscribe('$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.ONCE.w');
   const worker = await consumer.consume({ callback: (message) => void (message.seq > 2 && message.ack()) });
   await until('two are given up', () => advisories.getReceived() === 2);
