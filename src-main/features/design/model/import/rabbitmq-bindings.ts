@@ -3,11 +3,25 @@ import { assumed, changed, leftOut } from './remark.ts';
 
 /** A RabbitMQ binding. `exchange`, `key` and `destination` are empty strings if the file does not give them. */
 export interface Binding {
+  /** The virtual host; `undefined` if it is not known. */
+  vhost: string | undefined;
   exchange: string;
   key: string;
   destination: string;
   isToExchange: boolean;
   line: number | null;
+}
+
+/** A RabbitMQ exchange. What is not known of it is `undefined`. */
+export interface Exchange {
+  vhost: string | undefined;
+  name: string | undefined;
+  type: string | undefined;
+}
+
+/** Whether two virtual hosts can be the same. One that is not known can be any. */
+export function mayBeSameHost(a: string | undefined, b: string | undefined): boolean {
+  return a === undefined || b === undefined || a === b;
 }
 
 /** The types of RabbitMQ's built-in exchanges that do not match patterns, by exchange name. */
@@ -18,16 +32,9 @@ const BUILT_IN = new Map([
   ['amq.match', 'headers'],
 ]);
 
-/**
- * Adds a subject for each binding, with its queue as a subscriber.
- *
- * @param types the type of each exchange, by its name
- */
-export function addBindings(
-  found: Found,
-  bindings: readonly Binding[],
-  types: ReadonlyMap<unknown, string | undefined>,
-): void {
+/** Adds a subject for each binding, with its queue as a subscriber. */
+export function addBindings(found: Found, bindings: readonly Binding[], exchanges: readonly Exchange[]): void {
+  const byName = Map.groupBy(exchanges, ({ name }) => name);
   const exchangesOfKey = new Map<string, Set<string>>();
   for (const { key, exchange } of bindings)
     exchangesOfKey.set(key, (exchangesOfKey.get(key) ?? new Set()).add(exchange));
@@ -35,8 +42,16 @@ export function addBindings(
    * The exchanges whose name was left out of a subject. Each maps to the line of the first binding where that happened.
    */
   const dropped = new Map<string, number | null>();
-  for (const { exchange, key, destination, isToExchange, line } of bindings) {
-    const type = types.get(exchange) ?? BUILT_IN.get(exchange);
+  for (const { vhost, exchange, key, destination, isToExchange, line } of bindings) {
+    const types = typesIn(vhost, byName.get(exchange) ?? []);
+    const type = types[0] ?? BUILT_IN.get(exchange);
+    if (types.length > 1)
+      found.remarks.push(
+        assumed(
+          `Jetlab cannot tell which exchange ${exchange} the binding means. It takes the ${type} exchange.`,
+          line,
+        ),
+      );
     const usesKey = key !== '' && type !== 'fanout' && type !== 'headers';
     // Prefix the subject with the exchange if the key alone is ambiguous: it is a lone wildcard, or several exchanges
     // use it.
@@ -69,6 +84,13 @@ export function addBindings(
     found.remarks.push(
       leftOut(`Jetlab left out the name of the exchange ${exchange}, and took its keys as subjects.`, line),
     );
+}
+
+/** The types that an exchange can have in a virtual host, given all exchanges of its name. */
+function typesIn(vhost: string | undefined, named: readonly Exchange[]): string[] {
+  const sure = named.filter((exchange) => vhost !== undefined && exchange.vhost === vhost);
+  const possible = sure.length > 0 ? sure : named.filter((exchange) => mayBeSameHost(exchange.vhost, vhost));
+  return [...new Set(possible.flatMap(({ type }) => type ?? []))];
 }
 
 /** Says why the key of a binding may not mean what its subject means; `null` if it does. */

@@ -51,3 +51,49 @@ test('a binding with an unknown key is left out', () => {
 test.each(FORMS)('%s: a binding that is left out names its exchange', (_, write) => {
   expect(gapsOf(write(SENT, { ...SENT, source: 'shop', routing_key: '#.paid' }))).toContain('the exchange shop');
 });
+
+const EVENTS = [
+  { name: 'events', vhost: 'shop', type: 'topic' },
+  { name: 'events', vhost: 'logs', type: 'fanout' },
+];
+const OF_EVENTS = [
+  { source: 'events', vhost: 'shop', routing_key: 'order.created', destination: 'billing' },
+  { source: 'events', vhost: 'logs', routing_key: 'not.used', destination: 'all' },
+];
+const exchangesInTerraform = (exchanges: typeof EVENTS): string =>
+  exchanges
+    .map(
+      ({ name, vhost, type }) =>
+        `resource "rabbitmq_exchange" "${type}" {\nname = "${name}"\nvhost = "${vhost}"\nsettings {\ntype = "${type}"\n}\n}\n`,
+    )
+    .join('');
+
+test.each([[EVENTS], [EVENTS.toReversed()]])(
+  'an exchange has the type that it has in its virtual host',
+  (exchanges) => {
+    for (const text of [
+      JSON.stringify({ exchanges, bindings: OF_EVENTS }),
+      exchangesInTerraform(exchanges) + asTerraform(...OF_EVENTS),
+    ])
+      expect(read(text).design.subjects).toEqual([
+        { subject: 'order.created', subscribers: ['billing'] },
+        { subject: 'events', subscribers: ['all'] },
+      ]);
+  },
+);
+
+test('a binding in another virtual host does not bind a queue or an exchange', () => {
+  const queues = ['shop', 'logs'].map((vhost) => ({ name: 'billing', vhost }));
+  const gaps = gapsOf(JSON.stringify({ exchanges: EVENTS, queues, bindings: OF_EVENTS.slice(0, 1) }));
+
+  expect(gaps.match(/(?:queue|exchange) [\w ]+(?=\. It has no binding)/g)).toEqual([
+    'queue billing in logs',
+    'exchange events in logs',
+  ]);
+});
+
+test('the type is assumed if a binding does not say which of two exchanges it means', () => {
+  expect(gapsOf(JSON.stringify({ exchanges: EVENTS, bindings: [{ ...SENT, source: 'events' }] }))).toContain(
+    'Jetlab cannot tell which exchange events the binding means. It takes the topic exchange.',
+  );
+});

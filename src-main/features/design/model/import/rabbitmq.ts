@@ -2,7 +2,7 @@ import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, items, text, type Fields, type ImportFormat } from './imported-design.ts';
 import { isTemplate, RENDER, resourcesIn } from './kubernetes.ts';
-import { addBindings } from './rabbitmq-bindings.ts';
+import { addBindings, mayBeSameHost } from './rabbitmq-bindings.ts';
 import { assumed, leftOut } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { unusedFields } from './unused-fields.ts';
@@ -24,26 +24,38 @@ export const importRabbitMq: ImportFormat = (source) => {
   if (topology === null) return null;
   const { exchanges, queues, bindings } = topology;
   const found = new Found();
-  const types = new Map(exchanges.map((exchange) => [text(exchange['name']), text(exchange['type'])]));
+  const declared = exchanges.map(({ vhost, name, type }) => ({
+    vhost: text(vhost),
+    name: text(name),
+    type: text(type),
+  }));
   const read = bindings.map((binding) => ({
+    vhost: text(binding['vhost']),
     exchange: text(binding['source']) ?? '',
     key: String(binding['routing_key'] ?? ''),
     destination: text(binding['destination']) ?? '',
     isToExchange: binding['destination_type'] === 'exchange',
     line: source.lineOf(binding, 'routing_key') ?? source.lineOf(binding, 'source'),
   }));
-  addBindings(found, read, types);
-  const bound = new Set(bindings.flatMap((binding) => [binding['source'], binding['destination']]));
+  addBindings(found, read, declared);
+  const hosts = new Set([...bindings, ...queues].flatMap((fields) => text(fields['vhost']) ?? []));
+  const bySource = Map.groupBy(read, ({ exchange }) => exchange);
+  const byDestination = Map.groupBy(read, ({ destination }) => destination);
+  const leaveOutIfUnbound = (kind: 'queue' | 'exchange', item: Fields): void => {
+    const [name, vhost] = [text(item['name']) ?? '', text(item['vhost'])];
+    const to = (byDestination.get(name) ?? []).filter(({ isToExchange }) => isToExchange === (kind === 'exchange'));
+    const named = kind === 'exchange' ? [...to, ...(bySource.get(name) ?? [])] : to;
+    if (named.some((binding) => mayBeSameHost(binding.vhost, vhost))) return;
+    const place = named.length > 0 ? ` in ${vhost}` : '';
+    found.leftOut(`${kind} ${name}${place}`, source.lineOf(item, 'name'), 'It has no binding.');
+  };
   for (const queue of queues) {
     const name = text(queue['name']) ?? '';
     // If the file has no bindings at all, publishers send directly to the queues, so each queue's name is a subject.
     if (bindings.length === 0) found.subject(name, source.lineOf(queue, 'name'), { subscribers: [name] });
-    else if (!bound.has(name)) found.leftOut(`queue ${name}`, source.lineOf(queue, 'name'), 'It has no binding.');
+    else leaveOutIfUnbound('queue', queue);
   }
-  for (const exchange of exchanges)
-    if (!bound.has(exchange['name']))
-      found.leftOut(`exchange ${text(exchange['name']) ?? ''}`, source.lineOf(exchange, 'name'), 'It has no binding.');
-  const hosts = new Set([...bindings, ...queues].flatMap((fields) => text(fields['vhost']) ?? []));
+  for (const exchange of exchanges) leaveOutIfUnbound('exchange', exchange);
   if (hosts.size > 1)
     found.remarks.push(
       assumed(`The virtual hosts ${[...hosts].join(', ')} are one design now, but RabbitMQ keeps them apart.`),
@@ -78,6 +90,7 @@ function topologyIn(source: ImportSource): Topology | null {
         .filter((resource) => resource.kind === kind)
         .map(({ name, spec }) => ({
           name,
+          vhost: '/',
           ...spec,
           routing_key: spec['routingKey'],
           destination_type: spec['destinationType'],

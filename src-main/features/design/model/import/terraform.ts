@@ -5,7 +5,7 @@ import { importCommands } from './commands.ts';
 import { Found } from './found.ts';
 import { Open, readHcl, type HclBlock, type HclObject, type HclValue } from './hcl.ts';
 import { fields, text, type ImportFormat } from './imported-design.ts';
-import { addBindings, type Binding } from './rabbitmq-bindings.ts';
+import { addBindings, type Binding, type Exchange } from './rabbitmq-bindings.ts';
 import { assumed, assumedWildcard, leftOut } from './remark.ts';
 import { ToolDefaults } from './tool-defaults.ts';
 import { keepOfTopic, otherSettings } from './topic-keep.ts';
@@ -165,7 +165,8 @@ export const importTerraform: ImportFormat = (source) => {
           found.leftOut(`${type} ${label}`, line, 'Jetlab cannot work out what its routing_key is.');
           continue;
         }
-        bindings.push({ exchange, key, destination, isToExchange: values['destination_type'] === 'exchange', line });
+        const isToExchange = values['destination_type'] === 'exchange';
+        bindings.push({ vhost: text(values['vhost']), exchange, key, destination, isToExchange, line });
         for (const name of open)
           found.remarks.push(leftOut(`Jetlab cannot work out what the ${name} of ${label} is.`, line));
         for (const name of Object.keys(values)) if (!OF_BINDINGS.has(name)) others.add(`${name} of ${type}`);
@@ -179,7 +180,7 @@ export const importTerraform: ImportFormat = (source) => {
   }
   const modules = blocks.filter(({ type }) => type === 'module');
   for (const { labels, offset } of modules) found.leftOut(`module ${labels.join(' ')}`, source.lineAt(offset), MODULE);
-  addBindings(found, bindings, exchangeTypes(resources));
+  addBindings(found, bindings, exchangesIn(resources));
   if (streams.length + consumers.length + found.subjects.length === 0) {
     const commands = importCommands(source);
     const hasOwn = modules.length > 0 || resources.some(({ labels }) => OF_DESIGNS.test(labels[0] ?? ''));
@@ -206,15 +207,17 @@ const OF_BUCKETS = new Set(['name', 'description', 'storage', 'count', 'for_each
 const NAMES_OF_BINDINGS = ['source', 'routing_key', 'destination'];
 const OF_BINDINGS = new Set([...NAMES_OF_BINDINGS, 'destination_type', 'count', 'for_each']);
 
-/** The type of each exchange of RabbitMQ, by its name. */
-function exchangeTypes(resources: readonly HclBlock[]): Map<unknown, string | undefined> {
-  const types = new Map<unknown, string | undefined>();
-  for (const block of resources.filter(({ labels }) => labels[0] === 'rabbitmq_exchange')) {
-    const settings = block.blocks.find(({ type }) => type === 'settings');
-    for (const own of copiesOf(block))
-      types.set(block.attributes(own)['name'], text(settings?.attributes(own)['type']));
-  }
-  return types;
+/** The exchanges of RabbitMQ. The provider puts one without a `vhost` in `/`. */
+function exchangesIn(resources: readonly HclBlock[]): Exchange[] {
+  return resources
+    .filter(({ labels }) => labels[0] === 'rabbitmq_exchange')
+    .flatMap((block) => {
+      const settings = block.blocks.find(({ type }) => type === 'settings');
+      return copiesOf(block).map((own) => {
+        const { vhost = '/', name } = block.attributes(own);
+        return { vhost: text(vhost), name: text(name), type: text(settings?.attributes(own)['type']) };
+      });
+    });
 }
 
 /**
