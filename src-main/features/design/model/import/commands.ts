@@ -1,4 +1,5 @@
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
+import { commaFilters } from './comma-filters.ts';
 import { unset, withKnownValues } from './command-values.ts';
 import { Found } from './found.ts';
 import type { Fields, ImportFormat } from './imported-design.ts';
@@ -111,6 +112,7 @@ export const importCommands: ImportFormat = (source) => {
       const servers = serversOf(command, words);
       firstServers ??= servers;
       if (servers !== undefined && servers !== firstServers) found.remarks.push(assumed(`${shown} ${ELSEWHERE}`, line));
+      found.remarks.push(...commaFilters(command, line));
       ofTool.add(known, defaults, line);
       if (isConditional) found.remarks.push(assumed(`${shown} ${UNDER_CONDITION}`, line));
       if (is === 'consumer') consumers.push({ ...known, stream: stream ?? '' });
