@@ -68,7 +68,7 @@ test.each([
 
 test.each([
   'Subject,Msg/s,Bytes,Keep\na.b,5,100,6m',
-  'Subject,Rate,Size (kB),Retention\na.b,5/min,1,6 min',
+  'Subject,Rate,Size (KiB),Retention\na.b,5/min,1,6 min',
   'Subject,TPS\na.b,5',
   "echo hello; sleep 1; nats stream add A --subjects '$JS.EVENT.>'",
   'const SubjectAll = "orders.*.done"',

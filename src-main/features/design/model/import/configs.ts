@@ -4,7 +4,7 @@ import { consumerName, type PlannedConsumer, type PlannedStream } from '../docum
 import { NANOS_FIELDS } from '../text/read-design.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
-import { readWritten } from './written-config.ts';
+import { assumedSizes, readWritten } from './written-config.ts';
 
 /**
  * Imports one JSON configuration of a stream or consumer, or a list of them: as `nats stream add --config` reads them,
@@ -69,6 +69,7 @@ export const importConfigs: ImportFormat = (source) => {
     }
     remarks.push(...oddDurations(config).map((sentence) => assumed(sentence, line)));
     const put = (is: 'stream' | 'consumer', became: string): void => {
+      remarks.push(...assumedSizes(is, asset.config, (key) => source.lineOf(asset.config, key)));
       lines.push({ part: '', line, found: became, is, became, why: why.filter(Boolean).join(' ') });
     };
     if (asset.stream !== null) {

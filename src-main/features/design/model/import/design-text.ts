@@ -3,7 +3,7 @@ import { parseDesign } from '../text/parse.ts';
 import { fields, items, type Fields, type ImportFormat } from './imported-design.ts';
 import { assumedNanoseconds, leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
-import { bareDurations, fieldNamed } from './written-config.ts';
+import { assumedSizes, bareDurations, fieldNamed } from './written-config.ts';
 
 /** Matches the beginning of a design as Jetlab writes it, perhaps after comments. */
 const WRITTEN = /^(?:[ \t]*(?:#.*)?\r?\n)*(?:\{\s*)?"?version"?: *\d+,?\s+"?name"?:/;
@@ -42,9 +42,10 @@ export const importDesignText: ImportFormat = (source) => {
 
 /**
  * Reports two things that are valid in a design but probably mistakes: a duration without a unit, and a field name of
- * another tool.
+ * another tool. A file without a version can be a project's own, so the units of its sizes are reported too.
  */
 function configRemarks(kind: 'stream' | 'consumer', source: ImportSource): Remark[] {
+  const isOwn = isPlainlyDesign(source.text) || typeof fields(source.documents[0])['version'] === 'number';
   return items(fields(source.documents[0])[`${kind}s`])
     .map(fields)
     .flatMap((config) => {
@@ -53,7 +54,12 @@ function configRemarks(kind: 'stream' | 'consumer', source: ImportSource): Remar
       const misnamed = Object.keys(config).filter(
         (key) => key !== 'filter_subject' && (fieldNamed(kind, key) ?? key) !== key,
       );
+      // A design takes no size with a bare `G`.
+      const taken = Object.entries(config).filter(
+        ([key, value]) => !misnamed.includes(key) && /b$/i.test(String(value)),
+      );
       return [
+        ...(isOwn ? [] : assumedSizes(kind, Object.fromEntries(taken), (key) => source.lineOf(config, key))),
         ...bareDurations(kind, config)
           .filter((key) => !misnamed.includes(key))
           .map((key) => assumedNanoseconds(key, name, source.lineOf(config, key))),

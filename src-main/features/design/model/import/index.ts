@@ -25,6 +25,7 @@ import { assumed, changed, type Remark } from './remark.ts';
 import { repeatedJsonKeys } from './repeated-keys.ts';
 import { withoutRetracted } from './retracted.ts';
 import { importServerConf } from './server-conf.ts';
+import { onceForEachUnit } from './size-units.ts';
 import { importSourceCode } from './source-code.ts';
 import { ImportSource, type Surroundings } from './source.ts';
 import { importSubjectList } from './subject-list.ts';
@@ -119,7 +120,7 @@ export function importDesign(
       ...(read.kind === 'Commands' && isMakefile(source) ? [assumed(AS_SCRIPT)] : []),
       ...(isForeign ? unaccounted(source.text, read) : []),
       ...wrong,
-      ...remarks,
+      ...onceForEachUnit(remarks),
       ...retracted.remarks,
       ...repeatedJsonKeys(source),
       ...twins,

@@ -314,7 +314,11 @@ test('reads what a team says about its topics in its own words', () => {
     { subject: 'truck.seen', owner: 'Fleet', purpose: 'Position', durability: 'loss-tolerant', publishers: ['unit'] },
     { subject: 'mail.send', keep: 'done' },
   ]);
-  expect(notes).toEqual([expect.stringContaining('An empty cell'), 'Jetlab left out the columns Ticket, Consumers.']);
+  expect(notes).toEqual([
+    expect.stringContaining('An empty cell'),
+    'Jetlab left out the columns Ticket, Consumers.',
+    expect.stringContaining('1,5 KB as 1,500 bytes'),
+  ]);
 });
 
 test.each([

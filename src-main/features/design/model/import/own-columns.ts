@@ -10,6 +10,8 @@ import { BARE, COUNT, readAmount, type Amount, type AmountPlace } from './amount
  */
 export interface OwnColumn {
   id: ColumnId;
+  /** The unit that the title names, in lower case; empty if it names none. */
+  unit: string;
   /** @param isOwn whether Jetlab wrote the table, in which `6m` is minutes */
   read: (cell: string, isOwn: boolean) => Amount<ReadCell>;
 }
@@ -83,12 +85,13 @@ export function ownColumn(title: string, numbers: readonly string[], chosen: str
     return { patch: { rate: perSecond(answer.patch.rate, seconds) } };
   };
   const kind = AMOUNTS[column.id];
-  if (kind === undefined) return { id: column.id, read: (cell) => ({ value: parse(cell) }) };
+  if (kind === undefined) return { id: column.id, unit: of, read: (cell) => ({ value: parse(cell) }) };
   const hasUnit =
     kind === 'rate' ? !Number.isNaN(seconds) || PER_SECOND.test(whole) : of !== '' || /\bbytes?\b/.test(whole);
   const place = { kind, hasUnit, isLimit: kind === 'duration', others: numbers };
   return {
     id: column.id,
+    unit: of,
     read: (cell, isOwn) => readAmount(cell, { ...place, mayBeMonths: kind === 'duration' && !isOwn }, parse),
   };
 }

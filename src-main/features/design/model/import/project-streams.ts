@@ -5,7 +5,7 @@ import { fields, text, type Fields, type ImportFormat } from './imported-design.
 import { assumed, assumedNanoseconds } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { fieldRemarks, type FieldLines } from './unused-fields.ts';
-import { bareDurations, fieldNamed, readWritten } from './written-config.ts';
+import { assumedSizes, bareDurations, fieldNamed, readWritten } from './written-config.ts';
 
 const STREAMS = /(?:^|[._-]|(?<=[a-z]))streams?$/i;
 const CONSUMERS = /(?:^|[._-]|(?<=[a-z]))(?:consumers?|durables?)$/i;
@@ -180,6 +180,7 @@ function put(into: Assets, is: 'stream' | 'consumer', became: string, config: Fi
     if (left.some((problem) => problem.startsWith(`${key} is`))) continue;
     found.remarks.push(assumedNanoseconds(key, became, source.lineOf(config, key)));
   }
+  found.remarks.push(...assumedSizes(is, config, (key) => source.lineOf(config, key)));
   const why = left.length === 0 ? '' : `Left out: ${left.join(', ')}.`;
   found.lines.push({ part: '', line, found: became, is, became, why });
 }

@@ -41,6 +41,7 @@ export const importProse: ImportFormat = (source) => {
   const { mentions, passed } = mentionsIn(lines, new Set(streams.flatMap((stream) => stream.lines)));
   if (mentions.length === 0 && streams.length === 0) return null;
   const found = new Found();
+  found.remarks.push(...streams.flatMap(({ remarks }) => remarks));
   const patterns = patternsIn(mentions);
   for (const mention of mentions) {
     const pattern = patterns.get(mention);

@@ -1,8 +1,9 @@
 import type { PlannedStream } from '../document.ts';
 import type { Fields } from './imported-design.ts';
 import { isPlainSubject } from './plain-names.ts';
+import type { Remark } from './remark.ts';
 import { plainCell } from './table-text.ts';
-import { fieldNamed, readWritten } from './written-config.ts';
+import { assumedSizes, fieldNamed, readWritten } from './written-config.ts';
 
 /** A stream that a Markdown page describes with a heading and a list below it. */
 export interface StreamSection {
@@ -11,6 +12,8 @@ export interface StreamSection {
   lines: number[];
   /** What these items say and the stream lacks. */
   problems: string[];
+  /** What was assumed in reading them. */
+  remarks: Remark[];
 }
 
 const HEADING = /^#{1,6}\s.*\bstream\b/i;
@@ -45,7 +48,9 @@ export function streamsIn(lines: readonly string[]): StreamSection[] {
     if (subjects.length === 0 || name === null) return [];
     const others = words.filter((word) => !subjects.includes(word));
     if (others.length > 0) problems.push(`“${others.join(' ')}” among its subjects`);
-    return [{ stream: { ...config, name, subjects }, lines: read, problems }];
+    // `read` has the line of the heading, and then one for each key of `given`.
+    const remarks = assumedSizes('stream', given, (key) => read[Object.keys(given).indexOf(key) + 1] ?? null);
+    return [{ stream: { ...config, name, subjects }, lines: read, problems, remarks }];
   });
 }
 

@@ -2,6 +2,7 @@ import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import type { PlannedStream, PlannedSubject } from '../document.ts';
 import { withoutOverlap } from '../match/without-overlap.ts';
 import { toPattern } from '../tokens.ts';
+import { BARE } from './amounts.ts';
 import { isNothing, type ColumnUse, type TableForm } from './column-uses.ts';
 import type { Found } from './found.ts';
 import type { Fields } from './imported-design.ts';
@@ -10,10 +11,11 @@ import { doubtOfName, doubtOfSubject } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
 import type { Reference } from './reference-tables.ts';
 import { assumed, changed, leftOut, type Remark } from './remark.ts';
+import { assumedSize } from './size-units.ts';
 import { doubtsOfServices, isOwnTable } from './table-cells.ts';
 import { plainCell, TOTAL, type TableRow, type TextTable } from './table-text.ts';
 import { keepByKey } from './topic-keep.ts';
-import { readWritten } from './written-config.ts';
+import { assumedSizes, readWritten } from './written-config.ts';
 
 const MAX_NOTES = 100;
 /** Matches a retention in months: `6 months`, `P6M`, or a number followed by a column title such as `Keep (months)`. */
@@ -72,7 +74,8 @@ export function readSubjects(
       if (isServices) for (const doubt of doubtsOfServices(cell, names, queues, line)) addOnce(doubt);
       else if (column.id === 'owner' && !isOwnTable(table) && /[^\p{L}\p{N} @_.-]/u.test(cell))
         addOnce(assumed(`Jetlab takes “${cell}” as the name of one owner.`, line));
-      const amount = column.read(names, isOwnTable(table) || heads.includes('Msg/s'));
+      const isOwn = isOwnTable(table) || heads.includes('Msg/s');
+      const amount = column.read(names, isOwn);
       const [read, doubts] = 'value' in amount ? [amount.value, []] : [amount.guess, amount.doubts];
       if (column.id === 'keep' && 'patch' in read && doubts.length > 0) {
         wrong.push(`${heads[i] ?? ''}: left out ${cell}, ${doubts.map(({ reason }) => reason).join(' and ')}.`);
@@ -85,6 +88,13 @@ export function readSubjects(
           found.remarks.push(assumed(`${heads[i] ?? ''}: Jetlab reads ${reading}.`, line));
         doubted.add(`${i} ${of}`);
       }
+      if (column.id === 'size' && 'patch' in read && !isOwn)
+        for (const remark of assumedSize(
+          BARE.test(cell) ? `${cell} ${column.unit.toUpperCase()}` : cell,
+          read.patch.size,
+          line,
+        ))
+          addOnce({ ...remark, part: found.part });
       if ('wrong' in read) wrong.push(`${heads[i] ?? ''}: ${read.wrong}`);
       // A table can have both a description column and a remarks column. Join them into the purpose.
       else if (facts.purpose !== undefined && read.patch.purpose !== undefined)
@@ -201,6 +211,7 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
     else {
       if (kind === 'stream') into.streams.push({ name, ...stored, ...config });
       else into.consumers.push({ stream, durable_name: name, ...config });
+      found.remarks.push(...assumedSizes(kind, given, () => line).map((remark) => ({ ...remark, part: found.part })));
       found.remarks.push(...doubtOfName(stream, 'stream', line));
       if (kind === 'consumer') found.remarks.push(...doubtOfName(name, kind, line));
       for (const subject of [config['subjects'], config['filter_subject'], config['filter_subjects']].flat())

@@ -12,6 +12,7 @@ import { Found } from './found.ts';
 import { designOf, type ImportFormat, type PartialImport } from './imported-design.ts';
 import { readReference, type Reference } from './reference-tables.ts';
 import { leftOut } from './remark.ts';
+import { onceForEachUnit } from './size-units.ts';
 import type { ImportSource } from './source.ts';
 import { withoutDittos } from './table-cells.ts';
 import { CLEANUP, readAssets, readServices, readSubjects } from './table-rows.ts';
@@ -173,7 +174,12 @@ export function importRows(
   ];
   // If no table listed subjects, derive the subjects from the streams and the other configurations.
   const { subjects } = found.subjects.length > 0 ? read.design : designOf({ name, ...reference });
-  return { ...read, columns, design: { ...read.design, ...reference, subjects, placeholders } };
+  return {
+    ...read,
+    remarks: onceForEachUnit(found.remarks),
+    columns,
+    design: { ...read.design, ...reference, subjects, placeholders },
+  };
 }
 
 function readTable(given: TextTable, form: TableForm, reference: Reference, found: Found): void {

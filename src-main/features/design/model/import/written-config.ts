@@ -7,6 +7,8 @@ import { consumerFields } from '#features/consumer/model/config/fields/all.ts';
 import { streamFields } from '#features/stream/model/config/fields/all.ts';
 import { readNumber } from '../table/read-number.ts';
 import { readAmount, type Amount, type AmountPlace } from './amounts.ts';
+import type { Remark } from './remark.ts';
+import { assumedSize } from './size-units.ts';
 
 type Kind = 'stream' | 'consumer';
 type Reader = 'person' | 'program';
@@ -242,6 +244,20 @@ function isNanos({ name }: KnownField, value: number): boolean {
 export function bareDurations(kind: Kind, values: Record<string, unknown>): string[] {
   const isDuration = (key: string): boolean => FIELDS[kind].get(plainName(key))?.unit === 'nanos';
   return Object.keys(values).filter((key) => isDuration(key) && typeof values[key] === 'number' && values[key] > 0);
+}
+
+/** Reports the sizes that `readWritten` takes from a configuration, and whose unit can be decimal or binary. */
+export function assumedSizes(
+  kind: Kind,
+  values: Record<string, unknown>,
+  lineOf: (key: string) => number | null,
+): Remark[] {
+  return Object.entries(values).flatMap(([key, value]) => {
+    const field = FIELDS[kind].get(plainName(key));
+    if (field?.unit !== 'bytes' || typeof value !== 'string') return [];
+    const amount = amountOf(field, key, value, 'program');
+    return 'value' in amount ? assumedSize(value, amount.value, lineOf(key)) : [];
+  });
 }
 
 /** The durations inside a field that is a list or an object. */
