@@ -27,6 +27,8 @@ const RecentChange = z.object({
   consumer: z.string().optional(),
   /** Set if the change is a start of the whole lab. */
   isLabStart: z.literal(true).optional(),
+  /** Set for a wipe of a node or a reset of the lab. Its kind is `other` if it did not hit a present replica. */
+  isStorageLoss: z.literal(true).optional(),
 });
 export type RecentChange = z.infer<typeof RecentChange>;
 
@@ -65,6 +67,8 @@ export const Background = z.object({
     .nullable(),
   /** For a consumer of a work queue: the filters of all other consumers, which its own must not overlap. */
   takenFilters: z.array(z.string()).optional(),
+  /** For a consumer: the filters of all other consumers. Missing in case files from older versions. */
+  otherFilters: z.array(z.object({ consumer: z.string(), filter: z.string() })).optional(),
   /** Clients that subscribe to the same subjects with core NATS. */
   subscribers: z.array(Listener).nullable(),
   newest: NewestMessages.nullable(),
@@ -89,6 +93,7 @@ export interface StreamContext {
 }
 
 const MAX_CHANGES = 4;
+const MAX_STORAGE_LOSSES = 5;
 const CORE_ONLY = 'they get what is published or republished now, not what the stream stores or copies';
 
 /** The facts that a verdict shows below its findings. */
@@ -113,9 +118,12 @@ export function backgroundFacts(
   ];
 }
 
-/** The newest changes, each labelled with its age. */
+/** The newest changes, each labelled with its age. Later changes do not displace a wipe or a reset of the lab. */
 export function changeFacts(changes: readonly RecentChange[], now: number): Figure[] {
-  return changes.slice(0, MAX_CHANGES).map(({ at, text }) => ({ label: `${formatUptime(now - at)} ago`, value: text }));
+  const losses = changes.filter(({ isStorageLoss }) => isStorageLoss).slice(0, MAX_STORAGE_LOSSES);
+  return changes
+    .filter((change, index) => index < MAX_CHANGES || losses.includes(change))
+    .map(({ at, text }) => ({ label: `${formatUptime(now - at)} ago`, value: text }));
 }
 
 function describeNewest({ count, withId, lastId, copies }: NewestMessages): string {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { changeFacts } from '../model/background.ts';
 import { recentChanges, type Past } from './recent-changes.ts';
 
 /** A timeline with an edit of ORDERS, and a history that saw `thing` change a second later. */
@@ -15,4 +16,16 @@ test.each([
   ['consumer/ORDERS/billing', 'from the timeline'],
 ])('an edit is listed once when the history has a change of %s', async (thing, text) => {
   expect(await recentChanges(pastWithChangeOf(thing), { stream: 'ORDERS' })).toMatchObject([{ text }]);
+});
+
+test('later changes do not displace a reset of the lab', async () => {
+  const now = Date.now();
+  const event = (kind: string, at: number) => ({ kind, at, severity: 'info', facts: { stream: 'ORDERS' }, text: kind });
+  const purges = Array.from({ length: 30 }, (_, ago) => event('stream.purge', now - ago));
+  const events = [event('lab.reset', now - 5_000), ...purges];
+  const past = { changes: async () => ({ changes: [] }), events: async () => events } as unknown as Past;
+
+  const facts = changeFacts((await recentChanges(past, { stream: 'ORDERS' })) ?? [], now);
+
+  expect(facts.at(-1)?.value).toBe('lab.reset');
 });

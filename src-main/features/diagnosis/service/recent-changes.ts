@@ -55,6 +55,9 @@ const KINDS: Readonly<Record<string, RecentChange['kind']>> = {
 /** The events after which a node has no process, and so nothing in memory. */
 const ENDS_PROCESS = /^(?:fault\.)?node\.(?:kill|stop|restart|wipe|crashed|stopped)$/;
 
+/** The events that delete all stored data of a node, or of the lab. */
+const STORAGE_LOSSES = new Set<string>(['node.wipe', 'fault.storage.wipe', 'lab.reset']);
+
 /** Whether all `nodes` apart from `starting` had no process at the time `at`. */
 function areAllDown(
   nodes: readonly (string | null)[],
@@ -93,10 +96,24 @@ export async function recentChanges(
     report.changes.some(
       (change) => change.what === 'config' && change.thing === edited && Math.abs(change.at - at) < SAMPLED_MS,
     );
+  const createdAt = Date.parse(detail?.created ?? '');
+  const kindOfLoss = ({ kind, node, at, severity }: TimelineEvent): RecentChange['kind'] | undefined => {
+    if (severity === 'late') return undefined;
+    if (kind === 'lab.reset') return 'other';
+    if (nodes.includes(node)) return at > createdAt ? 'wipe' : 'other';
+    const earlier = events.filter(
+      (event) => event.at < at && (event.facts['stream'] === stream || groups.includes(event.group ?? '')),
+    );
+    // The nodes of an earlier stream of this name are unknown, so each wipe in its time may have hit it.
+    const mayHaveHit = at > createdAt ? earlier.some((event) => event.node === node) : earlier.length > 0;
+    return mayHaveHit ? 'other' : undefined;
+  };
+  const describeLoss = ({ kind, node, at, text }: TimelineEvent): string => {
+    // The text of a fault has its whole proof, which is too long here.
+    const what = kind === 'fault.storage.wipe' ? `${node} was wiped of its stored data by a fault.` : text;
+    return at < createdAt ? `${what} The present ${stream} was created after that.` : what;
+  };
   const kindOf = ({ kind, node, group, facts, at, severity }: TimelineEvent): RecentChange['kind'] | undefined => {
-    const isSinceCreation = at > Date.parse(detail?.created ?? '');
-    if (kind === 'node.wipe')
-      return isSinceCreation && severity !== 'late' && nodes.includes(node) ? 'wipe' : undefined;
     if (kind === 'node.ready' || kindInfo(kind).startsLab) {
       const startedAt = kind === 'node.ready' ? at - Number(facts['tookMs'] ?? Infinity) : at;
       const isWholeStream =
@@ -121,18 +138,20 @@ export async function recentChanges(
     }
     return isOwn && severity === 'info' ? KINDS[String(facts['advisory'] ?? kind)] : undefined;
   };
-  const all = [
+  const all: RecentChange[] = [
     ...events.flatMap((event) => {
-      const kind = kindOf(event);
+      const isLoss = STORAGE_LOSSES.has(event.kind);
+      const kind = isLoss ? kindOfLoss(event) : kindOf(event);
       const times = Number(event.facts['count'] ?? 1);
       if (kind === undefined) return [];
-      const text = `${event.text}${times > 1 ? ` (${times} times)` : ''}`;
+      const text = isLoss ? describeLoss(event) : `${event.text}${times > 1 ? ` (${times} times)` : ''}`;
       return {
         // A node takes messages before Jetlab finds it ready, so the loss is dated to the node's start.
         at: kind === 'memory-lost' ? event.at - Number(event.facts['tookMs'] ?? 0) : event.at,
         kind,
         text,
         ...(kindInfo(event.kind).startsLab && { isLabStart: true as const }),
+        ...(isLoss && { isStorageLoss: true as const }),
         ...(isResetInStream(event.kind) && { consumer: String(event.facts['consumer']) }),
       };
     }),
@@ -140,5 +159,7 @@ export async function recentChanges(
       .filter(({ what, thing }) => (what === 'config' || what === 'rate') && things.includes(thing))
       .map(({ at, text }) => ({ at, text, kind: 'other' as const })),
   ];
-  return all.toSorted((a, b) => b.at - a.at).filter(({ kind }, at) => at < MAX_KEPT || ALWAYS_KEPT.has(kind));
+  return all
+    .toSorted((a, b) => b.at - a.at)
+    .filter(({ kind, isStorageLoss }, at) => at < MAX_KEPT || ALWAYS_KEPT.has(kind) || isStorageLoss === true);
 }
