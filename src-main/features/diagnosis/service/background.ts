@@ -100,11 +100,15 @@ export async function readBackground(
       answers: detail !== null,
       deliverSubject: detail?.config.deliver_subject,
     }));
-  const taken = stream.config.retention === 'workqueue' ? (others ?? []).flatMap(({ filters }) => filters) : [];
+  const otherFilters = (others ?? []).flatMap(({ name, filters }) =>
+    filters.map((filter) => ({ consumer: name, filter })),
+  );
+  const taken = stream.config.retention === 'workqueue' ? otherFilters.map(({ filter }) => filter) : [];
   return {
     changes,
     consumers: others?.filter(({ filters }) => overlaps(filters)) ?? null,
     ...(taken.length > 0 && { takenFilters: taken }),
+    ...(otherFilters.length > 0 && { otherFilters }),
     subscribers,
     ...messages,
     leaderStartedAt,

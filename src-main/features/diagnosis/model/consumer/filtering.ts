@@ -1,6 +1,7 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isSlip } from '#domain/subject/near-miss.ts';
 import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
+import { formatFew } from '#domain/text/count.ts';
 import { advice, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { filters, mayMatch, owed, type ConsumerCase } from './case.ts';
@@ -50,6 +51,28 @@ export const takenByOthers: Rule<ConsumerCase> = {
  */
 const isEmptied = (context: ConsumerCase): boolean => context.of.messages === 0 && mayMatch(context) !== false;
 
+/**
+ * Names the consumers that show that similar filters divide the stream on purpose, as for tenants or regions. Their
+ * filters do not overlap `own`, but resemble it or take one of the `nearest` subjects.
+ */
+function siblingsOf({ background }: ConsumerCase, own: readonly string[], nearest: readonly string[]): string[] {
+  return (background?.otherFilters ?? [])
+    .filter(({ filter }) => !own.some((mine) => subjectsCollide(mine, filter)))
+    .filter(
+      ({ filter }) =>
+        own.some((mine) => isSlip(filter, mine)) || nearest.some((subject) => subjectsCollide(subject, filter)),
+    )
+    .map(({ consumer, filter }) => `${consumer} (${filter})`);
+}
+
+/** Whether the filters of all other consumers are known, and none overlaps `filter`. */
+function isFree({ background }: ConsumerCase, filter: string): boolean {
+  if (background === undefined) return true;
+  const { consumers, otherFilters = [] } = background;
+  const areKnown = consumers !== null && consumers.every(({ answers }) => answers);
+  return areKnown && !otherFilters.some((other) => subjectsCollide(other.filter, filter));
+}
+
 export const matchesNothing: Rule<ConsumerCase> = {
   code: 'consumer.matches-nothing',
   isFor: (context) =>
@@ -68,10 +91,13 @@ export const matchesNothing: Rule<ConsumerCase> = {
     const [corrected, ...alternatives] = new Set(
       context.nearest.flatMap((subject) => correctFilter(named, subject) ?? []),
     );
+    const siblings = siblingsOf(context, own, context.nearest);
+    const isDivided = canMatch && siblings.length > 0;
+    const divided = isDivided ? ` Similar subjects have their own consumers: ${formatFew(siblings)}.` : '';
     return {
-      severity: canMatch && near === '' ? 'info' : 'warning',
+      severity: isDivided || (canMatch && near === '') ? 'info' : 'warning',
       cause: canMatch
-        ? `${context.stream} has ${messages(stored)}, and none matches ${named}.${near}`
+        ? `${context.stream} has ${messages(stored)}, and none matches ${named}.${near}${divided}`
         : mappedAway.length > 0
           ? `No message can match ${named}, because a mapping of the account sends them elsewhere.`
           : `No message can match ${named}, because ${context.stream} stores messages only as ${subjects.join(', ')}.${near}`,
@@ -85,7 +111,7 @@ export const matchesNothing: Rule<ConsumerCase> = {
       // Offer a command only to correct a typo in the filter. A filter that Jetlab guessed otherwise could give the
       // clients messages that are not meant for them.
       ways:
-        corrected === undefined || alternatives.length > 0 || own.length > 1
+        corrected === undefined || alternatives.length > 0 || own.length > 1 || isDivided || !isFree(context, corrected)
           ? [
               advice(
                 canMatch
@@ -93,7 +119,7 @@ export const matchesNothing: Rule<ConsumerCase> = {
                   : `If it should get some of these messages, choose a filter within ${subjects.join(', ') || 'their subjects'}`,
               ),
             ]
-          : editFilter(context, 'Correct the filter', corrected),
+          : editFilter(context, 'If it should get these messages, correct the filter', corrected),
     };
   },
 };
@@ -119,9 +145,11 @@ export const idleFilter: Rule<ConsumerCase> = {
       const near = nearest.length === 0 ? '' : ` The stream has ${nearest.join(', ')}.`;
       return `No ${isDead ? `new message of ${stream} can match` : `message stored in ${stream} matches`} its filter ${filter}.${near}`;
     });
+    const isDivided = suspects.every(({ filter, nearest }) => siblingsOf(context, [filter], nearest).length > 0);
     return {
       // A correct filter matches nothing too once its messages are acked or gone.
-      severity: of.messages === of.last_seq || suspects.some(({ isDead }) => isDead) ? 'warning' : 'info',
+      severity:
+        (of.messages === of.last_seq && !isDivided) || suspects.some(({ isDead }) => isDead) ? 'warning' : 'info',
       cause: sentences.join(' '),
       since: null,
       evidence: [{ label: 'filter_subjects', value: filters(context).join(', ') }],
