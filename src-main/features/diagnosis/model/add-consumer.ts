@@ -13,13 +13,13 @@ interface ConsumersOfStream {
 }
 
 /**
- * Returns the remedy that creates a consumer for a subject, under a name that is free. It is only advice if the stream
+ * Returns the remedy that creates a consumer for some subjects, under a name that is free. It is only advice if the stream
  * allows no more consumers.
  */
 export function addConsumer(
   { config, count, names }: ConsumersOfStream,
   text: string,
-  { name, subject }: { name: string; subject: string },
+  { name, subjects }: { name: string; subjects: readonly string[] },
 ): Remedy {
   const { max_consumers: most = -1 } = config;
   if (most > 0 && count >= most)
@@ -27,5 +27,6 @@ export function addConsumer(
   const stem = name.replaceAll(/\W+/g, '_').slice(0, MAX_NAME_LENGTH);
   let free = stem;
   for (let number = 2; names.includes(free); number += 1) free = `${stem}_${number}`;
-  return command(text, 'consumer', 'add', config.name, free, '--filter-subject', subject);
+  const option = subjects.length > 1 ? '--filter-subjects' : '--filter-subject';
+  return command(text, 'consumer', 'add', config.name, free, option, ...subjects);
 }

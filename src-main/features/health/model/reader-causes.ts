@@ -296,6 +296,8 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       const [first] = orphans ?? [];
       if (orphans === null || first === undefined) return null;
       const count = formatCountOf(sumOf(orphans), 'message');
+      const covered = orphans.slice(0, MAX_ORPHANS).map(([subject]) => subject);
+      const left = orphans.length - covered.length;
       return {
         severity: 'warning',
         cause: `${who} is a work queue, and no consumer takes the ${count} on ${formatFew(orphans.map(([subject]) => subject))}.`,
@@ -306,8 +308,10 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
         ways: [
           addConsumer(
             { config, count: state.consumers, names: consumers.map(({ name }) => name) },
-            'Create a consumer for them',
-            { name: first[0], subject: first[0] },
+            left === 0
+              ? 'Create a consumer for them'
+              : `Create a consumer for these ${covered.length} subjects. That leaves ${formatCountOf(left, 'subject')} without one, so ask again afterwards`,
+            { name: covered.length > 1 ? 'remaining' : first[0], subjects: covered },
           ),
           advice('Correct the subject in the publisher, if it is a slip'),
         ],

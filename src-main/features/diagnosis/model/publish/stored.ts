@@ -93,7 +93,7 @@ export const noInterest: Rule<TakenCase> = {
           addConsumer(
             { config: stream.config, count: consumers, names: stream.consumerNames ?? [] },
             'Create the consumer before you publish',
-            { name: consumers === 0 ? 'reader' : `reader_${subject}`, subject },
+            { name: consumers === 0 ? 'reader' : `reader_${subject}`, subjects: [subject] },
           ),
         ),
       ],
