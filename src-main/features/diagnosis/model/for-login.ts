@@ -1,4 +1,4 @@
-import { mayPublish, type Permissions } from '#domain/subject/permission.ts';
+import { mayPublish, maySubscribe, type Permissions } from '#domain/subject/permission.ts';
 import { commandOn } from '#features/codegen/model/shown-command.ts';
 import type { Remedy, Verdict } from './finding.ts';
 
@@ -16,9 +16,15 @@ const REQUESTS: Readonly<Record<string, string>> = {
   'consumer unpin': 'CONSUMER.UNPIN',
 };
 
-/** Whether a verdict proposes a command that changes a stream or a consumer. */
-export function proposesChange({ findings }: Verdict): boolean {
-  return findings.some(({ ways }) => ways.some((remedy) => subjectOf(remedy) !== null));
+/** The permission that a command needs. */
+interface Need {
+  to: 'publish' | 'subscribe';
+  subject: string;
+}
+
+/** Whether a verdict proposes a command that subscribes, or that changes a stream or a consumer. */
+export function needsPermission({ findings }: Verdict): boolean {
+  return findings.some(({ ways }) => ways.some((remedy) => needOf(remedy) !== null));
 }
 
 /**
@@ -29,11 +35,13 @@ export function proposesChange({ findings }: Verdict): boolean {
  */
 export function forLogin(verdict: Verdict, permissions: Permissions | null): Verdict {
   const fitted = (remedy: Remedy): Remedy => {
-    const subject = subjectOf(remedy);
-    if (subject === null) return remedy;
-    if (permissions === null) return { ...remedy, text: `${remedy.text} (if this login may publish to ${subject})` };
-    if (mayPublish(permissions, subject).allowed) return remedy;
-    const text = `${remedy.text} (${wordsOf(remedy).join(' ')}). That needs another login: this one may not publish to ${subject}`;
+    const need = needOf(remedy);
+    if (need === null) return remedy;
+    const { to, subject } = need;
+    if (permissions === null) return { ...remedy, text: `${remedy.text} (if this login may ${to} to ${subject})` };
+    const decide = to === 'publish' ? mayPublish : maySubscribe;
+    if (decide(permissions, subject).allowed) return remedy;
+    const text = `${remedy.text} (${wordsOf(remedy).join(' ')}). That needs another login: this one may not ${to} to ${subject}`;
     return { text, command: null, nats: null };
   };
   return { ...verdict, findings: verdict.findings.map((finding) => ({ ...finding, ways: finding.ways.map(fitted) })) };
@@ -45,9 +53,10 @@ export function wordsOf({ command }: Remedy): string[] {
   return text.replaceAll("'", '').split(' ').slice(1);
 }
 
-function subjectOf(remedy: Remedy): string | null {
-  const [kind = '', verb, first, second] = wordsOf(remedy);
+function needOf(remedy: Remedy): Need | null {
+  const [kind = '', verb = '', first, second] = wordsOf(remedy);
+  if (kind === 'sub') return { to: 'subscribe', subject: verb };
   const request = REQUESTS[`${kind} ${verb}`];
   const asset = { stream: first, kv: `KV_${first}`, consumer: `${first}.${second}` }[kind];
-  return request === undefined ? null : `$JS.API.${request}.${asset}`;
+  return request === undefined ? null : { to: 'publish', subject: `$JS.API.${request}.${asset}` };
 }
