@@ -24,6 +24,8 @@ accounts {
       { user: app, password: app }
       { user: noinfo, password: noinfo, permissions: { publish: { deny: ["$JS.API.STREAM.INFO.>"] } } }
       { user: noget, password: noget, permissions: { publish: { deny: ["$JS.API.STREAM.MSG.GET.>"] } } }
+      { user: nosub, password: nosub, permissions: { subscribe: { allow: ["_INBOX.>"] } } }
+      { user: unknown, password: unknown, permissions: { publish: { deny: ["$SYS.REQ.USER.INFO"] } } }
     ]
   }
   SIZED { jetstream: { max_bytes_required: true }, users: [{ user: sized, password: sized }] }
@@ -38,7 +40,7 @@ const config = mkdtempSync(join(tmpdir(), 'jetlab-contexts-'));
 beforeAll(async () => {
   server = await ConfiguredServer.start(ACCOUNTS);
   mkdirSync(join(config, 'nats/context'), { recursive: true });
-  for (const user of ['app', 'noinfo', 'noget', 'sized']) {
+  for (const user of ['app', 'noinfo', 'noget', 'nosub', 'unknown', 'sized']) {
     const context = { url: `nats://127.0.0.1:${server.clientPort}`, user, password: user };
     writeFileSync(join(config, `nats/context/${user}.json`), JSON.stringify(context));
   }
@@ -349,4 +351,67 @@ test('a stream that has only sources is not said to store a message on its name'
   await manager.streams.add({ name: 'POOL', sources: [{ name: 'WELL' }] });
 
   expect((await why('publish', 'POOL')).outcome).toEqual({ at: 'unheard' });
+});
+
+test.for(['limits', 'workqueue'] as const)(
+  'a quiet tenant is not given the filter of another: %s',
+  async (retention) => {
+    const name = `TENANTS_${retention}`;
+    await fill(name, { retention }, 'tenant-a.invoice');
+    for (const tenant of ['a', 'b']) await addConsumer(name, tenant, { filter_subject: `${name}.tenant-${tenant}.>` });
+
+    const { code, out } = await whyAs('app', `${name}/b`);
+
+    expect(code).toBe(0);
+    expect(out).toContain(`a (${name}.tenant-a.>)`);
+    expect(out).not.toContain('consumer edit');
+  },
+);
+
+test('a corrected filter is offered under a condition, and only if no other filter overlaps it', async () => {
+  await fill('TYPO', {}, 'orders.new');
+  await addConsumer('TYPO', 'w', { filter_subject: 'TYPO.order.*' });
+  expect((await whyAs('app', 'TYPO/w')).out).toContain('If it should get these messages, correct the filter');
+
+  await addConsumer('TYPO', 'other', { filter_subject: 'TYPO.*.old' });
+
+  expect(commandWith(await why('TYPO/w'), 'consumer edit')).toBeUndefined();
+});
+
+test('the consumer that is proposed for a work queue takes all its subjects, or says how many remain', async () => {
+  await fill('TASKS', { retention: 'workqueue' }, ...Array.from({ length: 13 }, (_, at) => `job${at}`));
+  const wayOut = async () => (await why('TASKS')).findings.find(({ code }) => code === 'stream.orphaned')?.ways[0];
+
+  const first = await wayOut();
+  expect(first?.text).toContain('these 10 subjects. That leaves 3 subjects without one');
+  expect(await cli.shell(first?.command ?? '')).toMatchObject({ code: 0 });
+  const second = await wayOut();
+  expect(second?.text).toBe('Create a consumer for them');
+  expect(await cli.shell(second?.command ?? '')).toMatchObject({ code: 0 });
+
+  const consumers = await manager.consumers.list('TASKS').next();
+  expect(consumers.map(({ num_pending: pending }) => pending).toSorted((a, b) => a - b)).toEqual([3, 10]);
+});
+
+test('a way out that subscribes fits the permissions of the login', async () => {
+  await fill('GIVEN', {}, 'a');
+  await addConsumer('GIVEN', 'w', { max_deliver: 2 });
+  const consumer = await js.consumers.get('GIVEN', 'w');
+  const worker = await consumer.consume({ callback: (message) => message.nak() });
+  await until('it is given up', async () => {
+    const { delivered, num_ack_pending: open } = await consumer.info();
+    return delivered.consumer_seq === 2 && open === 0;
+  });
+  worker.stop();
+  const subject = '$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.GIVEN.w';
+  const listenAs = async (user: string) => {
+    const { findings } = JSON.parse((await whyAs(user, 'GIVEN/w', '--json')).out) as ShownVerdict;
+    return findings.flatMap(({ ways }) => ways).find(({ text }) => text.includes('Listen for'));
+  };
+
+  const [allowed, denied, unknown] = await Promise.all(['app', 'nosub', 'unknown'].map(listenAs));
+
+  expect(allowed?.command).toContain(subject);
+  expect(denied).toMatchObject({ command: null, text: expect.stringContaining(`may not subscribe to ${subject}`) });
+  expect(unknown?.text).toContain(`if this login may subscribe to ${subject}`);
 });
