@@ -112,7 +112,7 @@ test('on nats-server 2.10, a new node gets the missing replica of a moved stream
 
   const { notes } = await on.preview({ kind: 'add' });
   const outcome = await on.change({ kind: 'add' }).then(
-    (done) => membersAfter(done)['ORDERS'],
+    (ended) => membersAfter(ended)['ORDERS'],
     (error: Error) => error.message,
   );
 
