@@ -56,8 +56,9 @@ export function remoteRemedies(node: string, peer: string, view: View): Remedy[]
 
 /** The streams and durable consumers whose only replica is on this node. A client creates an ephemeral one again. */
 function onlyOn(node: string, view: View): string[] {
-  return groupsOn(view, node).flatMap(({ stream, consumer, replicas, isDurable }) => {
-    if (stream === null || replicas > 1) return [];
+  return groupsOn(view, node).flatMap(({ stream, consumer, replicas, leader, isDurable }) => {
+    // A group of one replica that another node leads is only being moved to this one.
+    if (stream === null || replicas > 1 || (leader !== null && leader !== node)) return [];
     if (consumer === null) return stream;
     return isDurable ? `${stream}/${consumer}` : [];
   });
