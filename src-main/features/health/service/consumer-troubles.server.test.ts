@@ -321,7 +321,7 @@ test('no filter is proposed that another consumer of the work queue has', async 
   const verdict = await whyConsumer('SLIP');
 
   expect(commands(verdict).join()).not.toContain('filter_subject');
-  expect(JSON.stringify(verdict.findings)).toContain('a work queue allows only one');
+  expect(JSON.stringify(verdict.findings)).toContain('have their own consumers: o (SLIP.orders)');
 });
 
 test('messages that a client has terminated are a possible cause', async () => {

@@ -54,7 +54,9 @@ test('the preview warns that a consumer of one replica may be sent to a dead mem
 
   await lab.call('node.kill', { node: dead });
 
-  const notesOf = async (node: string) => (await on.preview({ kind: 'replace', node })).notes;
+  // While the kill's elections run, the preview has notes about them too.
+  const notesOf = async (node: string) =>
+    (await on.preview({ kind: 'replace', node })).notes.filter((note) => note.includes('may send'));
   expect(await notesOf(node)).toEqual([expect.stringContaining(`may send a consumer of ORDERS to ${dead}`)]);
   expect(await notesOf(other)).toEqual([]);
 });
