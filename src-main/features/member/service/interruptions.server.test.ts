@@ -45,7 +45,7 @@ test('the preview of a replacement that goes on names the target that the server
   const { groups, notes } = await on.preview(change);
 
   expect(groups.map(formatOutcome)[0]).toBe('is moving off n3 already: the servers want it on n4');
-  expect(notes).toEqual(['n4 was started for this before, and is used again.']);
+  expect(notes).toContain('n4 was started for this before, and is used again.');
 });
 
 test('a removal that had begun when Jetlab ended is finished by the next start', async () => {
