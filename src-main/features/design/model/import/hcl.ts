@@ -1,25 +1,6 @@
-import { hclLanguage } from 'codemirror-lang-hcl';
-
-type Node = ReturnType<typeof hclLanguage.parser.parse>['topNode'];
-
-export type HclValue = string | number | boolean | null | Open | HclValue[] | HclObject;
-export interface HclObject {
-  [key: string]: HclValue;
-}
-
-/** A value that cannot be resolved from the file alone. In a string, it is written as `${…}`. */
-export class Open {
-  readonly expression: string;
-  /** The evaluated attributes and indexes of a reference: `b`, `0` and `id` for `a.b[count.index].id`. */
-  readonly steps: readonly string[];
-  constructor(expression: string, steps: readonly string[] = []) {
-    this.steps = steps;
-    this.expression = expression;
-  }
-  toString(): string {
-    return `\${${this.expression}}`;
-  }
-}
+import { asText, calculated, entriesOf, FUNCTIONS, OF_TEXTS } from './hcl-functions.ts';
+import { childrenOf, hasError, parseHcl, type Node } from './hcl-syntax.ts';
+import { Open, type HclObject, type HclValue } from './hcl-values.ts';
 
 /** A block such as `resource "kafka_topic" "orders" { … }`. */
 export interface HclBlock {
@@ -49,60 +30,10 @@ export function readHcl(
   onDefault: OnDefault,
   setVariables: ReadonlySet<string> = new Set(),
 ): { blocks: HclBlock[]; errorAt: number | null } {
-  const heredocs = new Map<number, string>();
-  // Replace each heredoc with an empty string, padded to keep all offsets and lines, because the parser needs many
-  // seconds for a long heredoc.
-  const plain = text.replaceAll(HEREDOC, (whole: string, _name: string, inner: string, at: number) => {
-    heredocs.set(at, whole.startsWith('<<-') ? withoutIndent(inner) : inner);
-    return `""${whole.slice(2).replaceAll(/[^\n]/g, ' ')}`;
-  });
-  // The parser does not know exponents such as `1e3`, so give it zeros of the same length instead. The values are still
-  // read from `plain`.
-  const readable = withoutTypes(plain).replaceAll(EXPONENT, (found) => '0'.repeat(found.length));
-  const { topNode } = hclLanguage.parser.parse(readable);
-  const body = topNode.getChild('Body');
+  const { plain, heredocs, body, errorAt } = parseHcl(text);
   const blocks = body === null ? [] : new Module(plain, body, heredocs, onDefault, setVariables).blocks;
-  return { blocks, errorAt: firstErrorIn(topNode) };
+  return { blocks, errorAt };
 }
-
-/** Puts a number in place of each type such as `map(object({ … }))`, because the parser fails on some of them. */
-function withoutTypes(text: string): string {
-  let [rest, from] = ['', 0];
-  for (const { index } of text.matchAll(/(?<=\btype[ \t]*=[ \t]*)(?:map|list|set|object|tuple)\(/g)) {
-    if (index < from) continue;
-    const marks = /"(?:[^"\\\n]|\\.)*"|(?:#|\/\/).*|[()]/g;
-    marks.lastIndex = index;
-    let depth = 0;
-    for (const { 0: mark, index: at } of text.matchAll(marks)) {
-      depth += Number(mark === '(') - Number(mark === ')');
-      if (depth > 0) continue;
-      rest += `${text.slice(from, index)}0${text.slice(index + 1, at + 1).replaceAll(/[^\n]/g, ' ')}`;
-      from = at + 1;
-      break;
-    }
-    if (depth > 0) break;
-  }
-  return rest + text.slice(from);
-}
-
-/** Removes the indentation that all lines share, as Terraform does in a heredoc that begins with `<<-`. */
-function withoutIndent(text: string): string {
-  const indents = [...text.matchAll(/^[ \t]*(?=\S)/gm)].map(([indent]) => indent.length);
-  const shared = indents.reduce((a, b) => Math.min(a, b), indents[0] ?? 0);
-  return text.replaceAll(new RegExp(`^[ \\t]{0,${shared}}`, 'gm'), '');
-}
-
-function firstErrorIn(node: Node): number | null {
-  for (const cursor = node.cursor(); cursor.next();) if (cursor.type.isError) return cursor.from;
-  return null;
-}
-
-function hasError(node: Node): boolean {
-  return node.type.isError || childrenOf(node).some(hasError);
-}
-
-const EXPONENT = /(?<=\d)e[+-]?\d+\b/gi;
-const HEREDOC = /<<-?(\w+)\n([^]*?)\n?[ \t]*\1\b/g;
 
 const MAX_STEPS = 200_000;
 /** Matches the `...` that spreads the arguments of a call, or groups the results of a `for`. */
@@ -348,104 +279,6 @@ class Module {
   }
 }
 
-const asText = (value: HclValue | undefined): string => String(value ?? '');
-const asList = (value: HclValue | undefined): HclValue[] => entriesOf(value ?? null)?.map(([, value]) => value) ?? [];
-
-/** Matches each part of a text, and captures it if it is an unresolved `${…}`. */
-const KNOWN_PART = /(\$\{[^}]*\})|[^$]+/g;
-const OF_TEXTS = new Set(['lower', 'upper', 'tostring', 'format']);
-
-/** The supported Terraform functions. Each returns `undefined` for arguments that it cannot handle. */
-const FUNCTIONS: Readonly<Record<string, (given: HclValue[]) => HclValue | undefined>> = {
-  toset: ([list]) => setOf(list),
-  tolist: ([list]) => list,
-  tomap: ([map]) => map,
-  distinct: ([list]) => distinct(list),
-  compact: ([list]) => asList(list).filter((value) => value !== '' && value !== null),
-  concat: (lists) => lists.flatMap(asList),
-  flatten: ([list]) => flattened(asList(list)),
-  merge: (maps) => Object.assign({}, ...maps) as HclObject,
-  keys: ([map]) => entriesOf(map ?? null)?.map(([key]) => key),
-  values: ([map]) => asList(map),
-  lookup: ([map, key, otherwise]) => (asText(key).includes('${') ? undefined : valueIn(map, asText(key), otherwise)),
-  join: ([separator, list]) => asList(list).map(asText).join(asText(separator)),
-  lower: ([text]) => asText(text).replaceAll(KNOWN_PART, (part, open?: string) => open ?? part.toLowerCase()),
-  upper: ([text]) => asText(text).replaceAll(KNOWN_PART, (part, open?: string) => open ?? part.toUpperCase()),
-  tostring: ([value]) => asText(value),
-  format: ([form, ...given]) => formatted(asText(form), given),
-};
-
-function distinct(list: HclValue | undefined): HclValue | undefined {
-  return Array.isArray(list) ? [...new Set(list)] : list;
-}
-
-/** The lists that `toset` has made. In a set, each value is its own key. */
-const SETS = new WeakSet<HclValue[]>();
-
-function setOf(list: HclValue | undefined): HclValue | undefined {
-  const set = distinct(list);
-  if (Array.isArray(set)) SETS.add(set);
-  return set;
-}
-
-function valueIn(map: HclValue | undefined, key: string, otherwise: HclValue | undefined): HclValue | undefined {
-  return Object.hasOwn(Object(map) as object, key) ? (map as HclObject)[key] : otherwise;
-}
-
-function flattened(value: HclValue): HclValue[] {
-  return Array.isArray(value) ? value.flatMap(flattened) : [value];
-}
-
-/** Terraform's `format` with `%s`, `%d`, `%v` and `%02d`; `undefined` for other verbs, and for lists and maps. */
-function formatted(form: string, given: HclValue[]): string | undefined {
-  const verbs = [...form.matchAll(/%(?:[sdv]|0(\d)d)?/g)];
-  const isKnown = verbs.every(([verb, width], at) => {
-    const value = given[at];
-    if (width !== undefined) return /^\d+$/.test(asText(value));
-    return verb !== '%' && value !== undefined && (typeof value !== 'object' || value instanceof Open);
-  });
-  if (!isKnown) return undefined;
-  return form.replaceAll(/%(?:[sdv]|0(\d)d)/g, (_, width = '0') => asText(given.shift()).padStart(Number(width), '0'));
-}
-
-function entriesOf(value: HclValue): [HclValue, HclValue][] | null {
-  if (Array.isArray(value)) return value.map((item, at) => [SETS.has(value) ? item : at, item]);
-  if (value === null || typeof value !== 'object' || value instanceof Open) return null;
-  // Terraform goes through a map in the order of its keys.
-  return Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1));
-}
-
-function calculated(sign: string, a: HclValue, b: HclValue | undefined): HclValue | undefined {
-  if (sign === '!' && typeof a === 'boolean') return !a;
-  if (sign === '==' || sign === '!=') return canCompare(a, b ?? null) ? (a === b) === (sign === '==') : undefined;
-  if (typeof a === 'boolean' && typeof b === 'boolean') return sign === '&&' ? a && b : a || b;
-  if (typeof a !== 'number') return undefined;
-  if (b === undefined) return sign === '-' ? -a : undefined;
-  if (typeof b !== 'number') return undefined;
-  switch (sign) {
-    case '+':
-      return a + b;
-    case '-':
-      return a - b;
-    case '*':
-      return a * b;
-    case '/':
-      return a / b;
-    case '%':
-      return a % b;
-    default:
-      return undefined;
-  }
-}
-
-/** Whether `===` gives what Terraform's `==` does: both values are known, and at most one is a list or a map. */
-function canCompare(...both: HclValue[]): boolean {
-  return (
-    both.every((value) => !(value instanceof Open || (typeof value === 'string' && value.includes('${')))) &&
-    both.some((value) => value === null || typeof value !== 'object')
-  );
-}
-
 function unescaped(text: string): string {
   const letters: Record<string, string> = { n: '\n', t: '\t', r: '\r' };
   return text
@@ -455,10 +288,4 @@ function unescaped(text: string): string {
     })
     .replaceAll('$${', () => '${')
     .replaceAll('%%{', '%{');
-}
-
-function childrenOf(node: Node): Node[] {
-  const children: Node[] = [];
-  for (let child = node.firstChild; child !== null; child = child.nextSibling) children.push(child);
-  return children;
 }
