@@ -61,9 +61,8 @@ describe('Terraform', () => {
     const variable = `variable "s" {\n  type = ${type}\n  default = { subjects = ["a"] }\n}\n`;
     const text = variable + stream('subjects = var.s.subjects\n  replicas = lookup(var.s, "replicas", 2)');
 
-    expect(read(text).design.streams[0]).not.toHaveProperty('num_replicas');
-    expect(gapsOf(text)).toContain('line 4: Jetlab does not fill in the default of the optional replicas');
-    expect(gapsOf(text)).not.toContain('cannot read');
+    expect(read(text).design.streams[0]).toHaveProperty('num_replicas', 3);
+    expect(gapsOf(text)).toBe('Assumed, line 1: var.s has its default.');
   });
 
   test.each([

@@ -1,48 +1,50 @@
-import { Open, type HclObject, type HclValue } from './hcl-values.ts';
+import { distinct, entriesOf, fitsText, isMap, isOpen, lacks, Open, setOf } from './hcl-values.ts';
+import type { HclObject, HclValue } from './hcl-values.ts';
 
-export const asText = (value: HclValue | undefined): string => String(value ?? '');
-const asList = (value: HclValue | undefined): HclValue[] => entriesOf(value ?? null)?.map(([, value]) => value) ?? [];
+/** Returns `undefined` for arguments that it cannot handle. */
+type HclFunction = (given: HclValue[]) => HclValue | undefined;
+
+const ofList =
+  (make: (list: HclValue[]) => HclValue): HclFunction =>
+  ([list]) =>
+    Array.isArray(list) ? make(list) : undefined;
 
 /** Matches each part of a text, and captures it if it is an unresolved `${…}`. */
 const KNOWN_PART = /(\$\{[^}]*\})|[^$]+/g;
-export const OF_TEXTS = new Set(['lower', 'upper', 'tostring', 'format']);
 
-/** The supported Terraform functions. Each returns `undefined` for arguments that it cannot handle. */
-export const FUNCTIONS: Readonly<Record<string, (given: HclValue[]) => HclValue | undefined>> = {
-  toset: ([list]) => setOf(list),
-  tolist: ([list]) => list,
-  tomap: ([map]) => map,
-  distinct: ([list]) => distinct(list),
-  compact: ([list]) => asList(list).filter((value) => value !== '' && value !== null),
-  concat: (lists) => lists.flatMap(asList),
-  flatten: ([list]) => flattened(asList(list)),
-  merge: (maps) => Object.assign({}, ...maps) as HclObject,
-  keys: ([map]) => entriesOf(map ?? null)?.map(([key]) => key),
-  values: ([map]) => asList(map),
-  lookup: ([map, key, otherwise]) => (asText(key).includes('${') ? undefined : valueIn(map, asText(key), otherwise)),
-  join: ([separator, list]) => asList(list).map(asText).join(asText(separator)),
-  lower: ([text]) => asText(text).replaceAll(KNOWN_PART, (part, open?: string) => open ?? part.toLowerCase()),
-  upper: ([text]) => asText(text).replaceAll(KNOWN_PART, (part, open?: string) => open ?? part.toUpperCase()),
-  tostring: ([value]) => asText(value),
-  format: ([form, ...given]) => formatted(asText(form), given),
-};
+const ofText =
+  (change: (known: string) => string): HclFunction =>
+  ([text]) =>
+    fitsText(text) ? String(text).replaceAll(KNOWN_PART, (part, open?: string) => open ?? change(part)) : undefined;
 
-function distinct(list: HclValue | undefined): HclValue | undefined {
-  return Array.isArray(list) ? [...new Set(list)] : list;
-}
-
-/** The lists that `toset` has made. In a set, each value is its own key. */
-const SETS = new WeakSet<HclValue[]>();
-
-function setOf(list: HclValue | undefined): HclValue | undefined {
-  const set = distinct(list);
-  if (Array.isArray(set)) SETS.add(set);
-  return set;
-}
-
-function valueIn(map: HclValue | undefined, key: string, otherwise: HclValue | undefined): HclValue | undefined {
-  return Object.hasOwn(Object(map) as object, key) ? (map as HclObject)[key] : otherwise;
-}
+/** The functions of Terraform that Jetlab evaluates. */
+export const FUNCTIONS: ReadonlyMap<string, HclFunction> = new Map(
+  Object.entries<HclFunction>({
+    toset: ofList(setOf),
+    tolist: ofList((list) => [...list]),
+    tomap: ([map]) => (isMap(map) ? map : undefined),
+    distinct: ofList(distinct),
+    compact: ofList((list) => list.filter((value) => value !== '' && value !== null)),
+    concat: (lists) => (lists.every((list) => Array.isArray(list)) ? lists.flat() : undefined),
+    flatten: ofList(flattened),
+    merge: (maps) =>
+      maps.every((map) => map === null || isMap(map)) ? (Object.assign({}, ...maps) as HclObject) : undefined,
+    keys: ([map]) => entriesOf(map)?.map(([key]) => key),
+    values: ([map]) => entriesOf(map)?.map(([, value]) => value),
+    lookup: ([map, key, otherwise]) => {
+      if (!isMap(map) || isOpen(key)) return undefined;
+      return Object.hasOwn(map, String(key)) ? map[String(key)] : lacks(map, String(key)) ? otherwise : undefined;
+    },
+    join: ([separator, list, ...more]) =>
+      Array.isArray(list) && more.length === 0 && [separator, ...list].every(fitsText)
+        ? list.map(String).join(String(separator))
+        : undefined,
+    lower: ofText((text) => text.toLowerCase()),
+    upper: ofText((text) => text.toUpperCase()),
+    tostring: ofText((text) => text),
+    format: ([form, ...given]) => (typeof form === 'string' ? formatted(form, given) : undefined),
+  }),
+);
 
 function flattened(value: HclValue): HclValue[] {
   return Array.isArray(value) ? value.flatMap(flattened) : [value];
@@ -53,47 +55,34 @@ function formatted(form: string, given: HclValue[]): string | undefined {
   const verbs = [...form.matchAll(/%(?:[sdv]|0(\d)d)?/g)];
   const isKnown = verbs.every(([verb, width], at) => {
     const value = given[at];
-    if (width !== undefined) return /^\d+$/.test(asText(value));
+    if (width !== undefined) return /^\d+$/.test(String(value));
     return verb !== '%' && value !== undefined && (typeof value !== 'object' || value instanceof Open);
   });
   if (!isKnown) return undefined;
-  return form.replaceAll(/%(?:[sdv]|0(\d)d)/g, (_, width = '0') => asText(given.shift()).padStart(Number(width), '0'));
+  return form.replaceAll(/%(?:[sdv]|0(\d)d)/g, (_, width = '0') => String(given.shift()).padStart(Number(width), '0'));
 }
 
-export function entriesOf(value: HclValue): [HclValue, HclValue][] | null {
-  if (Array.isArray(value)) return value.map((item, at) => [SETS.has(value) ? item : at, item]);
-  if (value === null || typeof value !== 'object' || value instanceof Open) return null;
-  // Terraform goes through a map in the order of its keys.
-  return Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1));
-}
+const OF_NUMBERS: Readonly<Record<string, (a: number, b: number) => number | boolean>> = {
+  '+': (a, b) => a + b,
+  '-': (a, b) => a - b,
+  '*': (a, b) => a * b,
+  '/': (a, b) => a / b,
+  '%': (a, b) => a % b,
+  '<': (a, b) => a < b,
+  '<=': (a, b) => a <= b,
+  '>': (a, b) => a > b,
+  '>=': (a, b) => a >= b,
+};
 
-export function calculated(sign: string, a: HclValue, b: HclValue | undefined): HclValue | undefined {
-  if (sign === '!' && typeof a === 'boolean') return !a;
-  if (sign === '==' || sign === '!=') return canCompare(a, b ?? null) ? (a === b) === (sign === '==') : undefined;
-  if (typeof a === 'boolean' && typeof b === 'boolean') return sign === '&&' ? a && b : a || b;
-  if (typeof a !== 'number') return undefined;
-  if (b === undefined) return sign === '-' ? -a : undefined;
-  if (typeof b !== 'number') return undefined;
-  switch (sign) {
-    case '+':
-      return a + b;
-    case '-':
-      return a - b;
-    case '*':
-      return a * b;
-    case '/':
-      return a / b;
-    case '%':
-      return a % b;
-    default:
-      return undefined;
-  }
+/** The result of an operator; `undefined` if Jetlab cannot work it out. */
+export function calculated(sign: string, a: HclValue, b: HclValue): HclValue | undefined {
+  if (sign === '==' || sign === '!=') return canCompare(a, b) ? (a === b) === (sign === '==') : undefined;
+  if (typeof a === 'number' && typeof b === 'number') return OF_NUMBERS[sign]?.(a, b);
+  if (typeof a !== 'boolean' || typeof b !== 'boolean') return undefined;
+  return sign === '&&' ? a && b : sign === '||' ? a || b : undefined;
 }
 
 /** Whether `===` gives what Terraform's `==` does: both values are known, and at most one is a list or a map. */
 function canCompare(...both: HclValue[]): boolean {
-  return (
-    both.every((value) => !(value instanceof Open || (typeof value === 'string' && value.includes('${')))) &&
-    both.some((value) => value === null || typeof value !== 'object')
-  );
+  return !both.some(isOpen) && both.some((value) => value === null || typeof value !== 'object');
 }

@@ -1,65 +1,69 @@
-import { hclLanguage } from 'codemirror-lang-hcl';
+import { readExpression, type Expression } from './hcl-expressions.ts';
+import { HclError, HclScanner, NAME } from './hcl-scanner.ts';
 
-export type Node = ReturnType<typeof hclLanguage.parser.parse>['topNode'];
-
-/** Parses HCL into its syntax tree. The offsets of its nodes are those of `plain`, and of `text` too. */
-export function parseHcl(text: string) {
-  const heredocs = new Map<number, string>();
-  // Replace each heredoc with an empty string, padded to keep all offsets and lines, because the parser needs many
-  // seconds for a long heredoc.
-  const plain = text.replaceAll(HEREDOC, (whole: string, _name: string, inner: string, at: number) => {
-    heredocs.set(at, whole.startsWith('<<-') ? withoutIndent(inner) : inner);
-    return `""${whole.slice(2).replaceAll(/[^\n]/g, ' ')}`;
-  });
-  // The parser does not know exponents such as `1e3`, so give it zeros of the same length instead. The values are still
-  // read from `plain`.
-  const readable = withoutTypes(plain).replaceAll(EXPONENT, (found) => '0'.repeat(found.length));
-  const { topNode } = hclLanguage.parser.parse(readable);
-  const body = topNode.getChild('Body');
-  return { plain, heredocs, body, errorAt: firstErrorIn(topNode) };
+/** A block as it is written, with its expressions not yet evaluated. */
+export interface WrittenBlock {
+  type: string;
+  labels: string[];
+  offset: number;
+  /** Whether the block has a syntax error. It then lacks what follows the error. */
+  isBroken: boolean;
+  attributes: Map<string, Expression>;
+  blocks: WrittenBlock[];
 }
 
-/** Puts a number in place of each type such as `map(object({ … }))`, because the parser fails on some of them. */
-function withoutTypes(text: string): string {
-  let [rest, from] = ['', 0];
-  for (const { index } of text.matchAll(/(?<=\btype[ \t]*=[ \t]*)(?:map|list|set|object|tuple)\(/g)) {
-    if (index < from) continue;
-    const marks = /"(?:[^"\\\n]|\\.)*"|(?:#|\/\/).*|[()]/g;
-    marks.lastIndex = index;
-    let depth = 0;
-    for (const { 0: mark, index: at } of text.matchAll(marks)) {
-      depth += Number(mark === '(') - Number(mark === ')');
-      if (depth > 0) continue;
-      rest += `${text.slice(from, index)}0${text.slice(index + 1, at + 1).replaceAll(/[^\n]/g, ' ')}`;
-      from = at + 1;
-      break;
+/** Matches a line at which reading goes on after a syntax error. */
+const NEXT_BLOCK = /\n[ \t]*(?=(?:resource|module|variable|locals|provider|data|output|terraform)\b[^\n={]*\{)/g;
+
+/**
+ * Parses HCL, the language of Terraform, into its blocks. `errorAt` is the offset of the first syntax error, or `null`.
+ * After an error, it goes on with the next block.
+ */
+export function parseHcl(text: string): { blocks: WrittenBlock[]; errorAt: number | null } {
+  const scanner = new HclScanner(text);
+  const file = emptyBlock('', 0);
+  let errorAt: number | null = null;
+  for (let from = scanner.skip(true); from < text.length; from = scanner.skip(true)) {
+    try {
+      readEntry(scanner, file);
+    } catch (error) {
+      if (!(error instanceof HclError)) throw error;
+      errorAt ??= scanner.at;
+      const last = file.blocks.at(-1);
+      if (last?.offset === from) last.isBroken = true;
+      // The error can be at the head of the next block, if this one lacks a bracket.
+      NEXT_BLOCK.lastIndex = Math.max(from, text.lastIndexOf('\n', scanner.at));
+      scanner.at = NEXT_BLOCK.test(text) ? NEXT_BLOCK.lastIndex : text.length;
     }
-    if (depth > 0) break;
   }
-  return rest + text.slice(from);
+  return { blocks: file.blocks, errorAt };
 }
 
-/** Removes the indentation that all lines share, as Terraform does in a heredoc that begins with `<<-`. */
-function withoutIndent(text: string): string {
-  const indents = [...text.matchAll(/^[ \t]*(?=\S)/gm)].map(([indent]) => indent.length);
-  const shared = indents.reduce((a, b) => Math.min(a, b), indents[0] ?? 0);
-  return text.replaceAll(new RegExp(`^[ \\t]{0,${shared}}`, 'gm'), '');
+function emptyBlock(type: string, offset: number): WrittenBlock {
+  return { type, labels: [], offset, isBroken: false, attributes: new Map(), blocks: [] };
 }
 
-function firstErrorIn(node: Node): number | null {
-  for (const cursor = node.cursor(); cursor.next();) if (cursor.type.isError) return cursor.from;
-  return null;
-}
+const LABEL = new RegExp(String.raw`"[^"\n]*"|${NAME.source}`, 'uy');
 
-export function hasError(node: Node): boolean {
-  return node.type.isError || childrenOf(node).some(hasError);
-}
-
-const EXPONENT = /(?<=\d)e[+-]?\d+\b/gi;
-const HEREDOC = /<<-?(\w+)\n([^]*?)\n?[ \t]*\1\b/g;
-
-export function childrenOf(node: Node): Node[] {
-  const children: Node[] = [];
-  for (let child = node.firstChild; child !== null; child = child.nextSibling) children.push(child);
-  return children;
+/** Reads one attribute or block into `outer`. @throws HclError */
+function readEntry(scanner: HclScanner, outer: WrittenBlock): void {
+  const offset = scanner.at;
+  const name = scanner.need(NAME);
+  if (scanner.take(/=/y) !== undefined) {
+    // Terraform refuses an attribute that is set twice.
+    if (outer.attributes.has(name)) scanner.fail();
+    outer.attributes.set(name, readExpression(scanner));
+    scanner.need(/\n|(?=\})|$/y);
+    return;
+  }
+  const block = emptyBlock(name, offset);
+  for (let label = scanner.take(LABEL); label !== undefined; label = scanner.take(LABEL))
+    block.labels.push(label.replaceAll('"', ''));
+  // No block inside a resource has two labels, so the one before lacks its closing brace.
+  if (name === 'resource' && block.labels.length === 2 && outer.type !== '') scanner.fail();
+  scanner.need(/\{/y);
+  outer.blocks.push(block);
+  scanner.nested(() => {
+    for (scanner.skip(true); scanner.match(/\}/y) === undefined; scanner.skip(true)) readEntry(scanner, block);
+  });
 }

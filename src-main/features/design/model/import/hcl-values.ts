@@ -16,3 +16,50 @@ export class Open {
     return `\${${this.expression}}`;
   }
 }
+
+/** A reference to what a known list or map does not have. Terraform fails there, unless it is inside `try`. */
+export class Missing extends Open {}
+
+/** Whether a value is a map, and not a list or an unresolved value. */
+export function isMap(value: HclValue | undefined): value is HclObject {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Open);
+}
+
+/** Whether a value is unresolved, or a text with an unresolved part. */
+export function isOpen(value: HclValue | undefined): boolean {
+  return value instanceof Open || (typeof value === 'string' && value.includes('${'));
+}
+
+/** Whether a value can stand in a text. An unresolved one stays visible there as `${…}`. */
+export function fitsText(value: HclValue | undefined): boolean {
+  return value instanceof Open || (value !== undefined && typeof value !== 'object');
+}
+
+/** The lists that are sets. In a set, each value is its own key. */
+const SETS = new WeakSet<HclValue[]>();
+
+/** Makes a set of a list. Terraform keeps the texts and the numbers of a set in ascending order. */
+export function setOf(list: readonly HclValue[]): HclValue[] {
+  const isBefore = (a: HclValue, b: HclValue): boolean =>
+    typeof a === 'number' && typeof b === 'number' ? a < b : String(a) < String(b);
+  const set = list.every(fitsText) ? distinct(list).toSorted((a, b) => (isBefore(a, b) ? -1 : 1)) : distinct(list);
+  SETS.add(set);
+  return set;
+}
+
+/** The items of a list without those that repeat an earlier one. */
+export function distinct(list: readonly HclValue[]): HclValue[] {
+  return [...new Map(list.map((item) => [JSON.stringify(item), item])).values()];
+}
+
+/** The keys and values of a list, a set or a map, as a `for` gets them; `null` for any other value. */
+export function entriesOf(value: HclValue | undefined): [HclValue, HclValue][] | null {
+  if (Array.isArray(value)) return value.map((item, at) => [SETS.has(value) ? item : at, item]);
+  // Terraform goes through a map in the order of its keys.
+  return isMap(value) ? Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)) : null;
+}
+
+/** Whether a list or a map certainly lacks a key. An unresolved key can be any. */
+export function lacks(holder: HclValue[] | HclObject, key: string): boolean {
+  return !Object.hasOwn(holder, key) && !isOpen(key) && !Object.keys(holder).some(isOpen);
+}

@@ -35,7 +35,7 @@ test('the length of a month is named as an assumption', () => {
 test('an indented heredoc of Terraform loses the indentation that its lines share', () => {
   const text =
     'resource "jetstream_stream" "a" {\n  name = "A"\n  description = <<-EOT\n    One\n      two\n  EOT\n}\n';
-  expect(read(text).design.streams[0]?.description).toBe('One\n  two');
+  expect(read(text).design.streams[0]?.description).toBe('One\n  two\n');
 });
 
 test.each([

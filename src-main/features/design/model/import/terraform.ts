@@ -3,8 +3,9 @@ import type { PlannedConsumer, PlannedStream } from '../document.ts';
 import { kvStream } from './buckets.ts';
 import { importCommands } from './commands.ts';
 import { Found } from './found.ts';
-import { Open, type HclObject, type HclValue } from './hcl-values.ts';
-import { readHcl, type HclBlock } from './hcl.ts';
+import { fitsText, Open, type HclObject, type HclValue } from './hcl-values.ts';
+import { instancesOf, keyOfInstance, readHcl, type HclBlock } from './hcl.ts';
+import { withoutIgnored } from './ignored-by-tools.ts';
 import { fields, text, type ImportFormat } from './imported-design.ts';
 import { addBindings, type Binding, type Exchange } from './rabbitmq-bindings.ts';
 import { assumed, assumedWildcard, leftOut } from './remark.ts';
@@ -23,8 +24,6 @@ const NAME_FIELDS: Readonly<Record<string, string>> = {
 const MODULE =
   'Jetlab does not follow the call of a module. If its files are in the folder, the design has once what needs none of its arguments.';
 const MAX_NAMED = 25;
-/** Matches an attribute of a type that has a default, such as `replicas = optional(number, 3)`. */
-const WITH_DEFAULT = /\b([\w-]+)\s*[=:]\s*optional\((?:[^(),]|\((?:[^()]|\([^()]*\))*\))*,/g;
 const UNREADABLE =
   'Jetlab cannot read this line or the one before. It leaves out that block, and what follows can be missing.';
 /** The attributes of topics that this importer reads. */
@@ -42,7 +41,7 @@ const MAX_COPIES = 1_000;
  */
 export const importTerraform: ImportFormat = (source) => {
   if (!RESOURCE.test(source.text) || /^\s*[{[]/.test(source.text)) return null;
-  const defaults = new Map<HclBlock, HclValue>();
+  const defaults = new Map<Pick<HclBlock, 'labels' | 'offset'>, HclValue>();
   const { blocks, errorAt } = readHcl(
     source.text,
     (variable, value) => defaults.set(variable, value),
@@ -147,7 +146,7 @@ export const importTerraform: ImportFormat = (source) => {
         const name = values['topic_name'] ?? values['name'] ?? values['topic_id'];
         const config = values['config'] instanceof Open ? {} : fields(values['config']);
         const { facts, why } = keepOfTopic(config);
-        if (typeof name === 'string' || name instanceof Open) found.subject(String(name), line, facts, why);
+        if (fitsText(name)) found.subject(String(name), line, facts, why);
         else found.leftOut(`${type} ${label}`, line, 'It has no name.');
         for (const open of openIn(name ?? null))
           found.remarks.push(
@@ -194,8 +193,6 @@ export const importTerraform: ImportFormat = (source) => {
     const shown = typeof value === 'object' ? '' : `, ${JSON.stringify(value)}`;
     found.remarks.push(assumed(`var.${labels[0]} has its default${shown}.`, source.lineAt(offset)));
   }
-  for (const { 1: name, index } of source.text.matchAll(WITH_DEFAULT))
-    found.remarks.push(leftOut(`Jetlab does not fill in the default of the optional ${name}.`, source.lineAt(index)));
   found.remarks.push(...ofTool.remarks());
   const more = others.size > MAX_NAMED ? ` and ${others.size - MAX_NAMED} more` : '';
   if (others.size > 0)
@@ -221,17 +218,8 @@ function exchangesIn(resources: readonly HclBlock[]): Exchange[] {
     });
 }
 
-/**
- * Returns one entry for each instance that a block's `count` or `for_each` creates, up to `max`. The entry holds the instance's
- * `count` or `each` variable.
- */
 function copiesOf(block: HclBlock, max = MAX_COPIES): HclObject[] {
-  const { for_each: each, count } = block.attributes();
-  if (/^\d+$/.test(String(count)))
-    return Array.from({ length: Math.min(Number(count), max) }, (_, index) => ({ count: { index } }));
-  if (each === undefined || each === null || typeof each !== 'object' || each instanceof Open) return [{}];
-  const entries = Array.isArray(each) ? each.map((value) => [value, value] as const) : Object.entries(each);
-  return entries.slice(0, max).map(([key, value]) => ({ each: { key, value } }));
+  return instancesOf(block.attributes(), max);
 }
 
 type OnWildcard = (subject: string, written: string) => void;
@@ -263,7 +251,12 @@ function configOf(kind: 'stream' | 'consumer', block: HclBlock, own: HclObject, 
     return isSubject && !isOpenList ? [[field, withoutOpen(value, onWildcard)]] : [];
   });
   const read = readTerraform(kind, Object.fromEntries(known));
-  return { ...read, problems: [...read.problems, ...open] };
+  const problems = [...read.problems, ...open];
+  // What the provider ignores can depend on a value that is left out.
+  const isCertain = !open.some((problem) =>
+    /^(?:delivery_subject|placement_cluster|mirror|republish_source) /.test(problem),
+  );
+  return { ...read, config: isCertain ? withoutIgnored('the provider', read.config, problems) : read.config, problems };
 }
 
 function valuesOf(block: HclBlock, own: HclObject): HclObject {
@@ -289,8 +282,9 @@ function withoutOpen(value: HclValue, onWildcard: OnWildcard): HclValue {
   return widened;
 }
 
-/** Returns the value if it is a fully resolved string, otherwise `null`. */
+/** Returns the value if it is a fully resolved string, or a number, which Terraform converts; otherwise `null`. */
 function plainText(value: HclValue | undefined): string | null {
+  if (typeof value === 'number') return String(value);
   return typeof value === 'string' && !value.includes('${') ? value : null;
 }
 
@@ -306,9 +300,7 @@ function streamOf(id: HclValue | undefined, resources: readonly HclBlock[]): { s
   const block = resources.find((resource) => resource.labels[0] === 'jetstream_stream' && resource.labels[1] === label);
   const copies = block === undefined ? [] : copiesOf(block);
   const index = id instanceof Open ? id.steps[1] : undefined;
-  const copy = copies.find(
-    ({ each, count }) => copies.length === 1 || String(fields(each)['key'] ?? fields(count)['index']) === index,
-  );
+  const copy = copies.find((own) => copies.length === 1 || keyOfInstance(own) === index);
   const name = copy === undefined ? null : plainText(block?.attributes(copy)['name']);
   return { stream: name ?? label, isKnown: name !== null };
 }
