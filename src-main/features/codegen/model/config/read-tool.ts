@@ -1,6 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { parseBytes } from '#domain/text/bytes.ts';
-import { parseDuration } from '#domain/text/duration.ts';
+import { bytesOfNats, durationOfNats, linearBackoff } from './nats-amounts.ts';
 import nats from './tools/nats.json' with { type: 'json' };
 import terraform from './tools/terraform.json' with { type: 'json' };
 
@@ -36,13 +34,15 @@ const TYPE_NAMES: Readonly<Record<string, string>> = {
   seconds: 'a whole number of seconds',
   bytes: 'a size',
   strings: 'a list of strings',
+  'seconds-list': 'a list of whole numbers of seconds',
+  map: 'keys with values',
 };
 
 /** Converts the attributes and blocks of a Terraform resource to wire format. Each block is given as a list. */
 export function readTerraform(kind: Kind, { stream_id: _stream, ...values }: Values): ToolConfig {
   const fields = terraform[kind] as ToolFields;
   const named = Object.keys(values).filter((name) => fields[name]?.begins === true);
-  const beginnings = named.filter((name) => values[name] !== false);
+  const beginnings = named.filter((name) => !/^(?:false|null|0|)$/.test(String(values[name])));
   const { config: read, problems, defaults } = readTool(values, fields);
   const { no_ack, ...config } = read;
   if (kind === 'stream') return { config: { ...config, no_ack: no_ack === false }, problems, defaults };
@@ -55,6 +55,12 @@ export function readTerraform(kind: Kind, { stream_id: _stream, ...values }: Val
 
 /** The `nats` options that every command has. They set the servers and the login, not the configuration. */
 const OF_EVERY_COMMAND = new Set('server user password creds nkey tlsca tlscert tlskey context'.split(' '));
+
+/** The older names of options, which the command still takes. */
+const OLDER_NAMES = new Map([
+  ['tags', 'tag'],
+  ['max-outstanding', 'max-pending'],
+]);
 
 /**
  * Matches each subject of `--subjects`. Commas and spaces separate subjects, except inside a shell or template
@@ -70,9 +76,11 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
   const problems: string[] = [];
   const rest = words.filter((word) => word !== '--defaults' && word !== '--pull');
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    const [, no, name = '', , given] = /^--(no-)?([\w-]+)(=([^]*))?$/.exec(word) ?? [];
-    const field = fields[name];
-    if (name === '') names.push(word);
+    const [, no, written = '', , given] = /^--(no-)?([\w-]+)(=([^]*))?$/.exec(word) ?? [];
+    const name = OLDER_NAMES.get(written) ?? written;
+    const field = Object.hasOwn(fields, name) ? fields[name] : undefined;
+    if (name === '' && word.startsWith('-')) problems.push(`the option ${word.slice(0, 2)}`);
+    else if (name === '') names.push(word);
     else if (OF_EVERY_COMMAND.has(name)) rest.splice(0, given === undefined ? 1 : 0);
     else if (field === undefined || (no !== undefined && field.type !== 'boolean')) {
       problems.push(`no option --${no ?? ''}${name}`);
@@ -85,37 +93,81 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
       if (!isFlag && given === undefined && /^[-@]/.test(String(value))) problems.push(`--${name} ${String(value)}`);
       const isMany = field.type === 'strings' || field.type === 'map';
       const listed = name === 'subjects' ? (String(value).match(SUBJECT) ?? []) : String(value).split(',');
-      const items = field.type === 'strings' ? listed : [value];
+      const items = field.type === 'strings' && !isJson(value) ? listed : [value];
+      if (!isMany && name in values)
+        problems.push(`the earlier --${name}, because the nats command refuses an option that is repeated`);
       values[name] = isMany ? [...((values[name] ?? []) as unknown[]), ...items] : value;
     }
   }
   // Report surplus arguments, because one can be a shell variable that expands to more options.
   for (const word of names.slice(kind === 'stream' ? 1 : 2)) problems.push(`the argument ${word}`);
+  // This is the default of the option, which leaves the time to the server.
+  if (values['wait'] === '-1s') delete values['wait'];
   const read = readTool(values, fields);
-  const config = kind === 'stream' ? streamOf(read.config, names) : consumerOf(read.config, names, problems);
-  return { config, problems: [...problems, ...read.problems], defaults: read.defaults };
+  const { defaults } = read;
+  const config =
+    kind === 'stream' ? streamOf(read.config, names, problems) : consumerOf(withBackoff(read, values), names, problems);
+  return { config, problems: [...problems, ...read.problems], defaults };
+}
+
+const isJson = (value: unknown): boolean => /^\s*\{(?!\{)/.test(String(value));
+
+/** Reads the value of `--mirror` or `--source`: the name of a stream, or the whole setting as JSON. */
+function originsOf(option: string, values: readonly unknown[], problems: string[]): Values[] {
+  return values.flatMap<Values>((value) => {
+    if (!isJson(value)) return { name: value };
+    try {
+      return JSON.parse(String(value)) as Values;
+    } catch {
+      problems.push(`--${option} ${String(value)}, which is no JSON`);
+      return [];
+    }
+  });
+}
+
+const MAX_BACKOFF_STEPS = 1_000;
+
+/**
+ * Replaces the options of `--backoff` with their delays. They stay if one of them is not understood.
+ *
+ * @param given the values of the options as they are written
+ */
+function withBackoff({ config: all, defaults }: ToolConfig, given: Values): Values {
+  const { backoff, backoff_steps: steps, backoff_min: from, backoff_max: to, ...config } = all;
+  const amounts = [steps, from, to] as (number | undefined)[];
+  const isKnown = ['steps', 'min', 'max'].every((name, at) => !(`backoff-${name}` in given) || Number(amounts[at]) > 0);
+  if (backoff === 'none') return config;
+  if (backoff !== 'linear' || !isKnown || Number(steps) > MAX_BACKOFF_STEPS) return all;
+  const delays = linearBackoff(amounts[0], amounts[1], amounts[2]);
+  if (!/^(?:-1|0)$/.test(String(given['max-deliver'] ?? 0))) return { ...config, backoff: delays };
+  defaults.push('max_deliver');
+  return { ...config, backoff: delays, max_deliver: delays.length + 1 };
 }
 
 function streamOf(
   { no_ack, retention, storage, mirror, sources, ...config }: Values,
   names: readonly string[],
+  problems: string[],
 ): Values {
+  const [mirrored] = mirror === undefined ? [] : originsOf('mirror', [mirror], problems);
   return {
     ...config,
     name: names[0],
     no_ack: no_ack === false,
     retention: String(retention).startsWith('work') ? 'workqueue' : retention,
     ...(storage === undefined ? {} : { storage: storageOfNats(String(storage)) }),
-    ...(mirror === undefined ? {} : { mirror: { name: mirror } }),
-    ...(sources === undefined ? {} : { sources: (sources as string[]).map((name) => ({ name })) }),
+    ...(mirrored === undefined ? {} : { mirror: mirrored }),
+    ...(sources === undefined ? {} : { sources: originsOf('source', sources as string[], problems) }),
   };
 }
 
 function consumerOf(read: Values, names: readonly string[], problems: string[]): Values {
   const { deliver_policy = 'all', filter_subjects, ...config } = read;
-  const policy = String(deliver_policy);
+  const policy = String(deliver_policy)
+    .replace(/^next$/, 'new')
+    .replace(/^subject$/, 'last_per_subject');
   const filters = (filter_subjects ?? []) as string[];
-  const isKnown = /^(all|last|new|subject|\d+)$/.test(policy);
+  const isKnown = /^(all|last|new|last_per_subject|\d+)$/.test(policy);
   if (!isKnown) problems.push(`--deliver ${policy}`);
   return {
     ...config,
@@ -124,7 +176,7 @@ function consumerOf(read: Values, names: readonly string[], problems: string[]):
     ...(isKnown &&
       (/^\d/.test(policy)
         ? { deliver_policy: 'by_start_sequence', opt_start_seq: Number(policy) }
-        : { deliver_policy: policy === 'subject' ? 'last_per_subject' : policy })),
+        : { deliver_policy: policy })),
   };
 }
 
@@ -158,41 +210,50 @@ export function readTool(values: Values, fields: ToolFields): ToolConfig {
   return { config, problems, defaults };
 }
 
+/** Whether a value is a whole number, or a text that has one. */
+const isWhole = (value: unknown): boolean => typeof value !== 'object' && /^-?\d+$/.test(String(value));
+
 /** Converts one value to wire format; `undefined` if the value is not valid. */
 function wireOf(name: string, value: unknown, field: ToolField, problems: string[]): unknown {
   const text = String(value);
   const inner = (part: unknown): Values => {
-    const read = readTool((Array.isArray(part) ? part[0] : part) as Values, field.fields ?? {});
+    const read = readTool(((Array.isArray(part) ? part[0] : part) ?? {}) as Values, field.fields ?? {});
     problems.push(...read.problems);
     return read.config;
   };
   switch (field.type) {
     case 'string':
-      if (typeof value !== 'string' || (field.enum !== undefined && !field.enum.includes(text))) return undefined;
-      return field.words?.[text] ?? value;
+      if (typeof value === 'object' || (field.enum !== undefined && !field.enum.includes(text))) return undefined;
+      return field.words?.[text] ?? text;
     case 'boolean':
     case 'switch':
-      return typeof value === 'boolean' ? value : undefined;
+      return typeof value !== 'object' && /^(?:true|false)$/.test(text) ? text === 'true' : undefined;
     case 'integer':
-      if (!/^-?\d+$/.test(text)) return undefined;
+      if (!isWhole(value)) return undefined;
       return name === 'sample_freq' || name === 'sample' ? text : Number(value);
     case 'seconds':
-      return Number.isInteger(value) ? Number(value) * 1e9 : undefined;
+      return isWhole(value) ? Number(value) * 1e9 : undefined;
     case 'seconds-list':
-      return (value as unknown[]).map((item) => Number(item) * 1e9);
+      return Array.isArray(value) && value.every(isWhole) ? value.map((item) => Number(item) * 1e9) : undefined;
     case 'duration':
       // The tool's -1 means no limit, which is 0 in a duration of the wire format.
-      return typeof value === 'string' ? (text === '-1' ? 0 : parsed(() => parseDuration(text))) : undefined;
+      return typeof value === 'string' ? (text === '-1' ? 0 : durationOfNats(text)) : undefined;
     case 'durations':
-      return (value as unknown[]).map((item) => parsed(() => parseDuration(String(item))));
+      return (value as unknown[]).map((item) => durationOfNats(String(item)));
     case 'bytes':
-      return /^-?\d+$/.test(text) ? Number(text) : parsed(() => parseBytes(sizeOfNats(text)));
+      return bytesOfNats(text);
     case 'strings':
       return Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : undefined;
     case 'map':
-      if (!Array.isArray(value)) return value;
+      if (typeof value !== 'object') return undefined;
+      if (!Array.isArray(value))
+        return Object.fromEntries(
+          Object.entries(value ?? {}).flatMap(([key, item]) => (item === null ? [] : [[key, String(item)]])),
+        );
+      if (!value.every((item) => typeof item === 'string' && /[:=]/.test(item))) return undefined;
       return Object.fromEntries((value as string[]).map((item) => item.split(/[:=]([^]*)/).slice(0, 2)));
     case 'object':
+      if (Array.isArray(value) && value.length > 1) problems.push(`each further ${name}`);
       return inner(value);
     case 'objects':
       return (Array.isArray(value) ? value : [value]).map(inner);
@@ -212,15 +273,6 @@ export function sizeOfNats(text: string): string {
 /** Expands the `nats` CLI's abbreviations for the kinds of storage: `f` to `file`, and `m` to `memory`. */
 export function storageOfNats(text: string): string {
   return text === 'f' ? 'file' : text === 'm' ? 'memory' : text;
-}
-
-function parsed(parse: () => number): number | undefined {
-  try {
-    return parse();
-  } catch (error) {
-    if (isJetlabError(error, 'invalid-config')) return undefined;
-    throw error;
-  }
 }
 
 /** Whether an option is on by its presence, and takes no value. */

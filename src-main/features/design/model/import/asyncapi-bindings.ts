@@ -20,14 +20,15 @@ export function addressesOf(channel: Fields, root: Fields): string[] | null {
   const [name] = destinationsOf(channel, root);
   if (name !== undefined) return [name];
   const address = text(channel['address']);
-  return routingKeysOf(channel, root) ?? (address === undefined ? null : [address]);
+  const keys = routingKeysOf(channel, root);
+  return keys.length > 0 ? keys : address === undefined ? null : [address];
 }
 
 /** Returns the topic, queue or other destination that each protocol binding of a channel names. */
 export function destinationsOf(channel: Fields, root: Fields): string[] {
   return Object.values(resolve(root, channel['bindings'])).flatMap((binding) => {
     const { topic, channel: named, queue, destination } = resolve(root, binding);
-    return text(topic) ?? text(named) ?? text(fields(queue)['name']) ?? text(destination) ?? [];
+    return [topic, named, fields(queue)['name'], destination].flatMap((name) => text(name) ?? []);
   });
 }
 
@@ -35,11 +36,10 @@ export function destinationsOf(channel: Fields, root: Fields): string[] {
  * Finds the AMQP routing keys in a channel's operations. The FastStream framework writes them there, and names a
  * publisher's channel after the exchange instead.
  */
-function routingKeysOf(channel: Fields, root: Fields): string[] | undefined {
-  for (const verb of ['publish', 'subscribe']) {
+export function routingKeysOf(channel: Fields, root: Fields): string[] {
+  const keys = ['publish', 'subscribe'].flatMap((verb) => {
     const { cc } = fields(resolve(root, fields(channel[verb])['bindings'])['amqp']);
-    const keys = [cc].flat().flatMap((key) => text(key) ?? []);
-    if (keys.length > 0) return keys;
-  }
-  return undefined;
+    return [cc].flat().flatMap((key) => text(key) ?? []);
+  });
+  return [...new Set(keys)];
 }

@@ -8,11 +8,20 @@ export const QUEUE_OF_SENDER = 'has a queue group in an operation that sends, an
 
 /** Counts the messages of a channel. */
 export function messagesOf(channel: Fields, root: Fields): number {
-  const message = ['publish', 'subscribe'].map((verb) => resolve(root, fields(channel[verb])['message']));
+  const message = ['publish', 'subscribe'].map((verb) => resolve(root, resolve(root, channel[verb])['message']));
+  const listed = Object.values(fields(channel['messages'])).map((one) => resolve(root, one));
   return Math.max(
-    Object.keys(fields(channel['messages'])).length,
+    listed.reduce((sum, one) => sum + Math.max(1, items(one['oneOf']).length), 0),
     ...message.map((fields) => items(fields['oneOf']).length),
   );
+}
+
+/** The references of an operation of version 3 to messages that its channel does not have. */
+export function foreignMessages(operation: Fields, channel: Fields, root: Fields): string[] {
+  const own = Object.values(fields(channel['messages'])).map((one) => JSON.stringify(resolve(root, one)));
+  return items(operation['messages'])
+    .filter((one) => !own.includes(JSON.stringify(resolve(root, one))))
+    .flatMap((one) => text(fields(one)['$ref']) ?? []);
 }
 
 /** Reports a detail of a subject that the import cannot keep. The report puts the subject's name before `sentence`. */
@@ -91,7 +100,7 @@ export function addOperations2(
     ['subscribe', 'publishers'],
   ] as const) {
     if (channel[verb] === undefined) continue;
-    const operation = fields(channel[verb]);
+    const operation = resolve(root, channel[verb]);
     addService(planned, list === 'publishers', service, queueOf(operation, root) ?? queueOf(channel, root));
     if (list === 'publishers' && queueOf(operation, root) !== undefined) onLoss(QUEUE_OF_SENDER);
     const message = resolve(root, operation['message']);

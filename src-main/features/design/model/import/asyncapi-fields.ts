@@ -13,12 +13,21 @@ const OF_MESSAGES = ['$ref', 'payload/**', 'examples/$ref', 'examples/payload/**
   field,
   `oneOf/${field}`,
 ]);
-const OF_BINDINGS = ['$ref', 'bindingVersion', 'subject', 'topic', 'channel', 'destination', 'cc', 'queue/name'].map(
-  (item) => `*/${item}`,
-);
-const OF_OPERATIONS = [
-  ...OF_BINDINGS.map((binding) => `bindings/${binding}`),
+const bindingsWith = (ofAll: readonly string[], own: Readonly<Record<string, readonly string[]>>): string[] =>
+  Object.entries({ '*': [], ...own }).flatMap(([protocol, more]) =>
+    ['$ref', 'bindingVersion', ...ofAll, ...more].map((field) => `${protocol}/${field}`),
+  );
+const OF_CHANNEL_BINDINGS = bindingsWith(['topic', 'channel', 'destination', 'queue/name'], { nats: ['subject'] });
+const OF_BINDINGS_2 = bindingsWith([], { nats: ['queue'], amqp: ['cc'] });
+const OF_BINDINGS_3 = bindingsWith([], { nats: ['queue'] });
+const OF_OPERATIONS_2 = [
+  ...OF_BINDINGS_2.map((binding) => `bindings/${binding}`),
   ...OF_MESSAGES.map((message) => `message/${message}`),
+  '$ref',
+  'bindings/$ref',
+];
+const OF_OPERATIONS_3 = [
+  ...OF_BINDINGS_3.map((binding) => `bindings/${binding}`),
   '$ref',
   'bindings/$ref',
   'action',
@@ -47,33 +56,35 @@ const OF_CHANNELS = [
   'x-rate',
   'x-size',
   'x-owner',
-  ...OF_BINDINGS.map((binding) => `bindings/${binding}`),
+  ...OF_CHANNEL_BINDINGS.map((binding) => `bindings/${binding}`),
   ...OF_PARAMETERS.map((parameter) => `parameters/*/${parameter}`),
   ...OF_MESSAGES.map((message) => `messages/*/${message}`),
-  ...OF_OPERATIONS.flatMap((operation) => [`publish/${operation}`, `subscribe/${operation}`]),
-];
-const PARTS = {
-  channels: OF_CHANNELS,
-  operations: OF_OPERATIONS,
-  messages: OF_MESSAGES,
-  parameters: OF_PARAMETERS,
-  channelBindings: OF_BINDINGS,
-  operationBindings: OF_BINDINGS,
-};
-/** The fields that this importer reads. */
-const USED = [
-  'asyncapi',
-  'info/title',
-  'info/description',
-  `${OWN_PARTS}/**`,
-  'components/schemas/**',
-  ...Object.entries(PARTS).flatMap(([part, of]) =>
-    of.flatMap((item) => [`${part}/*/${item}`, `components/${part}/*/${item}`]),
-  ),
 ];
 
+/** The fields that this importer reads. Only version 2 has operations inside its channels. */
+function usedFields(isVersion2: boolean): string[] {
+  const inChannels = OF_OPERATIONS_2.flatMap((operation) => [`publish/${operation}`, `subscribe/${operation}`]);
+  const parts = {
+    channels: isVersion2 ? [...OF_CHANNELS, ...inChannels] : OF_CHANNELS,
+    operations: OF_OPERATIONS_3,
+    messages: OF_MESSAGES,
+    parameters: OF_PARAMETERS,
+    channelBindings: OF_CHANNEL_BINDINGS,
+    operationBindings: isVersion2 ? OF_BINDINGS_2 : OF_BINDINGS_3,
+  };
+  return [
+    'asyncapi',
+    'info/title',
+    'info/description',
+    `${OWN_PARTS}/**`,
+    'components/schemas/**',
+    ...Object.entries(parts).flatMap(([part, of]) => of.map((item) => `components/${part}/*/${item}`)),
+    ...(['channels', 'operations'] as const).flatMap((part) => parts[part].map((item) => `${part}/*/${item}`)),
+  ];
+}
+
 /** Reports the fields of an AsyncAPI document that the design lacks. */
-export function ignoredFields(root: Fields, lineOf: LineOf): Remark[] {
+export function ignoredFields(root: Fields, isVersion2: boolean, lineOf: LineOf): Remark[] {
   // Do not report an ignored field if its value is what Jetlab's own export writes, because the design then loses
   // nothing.
   const isJson = !/"(?:defaultContentType|contentType)":"(?!application\/json")/.test(JSON.stringify(root));
@@ -86,5 +97,5 @@ export function ignoredFields(root: Fields, lineOf: LineOf): Remark[] {
     ...(areNamedById ? ['components/messages/*/name'] : []),
     ...(areTitlesDerived ? ['operations/*/title'] : []),
   ];
-  return unusedFields([root], [...USED, ...implied], lineOf);
+  return unusedFields([root], [...usedFields(isVersion2), ...implied], lineOf);
 }

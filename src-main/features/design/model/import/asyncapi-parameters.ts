@@ -27,6 +27,9 @@ export function addParameter(
     );
   else if (values?.length !== earlier.values?.length || values?.length !== own.values?.length)
     remarks.push(changed(`{${name}} has other values in an earlier channel. The design allows all of them.`, line));
+  for (const field of ['description', 'examples'] as const)
+    if (own[field] !== undefined && String(own[field]) !== String(earlier[field]))
+      remarks.push(leftOut(`The design lacks the ${field} of {${name}} here. It follows an earlier channel.`, line));
   parameters.set(name, { ...earlier, ...(values && { values }) });
   const known = placeholders.get(name);
   if (known === undefined) placeholders.set(name, own);

@@ -30,6 +30,23 @@ export function openReferences(root: Fields, value: unknown): string[] {
   return isOpen ? [ref] : Object.values(value).flatMap((inner) => openReferences(root, inner));
 }
 
+/** The components that nothing refers to, such as `['messages', 'Paid']`. The design has all schemas anyway. */
+export function unusedComponents(root: Fields): [part: string, name: string][] {
+  const used = new Set<string>();
+  const walk = (value: unknown): void => {
+    if (typeof value !== 'object' || value === null) return;
+    const [, place, part, name = ''] = text(fields(value)['$ref'])?.split('/') ?? [];
+    if (place === 'components') used.add(`${part} ${keyIn(name)}`);
+    Object.values(value).forEach(walk);
+  };
+  walk(root);
+  return ['channels', 'operations', 'messages', 'parameters'].flatMap((part) =>
+    Object.keys(fields(fields(root['components'])[part]))
+      .filter((name) => !used.has(`${part} ${name}`))
+      .map((name): [string, string] => [part, name]),
+  );
+}
+
 /** Decodes one segment of a reference into a key. References are URIs, so braces can be percent-encoded. */
 export function keyIn(part: string): string {
   return decoded(part).replaceAll('~1', '/').replaceAll('~0', '~');

@@ -3,11 +3,19 @@ import { OWN_PARTS } from '../export/asyncapi.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { readDesign } from '../text/read-design.ts';
 import { placeholderNames } from '../tokens.ts';
-import { addressesOf, destinationsOf, queueOf } from './asyncapi-bindings.ts';
-import { addFacts, addOperations2, addService, messagesOf, QUEUE_OF_SENDER, type OnLoss } from './asyncapi-channel.ts';
+import { addressesOf, destinationsOf, queueOf, routingKeysOf } from './asyncapi-bindings.ts';
+import {
+  addFacts,
+  addOperations2,
+  addService,
+  foreignMessages,
+  messagesOf,
+  QUEUE_OF_SENDER,
+  type OnLoss,
+} from './asyncapi-channel.ts';
 import { ignoredFields } from './asyncapi-fields.ts';
 import { addParameter, lostType, placeholderOf } from './asyncapi-parameters.ts';
-import { keyIn, openReferences, resolve } from './asyncapi-references.ts';
+import { keyIn, openReferences, resolve, unusedComponents } from './asyncapi-references.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, text, type Fields, type ImportedDesign, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { isOnlyDescribed, readName } from './read-name.ts';
@@ -22,6 +30,8 @@ export const importAsyncApiText: ImportFormat = (source) => {
   const { asyncapi, channels } = fields(document);
   if (asyncapi === undefined && !Object.values(fields(channels)).some(isChannel)) return null;
   if (channels === undefined) return { offset: 0, text: 'The AsyncAPI document has no channels' };
+  if (Array.isArray(channels))
+    return { offset: 0, text: 'The channels of an AsyncAPI document must be a map, and not a list' };
   const read = importAsyncApi(document, source.lineOf);
   return { ...read, remarks: [...furtherDocuments(source), ...read.remarks] };
 };
@@ -96,7 +106,9 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     // framework adds to addresses.
     if (address !== undefined && !named.some((name) => `${address}:`.startsWith(`${name}:`)))
       remarks.push(changed(`The design has ${named.join(', ')} from a binding in place of ${address}.`, lineOf(id)));
-    for (const other of destinationsOf(channel, root).filter((name) => !named.includes(name)))
+    for (const other of [...destinationsOf(channel, root), ...routingKeysOf(channel, root)].filter(
+      (name) => !named.includes(name),
+    ))
       remarks.push(leftOut(`Another binding of ${id} names ${other}.`, lineOf(id)));
     const planned = read.map(({ subject, lost }) => {
       const planned = subjects.get(subject) ?? { subject };
@@ -145,7 +157,9 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     const operation = resolve(root, raw);
     const line = lineIn(root['operations'], id);
     const ref = text(fields(operation['channel'])['$ref']) ?? '';
-    const on = ref.startsWith('#') ? byChannel.get(keyIn(ref.slice(ref.lastIndexOf('/') + 1))) : undefined;
+    const on = ref.startsWith('#/channels/')
+      ? byChannel.get(keyIn(ref.slice('#/channels/'.length)))
+      : [...byChannel.values()].find(({ channel }) => channel === resolve(root, operation['channel']));
     if (on === undefined) {
       remarks.push(
         leftOut(
@@ -155,6 +169,8 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
       );
       continue;
     }
+    for (const message of on.planned.length === 0 ? [] : foreignMessages(operation, on.channel, root))
+      remarks.push(leftOut(`Operation ${id} has the message ${message}, which its channel does not list.`, line));
     if (operation['action'] !== 'send' && operation['action'] !== 'receive')
       remarks.push(
         assumed(`The action of operation ${id} is neither send nor receive. Jetlab takes it as receive.`, line),
@@ -186,6 +202,7 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
       openReferences(root, [
         taken,
         Object.values(fields(root['channels'])).filter(isLocalReference),
+        Object.values(fields(root['operations'])).map((operation) => fields(operation)['bindings']),
         root['components'],
       ]),
     ),
@@ -195,6 +212,10 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     remarks.push(
       leftOut(`The file does not have what these references point to: ${open.slice(0, MAX_NAMED).join(', ')}${more}.`),
     );
-  remarks.push(...ignoredFields(root, lineIn));
+  for (const [part, name] of unusedComponents(root))
+    remarks.push(
+      leftOut(`Nothing refers to components.${part}.${name}.`, lineIn(fields(root['components'])[part], name)),
+    );
+  remarks.push(...ignoredFields(root, isVersion2, lineIn));
   return { kind: `AsyncAPI ${version}`.trim(), design, remarks, lines, parts: [] };
 }

@@ -1,16 +1,18 @@
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { commaFilters } from './comma-filters.ts';
 import { unset, withKnownValues } from './command-values.ts';
+import { lineInChain } from './folded-lines.ts';
 import { Found } from './found.ts';
 import type { Fields, ImportFormat } from './imported-design.ts';
 import { otherOptions, settingsIn, topicsIn } from './kafka-command.ts';
 import { assetOf, filesIn, isInJson } from './nats-asset.ts';
 import { natsChangeIn, natsCommandIn, ONLY_LOOKS, serversOf } from './nats-command.ts';
 import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
-import { containerVariables, scriptsIn, TOOLS } from './scripts-in-yaml.ts';
+import { scriptsIn, TOOLS } from './scripts-in-yaml.ts';
 import { commandsIn, fileNameOf } from './shell-commands.ts';
+import { usedDefaults } from './shell-defaults.ts';
 import { doubtOfRunner } from './shell-doubts.ts';
-import { uncalledFunctions, withFunctions } from './shell-functions.ts';
+import { uncalledFunctions } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 import { isJustfile, takenTasks } from './tasks.ts';
@@ -39,8 +41,13 @@ export const importCommands: ImportFormat = (source) => {
   const ofTopics = new Set<string>();
   const ofTool = new ToolDefaults('the nats command');
   const followed: number[] = [];
+  /** The arguments of the commands that the design has. Those for connecting are not among them. */
+  const taken: string[] = [];
   let firstServers: string | undefined;
-  for (const { words, line, outerLine = line, ownLine, isConditional, isUnfollowed, ...more } of commands) {
+  const lines = source.text.split('\n');
+  for (const one of commands) {
+    const { words, outerLine = one.line, ownLine, isConditional, isUnfollowed, ...more } = one;
+    const line = lineInChain(one, lines);
     const { unprotected, literals = [], doubts = [], isUnreached } = more;
     if (isUnfollowed) {
       found.remarks.push(
@@ -69,6 +76,7 @@ export const importCommands: ImportFormat = (source) => {
     if (command === null) {
       const known = found.lines.length;
       for (const topic of topicsIn(words)) addTopic(found, topic, line, settingsIn(words));
+      if (found.lines.length > known) taken.push(...topicsIn(words));
       if (found.lines.length > known) for (const option of otherOptions(words)) ofTopics.add(option);
       if (found.lines.length > known)
         for (const doubt of [...doubts, isConditional ? `The command ${UNDER_CONDITION}` : undefined])
@@ -113,6 +121,7 @@ export const importCommands: ImportFormat = (source) => {
       firstServers ??= servers;
       if (servers !== undefined && servers !== firstServers) found.remarks.push(assumed(`${shown} ${ELSEWHERE}`, line));
       found.remarks.push(...commaFilters(command, line));
+      taken.push(...command.options);
       ofTool.add(known, defaults, line);
       if (isConditional) found.remarks.push(assumed(`${shown} ${UNDER_CONDITION}`, line));
       if (is === 'consumer') consumers.push({ ...known, stream: stream ?? '' });
@@ -129,7 +138,7 @@ export const importCommands: ImportFormat = (source) => {
     }
   }
   // Read the output of `kafka-topics --describe`.
-  for (const [at, line] of source.text.split('\n').entries()) {
+  for (const [at, line] of lines.entries()) {
     const [, topic, configs = ''] = /^Topic:\s*(\S+)\s.*PartitionCount:(?:.*Configs:\s*(\S+))?/.exec(line) ?? [];
     if (topic === undefined) continue;
     const settings = settingsIn(configs.split(/,(?=[\w.]+=)/));
@@ -142,7 +151,7 @@ export const importCommands: ImportFormat = (source) => {
   found.remarks.push(...substitutedCommands(source), ...unusedConfigs(source, commands, names));
   found.remarks.push(
     ...(isYaml ? [] : takenTasks(source, found.lines)),
-    ...usedDefaults(source),
+    ...usedDefaults(source, taken),
     ...otherServers(source),
     ...blanksAfterBackslash(source),
     ...ofTool.remarks(),
@@ -223,39 +232,6 @@ function addTopic(found: Found, topic: string, line: number, settings: Fields): 
   if (open !== null) found.remarks.push(assumed(`${unknown} The subject has a placeholder for it.`, line));
   const { facts, why } = keepOfTopic(settings);
   found.subject(topic, line, facts, why);
-}
-
-/**
- * Returns a remark for each `${NAME:-default}` in a script. The import assumes the default, although the environment
- * can override it. Skips variables that hold connection settings or credentials.
- */
-function usedDefaults(source: ImportSource): Remark[] {
-  const outside = withFunctions(scriptLines(source.text)).flatMap((part) => ('body' in part ? [] : part));
-  // The script's own arguments are unknown, so `${1:-default}` gets its default. Report that without the value, which
-  // can be a password.
-  const ofArguments = outside.flatMap(({ text, line }) =>
-    [...text.matchAll(/(?:\b(\w+)="?)?\$\{(\d):?-([^{}$]+)\}/g)]
-      .filter(([, name = '', , value = '']) => !isForConnection(name, value))
-      .map(([, , at]) => assumed(`Argument ${at} of the script has its default.`, line)),
-  );
-  const ofContainers = containerVariables(source);
-  // The regular expression also matches comments (`#.*`), so that the variables in them are skipped.
-  const ofVariables = [...source.text.matchAll(/#.*|\$\{([A-Za-z_]\w*):?-([^{}$]+)\}/g)]
-    .filter(([, name, value = '']) => name !== undefined && !ofContainers.has(name) && !isForConnection(name, value))
-    .map(({ 1: name, 2: value, index }) => assumed(`${name} has its default, ${value}.`, source.lineAt(index)));
-  return [...ofArguments, ...ofVariables];
-}
-
-/**
- * Whether a variable holds a connection setting or a credential: `NATS_USER`, but not `USER_STREAM`. The import's
- * report never shows the value of such a variable.
- */
-function isForConnection(name: string, value: string): boolean {
-  const isSetting = /(?:STREAM|CONSUMER|BUCKET|SUBJECTS?|TOPIC|REPLICAS|AGE|TTL|RETENTION|BYTES|MSGS)(?:_NAME|_MS)?$/i;
-  return (
-    value.includes('://') ||
-    (/URL|SERVER|HOST|(?<![A-Z])PORT|USER|PASS|TOKEN|CREDS/i.test(name) && !isSetting.test(name))
-  );
 }
 
 /** The name of a command, such as `nats pub` or `sleep`; empty for control statements, and for what adds nothing. */

@@ -9,7 +9,7 @@ export interface ConfMap {
 
 interface Conf {
   value: ConfMap;
-  includes: string[];
+  includes: { file: string; offset: number }[];
   /** The variables that the text uses but does not define, such as environment variables. */
   open: Set<string>;
   /** The names of the variables that the text both defines and uses. */
@@ -60,7 +60,7 @@ export function readConf(text: string): Conf | TextProblem {
       const included = includedName(text, entry);
       if (own.has(key)) conf.repeated.push({ key, offset: start });
       if (included === null) own.set(key, valueOf(value));
-      else conf.includes.push(included);
+      else conf.includes.push({ file: included, offset: start });
     }
     const map = Object.fromEntries(own);
     conf.offsets.set(

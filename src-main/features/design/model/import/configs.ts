@@ -3,6 +3,7 @@ import { withoutServerFields } from '../cluster/live.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { NANOS_FIELDS } from '../text/read-design.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
+import { missingItems } from './missing-items.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { assumedSizes, readWritten } from './written-config.ts';
 
@@ -16,12 +17,12 @@ export const importConfigs: ImportFormat = (source) => {
   const lines: ReadLine[] = [];
   const assets = all.flatMap(({ value, account }) => {
     const asset = assetOf(value);
-    return asset === null ? [] : { ...asset, account };
+    return asset === null ? [] : { ...asset, account, isOfServer: isOfServer(fields(value)) };
   });
   if (assets.length === 0 || assets.length < all.length) return null;
   const accounts = [...new Set(assets.map(({ account }) => account))].filter(Boolean);
   const found = assets.filter(({ account }) => source.only === null || account === source.only);
-  const remarks: Remark[] = missingNodes(source.documents);
+  const remarks: Remark[] = [...missingNodes(source.documents), ...missingItems(source)];
   if (accounts.length > 1 && source.only === null)
     remarks.push(
       assumed(
@@ -51,7 +52,7 @@ export const importConfigs: ImportFormat = (source) => {
     const { config, problems, unknown } = readWritten(
       asset.stream === null ? 'stream' : 'consumer',
       withoutServerFields(asset.config),
-      'program',
+      asset.isOfServer ? 'server' : 'program',
     );
     const why = [
       problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`,
@@ -67,7 +68,7 @@ export const importConfigs: ImportFormat = (source) => {
       lines.push({ part: asset.account, line, found: what, is: 'left out', became: '', why: reason });
       continue;
     }
-    remarks.push(...oddDurations(config).map((sentence) => assumed(sentence, line)));
+    if (!asset.isOfServer) remarks.push(...oddDurations(config).map((sentence) => assumed(sentence, line)));
     const put = (is: 'stream' | 'consumer', became: string): void => {
       remarks.push(...assumedSizes(is, asset.config, (key) => source.lineOf(asset.config, key)));
       lines.push({ part: '', line, found: became, is, became, why: why.filter(Boolean).join(' ') });
@@ -116,6 +117,11 @@ export const importConfigs: ImportFormat = (source) => {
     hasPart: found.length > 0,
   };
 };
+
+/** Whether a configuration comes with what only a server adds to it. */
+function isOfServer(item: Fields): boolean {
+  return 'config' in item && 'created' in item && ('state' in item || 'delivered' in item);
+}
 
 /** Returns a remark if the documents are /jsz of only some nodes of a cluster. A node lists only its own replicas. */
 function missingNodes(documents: readonly unknown[]): Remark[] {

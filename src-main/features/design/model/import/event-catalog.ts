@@ -40,23 +40,31 @@ function kindOf(own: Fields): CatalogPage['is'] | null {
   return 'sends' in own || 'receives' in own ? 'services' : null;
 }
 
-const LINKS = ['sends', 'receives'].flatMap((list) => [`${list}/id`, `${list}/to/id`, `${list}/from/id`]);
+const LINKS = ['sends/id', 'sends/to/id', 'receives/id', 'receives/from/id'];
+const OF_FACTS = ['summary', 'owners/id'];
+const OF_PARAMETERS = ['enum', 'description', 'examples'].map((item) => `parameters/*/${item}`);
+const OF_MESSAGES = [...OF_FACTS, 'channels/id', 'channels/version'];
 /**
- * The fields that the import does not report as left out. These are the fields that it reads, and the version numbers,
- * which only serve to link pages.
+ * For each kind of page, the fields that the import does not report as left out. These are the fields that it reads,
+ * and the names and version numbers, which only serve to show and to link pages.
  */
-const USED = [
-  'id',
-  'name',
-  'version',
-  'summary',
-  'owners/**',
-  'address',
-  'channels/id',
-  'channels/version',
-  ...['enum', 'description', 'examples'].map((item) => `parameters/*/${item}`),
-  ...LINKS.flatMap((link) => [link, link.replace(/id$/, 'version')]),
-];
+const USED = Object.entries({
+  channels: [...OF_FACTS, ...OF_PARAMETERS, 'address'],
+  events: OF_MESSAGES,
+  commands: OF_MESSAGES,
+  queries: OF_MESSAGES,
+  services: LINKS.flatMap((link) => [link, link.replace(/id$/, 'version')]),
+}).flatMap(([is, own]) => ['id', 'name', 'version', ...own].map((field) => `${is}/${field}`));
+
+const SIDES = [
+  ['sends', 'publishers', 'to'],
+  ['receives', 'subscribers', 'from'],
+] as const;
+
+/** The ids in a list of links. A link can be only its id. */
+function idsIn(links: unknown): string[] {
+  return [links].flat().flatMap((link) => text(link) ?? text(fields(link)['id']) ?? []);
+}
 
 /**
  * Imports the messages of an EventCatalog as subjects. A subject is the address of the message's channel, or else the
@@ -79,22 +87,31 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
     used.add(id);
     return text(channels.get(id)?.fields['address']) ?? id;
   };
-  const idsIn = (links: unknown): string[] => items(links).flatMap((item) => text(fields(item)['id']) ?? []);
+  const services = pages.filter((page) => page.is === 'services');
+  const routes = Map.groupBy(
+    services.flatMap((page) =>
+      SIDES.flatMap(([list, , way]) =>
+        items(page.fields[list]).map((link) => ({ link, via: idsIn(fields(link)[way]) })),
+      ),
+    ),
+    ({ link }) => idsIn(link)[0],
+  );
   const messages = new Map(pages.filter((page) => page.is in KINDS).map((page) => [String(page.fields['id']), page]));
   /**
    * Returns the subjects of a message: the addresses of the channels in `named`, or else of the channels that the
-   * message's page lists. Without any channel, the subject is the message's id.
+   * message's page lists, or else of those that any service names for it. Without any channel, the subject is the
+   * message's id.
    */
   const subjectsOf = (message: string, named: readonly string[]): string[] => {
     const own = named.length > 0 ? named : idsIn(messages.get(message)?.fields['channels']);
-    return own.length === 0 ? [message] : own.map(addressOf);
+    const all = own.length > 0 ? own : [...new Set(routes.get(message)?.flatMap(({ via }) => via))];
+    return all.length === 0 ? [message] : all.map(addressOf);
   };
   for (const page of messages.values()) {
     const kind = KINDS[page.is];
     for (const subject of subjectsOf(String(page.fields['id']), []))
       add(page, subject, { ...factsOf(page), ...(kind === undefined ? {} : { kind }) });
   }
-  const services = pages.filter((page) => page.is === 'services');
   for (const page of services) {
     const id = String(page.fields['id']);
     const twins = services.filter((other) => titleOf(other) === titleOf(page) && other.fields['id'] !== id);
@@ -104,23 +121,43 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
       const remark = changed(`The services ${ids} have one name, ${titleOf(page)}. The design has their ids.`);
       found.remarks.push({ ...remark, part: page.path });
     }
-    for (const [list, side, way] of [
-      ['sends', 'publishers', 'to'],
-      ['receives', 'subscribers', 'from'],
-    ] as const)
-      for (const link of items(page.fields[list]).map(fields))
-        for (const subject of subjectsOf(text(link['id']) ?? '', idsIn(link[way])))
-          add(page, subject, { [side]: [service] });
+    found.part = page.path;
+    if (SIDES.every(([list]) => items(page.fields[list]).length === 0))
+      found.leftOut(`service ${id}`, null, 'It has no list of what it sends or receives.');
+    for (const [list, side, way] of SIDES)
+      for (const link of items(page.fields[list])) {
+        const [message = ''] = idsIn(link);
+        const named = idsIn(fields(link)[way]);
+        const subjects = subjectsOf(message, named);
+        for (const subject of subjects) add(page, subject, { [side]: [service] });
+        const isByOthers = named.length + idsIn(messages.get(message)?.fields['channels']).length === 0;
+        if (isByOthers && subjects[0] !== message) {
+          const said = `${id} names no channel for ${message}. Jetlab takes what others name: ${subjects.join(', ')}.`;
+          found.remarks.push({ ...assumed(said), part: page.path });
+        }
+      }
   }
-  for (const [id, page] of channels) if (!used.has(id)) add(page, addressOf(id), factsOf(page));
+  for (const [id, page] of channels) {
+    const facts = factsOf(page);
+    if (!used.has(id)) add(page, addressOf(id), facts);
+    else if (Object.keys(facts).length > 0) {
+      const lost = ['summary', 'owners'].filter((field) => field in page.fields).join(' and ');
+      found.remarks.push({ ...leftOut(`The design has the channel ${id} without its ${lost}.`), part: page.path });
+    }
+  }
   const read = found.imported('EventCatalog', name);
   const placeholders = read.design.placeholders.map((placeholder) => withValues(placeholder, [...channels.values()]));
   const unused = unusedFields(
-    pages.map((page) => page.fields),
+    pages.map((page) => ({ [page.is]: page.fields })),
     USED,
     () => null,
   );
-  const remarks = [...read.remarks, ...sharedIds(pages), ...unused];
+  const remarks = [
+    ...read.remarks,
+    ...sharedIds(pages),
+    ...lostParameters(placeholders, [...channels.values()]),
+    ...unused,
+  ];
   if (ofIds.size > 0)
     remarks.push(
       assumed(`No channel gives an address for these, so their ids are subjects: ${[...ofIds].join(', ')}.`),
@@ -150,7 +187,7 @@ function sharedIds(pages: readonly CatalogPage[]): Remark[] {
 }
 
 function factsOf({ fields: { summary, owners } }: CatalogPage): Partial<PlannedSubject> {
-  const [owner] = items(owners);
+  const [owner] = [owners].flat();
   const name = text(owner) ?? text(fields(owner)['id']);
   const purpose = text(summary)?.trim();
   return { ...(purpose === undefined ? {} : { purpose }), ...(name === undefined ? {} : { owner: name }) };
@@ -159,10 +196,27 @@ function factsOf({ fields: { summary, owners } }: CatalogPage): Partial<PlannedS
 /** Adds the values of a placeholder such as `{env}` from the parameters of the channels. */
 function withValues(placeholder: Placeholder, channels: readonly CatalogPage[]): Placeholder {
   const parameters = channels.map((channel) => fields(fields(channel.fields['parameters'])[placeholder.name]));
-  const { enum: values, description } = parameters.find((parameter) => Object.keys(parameter).length > 0) ?? {};
+  const {
+    enum: values,
+    description,
+    examples,
+  } = parameters.find((parameter) => Object.keys(parameter).length > 0) ?? {};
   return {
     ...placeholder,
     ...(Array.isArray(values) ? { type: 'enum' as const, values: values.map(String) } : {}),
+    ...(Array.isArray(examples) ? { examples: examples.map(String) } : {}),
     ...(text(description) === undefined ? {} : { description: text(description) }),
   };
+}
+
+/** Reports the parameters of channels that no placeholder has, or has as another channel describes it. */
+function lostParameters(placeholders: readonly Placeholder[], channels: readonly CatalogPage[]): Remark[] {
+  return channels.flatMap((channel) =>
+    Object.keys(fields(channel.fields['parameters'])).flatMap((name) => {
+      const kept = placeholders.find((placeholder) => placeholder.name === name);
+      if (kept !== undefined && JSON.stringify(withValues(kept, [channel])) === JSON.stringify(kept)) return [];
+      const why = kept === undefined ? 'is in no subject' : 'is in the design as another channel describes it';
+      return { ...leftOut(`The parameter ${name} ${why}.`), part: channel.path };
+    }),
+  );
 }

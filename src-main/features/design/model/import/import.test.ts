@@ -182,7 +182,7 @@ include ./more.conf
   expect(subjectsOf(design)).toEqual(['old.*', 'orders.*.paid', 'plan', 'plan.a', 'plan.b', 'orders.>', 'fleet.>']);
   expect(design.accounts).toEqual([{ name: 'SHOP' }, { name: 'FLEET', exports: [{ stream: 'fleet.>' }] }]);
   expect(notes).toEqual([
-    'Jetlab did not read the included file ./more.conf. Import the whole folder.',
+    'Jetlab did not read the included file ./more.conf. Import a folder that has both files.',
     'Jetlab left out these fields: port, accounts.*.users.password, accounts.*.jetstream, accounts.*.users.pass.',
   ]);
 });

@@ -172,17 +172,16 @@ function namesAsSubjects({ streams }: Design, source: ImportSource, lines: reado
       .filter(({ is, why }) => is === 'stream' && /subject|mirror|source|its file|argument/.test(why))
       .map(({ became }) => became),
   );
+  const lineOf = (name: string): number | null =>
+    lines.find(({ is, became }) => is === 'stream' && became === name)?.line ?? source.lineWith(name);
   return streams
     .filter((stream) => !stream.subjects?.length && streamSubjects(stream).includes(stream.name))
     .map(({ name }) =>
       partlyRead.has(name)
-        ? assumed(
-            `Jetlab found no subjects of ${name}, so the design has its name as its subject.`,
-            source.lineWith(name),
-          )
+        ? assumed(`Jetlab found no subjects of ${name}, so the design has its name as its subject.`, lineOf(name))
         : changed(
             `${name} has no subjects, so the design has its name as its subject, as the server would.`,
-            source.lineWith(name),
+            lineOf(name),
           ),
     );
 }

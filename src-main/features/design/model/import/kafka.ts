@@ -2,7 +2,7 @@ import type { PlannedSubject } from '../document.ts';
 import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, items, text, type Fields, type ImportFormat, type PartialImport } from './imported-design.ts';
-import { isTemplate, RENDER, resourcesIn, titleOf } from './kubernetes.ts';
+import { elseRemarks, isTemplate, RENDER, resourcesIn, titleOf } from './kubernetes.ts';
 import { leftOut } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { keepOfTopic } from './topic-keep.ts';
@@ -30,7 +30,7 @@ function importResources(source: ImportSource): PartialImport | null {
       found.subject(topic, line, facts, why);
     } else found.leftOut(titleOf(resource), line, `Only the chart has its name: ${expression ?? '(none)'}.`);
   }
-  if (isTemplate(source)) found.remarks.push(leftOut(RENDER));
+  if (isTemplate(source)) found.remarks.push(leftOut(RENDER), ...elseRemarks(source));
   else addUnused(found, source, RESOURCES);
   return found.imported('Kafka topics', source.name);
 }

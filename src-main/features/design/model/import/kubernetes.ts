@@ -1,4 +1,5 @@
 import { fields, items, text, type Fields } from './imported-design.ts';
+import { leftOut, type Remark } from './remark.ts';
 import { ImportSource } from './source.ts';
 
 /** A Kubernetes resource, possibly from a Helm template that was not rendered. */
@@ -12,13 +13,15 @@ export interface Resource {
   /** The fields whose values come from the Helm chart, with the template expression of each. */
   open: ReadonlyMap<string, string>;
   line: number | null;
+  /** The line of a field of `spec`. */
+  lineOf(field: string): number | null;
 }
 
 /**
  * Matches a Helm template action, such as `{{ .Values.name }}`, but not a subject transform such as `{{wildcard(1)}}`.
  */
 const TEMPLATE =
-  /\{\{-?\s*(?:[.$]|(?:if|range|with|end|include|tpl|toYaml|define|template|default|quote|required|printf|toJson)\b)/;
+  /\{\{-?\s*(?:[.$]|(?:if|range|with|end|include|tpl|toYaml|define|template|default|quote|required|printf|toJson)\b|[^{}\n]{1,200}\.(?:Values|Release|Chart)\.)/;
 const CONTROL = /^[ \t]*(?:\{\{-?\s*(?:\/\*[^]*?\*\/|[^{}]*)\s*-?\}\}[ \t]*)+$/gm;
 const VALUE = /\{\{-?\s*([^{}]*?)\s*-?\}\}/g;
 const MARK = /value-(\d+)-of-the-chart/;
@@ -33,9 +36,42 @@ export const KUSTOMIZE =
 
 /** The lines of a Helm template that have only actions, such as `{{ if … }}`, and so decide what the file has. */
 export function controlLines(source: ImportSource): { line: number; action: string }[] {
-  return [...source.text.matchAll(CONTROL)]
+  return [...withoutElse(source.text).text.matchAll(CONTROL)]
     .map(({ 0: action, index }) => ({ line: source.lineAt(index), action: action.trim() }))
     .filter(({ action }) => !/^\{\{-?\s*(?:end\b|\/\*|\$\w+\s*:?=)/.test(action));
+}
+
+/** Reports the `{{ else }}` branches of a Helm template, which the import leaves out. */
+export function elseRemarks(source: ImportSource): Remark[] {
+  return withoutElse(source.text).branches.map(({ action, offset }) =>
+    leftOut(`Jetlab takes the first branch, and leaves out what follows ${action}.`, source.lineAt(offset)),
+  );
+}
+
+/**
+ * Blanks each branch from an `{{ else }}` that begins its line up to its `{{ end }}`, because YAML refuses the keys that
+ * both branches have. The offsets stay the same.
+ */
+function withoutElse(whole: string): { text: string; branches: { action: string; offset: number }[] } {
+  const branches: { action: string; offset: number }[] = [];
+  let [rest, done, depth] = ['', 0, 0];
+  let open: { action: string; offset: number; depth: number } | null = null;
+  for (const { 0: action, 1: word, index } of whole.matchAll(
+    /\{\{-?\s*(if|range|with|define|block|else|end)\b[^{}]*\}\}/g,
+  )) {
+    if (word === 'else') {
+      const beginsLine = whole.slice(whole.lastIndexOf('\n', index) + 1, index).trim() === '';
+      if (beginsLine) open ??= { action, offset: index, depth };
+      continue;
+    }
+    if (word === 'end' && open?.depth === depth) {
+      branches.push(open);
+      rest += whole.slice(done, open.offset) + whole.slice(open.offset, index).replaceAll(/[^\n]/g, ' ');
+      [done, open] = [index, null];
+    }
+    depth += word === 'end' ? -1 : 1;
+  }
+  return { text: rest + whole.slice(done), branches };
 }
 
 /** Returns the title of a resource, such as `Stream orders` or `Stream {{ .Values.name }}`. */
@@ -80,6 +116,7 @@ function resourceOf(value: unknown, source: ImportSource, expressions: readonly 
     spec: own,
     open,
     line: source.lineOf(value, 'kind'),
+    lineOf: (field) => source.lineOf(spec, field),
   };
 }
 
@@ -88,8 +125,8 @@ function resourceOf(value: unknown, source: ImportSource, expressions: readonly 
  * empty. Every other action becomes a numbered marker, and its expression is added to `expressions`.
  */
 function withMarks(source: ImportSource, expressions: string[]): ImportSource {
-  const plain = source.text
-    .replaceAll(CONTROL, (lines) => lines.replaceAll(/[^\n]/g, ''))
+  const plain = withoutElse(source.text)
+    .text.replaceAll(CONTROL, (lines) => lines.replaceAll(/[^\n]/g, ''))
     .replaceAll(VALUE, (_, expression: string) => `value-${expressions.push(expression) - 1}-of-the-chart`);
   return new ImportSource(plain, source.name, source.only);
 }

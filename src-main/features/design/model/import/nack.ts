@@ -4,10 +4,20 @@ import { FOR_CONTROLLER, readNack } from '#features/codegen/model/config/read-na
 import { kvBucketOf, kvStreamName, kvSubjectPrefix } from '#features/kv/model/kv-key.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { kvStream, objectStream } from './buckets.ts';
+import { withoutIgnored } from './ignored-by-tools.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
-import { controlLines, isTemplate, KUSTOMIZE, RENDER, resourcesIn, titleOf, type Resource } from './kubernetes.ts';
+import {
+  controlLines,
+  elseRemarks,
+  isTemplate,
+  KUSTOMIZE,
+  RENDER,
+  resourcesIn,
+  titleOf,
+  type Resource,
+} from './kubernetes.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
-import { unusedFields, type FieldLines } from './unused-fields.ts';
+import { fieldRemarks, unusedFields, type FieldLines } from './unused-fields.ts';
 
 /**
  * Imports the streams, consumers and buckets of NACK, the JetStream controller for Kubernetes. Leaves out other
@@ -29,6 +39,7 @@ export const importNack: ImportFormat = (source) => {
       const read = missing === null ? assetOf(resource, remarks) : missing;
       if (typeof read === 'string') put('left out', '', read);
       else {
+        remarks.push(...refusedDurations(resource));
         const only = [...resource.open.keys()].filter((field) => field !== 'metadata.name');
         const why = only.length === 0 ? '' : `Only the chart has the values of ${only.join(', ')}.`;
         if ('consumer' in read) {
@@ -45,23 +56,41 @@ export const importNack: ImportFormat = (source) => {
     }
   }
   if (isTemplate(source)) {
-    remarks.push(leftOut(RENDER));
+    remarks.push(leftOut(RENDER), ...elseRemarks(source), ...ofController(resources));
     if (streams.length + consumers.length > 0)
       for (const { line, action } of controlLines(source))
         remarks.push(assumed(`Jetlab reads the file as if ${action} were not there.`, line));
-  } else remarks.push(...unusedFields(source.documents, USED, source.lineOf, ofController(resources)));
+  } else remarks.push(...unusedFields(source.documents, USED, source.lineOf), ...ofController(resources));
   return { kind: 'NACK resources', design: designOf({ name: source.name, streams, consumers }), remarks, lines };
 };
 
 /** The fields that this importer reads. */
 const USED = ['apiVersion', 'kind', 'metadata/name', 'items/**', 'spec/**'];
 
-/** Returns the fields of the specs that only tell NACK's controller how to connect, each with the line of a resource. */
-function ofController(resources: readonly Resource[]): FieldLines {
-  const all = resources.flatMap(({ spec, line }) =>
-    Object.keys(spec).flatMap((field) => (FOR_CONTROLLER.includes(field) ? [[`spec.${field}`, line] as const] : [])),
-  );
-  return new Map(all);
+/** Reports the fields of the specs that only tell NACK's controller how to connect, each at its first line. */
+function ofController(resources: readonly Resource[]): Remark[] {
+  const lines: FieldLines = new Map();
+  for (const { apiVersion, spec, lineOf } of resources)
+    for (const field of Object.keys(spec).filter((name) => FOR_CONTROLLER.includes(name)))
+      if (apiVersion.startsWith('jetstream.nats.io/') && !lines.has(`spec.${field}`))
+        lines.set(`spec.${field}`, lineOf(field));
+  return fieldRemarks(lines);
+}
+
+/** Matches a duration that Go reads. It knows no days. */
+const GO_DURATION = /^(?:0|(?:[\d.]+(?:ns|us|µs|ms|s|m|h))*)$/;
+const DURATIONS =
+  /^(?:maxAge|duplicateWindow|ackWait|backoff|heartbeatInterval|inactiveThreshold|maxRequestExpires|ttl|pinnedTtl|subjectDeleteMarkerTtl)$/;
+
+/** Reports the durations that Jetlab can read, but for which NACK creates nothing. */
+function refusedDurations({ spec, lineOf }: Resource): Remark[] {
+  return Object.entries(spec).flatMap(([field, value]) => {
+    const odd = [value]
+      .flat()
+      .find((one) => DURATIONS.test(field) && typeof one === 'string' && !GO_DURATION.test(one));
+    const text = `Jetlab takes ${field} ${String(odd)}. NACK refuses it, because it knows only units such as h, m and s.`;
+    return odd === undefined ? [] : assumed(text, lineOf(field));
+  });
 }
 
 /** Fields without which a resource is useless. */
@@ -129,6 +158,7 @@ function assetOf(
   if (read === null) return 'A design has nothing like it.';
   if (read.kind === 'stream') {
     const own = text(spec['name']) ?? name;
+    if (read.stream !== null) remarks.push(leftOut('A Stream has no streamName.', resource.lineOf('streamName')));
     if (text(spec['name']) === undefined)
       remarks.push(assumed(`${name} has no spec.name, so the stream gets the name of the resource.`, resource.line));
     if (spec['storage'] === undefined && !resource.open.has('storage'))
@@ -139,7 +169,11 @@ function assetOf(
     const { max_age: age, ...config } = read.config;
     return { stream: { ...config, ...(Boolean(spec['maxAge']) && { max_age: age as number }), name: own } };
   }
-  const config: Record<string, unknown> = { ack_policy: 'none', ...read.config };
+  const ignored: string[] = [];
+  const given = { ack_policy: 'none', ...read.config };
+  const isOpen = resource.open.has('deliverPolicy') || resource.open.has('priorityPolicy');
+  const config: Fields = isOpen ? given : withoutIgnored('NACK', given, ignored);
+  remarks.push(...ignored.map((problem) => leftOut(`${name} sets ${problem}.`, resource.line)));
   if (spec['deliverPolicy'] && config['deliver_policy'] === undefined)
     remarks.push(
       leftOut(`NACK has no deliverPolicy ${String(spec['deliverPolicy'])}, which ${name} sets.`, resource.line),
@@ -224,6 +258,8 @@ function problemOfBucket(kind: string, field: string, value: unknown): string | 
   if (ofOtherKind.includes(field)) return `Jetlab does not read it for the kind ${kind}`;
   if (/^(?:history|maxValueSize|maxBytes|replicas)$/.test(field) && !Number.isInteger(value))
     return 'must be a whole number';
+  if (/^(?:mirror|sources)$/.test(field) && ![value].flat().every((origin) => text(fields(origin)['name'])))
+    return 'each origin must have a name';
   if (field === 'ttl' && typeof value !== 'string' && value !== 0) return 'must have a unit';
   if (field === 'storage' && value !== 'file' && value !== 'memory') return 'must be file or memory';
   return field === 'compression' && typeof value !== 'boolean' ? 'must be true or false' : null;

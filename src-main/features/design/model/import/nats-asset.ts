@@ -6,7 +6,8 @@ import {
 } from '#features/codegen/model/config/read-tool.ts';
 import { configIn } from '#features/config/model/config-in.ts';
 import { kvStream, objectStream } from './buckets.ts';
-import { fields, text, type Fields } from './imported-design.ts';
+import { withoutIgnored } from './ignored-by-tools.ts';
+import { fields, items, text, type Fields } from './imported-design.ts';
 import { natsCommandIn, type NatsCommand } from './nats-command.ts';
 import { fileNameOf, type Command } from './shell-commands.ts';
 import type { ImportSource } from './source.ts';
@@ -121,7 +122,21 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
     defaults.push('ack_policy');
   }
   const name = String(config['durable_name'] ?? config['name'] ?? '');
-  return { name, stream: streamIn(own), config: withoutDefaults(is, config), problems, defaults };
+  const created = at < 0 ? asCreated({ config, problems, defaults }, own) : config;
+  return { name, stream: streamIn(own), config: withoutDefaults(is, created), problems, defaults };
+}
+
+/** The consumer that `nats consumer add` makes of its options, where that is not what they say. */
+function asCreated({ config: given, problems, defaults }: ToolConfig, options: readonly string[]): Fields {
+  const config = withoutIgnored('the nats command', given, problems);
+  if (config['deliver_subject'] && config['replay_policy'] === 'original' && options.includes('--defaults')) {
+    problems.push('--replay original, which the nats command ignores for a push consumer with --defaults');
+    delete config['replay_policy'];
+  }
+  const hasFilter = 'filter_subject' in config || items(config['filter_subjects']).length > 0;
+  if (config['deliver_policy'] !== 'last_per_subject' || hasFilter) return config;
+  defaults.push('filter_subject');
+  return { ...config, filter_subject: '>' };
 }
 
 /**
@@ -196,8 +211,11 @@ function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset {
   const rest = [...options];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     const [, no, option = '', value] = /^--(no-)?([\w-]+)(?:=([^]*))?$/.exec(word) ?? [];
-    if (option === '' && name === '') name = word;
+    if (option in given)
+      problems.push(`the earlier --${option}, because the nats command refuses an option that is repeated`);
+    if (option === '' && name === '' && !word.startsWith('-')) name = word;
     else if (option === '') problems.push(`the argument ${word}`);
+    else if (option === 'compress' && (value ?? 'true') !== 'true') problems.push(word);
     else if (option === 'compress') given[option] = no === undefined;
     else if (OF_BUCKETS.has(option) || (is === 'kv' && OF_KV.has(option))) given[option] = value ?? rest.shift() ?? '';
     else problems.push(`--${option} ${value ?? (rest[0]?.startsWith('--') === false ? rest.shift() : '')}`.trim());

@@ -68,7 +68,7 @@ export function otherKind(source: ImportSource): string | null {
   const first = fields(source.documents[0]);
   const sentence = KINDS.find(([is]) => is(source, first))?.[1] ?? null;
   const unread = sentence === SERVER_CONF ? includesIn(source.text).join(', ') : '';
-  return unread === '' ? sentence : `${SERVER_CONF} It includes ${unread}. Import the whole folder.`;
+  return unread === '' ? sentence : `${SERVER_CONF} It includes ${unread}. Import a folder that has both.`;
 }
 
 /** Whether a text is a Makefile: it has a target, and below it a command that begins with a tab. */

@@ -40,7 +40,12 @@ export const importPrintedInfo: ImportFormat = (source) => {
         continue;
       }
       const [, label = '', value = ''] = ROW.exec(text) ?? [];
-      if (label === '' || PRESENT.test(section)) continue;
+      if (PRESENT.test(section)) continue;
+      if (label === '') {
+        // A value can go on in lines without a label, as the sources of a stream do.
+        if (/^\s+\S/.test(text) && !SECTION.test(text)) left.push(`line ${start + at + 2}`);
+        continue;
+      }
       if (ROUNDED.test(value))
         found.remarks.push(
           assumed(`${label} is exactly ${value}. The nats command prints it rounded.`, start + at + 2),

@@ -1,7 +1,7 @@
 import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, items, text, type Fields, type ImportFormat } from './imported-design.ts';
-import { isTemplate, RENDER, resourcesIn } from './kubernetes.ts';
+import { elseRemarks, isTemplate, RENDER, resourcesIn } from './kubernetes.ts';
 import { addBindings, mayBeSameHost } from './rabbitmq-bindings.ts';
 import { assumed, leftOut } from './remark.ts';
 import type { ImportSource } from './source.ts';
@@ -61,7 +61,7 @@ export const importRabbitMq: ImportFormat = (source) => {
       assumed(`The virtual hosts ${[...hosts].join(', ')} are one design now, but RabbitMQ keeps them apart.`),
     );
   if (!topology.isOfResources) found.remarks.push(...furtherDocuments(source));
-  if (isTemplate(source)) found.remarks.push(leftOut(RENDER));
+  if (isTemplate(source)) found.remarks.push(leftOut(RENDER), ...elseRemarks(source));
   found.remarks.push(...unusedFields(source.documents, USED, source.lineOf));
   return found.imported('RabbitMQ definitions', source.name);
 };

@@ -1,3 +1,4 @@
+import { linesOfFolded } from './folded-lines.ts';
 import { fields, items, type Fields } from './imported-design.ts';
 import { natsCommandIn } from './nats-command.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
@@ -84,15 +85,20 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
           const own = Array.isArray(value) ? outerKey : key;
           const isScript = own === '' || SCRIPT_KEYS.test(own) || inner.startsWith('#!');
           const doubt = isScript ? undefined : `Jetlab takes the text of ${own} as run.`;
-          for (const { line, outerLine = line, ownLine, ...command } of commandsIn(asRun(inner)))
+          const found = commandsIn(asRun(inner));
+          const isFolded = !/\|[-+\d]*\s*$/.test(lines[at - 1] ?? '');
+          const unfolded = isFolded ? linesOfFolded(found, inner, lines, before + 1) : new Map<Command, number>();
+          for (const one of found) {
+            const { line, outerLine = line, ownLine, ...command } = one;
             commands.push({
               ...command,
               doubts: [...(command.doubts ?? []), doubt],
-              line: before + line,
+              line: unfolded.get(one) ?? before + line,
               outerLine: before + outerLine,
               ownLine: ownLine && before + ownLine,
               isConditional: isConditional || command.isConditional === true,
             });
+          }
         }
       }
   };

@@ -53,8 +53,11 @@ export const importServerConf: ImportFormat = (source) => {
   const system = text(root['system_account'] ?? root['system']) ?? '$SYS';
   const all = Object.entries(fields(root['accounts'])).filter(([account]) => account !== system);
   const taken = all.filter(([account]) => source.only === null || account === source.only);
-  const remarks = read.includes.map((file) =>
-    leftOut(`Jetlab did not read the included file ${file}. Import the whole folder.`),
+  const remarks = read.includes.map(({ file, offset }) =>
+    leftOut(
+      `Jetlab did not read the included file ${file}. Import a folder that has both files.`,
+      source.lineAt(offset),
+    ),
   );
   remarks.push(...twice, ...read.repeated.map(({ key, offset }) => repeatedKey(key, source.lineAt(offset))));
   if (open.size > 0)

@@ -32,6 +32,12 @@ const OTHER_MEANING = /mail|jwt|cert|claim|config|setting|propert|header|(?<![a-
 const OTHER_ASSET = /stream|queue|durable|consumer|group|bucket|exchange|version/i;
 /** Matches the text before the first argument of a call that sends or receives. A context can come first. */
 const FIRST_ARGUMENT = /(?:(?:publish|subscribe|request)\w*|Pattern)\(\s*(?:ctx,\s*)?[f$]?$/i;
+/** Matches an identifier for the beginning of names, such as `subjectPrefix` or `BASE_TOPIC`, but not `database`. */
+const PREFIX = /[Pp]refix|PREFIX|(?:Base|(?<![a-z])base)(?![a-z\d])|(?<![A-Z])BASE(?![A-Z\d])/;
+/** Matches an operator that adds a text to the one before, also as PHP, Lua and Elixir write it. */
+const JOINS_BEFORE = /(?:(?<!\+)\+=?|\s(?:\.{1,2}=?|<>)|\$\w+\.)\s*[f$]?$/;
+/** Matches an operator or a method that makes another text of the one before. */
+const JOINS_AFTER = /^\s*(?:\+(?!\+)|\.{1,2}\s|\.\$|<>|\.(?:concat|replace\w*|to_?(?:upper|lower)\w*|upper|lower)\()/i;
 const TEXT = /(["'`])((?:\$?\{[^{}"'`]*\}|(?!\1)[^\\\s])*)\1/g;
 
 /**
@@ -48,7 +54,10 @@ export const importSourceCode: ImportFormat = (source) => {
   );
   const constants = new Set(Array.from(code.matchAll(/\b(\w+)(?:: ?\w+)? *:?= *f?["'`]/g), ([, name]) => name));
   const around: { depth: number; isAbout: boolean }[] = [];
-  for (const [at, line] of code.split('\n').map(withJoinedStrings).entries()) {
+  // A script that creates topics can have such a name too.
+  const isOfSubjects = ABOUT.test(source.name) && !/\s--\w/.test(code);
+  const lines = code.split('\n').map(withJoinedStrings);
+  for (const [at, line] of lines.entries()) {
     if (line.trim() === '' || LOADS.test(line) || COMMENT.test(line)) continue;
     const depth = /^\s*/.exec(line)?.[0].length ?? 0;
     while ((around.at(-1)?.depth ?? -1) >= depth) around.pop();
@@ -56,7 +65,7 @@ export const importSourceCode: ImportFormat = (source) => {
     const isInside = around.at(-1)?.isAbout ?? false;
     const isAbout = isInside || ABOUT.test(words);
     around.push({ depth, isAbout: isInside || ABOUT.test(DECLARED.exec(words)?.[1] ?? '') });
-    if (LOG_LINE.test(words) || !(isAbout || USES.test(words))) continue;
+    if (LOG_LINE.test(words) || !(isAbout || USES.test(words) || isOfSubjects)) continue;
     const remark = /(?:\/\/|\s#|--)\s*([^/].*)$/.exec(words)?.[1]?.trim() ?? '';
     const comment = line
       .replaceAll(/(["'`])(?:(?!\1)[^\\]|\\.)*\1/g, (text) => '_'.repeat(text.length))
@@ -75,17 +84,22 @@ export const importSourceCode: ImportFormat = (source) => {
         if (text !== '' && !/^\s*(?::|=>)/.test(line.slice(end))) passed.push(text);
         continue;
       }
-      if (/prefix|base/i.test(words)) found.leftOut(name, at + 1, 'It is the beginning of other names.');
-      else if (/\+\s*$/.test(label) || (/^\s*\+/.test(line.slice(end)) && !/[./]$/.test(text)))
+      // An expression can go on over several lines.
+      const before = label.trim() === '' ? (lines[at - 1] ?? '') : label;
+      const after = line.slice(end).trim() || (lines[at + 1] ?? '');
+      if (JOINS_BEFORE.test(before) || (JOINS_AFTER.test(after) && !/[./]$/.test(text)))
         found.leftOut(name, at + 1, 'It is only a part of a name that the program puts together.');
+      else if (PREFIX.test(/(\w+)[^=\w]*(?::[^=]*)?[=:]\s*[f$]?$/.exec(label)?.[1] ?? ''))
+        found.leftOut(name, at + 1, 'It is the beginning of other names.');
+      else if ([PREFIX, /suffix/i].some((part) => part.test(words.replace(/(?:\/\/|\s#).*/, ''))))
+        found.leftOut(name, at + 1, 'Its line has a prefix, a suffix or a base, so it may be only a part of a name.');
       else if (OTHER_MEANING.test(label) && /^[A-Z][^./]*$/.test(name))
         found.leftOut(name, at + 1, 'It looks like a title or a setting, and not like a subject.');
       else {
         found.written(name, at + 1, remark === '' ? {} : { purpose: remark });
+        const reason = USES.test(words) ? 'its line publishes or subscribes' : 'of the name of the file';
         if (!isAbout && !FIRST_ARGUMENT.test(label))
-          found.remarks.push(
-            assumed(`Jetlab takes ${name} as a subject, because its line publishes or subscribes.`, at + 1),
-          );
+          found.remarks.push(assumed(`Jetlab takes ${name} as a subject, because ${reason}.`, at + 1));
         const [other] =
           OTHER_MEANING.exec(label) ?? (!isAbout || ABOUT.test(label) ? null : OTHER_ASSET.exec(label)) ?? [];
         if (other !== undefined && !(name.includes('.') && name.toLowerCase().includes(other.toLowerCase())))
@@ -95,6 +109,8 @@ export const importSourceCode: ImportFormat = (source) => {
             found.remarks.push(
               assumed(`${written} looks like a constant. The design has a placeholder for it.`, at + 1),
             );
+        for (const [variable] of name.matchAll(/(?<!^)\$[A-Za-z_]\w*|^\$[a-z]\w*/g))
+          found.remarks.push(assumed(`${variable} looks like a variable. The design has it as written.`, at + 1));
         if (name !== text || (name.includes('*') && !source.textOf(at + 1).includes(name)))
           found.remarks.push(assumedWildcard(subjectOf(name), 'a name that the program fills in', at + 1));
       }

@@ -11,7 +11,7 @@ import type { Remark } from './remark.ts';
 import { assumedSize } from './size-units.ts';
 
 type Kind = 'stream' | 'consumer';
-type Reader = 'person' | 'program';
+type Reader = 'person' | 'program' | 'server';
 
 interface KnownField {
   name: string;
@@ -168,7 +168,8 @@ export interface WrittenConfig {
  * Converts a configuration as people write it (`replicas: 3`, `maxAge: 7d`, `Max bytes: 10 GB`) to wire format. Fields
  * that no server knows stay as they are. An amount that can be read in two ways is left out, and listed in `problems`.
  *
- * @param reader who the text is for. For a program, `6m` is minutes and a size without a unit is bytes
+ * @param reader who the text is for. For a program, `6m` is minutes and a size without a unit is bytes. What a
+ * server has written has its durations in nanoseconds
  */
 export function readWritten(kind: Kind, values: Record<string, unknown>, reader: Reader): WrittenConfig {
   const config: Record<string, unknown> = {};
@@ -277,11 +278,13 @@ const AMOUNTS: Partial<Record<FieldUnit, AmountPlace['kind']>> = {
 /** Like `wireOf`, with the doubts of an amount that is written as text under the title `key`. */
 function amountOf(field: KnownField, key: string, value: unknown, reader: Reader): Amount<unknown> {
   const kind = AMOUNTS[field.unit];
+  if (reader === 'server' && /^(?:nanos|nanos-list|object)$/.test(field.unit) && typeof value !== 'string')
+    return { value };
   // No program of NATS has `max_size`, so its unit is unknown for every reader.
   const isForeign = plainName(key) === 'maxsize';
   if (kind === undefined || (typeof value !== 'string' && !isForeign)) return { value: wireOf(field, value) };
   const text = String(value).trim();
-  const hasUnit = (reader === 'program' && !isForeign) || (/bytes/i.test(key) && !/[.,]\d{1,2}$/.test(text));
+  const hasUnit = (reader !== 'person' && !isForeign) || (/bytes/i.test(key) && !/[.,]\d{1,2}$/.test(text));
   const place = { kind, hasUnit, isLimit: true, mayBeMonths: field.name === 'max_age', others: [text] };
   return readAmount(text, place, (plain) => wireOf(field, plain));
 }

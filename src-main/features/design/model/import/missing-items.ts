@@ -1,0 +1,52 @@
+import { formatCountOf } from '#domain/text/count.ts';
+import { fields, items, text, type Fields } from './imported-design.ts';
+import { leftOut, type Remark } from './remark.ts';
+import type { ImportSource } from './source.ts';
+
+/** Reports the streams and consumers that an answer of a server counts or names, but whose configuration it lacks. */
+export function missingItems(source: ImportSource): Remark[] {
+  const answers = source.documents.flat().map((document) => fields(fields(document)['data'] ?? document));
+  return answers.flatMap((answer) => [...ofList(answer, answers, source), ...ofJsz(answer, source)]);
+}
+
+/** A list of the JetStream API comes in pages, and has only the names of what is offline. */
+function ofList(answer: Fields, answers: readonly Fields[], source: ImportSource): Remark[] {
+  if (!text(answer['type'])?.endsWith('_list_response')) return [];
+  const countOf = ({ streams, consumers, missing }: Fields): number =>
+    [streams, consumers, missing].flatMap(items).length;
+  const pages = answers.filter(({ type, total }) => type === answer['type'] && total === answer['total']);
+  const count = pages.reduce((sum, page) => sum + countOf(page), 0);
+  const offline = [...new Set([...items(answer['missing']), ...Object.keys(fields(answer['offline']))])].join(', ');
+  return [
+    ...(pages[0] === answer && Number(answer['total']) > count
+      ? [
+          leftOut(
+            `The list has ${String(answer['total'])} entries, and the file has ${count} of them.`,
+            source.lineOf(answer, 'total'),
+          ),
+        ]
+      : []),
+    ...(offline === ''
+      ? []
+      : [
+          leftOut(
+            `The list has no configuration of ${offline}.`,
+            source.lineOf(answer, 'missing') ?? source.lineOf(answer, 'offline'),
+          ),
+        ]),
+  ];
+}
+
+/** /jsz has consumers only if it is asked for them. */
+function ofJsz(answer: Fields, source: ImportSource): Remark[] {
+  const streams = items(answer['account_details'])
+    .map(fields)
+    .filter(({ name }) => source.only === null || name === source.only)
+    .flatMap((account) => items(account['stream_detail']).map(fields));
+  if (streams.some((stream) => 'consumer_detail' in stream)) return [];
+  return streams.flatMap((stream) => {
+    const count = Number(fields(stream['state'])['consumer_count']);
+    const said = `${String(stream['name'])} has ${formatCountOf(count || 0, 'consumer')}, which the file lacks. Ask /jsz with consumers=true&config=true.`;
+    return count > 0 ? leftOut(said, source.lineOf(stream, 'name')) : [];
+  });
+}

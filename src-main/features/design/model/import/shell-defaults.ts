@@ -1,0 +1,52 @@
+import { assumed, type Remark } from './remark.ts';
+import { containerVariables } from './scripts-in-yaml.ts';
+import { withFunctions } from './shell-functions.ts';
+import { scriptLines } from './shell-words.ts';
+import type { ImportSource } from './source.ts';
+
+/**
+ * Returns a remark for each `${NAME:-default}` in a script. The import assumes the default, although the environment
+ * can override it. Skips variables that hold connection settings or credentials, unless the design has their value.
+ *
+ * @param taken the arguments of the commands that the design has
+ */
+export function usedDefaults(source: ImportSource, taken: readonly string[]): Remark[] {
+  const tokensOf = (text: string): string => ` ${text.replaceAll(/[\s=,.]+/g, ' ')} `;
+  const inDesign = tokensOf(taken.join(' '));
+  const isSkipped = (name: string, value: string): boolean =>
+    isForConnection(name, value) && !(inDesign.includes(tokensOf(value)) && !IS_SECRET.test(name));
+  const outside = withFunctions(scriptLines(source.text)).flatMap((part) => ('body' in part ? [] : part));
+  // The script's own arguments are unknown, so `${1:-default}` gets its default. Report that without the value, which
+  // can be a password.
+  const ofArguments = outside.flatMap(({ text, line }) =>
+    [...text.matchAll(/(?:\b(\w+)="?)?\$\{(\d):?-([^{}$]*)\}/g)]
+      .filter(([, name = '', , value = '']) => value !== '' && !isSkipped(name, value))
+      .map(([, , at]) => assumed(`Argument ${at} of the script has its default.`, line)),
+  );
+  const ofContainers = containerVariables(source);
+  const assigned = new Set(Array.from(source.text.matchAll(ASSIGNED), ([, name, ofLoop]) => name ?? ofLoop));
+  const ofVariables = [...source.text.matchAll(WITH_DEFAULT)].flatMap(({ 1: name, 2: value = '', index }) => {
+    if (name === undefined || ofContainers.has(name) || isSkipped(name, value)) return [];
+    const text = assigned.has(name)
+      ? `Where Jetlab knows no value of ${name}, it takes the default, ${value}.`
+      : `${name} has its default, ${value}.`;
+    return assumed(text, source.lineAt(index));
+  });
+  return [...ofArguments, ...ofVariables];
+}
+
+/** Matches a variable with a default. It also matches comments, so that the variables in them are skipped. */
+const WITH_DEFAULT = /(?<!\S)#.*|\$\{([A-Za-z_]\w*):?-([^{}$]+)\}/g;
+/** Matches where a script sets a variable, other than to itself with a default. It also matches comments. */
+const ASSIGNED = /(?<!\S)#.*|(?<![\w-])(\w+)=(?!"?\$\{\1:?-)|\bfor (\w+) in\b/g;
+/** Matches a name whose value the account never shows. */
+const IS_SECRET = /(?:PASS|PASSWORD|TOKEN|CREDS)$/i;
+
+/** Whether a variable seems to hold a connection setting or a credential: `NATS_USER`, but not `USER_STREAM`. */
+function isForConnection(name: string, value: string): boolean {
+  const isSetting = /(?:STREAM|CONSUMER|BUCKET|SUBJECTS?|TOPIC|REPLICAS|AGE|TTL|RETENTION|BYTES|MSGS)(?:_NAME|_MS)?$/i;
+  return (
+    value.includes('://') ||
+    (/URL|SERVER|HOST|(?<![A-Z])PORT|USER|PASS|TOKEN|CREDS/i.test(name) && !isSetting.test(name))
+  );
+}

@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest';
+import { accountOf, describeEntry } from './account.ts';
+import { importFiles } from './files.ts';
+import { gapsOf, read } from './testing/read-import.ts';
+
+test.each([
+  ['const SubjectPaid = prefix + "orders.paid"', 'orders.paid. It is only a part of a name'],
+  ['const SubjectPaid = root +\n  "orders.paid"', 'line 3: orders.paid. It is only a part of a name'],
+  ['const SubjectPaid = $root . "orders.paid";', 'orders.paid. It is only a part of a name'],
+  ['const SubjectPaid = join(prefix, "orders.paid")', 'so it may be only a part of a name'],
+  ['const SubjectPrefix = "shop.orders"', 'shop.orders. It is the beginning of other names'],
+  ['val subjectOf = "orders.$id"', '$id looks like a variable'],
+])('of the source code %j, the account says %j', (line, said) => {
+  expect(gapsOf(`const SubjectNew = "orders.new"\n${line}\n`)).toContain(said);
+});
+
+test('the name of a constant can have the letters of base', () => {
+  expect(read('const SubjectDatabaseUp = "db.up"\n').design.subjects).toEqual([{ subject: 'db.up' }]);
+});
+
+test('a file that is called subjects has them in functions of any name', () => {
+  const { design, notes } = read('import os\n\ndef paid(id):\n    return f"orders.{id}.paid"\n', 'subjects');
+
+  expect(design.subjects).toEqual([{ subject: 'orders.{id}.paid' }]);
+  expect(notes).toContain('Jetlab takes orders.{id}.paid as a subject, because of the name of the file.');
+});
+
+const MESSAGE = 'components: { messages: { m: { payload: { type: string } } } }';
+const operation = (more: string) =>
+  `channels: { c: { address: a } }\noperations: { o: { action: send, channel: { $ref: '#/channels/c' }, ${more} } }`;
+
+test.each([
+  ['channels: { c: { address: a, publish: { message: { payload: { type: string } } } } }', 'channels.*.publish'],
+  [operation('message: { payload: { type: string } }'), 'operations.*.message'],
+  [operation('bindings: { amqp: { cc: [k] }, kafka: { topic: t } }'), 'bindings.*.cc, operations.*.bindings.*.topic'],
+  [`${operation("messages: [{ $ref: '#/components/messages/m' }]")}\n${MESSAGE}`, 'which its channel does not list'],
+  [`channels: { c: { address: a } }\n${MESSAGE}`, 'line 4: Nothing refers to components.messages.m'],
+  ['channels: { c: { address: a, messages: { m: { oneOf: [{}, {}] } } } }', 'It has 2 messages'],
+])('AsyncAPI 3 with %j names %j', (rest, said) => {
+  expect(gapsOf(`asyncapi: 3.0.0\ninfo: { title: t }\n${rest}\n`)).toContain(said);
+});
+
+test('a message of an EventCatalog is on the channel that a service sends it to, and nothing is lost unnamed', async () => {
+  const pages = {
+    'events/Paid/index.md': 'id: Paid\nsummary: Money came',
+    'channels/orders/index.md':
+      'id: orders\naddress: orders.{env}\nsummary: All orders\nparameters: { env: { examples: [dev] }, zone: { enum: [a] } }',
+    'services/shop/index.md': 'id: shop\nowners: [sales]\nsends: [{ id: Paid, to: [{ id: orders }] }]',
+    'services/mail/index.md': 'id: mail\nreceives: [{ id: Paid }]',
+    'services/idle/index.md': 'id: idle',
+  };
+  const files = Object.entries(pages).map(([path, head]) => ({
+    path,
+    bytes: new TextEncoder().encode(`---\nversion: 1.0.0\n${head}\n---\n`),
+  }));
+
+  const { imported } = await importFiles(files, 'catalog', null, TextDecoder);
+
+  expect(imported?.design).toMatchObject({
+    subjects: [{ subject: 'orders.{env}', purpose: 'Money came', publishers: ['shop'], subscribers: ['mail'] }],
+    placeholders: [{ name: 'env', examples: ['dev'] }],
+  });
+  const account = accountOf(imported ?? { lines: [], remarks: [] })
+    .map(describeEntry)
+    .join('\n');
+  expect(account).not.toContain('No channel gives');
+  for (const said of [
+    'mail names no channel',
+    'service idle',
+    'services.owners',
+    'without its summary',
+    'parameter zone',
+  ])
+    expect(account).toContain(said);
+});
+
+test('a line without a label in what nats stream info prints is named', () => {
+  expect(gapsOf('Information for Stream A\n\n  Subjects: a,\n            b\n')).toContain('stream A: line 4');
+});
