@@ -90,6 +90,8 @@ export function fieldsAsDigits(text: string): string {
 
 function fieldOf(inside: string): Part | { problem: string } {
   const [name = '', ...given] = inside.trim().split(/\s+/);
+  if (given.length > 0 && /^(?:uuid|now|unix|unixMs)$/.test(name))
+    return { problem: `${name} takes nothing after it, and here it has ${given.join(' ')}.` };
   switch (name) {
     case 'uuid':
       return ({ random }) => uuid(random);
@@ -132,7 +134,7 @@ function fieldOf(inside: string): Part | { problem: string } {
     case 'unixMs':
       return ({ now }) => String(now);
     default:
-      return { problem: name === '' ? 'The field is empty.' : `There is no field ${name}.` };
+      return { problem: name === '' ? 'The field is empty.' : `There is no field ${inside}.` };
   }
 }
 

@@ -41,6 +41,8 @@ export const PublishResult = z.discriminatedUnion('at', [
     ackOf: z.string().optional(),
     /** The number of further replies that arrived soon after this one; missing if Jetlab did not wait for them. */
     others: z.number().int().optional(),
+    /** How many of the further replies are acks of streams; missing if none is. */
+    otherAcks: z.number().int().optional(),
     /** The headers of the first few replies that arrived after this one; missing if no more arrived. */
     otherHeaders: z.array(z.array(z.tuple([z.string(), z.string()]))).optional(),
   }),

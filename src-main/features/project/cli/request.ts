@@ -10,10 +10,10 @@ import { fileError } from '#domain/text/file-errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import { isBelow } from '#platform/workspace/files/folder-guard.ts';
 import { projectError } from '../model/errors.ts';
-import { jsonOr } from '../model/request/json-value.ts';
 import { junitError, junitText } from '../model/request/junit.ts';
 import type { RequestOutcome } from '../model/request/outcome.ts';
 import type { RequestFile, Variables } from '../model/request/request-file.ts';
+import { withTyped } from '../model/request/typed-variables.ts';
 import { filesOfKind, requestFilesAt, type FilesOfKind } from '../service/files-of-kind.ts';
 import { parseMock } from '../service/mock/parse-mock.ts';
 import { OutsideValues } from '../service/outside/outside-values.ts';
@@ -32,7 +32,8 @@ import { readProjectForUser } from './read-outside.ts';
 
 interface Flags {
   env?: string;
-  var: Variables;
+  /** The values of `--var` as they are typed. */
+  var: Record<string, string>;
   junit?: string;
   during?: string;
 }
@@ -106,12 +107,15 @@ async function run(paths: readonly string[], options: Flags, cli: Cli): Promise<
   ).map((file) => valid(file, cli));
   const targetCli = { ...cli, context: environment?.context ?? context };
   const sends = {
-    variables: { ...environment?.variables, ...options.var },
+    variablesFor: (file: RequestFile) => withTyped(file.variables, environment?.variables ?? {}, options.var),
     secrets: isAssistant ? NO_SECRETS : new Secrets(workspaceDir),
     environment: options.env,
     outsideValues: targetCli.context === null ? new OutsideValues(workspaceDir) : undefined,
   };
-  const files = requests.map(({ file }) => ({ ...file, variables: { ...file.variables, ...sends.variables } }));
+  const files = requests.map(({ file }) => ({
+    ...file,
+    variables: { ...file.variables, ...sends.variablesFor(file) },
+  }));
   for (const name of unusedVariables(files, options.var)) out.remark(`No request uses the variable ${name} of --var.`);
   const outcomes = await withOwnedWork(targetCli, async (lab) => {
     const print = (sent: Outcomes[number]) => out.item(sent, (style) => outcomeLines(sent, style));
@@ -192,14 +196,16 @@ function remember(workspace: string, outcomes: Outcomes): void {
   }
 }
 
-type SendOptions = Pick<RunOptions, 'variables' | 'secrets' | 'environment' | 'outsideValues'>;
+interface SendOptions extends Pick<RunOptions, 'secrets' | 'environment' | 'outsideValues'> {
+  variablesFor(file: RequestFile): Variables;
+}
 
 type Outcomes = { file: string; outcome: RequestOutcome }[];
 
 async function sendAll(
   lab: Lab,
   requests: readonly NamedRequest[],
-  options: SendOptions,
+  { variablesFor, ...options }: SendOptions,
   describe: (outcome: Outcomes[number]) => void,
 ): Promise<Outcomes> {
   const outcomes: Outcomes = [];
@@ -208,6 +214,7 @@ async function sendAll(
     const outcome = await Promise.race([
       runRequest(file, {
         ...options,
+        variables: variablesFor(file),
         kept,
         host: lab.host,
         name: basename(path).replace(/\.ya?ml$/i, ''),
@@ -221,10 +228,10 @@ async function sendAll(
   return outcomes;
 }
 
-/** Parses one `--var total=12` and adds it to `all`. Numbers, true, false and JSON keep their type. */
-function addVariable(text: string, all: Variables): Variables {
+/** Parses one `--var total=12` and adds it to `all`. */
+function addVariable(text: string, all: Flags['var']): Flags['var'] {
   const [, name, value] = /^([A-Za-z][\w-]*)=(.*)$/s.exec(text) ?? [];
   if (name === undefined || value === undefined)
     throw new InvalidArgumentError('Write a name and a value: customer=42.');
-  return { ...all, [name]: jsonOr(value) };
+  return { ...all, [name]: value };
 }

@@ -87,3 +87,38 @@ test('a condition of a mock with an unknown variable is refused', () => {
   expect(mock('nope')).toMatchObject([{ line: 5, text: expect.stringContaining('nope') }]);
   expect([...mock('id'), ...mock('any')]).toEqual([]);
 });
+
+test.each(['expect: { refused: no }', 'expect: { error: none }', 'encoding: base64\nbodyFile: a.txt'])(
+  'a request with %j is refused, because it would not do what it says',
+  (lines) => {
+    expect(parseRequest(`jetlab: request\nsubject: a\nhow: request\n${lines}\n`).problems).toMatchObject([{ line: 4 }]);
+  },
+);
+
+const mockWith = (...answers: string[]) =>
+  parseMock(`jetlab: mock\nsubject: a.*\nanswers:\n${answers.map((answer) => `  - ${answer}\n`).join('')}`);
+
+test.each([
+  ['status: 500', 'name is error'],
+  ["when: { headers: { Auth: 'Bearer {{any}}' } }", 'only for a whole value'],
+  ["when: { subject: 'a.{{any}}' }", 'In a subject, write *'],
+])('a mock with %s is refused', (answer, said) => {
+  expect(mockWith(answer).problems).toMatchObject([{ line: 4, text: expect.stringContaining(said) }]);
+});
+
+test.each([
+  ['body: x', 'when: { body: 1 }', 'answer 1 fits first'],
+  ['when: { body: { a: 1 } }', 'when: { subject: a.b, body: { a: 1, b: 2 } }', 'answer 1 fits first'],
+  ['times: 1', 'when: { subject: b.c }', 'no request on b.c'],
+  ['times: 1', '{ silent: true, body: x }', 'sends no body'],
+  ['times: 1', 'body: x', null],
+  ['when: { subject: a.b }', 'body: x', null],
+  ['when: { headers: { A: 1 } }', "when: { headers: { A: '{{any}}' } }", null],
+  ['when: { body: { a: 1, b: 2 } }', 'when: { body: { a: 1 } }', null],
+])('after the answer %j, a mock says of %j: %s', (first, second, said) => {
+  const read = mockWith(first, second);
+
+  expect(read.file === null ? read.problems : (read.remarks ?? [])).toMatchObject(
+    said === null ? [] : [{ line: 5, text: expect.stringContaining(said) }],
+  );
+});

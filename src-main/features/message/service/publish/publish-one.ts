@@ -51,9 +51,11 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
       const [first, ...others] = await answersOf(message, to);
       if (first === undefined) return { at: 'indeterminate', tookMs: took(), reason: NO_REPLY };
       const otherHeaders = others.slice(0, MAX_REPORTED_ANSWERS).map(({ answer }) => pairsOf(answer));
+      const otherAcks = others.filter(({ answer }) => replied(answer, 0).ackOf !== undefined).length;
       return {
         ...replied(first.answer, first.at - startedAt),
         others: others.length,
+        ...(otherAcks > 0 && { otherAcks }),
         ...(others.length > 0 && { otherHeaders }),
       };
     }

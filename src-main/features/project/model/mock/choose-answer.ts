@@ -1,6 +1,7 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
+import type { TemplateSources } from '#features/message/model/message-template.ts';
 import { differences } from '../request/differences.ts';
-import { ANY, type Filler } from '../request/fill-in.ts';
+import { ANY, Filler } from '../request/fill-in.ts';
 import { hasParts, partAt, type Json } from '../request/json-value.ts';
 import type { Variables } from '../request/request-file.ts';
 import type { MockAnswer } from './mock-file.ts';
@@ -26,6 +27,24 @@ export function chooseAnswer(answers: readonly MockAnswer[], asked: AskedMock, u
   return answers.findIndex(
     ({ when, times }, i) => (used[i] ?? 0) < (times ?? Infinity) && (when === undefined || fits(when, asked)),
   );
+}
+
+/** Whether an answer before the chosen one compares fields of the body, although the request has no JSON. */
+export function skipsFields(answers: readonly MockAnswer[], asked: AskedMock, chosen: number): boolean {
+  const before = chosen < 0 ? answers : answers.slice(0, chosen);
+  return asked.text !== '' && asked.body === asked.text && before.some(({ when }) => hasParts(when?.body));
+}
+
+/** Fills in the fields of a mock's variables once. A variable can use those before it. */
+export function filledVariables(written: Variables, sources: TemplateSources) {
+  const variables: Variables = {};
+  const problems: { name: string; text: string }[] = [];
+  for (const [name, value] of Object.entries(written)) {
+    const filler = new Filler(variables, sources);
+    variables[name] = filler.value(value);
+    problems.push(...filler.problems.map((text) => ({ name, text })));
+  }
+  return { variables, problems };
 }
 
 /** Returns the answer with the variables of the mock filled into its condition. */

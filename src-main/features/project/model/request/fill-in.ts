@@ -1,19 +1,21 @@
 import { fieldsAsDigits, parseTemplate, type TemplateSources } from '#features/message/model/message-template.ts';
-import { hasParts, jsonOr, textOf, type Json } from './json-value.ts';
+import { hasParts, jsonOr, partAt, textOf, type Json } from './json-value.ts';
 import type { Variables } from './request-file.ts';
 
 /** A placeholder for use in an expected value. It matches anything, as long as the value is not missing. */
 export const ANY = '{{any}}';
 
 const JSON_STRING = /"(?:[^"\\]|\\.)*"/gs;
-const ONE_FIELD = /^\{\{\s*([^{}\s]+)[^{}]*\}\}$/;
+const ONE_FIELD = /^\{\{([^{}]*)\}\}$/;
+/** Matches a field that can name a part of a variable, such as `{{order.items[0].id}}`. */
+const PART = /\{\{\s*([\w-]+[.[][^{}\s]+)\s*\}\}/g;
 /** The template fields (see message-template.ts) whose value is a number. */
 const NUMBERS = new Set(['n', 'counter', 'int', 'float', 'unix', 'unixMs']);
 
 /** Fills in the `{{…}}` fields of a request, and records those that are unknown. */
 export class Filler {
   readonly #variables: Variables;
-  readonly #texts: ReadonlyMap<string, string>;
+  readonly #texts: Map<string, string>;
   readonly #sources: TemplateSources;
   readonly #problems = new Set<string>();
 
@@ -29,7 +31,17 @@ export class Filler {
   }
 
   text(written: string): string {
+    this.#addParts(written);
     return this.#render(written, this.#texts);
+  }
+
+  /** Fills in a field that must give the sequence of a message. */
+  sequence(written: number | string | null): number | null {
+    if (typeof written !== 'string') return written;
+    const text = this.text(written);
+    if (/^\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);
+    if (this.#problems.size === 0) this.#problems.add(`${written} is “${text}”, which is no sequence.`);
+    return null;
   }
 
   /**
@@ -49,10 +61,22 @@ export class Filler {
    */
   body(written: Json): string {
     if (typeof written !== 'string' || !isJsonTemplate(written)) return textOf(this.value(written));
+    this.#addParts(written);
     const outside = written.split(JSON_STRING).map((part) => this.text(part));
     const escaped = new Map([...this.#texts].map(([name, text]) => [name, JSON.stringify(text).slice(1, -1)]));
     const inside = (written.match(JSON_STRING) ?? []).map((part) => this.#render(part, escaped));
     return outside.map((part, i) => part + (inside[i] ?? '')).join('');
+  }
+
+  #valueOf(name: string): Json | undefined {
+    return Object.hasOwn(this.#variables, name) ? this.#variables[name] : partAt(this.#variables, name);
+  }
+
+  #addParts(written: string): void {
+    for (const [, name = ''] of written.matchAll(PART)) {
+      const part = this.#valueOf(name);
+      if (part !== undefined) this.#texts.set(name, textOf(part));
+    }
   }
 
   #render(written: string, texts: ReadonlyMap<string, string>): string {
@@ -63,11 +87,12 @@ export class Filler {
 
   #typed(written: string): Json {
     if (written === ANY) return written;
-    const name = ONE_FIELD.exec(written.trim())?.[1];
-    if (name === undefined) return this.text(written);
-    if (Object.hasOwn(this.#variables, name)) return this.#variables[name] ?? null;
+    const field = ONE_FIELD.exec(written)?.[1]?.trim();
+    if (field === undefined) return this.text(written);
+    const value = this.#valueOf(field);
+    if (value !== undefined) return value;
     const text = this.text(written);
-    return NUMBERS.has(name) && text !== written ? jsonOr(text) : text;
+    return NUMBERS.has(field.replace(/\s[^]*/, '')) && text !== written ? jsonOr(text) : text;
   }
 }
 

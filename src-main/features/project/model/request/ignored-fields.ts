@@ -18,6 +18,8 @@ export interface Section {
   fields: readonly string[];
   /** The names that other tools use for this section. */
   synonyms: readonly string[];
+  /** The field for a code such as `status: 500`, if it is not this section. */
+  forCodes?: string;
 }
 
 /**
@@ -41,6 +43,7 @@ export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, s
   const isCompound = !isNote && words.some((word) => names.includes(word));
   // Treat `status: 500` as a misplaced expectation, as HTTP tools write them. `status: draft` is only a note.
   const isCode = /^(?:status|code)$/.test(words.at(-1) ?? '') && /^\d{3}$/.test(String(value));
+  if (isCode && !isCompound && section.forCodes) return `${unknown}. The nearest known name is ${section.forCodes}`;
   const isInItsPlace =
     isCompound || isCode || nearestName(name, names) !== null || inner.some((key) => section.fields.includes(key));
   return isInItsPlace ? `${unknown}. The nearest known name is ${section.name}` : null;

@@ -63,5 +63,6 @@ export function partAt(value: Json, path: string): Json | undefined {
 
 function childOf(value: Json | undefined, key: string): Json | undefined {
   if (!hasParts(value)) return undefined;
-  return Array.isArray(value) ? value[Number(key)] : Object.hasOwn(value, key) ? value[key] : undefined;
+  if (Array.isArray(value)) return /^\d+$/.test(key) ? value[Number(key)] : undefined;
+  return Object.hasOwn(value, key) ? value[key] : undefined;
 }

@@ -75,6 +75,12 @@ export const Expectation = z.object({
 });
 export type Expectation = z.infer<typeof Expectation>;
 
+/** A sequence, or a field that gives one. */
+const Sequence = z.union([
+  PublishDraft.shape.options.shape.expectedLastSequence,
+  z.string().regex(/^\{\{[^{}]+\}\}$/, 'write a whole number, or one field such as {{seq}}'),
+]);
+
 export const RequestStep = z.object({
   name: z.string().max(200).optional(),
   subject: Subject,
@@ -89,6 +95,8 @@ export const RequestStep = z.object({
     .object({
       ...PublishDraft.shape.options.shape,
       messageId: WrittenText,
+      expectedLastSequence: Sequence,
+      expectedLastSubjectSequence: Sequence,
       expectedLastMessageId: WrittenText,
       ttl: WrittenText,
       scheduleTtl: WrittenText,

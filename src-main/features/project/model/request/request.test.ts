@@ -4,6 +4,7 @@ import { Filler } from './fill-in.ts';
 import { partAt } from './json-value.ts';
 import { junitText } from './junit.ts';
 import { failed, type RequestOutcome } from './outcome.ts';
+import { withTyped } from './typed-variables.ts';
 
 const SOURCES = { index: 4, now: Date.UTC(2026, 0, 2), random: () => 0.5 };
 
@@ -20,6 +21,39 @@ test('a text that is only one field keeps the type of its value', () => {
     }),
   ).toEqual({ total: 12.5, n: 5, text: 'order a1, 12.5', list: [1], a1: null });
   expect(filler.problems).toEqual([]);
+});
+
+test('a field can be a part of a variable', () => {
+  const filler = new Filler({ order: { id: 'a"1', items: [{ n: 2 }] } }, SOURCES);
+
+  expect(filler.value(['{{order.items[0].n}}', 'o.{{ order.items.0.n }}'])).toEqual([2, 'o.2']);
+  expect(filler.body('{"id":"{{order.id}}"}')).toBe('{"id":"a\\"1"}');
+  expect(filler.problems).toEqual([]);
+});
+
+test.each(['{{total + 1}}', '{{total | round}}', '{{now + 1h}}', '{{total.cents}}'])('%s is no field', (written) => {
+  const filler = new Filler({ total: 1 }, SOURCES);
+
+  expect(filler.value(written)).toBe(written);
+  expect(filler.problems).toHaveLength(1);
+});
+
+test('blanks around a field stay, and a backslash keeps its braces', () => {
+  const written = [' {{id}}\n', String.raw`\{{id}}`];
+
+  expect(new Filler({ id: 1 }, SOURCES).value(written)).toEqual([' 1\n', '{{id}}']);
+});
+
+test('a value of --var stays a text if it replaces one', () => {
+  const typed = { text: '2', count: '2', made: '2', quoted: '"2"', other: 'true' };
+
+  expect(withTyped({ text: '1', count: 1, made: '{{int}}' }, {}, typed)).toEqual({
+    text: '2',
+    count: 2,
+    made: 2,
+    quoted: '2',
+    other: true,
+  });
 });
 
 test('unknown fields are named once and stay as text', () => {

@@ -63,6 +63,19 @@ test('a condition sees every value of a repeated header and an answer the first,
   expect(reply.string()).toBe('{"seen":"a"}');
 });
 
+test('a mock fills in its variables, and says why fields do not fit a body that is no JSON', async () => {
+  const text = `${mock("{ when: { body: { id: 1 } }, body: '{{name}}' }")}variables: { n0: 7, name: 'depot {{n0}}' }`;
+  const { id } = await lab.call('mock.start', { name: 'e.yaml', text });
+  const connection = await lab.connect(['n1']);
+  const ask = (body: string) => connection.request('depot', body, { timeout: 5_000 });
+
+  const [json, bytes] = [await ask('{"id":1}'), await ask('\u0008\u0001')];
+
+  await Promise.all([connection.close(), lab.call('mock.stop', { id })]);
+  expect(json.string()).toBe('depot 7');
+  expect(bytes.headers?.get('Nats-Service-Error')).toContain('not those of Protobuf');
+});
+
 test('a mock sends its error code as it is written', async () => {
   const text = mock('error: { code: 007, description: secret }');
   const { id } = await lab.call('mock.start', { name: 'c.yaml', text });

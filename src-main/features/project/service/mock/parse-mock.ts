@@ -1,6 +1,7 @@
-import { readYamlFile, type ReadYaml } from '#platform/workspace/files/yaml/read-yaml-file.ts';
-import { withFilledCondition } from '../../model/mock/choose-answer.ts';
+import { readYamlFile, type ReadYaml, type Wrong } from '#platform/workspace/files/yaml/read-yaml-file.ts';
+import { filledVariables, withFilledCondition } from '../../model/mock/choose-answer.ts';
 import { MockCondition, MockFile, type MockAnswer } from '../../model/mock/mock-file.ts';
+import { unreachedAnswers } from '../../model/mock/unreached-answers.ts';
 import { ANY, Filler } from '../../model/request/fill-in.ts';
 import { errorOfUnknown } from '../../model/request/ignored-fields.ts';
 import { bodyUnderOtherName, indentedSection } from '../../model/request/misplaced-fields.ts';
@@ -14,13 +15,42 @@ const WHEN = {
   name: 'when',
   fields: Object.keys(MockCondition.shape),
   synonyms: ['if', 'match', 'condition', 'given', 'request', 'where', 'on', 'only', 'unless', 'filter'],
+  forCodes: 'error',
 };
 
-/** Returns a sentence for each `{{…}}` in an answer's condition that has no value. Such a condition never fits. */
-function unknownVariables(answer: MockAnswer, variables: Variables): string[] {
-  const filler = new Filler({ ...variables, any: ANY }, { index: 0, now: 0, random: () => 0 });
-  withFilledCondition(answer, filler);
-  return filler.problems.map((problem) => problem.replace(/\.$/, ''));
+const SOURCES = { index: 0, now: 0, random: () => 0 };
+
+function fillerOf(written: Variables): Filler {
+  return new Filler({ ...filledVariables(written, SOURCES).variables, any: ANY }, SOURCES);
+}
+
+/** Returns a sentence for each `{{…}}` with which an answer's condition never fits. */
+function wrongFields(answer: MockAnswer, variables: Variables): string[] {
+  const filler = fillerOf(variables);
+  const { when } = withFilledCondition(answer, filler);
+  const hasHalfAny =
+    when?.subject?.includes(ANY) === true ||
+    JSON.stringify(when ?? '')
+      .replaceAll(`"${ANY}"`, '')
+      .includes(ANY);
+  return [
+    ...filler.problems.map((problem) => problem.replace(/\.$/, '')),
+    ...(hasHalfAny ? [`${ANY} stands only for a whole value of a header or the body. In a subject, write *`] : []),
+  ];
+}
+
+/** Names the answers, and the parts of answers, that are never sent. */
+function neverSent({ subject, variables, answers }: MockFile): Wrong[] {
+  const filler = fillerOf(variables);
+  const filled = answers.map((answer) => withFilledCondition(answer, filler));
+  return [
+    ...unreachedAnswers(subject, filled).map(({ at, text }) => ({ path: ['answers', at], text })),
+    ...answers.flatMap(({ silent, body, error, headers }, at) =>
+      silent && (body !== undefined || error !== undefined || Object.keys(headers).length > 0)
+        ? { path: ['answers', at, 'silent'], text: 'A silent answer sends no body, headers or error' }
+        : [],
+    ),
+  ];
 }
 
 /** Reads the YAML of a mock. Problems are in the order of the text. */
@@ -32,8 +62,12 @@ export function parseMock(text: string): ReadYaml<MockFile> {
       ...Object.entries({ subject, queue }).flatMap(([field, value]) =>
         value?.includes('{{') ? { path: [field], text: `Jetlab fills in no {{…}} in the ${field} of a mock` } : [],
       ),
+      ...filledVariables(variables, SOURCES).problems.map(({ name, text }) => ({
+        path: ['variables', name],
+        text: text.replace(/\.$/, ''),
+      })),
       ...answers.flatMap((answer, i) =>
-        unknownVariables(answer, variables).map((text) => ({ path: ['answers', i, 'when'], text })),
+        wrongFields(answer, variables).map((text) => ({ path: ['answers', i, 'when'], text })),
       ),
       ...answers.flatMap(({ when, body }, i) => [
         ...(when === undefined ? indentedSection({ body }, ['answers', i], WHEN) : []),
@@ -44,7 +78,7 @@ export function parseMock(text: string): ReadYaml<MockFile> {
         return text === null ? [] : { path: field.path, text };
       }),
     ],
-    (file) => plainSecrets(file, []),
+    (file) => [...plainSecrets(file, []), ...neverSent(file)],
   );
   return nameFields('mock', read);
 }

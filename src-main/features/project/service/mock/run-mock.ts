@@ -3,7 +3,14 @@ import { Svcm } from '@nats-io/services';
 import type { Msg, NatsConnection } from '@nats-io/transport-node';
 import { headersOf } from '#features/message/service/publish/outgoing.ts';
 import { TurnQueue } from '#platform/rpc/turns.ts';
-import { chooseAnswer, variablesOf, withFilledCondition, type AskedMock } from '../../model/mock/choose-answer.ts';
+import {
+  chooseAnswer,
+  filledVariables,
+  skipsFields,
+  variablesOf,
+  withFilledCondition,
+  type AskedMock,
+} from '../../model/mock/choose-answer.ts';
 import type { MockAnswer, MockFile } from '../../model/mock/mock-file.ts';
 import type { MockCall } from '../../model/mock/mock.ts';
 import { MOCK_HEADER } from '../../model/mock/who-answered.ts';
@@ -11,6 +18,7 @@ import { ANY, Filler } from '../../model/request/fill-in.ts';
 import { jsonOr } from '../../model/request/json-value.ts';
 
 const SHOWN_CHARACTERS = 500;
+const NO_JSON = ' (the body is no JSON, and when.body compares the fields of JSON only, not those of Protobuf)';
 
 type NamedMock = MockFile & { name: string };
 
@@ -21,8 +29,10 @@ export async function runMock(
   onCall: (call: MockCall) => void,
 ): Promise<() => Promise<void>> {
   const used = file.answers.map(() => 0);
-  const conditions = new Filler({ ...file.variables, any: ANY }, { index: 0, now: Date.now(), random: Math.random });
-  const filled = { ...file, answers: file.answers.map((one) => withFilledCondition(one, conditions)) };
+  const sources = { index: 0, now: Date.now(), random: Math.random };
+  const { variables } = filledVariables(file.variables, sources);
+  const conditions = new Filler({ ...variables, any: ANY }, sources);
+  const filled = { ...file, variables, answers: file.answers.map((one) => withFilledCondition(one, conditions)) };
   const { subject, queue, service } = file;
   const done = { requests: 0, nanos: 0, errors: 0, lastError: '' };
   const handle = (message: Msg): void => {
@@ -94,20 +104,22 @@ async function answer(file: NamedMock, used: number[], message: Msg, body: strin
   const asked: AskedMock = { subject: message.subject, headers, text: body, body: jsonOr(body) };
   const chosen = chooseAnswer(file.answers, asked, used);
   const how = file.answers[chosen];
+  const hint = skipsFields(file.answers, asked, chosen) ? NO_JSON : '';
   if (how === undefined) {
-    send(message, '', errorHeaders('400', 'no answer of the mock fits this request'), file.name);
-    return { did: 'no answer fits', error: '400 no answer fits' };
+    send(message, '', errorHeaders('400', `no answer of the mock fits this request${hint}`), file.name);
+    return { did: `no answer fits${hint}`, error: '400 no answer fits' };
   }
   const index = used[chosen] ?? 0;
   used[chosen] = index + 1;
-  if (how.silent) return { did: 'silent' };
+  if (how.silent) return { did: `silent${hint}` };
   const filler = new Filler(
     { ...file.variables, ...variablesOf(asked, how) },
     { index, now: Date.now(), random: Math.random },
   );
   const waits = how.delay + Math.random() * how.jitter;
   if (waits > 0) await delay(waits);
-  return responses.run(() => respond(message, how, filler, file.name));
+  const answered = await responses.run(() => respond(message, how, filler, file.name));
+  return { ...answered, did: answered.did + hint };
 }
 
 function respond(message: Msg, { body, headers, error }: MockAnswer, filler: Filler, name: string): Answered {

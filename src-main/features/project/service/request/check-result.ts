@@ -71,7 +71,7 @@ function arrivalCheck(how: Asked['how'], expect: Expected, result: PublishResult
     const reason = refused === true ? '' : ` with “${refused}”`;
     const isMet =
       result.at === 'refused' &&
-      (refused === true || refused === '' ? !NOT_REACHED.has(result.error.code) : isReason(refused, result.error));
+      (refused === true ? !NOT_REACHED.has(result.error.code) : isReason(refused, result.error));
     return judged(isMet, [`The message is refused${reason}`, `The message was not refused${reason}`], seen);
   }
   if (answers === 0) {
@@ -104,7 +104,8 @@ const isCode = (text: string): boolean => /^\d+$/.test(text);
  * part of the error message.
  */
 function isReason(expected: string, { message, details }: Extract<PublishResult, { at: 'refused' }>['error']): boolean {
-  if (!isCode(expected)) return message.includes(expected);
+  // An empty variable leaves an empty text, which would be a part of every message.
+  if (!isCode(expected)) return expected !== '' && message.includes(expected);
   return message.includes(`(${expected})`) || String(details['serverCode']) === expected;
 }
 
@@ -138,10 +139,11 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
   if (error === undefined && (answer ?? ANY) === ANY && hasErrorField(text))
     checks.push(unchecked('Whether the answer is an error', 'it has a field error, and the step does not compare it'));
   if (answers !== undefined) {
-    const [came, wanted] = [1 + (result.others ?? 0), formatCountOf(answers, 'answer')];
-    checks.push(
-      judged(came === answers, [`The request gets ${wanted}`, `The request did not get ${wanted}`], `${came} came`),
-    );
+    // An ack that is the only answer has come this far because the step expects it.
+    const acks = result.others ? Number(result.ackOf !== undefined) + (result.otherAcks ?? 0) : 0;
+    const [came, wanted] = [1 + (result.others ?? 0) - acks, formatCountOf(answers, 'answer')];
+    const seen = `${came} came${acks === 0 ? '' : ', beside the ack of a stream'}`;
+    checks.push(judged(came === answers, [`The request gets ${wanted}`, `The request did not get ${wanted}`], seen));
   }
   if (result.others) checks.push(...laterAnswerChecks({ answer, answers, error, headers }, result));
   for (const [name, expected] of Object.entries(headers ?? {})) {

@@ -109,6 +109,7 @@ function headOf({ name, about, variables }: Omit<Sequence, 'steps'>): Omit<Reque
   return { name: name ?? null, about: about ?? null, variables };
 }
 
+const YES_OR_NO = /^(?:true|false|yes|no|y|n|on|off|none|nil)$/i;
 const BASE64 = /^[\w+/\s-]*(?:=\s*){0,2}$/;
 
 function wrongIn({ body, bodyFile, encoding, how, expect }: RequestStep, path: PropertyKey[]): Wrong[] {
@@ -116,6 +117,16 @@ function wrongIn({ body, bodyFile, encoding, how, expect }: RequestStep, path: P
   const addProblem = (field: string, text: string): void =>
     void wrong.push({ path: [...path, ...field.split('.')], text });
   if (body !== undefined && bodyFile !== undefined) addProblem('bodyFile', 'Write either body or bodyFile');
+  if (encoding === 'base64' && bodyFile !== undefined)
+    addProblem('encoding', 'Jetlab sends a bodyFile as it is, and does not decode it. Leave out encoding');
+  // These words would be looked for in the reason, and “no” is a part of many.
+  if (typeof expect?.refused === 'string' && YES_OR_NO.test(expect.refused))
+    addProblem('expect.refused', 'Write true or false without quotes, or a code, or more of the reason');
+  if (YES_OR_NO.test(expect?.error ?? ''))
+    addProblem(
+      'expect.error',
+      'Write the code of the error or a part of its text. Without the field, no error may come',
+    );
   // Node's decoder skips what is not Base64, so other bytes would be sent.
   if (encoding === 'base64' && body !== undefined && !BASE64.test(textOf(body)))
     addProblem('body', 'With encoding: base64, the body must be Base64, without {{…}}');

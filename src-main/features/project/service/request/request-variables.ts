@@ -65,7 +65,7 @@ function usedVariablesOf(file: RequestFile, given: Variables) {
   let text = JSON.stringify(file.steps);
   // Go through the variables backwards, because a variable can refer to earlier ones.
   for (const [name, value] of all.toReversed()) {
-    if (!new RegExp(String.raw`\{\{\s*${name}\s*\}\}`).test(text)) continue;
+    if (!new RegExp(String.raw`\{\{\s*${name}(?:[.[][^{}\s]+)?\s*\}\}`).test(text)) continue;
     used.add(name);
     text += JSON.stringify(value);
   }

@@ -15,6 +15,9 @@ import { Expectation } from '../../model/request/request-file.ts';
 import { checksAfter, positionsOf } from './check-after.ts';
 
 const PROTO = `syntax = "proto3";
+import "google/protobuf/timestamp.proto";
+import "google/protobuf/duration.proto";
+message Stop { google.protobuf.Timestamp at = 1; google.protobuf.Duration took = 2; }
 message Scan { string parcel_id = 1; uint64 seq = 2; Kind kind = 3; repeated sint32 steps = 4; map<string, Part> parts = 5; }
 message Part { double kg = 1; bytes code = 2; bool is_wet = 3; oneof size { int32 cm = 4; int32 inch = 5; } float share = 6; }
 enum Kind { IN = 0; OUT = 1; }`;
@@ -25,12 +28,13 @@ const lab = forAllTests(async () => {
     mkdirSync(dirname(join(folder.path, path)), { recursive: true });
     writeFileSync(join(folder.path, path), text);
   };
-  write('jetlab.yaml', 'jetlab: project\nschemas: [{ subject: scans, file: scan.proto, type: Scan }]\n');
+  const schemas = '{ subject: scans, file: scan.proto, type: Scan }, { subject: stops, file: scan.proto, type: Stop }';
+  write('jetlab.yaml', `jetlab: project\nschemas: [${schemas}]\n`);
   write('scan.proto', PROTO);
   const core = await TestCore.ready({ project: join(folder.path, 'jetlab.yaml') });
   const connection = await core.connect(['n1']);
   const [manager, js] = [await jetstreamManager(connection), jetstream(connection)];
-  await manager.streams.add({ name: 'PARCELS', subjects: ['parcels.>', 'scans'] });
+  await manager.streams.add({ name: 'PARCELS', subjects: ['parcels.>', 'scans', 'stops'] });
   await manager.consumers.add('PARCELS', { durable_name: 'sorter', ack_policy: 'explicit' });
   await (await new Kvm(js).create('tracking')).put('p1', '{"status":"open","id":1234567890123456789}');
   connection.subscribe('prices', {
@@ -44,6 +48,7 @@ const lab = forAllTests(async () => {
   });
   for (const ms of [0, 400])
     connection.subscribe('quotes', { callback: (_, message) => void setTimeout(() => message.respond('1'), ms) });
+  connection.subscribe('parcels.asked', { callback: (_, message) => void message.respond('1') });
   await connection.flush();
   const end = () => core[Symbol.asyncDispose]().finally(() => folder[Symbol.dispose]());
   return { core, manager, js, write, [Symbol.asyncDispose]: end };
@@ -148,6 +153,48 @@ test('the ack of a stream is no answer of a service, unless the file expects it'
 
   expect(await reasons(request)).toEqual([expect.stringContaining('the ack of the stream PARCELS')]);
   expect(await reasons(`${request}expect: { answer: { stream: PARCELS } }`)).toEqual([]);
+});
+
+test('the ack of a stream is not counted among the answers of services', async () => {
+  const expecting = (count: number) =>
+    reasons(`jetlab: request\nsubject: parcels.asked\nhow: request\nexpect: { answers: ${count} }`);
+
+  expect(await Promise.all([expecting(1), expecting(2)])).toEqual([
+    [],
+    [expect.stringContaining('1 came, beside the ack of a stream')],
+  ]);
+});
+
+test('an expected sequence can be a part of a kept value', async () => {
+  const steps = (field: string) => `jetlab: request
+steps:
+  - { subject: parcels.kept, keep: { first: ack } }
+  - { subject: parcels.kept, options: { expectedLastSequence: {{first.${field}}} } }
+  - { subject: parcels.kept, options: { expectedLastSubjectSequence: '{{first.seq}}' }, expect: { refused: 10071 } }`;
+
+  expect(await reasons(steps('seq'))).toEqual([]);
+  expect(await reasons(steps('stream'))).toEqual([expect.stringContaining('“PARCELS”, which is no sequence')]);
+});
+
+test('an empty variable is no reason of a refusal', async () => {
+  const text = `jetlab: request\nvariables: { why: '' }\nsubject: parcels.p1\noptions: { expectedStream: OTHER }\n`;
+
+  expect(await reasons(`${text}expect: { refused: '{{why}}' }`)).toEqual([expect.stringContaining('was not refused')]);
+});
+
+test('a time and a duration of Protobuf can be written as texts', async () => {
+  const send = (body: string) => reasons(`jetlab: request\nsubject: stops\nbody: ${body}`);
+  const { root } = protobuf.parse(
+    'syntax = "proto3"; message T { int64 seconds = 1; int32 nanos = 2; } message Stop { T at = 1; T took = 2; }',
+  );
+  const type = root.lookupType('Stop');
+
+  expect(await send('{ at: 1970-01-02T01:00:00.25+01:00, took: -1.5s }')).toEqual([]);
+  expect(type.toObject(type.decode((await lastOn('stops'))?.data ?? new Uint8Array()), { longs: Number })).toEqual({
+    at: { seconds: 86_400, nanos: 250e6 },
+    took: { seconds: -1, nanos: -500e6 },
+  });
+  expect(await send('{ at: 2025-02-30T00:00:00Z }')).toEqual([expect.stringContaining('at must be a time such as')]);
 });
 
 test('a message that reaches nobody is not refused, unless the file gives that reason', async () => {

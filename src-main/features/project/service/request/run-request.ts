@@ -185,11 +185,13 @@ function draftOf(step: RequestStep, subject: string, filler: Filler, { folder }:
   const written = Object.entries(headers).flatMap(([name, values]) =>
     [values].flat().map((value): [string, string] => [plain(name), plain(value)]),
   );
-  const asked = {
+  const asked: PublishDraft['options'] = {
     ...EMPTY_DRAFT.options,
     ...Object.fromEntries(
       Object.entries(options).map(([name, value]) => [name, typeof value === 'string' ? plain(value) : value]),
     ),
+    expectedLastSequence: filler.sequence(options.expectedLastSequence ?? null),
+    expectedLastSubjectSequence: filler.sequence(options.expectedLastSubjectSequence ?? null),
   };
   // The Publish form applies its options only to a JetStream publish. A file gets them however it sends.
   const isJetStream = how === 'jetstream';

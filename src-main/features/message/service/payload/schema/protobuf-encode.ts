@@ -2,6 +2,7 @@ import protobuf from 'protobufjs';
 import { isExactNumber } from '#domain/text/exact-json.ts';
 import { nearestName } from '#domain/text/nearest-name.ts';
 import { kindOf, type FieldShape, type MessageShape, type ProtobufShapes } from '../formats/protobuf.ts';
+import { textFormOf } from './protobuf-times.ts';
 
 const WIRE_TYPES = { varint: 0, fixed64: 1, bytes: 2, fixed32: 5 } as const;
 const INTEGER = /^(u?int|sint|s?fixed)(32|64)$/;
@@ -67,8 +68,11 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
       if (found === undefined) problems.push(`${path} must be one of ${Object.values(names).join(', ')}`);
       else writer.int32(Number(found));
     } else if (field.of !== null) {
+      const form = typeof item === 'string' ? textFormOf(field.of) : undefined;
+      const fields = form === undefined ? item : form.read(text);
       writer.fork();
-      writeMessage(item, shapes.messages[field.of], path);
+      if (fields === null && form !== undefined) problems.push(`${path} must be ${form.example}`);
+      else writeMessage(fields, shapes.messages[field.of], path);
       writer.ldelim();
     } else if (isRecord(item) || Array.isArray(item) || item === null || !writeScalar(field.type, text))
       problems.push(`${path} must be of the type ${field.type}`);
