@@ -43,6 +43,8 @@ describe('the nats command', () => {
     [stream('--tag a,b'), 'takes --tag a,b as a list'],
     ['nats stream add -j A --subjects a', 'stream A: the option -j'],
     [stream('--subjects "${USER_EVENTS:-users}.>"'), 'USER_EVENTS has its default, users.'],
+    [`D=3\n${stream('--replicas ${R:-$D}')}`, 'R has its default, $D.'],
+    [stream('--subjects "${PREFIX:-}a"'), 'PREFIX has its default, which is empty.'],
     [`R=3\n${stream('--replicas ${R:-1}')}`, 'Where Jetlab knows no value of R'],
   ])('the account of %j has %j', (text, said) => {
     expect(gapsOf(text)).toContain(said);

@@ -27,18 +27,23 @@ export function usedDefaults(source: ImportSource, taken: readonly string[]): Re
   const assigned = new Set(Array.from(source.text.matchAll(ASSIGNED), ([, name, ofLoop]) => name ?? ofLoop));
   const ofVariables = [...source.text.matchAll(WITH_DEFAULT)].flatMap(({ 1: name, 2: value = '', index }) => {
     if (name === undefined || ofContainers.has(name) || isSkipped(name, value)) return [];
+    // An empty default in a test or a message only keeps `set -u` from ending the script.
+    if (value === '' && ONLY_READS.test(source.textOf(source.lineAt(index)))) return [];
+    // The value of an inner variable can be a password.
+    const shown = value === '' ? 'which is empty' : value.replaceAll(/(\$\{\w+):?-[^{}]*\}/g, '$1}');
     const text = assigned.has(name)
-      ? `Where Jetlab knows no value of ${name}, it takes the default, ${value}.`
-      : `${name} has its default, ${value}.`;
+      ? `Where Jetlab knows no value of ${name}, it takes the default, ${shown}.`
+      : `${name} has its default, ${shown}.`;
     return assumed(text, source.lineAt(index));
   });
   return [...ofArguments, ...ofVariables];
 }
 
 /** Matches a variable with a default. It also matches comments, so that the variables in them are skipped. */
-const WITH_DEFAULT = /(?<!\S)#.*|\$\{([A-Za-z_]\w*):?-([^{}$]+)\}/g;
+const WITH_DEFAULT = /(?<!\S)#.*|\$(?=\{([A-Za-z_]\w*):?-((?:[^{}\n]|\{[^{}\n]*\}){0,400})\})/g;
 /** Matches where a script sets a variable, other than to itself with a default. It also matches comments. */
 const ASSIGNED = /(?<!\S)#.*|(?<![\w-])(\w+)=(?!"?\$\{\1:?-)|\bfor (\w+) in\b/g;
+const ONLY_READS = /^\s*(?:(?:if|elif|while)\s+)?(?:\[|(?:test|echo|printf)\s)/;
 /** Matches a name whose value the account never shows. */
 const IS_SECRET = /(?:PASS|PASSWORD|TOKEN|CREDS)$/i;
 

@@ -10,18 +10,20 @@ export const MOCK_HEADER = 'Jetlab-Mock';
  */
 export function whoAnswered(result: PublishResult | null): string | null {
   if (result?.at !== 'replied') return null;
-  const { headers, others = 0, otherHeaders = [] } = result;
+  const { headers, others = 0, otherHeaders = [], ackOf, otherAcks = 0 } = result;
   const first = mockIn(headers);
   if (others === 0) return first === null ? null : `The mock ${first} answered.`;
   const mocks = otherHeaders.flatMap((header) => mockIn(header) ?? []);
-  const services = otherHeaders.length - mocks.length;
-  const untold = others - otherHeaders.length;
+  const services = Math.max(0, otherHeaders.length - mocks.length - otherAcks);
+  const untold = others - mocks.length - services - otherAcks;
   const later = [
     ...mocks.map((name) => `the mock ${name}`),
     ...(services === 0 ? [] : [services === 1 ? 'a real service' : `${formatCount(services)} real services`]),
+    ...(otherAcks === 0 ? [] : ['a stream']),
     ...(untold === 0 ? [] : [`${formatCount(untold)} more`]),
   ];
-  return `${first === null ? 'A real service' : `The mock ${first}`} answered first, and that answer counts. Then ${later.join(' and ')} answered too.`;
+  const who = first !== null ? `The mock ${first}` : ackOf === undefined ? 'A real service' : `The stream ${ackOf}`;
+  return `${who} answered first, and that answer counts. Then ${later.join(' and ')} answered too.`;
 }
 
 function mockIn(headers: readonly (readonly [string, string])[]): string | null {

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { MOCK_HEADER, whoAnswered } from './who-answered.ts';
+
+const REPLY = { at: 'replied', tookMs: 1, subject: 'a', payload: '', error: null, others: 1 } as const;
+
+test('the ack of a stream is not called a real service', () => {
+  expect(whoAnswered({ ...REPLY, headers: [[MOCK_HEADER, 'pay']], otherHeaders: [[]], otherAcks: 1 })).toBe(
+    'The mock pay answered first, and that answer counts. Then a stream answered too.',
+  );
+  expect(whoAnswered({ ...REPLY, headers: [], ackOf: 'PAY', otherHeaders: [[]] })).toBe(
+    'The stream PAY answered first, and that answer counts. Then a real service answered too.',
+  );
+});
