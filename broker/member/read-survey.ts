@@ -9,6 +9,7 @@ import { portsIn } from '../cluster/cluster-layout.ts';
 import { peerIdOf } from '../cluster/peer-id.ts';
 import type { StoredAsset } from '../cluster/stored-assets.ts';
 import { jetStreamOn } from '../jetstream/ask-once.ts';
+import { findDeleted } from '../jetstream/find-deleted.ts';
 import { MonitorError, NodeMonitor } from '../monitor/index.ts';
 import { pollUntil } from '../wait/index.ts';
 import type { MemberLab } from './member-lab.ts';
@@ -109,14 +110,14 @@ async function groupsOnlyOn(
     ...consumers.map(({ stream, consumer }) => ({ account: null, stream: stream ?? '', consumer, replicas: 1 })),
     ...onDisk,
   ];
-  const existing = await streamNames(lab, survey);
-  return stored.flatMap(({ account, stream, consumer, replicas, tags = [] }): SurveyedGroup[] => {
+  const unreported = stored.filter(
+    ({ account, stream, consumer }) => !survey.groups.has(groupName(account, stream, consumer).id),
+  );
+  const deleted = await deletedAmong(unreported, lab, survey);
+  return unreported.flatMap((asset): SurveyedGroup[] => {
+    if (deleted.includes(asset)) return [];
+    const { account, stream, consumer, replicas, tags = [] } = asset;
     const name = groupName(account, stream, consumer);
-    // Leaves out the streams and consumers that were deleted after the node went down. Its disk still has them.
-    const isDeleted =
-      (account === null && existing?.includes(stream) === false) ||
-      (consumer !== null && replicas !== 1 && survey.groups.has(groupName(account, stream, null).id));
-    if (isDeleted || survey.groups.has(name.id)) return [];
     const ofStream = stored.findLast((item) => item.account === account && item.stream === stream && !item.consumer);
     const size = replicas || (ofStream?.replicas ?? 1);
     const isOnAllMembers = account === null && (consumer === null || size === ofStream?.replicas);
@@ -126,13 +127,17 @@ async function groupsOnlyOn(
   });
 }
 
-/** The streams of the lab's account that the meta leader knows; `null` if it does not list all of them. */
-async function streamNames({ cluster }: MemberLab, { meta }: Survey): Promise<string[] | null> {
-  if (meta.leader === null) return null;
+/** Returns the streams and consumers that were deleted after their node went down. Its disk still has them. */
+async function deletedAmong(unreported: Asset[], { cluster }: MemberLab, { meta, groups }: Survey): Promise<Asset[]> {
+  // If a replicated consumer still existed, the other members of its stream would report it.
+  const replicated = unreported.filter(
+    ({ account, stream, consumer, replicas }) =>
+      consumer !== null && replicas !== 1 && groups.has(groupName(account, stream, null).id),
+  );
+  if (meta.leader === null) return replicated;
   const api = jetStreamOn(portsIn(cluster.layout.block, meta.leader).directClient, cluster.logins.account);
-  const page = await api.streamNames({ request: 'the names of the streams' }).catch(() => null);
-  const names = page?.streams ?? [];
-  return names.length === page?.total ? names : null;
+  const own = unreported.filter(({ account }) => account === null);
+  return [...replicated, ...(await findDeleted(api, own))];
 }
 
 /** Calls `ask` for each running node. Skips paused nodes, which would accept the request and never answer. */

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { findDeleted } from '#broker/jetstream/find-deleted.ts';
 import { goDurationMs, nodesAcross, type Routez, type StreamDetail, type Varz } from '#broker/monitor/index.ts';
 import { Emitter } from '#domain/emitter.ts';
 import type { Advisory } from '#domain/lab/advisory.ts';
@@ -8,7 +9,6 @@ import type { RaftGroup, RaftLog } from '#domain/lab/raft.ts';
 import { GivenUpCounts } from '#features/target/service/given-up-counts.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
 import { setTimeoutInTurn, type TurnTimer } from '#platform/rpc/turns.ts';
-import { findDeletedGroups } from './deleted-groups.ts';
 import type { LabListener } from './lab-listener.ts';
 import type { LabRun } from './lab-run.ts';
 import type { LabStatus } from './lab-status.ts';
@@ -299,11 +299,18 @@ export class LabPoller {
     this.#notifyAssets();
   }
 
+  /**
+   * Drops the streams and consumers that were deleted while all their members were down. Jetlab remembers such a group
+   * from its last report, and only the meta leader knows that it is gone.
+   */
   async #forgetDeleted(): Promise<void> {
     const run = this.#run;
     if (run === null || this.#status.intent !== 'running') return;
     this.#deletedAskedAt = performance.now();
-    const deleted = await findDeletedGroups(run.account, this.#raft.groups);
+    const { groups } = this.#raft;
+    if (!groups.some(({ kind, leader }) => kind === 'meta' && leader !== null)) return;
+    const offline = groups.filter(({ members }) => members.every(({ role }) => role === 'offline'));
+    const deleted = await findDeleted(run.account.api, offline);
     if (deleted.length === 0 || this.#run !== run) return;
     this.#raft.forget(deleted.map(({ id }) => id));
     for (const { kind, stream } of deleted) if (kind === 'stream' && stream !== null) this.#deletedStreams.add(stream);

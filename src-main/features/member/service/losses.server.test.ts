@@ -241,4 +241,5 @@ test('a stream and a consumer that are deleted while their only node is dead are
   expect(groups.value.map(({ id }) => id)).toEqual(['meta', 'stream/KEPT']);
   expect(JSON.stringify(findings)).not.toContain('GONE ');
   expect(wipe.streams.map(({ name }) => name)).toEqual(['KEPT']);
+  expect((await on.preview({ kind: 'replace', node: 'n3' })).groups.map(({ label }) => label)).toEqual(['KEPT']);
 });
