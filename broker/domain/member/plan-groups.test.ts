@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatResult } from './format.ts';
-import { planBalance, planDeparture, planFilling } from './plan-groups.ts';
+import { planBalance } from './plan-balance.ts';
+import { planDeparture, planFilling } from './plan-groups.ts';
 import { resultOf } from './progress.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
 
@@ -114,4 +115,39 @@ test('after balancing, no follower has two leaders fewer than the leader of its 
       });
     }),
   );
+});
+
+test('no choice of leaders is more even than the one that balancing plans', () => {
+  const unevenness = (leaders: readonly string[]): number =>
+    NODES.reduce((sum, node) => sum + leaders.filter((leader) => leader === node).length ** 2, 0);
+  const anyStreams = fc.array(fc.shuffledSubarray(NODES, { minLength: 1, maxLength: 3 }), {
+    maxLength: 7,
+    size: 'max',
+  });
+  fc.assert(
+    fc.property(anyStreams, (streams) => {
+      const choices = streams.reduce<string[][]>(
+        (all, members) => all.flatMap((leaders) => members.map((node) => [...leaders, node])),
+        [[]],
+      );
+
+      const planned = planBalance(surveyOf(streams, NODES));
+
+      const leaders = streams.map(
+        ([first = ''], i) => planned.find(({ stream }) => stream === `S${i}`)?.candidates[0] ?? first,
+      );
+      expect(unevenness(leaders)).toBe(Math.min(...choices.map(unevenness)));
+    }),
+  );
+});
+
+test('removing the dead target of a move risks nothing while the origin leads, which can get the replica back', () => {
+  const survey = surveyOf([['n1', 'n2']], ['n1', 'n3']);
+  const moving = { replicas: 1, leader: 'n1', desired: { members: ['n2'], status: null } };
+  const groups = new Map([...survey.groups].map(([id, group]) => [id, { ...group, ...moving }]));
+  const recipients = survey.connected.map((node) => ({ node, names: [node] }));
+
+  const planned = planDeparture({ ...survey, groups }, { node: 'n2', how: 'remove', recipients });
+
+  expect(planned).toMatchObject([{ outcome: 'moves', candidates: ['n1', 'n3'] }]);
 });

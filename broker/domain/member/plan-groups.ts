@@ -91,35 +91,6 @@ export function planFilling(survey: Survey, recipient: Recipient): PlannedGroup[
 }
 
 /**
- * Plans leader changes that spread the leaders evenly. A leadership moves only to a node that leads at least two groups
- * fewer than the current leader does. Streams and consumers are balanced separately, and only leaders in the lab's
- * account for applications move.
- */
-export function planBalance(survey: Survey): PlannedGroup[] {
-  return (['stream', 'consumer'] as const).flatMap((kind) => {
-    const groups = inOrder(survey).filter((group) => group.kind === kind && group.leader !== null);
-    const leaders = new Map(groups.map((group) => [group, group.leader ?? '']));
-    const counts = new Map(survey.connected.map((node) => [node, groups.filter((g) => g.leader === node).length]));
-    const count = (node: NodeName): number => counts.get(node) ?? 0;
-    const movable = groups.filter(({ account, desired }) => account === null && desired === null);
-    for (;;) {
-      const options = movable.flatMap((group) => {
-        const from = leaders.get(group) ?? '';
-        const followers = group.members.filter((node) => counts.has(node) && group.copies.has(node));
-        return followers.map((to) => ({ group, from, to, gain: count(from) - count(to) }));
-      });
-      const best = options.reduce((a, b) => (b.gain > (a?.gain ?? 1) ? b : a), null as (typeof options)[number] | null);
-      if (best === null) break;
-      leaders.set(best.group, best.to);
-      counts.set(best.from, count(best.from) - 1).set(best.to, count(best.to) + 1);
-    }
-    return [...leaders].flatMap(([group, to]) =>
-      to === group.leader ? [] : planned(group, 'leads', group.leader, [to]),
-    );
-  });
-}
-
-/**
  * Chooses one candidate for each stream, in turn, and narrows the candidates of its consumers to match. A move must
  * name its target while a node is down, because older servers can choose that node for minutes after it has died.
  */
@@ -159,7 +130,9 @@ function outcomeOf(
   const running = others.filter((member) => survey.connected.includes(member));
   // A group still reports its leader for some seconds after it has lost its quorum.
   const reachable = group.members.filter((member) => survey.connected.includes(member));
-  const leader = hasQuorum(reachable.length, group.members.length) ? group.leader : null;
+  // The target of a move cannot be elected without the only other member, so that member's claim to lead holds.
+  const isOnlyOrigin = others.length === 1 && group.desired?.members.includes(node) === true;
+  const leader = isOnlyOrigin || hasQuorum(reachable.length, group.members.length) ? group.leader : null;
   if (!haveAllAcked(running, { ...group, leader }) || (group.replicas === 1 && group.leader === node)) return 'at-risk';
   return hasRecipient || others.length >= group.replicas ? 'moves' : 'too-few';
 }
@@ -181,14 +154,15 @@ function haveAllAcked(nodes: readonly NodeName[], group: SurveyedGroup): boolean
 
 function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departure): NodeName[] {
   const { node, recipients } = departure;
-  const isFree = (name: NodeName): boolean => name !== node && !group.members.includes(name);
+  const kept = keptWithout(node, group);
+  const isFree = (name: NodeName): boolean => name !== node && !kept.includes(name);
   if (group.kind === 'stream') {
     const fitting = recipients.filter((recipient) => fits(group, recipient)).map((recipient) => recipient.node);
     const chosen = chosenWithout(node, group);
     if (chosen === null) {
       // The servers place all missing replicas at once, or none. Only a node that joins gets one in any case.
       const free = fitting.filter(isFree);
-      const isEnough = free.length >= neededWithout(node, group);
+      const isEnough = free.length >= group.replicas - kept.length;
       return isEnough ? free : free.filter((name) => !survey.connected.includes(name));
     }
     // The servers are already moving the stream. Among their chosen members, one that is not current is either
@@ -206,9 +180,12 @@ function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departur
   return [...new Set([...staying, ...added])].filter(isFree);
 }
 
-/** How many new members a group needs to have all its replicas once `node` has left. */
-function neededWithout(node: NodeName, group: SurveyedGroup): number {
-  return group.replicas - group.members.filter((member) => member !== node).length;
+/**
+ * The members that a group keeps when `node` leaves. If the group is being moved to that node, the servers start from
+ * its future members, so the origin of the move can become its target.
+ */
+function keptWithout(node: NodeName, { members, desired }: SurveyedGroup): NodeName[] {
+  return (desired?.members.includes(node) ? desired.members : members).filter((member) => member !== node);
 }
 
 /**
@@ -234,7 +211,8 @@ export function inOrder({ groups }: Survey): SurveyedGroup[] {
   return [...groups.values()].sort((a, b) => (key(a) < key(b) ? -1 : 1));
 }
 
-function planned(
+/** Describes what happens to a group, with the size of its data as far as the nodes report it. */
+export function planned(
   group: SurveyedGroup,
   outcome: GroupOutcome,
   from: NodeName | null,

@@ -8,8 +8,9 @@ import { streamGroupId } from '#domain/lab/raft-view.ts';
 import { hasQuorum } from '#domain/lab/topology.ts';
 import { losesData } from './format.ts';
 import type { MemberChange, MemberPlan, PlannedGroup, PlannedStep } from './member-change.ts';
+import { planBalance } from './plan-balance.ts';
 import { PlanChecks } from './plan-checks.ts';
-import { planBalance, planDeparture, planFilling, withNamedTargets, type Recipient } from './plan-groups.ts';
+import { planDeparture, planFilling, withNamedTargets, type Recipient } from './plan-groups.ts';
 import { nodeOfChange, type Draft, type PlanInput } from './plan-input.ts';
 import {
   describeAbsentSpares,
