@@ -77,6 +77,11 @@ export const NodeSnapshot = z.object({
   state: NodeState,
   ports: NodePorts,
   /**
+   * The member that this node was started to replace, until that member is removed. This node's client port is
+   * temporary for so long.
+   */
+  replacing: NodeName.optional(),
+  /**
    * Figures from the latest answer of /varz; `null` while the node does not answer. Rates are per second, measured
    * since the previous answer.
    */

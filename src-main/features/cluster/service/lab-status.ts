@@ -1,7 +1,8 @@
 import type { ClusterLayout } from '#broker/index.ts';
 import type { LinkStats } from '#broker/link/index.ts';
 import type { ErrorData } from '#domain/errors.ts';
-import { nodesOf, regionNodes, sitesOf, type LabShape, type LabSite } from '#domain/lab/lab-shape.ts';
+import { predecessorOf } from '#domain/lab/lab-members.ts';
+import { isChanged, nodesOf, regionNodes, sitesOf, type LabShape, type LabSite } from '#domain/lab/lab-shape.ts';
 import type { BootStep, JoinSnapshot, LabSnapshot, LinkSnapshot, Persistence, ServerProgram } from '#domain/lab/lab.ts';
 import type { NodeHistory, NodeName, NodeState } from '#domain/lab/node.ts';
 import { portBlock, type PortBlock } from '#domain/lab/port-block.ts';
@@ -109,6 +110,10 @@ export class LabStatus {
     return !this.allNodes.includes(node);
   }
 
+  replacing(node: NodeName): NodeName | undefined {
+    return isChanged(this.shape) ? predecessorOf(this.shape, node)?.name : undefined;
+  }
+
   get isStarting(): boolean {
     return this.intent === 'starting';
   }
@@ -173,6 +178,19 @@ export class LabStatus {
     this.snapshot.set(this.#compose(), urgency);
   }
 
+  #composeNode(name: NodeName): LabSnapshot['nodes'][number] {
+    const replacing = this.replacing(name);
+    return {
+      name,
+      state: this.state(name),
+      ports: this.block.nodes[name] ?? { client: 0, directClient: 0, route: 0, monitor: 0 },
+      ...(replacing && { replacing }),
+      vitals: this.vitals.get(name) ?? null,
+      storeDir: this.#storeDir(name),
+      version: this.#versionOf(name),
+    };
+  }
+
   #compose(): LabSnapshot {
     const now = Date.now();
     const states = this.nodes.map((node) => this.state(node));
@@ -195,14 +213,7 @@ export class LabStatus {
       persistence: this.persistence,
       program: this.program,
       boot: this.boot,
-      nodes: this.allNodes.map((name) => ({
-        name,
-        state: this.state(name),
-        ports: this.block.nodes[name] ?? { client: 0, directClient: 0, route: 0, monitor: 0 },
-        vitals: this.vitals.get(name) ?? null,
-        storeDir: this.#storeDir(name),
-        version: this.#versionOf(name),
-      })),
+      nodes: this.allNodes.map((name) => this.#composeNode(name)),
       links: this.#links,
       ...(changed && { changed: { founded: changed.founded, lastNumber: changed.lastNumber } }),
       ...(this.sites.length > 1 && { sites: [...this.sites], joins: this.#joins }),

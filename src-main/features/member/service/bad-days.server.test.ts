@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
 import { formatResult } from '#domain/member/format.ts';
+import { clientUrls } from '#features/cluster/model/client-urls.ts';
 import { membersAfter, onLab, pinnedTo, quickLab } from './testing/member-lab.ts';
 
 test('without a spare, the preview and the result say two replicas, and a later node fills the place', async () => {
@@ -16,12 +17,14 @@ test('without a spare, the preview and the result say two replicas, and a later 
   );
   const removed = await on.change({ kind: 'remove', node: 'n3' });
   const last = await on.preview({ kind: 'remove', node: 'n2' });
+  const urlsOfTwo = clientUrls(on.snapshot.value);
   const added = await on.change({ kind: 'add' });
 
   expect(plan.groups.map(({ outcome }) => outcome)).toEqual(['too-few', 'too-few']);
   expect(membersAfter(evacuated)).toEqual({ meta: 'n1 n2 n3', ORDERS: 'n1 n2', 'ORDERS / c': 'n1 n2' });
   expect(membersAfter(removed)).toEqual({ meta: 'n1 n2' });
   expect(last.refusal?.message).toContain('a cluster needs two nodes');
+  expect(urlsOfTwo).toEqual([0, 1, 2].map((offset) => `nats://127.0.0.1:${lab.firstPort + offset}`));
   expect(membersAfter(added)).toEqual({ meta: 'n1 n2 n4', ORDERS: 'n1 n2 n4', 'ORDERS / c': 'n1 n2 n4' });
   expect(on.snapshot.value.nodes.map(({ ports }) => ports.client - lab.firstPort)).toEqual([0, 1, 2]);
   expect(await on.messagesOf('ORDERS')).toBe(20);

@@ -3,6 +3,7 @@ import { until } from '#broker/testing/index.ts';
 import { testWorkspace } from '#core/testing/test-core.ts';
 import { foundingMembers, withLeaving } from '#domain/lab/lab-members.ts';
 import { formatOutcome } from '#domain/member/format.ts';
+import { clientUrls } from '#features/cluster/model/client-urls.ts';
 import { Workspace } from '#platform/workspace/workspace.ts';
 import { membersAfter, onLab, pinnedTo, quickLab } from './testing/member-lab.ts';
 
@@ -12,6 +13,7 @@ test('when the spare dies in the middle, the old node stays, and the same comman
   await on.addStream('ORDERS', { num_replicas: 3 });
   await on.addStream('ONE', pinnedTo('n3'));
   const change = { kind: 'replace', node: 'n3' } as const;
+  const urls = clientUrls(on.snapshot.value);
 
   const first = on.change(change).catch((error: unknown) => error);
   const isMoving = () =>
@@ -24,6 +26,7 @@ test('when the spare dies in the middle, the old node stays, and the same comman
   expect(await first).toMatchObject({ help: expect.stringContaining('jetlab node replace n3') as string });
   expect(on.operation.value).toMatchObject({ state: 'failed' });
   expect(on.names()).toEqual(['n1', 'n2', 'n3', 'n4']);
+  expect(clientUrls(on.snapshot.value)).toEqual(urls);
   const varz = await fetch(`http://127.0.0.1:${on.snapshot.value.nodes[2]?.ports.monitor}/varz`);
   expect(await varz.json()).toMatchObject({ tags: ['node:n3'] });
   expect(membersAfter(await on.change(change))).toMatchObject({ meta: 'n1 n2 n4' });
