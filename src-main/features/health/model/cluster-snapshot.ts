@@ -49,6 +49,8 @@ const NodeSnapshot = z.object({
   gateways: z.array(z.string()).nullable(),
   /** The state of the node's process; `null` unless Jetlab runs the node. */
   process: NodeState.nullable(),
+  /** The member that this node of the lab was started to replace, until that member is removed. */
+  replacing: z.string().optional(),
   /** The address of the lab's network listener, while it is open. */
   openOn: z.string().optional(),
 });

@@ -4,6 +4,7 @@ import { formatFew } from '#domain/text/count.ts';
 import { natsFor } from '#features/codegen/model/nats-command.ts';
 import type { Remedy } from '#features/diagnosis/model/finding.ts';
 import { action, advice, command } from '#features/diagnosis/model/format.ts';
+import type { Group } from './cluster-snapshot.ts';
 import { groupsOn, type View } from './view.ts';
 
 const NO_META_LEADER = advice('To remove a member, the meta group needs a leader. Start enough of the others first');
@@ -20,14 +21,27 @@ export function labRemedies(node: string, view: View): Remedy[] {
     view.nodes.every(({ name, varz }) => !varz?.gateway?.name && meta.members.some((member) => member.node === name));
   if (!isOneCluster) return [start];
   if (meta.leader === null) return [start, NO_META_LEADER];
-  const only = onlyOn(node, view);
-  const deletes = `That deletes the storage of ${node}${only.length === 0 ? '' : `, with the only copy of ${formatFew(only)}`}`;
+  const { only, moving } = singleReplicasOn(node, view);
+  const deletes = [
+    `That deletes the storage of ${node}`,
+    only.length > 0 ? `, with the only copy of ${formatFew(only)}` : '',
+    moving.length > 0 ? `. The unfinished move of ${formatFew(moving)} may lose data` : '',
+  ].join('');
   const change = (verb: string, text: string) =>
     action(
       `member.${verb}`,
       { node },
-      command(text, 'node', verb, node, ...(only.length > 0 ? ['--confirm', node] : [])),
+      command(text, 'node', verb, node, ...(only.length + moving.length > 0 ? ['--confirm', node] : [])),
     );
+  const old = view.nodes.find(({ name }) => name === node)?.replacing;
+  if (old !== undefined) {
+    const finish = `Or finish the replacement of ${old}, which starts ${node} again`;
+    return [
+      start,
+      action('member.replace', { node: old }, command(finish, 'node', 'replace', old)),
+      change('remove', `If it will not come back, remove it, which gives up that replacement. ${deletes}`),
+    ];
+  }
   const remove = `remove it, which leaves a group one replica short if no other node can take it. ${deletes}`;
   // If the lab already has the maximum number of nodes, do not offer to replace the node, because the new node would
   // start before the old one leaves.
@@ -45,7 +59,7 @@ export function remoteRemedies(node: string, peer: string, view: View): Remedy[]
   if (view.groups.some(({ kind, leader }) => kind === 'meta' && leader === null)) return [start, NO_META_LEADER];
   const isNameless = NAMELESS.test(node);
   const { subject, body } = removeServer(node).request;
-  const only = onlyOn(node, view);
+  const { only } = singleReplicasOn(node, view);
   const text = [
     'If it will not come back, add a server under a new name, and then remove this one.',
     `With a login of the system account, send ${JSON.stringify(isNameless ? { peer_id: peer } : body)} to ${subject}.`,
@@ -54,12 +68,18 @@ export function remoteRemedies(node: string, peer: string, view: View): Remedy[]
   return [start, { text, command: null, nats: natsFor(['node', 'remove', isNameless ? peer : node]) }];
 }
 
-/** The streams and durable consumers whose only replica is on this node. A client creates an ephemeral one again. */
-function onlyOn(node: string, view: View): string[] {
-  return groupsOn(view, node).flatMap(({ stream, consumer, replicas, leader, isDurable }) => {
-    // A group of one replica that another node leads is only being moved to this one.
-    if (stream === null || replicas > 1 || (leader !== null && leader !== node)) return [];
-    if (consumer === null) return stream;
-    return isDurable ? `${stream}/${consumer}` : [];
-  });
+/**
+ * The streams and durable consumers of one replica that depend on this node. A client creates an ephemeral one again.
+ * `only` have no other member. `moving` have one, but no other leader that would vouch for its copy.
+ */
+function singleReplicasOn(node: string, view: View): { only: string[]; moving: string[] } {
+  const groups = groupsOn(view, node).filter(
+    ({ kind, replicas, leader, isDurable }) =>
+      (kind === 'stream' || (kind === 'consumer' && isDurable)) && replicas <= 1 && (leader ?? node) === node,
+  );
+  const nameOf = ({ stream, consumer }: Group): string => (consumer === null ? `${stream}` : `${stream}/${consumer}`);
+  return {
+    only: groups.filter(({ members }) => members.length === 1).map(nameOf),
+    moving: groups.filter(({ members }) => members.length > 1).map(nameOf),
+  };
 }

@@ -185,6 +185,7 @@ export class HealthService {
         routes,
         ...(this.#more.get(node) ?? NOTHING_MORE),
         process: isOfLeaders ? null : status.state(node),
+        replacing: status.replacing?.(node),
         ...(openOn && { openOn }),
       })),
       groups: [...status.groups.value, ...strandedGroups(this.#target)],

@@ -9,6 +9,7 @@ import { CliLab } from '#cli/testing/run-cli.ts';
 import { openWith } from '#features/connection/service/testing/open-with.ts';
 import type { Host } from '#features/contracts.ts';
 import { forTarget } from '#features/diagnosis/model/for-target.ts';
+import { onLab, pinnedTo, quickLab } from '#features/member/service/testing/member-lab.ts';
 import { memberGone } from '../model/checks/member-gone.ts';
 import type { ClusterSnapshot } from '../model/cluster-snapshot.ts';
 import { findingsAbout } from '../model/findings-about.ts';
@@ -129,3 +130,31 @@ test.for(['replace', 'remove'])(
     await connection.close();
   },
 );
+
+test.for([
+  ['replace', 'n3', 'n4'],
+  ['remove', 'n4', 'n3'],
+] as const)('for the dead spare of a replacement, the way out "%s %s" keeps the data', async ([kind, node, holder]) => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ONE', pinnedTo('n3'), 200, 200_000);
+  const first = on.change({ kind: 'replace', node: 'n3' }).catch(() => null);
+  const isMoving = () => on.operation.value?.steps.some((step) => step.kind === 'catch-up' && step.state === 'running');
+  await until('the replica moves', isMoving, { everyMs: 1 });
+  await lab.call('node.kill', { node: 'n4' });
+  await first;
+  await on.leaderOf('meta');
+
+  const [finding] = judged(later(await snapshotOf(lab.core.hostFor('cli')), 'n4')).findings;
+  const { result } = await on.change({ kind, node }, node);
+
+  const commands = finding?.ways.map(({ command }) => command);
+  expect(commands).toEqual([
+    'jetlab start n4',
+    'jetlab node replace n3',
+    expect.stringMatching(/^jetlab node remove n4/),
+  ]);
+  expect(JSON.stringify(finding)).not.toContain('only copy');
+  expect(result?.groups[0]).toMatchObject({ label: 'ONE', members: [holder], isLost: false });
+  expect(await on.messagesOf('ONE')).toBe(200);
+});
