@@ -38,6 +38,18 @@ export function formatGroups({ groups }: MemberPlan, style: Style): string[] {
   return listed(groups, isPlain, (group) => (isPlain(group) ? String : style.bad)(formatOutcome(group)));
 }
 
+/**
+ * Formats the plan that a change follows, if it differs from the preview. The host plans again when the change begins,
+ * and leaders or members can have changed by then.
+ */
+export function formatChangedPlan(preview: MemberPlan, plan: MemberPlan, style: Style): string[] {
+  const summaryOf = ({ groups }: MemberPlan): string =>
+    JSON.stringify(groups.map(({ id, outcome, from, candidates }) => [id, outcome, from, candidates]));
+  if (summaryOf(preview) === summaryOf(plan)) return [];
+  if (plan.groups.length === 0) return ['The cluster has changed, and no group is affected now.'];
+  return ['The cluster has changed. The plan is now:', ...formatGroups(plan, style)];
+}
+
 /** Formats a step of a change, with the command by which a user could do the step by hand. */
 export function formatStep(mark: string, { title, command, request }: PlannedStep, style: Style): string[] {
   const account = request?.account === 'system' ? '  # in the system account' : '';

@@ -10,7 +10,14 @@ import { memberError } from '#domain/member/errors.ts';
 import { formatChange, losesData, lossesOf } from '#domain/member/format.ts';
 import type { MemberChange, MemberOperation, MemberPlan, ResultGroup } from '#domain/member/member-change.ts';
 import { NODE_HELP, nodeOf } from '#features/cluster/cli/node-of.ts';
-import { formatGroups, formatOperation, formatPlan, formatRisk, formatStep } from './format-members.ts';
+import {
+  formatChangedPlan,
+  formatGroups,
+  formatOperation,
+  formatPlan,
+  formatRisk,
+  formatStep,
+} from './format-members.ts';
 
 interface Options {
   dryRun?: boolean;
@@ -74,8 +81,11 @@ async function changeMembers(lab: Lab, cli: Cli, change: MemberChange, options: 
   remark([...formatGroups(plan, out.style), ...plan.notes]);
   const confirm = options.confirm ?? (await askForLoss(cli, plan));
   const progress = progressLines(cli);
+  let isFirst = true;
   const stop = lab.host.watch('member.operation', null, (operation) => {
     if (operation === null || operation.id === earlier?.id) return;
+    if (isFirst) remark(formatChangedPlan(plan, operation.plan, out.style));
+    isFirst = false;
     remark(progress(operation));
     if (operation.state === 'failed') remark(formatOperation(operation, out.style));
   });
