@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { defineAction } from '#renderer/actions/index.ts';
+import { isReadable } from '#renderer/actions/lab/index.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { announce } from '#renderer/ui/announcer.ts';
@@ -24,7 +25,7 @@ export const runElsewhere = defineAction({
   title: () => 'Run this cluster elsewhere…',
   detail: () => 'files for Docker Compose, systemd or Kubernetes',
   cli: () => 'jetlab production FOLDER',
-  available: (_, world) => world.lab?.phase === 'ready' || 'Start the cluster first.',
+  available: (_, world) => isReadable(world.lab?.phase) || 'This needs a running cluster with quorum.',
   run: () => openDialog((close) => <ProductionDialog onClose={close} />),
 });
 
