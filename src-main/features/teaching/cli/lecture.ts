@@ -43,6 +43,8 @@ export function lectureCommand(lecture: Command, cli: () => Cli): void {
       withLab(cli(), async (lab) => {
         const stops = (await valueOf(lab, 'lecture.list', null)).find((item) => item.id === id)?.stops;
         if (stops) await confirmStop(lab, cli(), { cause: stopsReplicas('lecture'), stops }, undefined);
+        if (!cli().out.isJson)
+          cli().out.remark('Playing the scenes. The result comes at the end, which can take minutes.');
         const trial = await Promise.race([
           lab.host.call('lecture.try', { id, scene, rounds: Number(rounds) }),
           lab.lost,

@@ -53,7 +53,7 @@ const catalogue = {
         }
       : {
           message: `One node will be lost for good, but each has an only copy of yours: ${d.copies.join(', ')}.`,
-          help: 'Give those of one node more replicas, and start again. `jetlab node move` can also move a stream of one replica.',
+          help: 'Give those of one node more replicas, or move them to another node (`jetlab node move --help`), and start again.',
         },
   'lecture-unknown': (d: { id: string }) => ({
     message: `There is no lecture ${d.id}.`,
