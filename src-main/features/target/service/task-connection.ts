@@ -1,9 +1,13 @@
 import type { NatsConnection } from '@nats-io/transport-node';
+import { waitUntil } from '#broker/wait/index.ts';
 import { translateClientError } from '#domain/client-errors.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { connectionError } from '#features/connection/model/errors.ts';
 import { dial } from '#platform/nats/dial.ts';
 import type { Target } from './target.ts';
+
+/** How long a connection may take to move to another node. The client waits up to 250 ms between two attempts. */
+const RECONNECT = { timeoutMs: 2_000, everyMs: 10 };
 
 /**
  * Opens a separate connection for one task, directly to any server that answers, so that high traffic does not delay
@@ -41,6 +45,20 @@ export async function openTaskConnection(
   run.over.signal.addEventListener('abort', close, { once: true });
   void opened.closed().then(() => run.over.signal.removeEventListener('abort', close));
   return opened;
+}
+
+/**
+ * If the node of a task's connection has just ended, waits until the client has reached another one. The client drops
+ * what is published before that.
+ */
+export async function untilReconnected(connection: NatsConnection, { status }: Target): Promise<void> {
+  const runs = (node: NodeName): boolean => !['stopped', 'crashed'].includes(status.state(node).at);
+  const isConnected = (): boolean => {
+    // The client forgets the server's name while it dials.
+    const node = nodeOfConnection(connection);
+    return node !== null && runs(node);
+  };
+  await waitUntil(() => isConnected() || !status.nodes.some(runs), RECONNECT);
 }
 
 /** Returns the name of the server that a connection is connected to. */

@@ -10,7 +10,7 @@ import type { PublishOutcome } from '#features/diagnosis/model/publish/outcome.t
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { whyDown } from '#features/stream/service/require-up.ts';
 import type { Target } from '#features/target/service/target.ts';
-import { nodeOfConnection, openTaskConnection } from '#features/target/service/task-connection.ts';
+import { nodeOfConnection, openTaskConnection, untilReconnected } from '#features/target/service/task-connection.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { endWithCaller, serve, type Served } from '#platform/rpc/serve.ts';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
@@ -73,8 +73,10 @@ export class PublishService {
 
   /** Returns the connection and options for publishing a draft, for other services that publish. */
   async to(draft: Pick<PublishDraft, 'how' | 'timeoutMs'>): Promise<PublishTo> {
+    const connection = await this.#connected();
+    await untilReconnected(connection, this.#target);
     return {
-      connection: await this.#connected(),
+      connection,
       how: draft.how,
       timeoutMs: draft.timeoutMs,
       hasEdges: (this.#target.runOrNull?.edges?.size ?? 0) > 0,

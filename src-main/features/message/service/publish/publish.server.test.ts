@@ -293,3 +293,16 @@ test('accepts messages up to the present max_payload of the server, and names bo
   );
   await expect(send(body(5_000_000))).rejects.toMatchObject(refused('5,000,000', '1,048,576'));
 });
+
+test('a message is not dropped if the node of the connection was killed a moment before', async () => {
+  await using own = await TestCore.ready({ elections: 'quick' });
+  const sendCore = () => own.call('publish.send', draft({ how: 'core' }));
+
+  for (let round = 0; round < 2; round += 1) {
+    const before = await sendCore();
+    const node = before.at === 'sent' ? (before.node ?? '') : '';
+    await own.call('node.kill', { node });
+
+    expect(await sendCore()).toMatchObject({ at: 'sent', node: expect.not.stringMatching(node) as string });
+  }
+});
