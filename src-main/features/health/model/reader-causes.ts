@@ -17,7 +17,8 @@ import {
   MOVED_BACK_EFFECT,
   unreadCaveat,
 } from '#features/diagnosis/model/balance/tally.ts';
-import { severityOfRepeats, severityOfUnread } from '#features/diagnosis/model/consumer/repeats-and-losses.ts';
+import { severityOfUnread } from '#features/diagnosis/model/consumer/losses.ts';
+import { severityOfRepeats } from '#features/diagnosis/model/consumer/repeats.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { advice, command, timeOf } from '#features/diagnosis/model/format.ts';
 import { countGivenUp, describeGivingUp } from '#features/diagnosis/model/given-up-remedies.ts';

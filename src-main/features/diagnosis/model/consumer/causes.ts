@@ -16,9 +16,10 @@ import { figures } from './facts.ts';
 import * as filtering from './filtering.ts';
 import * as holding from './holding-back.ts';
 import * as listening from './listening.ts';
+import * as losses from './losses.ts';
 import * as position from './position.ts';
 import * as pulling from './pulling.ts';
-import * as repeatsAndLosses from './repeats-and-losses.ts';
+import * as repeats from './repeats.ts';
 import * as servers from './servers.ts';
 
 /**
@@ -55,20 +56,20 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   position.futureTime,
   acks.gaveUp,
   acks.lateAcks,
-  repeatsAndLosses.repeated,
-  repeatsAndLosses.hiddenRepeats,
-  repeatsAndLosses.acksAll,
-  repeatsAndLosses.sharedSubject,
-  repeatsAndLosses.fannedOut,
-  repeatsAndLosses.deletedUnacked,
-  repeatsAndLosses.maybeDeletedUnacked,
-  repeatsAndLosses.terminated,
-  repeatsAndLosses.recreated,
-  repeatsAndLosses.startedOver,
-  repeatsAndLosses.movedBack,
-  repeatsAndLosses.skippedStored,
-  repeatsAndLosses.missed,
-  repeatsAndLosses.rolledUpForIt,
+  repeats.repeated,
+  repeats.hiddenRepeats,
+  losses.acksAll,
+  repeats.sharedSubject,
+  repeats.fannedOut,
+  losses.deletedUnacked,
+  losses.maybeDeletedUnacked,
+  losses.terminated,
+  repeats.recreated,
+  repeats.startedOver,
+  repeats.movedBack,
+  losses.skippedStored,
+  losses.missed,
+  losses.rolledUpForIt,
   filtering.idleFilter,
   storedTwice,
   wiped,
@@ -99,18 +100,18 @@ const MINOR = new Set(
     acks.lateAcks,
     position.lost,
     holding.headersOnly,
-    repeatsAndLosses.repeated,
-    repeatsAndLosses.acksAll,
-    repeatsAndLosses.sharedSubject,
-    repeatsAndLosses.fannedOut,
-    repeatsAndLosses.deletedUnacked,
-    repeatsAndLosses.terminated,
-    repeatsAndLosses.recreated,
-    repeatsAndLosses.startedOver,
-    repeatsAndLosses.movedBack,
-    repeatsAndLosses.skippedStored,
-    repeatsAndLosses.missed,
-    repeatsAndLosses.rolledUpForIt,
+    repeats.repeated,
+    losses.acksAll,
+    repeats.sharedSubject,
+    repeats.fannedOut,
+    losses.deletedUnacked,
+    losses.terminated,
+    repeats.recreated,
+    repeats.startedOver,
+    repeats.movedBack,
+    losses.skippedStored,
+    losses.missed,
+    losses.rolledUpForIt,
     filtering.idleFilter,
     servers.copyTooLarge,
     storedTwice,
@@ -129,14 +130,14 @@ const EXPLAIN_REPEATS = new Set([acks.poison, acks.lateAcks, acks.backoff, acks.
  */
 const POSSIBLE_CAUSES = new Set(
   [
-    repeatsAndLosses.missed,
-    repeatsAndLosses.deletedUnacked,
-    repeatsAndLosses.terminated,
-    repeatsAndLosses.recreated,
+    losses.missed,
+    losses.deletedUnacked,
+    losses.terminated,
+    repeats.recreated,
     holding.headersOnly,
-    repeatsAndLosses.startedOver,
-    repeatsAndLosses.skippedStored,
-    repeatsAndLosses.rolledUpForIt,
+    repeats.startedOver,
+    losses.skippedStored,
+    losses.rolledUpForIt,
     filtering.idleFilter,
     acks.gaveUp,
     memoryLost,
@@ -155,8 +156,8 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
   const isTroubled = judged.findings.some(({ code, severity }) => severity !== 'info' || POSSIBLE_CAUSES.has(code));
   const findings = judged.findings.filter(
     ({ code }) =>
-      !(isRepeatExplained && code === repeatsAndLosses.repeated.code) &&
-      !(isLossExplained && code === repeatsAndLosses.missed.code) &&
+      !(isRepeatExplained && code === repeats.repeated.code) &&
+      !(isLossExplained && code === losses.missed.code) &&
       !(isTroubled && code === position.nothingLeft.code),
   );
   const isPaused = findings[0]?.code === access.paused.code;

@@ -1,68 +1,19 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
+import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
 import { deletedBeforeAck, rolledUp, type Background } from '../background.ts';
 import { limitsAtWork, skipsSequences, type StreamFlow } from '../balance/stream-balance.ts';
-import {
-  describeMovedBack,
-  describeRepeats,
-  isMovedBack,
-  MOVED_BACK_EFFECT,
-  unreadCaveat,
-  type Tally,
-} from '../balance/tally.ts';
-import { nameOfClient } from '../clients.ts';
+import { unreadCaveat, type Tally } from '../balance/tally.ts';
 import { lastEmptying } from '../emptied.ts';
 import type { Finding } from '../finding.ts';
-import { action, advice, duration, messages } from '../format.ts';
+import { action, advice, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { isCopyBehind, isPush, lastStartOver, standsStill, tally, type ConsumerCase } from './case.ts';
-import { blocking, createAgain, pullers, repeatsMeanwhile } from './facts.ts';
+import { createAgain, pullers } from './facts.ts';
 import { countSkipped } from './skipped.ts';
 
-/*
- * The rules in this file report repeated and missed deliveries that follow from the counters, whether or not another rule
- * knows the cause.
- */
-
-/** The share of repeated deliveries above which the wasted work matters. */
-const MANY = 0.1;
-/**
- * Restarting a client causes a few redeliveries, which is normal. So a count below `FEW.repeats` is a warning only if
- * it is at least `FEW.share` of all deliveries.
- */
-const FEW = { repeats: 10, share: 0.4 };
-
-/**
- * Whether the server reports several repetitions at present: as messages in flight, or as more deliveries between the
- * samples than sequences passed. Neither a filter nor a limit of the stream can fake these.
- */
-function repeatsNow(first: ConsumerFigures | null, second: ConsumerFigures): boolean {
-  if (second.paused) return false;
-  const inFlight = (sample: ConsumerFigures): number => Math.min(sample.num_redelivered, sample.num_ack_pending);
-  if (first === null) return inFlight(second) > 1;
-  const passed = second.delivered.stream_seq - first.delivered.stream_seq;
-  const meanwhile = passed < 0 ? 0 : second.delivered.consumer_seq - first.delivered.consumer_seq - passed;
-  return Math.max(inFlight(first), inFlight(second), meanwhile) > 1;
-}
-
-/**
- * The severity of repeated deliveries. A few old redeliveries are normal. Present ones are a warning at any share,
- * because `tally` is only a lower bound, and can be far too low.
- */
-export function severityOfRepeats(
-  tally: Tally,
-  first: ConsumerFigures | null,
-  second: ConsumerFigures,
-): Finding['severity'] {
-  if (tally.repeats > 0 && repeatsNow(first, second)) return 'warning';
-  const deliveries = second.delivered.consumer_seq;
-  // A changed filter is a harmless explanation only while the server reports no redelivered message.
-  const repeats = tally.reportedRepeats > 0 ? tally.repeats : tally.repeatsWithAnyFilter;
-  return repeats > 1 && repeats >= deliveries * (repeats < FEW.repeats ? FEW.share : MANY) ? 'warning' : 'info';
-}
+/* The rules in this file find messages that no client got or finished, whether or not another rule knows the cause. */
 
 /**
  * The severity of messages that are gone without a delivery. It is a warning only if the counters prove that they were
@@ -95,98 +46,6 @@ interface UnreadContext {
   created: number | null;
   now: number;
 }
-
-export const repeated: Rule<ConsumerCase> = {
-  code: 'consumer.repeats',
-  isAside: true,
-  isFor: ({ second }) => second.delivered.consumer_seq > 0,
-  judge(context) {
-    const { config, first, second, naks, held } = context;
-    const counted = tally(context);
-    const deliveries = second.delivered.consumer_seq;
-    const isRefusing = naks.length > 1 && config.max_deliver !== 1;
-    if (counted.repeats === 0 && !isRefusing) return null;
-    // A backoff replaces ack_wait with its first value.
-    const setting = config.backoff?.length ? 'the first value of backoff' : 'ack_wait';
-    const wait = `${setting}, which is now ${duration(config.ack_wait)} and may have been shorter`;
-    const failing = [...(held ?? []), ...naks].findLast((message) => message.deliveries >= FEW.repeats);
-    return {
-      severity: failing || isRefusing ? 'warning' : severityOfRepeats(counted, first, second),
-      cause:
-        counted.repeats === 0
-          ? `Clients refused ${formatCount(naks.length)} deliveries (nak) while Jetlab listened.`
-          : describeRepeats(counted, deliveries),
-      evidence: [
-        repeatsMeanwhile(context),
-        ...(naks.length === 0 ? [] : [{ label: 'Refused (nak)', value: `${naks.length} while Jetlab listened` }]),
-        ...(failing
-          ? [{ label: 'Delivered again and again', value: `sequence ${failing.seq}, ${failing.deliveries} times` }]
-          : second.num_redelivered > 0
-            ? blocking(context)
-            : []),
-      ],
-      effect: `The server delivers again when a client refuses a message, or has not acked it within ${wait}. That time also runs while the message waits in the client.`,
-      ways: [
-        advice(
-          failing
-            ? 'Correct the client, or let it end the message with term'
-            : isRefusing
-              ? 'Find out why the clients refuse messages'
-              : `If it goes on, and a client needs longer for all messages that it takes at once, raise ${setting}, or let it report progress`,
-        ),
-      ],
-    };
-  },
-};
-
-/** Says that the counters of a consumer with a filter can hide any number of repetitions. */
-export const hiddenRepeats: Rule<ConsumerCase> = {
-  code: 'consumer.hidden-repeats',
-  isAside: true,
-  isFor: ({ config, second }) =>
-    config.ack_policy !== 'none' && config.max_deliver !== 1 && second.delivered.consumer_seq > 1,
-  judge(context) {
-    const { takesAll, gone } = tally(context);
-    if (takesAll || (gone === 0 && context.everMatching != null)) return null;
-    return notChecked('How many deliveries were repeated', 'it is unknown how many messages have matched its filter');
-  },
-};
-
-/**
- * Finds a consumer that has forgotten its deliveries in a reset or a node restart. Its counters cannot show which
- * messages it has delivered a second time since then.
- */
-export const startedOver: Rule<ConsumerCase> = {
-  code: 'consumer.started-over',
-  isAside: true,
-  judge(context) {
-    const change = lastStartOver(context);
-    if (change === undefined) return null;
-    const isReset = change.kind === 'reset';
-    return {
-      severity: isReset ? 'info' : 'warning',
-      cause: isReset
-        ? 'The consumer was reset.'
-        : 'The consumer has its state in the memory of one node, which has restarted.',
-      since: change.at,
-      evidence: isReset ? [] : [{ label: 'mem_storage', value: 'true' }],
-      effect:
-        'Its counters began again then. Messages that clients had acked before can come again, and no counter shows it.',
-      ways: isReset ? [] : [createAgain(context, 'Create the consumer again without mem_storage')],
-    };
-  },
-};
-
-/** Finds a consumer whose stream seems to have lost its storage. */
-export const movedBack: Rule<ConsumerCase> = {
-  code: 'consumer.moved-back',
-  isAside: true,
-  judge({ second }) {
-    if (!isMovedBack(second)) return null;
-    const cause = describeMovedBack('The consumer', second);
-    return { severity: 'warning', cause, evidence: [], effect: MOVED_BACK_EFFECT, ways: [] };
-  },
-};
 
 /** Finds stored messages that the consumer has passed without counting a delivery. */
 export const skippedStored: Rule<ConsumerCase> = {
@@ -336,72 +195,6 @@ export const terminated: Rule<ConsumerCase> = {
       evidence: [],
       effect: `The counters treat these messages as acked.${of.retention === 'limits' ? '' : ' The stream can delete them as after an ack.'}`,
       ways: [advice('If they should be tried again, let the client use nak in place of term')],
-    };
-  },
-};
-
-/**
- * Finds another push consumer with the same deliver subject. Its messages also reach the clients of the diagnosed
- * consumer.
- */
-export const sharedSubject: Rule<ConsumerCase> = {
-  code: 'consumer.shared-deliver-subject',
-  isAside: true,
-  isFor: isPush,
-  judge({ config, background }) {
-    const others = (background?.consumers ?? []).filter((other) => other.deliverSubject === config.deliver_subject);
-    if (others.length === 0) return null;
-    return {
-      severity: 'warning',
-      cause: `${config.deliver_subject} is also the deliver subject of ${formatFew(others.map(({ name }) => name))}.`,
-      evidence: [],
-      effect: 'A client that subscribes to it can get a message once for each of these consumers.',
-      ways: [advice('Give each consumer a deliver subject of its own. To share work, let clients share one consumer')],
-    };
-  },
-};
-
-/**
- * Finds a push consumer whose deliver subject has several subscribers outside a queue group. Each of them gets every
- * message, but the server counts one delivery.
- */
-export const fannedOut: Rule<ConsumerCase> = {
-  code: 'consumer.several-subscribers',
-  isAside: true,
-  judge({ config: { deliver_subject: subject }, listeners }) {
-    const plain = (listeners ?? []).filter(
-      (client) => client.subject === subject && client.queue === null && !client.name?.startsWith('jetlab-'),
-    );
-    if (plain.length < 2) return null;
-    return {
-      severity: 'warning',
-      cause: `${subject} has ${formatCount(plain.length)} subscribers outside a queue group: ${formatFew(plain.map(nameOfClient))}.`,
-      evidence: [],
-      effect: 'Each of them gets each message, and the counters show one delivery.',
-      ways: [
-        advice('To share the work, use a pull consumer, or a consumer with a deliver_group that the clients join'),
-      ],
-    };
-  },
-};
-
-/** Finds a consumer that was deleted and created again, whose counters therefore hide what the earlier one delivered. */
-export const recreated: Rule<ConsumerCase> = {
-  code: 'consumer.recreated',
-  isAside: true,
-  judge({ background, config }) {
-    const deletions = (background?.changes ?? []).filter(({ kind }) => kind === 'deletion');
-    if (deletions.length === 0) return null;
-    return {
-      severity: 'info',
-      cause: 'A consumer of this name was deleted earlier. The counters above begin with the present one.',
-      evidence: [{ label: 'deliver_policy', value: config.deliver_policy ?? 'all' }],
-      effect: 'A new consumer knows no earlier acks, and starts where its deliver_policy says.',
-      ways: [
-        advice(
-          'Some clients delete a consumer that they created when they unsubscribe. Create it apart, and bind to it',
-        ),
-      ],
     };
   },
 };
