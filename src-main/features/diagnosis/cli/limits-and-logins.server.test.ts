@@ -415,3 +415,11 @@ test('a way out that subscribes fits the permissions of the login', async () => 
   expect(denied).toMatchObject({ command: null, text: expect.stringContaining(`may not subscribe to ${subject}`) });
   expect(unknown?.text).toContain(`if this login may subscribe to ${subject}`);
 });
+
+test('a subscription that the server refuses is an error', async () => {
+  const { code, err } = await cli.run('sub', 'secret.>', '--count', '1', '--context', 'nosub');
+
+  expect(code).toBe(1);
+  expect(err).toContain('may not subscribe to secret.>');
+  expect(err).not.toContain('Subscribed');
+});

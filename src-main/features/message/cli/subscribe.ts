@@ -4,14 +4,15 @@ import type { Command } from 'commander';
 import { integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
-import { withLab, type Lab } from '#cli/lab.ts';
+import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { Outage } from '#cli/outage.ts';
 import { isJetlabError } from '#domain/errors.ts';
+import { natsError } from '#domain/nats-errors.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { remarkHalfWildcards } from '#features/stream/cli/half-wildcards.ts';
-import type { LiveSource } from '../model/live.ts';
+import type { LiveSource, LiveStatus } from '../model/live.ts';
 import { contentLines, textOf } from './format-payload.ts';
 
 const POLL_MS = 200;
@@ -46,6 +47,7 @@ export function subscribeCommand(command: Command, cli: () => Cli): void {
           const { printed, hasMore } = await printNext(lab, cli(), session, left);
           left -= printed;
           if (hasMore || left === 0) continue;
+          if (session.isRefused) await refuse(lab, session, source);
         } catch (error) {
           // The host closes a session when the lab stops. Forget that session, so that the next iteration opens a new
           // one.
@@ -67,13 +69,31 @@ interface Session {
   id: string;
   /** The index of the next message to print. */
   next: number;
+  /** Whether the server has refused the subscription. It can also do so later, when it reloads its permissions. */
+  isRefused: boolean;
   unwatch(): void;
 }
 
-async function openSession({ host }: Lab, source: LiveSource): Promise<Session> {
-  const { id } = await host.call('live.open', { sources: [source], watchReplies: false });
-  // Watch the session's status to keep it open, because the host closes a session that nobody watches.
-  return { id, next: 0, unwatch: host.watch('live.status', { id }, () => undefined) };
+type CoreSource = Extract<LiveSource, { kind: 'core' }>;
+
+const isRefused = ({ sources }: LiveStatus): boolean =>
+  sources.some(({ problem }) => /permissions violation/i.test(problem ?? ''));
+
+/** @throws JetlabError `not-permitted` */
+async function openSession(lab: Lab, source: CoreSource): Promise<Session> {
+  const { id } = await lab.host.call('live.open', { sources: [source], watchReplies: false });
+  const session: Session = { id, next: 0, isRefused: false, unwatch: () => undefined };
+  // Watching also keeps the session open, because the host closes a session that nobody watches.
+  session.unwatch = lab.host.watch('live.status', { id }, (status) => (session.isRefused = isRefused(status)));
+  if (isRefused(await valueOf(lab, 'live.status', { id }))) await refuse(lab, session, source);
+  return session;
+}
+
+async function refuse({ host }: Lab, { id, unwatch }: Session, { subject, queue }: CoreSource): Promise<never> {
+  unwatch();
+  await host.call('live.close', { id });
+  const group = queue === null ? '' : ` in the queue group ${queue.group}`;
+  throw natsError('not-permitted', { operation: 'subscription', subject: subject + group });
 }
 
 /** Prints the next messages of the session, at most `max`. */
