@@ -36,7 +36,7 @@ export function consumerSummaries(
   }
   const silent = groups.filter(({ kind, id, leader }) => kind === 'consumer' && leader === null && !held.has(id));
   return [...held]
-    .map(([id, all]) => summaryOf(byId.get(id), all, reported.of(id)))
+    .map(([id, all]) => summaryOf(byId.get(id), all, reported.of(id, all[0]?.detail.created ?? '')))
     .concat(silent.map(untoldSummary))
     .toSorted(
       (a, b) =>

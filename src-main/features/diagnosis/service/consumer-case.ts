@@ -131,7 +131,7 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
       ...around,
       ...later,
       background: { ...around.background, remarks: [...stream.remarks, ...remarksIn(second.info)] },
-      givenUp: options.target.watch.givenUp.of(consumerGroupId(key.stream, key.consumer)),
+      givenUp: options.target.watch.givenUp.of(consumerGroupId(key.stream, key.consumer), second.detail.created),
       ...(givenUpSeqs.length > 0 && { givenUpSeqs }),
       lost: options.losses.of(key.stream, key.consumer),
       pulls,

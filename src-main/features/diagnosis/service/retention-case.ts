@@ -80,7 +80,7 @@ export async function uncheckedRetention(
 
 async function readerOf(target: Sources['target'], consumer: ConsumerDetail, seq: number): Promise<Reader> {
   const { stream, name, config, figures } = consumer;
-  const advisories = target.watch.givenUp.of(consumerGroupId(stream, name));
+  const advisories = target.watch.givenUp.of(consumerGroupId(stream, name), consumer.created);
   const counted = givenUp(config, figures, advisories);
   // Use the advisories if the counters show nothing, because the counters can forget a given-up message once later
   // messages are acked.

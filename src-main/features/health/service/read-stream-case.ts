@@ -118,7 +118,7 @@ export async function readStreamCase(
         serverVersion,
       }),
       nextAt: nextAt.get(consumer) ?? null,
-      advisories: wasReset(consumer) ? 0 : sources.target.watch.givenUp.of(consumerGroupId(name, consumer)),
+      advisories: wasReset(consumer) ? 0 : sources.target.watch.givenUp.of(consumerGroupId(name, consumer), created),
     })),
     silentConsumers: listed?.filter(({ detail }) => detail === null).map((silent) => silent.name) ?? null,
     members: membersWith(sources.target, second.detail, second.followers),

@@ -2,7 +2,7 @@ import { nanos } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { judgeCase } from '#features/diagnosis/model/case-file.ts';
-import { said, troubleLab, warnings } from './testing/trouble-lab.ts';
+import { row, said, troubleLab, warnings } from './testing/trouble-lab.ts';
 
 /* In each of these situations, the counters alone would give a reassuring answer. */
 const { lab, make, whyStream, whyConsumer } = troubleLab();
@@ -37,6 +37,21 @@ test('given-up messages are named also below the ack floor', async () => {
   const { findings } = await whyConsumer('JOBS').finally(() => worker.stop());
 
   expect(findings[0]?.evidence).toContainEqual({ label: 'Stored among them', value: 'sequence 2, 4' });
+});
+
+test('given-up messages outlast an edit of their consumer, but not the consumer', async () => {
+  const consumer = await make('EDITED', {}, { max_deliver: 1, ack_wait: nanos(50) }, 3);
+  const worker = await consumer.consume({ callback: () => undefined });
+  const done = async () => row(await whyConsumer('EDITED'), 'Done') ?? '';
+  await until('three are given up', async () => (await done()).includes('at least 3 messages given up'));
+  worker.stop();
+
+  await lab.manager.consumers.update('EDITED', 'w', { description: 'changed' });
+
+  expect(await done()).toContain('at least 3 messages given up');
+  await lab.manager.streams.delete('EDITED');
+  await make('EDITED', {}, { max_deliver: 1 }, 0);
+  expect(said(await whyConsumer('EDITED'))).not.toContain('max_deliver');
 });
 
 test('a way out that cannot be undone says so', async () => {

@@ -11,18 +11,26 @@ const MAX_SEQUENCES = 10_000;
  * count. Each message counts once, even if it reaches `max_deliver` again after a reset of the consumer.
  */
 export class GivenUpCounts {
-  readonly #sequences = new Map<string, Set<unknown>>();
+  /** For each consumer: when each of its sequences was last given up, by the clock of the servers. */
+  readonly #sequences = new Map<string, Map<unknown, number>>();
 
-  /** The count for the consumer with this Raft group id. */
-  of(group: string): number {
-    return this.#sequences.get(group)?.size ?? 0;
+  /**
+   * The count for the consumer with this Raft group id.
+   *
+   * @param created when the server created it. Only this tells it from an earlier consumer of its name, because a
+   * cluster sends the advisory of a creation after each update too
+   */
+  of(group: string, created: string): number {
+    const since = Date.parse(created) || 0;
+    return [...(this.#sequences.get(group)?.values() ?? [])].filter((at) => at >= since).length;
   }
 
-  handleAdvisory({ kind, group, facts }: Advisory): void {
+  handleAdvisory({ kind, group, facts, at }: Advisory): void {
     if (group === null) return;
-    if (kind === 'consumer-created' || kind === 'consumer-deleted') this.#sequences.delete(group);
-    if (kind !== 'max-deliveries' || this.of(group) >= MAX_SEQUENCES) return;
-    this.#sequences.set(group, (this.#sequences.get(group) ?? new Set()).add(facts['stream_seq']));
+    if (kind === 'consumer-deleted') this.#sequences.delete(group);
+    if (kind !== 'max-deliveries') return;
+    const times = this.#sequences.get(group) ?? new Map<unknown, number>();
+    if (times.size < MAX_SEQUENCES) this.#sequences.set(group, times.set(facts['stream_seq'], at));
   }
 
   clear(): void {
