@@ -43,6 +43,10 @@ export const RESTART_LOSS =
 /** A server that does not answer Jetlab may only be cut off, so its own clients can fare better. */
 export const IF_CUT_OFF = 'A server that is only cut off can still serve its own clients from a single replica.';
 
+/** What the replicas on the other side of a cut can do. */
+export const IF_MAJORITY_RUNS =
+  'If the silent replicas run and reach each other, they have the quorum and serve their own clients.';
+
 /** The advice for a group that still lists removed nodes. Only its leader can drop them. */
 export function afterRemoval(nodes: readonly string[]): Remedy {
   return advice(
@@ -80,14 +84,34 @@ export function noLeaderFor(name: string, members: readonly Replica[]): string {
   const away = members.filter(isAway).map(({ node }) => node);
   const [current, needed] = [members.filter((member) => member.current).length, Math.floor(members.length / 2) + 1];
   if (away.length === 0 && members.length > 1 && current < needed)
-    return `${name} has no leader. Reported as current: ${current} of ${members.length} replicas, and a quorum is ${needed}.`;
+    return `The server that answers sees no leader for ${name}. Reported as current: ${current} of ${members.length} replicas, and a quorum is ${needed}.`;
   if (away.length === 0)
     return `No leader answers for ${name}. Its servers may be down, cut off, busy, or in an election.`;
   const silent = `${away.join(' and ')} ${away.length === 1 ? 'does' : 'do'} not answer`;
   const online = members.length - away.length;
   if (mayBeCutOff(members)) return `${silent}, so no leader answers for ${name}: its only replica is there.`;
   if (members.length === 1) return `${silent}, so ${name} has no leader: its only replica is there.`;
-  return `${silent}, so ${name} has no leader${online > members.length / 2 ? '' : ` and no quorum: ${online} of ${members.length} replicas`}.`;
+  if (online > members.length / 2) return `${silent}, and no leader answers for ${name}.`;
+  if (mayHaveQuorumElsewhere(members))
+    return `${silent}, so Jetlab sees no leader and no quorum for ${name}: ${online} of ${members.length} replicas.`;
+  return `${silent}, so ${name} has no leader and no quorum: ${online} of ${members.length} replicas.`;
+}
+
+/**
+ * Whether the replicas that are not heard could form a majority among themselves. The server that answers may be the one
+ * that is cut off, so only the lab can rule that out, by their processes.
+ *
+ * @param size the number of members, if `listed` lacks the leader
+ */
+export function mayHaveQuorumElsewhere(listed: readonly Replica[], size = listed.length): boolean {
+  const mayRun = listed.filter((replica) => isAway(replica) && replica.revive === null && !replica.isRemoved);
+  return size > 1 && mayRun.length > size / 2;
+}
+
+/** Says that a group lacks a quorum on the side of the server that answers. */
+export function noQuorumHere(name: string, listed: readonly Replica[], size = listed.length): string {
+  const away = listed.filter(isAway).map(({ node }) => node);
+  return `The server that answers does not hear ${away.join(' and ')}, so it sees no quorum for ${name}: ${size - away.length} of ${size} replicas.`;
 }
 
 /** Whether there is a quorum: the leader and the reachable followers in `replicas` form a majority. */
@@ -102,9 +126,14 @@ export function states(replicas: readonly Replica[]): Evidence {
   return replicas.map((replica) => ({ label: `replica ${replica.node}`, value: stateOf(replica) }));
 }
 
-function stateOf({ isDown, isRunning, current, lag, silentMs }: Replica): string {
-  if (isDown) return isRunning ? 'runs, but is not reached' : 'down';
-  if (silentMs !== null && silentMs > SILENT_MS) return `silent for ${Math.round(silentMs / 1_000)} s`;
+/** A replica that has missed a heartbeat has figures from before its silence. */
+const STALE_MS = 1_500;
+
+function stateOf({ isDown, isRunning, revive, current, lag, silentMs }: Replica): string {
+  if (revive !== null) return revive === 'resume' ? 'paused' : 'down';
+  if (isDown) return isRunning ? 'runs, but is not reached' : 'reported as offline';
+  if (silentMs === null) return !current ? 'not heard' : isRunning ? 'runs' : 'not reported as offline';
+  if (silentMs > STALE_MS) return `not heard for ${Math.round(silentMs / 1_000)} s`;
   return current ? 'current' : lag === 0 ? 'not current' : `${lag} entries behind`;
 }
 

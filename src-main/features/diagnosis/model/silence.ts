@@ -3,7 +3,17 @@ import type { NextDelivery } from '#features/consumer/model/next-delivery.ts';
 import { Background, changeFacts } from './background.ts';
 import type { Finding, Verdict } from './finding.ts';
 import { advice, command } from './format.ts';
-import { IF_CUT_OFF, isAway, mayBeCutOff, noLeaderFor, Replica, reviveAll, states } from './replicas.ts';
+import {
+  IF_CUT_OFF,
+  IF_MAJORITY_RUNS,
+  mayHaveQuorumElsewhere,
+  isAway,
+  mayBeCutOff,
+  noLeaderFor,
+  Replica,
+  reviveAll,
+  states,
+} from './replicas.ts';
 import { verdictOf } from './rule.ts';
 import { strandedCause } from './stranded.ts';
 
@@ -52,7 +62,7 @@ export function diagnoseSilence(context: SilentCase): Verdict {
  */
 function nextOf(context: SilentCase): NextDelivery {
   const { what, replicas, isStranded } = context;
-  const isLost = hasLostQuorum(context) && !mayBeCutOff(replicas);
+  const isLost = hasLostQuorum(context) && !mayBeCutOff(replicas) && !mayHaveQuorumElsewhere(replicas);
   if (what !== 'silent' || isLost || isStranded) return { gets: 'nothing', because: what, until: null, unknown: null };
   return { gets: 'unknown', because: 'no leader answers: its servers may be down, cut off, busy, or in an election' };
 }
@@ -115,9 +125,11 @@ function causeOf(context: SilentCase): Finding {
     evidence,
     effect: mayBeCutOff(replicas)
       ? `Clients get messages only if they reach its leader. ${IF_CUT_OFF}`
-      : isLost
-        ? 'Clients get nothing until a server is back.'
-        : 'Clients get messages only if they reach its leader.',
+      : mayHaveQuorumElsewhere(replicas)
+        ? `Clients get messages only if they reach its leader. ${IF_MAJORITY_RUNS}`
+        : isLost
+          ? 'Clients get nothing until a server is back.'
+          : 'Clients get messages only if they reach its leader.',
     ways: reviveAll(replicas),
   };
 }

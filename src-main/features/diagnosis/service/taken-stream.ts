@@ -112,12 +112,12 @@ async function listedInfo({ target, account }: StreamSources, name: string, subj
 /**
  * Returns the facts that are known about a stream whose leader does not answer.
  *
- * @param info the stream info from a server that is not the leader. Its times of last contact are not reliable, because
+ * @param info the stream info from a server that is not the leader. Its lags and times of contact are not reliable, because
  * only a leader tracks them
  */
 function silentStream({ target, streams }: StreamSources, name: string, info: unknown): Taken {
   const members = membersOf(target, streamGroupId(name));
-  const reported = replicasOf(target, info).map((replica) => ({ ...replica, silentMs: 0 }));
+  const reported = replicasOf(target, info).map((replica) => ({ ...replica, lag: 0, silentMs: 0 }));
   const known = streams().find((item) => item.name === name);
   const { messages = 0, bytes = 0, last_seq = 0, consumers = 0, num_replicas = 1, subjects = [] } = known ?? {};
   return {

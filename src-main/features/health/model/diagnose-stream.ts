@@ -14,8 +14,10 @@ import type { Finding, Verdict } from '#features/diagnosis/model/finding.ts';
 import { advice } from '#features/diagnosis/model/format.ts';
 import {
   IF_CUT_OFF,
+  IF_MAJORITY_RUNS,
   isAway,
   mayBeCutOff,
+  mayHaveQuorumElsewhere,
   noLeaderFor,
   reviveAll,
   states,
@@ -123,9 +125,11 @@ export function diagnoseSilentStream(who: string, members: Replica[], said: stri
     evidence: [{ label: 'Answer', value: said }, ...states(members)],
     effect: mayBeCutOff(members)
       ? `Publishers get an ack only if they reach its leader. ${IF_CUT_OFF}`
-      : isLost
-        ? `It has ${members.length - away} of ${members.length} replicas, which is no quorum, so it takes no messages until a server is back.`
-        : 'Publishers get an ack only if they reach its leader.',
+      : mayHaveQuorumElsewhere(members)
+        ? `Publishers get an ack only if they reach its leader. ${IF_MAJORITY_RUNS}`
+        : isLost
+          ? `It has ${members.length - away} of ${members.length} replicas, which is no quorum, so it takes no messages until a server is back.`
+          : 'Publishers get an ack only if they reach its leader.',
     ways: reviveAll(members),
   };
   return { findings: [silent], checks };

@@ -7,7 +7,15 @@ import { lastEmptying, lastRestart } from '#features/diagnosis/model/emptied.ts'
 import { advice, command } from '#features/diagnosis/model/format.ts';
 import { editStream } from '#features/diagnosis/model/publish/facts.ts';
 import { acksRemedy } from '#features/diagnosis/model/publish/stored.ts';
-import { isAway, RESTART_LOSS, reviveAll, states } from '#features/diagnosis/model/replicas.ts';
+import {
+  IF_MAJORITY_RUNS,
+  isAway,
+  mayHaveQuorumElsewhere,
+  noQuorumHere,
+  RESTART_LOSS,
+  reviveAll,
+  states,
+} from '#features/diagnosis/model/replicas.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { causeOf } from './check.ts';
@@ -72,6 +80,14 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
     judge({ who, members, stream: { move } }) {
       const down = members.filter(isAway);
       if (down.length === 0) return null;
+      if (!move?.to.length && mayHaveQuorumElsewhere(members))
+        return {
+          severity: 'warning',
+          cause: noQuorumHere(lower(who), members),
+          evidence: states(members),
+          effect: `These figures may be out of date. ${IF_MAJORITY_RUNS}`,
+          ways: reviveAll(members),
+        };
       return {
         severity: 'info',
         cause: `${who} has no contact with its replica on ${formatFew(down.map(({ node }) => node))}.`,

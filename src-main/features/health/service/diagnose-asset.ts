@@ -40,6 +40,7 @@ const SAME_AS: Readonly<Record<string, string>> = {
 /** Maps the code of a diagnosis rule to the codes of the health checks whose findings replace it. */
 const REPLACED_BY: Readonly<Record<string, readonly string[]>> = {
   [streamFull.code]: [streamLimits.code],
+  'stream.replica-down': ['JETSTREAM_008'],
   'stream.no-leader': ['JETSTREAM_008', 'JETLAB_LEADER'],
 };
 /** Findings that are true of many healthy streams. They come after the others, and do not count as a cause. */

@@ -144,3 +144,25 @@ test('a stream of one replica and its consumer name their dead server, and promi
     expect(JSON.stringify(findings)).not.toContain('election');
   }
 });
+
+test('a server that hears no other one does not speak for them', async () => {
+  await using cluster = await startConfiguredCluster(['a', 'b', 'c'], { cluster: 'shop' });
+  const first = await jetstreamManager(await cluster.servers[0].connect({ user: 'app', pass: 'app' }), {
+    checkAPI: false,
+  });
+  const made = await until('the stream', () =>
+    first.streams.add({ name: 'SIDE', subjects: ['side'], num_replicas: 3 }),
+  );
+  const alone = cluster.servers[['a', 'b', 'c'].indexOf(made.cluster?.leader ?? '')]!;
+  await using lab = await openWith({ app: { url: `127.0.0.1:${alone.clientPort}`, user: 'app', password: 'app' } });
+  const host = lab.core.hostFor('cli', 'context/app');
+  for (const server of cluster.servers) if (server !== alone) server.signal('SIGSTOP');
+
+  const warned = async () => {
+    const { findings } = await host.call('doctor.thing', { kind: 'stream', stream: 'SIDE', watchMs: 300 });
+    return findings.find(({ severity }) => severity !== 'info');
+  };
+  const { cause } = await until('a warning', warned, { withinMs: 45_000 });
+
+  expect(cause).toMatch(/sees no|answering replica|No leader answers|that answer see it/);
+});

@@ -196,7 +196,7 @@ async function matchingCounts(
 function membersWith(target: Target, { config, cluster: { leader } }: StreamDetail, followers: Replica[]): Replica[] {
   const known = membersOf(target, streamGroupId(config.name));
   if (leader === null || known.some(isAway) || !followers.some(isAway)) return known;
-  return [{ node: leader, current: true, isDown: false, revive: null, lag: 0, silentMs: null }, ...followers];
+  return [{ node: leader, current: true, isDown: false, revive: null, lag: 0, silentMs: 0 }, ...followers];
 }
 
 async function orphansOf(

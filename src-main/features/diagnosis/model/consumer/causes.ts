@@ -153,10 +153,12 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
     ({ code, severity }) => EXPLAIN_REPEATS.has(code) && severity !== 'info',
   );
   const isLossExplained = judged.findings.some(({ code }) => code === position.lost.code);
+  const hasNoQuorum = judged.findings.some(({ code }) => code === servers.noQuorum.code);
   const isTroubled = judged.findings.some(({ code, severity }) => severity !== 'info' || POSSIBLE_CAUSES.has(code));
   const findings = judged.findings.filter(
     ({ code }) =>
       !(isRepeatExplained && code === repeats.repeated.code) &&
+      !(hasNoQuorum && code === servers.replicaBehind.code) &&
       !(isLossExplained && code === losses.missed.code) &&
       !(isTroubled && code === position.nothingLeft.code),
   );

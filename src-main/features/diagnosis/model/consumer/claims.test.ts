@@ -118,7 +118,8 @@ test('the deliveries of messages that the stream has lost with its storage are n
 });
 
 test('a stream without a leader lists all its replicas, and says nothing of what its consumer delivers', () => {
-  const replicas = ['n1', 'n2', 'n3'].map((node) => ({ ...replica, node, isDown: node !== 'n3' }));
+  const down = { ...replica, isDown: true, revive: 'start' } as const;
+  const replicas = ['n1', 'n2', 'n3'].map((node) => ({ ...(node === 'n3' ? replica : down), node }));
 
   const text = said({ ...unused, num_pending: 10 }, { of: { ...stream, replicas, isLeaderless: true } });
 
@@ -237,4 +238,14 @@ test('without a history, jobs that expired after their delivery are not checked'
   const { checks } = diagnoseSample({}, { flow, of: { ...stream, messages: 0, first_seq: 11 } });
 
   expect(checks.map(({ code }) => code)).toContain('consumer.maybe-deleted-unacked');
+});
+
+test('a server that hears no other replica may be the one that is cut off', () => {
+  const replicas = ['n2', 'n3'].map((node) => ({ ...replica, node, silentMs: 7_000 }));
+
+  const { findings } = diagnoseSample({}, { replicas });
+
+  expect(findings.map(({ cause }) => cause)).toEqual([
+    'The server that answers does not hear n2 and n3, so it sees no quorum for billing: 1 of 3 replicas.',
+  ]);
 });

@@ -3,7 +3,17 @@ import { causeOf } from '#features/health/model/check.ts';
 import { compareCopy } from '#features/health/model/compare-copy.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { advice } from '../format.ts';
-import { isAway, reviveAll, SILENT_MS, sinceSilent, states, type Replica } from '../replicas.ts';
+import {
+  IF_MAJORITY_RUNS,
+  isAway,
+  mayHaveQuorumElsewhere,
+  noQuorumHere,
+  reviveAll,
+  SILENT_MS,
+  sinceSilent,
+  states,
+  type Replica,
+} from '../replicas.ts';
 import type { Rule } from '../rule.ts';
 import { tooLargeToCopy } from '../too-large-to-copy.ts';
 import { isCopyBehind, standsStill, type ConsumerCase } from './case.ts';
@@ -19,7 +29,19 @@ export const noQuorum: Rule<ConsumerCase> = {
     const { listed, size, away, hasQuorum, isSure } = own.hasQuorum ? ofStream : own;
     const name = own.hasQuorum ? stream : consumer;
     if (hasQuorum)
-      return ruledOut('The stream and the consumer have a quorum.', { replicas: size, 'not answering': away });
+      return ruledOut('The stream and the consumer have heard a quorum in the last 5 s.', {
+        replicas: size,
+        'not answering': away,
+      });
+    if (mayHaveQuorumElsewhere(listed, size))
+      return {
+        severity: 'critical',
+        cause: noQuorumHere(name, listed, size),
+        since: sinceSilent(listed, now),
+        evidence: states(listed),
+        effect: `These figures may be out of date. ${IF_MAJORITY_RUNS}`,
+        ways: reviveAll(listed),
+      };
     return {
       severity: 'critical',
       cause: isSure
@@ -83,13 +105,13 @@ export const replicaBehind: Rule<ConsumerCase> = {
     // List each node once, although it can have replicas of both the stream and the consumer.
     const late = all.filter(({ node }, at) => all.findIndex((item) => item.node === node) === at);
     if (late.length === 0) return null;
-    const nodes = late.map(({ node }) => node).join(' and ');
+    const [silent, behind] = [late.filter(isAway), late.filter((item) => !isAway(item))];
     return {
       severity: 'warning',
-      cause:
-        late.length === 1
-          ? `The replica on ${nodes} is not up to date.`
-          : `The replicas on ${nodes} are not up to date.`,
+      cause: [
+        ...describeReplicas(silent, 'does not answer', 'do not answer'),
+        ...describeReplicas(behind, 'is not up to date', 'are not up to date'),
+      ].join(' '),
       since: sinceSilent(late, now),
       evidence: states(late),
       effect: 'The stream and the consumer each need a majority of their replicas.',
@@ -97,6 +119,12 @@ export const replicaBehind: Rule<ConsumerCase> = {
     };
   },
 };
+
+function describeReplicas(replicas: readonly Replica[], ofOne: string, ofSeveral: string): string[] {
+  const nodes = replicas.map(({ node }) => node).join(' and ');
+  if (replicas.length === 0) return [];
+  return [replicas.length === 1 ? `The replica on ${nodes} ${ofOne}.` : `The replicas on ${nodes} ${ofSeveral}.`];
+}
 
 /** Finds a stream that lacks messages of an origin that it mirrors or sources, or has no contact with that origin. */
 export const mirrorOrSourceBehind: Rule<ConsumerCase> = {

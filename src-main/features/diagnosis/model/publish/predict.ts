@@ -81,7 +81,7 @@ function predictAt(context: PublishCase): PublishOutcome {
   if (stream === null) return { at: 'unheard' };
   const { name, no_ack } = stream.config;
   if (!stream.isUp) return unknown(`${name} has no leader that answers`);
-  if (!quorumOf(stream.replicas)) return unknown(`${name} has no quorum`);
+  if (!quorumOf(stream.replicas)) return unknown(`the server that answers sees no quorum for ${name}`);
   const { subject, isByChance } = subjectIn(stream.config, targets[0]?.subject ?? context.subject);
   const { headers, minor, size, headerBytes } = context;
   const arrival: Arrival = { headers, minor, size, headerBytes, subject, stream, isInBatch: false };

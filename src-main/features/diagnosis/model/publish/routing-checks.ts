@@ -3,7 +3,7 @@ import { formatCountOf, formatPercent } from '#domain/text/count.ts';
 import { plainName } from '#domain/text/plain-name.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, command } from '../format.ts';
-import { isAway, noLeaderFor, quorumOf, reviveAll, sinceSilent, states } from '../replicas.ts';
+import { isAway, noLeaderFor, noQuorumHere, quorumOf, reviveAll, sinceSilent, states } from '../replicas.ts';
 import type { Rule } from '../rule.ts';
 import { strandedCause } from '../stranded.ts';
 import type { PublishCase, TakenCase } from './case.ts';
@@ -232,14 +232,12 @@ export const offline: Rule<TakenCase> = {
     const away = stream.replicas.filter(isAway);
     const members = stream.replicas.length + 1;
     if (stream.isUp && quorumOf(stream.replicas))
-      return ruledOut('Its leader answers, and has a quorum.', {
+      return ruledOut('Its leader answers, and has heard a quorum in the last 5 s.', {
         'Replicas online': `${members - away.length} of ${members}`,
       });
     return {
       severity: 'critical',
-      cause: stream.isUp
-        ? `${name} has no quorum: ${members - away.length} of ${members} replicas answer.`
-        : noLeaderFor(name, stream.replicas),
+      cause: stream.isUp ? noQuorumHere(name, stream.replicas, members) : noLeaderFor(name, stream.replicas),
       since: sinceSilent(stream.replicas, now),
       evidence: [
         // Leave out `num_replicas` if the stream does not answer and its replicas are unknown. `stream.config` is then
@@ -250,7 +248,7 @@ export const offline: Rule<TakenCase> = {
         ...states(stream.replicas),
       ],
       effect:
-        'Publishers get no ack, unless they reach its leader on a node that is cut off. Whether a message was stored is not known until they try again with the same message id.',
+        'Publishers get no ack, unless they reach a leader that is cut off from the server that answers. Whether a message was stored is not known until they try again with the same message id.',
       ways: reviveAll(stream.replicas),
     };
   },

@@ -1,5 +1,12 @@
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
-import { afterRemoval, IF_CUT_OFF, REVIVE, reviveAll, startOrReconnect } from '#features/diagnosis/model/replicas.ts';
+import {
+  afterRemoval,
+  IF_CUT_OFF,
+  IF_MAJORITY_RUNS,
+  REVIVE,
+  reviveAll,
+  startOrReconnect,
+} from '#features/diagnosis/model/replicas.ts';
 import { strandedCause } from '#features/diagnosis/model/stranded.ts';
 import {
   coverage,
@@ -79,6 +86,16 @@ function isHalted(node: string, { nodes }: View): boolean {
   return nodes.some(({ name, process }) => name === node && process !== null && process.at in REVIVE);
 }
 
+/** Whether the other replicas can be a majority. Outside the lab, the reporting servers may be the cut-off ones. */
+function mayWorkElsewhere({ replicas, quorum: { needed } }: Group, reached: number, { nodes }: View): boolean {
+  return replicas > 1 && replicas - reached >= needed && nodes.every(({ process }) => process === null);
+}
+
+const ONE_SIDE = {
+  caveat: ', as the servers that answer see it',
+  effect: `It does not work for the clients of these servers. ${IF_MAJORITY_RUNS}`,
+};
+
 function quorum(kind: Group['kind'], about: Pick<Check, 'code' | 'title' | 'why'>): Check {
   return {
     ...about,
@@ -94,11 +111,13 @@ function quorum(kind: Group['kind'], about: Pick<Check, 'code' | 'title' | 'why'
         return inconclusive('without a leader, no server knows which replicas are online');
       if (has.held) return passes({ Online: has.online, Needed: has.needed });
       const away = members.filter(({ role }) => role === 'offline').map(({ node }) => node);
+      const isOneSide = mayWorkElsewhere(group, has.online, view);
       return {
-        cause: `${nameOf(group)} has ${has.online} of ${has.needed} replicas that it needs.`,
+        cause: `${nameOf(group)} has ${has.online} of ${has.needed} replicas that it needs${isOneSide ? ONE_SIDE.caveat : ''}.`,
         evidence: { Online: has.online, Needed: has.needed, Offline: away.join(', ') || 'unknown' },
-        effect:
-          members.length === 1 && !away.some((node) => isHalted(node, view))
+        effect: isOneSide
+          ? ONE_SIDE.effect
+          : members.length === 1 && !away.some((node) => isHalted(node, view))
             ? `Clients of the other servers do not reach it. ${IF_CUT_OFF}`
             : EFFECTS[kind],
         ways: waysBack(away, view),
@@ -132,17 +151,18 @@ export const leaders: Check = {
   how: 'Enough replicas are online, but there is no leader for 10 s. An election takes 4 to 9 s.',
   severity: 'critical',
   afterMs: LASTING_MS,
-  judge: ofGroups(['meta', 'stream', 'consumer'], (group) => {
+  judge: ofGroups(['meta', 'stream', 'consumer'], (group, view) => {
     const { kind, quorum: has, leader, members } = group;
     if (leader !== null) return passes({ Leader: leader });
     if (!has.held) return members.length === 0 ? UNREPORTED : inconclusive('without a quorum there can be no leader');
     const current = currentIn(group);
     const others = members.flatMap(({ node, role }) => (role === 'follower' ? [] : node)).join(', ');
+    const isOneSide = mayWorkElsewhere(group, current, view);
     if (current < has.needed)
       return {
-        cause: `${nameOf(group)} has no leader. Reported as current: ${current} of ${members.length} replicas, and a quorum is ${has.needed}.`,
+        cause: `${nameOf(group)} has no leader${isOneSide ? ONE_SIDE.caveat : ''}. Reported as current: ${current} of ${members.length} replicas, and a quorum is ${has.needed}.`,
         evidence: { Current: current, Needed: has.needed, 'Not current': others },
-        effect: EFFECTS[kind],
+        effect: isOneSide ? ONE_SIDE.effect : EFFECTS[kind],
         ways: [`Check that these servers run and have routes to the others: ${others}`],
       };
     return {
