@@ -8,7 +8,7 @@ export function retentionLines(
   style: Style,
 ): string[] {
   return [
-    style.strong(`Message ${seq} of ${stream}, on ${subject}`),
+    style.strong(`Message ${seq} of ${stream}${subject === '' ? '' : `, on ${subject}`}`),
     ...keeps,
     ...(isUnchecked ? [] : ['', ends.length === 0 ? 'None of the present settings ends it.' : 'What ends it:']),
     ...ends.map(({ text }) => `- ${text}`),

@@ -274,8 +274,20 @@ test('a publish and a message are not checked without STREAM.INFO, and say so', 
   for (const { code, out } of answers) {
     expect(out).toContain('was not checked, because this login may not publish to $JS.API.STREAM.INFO.HIDDEN');
     expect(out).not.toMatch(/No stream|settings ends it/);
-    expect(code).toBe(0);
+    expect(code).toBe(1);
   }
+});
+
+test('a message is not checked without MSG.GET, unless the sequences show that it is not there', async () => {
+  await fill('UNREAD', {}, 'a');
+
+  const [stored, missing] = [
+    await whyAs('noget', 'message', 'UNREAD', '1'),
+    await whyAs('noget', 'message', 'UNREAD', '2'),
+  ];
+
+  expect(stored).toMatchObject({ code: 1, out: expect.stringMatching(/was not checked.*STREAM\.MSG\.GET\.UNREAD/) });
+  expect(missing.err).toContain('UNREAD has no message 2');
 });
 
 test('a login without MSG.GET learns that the origin of a mirror was created again', { timeout: 90_000 }, async () => {

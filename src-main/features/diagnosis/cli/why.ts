@@ -53,6 +53,7 @@ export function whyCommand(why: Command, cli: () => Cli): void {
         const retention = await withLab(cli(), ({ host }) =>
           host.call('doctor.message', messageOf(subject, seq, command)),
         );
+        if (retention.isUnchecked) process.exitCode = EXIT.refused;
         return cli().out.answer(retention, (style) => retentionLines(retention, style));
       }
       if (seq !== undefined)
@@ -61,6 +62,9 @@ export function whyCommand(why: Command, cli: () => Cli): void {
       const verdict = forTarget(result, cli().site, to);
       cli().out.answer(verdict, (style) => verdictLines(verdict, style, cli().out.isVerbose));
       if (verdict.findings.some(({ severity }) => severity !== 'info')) process.exitCode = EXIT.fail;
+      // A script must not take a publish that Jetlab could not judge for one that works.
+      else if (verdict.outcome && verdict.findings.some(({ code }) => code === 'stream.not-permitted'))
+        process.exitCode = EXIT.refused;
     });
 }
 

@@ -38,7 +38,7 @@ export async function explainMessage(sources: Sources, message: InputOf<'doctor.
   try {
     return explainRetention(await retentionCase(sources, message));
   } catch (error) {
-    if (!isJetlabError(error, 'not-permitted') || !error.details.subject.includes('.STREAM.INFO.')) throw error;
+    if (!isJetlabError(error, 'not-permitted')) throw error;
     return uncheckedRetention(sources, message, error.details.subject);
   }
 }

@@ -1,3 +1,4 @@
+import { isJetlabError } from '#domain/errors.ts';
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
@@ -62,7 +63,7 @@ export async function retentionCase(
 }
 
 /**
- * Says whether a message is stored, for a login that may not read the state of its stream.
+ * Says what a login can learn about a message if it may not read the message, or the state of its stream.
  *
  * @throws JetlabError `message-not-found`
  */
@@ -71,11 +72,26 @@ export async function uncheckedRetention(
   { stream, seq }: { stream: string; seq: number },
   deniedRequest: string,
 ): Promise<Retention> {
+  const { account } = target.run;
   const because = `was not checked, because this login may not publish to ${deniedRequest}.`;
-  const message = await readFromLeader(target.run.account, stream, { seq });
-  if (message === null) throw messageError('message-not-found', { stream, seq, explanation: `The reason ${because}` });
-  const keeps = [`It is stored. What keeps or ends it ${because}`];
-  return { stream, seq, subject: message.subject, at: Date.now(), keeps, ends: [], isUnchecked: true };
+  const notFound = (explanation: string) => messageError('message-not-found', { stream, seq, explanation });
+  const unchecked = (subject: string, text: string): Retention => {
+    return { stream, seq, subject, at: Date.now(), keeps: [text], ends: [], isUnchecked: true };
+  };
+  const [message, detail] = await Promise.all([
+    readFromLeader(account, stream, { seq }).catch(unlessDenied),
+    account.api.streamInfo(stream, { request: `the state of ${stream}`, stream }).then(streamDetail, unlessDenied),
+  ]);
+  if (message === null) throw notFound(`The reason ${because}`);
+  if (message !== undefined) return unchecked(message.subject, `It is stored. What keeps or ends it ${because}`);
+  if (detail && (detail.state.messages === 0 || seq < detail.state.first_seq || seq > detail.state.last_seq))
+    throw notFound(explainGone(detail, seq));
+  return unchecked('', `Whether it is stored, and what keeps or ends it, ${because}`);
+}
+
+function unlessDenied(error: unknown): undefined {
+  if (isJetlabError(error, 'not-permitted')) return undefined;
+  throw error;
 }
 
 async function readerOf(target: Sources['target'], consumer: ConsumerDetail, seq: number): Promise<Reader> {

@@ -97,12 +97,11 @@ export const unread: Rule<PublishCase> = {
   code: 'stream.not-permitted',
   judge({ unread: denied, subject }) {
     if (denied === undefined) return null;
-    const taker = denied.stream === null ? '' : `${denied.stream} takes ${subject}. `;
     return {
       severity: 'info',
-      cause: `${taker}Whether the message is stored was not checked, because this login may not publish to ${denied.request}.`,
-      evidence: [],
-      effect: 'The ack will say it.',
+      cause: `Whether the message is stored was not checked, because this login may not publish to ${denied.request}.`,
+      evidence: denied.stream === null ? [] : [{ label: `Stream for ${subject}`, value: denied.stream }],
+      effect: 'The stream may be full, sealed or down. Only the ack of a publish tells.',
       ways: [advice(`Ask with a login that may publish to ${denied.request}`)],
     };
   },

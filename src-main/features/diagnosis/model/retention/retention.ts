@@ -31,6 +31,7 @@ export type End = z.infer<typeof End>;
 export const Retention = z.object({
   stream: z.string(),
   seq: z.number(),
+  /** Empty if the login may not read the message. */
   subject: z.string(),
   /** When the figures were read. */
   at: z.number(),
@@ -40,7 +41,7 @@ export const Retention = z.object({
    * settings, or the loss of its storage, can delete it too.
    */
   ends: z.array(End),
-  /** Set if the stream could not be read. `keeps` then says why, and `ends` is empty because they are unknown. */
+  /** Set if the stream or the message could not be read. `keeps` then says why, and `ends` is empty. */
   isUnchecked: z.literal(true).optional(),
 });
 export type Retention = z.infer<typeof Retention>;
