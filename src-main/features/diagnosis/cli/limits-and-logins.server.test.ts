@@ -10,6 +10,7 @@ import {
   type StreamConfig,
 } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
+import { Objm } from '@nats-io/obj';
 import { headers } from '@nats-io/transport-node';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { ConfiguredServer, until } from '#broker/testing/index.ts';
@@ -434,4 +435,17 @@ test('a subscription that the server refuses is an error', async () => {
   expect(code).toBe(1);
   expect(err).toContain('may not subscribe to secret.>');
   expect(err).not.toContain('Subscribed');
+});
+
+test('an object store without room for another object says so, and its way out makes room', async () => {
+  const store = await new Objm(js).create('tight', { max_bytes: 1_000_000 });
+  const put = (name: string) => store.putBlob({ name }, new Uint8Array(400_000));
+  for (const name of ['a', 'b']) await put(name);
+
+  const verdict = await why('object/tight');
+
+  expect(verdict.findings[0]).toMatchObject({ code: 'bucket.no-room', severity: 'warning' });
+  expect(JSON.stringify(verdict)).not.toContain('KiB');
+  expect(await cli.shell(commandWith(verdict, 'max_bytes=') ?? '')).toMatchObject({ code: 0 });
+  expect(await put('c')).toMatchObject({ size: 400_000 });
 });

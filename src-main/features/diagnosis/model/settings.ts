@@ -1,6 +1,7 @@
 import type { ConfigField } from '#domain/config/config-field.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { writeBytes } from '#domain/text/bytes.ts';
 import { shownValue } from '#features/config/model/shown-value.ts';
 import { consumerFields, type ConsumerConfig } from '#features/consumer/model/config/index.ts';
 import { streamFields } from '#features/stream/model/config/index.ts';
@@ -66,11 +67,17 @@ function formatSettings(
   const shown = fields.filter((field) => always.includes(field.name) || differs(field, config[field.name]));
   const texts = shown.map((field) => {
     const value = config[field.name] ?? field.default;
-    const text =
-      value === true ? '' : ` ${typeof value === 'string' ? value : shownValue(field, value).replaceAll('"', '')}`;
+    const text = value === true ? '' : ` ${formatValue(field, value)}`;
     return `${field.name}${text}${notes[field.name] ? ` (${notes[field.name]})` : ''}`;
   });
   return texts.join(', ') || 'the defaults';
+}
+
+function formatValue(field: ConfigField<string, string>, value: unknown): string {
+  if (typeof value === 'string') return value;
+  // A size is written as in the findings, and without rounding.
+  if (field.unit === 'bytes' && typeof value === 'number' && value > 0) return writeBytes(value);
+  return shownValue(field, value).replaceAll('"', '');
 }
 
 function differs(field: ConfigField<string, string>, value: unknown): boolean {

@@ -1,5 +1,5 @@
 import { notChecked } from '#domain/check-result.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { StreamContext } from './background.ts';
 import type { StreamFlow } from './balance/stream-balance.ts';
@@ -62,7 +62,7 @@ export function reachedLimits(
     raised: `max_msgs=${messages * 2}`,
   };
   const ofBytes = {
-    used: `${formatBytes(bytes)} of max_bytes ${formatBytes(maxBytes)}`,
+    used: `${formatBytes(bytes)} of max_bytes ${writeBytes(maxBytes)}`,
     refused: 'messages as large as its average one',
     raised: `max_bytes=${Math.max(bytes, maxBytes) * 2}`,
   };

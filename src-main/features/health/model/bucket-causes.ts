@@ -1,13 +1,14 @@
 import { notChecked, ruledOut, toFigures } from '#domain/check-result.ts';
 import type { StreamSource } from '#domain/stream/config/schema.ts';
 import { canMatch, storedSubjects } from '#domain/subject/stored-subjects.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
 import { advice } from '#features/diagnosis/model/format.ts';
 import { compactRemedies, describeMarkers } from '#features/diagnosis/model/markers.ts';
-import { editStream } from '#features/diagnosis/model/publish/facts.ts';
+import { editStream, raiseLimit } from '#features/diagnosis/model/publish/facts.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
+import { reachedLimits } from '#features/diagnosis/model/stream-full.ts';
 import { describeUnusedChunks, REMOVE_CHUNKS, UPLOAD_MS } from '#features/object/model/unused-chunks.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { NEAR } from './share.ts';
@@ -64,6 +65,25 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
         }),
         effect: 'They use storage, and count towards the limits of the bucket.',
         ways: [advice(REMOVE_CHUNKS)],
+      };
+    },
+  },
+  {
+    code: 'bucket.no-room',
+    // `stream.full` reports a store that has no room for a chunk.
+    isFor: ({ stream: { config, state } }) =>
+      config.discard === 'new' && config.sealed !== true && reachedLimits(config, state).length === 0,
+    judge({ who, stream, unusedChunks: counted }) {
+      const { max_bytes: most = -1 } = stream.config;
+      if (most <= 0 || !counted?.objects) return null;
+      const [left, average] = [most - stream.state.bytes, counted.objectBytes / counted.objects];
+      if (left >= average) return null;
+      return {
+        severity: 'warning',
+        cause: `${who} has no room for another object of its average size.`,
+        evidence: toFigures({ max_bytes: writeBytes(most), Left: formatBytes(left), Average: formatBytes(average) }),
+        effect: 'A put that does not fit is refused (10077). One that replaces an object needs room for both at first.',
+        ways: [raiseLimit(stream, 'Raise the limit', `max_bytes=${most * 2}`)],
       };
     },
   },

@@ -41,6 +41,7 @@ const SAME_AS: Readonly<Record<string, string>> = {
 const REPLACED_BY: Readonly<Record<string, readonly string[]>> = {
   [streamFull.code]: [streamLimits.code],
   'stream.replica-down': ['JETSTREAM_008'],
+  'bucket.no-room': [streamLimits.code],
   'stream.no-leader': ['JETSTREAM_008', 'JETLAB_LEADER'],
 };
 /** Findings that are true of many healthy streams. They come after the others, and do not count as a cause. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Figure } from '#domain/check-result.ts';
 import { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { filtersOfCopy } from '#features/stream/model/copy-facts.ts';
@@ -76,7 +76,7 @@ export function limitsAtWork({ config, created, second: state }: StreamFlow, now
       (mayHaveShrunk ||
         state.messages === 0 ||
         state.bytes > Math.min(bytes * NEARLY_FULL, bytes - MAX_MESSAGE_BYTES)) &&
-      `max_bytes ${formatBytes(bytes)}`,
+      `max_bytes ${writeBytes(bytes)}`,
     each > 0 && came > each && config.discard_new_per_subject !== true && `max_msgs_per_subject ${formatCount(each)}`,
     isOldestGone && age > 0 && (isCopy || now - (created ?? 0) >= age / 1e6) && `max_age ${duration(age)}`,
   ].filter((limit) => limit !== false);

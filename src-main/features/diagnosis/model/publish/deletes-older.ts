@@ -1,6 +1,6 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { advice, messages } from '../format.ts';
 import type { Cause, Rule } from '../rule.ts';
 import type { TakenCase } from './case.ts';
@@ -72,7 +72,7 @@ function causeOf(taken: TakenCase, { deletes, subject }: Stored): Pick<Cause, 'c
     };
   }
   const [limit, raised] =
-    deletes === 'max_msgs' ? [messages(most), most * 2] : [formatBytes(bytes), Math.max(bytes, neededFor(taken)) * 2];
+    deletes === 'max_msgs' ? [messages(most), most * 2] : [writeBytes(bytes), Math.max(bytes, neededFor(taken)) * 2];
   return {
     cause: `${name} holds at most ${limit}, so this message deletes the oldest, of any subject.`,
     evidence: [

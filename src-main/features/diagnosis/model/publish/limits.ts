@@ -1,7 +1,7 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
+import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { describeTooLarge } from '#features/message/model/publish-draft.ts';
 import type { Remedy } from '../finding.ts';
 import { advice, command, messages, type Evidence } from '../format.ts';
@@ -18,7 +18,7 @@ export const overMaxPayload: Rule<PublishCase> = {
   judge({ size, headerBytes, maxPayload, limits }) {
     if (maxPayload === null)
       return notChecked('Whether it is over max_payload', 'the server did not report that limit');
-    if (size === null) return notChecked(`Whether it is over max_payload (${formatBytes(maxPayload)})`, NO_SIZE);
+    if (size === null) return notChecked(`Whether it is over max_payload (${writeBytes(maxPayload)})`, NO_SIZE);
     if (size + headerBytes <= maxPayload)
       return ruledOut('The server accepts its size.', { bytes: size + headerBytes, max_payload: maxPayload });
     const own = labLimit(limits, 'max_payload', maxPayload);
@@ -26,7 +26,7 @@ export const overMaxPayload: Rule<PublishCase> = {
       severity: 'critical',
       cause: `${describeTooLarge(size + headerBytes, maxPayload)}${own.sentence}`,
       since: null,
-      evidence: [{ label: 'max_payload', value: formatBytes(maxPayload) }],
+      evidence: [{ label: 'max_payload', value: writeBytes(maxPayload) }],
       effect: 'Client libraries refuse it. A client that sends it anyway loses its connection.',
       ways: [
         advice('Put large payloads into an object store, or raise max_payload in the configuration of the servers'),
@@ -47,13 +47,13 @@ export const tooLarge: Rule<TakenCase> = {
     const { max_msg_size = -1 } = stream.config;
     if (!refusedWith(takenCase, 10054)) {
       if (max_msg_size < 0) return ruledOut('The stream has no limit for one message.', { max_msg_size });
-      if (size === null) return notChecked(`Whether it is over max_msg_size (${formatBytes(max_msg_size)})`, NO_SIZE);
+      if (size === null) return notChecked(`Whether it is over max_msg_size (${writeBytes(max_msg_size)})`, NO_SIZE);
       return outcome.at === 'stored' ? ruledOut('The stream accepts its size.', { bytes: all, max_msg_size }) : null;
     }
-    const limit = formatBytes(stream.config.max_msg_size ?? 0);
+    const limit = writeBytes(stream.config.max_msg_size ?? 0);
     return {
       severity: 'critical',
-      cause: `The message has ${size === null ? 'at least ' : ''}${formatBytes(all)}${headerBytes > 0 ? ' with its headers' : ''}, and ${stream.config.name} takes at most ${limit}.`,
+      cause: `The message has ${size === null ? 'at least ' : ''}${formatCountOf(all, 'byte')}${headerBytes > 0 ? ' with its headers' : ''}, and ${stream.config.name} takes at most ${formatCount(max_msg_size)}.`,
       since: null,
       evidence: [{ label: 'max_msg_size', value: limit }],
       effect: 'The publish is refused (10054).',
@@ -82,7 +82,7 @@ export const full: Rule<TakenCase> = {
       isReached: stream.config.discard_new_per_subject === true && each > 0 && (onSubject?.messages ?? 0) >= each,
     };
     const ofBytes = {
-      words: formatBytes(bytes),
+      words: writeBytes(bytes),
       option: `max_bytes=${proposedBytes}`,
       isReached: bytes > 0 && state.bytes + neededFor(takenCase) > bytes,
     };

@@ -1,6 +1,6 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { writeBytes } from '#domain/text/bytes.ts';
 import { addConsumer } from '../add-consumer.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, duration } from '../format.ts';
@@ -114,9 +114,9 @@ export const tooLargeToKeep: Rule<TakenCase> = {
     const { max_bytes: most = 0, name } = stream.config;
     return {
       severity: 'critical',
-      cause: `The message needs ${formatNeeded(takenCase)}, and ${name} holds at most ${formatBytes(most)}.`,
+      cause: `The message needs ${formatNeeded(takenCase)}, and ${name} holds at most ${writeBytes(most)}.`,
       since: null,
-      evidence: [{ label: 'max_bytes', value: formatBytes(most) }],
+      evidence: [{ label: 'max_bytes', value: writeBytes(most) }],
       effect: 'The publisher gets an ack. Then the stream deletes all its messages, and this one.',
       ways: [editStream(stream, 'Raise the limit', `max_bytes=${Math.max(most, neededFor(takenCase)) * 2}`)],
     };

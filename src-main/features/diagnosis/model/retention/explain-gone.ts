@@ -1,4 +1,4 @@
-import { formatBytes } from '#domain/text/bytes.ts';
+import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { formatCount } from '#domain/text/count.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { duration, messages } from '../format.ts';
@@ -43,7 +43,7 @@ function automaticCauses({ config, state }: Pick<StreamDetail, 'config' | 'state
       !(isNew && config.discard_new_per_subject === true) &&
       `max_msgs_per_subject ${each}${isNew ? ', which discard new does not stop without discard_new_per_subject' : ''}`,
     most > 0 && dropsOldest && `max_msgs ${most}`,
-    bytes > 0 && dropsOldest && `max_bytes ${formatBytes(bytes)}, of which ${formatBytes(state.bytes)} are used`,
+    bytes > 0 && dropsOldest && `max_bytes ${writeBytes(bytes)}, of which ${formatBytes(state.bytes)} are used`,
     // With message TTLs, `max_age` can also explain a gap, because an older message whose TTL is `never` stays.
     age > 0 && (!isInterior || config.allow_msg_ttl === true) && `max_age ${duration(age)}`,
     config.allow_msg_ttl === true && 'a TTL of its own (allow_msg_ttl)',

@@ -1,5 +1,5 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { duration, messages, moment } from '../format.ts';
 import { INTEREST_MAY_DELETE } from '../given-up-remedies.ts';
 import { ttlSeconds } from '../publish/server-headers.ts';
@@ -166,7 +166,7 @@ function* byLimits({ config, state, older, onSubject }: RetentionCase): Generato
     };
   }
   if (bytes > 0) {
-    const text = `Newer messages that need its room: ${formatBytes(state.bytes)} of ${formatBytes(bytes)} are used (max_bytes).`;
+    const text = `Newer messages that need its room: ${formatBytes(state.bytes)} of ${writeBytes(bytes)} are used (max_bytes).`;
     yield { by: 'max-bytes', at: null, after: null, text };
   }
 }
