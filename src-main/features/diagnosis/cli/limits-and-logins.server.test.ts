@@ -449,3 +449,15 @@ test('an object store without room for another object says so, and its way out m
   expect(await cli.shell(commandWith(verdict, 'max_bytes=') ?? '')).toMatchObject({ code: 0 });
   expect(await put('c')).toMatchObject({ size: 400_000 });
 });
+
+test('a missing origin is one finding, with the words of the server among the facts', { timeout: 60_000 }, async () => {
+  await manager.streams.add({ name: 'DRY', sources: [{ name: 'NOWHERE' }] });
+  await until('the server reports it', async () => (await manager.streams.info('DRY')).sources?.[0]?.error, {
+    withinMs: 50_000,
+  });
+
+  const { findings, facts } = await why('DRY');
+
+  expect(findings.filter(({ severity }) => severity !== 'info')).toMatchObject([{ code: 'stream.copy-differs' }]);
+  expect(facts.map(({ label }) => label)).toContain('The server says');
+});

@@ -35,6 +35,13 @@ import { STORAGE_RULES } from './storage-causes.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 import { STREAM_RULES } from './stream-causes.ts';
 
+/** Leaves out remarks about replicas, because an offline replica has its own health check. */
+const errorsOf = ({ remarks }: StreamCase['background']): string[] =>
+  remarks.filter((remark) => !remark.startsWith('cluster.replicas'));
+
+const isOfContact = (remark: string): boolean =>
+  /^(?:mirror|sources)\b/.test(remark) && !remark.includes('flow control');
+
 /**
  * Reports the errors that the server lists in the stream's info, such as a source's, even if no other rule explains
  * them.
@@ -42,8 +49,7 @@ import { STREAM_RULES } from './stream-causes.ts';
 const serverError: Rule<StreamCase> = {
   code: 'stream.server-error',
   judge({ who, background }) {
-    // Leave out remarks about replicas, because an offline replica has its own health check.
-    const errors = background.remarks.filter((remark) => !remark.startsWith('cluster.replicas'));
+    const errors = errorsOf(background);
     if (errors.length === 0) return null;
     const isStalled = errors.some((remark) => remark.includes('flow control'));
     return {
@@ -81,7 +87,10 @@ const RULES = [
 /** Diagnoses a stream or bucket: its message counts (the balance), the causes that explain them, and related facts. */
 export function diagnoseStream(context: StreamCase): Judged & Pick<Verdict, 'balance' | 'facts'> {
   const { flow, background, keyCounts, unusedChunks: objects, bucket, now } = context;
-  const { findings, checks } = judgeByAll(RULES, context);
+  const { findings: all, checks } = judgeByAll(RULES, context);
+  // The finding about a copy explains the server's error about it. The error's own words are then among the facts.
+  const isExplained = all.some(({ code }) => code === 'stream.copy-differs') && errorsOf(background).every(isOfContact);
+  const findings = all.filter(({ code }) => !(isExplained && code === serverError.code));
   const keys = keyCounts && `${formatCount(keyCounts.keys)} with a value, ${formatCount(keyCounts.markers)} deleted`;
   const stored =
     objects &&

@@ -82,14 +82,14 @@ function ofReaders(
         const text = describe(reader, context);
         return text === null ? [] : { name: reader.name, text };
       });
-      if (found.length === 0) return null;
+      const [first, ...others] = found;
+      if (first === undefined) return null;
       const shown = found.slice(0, MAX_ASKED);
-      const more =
-        found.length > shown.length ? ` The same is true of ${formatCount(found.length - shown.length)} more.` : '';
+      const more = others.length === 0 ? '' : ` Also concerned: ${formatFew(others.map(({ name }) => name))}.`;
       return {
         severity,
-        cause: `${shown.map(({ text }) => text).join(' ')}${more}`,
-        evidence: [],
+        cause: `${first.text}${more}`,
+        evidence: shown.slice(1).map(({ name, text }) => ({ label: name, value: text })),
         effect,
         ways: shown.map(({ name }) => askWhy(context.stream.config.name, name)),
       };

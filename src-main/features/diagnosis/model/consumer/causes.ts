@@ -152,14 +152,14 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
   const isRepeatExplained = judged.findings.some(
     ({ code, severity }) => EXPLAIN_REPEATS.has(code) && severity !== 'info',
   );
-  const isLossExplained = judged.findings.some(({ code }) => code === position.lost.code);
-  const hasNoQuorum = judged.findings.some(({ code }) => code === servers.noQuorum.code);
+  const has = (rule: Rule<ConsumerCase>): boolean => judged.findings.some(({ code }) => code === rule.code);
   const isTroubled = judged.findings.some(({ code, severity }) => severity !== 'info' || POSSIBLE_CAUSES.has(code));
   const findings = judged.findings.filter(
     ({ code }) =>
       !(isRepeatExplained && code === repeats.repeated.code) &&
-      !(hasNoQuorum && code === servers.replicaBehind.code) &&
-      !(isLossExplained && code === losses.missed.code) &&
+      !(has(servers.noQuorum) && code === servers.replicaBehind.code) &&
+      !(has(acks.poison) && code === acks.lateAcks.code) &&
+      !(has(position.lost) && code === losses.missed.code) &&
       !(isTroubled && code === position.nothingLeft.code),
   );
   const isPaused = findings[0]?.code === access.paused.code;

@@ -249,3 +249,11 @@ test('a server that hears no other replica may be the one that is cut off', () =
     'The server that answers does not hear n2 and n3, so it sees no quorum for billing: 1 of 3 replicas.',
   ]);
 });
+
+test('one slow handler is one finding', () => {
+  const held = { num_pending: 14, num_ack_pending: 1, num_redelivered: 1, ack_floor: at(9, 5, 1) };
+
+  const { findings } = diagnoseSample({ ...held, delivered: at(12, 6, 0) }, {}, { ...held, delivered: at(11, 6, 1) });
+
+  expect(findings.map(({ code }) => code)).toEqual(['consumer.poison']);
+});
