@@ -461,3 +461,14 @@ test('a missing origin is one finding, with the words of the server among the fa
   expect(findings.filter(({ severity }) => severity !== 'info')).toMatchObject([{ code: 'stream.copy-differs' }]);
   expect(facts.map(({ label }) => label)).toContain('The server says');
 });
+
+test('a stream with sources is said to drop a reused id only if it does', async () => {
+  await fill('SPRING', {});
+  await fill('LAKE', { sources: [{ name: 'SPRING' }] });
+  await js.publish('LAKE.a', 'x', { msgID: '1' });
+  const { out } = await whyAs('app', 'LAKE');
+
+  const { duplicate } = await js.publish('LAKE.a', 'x', { msgID: '1' });
+
+  expect(out).toContain(duplicate ? 'neither stored nor counted' : 'a reused Nats-Msg-Id is stored again');
+});

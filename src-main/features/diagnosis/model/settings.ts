@@ -21,7 +21,9 @@ export function streamSettings(config: StreamConfig): string {
     config.discard === 'new' && config.discard_new_per_subject !== true && !isBucketStream(config.name);
   const limits = [config.max_msgs, config.max_bytes, config.max_age, config.max_msgs_per_subject];
   const isUnlimited = limits.every((limit) => (limit ?? 0) <= 0);
-  const always = isBucketStream(config.name) ? [] : ['retention', ...(config.mirror ? [] : ['duplicate_window'])];
+  // A stream with sources gets no default window from newer servers, and then stores every id again.
+  const hasWindow = !config.mirror && (config.duplicate_window ?? 0) > 0;
+  const always = isBucketStream(config.name) ? [] : ['retention', ...(hasWindow ? ['duplicate_window'] : [])];
   const settings = formatSettings(streamFields, config, always, {
     retention:
       (config.retention ?? 'limits') === 'limits' &&
@@ -41,7 +43,10 @@ export function streamSettings(config: StreamConfig): string {
     compression: 'sizes and limits count the bytes before it',
     storage: 'lost when all replicas stop',
   });
-  return isUnlimited && isBucketStream(config.name) ? `${settings}; no TTL and no size limit` : settings;
+  if (isBucketStream(config.name)) return isUnlimited ? `${settings}; no TTL and no size limit` : settings;
+  return hasWindow || config.mirror
+    ? settings
+    : `${settings}; no duplicate_window (a reused Nats-Msg-Id is stored again)`;
 }
 
 /** The settings of a consumer that differ from the defaults. The ack settings are always included. */
@@ -53,7 +58,7 @@ export function consumerSettings(config: ConsumerConfig): string {
       (acks === 'all' && 'an ack also acks all earlier messages') ||
       (acks === 'none' && 'a message counts as done when it is sent'),
     ack_wait: hasBackoff && 'replaced by the steps of backoff',
-    backoff: 'not used after a nak',
+    backoff: 'not used after a nak without a delay',
     inactive_threshold: `the server deletes ${durable === '' ? 'it' : 'even this durable'} when no client uses it that long`,
   });
 }

@@ -107,7 +107,7 @@ function causeOf(context: SilentCase): Finding {
           ? advice('Correct the name in the client')
           : command('Compare the name with those of its consumers', 'consumers', stream),
         advice(
-          'If it existed: somebody deleted it, its servers lost it, or no client used it for its inactive_threshold, which is 5 s for an ephemeral one',
+          'If it existed: somebody deleted it, its servers lost it, or no client used it for its inactive_threshold, which is 5 s by default for an ephemeral one',
         ),
       ],
     };

@@ -340,7 +340,12 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
         holding.length > 0
           ? holding.some((reader) => !isActive(reader) && isStalled(reader, context))
           : !consumers.some(isActive);
-      const kept = formatCountOf(held, 'message that waits', 'messages that wait');
+      // The stream can also have messages for which no consumer waits.
+      const awaited = Math.min(
+        held,
+        holding.reduce((sum, reader) => sum + owed(reader), 0),
+      );
+      const kept = formatCountOf(awaited, 'message that waits', 'messages that wait');
       const asked = holding.length > 0 ? holding.slice(0, 1) : consumers.slice(0, MAX_ASKED);
       return {
         severity: isStuck ? 'warning' : 'info',

@@ -33,7 +33,7 @@ export const sourceGaps: Rule<StreamCase> = {
       severity: 'info',
       cause: `${who} is past at least ${formatCountOf(passed - came, 'sequence')} of ${origins} for which it has stored no message.`,
       evidence: toFigures({ 'Sequences passed': passed, 'Came in': came }),
-      effect: `The origin did not have them when their turn came, or ${lower(who)} dropped them, as it does for a reused Nats-Msg-Id. It does not go back for them.`,
+      effect: `The origin did not have them when their turn came, or ${lower(who)} dropped them, as it does for a Nats-Msg-Id that is reused within a duplicate_window. It does not go back for them.`,
       ways: [],
     };
   },

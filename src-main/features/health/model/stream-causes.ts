@@ -243,10 +243,11 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       if (gone === 0)
         return ruledOut('It has a message for each of its sequences.', { 'came in': came, stored: state.messages });
       const limits = limitsAtWork(flow, now);
+      const isRemovedByAcks = (config.retention ?? 'limits') !== 'limits';
       // `isConsumed`: acks, and not limits, explain the removed messages. That is so if the stream has work-queue or
       // interest retention, and each consumer got each message exactly once.
       const isConsumed =
-        (config.retention ?? 'limits') !== 'limits' &&
+        isRemovedByAcks &&
         consumers.length > 0 &&
         consumers.every(({ tally }) => tally.takesAll && tally.unread + tally.repeats === 0);
       // A sealed stream deletes nothing any more.
@@ -257,7 +258,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         severity: 'info',
         cause: isSurprise
           ? `${who} deletes the oldest message of a full subject, although it has discard new.`
-          : `${who} deletes its oldest messages to keep within ${limits.join(' and ')}.`,
+          : `${who} ${isRemovedByAcks ? 'is set to delete' : 'deletes'} its oldest messages to keep within ${limits.join(' and ')}.`,
         evidence: toFigures({ Messages: state.messages, Bytes: state.bytes, discard: config.discard ?? 'old' }),
         effect:
           'It does so whether or not consumers have read them, and publishers get no error. No server records why a message went.',

@@ -103,7 +103,8 @@ export function streamBalance(flow: StreamFlow, now: number): Figure[] {
   const { config, first, second, apartMs } = flow;
   const start = startOf(config);
   const [before, { came, gone, between }] = [countSequences(first, start), countSequences(second, start)];
-  const lastAt = came === 0 ? null : timeOf(second.last_ts);
+  // An empty mirror has the time at which it skipped sequences, not that of a message.
+  const lastAt = came === 0 || (config.mirror != null && second.messages === 0) ? null : timeOf(second.last_ts);
   // If the stream has gaps, name only the first sequence, because the message at `last_seq` may be gone too.
   const sequences =
     between === 0 ? `sequences ${second.first_seq} to ${second.last_seq}` : `from sequence ${second.first_seq}`;

@@ -78,9 +78,10 @@ export function tallyOf(input: TallyInput): Tally {
     takesAll || everMatching === null ? mostPassed : Math.min(mostPassed, everMatching - figures.num_pending);
   // The deliveries of messages that the stream has lost with its storage would look like redeliveries.
   const wasMovedBack = wasEmptied || isMovedBack(figures);
+  const neverRepeats = config.ack_policy === 'none';
   const aboveFloor = repeatsAboveFloor(config, figures);
   const beyond = (distinct: number): number =>
-    Math.max(0, aboveFloor, wasMovedBack ? 0 : deliveries - Math.max(distinct, 1));
+    Math.max(0, aboveFloor, wasMovedBack || neverRepeats ? 0 : deliveries - Math.max(distinct, 1));
   const repeats = beyond(mostDistinct);
   const reportedRepeats = Math.min(repeats, figures.num_redelivered);
   const counted = { takesAll, gone, repeats, repeatsWithAnyFilter: beyond(mostPassed), reportedRepeats };
@@ -134,7 +135,7 @@ export function describeRepeats(tally: Tally, deliveries: number, consumer?: str
  * harmless explanations. It always includes a consumer reset, because Jetlab cannot see a reset by another client.
  */
 export function unreadCaveat({ lost, unread }: Tally, isMirror: boolean): string {
-  const older = lost < unread ? ' or created later' : '';
+  const older = lost < unread ? ', was created later or once had a filter' : '';
   return `, unless the consumer was reset${older}${isMirror ? ', or the mirror never had them' : ''}`;
 }
 

@@ -20,6 +20,7 @@ import {
   nextOf,
   repeats,
   standsStill,
+  subscribers,
   tally,
   type ConsumerCase,
 } from './case.ts';
@@ -31,7 +32,7 @@ import { blocking, edit, figures, isResettable, moreTime, repeatsMeanwhile } fro
  */
 function holders(context: ConsumerCase): Evidence {
   if (!isPush(context)) return [{ label: 'Held by', value: 'unknown: servers do not tell who pulled a message' }];
-  return (context.listeners ?? []).map((listener) => ({
+  return subscribers(context).map((listener) => ({
     label: 'Subscriber',
     value: `${nameOfClient(listener)}, has got ${messages(listener.messages)}`,
   }));
@@ -197,7 +198,7 @@ export const full: Rule<ConsumerCase> = {
     // ack_wait has passed without a redelivery, which only a delayed nak or in-progress acks can explain.
     const isOverdue = now - (lastDelivery(context) ?? now) > ackWaitMs(config) && (config.backoff ?? []).length === 0;
     const isAtWork = retried(context) === 0;
-    const delayed = isOverdue && isAtWork && isAsked(context);
+    const delayed = isOverdue && isAtWork && isAsked(context) && !second.paused;
     const stuckMs = blockedForMs(context);
     const isStuck = stuckMs > STUCK_MS;
     const still = isStuck ? ` Its counters show no delivery and no ack for ${formatUptime(stuckMs)} or longer.` : '';

@@ -196,6 +196,10 @@ export function standsStill({ first, second }: ConsumerCase): boolean {
 
 export const isPush = ({ config }: ConsumerCase): boolean => (config.deliver_subject ?? '') !== '';
 
+/** The clients on the deliver subject itself. One with a wildcard only looks on: the server delivers nothing for it. */
+export const subscribers = ({ listeners, config }: ConsumerCase): Listener[] =>
+  (listeners ?? []).filter(({ subject }) => subject === config.deliver_subject);
+
 export const deliversAll = ({ config }: ConsumerCase): boolean => (config.deliver_policy ?? 'all') === 'all';
 
 /** The number of outstanding messages: not yet delivered, or delivered without an ack. */

@@ -257,3 +257,24 @@ test('one slow handler is one finding', () => {
 
   expect(findings.map(({ code }) => code)).toEqual(['consumer.poison']);
 });
+
+test('a consumer without acks repeats nothing, whatever its counters say', () => {
+  const config = { ack_policy: 'none', filter_subject: 'orders.new' } as const;
+
+  expect(said({}, { config, everMatching: 2 })).not.toContain('repeated');
+});
+
+test('a client with a wildcard is no client of a push consumer', () => {
+  const config = { ...explicit, deliver_subject: 'to.me', deliver_group: 'workers' };
+  const tap = { node: 'n1', cid: 7, name: 'tap', subject: '>', queue: null, messages: 0, pendingBytes: 0 };
+  const worker = { ...tap, cid: 8, name: 'worker', subject: 'to.me', queue: 'workers', messages: 10 };
+
+  expect(said({ push_bound: false, num_pending: 2 }, { config, listeners: [tap] })).toContain('nobody-listens');
+  expect(said({ push_bound: true }, { config, listeners: [tap, worker] })).not.toContain('tap');
+});
+
+test('the last sequence of a stream with gaps is not called a stored message', () => {
+  const of = { ...stream, retention: 'workqueue', messages: 2 };
+
+  expect(said({}, { of, isMatched: true })).toContain('10 or an earlier one');
+});

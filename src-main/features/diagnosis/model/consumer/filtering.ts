@@ -1,7 +1,7 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isSlip } from '#domain/subject/near-miss.ts';
 import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
-import { formatFew } from '#domain/text/count.ts';
+import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { advice, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { filters, mayMatch, owed, type ConsumerCase } from './case.ts';
@@ -30,7 +30,7 @@ export const takenByOthers: Rule<ConsumerCase> = {
         { label: `filter of ${context.consumer}`, value: own },
         ...others.map(({ name, filters: theirs, delivered }) => ({
           label: `filter of ${name}`,
-          value: `${theirs.join(', ') || '>'}, ${messages(delivered)} delivered`,
+          value: `${theirs.join(', ') || '>'}, ${formatCountOf(delivered, 'delivery', 'deliveries')}`,
         })),
       ],
       effect: areApart

@@ -1,7 +1,7 @@
 import { nameOfClient } from '../clients.ts';
 import { action, advice, ago, command, duration, messages, waiting, timeOf } from '../format.ts';
 import type { Rule } from '../rule.ts';
-import { isAsked, isFull, isPush, standsStill, type ConsumerCase } from './case.ts';
+import { isAsked, isFull, isPush, standsStill, subscribers, type ConsumerCase } from './case.ts';
 import { createAgain, edit, figures } from './facts.ts';
 
 /** Whether messages are held back from a waiting client, although neither a pause nor missing acks explain it. */
@@ -114,7 +114,11 @@ export const slowed: Rule<ConsumerCase> = {
         ...figures(context),
       ],
       effect: 'So messages can wait although a client asks.',
-      ways: [createAgain(context, 'Create it again without this setting if it should be faster')],
+      ways: [
+        rate > 0
+          ? advice('If it should be faster, raise or remove rate_limit_bps')
+          : createAgain(context, 'Create it again without this setting if it should be faster'),
+      ],
     };
   },
 };
@@ -165,7 +169,7 @@ export const shared: Rule<ConsumerCase> = {
   code: 'consumer.shared',
   isFor: ({ config, listeners }) => (config.deliver_group ?? '') !== '' && (listeners ?? []).length > 1,
   judge(context) {
-    const members = context.listeners ?? [];
+    const members = subscribers(context).filter(({ queue }) => queue === context.config.deliver_group);
     const idle = members.filter((member) => member.messages === 0);
     const [first] = idle;
     if (first === undefined || idle.length === members.length) return null;

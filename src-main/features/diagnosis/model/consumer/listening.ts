@@ -2,7 +2,7 @@ import { ruledOut } from '#domain/check-result.ts';
 import { nameOfClient, type Cut } from '../clients.ts';
 import { advice, ago, waiting } from '../format.ts';
 import type { Rule } from '../rule.ts';
-import { isAsked, isPush, lastDelivery, owed, type ConsumerCase } from './case.ts';
+import { isAsked, isPush, lastDelivery, owed, subscribers, type ConsumerCase } from './case.ts';
 import { edit, figures, pullers } from './facts.ts';
 
 /*
@@ -83,7 +83,7 @@ export const otherGroup: Rule<ConsumerCase> = {
   isFor: (context) => isAlone(context) && context.listeners !== null,
   judge(context) {
     const { deliver_group: group = '' } = context.config;
-    const others = (context.listeners ?? []).filter(({ queue }) => (queue ?? '') !== group);
+    const others = subscribers(context).filter(({ queue }) => (queue ?? '') !== group);
     const [first] = others;
     if (first === undefined) return null;
     const inGroup = (name: string | null) => (name ? `in the queue group ${name}` : 'without a queue group');
@@ -115,7 +115,7 @@ export const noSubscriber: Rule<ConsumerCase> = {
       cause: `No client subscribes to ${context.config.deliver_subject}${group}.`,
       since: null,
       evidence: [{ label: 'deliver_subject', value: `${context.config.deliver_subject}${group}` }, ...figures(context)],
-      effect: `${waiting(owed(context))}. A subscription with a wildcard does not count.`,
+      effect: `${waiting(owed(context))}. A subscription with a wildcard${group === '' ? ' or in a queue group' : ''} does not count.`,
       ways: [
         advice('Start the client'),
         advice(

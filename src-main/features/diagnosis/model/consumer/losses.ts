@@ -9,7 +9,7 @@ import { lastEmptying } from '../emptied.ts';
 import type { Finding } from '../finding.ts';
 import { action, advice, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
-import { isCopyBehind, isPush, lastStartOver, standsStill, tally, type ConsumerCase } from './case.ts';
+import { isCopyBehind, isPush, lastStartOver, standsStill, subscribers, tally, type ConsumerCase } from './case.ts';
 import { createAgain, pullers } from './facts.ts';
 import { countSkipped } from './skipped.ts';
 
@@ -205,9 +205,9 @@ export const acksAll: Rule<ConsumerCase> = {
   isAside: true,
   isFor: ({ config }) => config.ack_policy === 'all',
   judge(context) {
-    const { first, second, naks, listeners } = context;
+    const { first, second, naks } = context;
     const idle = standsStill(context) ? Math.min(first.num_waiting, second.num_waiting) : 0;
-    const clients = isPush(context) ? (listeners ?? []).length : pullers(context).length;
+    const clients = isPush(context) ? subscribers(context).length : pullers(context).length;
     const sign =
       (clients > 1 && `${clients} clients share it`) ||
       (naks.length > 0 && 'clients refuse messages') ||

@@ -107,10 +107,7 @@ export const passedOver: Rule<ConsumerCase> = {
       severity: 'warning',
       cause: `${context.stream} has ${context.matching ? messages(context.matching) : 'messages'} for the consumer, but it has gone past them, as after a change of its filter or a reset.`,
       since: null,
-      evidence: [
-        { label: 'Newest of them', value: `${newest.seq}, ${ago(newest.at, context.now)}` },
-        ...figures(context),
-      ],
+      evidence: [{ label: 'Newest of them', value: describeNewest(context, newest) }, ...figures(context)],
       effect:
         context.of.retention === 'workqueue'
           ? 'It does not go back by itself, and the server can delete them at any time.'
@@ -119,6 +116,13 @@ export const passedOver: Rule<ConsumerCase> = {
     };
   },
 };
+
+/** Without a filter, `newest` is the stream's last sequence, whose message may be deleted. */
+function describeNewest(context: ConsumerCase, { seq, at }: NonNullable<ConsumerCase['newest']>): string {
+  const { of, now } = context;
+  const mayBeGone = filters(context).length === 0 && of.messages !== of.last_seq - of.first_seq + 1;
+  return mayBeGone ? `${seq} or an earlier one` : `${seq}, ${ago(at, now)}`;
+}
 
 /**
  * Whether a consumer with deliver policy `all` has delivered nothing, although a matching message was stored before the
@@ -160,7 +164,7 @@ export const onlyNew: Rule<ConsumerCase> = {
       return null;
     return {
       severity: 'info',
-      cause: `The consumer begins after sequence ${delivered.stream_seq}, and counts no later message as pending.`,
+      cause: `The consumer goes on after sequence ${delivered.stream_seq}, and counts no later message as pending.`,
       since: null,
       evidence: [{ label: 'deliver_policy', value: context.config.deliver_policy ?? 'all' }, ...figures(context)],
       effect: 'It does not go back to the earlier ones by itself.',
@@ -234,7 +238,7 @@ export const nothingLeft: Rule<ConsumerCase> = {
   code: 'consumer.caught-up',
   judge(context) {
     if (owed(context) > 0 || nextOf(context).gets === 'messages') return null;
-    const { newest, isMatched, now } = context;
+    const { newest, isMatched } = context;
     const none = isMatched === false ? 'none is stored now' : 'unknown, because it was not read';
     return {
       severity: 'info',
@@ -243,7 +247,7 @@ export const nothingLeft: Rule<ConsumerCase> = {
       evidence: [
         {
           label: 'Newest message for it',
-          value: newest === null ? none : `${newest.seq}, ${ago(newest.at, now)}`,
+          value: newest === null ? none : describeNewest(context, newest),
         },
         { label: 'last_seq', value: String(context.of.last_seq) },
         ...figures(context),

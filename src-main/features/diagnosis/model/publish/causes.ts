@@ -103,7 +103,10 @@ function withCaveats({ outcome, stream, account, mapped }: TakenCase): PublishOu
 }
 
 function fine({ stream: { config, state, lastAt }, outcome, subject, headers, now }: TakenCase): Finding {
-  const hasId = headers['Nats-Msg-Id'] !== undefined;
+  const ofIds =
+    headers['Nats-Msg-Id'] === undefined
+      ? 'an id that was used within the duplicate_window stores nothing (ask with --message-id)'
+      : 'the id of a deleted message still counts for the duplicate_window';
   return {
     code: 'publish.fine',
     severity: 'info',
@@ -117,11 +120,7 @@ function fine({ stream: { config, state, lastAt }, outcome, subject, headers, no
       { label: 'retention', value: config.retention ?? 'limits' },
       { label: 'max_age', value: duration(config.max_age) },
     ],
-    effect: `Only an ack proves that a message is stored: a core publish has none, and ${
-      hasId
-        ? 'the id of a deleted message still counts for the duplicate_window'
-        : 'an id that was used before stores nothing (ask with --message-id)'
-    }. A request on this subject can get that ack as its answer, also if a service subscribes.`,
+    effect: `Only an ack proves that a message is stored: a core publish has none${config.duplicate_window ? `, and ${ofIds}` : ''}. A request on this subject can get that ack as its answer, also if a service subscribes.`,
     ways: [
       action('publish.open', { subject }, advice('Follow one message through the servers: publish it with a trace')),
     ],

@@ -119,6 +119,7 @@ export const duplicate: Rule<TakenCase> = {
   judge({ outcome, stream, headers, now }) {
     if (outcome.at !== 'duplicate') {
       if (stream.duplicate !== null || headers['Nats-Msg-Id'] === '') return null;
+      if (!stream.config.duplicate_window) return ruledOut('The stream remembers no ids.', { duplicate_window: 0 });
       return stream.mayForgetId
         ? notChecked('Whether its id was used before', 'a message that was deleted or not read may have had it')
         : ruledOut('Its id was not used within the duplicate_window.', {
@@ -135,7 +136,8 @@ export const duplicate: Rule<TakenCase> = {
         { label: 'Stored as', value: `sequence ${outcome.seq}, ${ago(at, now)}` },
         { label: 'duplicate_window', value: duration(stream.config.duplicate_window) },
       ],
-      effect: 'The publisher gets an ack with the old sequence and “duplicate”. Nothing new is stored.',
+      effect:
+        'The publisher gets an ack with the old sequence and “duplicate”. Nothing new is stored. Only if the duplicate_window was shorter before can the server have forgotten the id.',
       ways: [advice('Use a new id for a new message. The same message again needs nothing')],
     };
   },

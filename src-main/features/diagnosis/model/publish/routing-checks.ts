@@ -168,7 +168,7 @@ function createFor(subject: string, isNameTaken: boolean): Remedy {
   if (/^(?:\$|_INBOX$)/.test(prefix))
     return advice(
       prefix === '$KV' || prefix === '$O'
-        ? `Create the bucket ${bucket}, or correct its name`
+        ? `Create the bucket ${bucket}, or correct its name. If it is a mirror, write to its origin`
         : 'Publish to a subject that NATS does not reserve',
     );
   const name = isNameTaken ? `${subject.replaceAll(/\W+/g, '_').toUpperCase()}_STREAM` : streamNameFor(subject);

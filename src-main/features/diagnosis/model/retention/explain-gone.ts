@@ -1,5 +1,5 @@
 import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { duration, messages } from '../format.ts';
 
@@ -7,7 +7,7 @@ import { duration, messages } from '../format.ts';
 export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'state'>, seq: number): string {
   const { name, first_seq: start = 1, mirror } = config;
   if (seq > state.last_seq)
-    return `Its last sequence is ${formatCount(state.last_seq)}. If it had this message before, its sequences have begun again: it was created anew, or lost all its replicas in a wipe or, in memory, in a restart. The diagnosis of ${name} shows what Jetlab saw.`;
+    return `Its last sequence is ${formatCount(state.last_seq)}. If it had this message before, its sequences have gone back: it was created anew or restored, or has lost its storage, as in a wipe or, in memory, in a restart. The diagnosis of ${name} shows what Jetlab saw.`;
   if (seq < start) return `It never had one: its sequences begin at ${formatCount(start)} (first_seq).`;
   const used = state.last_seq - Math.max(1, start) + 1;
   const held =
@@ -19,7 +19,7 @@ export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'st
   return [
     mirror
       ? `It is gone, or this mirror never copied it. ${name} is at sequence ${formatCount(state.last_seq)}, and has ${held}.`
-      : `It is gone. ${name} has given out ${formatCount(used)} sequences, and has ${held}: ${messages(used - state.messages)} went.`,
+      : `It is gone. ${name} has given out ${formatCountOf(used, 'sequence')}, and has ${held}: ${messages(used - state.messages)} went.`,
     isInterior && 'Older ones are still there.',
     causes.length === 0
       ? 'None of its present settings deletes such a message by itself.'
