@@ -245,6 +245,42 @@ test('a consumer that gets a second message a moment later has not got exactly o
   expect(check?.isMet).toBe(false);
 });
 
+test.for([
+  ['PER_SUBJECT', { max_msgs_per_subject: 1 }],
+  ['FULL', { max_msgs: 1 }],
+] as const)('a consumer gets a message that takes the place of a waiting one in %s', async ([stream, limit]) => {
+  const { host } = lab.core;
+  await host.call('stream.create', { name: stream, subjects: [stream], ...limit });
+  const manager = await lab.js.jetstreamManager();
+  await manager.consumers.add(stream, { durable_name: 'c', ack_policy: 'explicit' });
+  await lab.js.publish(stream, 'old');
+  const expecting = (gets: number) =>
+    Expectation.parse({ consumers: [{ stream, consumer: 'c', gets }], eventually: '1ms' });
+  const before = await until('the old message is pending', async () => {
+    const positions = await positionsOf(host, expecting(0));
+    return positions.consumers[0]?.pending === 1 && positions;
+  });
+  await lab.js.publish(stream, 'new');
+
+  const checks = await Promise.all([0, 1].map((gets) => checksAfter(host, expecting(gets), before)));
+
+  expect(checks.flat().map(({ isMet }) => isMet)).toEqual([false, true]);
+});
+
+test('a stream that has deleted the message at once is not said to have got none', async () => {
+  const { host } = lab.core;
+  await host.call('stream.create', { name: 'UNWANTED', subjects: ['unwanted'], retention: 'interest' });
+  const expected = Expectation.parse({ stored: [{ stream: 'UNWANTED', subject: 'unwanted' }], eventually: '1ms' });
+  const before = await positionsOf(host, expected);
+  const [none] = await checksAfter(host, expected, before);
+  await lab.js.publish('unwanted');
+
+  const [deleted] = await checksAfter(host, expected, before);
+
+  expect(none).toMatchObject({ isMet: false, text: 'UNWANTED got no message on unwanted' });
+  expect(deleted).toMatchObject({ isMet: false, text: expect.stringContaining('cannot check') as string });
+});
+
 test('the newest of many new messages is compared', async () => {
   const { host } = lab.core;
   const expecting = (body: number) =>
