@@ -16,3 +16,15 @@ test('the permissions beside a list of users apply to them', () => {
 
   expect(read(text).design.roles).toEqual([{ name: 'a', publish: { allow: ['a.>'] } }]);
 });
+
+test.each(['authorization { BODY }', 'accounts { SHOP { BODY } }'])(
+  'default permissions that no user inherits are named in %s',
+  (frame) => {
+    const body =
+      '\ndefault_permissions: { publish: { deny: "x.>" } }\nusers: [{ user: a, permissions: { publish: a } }]\n';
+
+    expect(gapsOf(frame.replace('BODY', body))).toContain(
+      'Left out, line 2: No listed user inherits default_permissions',
+    );
+  },
+);

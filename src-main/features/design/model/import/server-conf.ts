@@ -66,7 +66,8 @@ export const importServerConf: ImportFormat = (source) => {
         `The file uses ${[...open].join(', ')} for subjects and does not say what it is. Jetlab left it out. Import the whole folder if another file has it.`,
       ),
     );
-  remarks.push(...ignoredPermissions(fields(root['authorization']), lineOf));
+  const owners = [root['authorization'], ...taken.map(([, account]) => account)];
+  remarks.push(...owners.flatMap((owner) => unusedPermissions(fields(owner), lineOf)));
   const everyPart = [
     readPart('', root, fields(root['authorization']), lineOf),
     ...taken.map(([account, value]) => readPart(account, fields(value), fields(value), lineOf)),
@@ -398,18 +399,21 @@ function singleUser({ users, user, username }: Fields): unknown {
   return Array.isArray(users) ? undefined : (user ?? username);
 }
 
-/** A remark about permissions beside a single user. The server applies them only to a list of users. */
-function ignoredPermissions(authorization: Fields, lineOf: LineOf): Remark[] {
-  const user = singleUser(authorization);
+/**
+ * A remark about default permissions that apply to no user of the design. The server gives them only to those in a list
+ * of users that have none of their own.
+ */
+function unusedPermissions(authorization: Fields, lineOf: LineOf): Remark[] {
   const key = ['permissions', 'permission', 'default_permissions'].find((name) => name in authorization);
-  if (user === undefined || key === undefined) return [];
+  if (key === undefined) return [];
+  const user = singleUser(authorization);
+  if (user === undefined && usersOf(authorization).some((listed) => permissionsOf(listed) === undefined)) return [];
   const name = text(user) ?? 'user';
-  return [
-    leftOut(
-      `The server ignores ${key} beside a single user, so ${name} may do everything, also in the design. To restrict ${name}, put it into a list of users.`,
-      lineOf(authorization, key),
-    ),
-  ];
+  const reason =
+    user === undefined
+      ? `No listed user inherits ${key}. The design has only the subjects that they allow, and no role for them.`
+      : `The server ignores ${key} beside a single user, so ${name} may do everything, also in the design. To restrict ${name}, put it into a list of users.`;
+  return [leftOut(reason, lineOf(authorization, key))];
 }
 
 function subjectIn(shared: unknown): string {
