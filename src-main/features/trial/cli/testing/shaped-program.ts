@@ -60,10 +60,16 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       if (argument === 'careful' && ids.includes(id)) return true;
       return bucket.put('sold', JSON.stringify([...ids, id]), { previousSeq: entry?.revision ?? 0 });
     };
-    await work(async (message) => {
-      if (await add(message.json<{ id: string }>().id).catch(() => false)) message.ack();
-      else message.nak(200);
-    }, `stock-${argument}`);
+    // Each value repeats the ids of all earlier messages. If a slow worker held several, Jetlab could not tell which
+    // one a write is for.
+    await work(
+      async (message) => {
+        if (await add(message.json<{ id: string }>().id).catch(() => false)) message.ack();
+        else message.nak(200);
+      },
+      `stock-${argument}`,
+      { oneAtATime: true },
+    );
   },
   /** Counts each message in one key, and only then marks it as seen in another key of the same bucket. */
   async marker() {
@@ -387,10 +393,14 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
   },
 };
 
-async function work(handle: (message: JsMsg) => unknown, name = shape): Promise<void> {
+async function work(handle: (message: JsMsg) => unknown, name = shape, { oneAtATime = false } = {}): Promise<void> {
   const { streams, consumers } = await jetstreamManager(nc);
   await streams.add({ name, subjects: [`${name}.>`] });
-  await consumers.add(name, { durable_name: 'worker', ack_policy: 'explicit' });
+  await consumers.add(name, {
+    durable_name: 'worker',
+    ack_policy: 'explicit',
+    ...(oneAtATime && { max_ack_pending: 1 }),
+  });
   for await (const message of await (await js.consumers.get(name, 'worker')).consume()) await handle(message);
 }
 
