@@ -160,7 +160,7 @@ steps:
       - { name: fenced, label: Key fenced in the end, see: key.value, bucket: LAB_prices, key: fenced }
       - { name: plain-writes, label: Stored for plain, see: key.revisions, bucket: LAB_prices, key: plain }
       - { name: fenced-writes, label: Stored for fenced, see: key.revisions, bucket: LAB_prices, key: fenced }
-      - { name: refused, label: Refusals with 10071 that holder-a reported, see: heard, subject: lab.refused.10071 }
+      - { name: refused, label: Reports of holder-a about a refusal with 10071, see: heard, subject: lab.refused.10071 }
       - { name: last-holder, label: Holder in the end, see: key.value, bucket: LAB_locks, key: lock }
   - kind: results
     id: results

@@ -53,7 +53,11 @@ export function formatOutcome(group: PlannedGroup): string {
     case 'at-risk':
       if (from !== null && !members.includes(from) && group.kind === 'consumer' && to === '')
         return 'may lose its position: a server before 2.15 can move it when its stream loses a member';
-      return `may lose ${group.kind === 'stream' ? 'acked messages' : 'its position'}: too few of its other members are running and have caught up`;
+      return `may lose ${group.kind === 'stream' ? 'acked messages' : 'its position'}: ${
+        members.length > 1
+          ? 'too few of its other members are running and have caught up'
+          : 'no running node has a replica, and Jetlab knows of no other member'
+      }`;
     case 'lost':
       return group.kind === 'stream'
         ? `exists only on ${from}, and loses ${formatContents(group)}${to === '' ? '; no other node can take it' : ''}`

@@ -37,6 +37,19 @@ test.for([
   expect(await on.messagesOf('ONE')).toBe(1);
 });
 
+test('the preview advises to bring a dead node back only while it has the data', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ONE', pinnedTo('n3'));
+  await lab.call('lab.lookAgain', null);
+  const notes = async () => (await on.preview({ kind: 'replace', node: 'n3' })).notes.join(' ');
+
+  await lab.call('node.stop', { node: 'n3' });
+  expect(await notes()).toContain('If n3 can come back');
+  await lab.call('node.wipe', { node: 'n3', confirm: 'n3' });
+  expect(await notes()).not.toContain('If n3 can come back');
+});
+
 test('the only copy on a dead node is named and asked for, also when the meta leader has never met the node', async () => {
   await using lab = await quickLab();
   const on = onLab(lab);
