@@ -301,6 +301,39 @@ test('a login without MSG.GET learns that the origin of a mirror was created aga
   expect((await whyAs('noget', 'IMAGE')).out).toContain('its origin FIRST only at 1');
 });
 
+test('a loss is reported or unknown, but not denied, whatever the deliver policy', async () => {
+  await fill('LOSSY', { max_msgs: 2 });
+  await addConsumer('LOSSY', 'time', { deliver_policy: 'by_start_time', opt_start_time: '2020-01-01T00:00:00Z' });
+  await addConsumer('LOSSY', 'new', { deliver_policy: 'new' });
+  await addConsumer('LOSSY', 'last', { deliver_policy: 'last' });
+  for (const count of [2, 7]) {
+    for (let sent = 0; sent < count; sent += 1) await js.publish('LOSSY.a', 'x');
+    for (const name of ['time', 'new', 'last'])
+      for await (const message of await (await js.consumers.get('LOSSY', name)).fetch({ max_messages: 2 }))
+        await message.ackAck();
+  }
+
+  expect((await whyAs('app', 'LOSSY/time')).out).toMatch(/Gone unread +at least 5[^]*At least 5 messages/);
+  for (const name of ['new', 'last']) {
+    const { out } = await whyAs('app', `LOSSY/${name}`);
+    expect(out).toMatch(/Gone unread +unknown: no server reports[^]*Not checked:[^]*Whether messages were gone/);
+    expect(out).not.toContain('show none');
+  }
+});
+
+test('an answer says that Jetlab did not ask for the connections', async () => {
+  await fill('UNASKED', {}, 'a');
+
+  expect((await whyAs('app', 'UNASKED')).out).toContain('Jetlab did not ask for the connections');
+});
+
+test('a stream and a consumer end with 1 if no cause was looked for', async () => {
+  await fill('BLIND', {});
+  await addConsumer('BLIND', 'w');
+
+  for (const about of ['BLIND', 'BLIND/w']) expect(await whyAs('noinfo', about)).toMatchObject({ code: 1 });
+});
+
 test('a sealed stream that was read to its end is no warning', async () => {
   await fill('DONE', { max_msgs: 2 }, ...'aa');
   await addConsumer('DONE', 'w');

@@ -62,9 +62,8 @@ export function whyCommand(why: Command, cli: () => Cli): void {
       const verdict = forTarget(result, cli().site, to);
       cli().out.answer(verdict, (style) => verdictLines(verdict, style, cli().out.isVerbose));
       if (verdict.findings.some(({ severity }) => severity !== 'info')) process.exitCode = EXIT.fail;
-      // A script must not take a publish that Jetlab could not judge for one that works.
-      else if (verdict.outcome && verdict.findings.some(({ code }) => code === 'stream.not-permitted'))
-        process.exitCode = EXIT.refused;
+      // A script must not take what Jetlab could not judge for something that works.
+      else if (verdict.findings.some(({ code }) => code === 'stream.not-permitted')) process.exitCode = EXIT.refused;
     });
 }
 

@@ -71,6 +71,8 @@ export const Background = z.object({
   otherFilters: z.array(z.object({ consumer: z.string(), filter: z.string() })).optional(),
   /** Clients that subscribe to the same subjects with core NATS. */
   subscribers: z.array(Listener).nullable(),
+  /** Whether Jetlab asked the servers for their connections. Missing in case files from older versions. */
+  isClientsAsked: z.boolean().optional(),
   newest: NewestMessages.nullable(),
   /** The subject of the request for stored messages, if the login may not send it. */
   deniedRead: z.string().optional(),
@@ -133,7 +135,8 @@ function describeNewest({ count, withId, lastId, copies }: NewestMessages): stri
 }
 
 /** Returns a "not checked" result for each part of the background that Jetlab could not read. */
-export function backgroundGaps({ changes, consumers, subscribers, deniedRead }: Background): Verdict['checks'] {
+export function backgroundGaps(background: Background): Verdict['checks'] {
+  const { changes, consumers, subscribers, deniedRead } = background;
   const gap = (code: string, text: string, because: string) => [{ code, ...notChecked(text, because) }];
   return [
     ...deniedCheck('background.messages', 'Single messages, with their ids, times and sizes', deniedRead),
@@ -145,14 +148,15 @@ export function backgroundGaps({ changes, consumers, subscribers, deniedRead }: 
           'Jetlab has no history of these servers, or could not read it',
         )),
     ...(consumers ? [] : gap('background.consumers', 'The consumers of the stream', 'the servers did not list them')),
-    ...(subscribers
-      ? []
-      : gap(
-          'background.subscribers',
-          'Clients',
-          'this login cannot see the connections, or they were not listed in time',
-        )),
+    ...(subscribers ? [] : gap('background.subscribers', 'Clients', whyNoClients(background))),
   ];
+}
+
+function whyNoClients({ isClientsAsked }: Background): string {
+  if (isClientsAsked === undefined) return 'the file does not have the connections';
+  return isClientsAsked
+    ? 'not all servers listed their connections in time'
+    : 'Jetlab did not ask for the connections. It does that only in the lab, or with a second login for the system account';
 }
 
 /** Finds a message that a publisher has sent again after the duplicate window. */

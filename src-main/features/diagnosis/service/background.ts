@@ -13,7 +13,7 @@ import { forgottenAt } from '#features/stream/service/forgotten.ts';
 import { subjectCounts } from '#features/stream/service/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Background, NewestMessages } from '../model/background.ts';
-import { subscribersOf } from './clients.ts';
+import { asksForClients, subscribersOf } from './clients.ts';
 import { idOf } from './message-ids.ts';
 import { notRunning } from './not-running.ts';
 import { recentChanges } from './recent-changes.ts';
@@ -110,6 +110,7 @@ export async function readBackground(
     ...(taken.length > 0 && { takenFilters: taken }),
     ...(otherFilters.length > 0 && { otherFilters }),
     subscribers,
+    isClientsAsked: asksForClients(target),
     ...messages,
     leaderStartedAt,
     fullSubjects,

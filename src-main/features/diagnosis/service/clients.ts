@@ -5,8 +5,9 @@ import type { Cut, Listener, Pull } from '../model/clients.ts';
 import { timeOf } from '../model/format.ts';
 import type { ObservedPull } from './listen.ts';
 
-/** Whether Jetlab may see the connections of the servers. */
-const canSee = (target: Target): boolean => target.status.nodes.some((node) => target.runOrNull?.monitorOf(node));
+/** Whether Jetlab asks the servers for their connections. It does that only through their monitoring. */
+export const asksForClients = (target: Target): boolean =>
+  target.status.nodes.some((node) => target.runOrNull?.monitorOf(node));
 
 /**
  * Lists the clients of all nodes. Returns `null` if any node does not answer, because a partial list would wrongly
@@ -33,7 +34,7 @@ export async function subscribersOf(target: Target, subjects: readonly string[])
 }
 
 async function subscriptions(target: Target, isWanted: (pattern: string) => boolean): Promise<Listener[] | null> {
-  const clients = canSee(target) ? await everywhere(target, 'open') : null;
+  const clients = asksForClients(target) ? await everywhere(target, 'open') : null;
   if (clients === null) return null;
   return clients.flatMap(({ node, cid, name, pending_bytes: pendingBytes, ...client }) =>
     client.subscriptions_list_detail
@@ -53,7 +54,7 @@ async function subscriptions(target: Target, isWanted: (pattern: string) => bool
 
 /** Connections that were closed because the client read too slowly, oldest first; `null` if Jetlab cannot see them. */
 export async function cutClients(target: Target): Promise<Cut[] | null> {
-  const clients = canSee(target) ? await everywhere(target, 'closed') : null;
+  const clients = asksForClients(target) ? await everywhere(target, 'closed') : null;
   if (clients === null) return null;
   return clients
     .filter(({ reason }) => reason.startsWith('Slow Consumer'))
@@ -70,7 +71,7 @@ export async function cutClients(target: Target): Promise<Cut[] | null> {
 
 /** Adds to each pull request the client that sent it, found by its reply inbox. */
 export async function namedPulls(target: Target, pulls: readonly ObservedPull[]): Promise<Pull[]> {
-  const clients = pulls.length > 0 && canSee(target) ? await everywhere(target, 'open') : [];
+  const clients = pulls.length > 0 && asksForClients(target) ? await everywhere(target, 'open') : [];
   return pulls.map(({ reply, body }) => {
     const client = clients?.find(({ subscriptions_list_detail: all }) =>
       all.some(({ subject }) => subject.startsWith('_INBOX') && subjectMatches(reply, subject)),

@@ -10,6 +10,7 @@ import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { ANSWER_MS } from './servers.ts';
+import { checkSourceStart, originSeqOf } from './source-start.ts';
 
 const MAX_ORIGINS = 10;
 const MAX_FILTERS = 10;
@@ -95,7 +96,14 @@ async function comparedByMessages(
     newest !== undefined &&
     newest.seq >= startSeq &&
     !(Date.parse(newest.time) < Date.parse(from.opt_start_time ?? ''));
-  if (!isWanted || (position !== null && position >= newest.seq)) return { origin, position, lacks: false };
+  if (!isWanted) return { origin, position, lacks: false };
+  if (position !== null && position >= newest.seq) {
+    if (isMirror || Date.parse(copy.created) >= Date.parse(created)) return { origin, position, lacks: false };
+    const [oldest = newest] = await read((filter) => ({ seq: Math.max(1, startSeq), next_by_subj: filter }));
+    const start = await checkSourceStart(account, copy, from, { oldest, created });
+    if (start === 'skipped') return { origin: { ...origin, differsAt: oldest.seq }, position, lacks: null };
+    return { origin, position, lacks: start === 'copied' ? false : null };
+  }
   if (position === null) return { origin, position, lacks: null };
   // Find the next message that the stream should copy from the origin. If the mirror or source has `opt_start_time` and
   // has copied nothing yet, use the origin's newest message instead, because the oldest ones may be from before that
@@ -147,13 +155,12 @@ async function positionOf(
   { newest, created }: { newest: StoredMessage | undefined; created: string },
 ): Promise<number | null> {
   if (state.last_seq === 0) return 0;
-  const sequenceIn = ({ headers, time }: StoredMessage): number | null => {
-    const [name = '', seq] = headers.find(([key]) => key === 'Nats-Stream-Source')?.[1].split(' ') ?? [];
-    // Match an external origin by prefix, because the header appends a hash of the API prefix to its name.
-    if (from.external ? !name.startsWith(`${from.name}:`) : name !== from.name) return null;
+  const sequenceIn = (message: StoredMessage): number | null => {
+    const seq = originSeqOf(message, from);
+    if (seq === null) return null;
     // A message copied before the origin was created came from an earlier stream of the same name, so the position is
     // 0.
-    return Date.parse(time) < Date.parse(created) ? 0 : Number(seq);
+    return Date.parse(message.time) < Date.parse(created) ? 0 : seq;
   };
   const subject = newest && !config.subject_transform ? copiedAs(from, newest.subject) : null;
   const same = subject === null ? null : await readFromLeader(account, config.name, { last_by_subj: subject });

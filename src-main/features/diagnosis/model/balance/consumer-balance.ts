@@ -1,10 +1,12 @@
 import type { Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
-import { givenUpOf, lastDelivery, lastStartOver, tally, type ConsumerCase } from '../consumer/case.ts';
+import { givenUpOf, lastDelivery, tally, type ConsumerCase } from '../consumer/case.ts';
+import { whyRepeatsHide } from '../consumer/repeats.ts';
+import { unreadOf } from '../consumer/unread.ts';
 import { timeOf } from '../format.ts';
 import { countGivenUp } from '../given-up-remedies.ts';
-import { skipsSequences, streamBalance } from './stream-balance.ts';
+import { streamBalance } from './stream-balance.ts';
 import { repeatsCaveat, unreadCaveat, type Tally } from './tally.ts';
 
 const NONE_SHOWN = 'unknown; the counters show none';
@@ -26,7 +28,7 @@ export function consumerBalance(context: ConsumerCase): Figure[] {
       ? streamBalance(flow, now)
       : [{ label: 'Stored', value: `${of.messages}, up to sequence ${of.last_seq}` }]),
     { label: 'Delivered', value: deliveries === 0 ? 'nothing since its counters began' : `${all}; ${meanwhile}` },
-    ...(deliveries === 0 ? [] : [{ label: 'Repeated', value: repeated(counted) }, acked(context)]),
+    ...(deliveries === 0 ? [] : [{ label: 'Repeated', value: repeated(context, counted) }, acked(context)]),
     { label: 'Waiting', value: waiting(context) },
     ...(counted.gone === 0 ? [] : [{ label: 'Gone unread', value: unread(context, counted) }]),
   ];
@@ -36,9 +38,10 @@ function lastActive(at: number | null, now: number): string {
   return at === null ? '' : `, last active ${formatUptime(now - at)} ago`;
 }
 
-function repeated(counted: Tally): string {
+function repeated(context: ConsumerCase, counted: Tally): string {
   // Never say 0: a reset, a changed filter or a deleted message can each hide redeliveries.
-  if (counted.repeats === 0) return NONE_SHOWN;
+  const because = whyRepeatsHide(context);
+  if (counted.repeats === 0) return because === null ? NONE_SHOWN : `unknown: ${because}`;
   return `at least ${formatCount(counted.repeats)} of these deliveries${repeatsCaveat(counted)}`;
 }
 
@@ -64,11 +67,9 @@ function waiting({ first, second, next, now, apartMs }: ConsumerCase): string {
 }
 
 function unread(context: ConsumerCase, counted: Tally): string {
-  const { flow, of } = context;
-  const { takesAll, unread: count } = counted;
-  if (skipsSequences(flow?.config)) return 'unknown: messages that the mirror filtered out count as gone too';
-  if (!takesAll) return 'unknown: no server keeps the subjects of messages that are gone';
-  if (of.retention !== 'limits' && lastStartOver(context)) return 'unknown: its counters began again';
-  if (count === 0) return NONE_SHOWN;
-  return `at least ${formatCount(count)}${unreadCaveat(counted, of.mirror !== null)}`;
+  const found = unreadOf(context);
+  if ('unknown' in found) return `unknown: ${found.unknown}`;
+  if (found.least === 0)
+    return context.lost?.length ? 'unknown: the counters lack what a change of the consumer deleted' : NONE_SHOWN;
+  return `at least ${formatCount(found.least)}${unreadCaveat(counted, context.of.mirror !== null)}`;
 }

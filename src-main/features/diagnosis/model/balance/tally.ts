@@ -21,6 +21,8 @@ export interface TallyInput {
     skipsSequences: boolean;
     /** A mirror also skips the sequences that its origin no longer has. */
     isMirror: boolean;
+    /** When the stream was created, in milliseconds since the epoch. */
+    createdAt?: number | null | undefined;
   };
   /**
    * The sequence of the first stored message that arrived after the consumer was created. One more than the last
@@ -46,6 +48,8 @@ export interface TallyInput {
 export interface Tally {
   /** Whether every message of the stream matches the consumer's filter. */
   takesAll: boolean;
+  /** Whether the sequence at which the consumer began is unknown. If so, losses and redeliveries can leave no trace. */
+  isStartUnknown?: boolean;
   /** How many messages are gone from the stream, whether or not they matched. */
   gone: number;
   /** The number of redeliveries, assuming that the filter was never changed and the stream never lost its storage. */
@@ -84,7 +88,14 @@ export function tallyOf(input: TallyInput): Tally {
     Math.max(0, aboveFloor, wasMovedBack || neverRepeats ? 0 : deliveries - Math.max(distinct, 1));
   const repeats = beyond(mostDistinct);
   const reportedRepeats = Math.min(repeats, figures.num_redelivered);
-  const counted = { takesAll, gone, repeats, repeatsWithAnyFilter: beyond(mostPassed), reportedRepeats };
+  const counted = {
+    takesAll,
+    isStartUnknown: start === null,
+    gone,
+    repeats,
+    repeatsWithAnyFilter: beyond(mostPassed),
+    reportedRepeats,
+  };
   if (!takesAll || stream.skipsSequences) return { ...counted, unread: 0, lost: 0 };
 
   const distinct = deliveries - repeats;
@@ -157,6 +168,11 @@ function startOf(config: ConsumerConfig, stream: TallyInput['stream'], firstNewS
       return stream.start;
     case 'by_start_sequence':
       return Math.max(stream.start, config.opt_start_seq ?? 0);
+    case 'by_start_time':
+      // The messages of a mirror keep the times of its origin, so they can be older than the mirror.
+      return !stream.isMirror && Date.parse(config.opt_start_time ?? '') <= (stream.createdAt ?? -Infinity)
+        ? stream.start
+        : null;
     case 'new': {
       // The consumer began at `firstNewSeq` only if no message before that sequence is gone.
       const { gone, between } = countSequences(stream, stream.start);

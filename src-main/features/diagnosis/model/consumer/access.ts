@@ -47,7 +47,10 @@ export const denied: Rule<ConsumerCase> = {
   isFor: (context) => owed(context) > 0,
   judge(context) {
     if (context.denied === null)
-      return notChecked('Missing permissions', 'Jetlab could not read the logs of the servers, which show them');
+      return notChecked(
+        'Missing permissions',
+        'Jetlab has not read the logs of the servers, which show them. It reads only those of the lab',
+      );
     const denial = denialOf(context);
     if (denial === undefined) return null;
     const { operation, subject } = denial;

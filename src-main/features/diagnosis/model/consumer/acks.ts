@@ -38,6 +38,15 @@ function holders(context: ConsumerCase): Evidence {
   }));
 }
 
+const hasBackoff = ({ config }: ConsumerCase): boolean => (config.backoff ?? []).length > 0;
+
+/** Returns the setting that decides when a message is delivered again. With a backoff, the server ignores ack_wait. */
+function redeliveryWait({ config: { backoff: steps, ack_wait: wait } }: ConsumerCase): Evidence[number] {
+  return steps?.length
+    ? { label: 'backoff', value: steps.map(duration).join(', ') }
+    : { label: 'ack_wait', value: duration(wait) };
+}
+
 function inspectBlocking({ oldest, stream }: ConsumerCase): Remedy[] {
   return oldest ? [command(`Look at message ${oldest.seq}`, 'why', 'message', stream, String(oldest.seq))] : [];
 }
@@ -109,7 +118,7 @@ export const poison: Rule<ConsumerCase> = {
       since: null,
       evidence: [
         nak === undefined
-          ? { label: 'ack_wait', value: duration(context.config.ack_wait) }
+          ? redeliveryWait(context)
           : { label: 'Refused (nak)', value: `sequence ${nak.seq}, delivered ${nak.deliveries} times` },
         ...blocking(context),
         repeatsMeanwhile(context),
@@ -138,7 +147,8 @@ function giveUpSooner(context: ConsumerCase): Remedy[] {
   const enough = Math.max(5, (backoff ?? []).length + 1);
   if (most > 0 && most <= enough) return [];
   const loss = context.of.retention === 'interest' ? '. The stream can then delete it, so save it first' : '';
-  return [edit(context, `Let the consumer give it up after some deliveries${loss}`, `max_deliver=${enough}`)];
+  const text = `Let the consumer give a message up after ${enough} deliveries. That includes held ones that have had as many already`;
+  return [edit(context, `${text}${loss}`, `max_deliver=${enough}`)];
 }
 
 /** The share of redeliveries above which the wasted work matters. */
@@ -151,7 +161,7 @@ export const lateAcks: Rule<ConsumerCase> = {
   isAside: true,
   isFor: ({ config }) => config.ack_policy !== 'none',
   judge(context) {
-    const { first, second, naks, config, acks } = context;
+    const { first, second, naks, acks } = context;
     const { consumer_seq: all, stream_seq: stored } = second.delivered;
     const counted = tally(context);
     const isRefused = naks.length > 0;
@@ -166,13 +176,13 @@ export const lateAcks: Rule<ConsumerCase> = {
       cause: describeRepeats(counted, all),
       since: null,
       evidence: [
-        { label: 'ack_wait', value: duration(config.ack_wait) },
+        redeliveryWait(context),
         repeatsMeanwhile(context),
         ...blocking(context),
         ...(acks == null ? [] : [{ label: 'Acks', value: `${acks} in ${formatLength(context.apartMs)}` }]),
         ...figures(context),
       ],
-      effect: 'The server delivers again when no ack comes within ack_wait, or a client refuses a message.',
+      effect: `The server delivers again when no ack comes within ${hasBackoff(context) ? 'the step of its backoff' : 'ack_wait'}, or a client refuses a message.`,
       ways: [
         moreTime(context, 'Give the clients more time'),
         advice('Let clients report progress, or take fewer messages at a time'),
@@ -210,7 +220,7 @@ export const full: Rule<ConsumerCase> = {
       since: null,
       evidence: [
         { label: 'max_ack_pending', value: String(config.max_ack_pending) },
-        { label: 'ack_wait', value: duration(config.ack_wait) },
+        redeliveryWait(context),
         { label: 'ack_floor.last_active', value: ago(lastAck, now, 'not reported') },
         ...blocking(context),
         ...holders(context),
@@ -285,11 +295,7 @@ export const backoff: Rule<ConsumerCase> = {
       severity: 'warning',
       cause: `${messages(again)} had several deliveries and no ack, and the consumer has a backoff.`,
       since: null,
-      evidence: [
-        { label: 'backoff', value: (context.config.backoff ?? []).map(duration).join(', ') },
-        ...blocking(context),
-        ...figures(context),
-      ],
+      evidence: [redeliveryWait(context), ...blocking(context), ...figures(context)],
       effect: untilWhen(context),
       ...ifMaybeGivenUp(context),
       ways: [advice('Find out why the clients do not ack them'), ...inspectBlocking(context)],
@@ -315,13 +321,7 @@ export const waitsForAcks: Rule<ConsumerCase> = {
       severity: 'info',
       cause: `Clients have ${messages(held)} without an ack: they work on them, have ended, or have asked for a delay (nak).`,
       since: null,
-      evidence: [
-        { label: 'ack_wait', value: duration(context.config.ack_wait) },
-        ...naks,
-        ...blocking(context),
-        ...holders(context),
-        ...figures(context),
-      ],
+      evidence: [redeliveryWait(context), ...naks, ...blocking(context), ...holders(context), ...figures(context)],
       effect: `${pending === 0 ? 'No other message is pending.' : `${waiting(pending)} until a client asks again.`} ${untilWhen(context)}`,
       ways: [
         advice('Look whether the client still runs, and acks'),

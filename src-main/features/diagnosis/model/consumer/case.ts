@@ -305,6 +305,7 @@ export function tally(context: ConsumerCase): Tally {
       subjects: isOpen ? null : of.subjects,
       skipsSequences: skipsSequences(flow?.config),
       isMirror: of.mirror !== null,
+      createdAt: flow?.created,
     },
     firstNewSeq: firstNewSeq ?? null,
     everMatching: everMatching ?? null,

@@ -278,3 +278,16 @@ test('the last sequence of a stream with gaps is not called a stored message', (
 
   expect(said({}, { of, isMatched: true })).toContain('10 or an earlier one');
 });
+
+test('a failing message names the backoff, and what a lower max_deliver does to held messages', () => {
+  const failing = { num_ack_pending: 1, num_redelivered: 1, num_waiting: 1, ack_floor: at(9, 9) };
+  const { findings } = diagnoseSample(
+    { ...failing, delivered: at(18, 10, 0) },
+    { config: { ack_policy: 'explicit', ack_wait: 1e8, backoff: [1e8, 2e8], max_deliver: 100 } },
+    { ...failing, delivered: at(15, 10, 0) },
+  );
+  const poison = findings.find(({ code }) => code === 'consumer.poison');
+
+  expect(poison?.evidence[0]?.label).toBe('backoff');
+  expect(poison?.ways.find(({ command }) => command?.includes('max_deliver=5'))?.text).toContain('includes held ones');
+});

@@ -12,6 +12,7 @@ import type { Rule } from '../rule.ts';
 import { isCopyBehind, isPush, lastStartOver, standsStill, subscribers, tally, type ConsumerCase } from './case.ts';
 import { createAgain, pullers } from './facts.ts';
 import { countSkipped } from './skipped.ts';
+import { unreadOf } from './unread.ts';
 
 /* The rules in this file find messages that no client got or finished, whether or not another rule knows the cause. */
 
@@ -88,29 +89,21 @@ export const missed: Rule<ConsumerCase> = {
         messages: of.messages,
         last_seq: of.last_seq,
       });
-    if (skipsSequences(flow?.config))
-      return notChecked(WHETHER_MISSED, `${stream} also skips the sequences of the messages that it filters out`);
-    if (!counted.takesAll) {
-      const overtaken = overtakenByLimit(context);
-      if (overtaken !== null) return overtaken;
+    const unread = unreadOf(context);
+    if ('unknown' in unread) {
+      if (counted.takesAll || skipsSequences(flow?.config)) return notChecked(WHETHER_MISSED, unread.unknown);
       const hint =
         of.retention === 'limits' ? '' : `. The diagnosis of ${stream} compares their number with the deliveries`;
-      const because = `no server keeps the subjects of the messages that are gone${hint}`;
-      return notChecked(WHETHER_MISSED, because);
+      return overtakenByLimit(context) ?? notChecked(WHETHER_MISSED, `${unread.unknown}${hint}`);
     }
-    const skipped = skippedMeanwhile(context);
-    if (skipped === 0 && of.retention !== 'limits' && lastStartOver(context))
-      return notChecked(WHETHER_MISSED, 'its counters began again, and no longer show the acks that removed messages');
+    const { least, meanwhile: skipped } = unread;
+    if (least === 0) return null;
     const limits = flow ? limitsAtWork(flow, now) : [];
-    if (counted.unread === 0 && skipped === 0) {
-      const because = 'repeated deliveries can hide a loss in the counters';
-      return counted.repeats > 0 && limits.length > 0 ? notChecked(WHETHER_MISSED, because) : null;
-    }
     const meanwhile = skipped === 0 ? '' : `, ${skipped} of them in ${formatLength(context.apartMs)}`;
     const severity = severityOfUnread({ ...counted, lost: counted.lost + skipped }, context);
     return {
       severity,
-      cause: `At least ${messages(Math.max(counted.unread, skipped))} of ${stream} went without a delivery to this consumer${meanwhile}${unreadCaveat(counted, of.mirror !== null)}.`,
+      cause: `At least ${messages(least)} of ${stream} went without a delivery to this consumer${meanwhile}${unreadCaveat(counted, of.mirror !== null)}.`,
       evidence: limits.map((value) => ({ label: 'Limit', value })),
       effect: 'The stream does not have them now.',
       ways:
@@ -144,17 +137,6 @@ function overtakenByLimit(context: ConsumerCase): Omit<Finding, 'code'> | null {
     effect: 'Those that match its filter go without a delivery. No server tells how many match.',
     ways: severity === 'info' ? [] : [action('stream.edit', { stream }, advice('Raise the limit, or read sooner'))],
   };
-}
-
-/** Counts the sequences that the consumer passed between the two samples without delivering their messages. */
-function skippedMeanwhile({ first, second, of, config }: ConsumerCase): number {
-  // Count nothing if the stream has gaps, because the missing messages may have been removed before the consumer was
-  // created.
-  const hasGaps = of.messages !== of.last_seq - of.first_seq + 1;
-  if (hasGaps || first.delivered.consumer_seq === 0 || config.deliver_policy === 'last_per_subject') return 0;
-  const moved = second.delivered.stream_seq - first.delivered.stream_seq;
-  const deliveries = second.delivered.consumer_seq - first.delivered.consumer_seq;
-  return deliveries < 0 ? 0 : Math.max(0, moved - deliveries);
 }
 
 /** Finds messages that the stream deleted while this consumer waited for their ack. */

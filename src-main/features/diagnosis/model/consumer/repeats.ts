@@ -8,6 +8,7 @@ import { advice, duration } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { isPush, lastStartOver, tally, type ConsumerCase } from './case.ts';
 import { blocking, createAgain, repeatsMeanwhile } from './facts.ts';
+import { describeUnknownStart } from './unread.ts';
 
 /* The rules in this file find messages that clients get twice, whether or not another rule knows the cause. */
 
@@ -91,18 +92,24 @@ export const repeated: Rule<ConsumerCase> = {
   },
 };
 
-/** Says that the counters of a consumer with a filter can hide any number of repetitions. */
+/** Says that the counters of a consumer with a filter or an unknown start can hide any number of repetitions. */
 export const hiddenRepeats: Rule<ConsumerCase> = {
   code: 'consumer.hidden-repeats',
   isAside: true,
-  isFor: ({ config, second }) =>
-    config.ack_policy !== 'none' && config.max_deliver !== 1 && second.delivered.consumer_seq > 1,
   judge(context) {
-    const { takesAll, gone } = tally(context);
-    if (takesAll || (gone === 0 && context.everMatching != null)) return null;
-    return notChecked('How many deliveries were repeated', 'it is unknown how many messages have matched its filter');
+    const because = whyRepeatsHide(context);
+    return because === null ? null : notChecked('How many deliveries were repeated', because);
   },
 };
+
+/** Why the counters can hide any number of repetitions; `null` if they cannot. */
+export function whyRepeatsHide(context: ConsumerCase): string | null {
+  const { config, second, everMatching } = context;
+  if (config.ack_policy === 'none' || config.max_deliver === 1 || second.delivered.consumer_seq <= 1) return null;
+  const { takesAll, gone, isStartUnknown } = tally(context);
+  if (!takesAll && (gone > 0 || everMatching == null)) return 'it is unknown how many messages have matched its filter';
+  return isStartUnknown ? describeUnknownStart(context) : null;
+}
 
 /**
  * Finds a consumer that has forgotten its deliveries in a reset or a node restart. Its counters cannot show which

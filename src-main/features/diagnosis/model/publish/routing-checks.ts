@@ -17,7 +17,7 @@ export const denied: Rule<PublishCase> = {
     if (all === null)
       return notChecked(
         'Whether the publisher may publish to it',
-        'Jetlab could not read the logs of the servers, which would say “Publish Violation”',
+        'Jetlab has not read the logs of the servers, which would say “Publish Violation”. It reads only those of the lab',
       );
     const denial = all.findLast((item) => item.operation === 'publish' && item.subject === subject);
     if (denial === undefined)
@@ -187,7 +187,7 @@ export const subscribed: Rule<TakenCase> = {
     if (receivers === null)
       return notChecked(
         `Whether a service subscribes too, whose callers would get the ack of ${config.name} as their answer`,
-        'Jetlab cannot see all connections of the servers',
+        'Jetlab has no full list of the connections. It asks for them only in the lab, or with a second login for the system account',
       );
     if (receivers === 0) return ruledOut('No client subscribes to it.', { Subscriptions: 0 });
     return {

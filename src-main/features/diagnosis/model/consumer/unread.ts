@@ -1,0 +1,46 @@
+import { limitsAtWork, skipsSequences } from '../balance/stream-balance.ts';
+import { lastStartOver, tally, type ConsumerCase } from './case.ts';
+
+/** What the counters tell about messages that went without a delivery. */
+type Unread =
+  | {
+      /** A lower bound. */
+      least: number;
+      /** The part of `least` that the consumer passed between the two samples. */
+      meanwhile: number;
+    }
+  | { unknown: string };
+
+/** Counts the messages that went without a delivery, or says why that is unknown. The balance and the finding share it. */
+export function unreadOf(context: ConsumerCase): Unread {
+  const { stream, flow, of, now } = context;
+  const counted = tally(context);
+  if (skipsSequences(flow?.config))
+    return { unknown: `${stream} also skips the sequences of the messages that it filters out` };
+  if (!counted.takesAll) return { unknown: 'no server keeps the subjects of the messages that are gone' };
+  const meanwhile = skippedMeanwhile(context);
+  if (meanwhile === 0 && of.retention !== 'limits' && lastStartOver(context))
+    return { unknown: 'its counters began again, and no longer show the acks that removed messages' };
+  const least = Math.max(counted.unread, meanwhile);
+  if (least > 0) return { least, meanwhile };
+  if (counted.isStartUnknown) return { unknown: describeUnknownStart(context) };
+  if (counted.repeats > 0 && flow && limitsAtWork(flow, now).length > 0)
+    return { unknown: 'repeated deliveries can hide a loss in the counters' };
+  return { least, meanwhile };
+}
+
+/** The reason why the deliveries of a consumer cannot be compared with the sequences that it has passed. */
+export function describeUnknownStart({ config }: ConsumerCase): string {
+  return `no server reports the sequence at which a consumer with deliver_policy ${config.deliver_policy} began`;
+}
+
+/** Counts the sequences that the consumer passed between the two samples without delivering their messages. */
+function skippedMeanwhile({ first, second, of, config }: ConsumerCase): number {
+  // Count nothing if the stream has gaps, because the missing messages may have been removed before the consumer was
+  // created.
+  const hasGaps = of.messages !== of.last_seq - of.first_seq + 1;
+  if (hasGaps || first.delivered.consumer_seq === 0 || config.deliver_policy === 'last_per_subject') return 0;
+  const moved = second.delivered.stream_seq - first.delivered.stream_seq;
+  const deliveries = second.delivered.consumer_seq - first.delivered.consumer_seq;
+  return deliveries < 0 ? 0 : Math.max(0, moved - deliveries);
+}

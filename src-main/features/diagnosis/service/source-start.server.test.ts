@@ -1,0 +1,52 @@
+import { jetstream, jetstreamManager } from '@nats-io/jetstream';
+import { expect, test } from 'vitest';
+import { ConfiguredServer, oldServerProgram, until } from '#broker/testing/index.ts';
+import { openWith } from '#features/connection/service/testing/open-with.ts';
+
+test(
+  'on nats-server 2.10, a source that skips messages of a new origin says so',
+  { timeout: 180_000 },
+  async ({ skip }) => {
+    const old = await oldServerProgram();
+    if ('absent' in old) return skip(old.absent);
+    await using server = await ConfiguredServer.start('', old.path);
+    await using opened = await openWith({ old: { url: `127.0.0.1:${server.clientPort}` } });
+    const connection = await server.connect();
+    const { streams } = await jetstreamManager(connection, { timeout: 20_000 });
+    const fill = async (name: string, count: number): Promise<void> => {
+      await streams.add({ name, subjects: [name] });
+      for (let sent = 0; sent < count; sent += 1) await jetstream(connection, { timeout: 20_000 }).publish(name);
+    };
+    const hasStored = (name: string, count: number) =>
+      until(`${name} has ${count}`, async () => (await streams.info(name)).state.messages === count, {
+        withinMs: 120_000,
+      });
+    const why = (stream: string) =>
+      until(`the origins of ${stream} answer`, async () => {
+        const verdict = await opened.core
+          .hostFor('cli', 'context/old')
+          .call('doctor.thing', { kind: 'stream', stream, watchMs: 300 });
+        return JSON.stringify(verdict).includes('could not compare the two') ? null : verdict;
+      });
+    await fill('ORIGIN', 3);
+    await streams.add({ name: 'COPY', sources: [{ name: 'ORIGIN' }] });
+    await hasStored('COPY', 3);
+    await streams.delete('ORIGIN');
+    await fill('ORIGIN', 5);
+    await fill('LATER', 2);
+    await hasStored('COPY', 5);
+
+    const skipped = await why('COPY');
+    // An origin that is only younger than the stream is no trouble.
+    await streams.update('COPY', { sources: [{ name: 'LATER' }] });
+    await hasStored('COPY', 7);
+    const whole = await why('COPY');
+
+    expect(skipped.findings[0]).toMatchObject({
+      severity: 'critical',
+      cause: expect.stringContaining('ORIGIN was created again'),
+    });
+    expect(skipped.excluded).not.toContain('It has the newest message of each origin.');
+    expect(whole.excluded).toContain('It has the newest message of each origin.');
+  },
+);

@@ -1,0 +1,66 @@
+import type { StreamSource } from '#domain/stream/config/schema.ts';
+import { readFromLeader } from '#features/message/service/leader-get.ts';
+import type { StoredMessage } from '#features/message/service/stored-message.ts';
+import { originsIn } from '#features/stream/model/copy-facts.ts';
+import type { StreamDetail } from '#features/stream/model/stream.ts';
+import type { AccountSession } from '#platform/nats/account-session.ts';
+import { startOf } from '../model/balance/stream-balance.ts';
+import { idOf } from './message-ids.ts';
+
+/** How many messages to read on each side of the origin's creation. */
+const MAX_READ = 20;
+
+/** The sequence that a sourced message had in the origin `from`; `null` if it came from elsewhere. */
+export function originSeqOf({ headers }: StoredMessage, from: StreamSource): number | null {
+  const [name = '', seq] = headers.find(([key]) => key === 'Nats-Stream-Source')?.[1].split(' ') ?? [];
+  // Match an external origin by prefix, because the header appends a hash of the API prefix to its name.
+  return (from.external ? name.startsWith(`${from.name}:`) : name === from.name) ? Number(seq) : null;
+}
+
+/**
+ * Finds out whether a stream that is older than its origin has sourced the origin's oldest message. If the origin was
+ * created again, nats-server 2.10 continues at the sequence that it had reached in the earlier one.
+ *
+ * @param origin its oldest message that the source wants, and when it was created
+ */
+export async function checkSourceStart(
+  account: Pick<AccountSession, 'api'>,
+  copy: StreamDetail,
+  from: StreamSource,
+  { oldest, created }: { oldest: StoredMessage; created: string },
+): Promise<'copied' | 'skipped' | 'unknown'> {
+  const { config } = copy;
+  const since = await firstStoredSince(account, copy, Date.parse(created));
+  // A stream that had stored nothing by then has no position in an earlier origin.
+  if (since <= startOf(config)) return 'copied';
+  if (originsIn(config).filter(({ name }) => name === from.name).length > 1) return 'unknown';
+  /** The origin's sequence of the nearest sourced message; `null` if a deleted message can have been nearer. */
+  const nearest = async (first: number, step: 1 | -1): Promise<number | null> => {
+    for (let seq = first; seq > 0 && Math.abs(seq - first) < MAX_READ; seq += step) {
+      const message = await readFromLeader(account, config.name, { seq });
+      const found = message && originSeqOf(message, from);
+      if (message === null || found !== null) return found;
+    }
+    return null;
+  };
+  const after = await nearest(since, 1);
+  if (after === null) return 'unknown';
+  if (after <= oldest.seq) return 'copied';
+  // A start time leaves a message out too, and so does an id that the stream already has.
+  if (from.opt_start_time || idOf(oldest.headers)) return 'unknown';
+  const before = await nearest(since - 1, -1);
+  return before !== null && before >= oldest.seq ? 'skipped' : 'unknown';
+}
+
+/** The sequence after the last stored message that is older than `time`. It bisects, because nats-server 2.10 cannot read by time. */
+async function firstStoredSince(account: Pick<AccountSession, 'api'>, { config, state }: StreamDetail, time: number) {
+  if (Date.parse(state.first_ts) >= time) return state.first_seq;
+  let [low, high] = [Math.max(1, state.first_seq), state.last_seq + 1];
+  while (low < high) {
+    const seq = Math.floor((low + high) / 2);
+    const message = await readFromLeader(account, config.name, { seq, next_by_subj: '>' });
+    if (message !== null && Date.parse(message.time) < time) low = message.seq + 1;
+    else high = seq;
+  }
+  return low;
+}
