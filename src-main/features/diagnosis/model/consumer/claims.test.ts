@@ -289,5 +289,10 @@ test('a failing message names the backoff, and what a lower max_deliver does to 
   const poison = findings.find(({ code }) => code === 'consumer.poison');
 
   expect(poison?.evidence[0]?.label).toBe('backoff');
-  expect(poison?.ways.find(({ command }) => command?.includes('max_deliver=5'))?.text).toContain('includes held ones');
+  expect(poison?.ways).toContainEqual(
+    expect.objectContaining({
+      command: expect.stringContaining('max_deliver=5') as string,
+      text: expect.stringContaining('includes held ones') as string,
+    }),
+  );
 });
