@@ -85,12 +85,11 @@ describe('messages that a stream deletes because a consumer changes', () => {
     expect(losses).toEqual({ least: 2, most: 3, subjects: [`${stream}.b`], isAtOnce: false });
     expect(await pull(stream, 3)).toEqual([5, 6, 7]);
     const { findings } = await lab.call('doctor.consumer', { stream, consumer: 'worker' });
-    // Sort the findings, because their order depends on whether the server has deleted the messages yet.
-    expect(findings.map(({ cause }) => cause).toSorted()).toEqual([
-      `A change of its filter makes ${stream} delete 2 to 3 messages on ${stream}.b within minutes.`,
-      // Accept both texts, because the time at which the server deletes the skipped messages is not predictable.
-      expect.stringMatching(/has gone past them|counts no message as pending/) as string,
-    ]);
+    const { state } = await (await jetstreamManager(app)).streams.info(stream);
+    const lost = `A change of its filter makes ${stream} delete 2 to 3 messages on ${stream}.b within minutes.`;
+    const both = [lost, expect.stringContaining('has gone past them') as string];
+    // The server deletes the skipped messages at a time of its own, and the second finding ends with them.
+    expect(findings.map(({ cause }) => cause).toSorted()).toBeOneOf(state.messages > 0 ? [both] : [both, [lost]]);
   });
 
   test('are named after a change by another tool too', async () => {
