@@ -14,6 +14,7 @@ import { checksAfter, positionsOf } from './check-after.ts';
 import { unfilledFields } from './check-body-file.ts';
 import { encoded, schemaChecks, tooLarge } from './check-body.ts';
 import { checksOf } from './check-result.ts';
+import { masked } from './mask-secrets.ts';
 import { readBeside } from './request-files.ts';
 import { variablesOf, type VariableSources } from './request-variables.ts';
 
@@ -224,18 +225,4 @@ function valuesOf(result: PublishResult, answer: string | null): Json {
   if (result.at === 'acked') return { ack: result.ack as unknown as Json };
   if (result.at !== 'replied') return {};
   return { answer: answer === null ? null : jsonOr(answer), headers: Object.fromEntries(result.headers) };
-}
-
-/** Shorter values are not masked: they are no real secrets, and masking them would hide common words. */
-const SHORTEST_SECRET = 4;
-
-/** Returns the outcome with the secrets masked, including where they appear with JSON escapes. */
-function masked(outcome: StepOutcome, secrets: readonly string[]): StepOutcome {
-  const forms = secrets
-    .filter((value) => value.length >= SHORTEST_SECRET)
-    .flatMap((value) => [value, JSON.stringify(value).slice(1, -1)]);
-  if (forms.length === 0) return outcome;
-  const hide = (value: unknown): unknown =>
-    typeof value === 'string' ? forms.reduce((text, secret) => text.replaceAll(secret, '•••'), value) : value;
-  return JSON.parse(JSON.stringify(outcome), (_, value) => hide(value)) as StepOutcome;
 }
