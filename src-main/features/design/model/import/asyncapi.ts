@@ -3,7 +3,7 @@ import { OWN_PARTS } from '../export/asyncapi.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { readDesign } from '../text/read-design.ts';
 import { placeholderNames } from '../tokens.ts';
-import { addressesOf, destinationsOf, queueOf, routingKeysOf } from './asyncapi-bindings.ts';
+import { addressesOf, destinationsOf, queueOf, routingKeysOf, unreadBindings } from './asyncapi-bindings.ts';
 import {
   addFacts,
   addOperations2,
@@ -216,6 +216,6 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     remarks.push(
       leftOut(`Nothing refers to components.${part}.${name}.`, lineIn(fields(root['components'])[part], name)),
     );
-  remarks.push(...ignoredFields(root, isVersion2, lineIn));
+  remarks.push(...unreadBindings(root, lineIn), ...ignoredFields(root, isVersion2, lineIn));
   return { kind: `AsyncAPI ${version}`.trim(), design, remarks, lines, parts: [] };
 }

@@ -1,3 +1,4 @@
+import { visit } from 'yaml';
 import { parseYaml } from '#domain/yaml/parse-yaml.ts';
 import type { Placeholder, PlannedSubject } from '../document.ts';
 import { Found } from './found.ts';
@@ -27,6 +28,12 @@ export function catalogPage(path: string, page: string): CatalogPage | null {
   const head = /^---\r?\n([^]*?)\r?\n---\s*(?:\r?\n|$)/.exec(page)?.[1];
   if (head === undefined || /\/versioned\//.test(path)) return null;
   const document = parseYaml(head);
+  // Every value that the import reads is a text, so `007` and `1.10` stay as they are written.
+  visit(document, {
+    Scalar(_, scalar) {
+      if (typeof scalar.value === 'number' || typeof scalar.value === 'bigint') scalar.value = scalar.source;
+    },
+  });
   const own = document.errors.length > 0 ? {} : fields(document.toJS());
   const is = (PATH.exec(path)?.[1] as CatalogPage['is'] | undefined) ?? kindOf(own);
   return is === null || text(own['id']) === undefined || own['version'] === undefined

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { toPattern } from '../tokens.ts';
+import { catalogPage } from './event-catalog.ts';
 import { importFiles } from './files.ts';
 import { gapsOf, read } from './testing/read-import.ts';
 
@@ -113,4 +114,24 @@ test.each([
   ],
 ])('takes only the names that a text means: %s', (text, subjects) => {
   expect(read(text).design.subjects.map(({ subject }) => toPattern(subject))).toEqual(subjects);
+});
+
+test.each(['42', '[a, b]'])('AsyncAPI: the queue group %s, which is no text, is named', (queue) => {
+  const text = `asyncapi: 3.0.0
+info: { title: S }
+channels: { one: { address: a.b } }
+operations:
+  o: { action: receive, channel: { $ref: '#/channels/one' }, bindings: { nats: { queue: ${queue} } } }
+`;
+
+  expect(gapsOf(text)).toContain('Left out, line 5: The queue of a NATS binding must be one text');
+});
+
+test('EventCatalog: numbers stay as they are written', () => {
+  const head = 'id: 404\nversion: 1.0.0\nparameters: { branch: { enum: [001, 1.10, 1234567890123456789] } }';
+
+  expect(catalogPage('channels/c/index.md', `---\n${head}\n---\n`)?.fields).toMatchObject({
+    id: '404',
+    parameters: { branch: { enum: ['001', '1.10', '1234567890123456789'] } },
+  });
 });
