@@ -29,7 +29,7 @@ import { heldMessages, storedGivenUp } from './consumer-record.ts';
 import { copyFacts } from './copy-facts.ts';
 import { listen, type Observed } from './listen.ts';
 import { notRunning } from './not-running.ts';
-import { askForOffer, isOfferUnclear, mayBeUncounted, type Offer } from './offer.ts';
+import { askForOffer, isOfferUnclear, mayBeUncounted } from './offer.ts';
 import { refusals } from './refusals.ts';
 import { ALL_MS, ANSWER_MS, isCutOff, optional, replicasOf } from './servers.ts';
 import { notRunningCase, silentCase } from './silent-case.ts';
@@ -104,10 +104,10 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
       surroundings(options, key, first.detail),
       waitFor(first, observed, watchMs),
     ]);
-    const offer = await offerTo(options, key, observed, around.of);
+    const isOffered = await offerTo(options, key, observed, around.of);
     const second = await takeSample(options, key);
     const { figures, config, cluster } = second.detail;
-    const theirs = observed.pulls?.filter(({ reply }) => reply !== offer?.reply) ?? null;
+    const theirs = observed.pulls && [...observed.pulls];
     const isUncounted = mayBeUncounted(second.detail, around.of);
     const [pulls, held, next, later, givenUpSeqs] = await Promise.all([
       theirs && namedPulls(options.target, theirs),
@@ -139,7 +139,7 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
       held,
       next: next ?? null,
       oldest: await optional(oldestOf(options, second.detail, held), null),
-      isOffered: isUncounted && next === null ? false : (offer?.isThere ?? null),
+      isOffered: isUncounted && next === null ? false : isOffered,
       naks: observed.naks,
       acks: observed.acks,
       limits: options.target.run.limits,
@@ -180,7 +180,7 @@ async function offerTo(
   key: Key,
   observed: Observed,
   context: ConsumerCase['of'],
-): Promise<Offer | null> {
+): Promise<boolean | null> {
   if (!options.isOwn || observed.pulls?.length !== 0) return null;
   const { detail } = await takeSample(options, key);
   return isOfferUnclear(detail, context) ? askForOffer(options.target.run.account.pick('a request'), detail) : null;

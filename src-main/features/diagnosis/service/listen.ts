@@ -1,6 +1,7 @@
 import type { NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
 import { apiSubjects } from '#domain/api-subjects.ts';
+import { PROBE_SUFFIX } from './offer.ts';
 
 const maybe = z.number().nullable().catch(null);
 
@@ -58,7 +59,7 @@ export function listen(connection: NatsConnection, stream: string, consumer: str
     on(
       apiSubjects.nextMessage(stream, consumer),
       (text, reply) => {
-        if (observed.pulls !== null && observed.pulls.length < MAX_COUNT)
+        if (observed.pulls !== null && observed.pulls.length < MAX_COUNT && !reply.endsWith(PROBE_SUFFIX))
           observed.pulls.push({ reply, at: performance.now(), body: requestOf(text) });
       },
       () => void (observed.pulls = null),

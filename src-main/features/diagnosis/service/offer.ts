@@ -7,11 +7,8 @@ import { isCopyBehind, type ConsumerCase } from '../model/consumer/case.ts';
 const WAIT_MS = 60;
 const ANSWER_MS = 500;
 
-/** The result of `askForOffer`: the probe's reply subject, and whether a message is available (`null` if unknown). */
-export interface Offer {
-  reply: string;
-  isThere: boolean | null;
-}
+/** Ends the reply subject of a probe, so that no diagnosis takes it for the request of a client. */
+export const PROBE_SUFFIX = '.jetlab-probe';
 
 /**
  * Whether the counters do not show if a message is available, so that only the probe `askForOffer` can tell. That can
@@ -49,15 +46,16 @@ export function mayBeUncounted({ config, figures, cluster }: ConsumerDetail, con
 /**
  * Probes whether a message is available, without consuming it. It sends a pull request with `max_bytes` 1, which no
  * message fits into, so the server refuses and puts the message back (`nextWaiting` in server/consumer.go).
+ * Returns `null` if the answer does not tell.
  */
-export async function askForOffer(
+export function askForOffer(
   connection: NatsConnection,
   { stream, name, config }: ConsumerDetail,
-): Promise<Offer> {
-  const reply = createInbox();
+): Promise<boolean | null> {
+  const reply = `${createInbox()}${PROBE_SUFFIX}`;
   const group = config.priority_groups?.[0];
   const request = { batch: 1, max_bytes: 1, expires: WAIT_MS * 1e6, ...(group !== undefined && { group }) };
-  const isThere = await connection
+  return connection
     .request(apiSubjects.nextMessage(stream, name), JSON.stringify(request), {
       timeout: ANSWER_MS,
       noMux: true,
@@ -70,5 +68,4 @@ export async function askForOffer(
       },
       () => null,
     );
-  return { reply, isThere };
 }

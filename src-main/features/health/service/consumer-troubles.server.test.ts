@@ -428,3 +428,14 @@ test('a message that was given up is named by its sequence', async () => {
       .includes('messages NAMED --from 2 --to 2'),
   );
 });
+
+test('a diagnosis does not take the probe of another one for a client', async () => {
+  const consumer = await make('PROBED', {}, { max_ack_pending: 1 }, 2);
+  await consumer.next();
+
+  const watching = lab.core.call('doctor.consumer', { stream: 'PROBED', consumer: 'w', watchMs: 4_000 });
+  const other = await whyConsumer('PROBED');
+
+  expect(warnings(await watching)).toEqual(warnings(other));
+  expect(said(await watching)).not.toContain('Clients ask');
+});
