@@ -66,9 +66,13 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number): 
   if (origin.at === 'told' && origin.differsAt !== undefined) {
     return {
       severity: 'critical',
-      cause: `Message ${origin.differsAt} of ${stream} is another one than message ${origin.differsAt} of its origin ${name}: ${name} was created again.`,
+      cause: copy.isMirror
+        ? `Message ${origin.differsAt} of ${stream} is another one than message ${origin.differsAt} of its origin ${name}: ${name} was created again.`
+        : `${stream} has skipped message ${origin.differsAt} of its origin: ${name} was created again.`,
       evidence,
-      effect: 'It has messages of the earlier stream, and lacks those that have the same sequences now.',
+      effect: copy.isMirror
+        ? 'It has messages of the earlier stream, and lacks those that have the same sequences now.'
+        : 'It has messages of the earlier stream, and went on at a later sequence of the new one. It may lack more of the first messages.',
       ways: [startOver(stream, name)],
     };
   }

@@ -21,7 +21,7 @@ export const CopyFacts = z.object({
       messages: z.number(),
       first_seq: z.number(),
       last_seq: z.number(),
-      /** A sequence at which the mirror and its origin have different messages. */
+      /** A sequence of the origin at which a mirror has another message, or that a source has skipped. */
       differsAt: z.number().optional(),
       /** Whether the origin has any message that matches the copy's filters; missing if that was not looked up. */
       isMatched: z.boolean().optional(),
