@@ -46,12 +46,13 @@ export function onLab(lab: TestCore) {
     },
 
     /** Returns the number of messages that the stream's leader reports to a client. */
-    async messagesOf(name: string): Promise<number> {
-      await using app = await client();
-      const read = () => app.manager.streams.info(name).catch(() => null);
-      return (await until(`${name} answers`, async () => read().then((info) => (info?.cluster?.leader ? info : null))))
-        .state.messages;
-    },
+    messagesOf: (name: string): Promise<number> =>
+      until(`${name} answers`, async () => {
+        // Connecting is retried too: a server that was just started opens its client port last.
+        await using app = await client();
+        const { cluster, state } = await app.manager.streams.info(name);
+        return cluster?.leader ? state.messages : null;
+      }),
   };
 }
 
