@@ -63,3 +63,16 @@ export function entriesOf(value: HclValue | undefined): [HclValue, HclValue][] |
 export function lacks(holder: HclValue[] | HclObject, key: string): boolean {
   return !Object.hasOwn(holder, key) && !isOpen(key) && !Object.keys(holder).some(isOpen);
 }
+
+/** The unresolved expressions in a value, also those inside its texts, lists and blocks. */
+export function openIn(value: HclValue | undefined): string[] {
+  if (value instanceof Open) return [value.expression];
+  if (typeof value === 'string') return Array.from(value.matchAll(/\$\{([^}]*)\}/g), ([, inner = '']) => inner);
+  return value !== null && typeof value === 'object' ? [...new Set(Object.values(value).flatMap(openIn))] : [];
+}
+
+/** Returns the value if it is a fully resolved string, or a number, which Terraform converts; otherwise `null`. */
+export function plainText(value: HclValue | undefined): string | null {
+  if (typeof value === 'number') return String(value);
+  return typeof value === 'string' && !value.includes('${') ? value : null;
+}
