@@ -1,17 +1,14 @@
-import type { PermissionList, PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
+import type { PlannedRole } from '#domain/access/roles.ts';
 import type { PlannedAccount } from '../document.ts';
 import { importCommands } from './commands.ts';
+import { readPart, unusedPermissions, USED, type Part } from './conf-account.ts';
 import { normalizeOptions } from './conf-keys.ts';
-import { readConf, type ConfMap, type ConfValue } from './conf-reader.ts';
-import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
+import { besideOptions, hasConfText, hasInside, optionsIn, PLANNED } from './conf-options.ts';
+import { designOf, fields, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { changed, leftOut, type Remark } from './remark.ts';
 import { repeatedKey } from './repeated-keys.ts';
 import type { ImportSource } from './source.ts';
 import { unusedFields, type LineOf } from './unused-fields.ts';
-
-/** Matches the nats-server.conf options from which a design can be imported. A file must have at least one of them. */
-const PLANNED =
-  /^(?:[^#\n]*?["']?\b(?:accounts|authorization|mappings|maps)|Accounts|ACCOUNTS|Authorization|AUTHORIZATION|Mappings|MAPPINGS)["']?\s*[:=]?\s*\{/m;
 
 /**
  * Matches the header of a configuration that Jetlab exported from a design, and captures the design's name. That name
@@ -21,6 +18,16 @@ const OWN_EXPORT = /^# The account of (.+): include it in nats-server\.conf\./;
 
 /** Matches a shell script: its first line, or a command with a here-document. */
 const SCRIPT = /^#!.*sh\b|^[ \t]*(?:sudo )?(?:cat|tee)\b.*<<-? *['"]?\w+/m;
+
+const TEMPLATE = /\{\{-?\s*[^{}]*\}\}|<%|\{%/;
+const SYSTEM = 'It is the account of the servers themselves.';
+
+/**
+ * The name that the design gives the global account. The server's own name, `$G`, cannot be used in a configuration.
+ */
+const WITHOUT_ACCOUNT = 'DEFAULT';
+
+const MAX_NAMED = 3;
 
 /** Imports the commands of a script or a YAML file that also contains a configuration, which Jetlab does not read. */
 function importWritingScript(source: ImportSource): ReturnType<ImportFormat> {
@@ -87,6 +94,48 @@ export const importServerConf: ImportFormat = (source) => {
   if (!areApart && sharing.length > 0)
     remarks.push(leftOut(`Jetlab took only the subjects in the exports and imports of ${sharing.join(', ')}.`));
   if (areApart) remarks.push(...parts.flatMap((part) => lostImports(part, names, source)));
+  const { roles, lines } = rolesOf(parts, source);
+  if (areApart) {
+    const usages = usagesOf(parts);
+    for (const [subject, { accounts, isShared }] of usages) {
+      const why = accounts.length > 1 && !isShared ? 'These accounts do not share it.' : '';
+      const [part, line] = [accounts.join(', '), source.lineWith(subject)];
+      lines.push({ part, line, found: subject, is: 'subject', became: subject, why, whyIs: 'changed' });
+    }
+    remarks.push(...sameNames(usages).map((note) => changed(note)));
+  }
+  const [only] = taken.length === 1 ? taken : [];
+  const design = designOf(
+    {
+      name: OWN_EXPORT.exec(source.text)?.[1] ?? only?.[0] ?? source.name,
+      ...(areApart ? { accounts: parts.map((part) => plannedAccount(part, names)) } : {}),
+      roles,
+      mappings: parts.flatMap(({ account, mappings }) =>
+        areApart ? mappings.map((mapping) => ({ ...mapping, account })) : mappings,
+      ),
+    },
+    everyPart.flatMap((part) => [...part.usual, ...part.shared]),
+  );
+  if (all.length + design.roles.length + design.subjects.length === 0) return null;
+  for (const [account] of Object.entries(fields(root['accounts'])).filter(([name]) => name === system))
+    lines.push({ part: '', line: source.lineWith(account), found: account, is: 'left out', became: '', why: SYSTEM });
+  const beside = source.documents.flatMap((document) =>
+    hasInside(document, root) ? besideOptions(document, root, lineOf) : [],
+  );
+  remarks.push(...otherDocuments(source, root));
+  if (Array.isArray(root['accounts']))
+    remarks.push(leftOut('Jetlab does not read accounts that are only a list of names.', lineOf(root, 'accounts')));
+  const variables = [...read.used].flatMap((name) =>
+    ['', 'authorization/', 'accounts/*/'].map((map) => `${map}${name}/**`),
+  );
+  remarks.push(...unusedFields([root], [...USED, ...variables], lineOf, new Map(beside)));
+  const choices = all.length > 1 ? all.map(([account]) => account) : [];
+  return { kind: 'nats-server configuration', design, remarks, lines, parts: choices, hasPart: taken.length > 0 };
+};
+
+/** Gives each user a name of its own as a role, and lists what became of each user and mapping. */
+function rolesOf(parts: readonly Part[], source: ImportSource): { roles: PlannedRole[]; lines: ReadLine[] } {
+  const areApart = parts.length > 1;
   const roles = new Map<string, PlannedRole>();
   const lines: ReadLine[] = [];
   for (const { account, users, mappings, userLines, mappingLines } of parts) {
@@ -117,46 +166,19 @@ export const importServerConf: ImportFormat = (source) => {
         why: '',
       });
   }
-  if (areApart) {
-    const usages = usagesOf(parts);
-    for (const [subject, { accounts, isShared }] of usages) {
-      const why = accounts.length > 1 && !isShared ? 'These accounts do not share it.' : '';
-      const [part, line] = [accounts.join(', '), source.lineWith(subject)];
-      lines.push({ part, line, found: subject, is: 'subject', became: subject, why, whyIs: 'changed' });
-    }
-    remarks.push(...sameNames(usages).map((note) => changed(note)));
-  }
-  const [only] = taken.length === 1 ? taken : [];
-  const design = designOf(
-    {
-      name: OWN_EXPORT.exec(source.text)?.[1] ?? only?.[0] ?? source.name,
-      ...(areApart ? { accounts: parts.map((part) => plannedAccount(part, names)) } : {}),
-      roles: [...roles.values()],
-      mappings: parts.flatMap(({ account, mappings }) =>
-        areApart ? mappings.map((mapping) => ({ ...mapping, account })) : mappings,
-      ),
-    },
-    everyPart.flatMap((part) => [...part.usual, ...part.shared]),
+  return { roles: [...roles.values()], lines };
+}
+
+/** Remarks about the documents of a YAML file beside the one that has the options. */
+function otherDocuments(source: ImportSource, options: Fields): Remark[] {
+  const others = source.documents.map(fields).filter((document) => !hasInside(document, options));
+  if (others.length === source.documents.length) return [];
+  return others.flatMap((other) =>
+    Object.keys(other)
+      .slice(0, 1)
+      .map((key) => leftOut('Jetlab took nothing from the document that begins here.', source.lineOf(other, key))),
   );
-  if (all.length + design.roles.length + design.subjects.length === 0) return null;
-  for (const [account] of Object.entries(fields(root['accounts'])).filter(([name]) => name === system))
-    lines.push({ part: '', line: source.lineWith(account), found: account, is: 'left out', became: '', why: SYSTEM });
-  const beside = source.documents.flatMap((document) =>
-    hasInside(document, root) ? besideOptions(document, root, lineOf) : [],
-  );
-  if (source.documents.some((document) => hasInside(document, root)))
-    for (const other of source.documents.map(fields).filter((document) => !hasInside(document, root)))
-      for (const key of Object.keys(other).slice(0, 1))
-        remarks.push(leftOut('Jetlab took nothing from the document that begins here.', source.lineOf(other, key)));
-  if (Array.isArray(root['accounts']))
-    remarks.push(leftOut('Jetlab does not read accounts that are only a list of names.', lineOf(root, 'accounts')));
-  const variables = [...read.used].flatMap((name) =>
-    ['', 'authorization/', 'accounts/*/'].map((map) => `${map}${name}/**`),
-  );
-  remarks.push(...unusedFields([root], [...USED, ...variables], lineOf, new Map(beside)));
-  const choices = all.length > 1 ? all.map(([account]) => account) : [];
-  return { kind: 'nats-server configuration', design, remarks, lines, parts: choices, hasPart: taken.length > 0 };
-};
+}
 
 /** Keys whose values are subjects, or lists of them. */
 const OF_SUBJECTS =
@@ -188,85 +210,6 @@ function openIn(value: unknown, variables: ReadonlySet<string>): Set<string> {
   walk(value);
   return found;
 }
-
-/**
- * Returns the paths and lines of the fields in a YAML file that lie outside the server's options, such as the other values of a
- * Helm chart.
- */
-function besideOptions(value: unknown, options: unknown, lineOf: LineOf, path = ''): [string, number | null][] {
-  if (value === options || typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([key, inner]) =>
-    hasInside(inner, options)
-      ? besideOptions(inner, options, lineOf, `${path}${key}.`)
-      : [[`${path}${key}`, lineOf(value, key)]],
-  );
-}
-
-/** Whether a YAML document has a configuration of the server as text, as a ConfigMap does. */
-function hasConfText(document: unknown): boolean {
-  if (typeof document !== 'object' || document === null) return false;
-  return Object.values(document).some((item) => (typeof item === 'string' ? PLANNED.test(item) : hasConfText(item)));
-}
-
-function hasInside(value: unknown, options: unknown): boolean {
-  return value === options || Object.values(fields(value)).some((item) => hasInside(item, options));
-}
-
-/**
- * Parses the server options, from the server's own syntax or from YAML. Returns `null` if the text has no options that
- * a design uses.
- */
-function optionsIn(source: ImportSource): ReturnType<typeof readConf> | null {
-  const conf = PLANNED.test(source.text) ? readConf(source.text) : null;
-  // Prefer the server's syntax: some configurations are valid YAML too, but YAML has no variables.
-  if (
-    conf !== null &&
-    !('offset' in conf) &&
-    Object.keys(conf.value).some((key) => PLANNED_KEYS.includes(key.toLowerCase()))
-  )
-    return conf;
-  const inYaml = source.documents.map((document) => accountsIn(document, 0)).find((fields) => fields !== null);
-  return inYaml === undefined
-    ? conf
-    : { value: inYaml as ConfMap, includes: [], open: new Set(), used: new Set(), repeated: [], offsets: new Map() };
-}
-
-const TEMPLATE = /\{\{-?\s*[^{}]*\}\}|<%|\{%/;
-const SYSTEM = 'It is the account of the servers themselves.';
-const OF_PERMISSIONS = [
-  ...['publish', 'pub', 'import', 'subscribe', 'sub', 'export'].flatMap((list) => [`${list}/allow`, `${list}/deny`]),
-  ...['allow_responses', 'publish_allow_responses'].flatMap((key) => [`${key}/max`, `${key}/expires`]),
-].flatMap((path) => ['permissions', 'permission', 'default_permissions'].map((key) => `${key}/${path}`));
-const OF_USERS = ['user', 'username', 'nkey', ...OF_PERMISSIONS];
-const OF_MAPPINGS = ['mappings', 'maps'].flatMap((key) =>
-  ['destination', 'dest', 'weight', 'cluster'].map((field) => `${key}/*/${field}`),
-);
-const OF_ACCOUNTS = [
-  ...OF_USERS.map((user) => `users/${user}`),
-  'user',
-  ...OF_MAPPINGS,
-  ...OF_PERMISSIONS,
-  ...['stream/**', 'service/**', 'accounts'].map((item) => `exports/${item}`),
-  ...['stream/account', 'stream/subject', 'service/account', 'service/subject', 'to', 'prefix'].map(
-    (item) => `imports/${item}`,
-  ),
-];
-/** The fields that this importer reads. */
-const USED = [
-  'system_account',
-  'system',
-  ...OF_MAPPINGS,
-  ...OF_ACCOUNTS.flatMap((account) => [`accounts/*/${account}`, `authorization/${account}`]),
-];
-
-const PLANNED_KEYS = ['accounts', 'authorization', 'mappings', 'maps'];
-
-/**
- * The name that the design gives the global account. The server's own name, `$G`, cannot be used in a configuration.
- */
-const WITHOUT_ACCOUNT = 'DEFAULT';
-
-const MAX_NAMED = 3;
 
 type SubjectUsages = Map<string, { accounts: string[]; isShared: boolean }>;
 
@@ -320,148 +263,4 @@ function lostImports({ account, imports }: Part, names: ReadonlySet<string>, sou
         source.lineWith(from.subject),
       ),
     );
-}
-
-/** The part of a YAML file that has the options of the server, such as the values of a Helm chart. */
-function accountsIn(value: unknown, depth: number): Fields | null {
-  const map = fields(value);
-  const owners = [...Object.values(fields(map['accounts'])), map['authorization']].map(fields);
-  if (owners.some((owner) => Array.isArray(owner['users']))) return map;
-  if (depth > MAX_LEVELS) return null;
-  return Object.values(map).reduce<Fields | null>((found, item) => found ?? accountsIn(item, depth + 1), null);
-}
-
-/** The maximum depth to search for the options. In the NATS Helm chart they are under `config.merge`. */
-const MAX_LEVELS = 4;
-
-interface Part {
-  account: string;
-  users: PlannedRole[];
-  mappings: PlannedMapping[];
-  userLines: (number | null)[];
-  mappingLines: (number | null)[];
-  /** The subjects in the default permissions, which apply to users without permissions of their own. */
-  usual: readonly string[];
-  /** Subjects in exports and imports. */
-  shared: readonly string[];
-  exports: NonNullable<PlannedAccount['exports']>;
-  imports: NonNullable<PlannedAccount['imports']>;
-}
-
-/**
- * Reads the users, mappings, exports and imports of one account.
- *
- * @param authorization the map that has the users: the account itself, or the `authorization` option of a server
- * without accounts
- */
-function readPart(account: string, own: Fields, authorization: Fields, lineOf: LineOf): Part {
-  const mappings = fields(own['mappings'] ?? own['maps']);
-  const usual = permissionsOf(authorization);
-  const [exports, imports] = [items(own['exports']).map(fields), items(own['imports']).map(fields)];
-  return {
-    account,
-    users: usersOf(authorization).map((user) => ({
-      name: text(user['user'] ?? user['username'] ?? user['nkey']) ?? 'user',
-      ...(permissionsOf(user) ?? (singleUser(authorization) === undefined ? usual : {})),
-    })),
-    mappings: mappingsOf(mappings),
-    userLines: usersOf(authorization).map((user) => lineOf(user, 'user') ?? lineOf(user, 'nkey')),
-    mappingLines: Object.keys(mappings).map((subject) => lineOf(mappings, subject)),
-    usual: [...(usual?.publish?.allow ?? []), ...(usual?.subscribe?.allow ?? [])],
-    shared: [...exports, ...imports].flatMap(({ service, stream, to }) => [
-      subjectIn(service ?? stream),
-      text(to) ?? '',
-    ]),
-    exports: exports.map(({ stream, service, accounts }) => ({
-      ...(stream === undefined ? { service: text(service) } : { stream: text(stream) }),
-      ...(Array.isArray(accounts) ? { accounts: accounts.map(String) } : {}),
-    })),
-    imports: imports.map(({ stream, service, to, prefix }) => ({
-      ...(stream === undefined ? { service: sharedOf(service) } : { stream: sharedOf(stream) }),
-      ...(text(to) === undefined ? {} : { to: text(to) }),
-      ...(text(prefix) === undefined ? {} : { prefix: text(prefix) }),
-    })),
-  };
-}
-
-function sharedOf(value: unknown): { account: string; subject: string } {
-  const { account, subject } = fields(value);
-  return { account: text(account) ?? '', subject: text(subject) ?? '' };
-}
-
-function usersOf(authorization: Fields): Fields[] {
-  const user = singleUser(authorization);
-  return user === undefined ? items(authorization['users']).map(fields) : [{ user }];
-}
-
-/** The user that `authorization` has in place of a list of users. */
-function singleUser({ users, user, username }: Fields): unknown {
-  return Array.isArray(users) ? undefined : (user ?? username);
-}
-
-/**
- * A remark about default permissions that apply to no user of the design. The server gives them only to those in a list
- * of users that have none of their own.
- */
-function unusedPermissions(authorization: Fields, lineOf: LineOf): Remark[] {
-  const key = ['permissions', 'permission', 'default_permissions'].find((name) => name in authorization);
-  if (key === undefined) return [];
-  const user = singleUser(authorization);
-  if (user === undefined && usersOf(authorization).some((listed) => permissionsOf(listed) === undefined)) return [];
-  const name = text(user) ?? 'user';
-  const reason =
-    user === undefined
-      ? `No listed user inherits ${key}. The design has only the subjects that they allow, and no role for them.`
-      : `The server ignores ${key} beside a single user, so ${name} may do everything, also in the design. To restrict ${name}, put it into a list of users.`;
-  return [leftOut(reason, lineOf(authorization, key))];
-}
-
-function subjectIn(shared: unknown): string {
-  return text(shared) ?? text(fields(shared)['subject']) ?? '';
-}
-
-/** Returns the permissions of a user or account; `undefined` if it has none of its own. */
-function permissionsOf(owner: Fields): Pick<PlannedRole, 'publish' | 'subscribe' | 'allow_responses'> | undefined {
-  const given = owner['permissions'] ?? owner['permission'] ?? owner['default_permissions'];
-  if (given === undefined) return undefined;
-  const lists = fields(given);
-  const publish = listOf((lists['publish'] ?? lists['pub'] ?? lists['import']) as ConfValue | undefined);
-  const subscribe = listOf((lists['subscribe'] ?? lists['sub'] ?? lists['export']) as ConfValue | undefined);
-  const responses = (lists['allow_responses'] ?? lists['publish_allow_responses']) as ConfValue | undefined;
-  return { publish, subscribe, allow_responses: responsesOf(responses) };
-}
-
-/**
- * Reads a permission in any form that the server accepts: a subject, a list of subjects, or a map with allow and deny.
- */
-function listOf(value: ConfValue | undefined): PermissionList | undefined {
-  if (value === undefined) return undefined;
-  if (typeof value !== 'object' || Array.isArray(value)) return { allow: strings(value) };
-  const { allow, deny } = value;
-  return { allow: strings(allow), deny: strings(deny) };
-}
-
-function strings(value: ConfValue | undefined): string[] | undefined {
-  return value === undefined ? undefined : (Array.isArray(value) ? value : [value]).map(String);
-}
-
-function responsesOf(value: ConfValue | undefined): PlannedRole['allow_responses'] {
-  const { max, expires } = fields(value);
-  if (max === undefined && expires === undefined) return value === undefined || value === false ? undefined : true;
-  return { max: max === undefined ? max : Number(max), expires: text(expires) };
-}
-
-function mappingsOf(map: Fields): PlannedMapping[] {
-  return Object.entries(map).map(([subject, value]) => ({
-    subject,
-    to: (Array.isArray(value) ? value : [value]).map((target: ConfValue) => {
-      if (typeof target !== 'object') return { subject: String(target) };
-      const { destination, dest, weight, cluster } = target as ConfMap;
-      return {
-        subject: String(destination ?? dest ?? ''),
-        weight: weight === undefined ? weight : Number.parseFloat(String(weight)),
-        cluster: text(cluster),
-      };
-    }),
-  }));
 }
