@@ -78,7 +78,7 @@ function readUntil(scanner: HclScanner, end: RegExp): Expression {
 
 function readTerm(scanner: HclScanner): Form {
   const number = scanner.match(/\d+(?:\.\d+)?(?:e[+-]?\d+)?/iy);
-  if (number !== undefined) return { is: 'literal', value: Number(number) };
+  if (number !== undefined) return { is: 'literal', value: numberOf(number) };
   const start = scanner.match(/["([{]|<<-?[\w-]+\n/y);
   if (start === '"') return readQuoted(scanner);
   if (start === '(') return { is: 'group', inner: readUntil(scanner, /\)/y) };
@@ -91,6 +91,11 @@ function readTerm(scanner: HclScanner): Form {
     return given.is === 'list' ? { is: 'call', name, given: given.items } : given;
   }
   return WORDS.has(name) ? { is: 'literal', value: WORDS.get(name) ?? null } : { is: 'name', name };
+}
+
+/** A whole number that JavaScript would round stays a text, so that it arrives as written in a name or a subject. */
+function numberOf(written: string): number | string {
+  return /^\d+$/.test(written) && !Number.isSafeInteger(Number(written)) ? BigInt(written).toString() : Number(written);
 }
 
 function readList(scanner: HclScanner, end: RegExp): Form {

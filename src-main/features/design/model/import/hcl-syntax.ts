@@ -18,6 +18,9 @@ const NEXT_BLOCK = /\n[ \t]*(?=(?:resource|module|variable|locals|provider|data|
 /**
  * Parses HCL, the language of Terraform, into its blocks. `errorAt` is the offset of the first syntax error, or `null`.
  * After an error, it goes on with the next block.
+ *
+ * The parsers on npm do not fit: `hcl2json` gives no positions for the account's lines, and the grammar of tree-sitter
+ * needs a native module or an asynchronous start.
  */
 export function parseHcl(text: string): { blocks: WrittenBlock[]; errorAt: number | null } {
   const scanner = new HclScanner(text);

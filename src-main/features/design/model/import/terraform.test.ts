@@ -44,6 +44,14 @@ test('a number with an exponent has its value, and what follows it is read', () 
   expect(gapsOf(text)).toBe('');
 });
 
+test('a number that is too long for JavaScript arrives as written', () => {
+  const stream = resource('jetstream_stream', 'name = 1234567890123456789', 'subjects = ["a.${1234567890123456789}"]');
+
+  expect(read(stream).design.streams).toMatchObject([
+    { name: '1234567890123456789', subjects: ['a.1234567890123456789'] },
+  ]);
+});
+
 test.each(['max_age = 3600 4', 'max_age = 60 * (1 + 1 }', 'max_msgs = 1_000'])('names the line of %s', (line) => {
   expect(gapsOf(resource('jetstream_stream', 'name = "A"', line))).toMatch(/^Assumed, line [34]: .*cannot read/);
 });
