@@ -101,3 +101,7 @@ h: http://x/#y
     h: 'http://x/#y',
   });
 });
+
+test.each(['"name": a', 'name:'])('a key of an earlier map is not taken again after %s', (first) => {
+  expect(() => readPlainData(`- name: x\n- ${first}\n  name: b\n`)).toThrow(NotPlain);
+});

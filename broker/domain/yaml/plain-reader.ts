@@ -200,14 +200,17 @@ export abstract class PlainReader {
     const into: Record<string, unknown> = {};
     const seen = (this.#seenKeys[depth] ??= new SeenKeys());
     let keyIndex = 0;
+    /** Whether the map has a key that `seen` may still offer, such as one in quotes. */
+    let hasOddKey = false;
     while (this.indent === indent && !this.isDash()) {
       this.beforeEntry();
       const { start } = this;
       const known = seen.find(this.text, start, keyIndex);
       if (known !== -1) {
-        // This key cannot be a duplicate: `seen.keys` has each key once, and within one map it is only searched
+        // Only an odd key can be repeated here: `seen.keys` has each key once, and within one map it is only searched
         // forwards.
         const key = seen.keys[known] ?? '';
+        if (hasOddKey && Object.hasOwn(into, key)) this.giveUp();
         keyIndex = known + 1;
         into[key] = this.value(this.#skipSpaces(start + key.length + 2), indent, depth);
         this.afterEntry(into, key, start);
@@ -218,6 +221,7 @@ export abstract class PlainReader {
       const name = this.nameOf(key, depth);
       if (Object.hasOwn(into, name)) this.giveUp();
       if (isPlain && seen.add(key, keyIndex)) keyIndex += 1;
+      else hasOddKey = true;
       put(into, name, this.value(rest, indent, depth));
       this.afterEntry(into, name, start);
     }
