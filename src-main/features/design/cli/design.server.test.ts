@@ -130,6 +130,20 @@ test('an import names a setting that it has lost, and --strict ends with 10', as
   });
 });
 
+test('an import that takes nothing has each reason once, in a line of its own', async () => {
+  await using lab = await CliLab.make();
+  const script = join(lab.workspace, 'streams.sh');
+  writeFileSync(script, 'for s in a b; do nats stream add $NAME; done\nnats stream add $OTHER\n');
+
+  const { err } = await lab.run('design', 'import', script);
+
+  expect(err.split('\n').filter((line) => line.includes('Jetlab left out'))).toEqual([
+    expect.stringMatching(/what \$NAME is\.$/),
+    expect.stringMatching(/^Jetlab left out nats stream add \$OTHER/),
+  ]);
+  expect(err.match(/what \$NAME is/g)).toHaveLength(1);
+});
+
 test('imports a folder, explains each line, and proposes placeholders', async () => {
   await using lab = await CliLab.make();
   const folder = join(lab.workspace, 'estate');

@@ -23,6 +23,9 @@ interface ImportOptions {
 /** The most remarks about individual input lines that the command prints. `--explain` prints all of them. */
 const MAX_REMARKS = 20;
 
+const moreRemarks = (count: number): string =>
+  `There are ${count - MAX_REMARKS} more remarks. Show them with --explain.`;
+
 /** Adds the command `jetlab design import`. */
 export function addImportCommand(design: Command, cli: () => Cli): void {
   design
@@ -62,15 +65,16 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
       const dropped = imported.lines.filter((line) => line.is === 'left out').map(leftOutText);
       const notes = [...notesOf(imported), ...dropped];
       if (isNothing(imported)) {
-        const reason = [...dropped, ...notesOf(imported)].slice(0, MAX_REMARKS).join(' ');
+        const reasons = [...new Set([...dropped, ...notesOf(imported)])];
+        const more = reasons.length > MAX_REMARKS ? [moreRemarks(reasons.length)] : [];
+        const reason = [...reasons.slice(0, MAX_REMARKS), ...more].join('\n');
         throw designError('design-not-imported', { name: file, reason });
       }
       const planned = options.placeholders === true ? usePlaceholders(imported.design, proposals) : imported.design;
       const remarks = account.filter(({ kind }) => kind !== 'taken');
       cli().out.remark(`${imported.kind}: ${countAccount(account)}.`);
       for (const entry of remarks.slice(0, MAX_REMARKS)) cli().out.remark(describeEntry(entry));
-      if (remarks.length > MAX_REMARKS)
-        cli().out.remark(`There are ${remarks.length - MAX_REMARKS} more remarks. Show them with --explain.`);
+      if (remarks.length > MAX_REMARKS) cli().out.remark(moreRemarks(remarks.length));
       if (options.placeholders !== true)
         for (const { values, placeholder } of proposals)
           cli().out.remark(

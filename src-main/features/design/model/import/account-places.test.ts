@@ -15,7 +15,7 @@ test.each([
     'line 7: Jetlab left out these fields: channels.*.messages.*.name.',
   ],
   [`${ASYNCAPI}    messages:\n      m: { examples: [{ headers: { a: 1 } }] }`, 'examples.headers'],
-  [`${ASYNCAPI}    x-rate: often`, 'line 4: a.b has x-rate "often"'],
+  [`${ASYNCAPI}    x-rate: often`, 'line 6: channels.c.x-rate is “often”, but Jetlab reads only a number'],
   [
     `${ASYNCAPI}    bindings: { kafka: { topic: a.b }, mqtt: { topic: c/d } }`,
     'line 4: Another binding of c names c/d.',
@@ -142,6 +142,6 @@ test.each(['environment: { AGE: 48h }', 'environment: [AGE=48h]', 'env: [{ name:
     const file = `services:\n  init:\n    ${setting}\n    command: nats stream add A --subjects a --max-age $\${AGE:-1h}`;
 
     expect(read(file).design.streams[0]).not.toHaveProperty('max_age');
-    expect(gapsOf(file)).toMatch(/^Left out, line 4: .*AGE[^\n]*$/);
+    expect(gapsOf(file)).toMatch(/^Left out, line 4: .*AGE.*\n.*does not fill in AGE .*$/);
   },
 );

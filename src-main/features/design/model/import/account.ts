@@ -1,10 +1,11 @@
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { rankOf } from './gravity.ts';
 import type { ImportedDesign, ReadLine } from './imported-design.ts';
 import type { Remark } from './remark.ts';
 import { sharedNames } from './shared-names.ts';
-import { isAboutFields, withFieldsJoined } from './unused-fields.ts';
+import { withFieldsJoined } from './unused-fields.ts';
 
-/** The kinds of entries in an import's report, the most severe first. */
+/** The kinds of entries in an import's report, in the order in which they are counted. */
 const KINDS = ['assumed', 'left out', 'changed', 'taken'] as const;
 
 /**
@@ -12,19 +13,15 @@ const KINDS = ['assumed', 'left out', 'changed', 'taken'] as const;
  */
 export type AccountEntry = Omit<Remark, 'kind' | 'isRepeat'> & { kind: (typeof KINDS)[number] };
 
-/** The report of an import: what was assumed, left out, changed and taken, in this order. */
+/** The report of an import: what was assumed, left out, changed and taken, the gravest first. */
 export function accountOf({ lines, remarks }: Pick<ImportedDesign, 'lines' | 'remarks'>): AccountEntry[] {
   // List the remarks on imported items before the items that were left out entirely. A setting that is missing from an
   // imported stream matters more to the user.
   const [dropped, kept] = [lines.filter(({ is }) => is === 'left out'), lines.filter(({ is }) => is !== 'left out')];
-  // Ignored fields come last, because there are often many, such as all the other options of a server.
-  const [fields, others] = [
-    remarks.filter(isAboutFields),
-    remarks.filter((remark) => !isAboutFields(remark) && !remark.isRepeat),
-  ];
-  const all = [...kept.flatMap(entriesOf), ...others, ...sharedNames(kept), ...dropped.flatMap(entriesOf), ...fields];
+  const others = remarks.filter((remark) => !remark.isRepeat);
+  const all = [...kept.flatMap(entriesOf), ...others, ...sharedNames(kept), ...dropped.flatMap(entriesOf)];
   const unique = new Map(all.map((entry) => [JSON.stringify(entry), entry]));
-  return [...unique.values()].toSorted((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
+  return [...unique.values()].toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 function entriesOf({ part, line, found, is, became, why, whyIs = 'left out' }: ReadLine): AccountEntry[] {

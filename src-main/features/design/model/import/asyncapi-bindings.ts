@@ -1,26 +1,9 @@
 import { resolve } from './asyncapi-references.ts';
 import { fields, text, type Fields } from './imported-design.ts';
-import { leftOut, type Remark } from './remark.ts';
-import type { LineOf } from './unused-fields.ts';
 
 /** The queue group from the NATS binding. It is a field of operations, but FastStream writes it into the channel. */
 export function queueOf(owner: Fields, root: Fields): string | undefined {
   return text(natsBinding(owner, root)['queue']);
-}
-
-/** Reports each queue group or subject of a NATS binding that is no text, and is therefore not read. */
-export function unreadBindings(root: Fields, lineOf: LineOf): Remark[] {
-  const channels = Object.values(fields(root['channels'])).map((channel) => resolve(root, channel));
-  const operations = [
-    ...Object.values(fields(root['operations'])),
-    ...channels.flatMap((c) => [c['publish'], c['subscribe']]),
-  ];
-  const owners = [...channels, ...operations.map((operation) => resolve(root, operation))];
-  return [...new Set(owners.map((owner) => natsBinding(owner, root)))].flatMap((binding) =>
-    ['queue', 'subject']
-      .filter((key) => (binding[key] ?? null) !== null && typeof binding[key] !== 'string')
-      .map((key) => leftOut(`The ${key} of a NATS binding must be one text. Put it in quotes.`, lineOf(binding, key))),
-  );
 }
 
 function natsBinding(owner: Fields, root: Fields): Fields {

@@ -37,6 +37,7 @@ export function addFacts(planned: PlannedSubject, channel: Fields, root: Fields,
     if ((text(channel[field]) ?? purpose) !== purpose) onLoss(`has a ${field} beside the text that the design has.`);
   const kind = SUBJECT_KINDS.find((kind) => kind === channel['x-kind']);
   const durability = DURABILITIES.find((durability) => durability === channel['x-durability']);
+  const earlier = { ...planned };
   if (kind !== undefined) planned.kind = kind;
   if (durability !== undefined) planned.durability = durability;
   if (typeof channel['x-rate'] === 'number') planned.rate = channel['x-rate'];
@@ -47,6 +48,8 @@ export function addFacts(planned: PlannedSubject, channel: Fields, root: Fields,
     const given = channel[`x-${fact}`];
     if (given !== undefined && String(given) !== String(planned[fact]))
       onLoss(`has x-${fact} ${JSON.stringify(given)}, which a design does not take.`);
+    else if ((earlier[fact] ?? planned[fact]) !== planned[fact])
+      onLoss(`has x-${fact} ${earlier[fact]} in an earlier channel, and the design has the last one.`);
   }
   const [message] = Object.values(fields(channel['messages']));
   if (message !== undefined) addMessage(planned, resolve(root, message), root, onLoss);
@@ -58,13 +61,16 @@ export function addFacts(planned: PlannedSubject, channel: Fields, root: Fields,
  */
 function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss: OnLoss): void {
   const message = Array.isArray(given['oneOf']) ? resolve(root, given['oneOf'][0]) : given;
+  if (message !== given && ['payload', 'examples', 'x-example'].some((field) => field in given))
+    onLoss('has a message with a payload or examples beside oneOf.');
   const earlier = planned.schema;
   const payload = jsonSchemaOf(message, onLoss);
   const ref = text(fields(payload)['$ref']);
   if (ref !== undefined && /^#\/components\/schemas\/[^/]+$/.test(ref))
     planned.schema = keyIn(ref.slice(ref.lastIndexOf('/') + 1));
   else if (typeof payload === 'boolean') planned.schema = payload;
-  else if (typeof payload === 'object' && payload !== null) planned.schema = fields(payload);
+  else if (payload === fields(payload)) planned.schema = fields(payload);
+  else if (payload !== undefined && payload !== null) onLoss('has a payload that is no JSON Schema.');
   if (earlier !== undefined && JSON.stringify(earlier) !== JSON.stringify(planned.schema)) {
     onLoss('has several payloads, and the design has only one.');
     delete planned.example;
@@ -72,7 +78,11 @@ function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss
   const [example, ...others] = items(message['examples']);
   if (others.length > 0) onLoss('has several examples, and the design has the first one.');
   const shown = message['x-example'] ?? fields(resolve(root, example))['payload'];
-  if (shown !== undefined) planned.example = shown;
+  if (shown === undefined) return;
+  const rivals = [planned.example, fields(resolve(root, example))['payload']];
+  if (rivals.some((rival) => rival !== undefined && JSON.stringify(rival) !== JSON.stringify(shown)))
+    onLoss('has several examples, and the design has only one.');
+  planned.example = shown;
 }
 
 /** Returns a message's payload schema, unless it has a format such as Avro. */

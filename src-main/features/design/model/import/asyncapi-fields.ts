@@ -1,3 +1,4 @@
+import { PLACEHOLDER_TYPES } from '../document.ts';
 import { OWN_PARTS } from '../export/asyncapi.ts';
 import { fields, type Fields } from './imported-design.ts';
 import type { Remark } from './remark.ts';
@@ -9,16 +10,16 @@ const CONTENT_TYPES = [
   'channels/*/messages/*/contentType',
   ...['publish', 'subscribe'].map((verb) => `channels/*/${verb}/message/contentType`),
 ];
-const OF_MESSAGES = ['$ref', 'payload/**', 'examples/$ref', 'examples/payload/**', 'x-example/**'].flatMap((field) => [
-  field,
-  `oneOf/${field}`,
-]);
+const OF_MESSAGE = ['$ref', 'payload/**', 'examples[]/$ref', 'examples[]/payload/**', 'x-example/**'];
+const OF_MESSAGES = OF_MESSAGE.flatMap((field) => [field, `oneOf[]/${field}`]);
 const bindingsWith = (ofAll: readonly string[], own: Readonly<Record<string, readonly string[]>>): string[] =>
   Object.entries({ '*': [], ...own }).flatMap(([protocol, more]) =>
     ['$ref', 'bindingVersion', ...ofAll, ...more].map((field) => `${protocol}/${field}`),
   );
-const OF_CHANNEL_BINDINGS = bindingsWith(['topic', 'channel', 'destination', 'queue/name'], { nats: ['subject'] });
-const OF_BINDINGS_2 = bindingsWith([], { nats: ['queue'], amqp: ['cc'] });
+const OF_CHANNEL_BINDINGS = bindingsWith(['topic', 'channel', 'destination', 'queue/name'], {
+  nats: ['subject', 'queue'],
+});
+const OF_BINDINGS_2 = bindingsWith([], { nats: ['queue'], amqp: ['cc[]?'] });
 const OF_BINDINGS_3 = bindingsWith([], { nats: ['queue'] });
 const OF_OPERATIONS_2 = [
   ...OF_BINDINGS_2.map((binding) => `bindings/${binding}`),
@@ -32,17 +33,17 @@ const OF_OPERATIONS_3 = [
   'bindings/$ref',
   'action',
   'channel/$ref',
-  'messages/$ref',
+  'messages[]/$ref',
   'x-service',
 ];
 const OF_PARAMETERS = [
   '$ref',
-  'enum',
-  'examples',
+  'enum[]',
+  'examples[]',
   'description',
-  'x-type',
-  'x-distinct',
-  ...['enum', 'examples', 'format', 'type'].map((item) => `schema/${item}`),
+  `x-type:${PLACEHOLDER_TYPES.join('|')}`,
+  'x-distinct:number',
+  ...['enum[]', 'examples[]', 'format', 'type'].map((item) => `schema/${item}`),
 ];
 const OF_CHANNELS = [
   '$ref',
@@ -53,8 +54,8 @@ const OF_CHANNELS = [
   'title',
   'x-kind',
   'x-durability',
-  'x-rate',
-  'x-size',
+  'x-rate:number',
+  'x-size:number',
   'x-owner',
   ...OF_CHANNEL_BINDINGS.map((binding) => `bindings/${binding}`),
   ...OF_PARAMETERS.map((parameter) => `parameters/*/${parameter}`),
@@ -62,22 +63,22 @@ const OF_CHANNELS = [
 ];
 
 /** The fields that this importer reads. Only version 2 has operations inside its channels. */
-function usedFields(isVersion2: boolean): string[] {
+export function usedFields(isVersion2: boolean): string[] {
   const inChannels = OF_OPERATIONS_2.flatMap((operation) => [`publish/${operation}`, `subscribe/${operation}`]);
   const parts = {
     channels: isVersion2 ? [...OF_CHANNELS, ...inChannels] : OF_CHANNELS,
     operations: OF_OPERATIONS_3,
     messages: OF_MESSAGES,
     parameters: OF_PARAMETERS,
-    channelBindings: OF_CHANNEL_BINDINGS,
-    operationBindings: isVersion2 ? OF_BINDINGS_2 : OF_BINDINGS_3,
+    channelBindings: ['$ref', ...OF_CHANNEL_BINDINGS],
+    operationBindings: ['$ref', ...(isVersion2 ? OF_BINDINGS_2 : OF_BINDINGS_3)],
   };
   return [
     'asyncapi',
     'info/title',
     'info/description',
     `${OWN_PARTS}/**`,
-    'components/schemas/**',
+    'components/schemas/*/**',
     ...Object.entries(parts).flatMap(([part, of]) => of.map((item) => `components/${part}/*/${item}`)),
     ...(['channels', 'operations'] as const).flatMap((part) => parts[part].map((item) => `${part}/*/${item}`)),
   ];

@@ -1,6 +1,7 @@
 import { PLACEHOLDER_TYPES, type Placeholder } from '../document.ts';
 import { fields, text, type Fields } from './imported-design.ts';
 import { changed, leftOut, type Remark } from './remark.ts';
+import type { LineOf } from './unused-fields.ts';
 
 /**
  * Adds the parameter of a channel to the design's placeholders. A design has one placeholder of each name, so the
@@ -74,6 +75,15 @@ export function lostType({ name, type }: Placeholder, parameter: Fields, line: n
   return type === 'string' && given !== type
     ? [leftOut(`{${name}} is any text in the design, not ${given}.`, line)]
     : [];
+}
+
+/** Reports a list that a parameter has twice, and differently: as its own field, which counts, and in its schema. */
+export function lostLists(name: string, parameter: Fields, lineOf: LineOf): Remark[] {
+  const schema = fields(parameter['schema']);
+  return ['enum', 'examples']
+    .filter((list) => strings(parameter[list]) && strings(schema[list]))
+    .filter((list) => JSON.stringify(parameter[list]) !== JSON.stringify(schema[list]))
+    .map((list) => leftOut(`The design has the ${list} of {${name}}, and not schema.${list}.`, lineOf(schema, list)));
 }
 
 function strings(value: unknown): string[] | undefined {

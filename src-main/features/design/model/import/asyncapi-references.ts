@@ -1,4 +1,7 @@
+import { OWN_PARTS } from '../export/asyncapi.ts';
 import { fields, text, type Fields } from './imported-design.ts';
+import { leftOut, type Remark } from './remark.ts';
+import type { LineOf } from './unused-fields.ts';
 
 /** Follows `$ref` references inside the document, at most ten in a row, because they can form a cycle. */
 export function resolve(root: Fields, value: unknown): Fields {
@@ -11,11 +14,20 @@ export function resolve(root: Fields, value: unknown): Fields {
   return found;
 }
 
-/** The value that a reference inside the document points to. */
+/** The value that a reference inside the document points to. Its path can lead through other references. */
 function targetOf(root: Fields, ref: string): unknown {
+  const keysOf = (path: string): string[] => path.slice(2).split('/').map(keyIn);
   let next: unknown = root;
-  for (const key of ref.slice(2).split('/').map(keyIn))
-    next = typeof next === 'object' && next !== null && Object.hasOwn(next, key) ? (next as Fields)[key] : undefined;
+  let rest = keysOf(ref);
+  for (let jumps = 0; rest.length > 0;) {
+    const [key = ''] = rest;
+    const via = text(fields(next)['$ref']);
+    if (typeof next === 'object' && next !== null && Object.hasOwn(next, key))
+      [next, rest] = [(next as Fields)[key], rest.slice(1)];
+    else if (via?.startsWith('#/') === true && jumps < 10)
+      [next, rest, jumps] = [root, [...keysOf(via), ...rest], jumps + 1];
+    else return undefined;
+  }
   return next;
 }
 
@@ -28,6 +40,30 @@ export function openReferences(root: Fields, value: unknown): string[] {
   const ref = text(fields(value)['$ref']) ?? '#';
   const isOpen = !ref.startsWith('#') || (ref.startsWith('#/components/') && targetOf(root, ref) === undefined);
   return isOpen ? [ref] : Object.values(value).flatMap((inner) => openReferences(root, inner));
+}
+
+/**
+ * Reports the fields beside a `$ref`, which the reference replaces, and the references inside the document that lead to
+ * no map. Schemas and examples are taken as they are. `openReferences` reports missing components.
+ */
+export function unfollowedReferences(root: Fields, lineOf: LineOf): Remark[] {
+  const remarksIn = (value: unknown, key: string): Remark[] => {
+    if (typeof value !== 'object' || value === null || key === 'x-example' || key === OWN_PARTS) return [];
+    if (value === fields(root['components'])['schemas']) return [];
+    const { $ref: ref, ...others } = fields(value);
+    const isSchema = key === 'payload' && !/^#\/components\/schemas\/[^/]+$/.test(String(ref));
+    if (isSchema) return [];
+    if (typeof ref !== 'string' || !ref.startsWith('#'))
+      return Object.entries(value).flatMap(([name, inner]) => remarksIn(inner, name));
+    const lost = Object.keys(others).map((name) =>
+      leftOut(`${name} beside a $ref has no effect.`, lineOf(value, name)),
+    );
+    const isReported = ref.startsWith('#/components/') && targetOf(root, ref) === undefined;
+    const isLost = !ref.startsWith('#/') || targetOf(root, ref) === undefined || '$ref' in resolve(root, value);
+    const isOwn = isLost && !isReported && key !== 'channel' && key !== 'payload';
+    return isOwn ? [...lost, leftOut(`Jetlab cannot follow the reference ${ref}.`, lineOf(value, '$ref'))] : lost;
+  };
+  return remarksIn(root, '');
 }
 
 /** The components that nothing refers to, such as `['messages', 'Paid']`. The design has all schemas anyway. */

@@ -3,7 +3,7 @@ import { OWN_PARTS } from '../export/asyncapi.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { readDesign } from '../text/read-design.ts';
 import { placeholderNames } from '../tokens.ts';
-import { addressesOf, destinationsOf, queueOf, routingKeysOf, unreadBindings } from './asyncapi-bindings.ts';
+import { addressesOf, destinationsOf, queueOf, routingKeysOf } from './asyncapi-bindings.ts';
 import {
   addFacts,
   addOperations2,
@@ -13,9 +13,10 @@ import {
   QUEUE_OF_SENDER,
   type OnLoss,
 } from './asyncapi-channel.ts';
-import { ignoredFields } from './asyncapi-fields.ts';
-import { addParameter, lostType, placeholderOf } from './asyncapi-parameters.ts';
-import { keyIn, openReferences, resolve, unusedComponents } from './asyncapi-references.ts';
+import { ignoredFields, usedFields } from './asyncapi-fields.ts';
+import { addParameter, lostLists, lostType, placeholderOf } from './asyncapi-parameters.ts';
+import { keyIn, openReferences, resolve, unfollowedReferences, unusedComponents } from './asyncapi-references.ts';
+import { conform } from './conform.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, text, type Fields, type ImportedDesign, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { isOnlyDescribed, readName } from './read-name.ts';
@@ -32,8 +33,12 @@ export const importAsyncApiText: ImportFormat = (source) => {
   if (channels === undefined) return { offset: 0, text: 'The AsyncAPI document has no channels' };
   if (Array.isArray(channels))
     return { offset: 0, text: 'The channels of an AsyncAPI document must be a map, and not a list' };
+  const misfits = conform(source, usedFields(String(asyncapi).startsWith('2')), {
+    documents: [document],
+    takesNumbers: true,
+  });
   const read = importAsyncApi(document, source.lineOf);
-  return { ...read, remarks: [...furtherDocuments(source), ...read.remarks] };
+  return { ...read, remarks: [...furtherDocuments(source), ...misfits, ...read.remarks] };
 };
 
 function isLocalReference(value: unknown): boolean {
@@ -62,7 +67,12 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
   if (description !== undefined) design.description = description;
   const version = text(root['asyncapi']) ?? '';
   if (!/^[23]\./.test(version))
-    remarks.push(assumed(`Jetlab does not know AsyncAPI version ${version || '(none)'} and reads the file as 3.0.`));
+    remarks.push(
+      assumed(
+        `Jetlab does not know AsyncAPI version ${version || '(none)'} and reads the file as 3.0.`,
+        lineIn(root, 'asyncapi'),
+      ),
+    );
   const isVersion2 = version.startsWith('2');
   const placeholders = placeholdersByName(design.placeholders);
   const subjects = new Map<string, PlannedSubject>();
@@ -101,6 +111,8 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
       hasSlashes = true;
       remarks.push(changed('The slashes in addresses became dots.', lineOf(id)));
     }
+    if (isVersion2 && text(channel['address']) !== undefined && !named.includes(String(channel['address'])))
+      remarks.push(leftOut(`The design lacks the address of ${id}.`, lineIn(channel, 'address')));
     const address = isVersion2 ? id : text(channel['address']);
     // Report a binding that names other subjects than the address. Ignore the `:function` suffix that the FastStream
     // framework adds to addresses.
@@ -144,6 +156,7 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
       const own = placeholderOf(name, parameter);
       remarks.push(
         ...lostType(own, parameter, lineIn(channel['parameters'], name)),
+        ...lostLists(name, parameter, lineIn),
         ...addParameter(own, parameters, placeholders, lineOf(id)),
       );
     }
@@ -151,7 +164,12 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
   }
   if (proposed.length > 0) {
     const which = proposed.join(', ');
-    remarks.push(assumed(`These channels have no address, so Jetlab proposes their names as subjects: ${which}.`));
+    remarks.push(
+      assumed(
+        `Jetlab found no address of these channels, so it proposes their names as subjects: ${which}.`,
+        lineOf(proposed[0] ?? ''),
+      ),
+    );
   }
   for (const [id, raw] of Object.entries(fields(root['operations']))) {
     const operation = resolve(root, raw);
@@ -216,6 +234,6 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     remarks.push(
       leftOut(`Nothing refers to components.${part}.${name}.`, lineIn(fields(root['components'])[part], name)),
     );
-  remarks.push(...unreadBindings(root, lineIn), ...ignoredFields(root, isVersion2, lineIn));
+  remarks.push(...unfollowedReferences(root, lineIn), ...ignoredFields(root, isVersion2, lineIn));
   return { kind: `AsyncAPI ${version}`.trim(), design, remarks, lines, parts: [] };
 }

@@ -16,6 +16,12 @@ interface BucketOptions {
   compression?: boolean | undefined;
 }
 
+/** Says which option a key-value bucket cannot have; `null` if `kvStream` takes them all. */
+export function faultOfKv(bucket: string, options: BucketOptions): string | null {
+  const [issue] = KvBucketDraft.safeParse({ bucket, ...options }).error?.issues ?? [];
+  return issue === undefined ? null : `Its ${issue.path.join('.')} is not valid. ${issue.message.replace(/\.?$/, '.')}`;
+}
+
 /** The stream of a key-value bucket. */
 export function kvStream(bucket: string, options: BucketOptions): PlannedStream {
   return kvStreamConfig(KvBucketDraft.parse({ bucket, ...options }));

@@ -110,7 +110,9 @@ export function formOf(table: TextTable, chosen: ChosenColumns): TableForm | nul
     return { is: 'services', uses: filled(() => 'ignore') };
   }
   // Require names in both columns, because a column titled "Consumers" may hold only their number.
-  if (consumer >= 0 && stream >= 0 && !isExact && [consumer, stream].every((at) => areNames(named(at)))) {
+  // Among other names, a consumer can be called `x`.
+  const consumers = named(consumer).filter((name) => !/^[xyn]$/i.test(name));
+  if (consumer >= 0 && stream >= 0 && !isExact && areNames(consumers) && areNames(named(stream))) {
     put(stream, 'stream');
     put(consumer, 'consumer');
     return {

@@ -4,15 +4,23 @@ import { unset, withKnownValues } from './command-values.ts';
 import { lineInChain } from './folded-lines.ts';
 import { Found } from './found.ts';
 import type { Fields, ImportFormat } from './imported-design.ts';
-import { otherOptions, settingsIn, topicsIn } from './kafka-command.ts';
+import { otherOptions, repeatedSettings, settingsIn, topicsIn } from './kafka-command.ts';
 import { assetOf, filesIn, isInJson } from './nats-asset.ts';
-import { natsChangeIn, natsCommandIn, ONLY_LOOKS, serversOf } from './nats-command.ts';
+import {
+  connectionOf,
+  doubtOfConnection,
+  natsChangeIn,
+  natsCommandIn,
+  ONLY_LOOKS,
+  type Connection,
+} from './nats-command.ts';
 import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
-import { scriptsIn, TOOLS } from './scripts-in-yaml.ts';
+import { repeatedKey } from './repeated-keys.ts';
+import { containerVariables, scriptsIn, TOOLS } from './scripts-in-yaml.ts';
 import { commandsIn, fileNameOf } from './shell-commands.ts';
 import { usedDefaults } from './shell-defaults.ts';
 import { doubtOfRunner } from './shell-doubts.ts';
-import { uncalledFunctions } from './shell-functions.ts';
+import { uncalledFunctions, withFunctions } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 import { isJustfile, takenTasks } from './tasks.ts';
@@ -38,12 +46,18 @@ export const importCommands: ImportFormat = (source) => {
   const others = new Map<string, number>();
   /** The lines whose command is computed at run time, such as `eval …`, and so cannot be imported. */
   const computed = new Set<number>();
-  const ofTopics = new Set<string>();
+  /** Maps each setting of a topic that a design lacks to the first line that has it. */
+  const ofTopics = new Map<string, number>();
   const ofTool = new ToolDefaults('the nats command');
   const followed: number[] = [];
   /** The arguments of the commands that the design has. Those for connecting are not among them. */
   const taken: string[] = [];
-  let firstServers: string | undefined;
+  let firstConnection: Connection | undefined;
+  /** Each way to connect is reported once. */
+  const connections = new Set<string>();
+  /** The line at which the first command of the design runs. */
+  let firstLine = Infinity;
+  const ofContainers = containerVariables(source);
   const lines = source.text.split('\n');
   for (const one of commands) {
     const { words, outerLine = one.line, ownLine, isConditional, isUnfollowed, ...more } = one;
@@ -77,10 +91,13 @@ export const importCommands: ImportFormat = (source) => {
       const known = found.lines.length;
       for (const topic of topicsIn(words)) addTopic(found, topic, line, settingsIn(words));
       if (found.lines.length > known) taken.push(...topicsIn(words));
-      if (found.lines.length > known) for (const option of otherOptions(words)) ofTopics.add(option);
+      if (found.lines.length > known)
+        for (const option of otherOptions(words)) if (!ofTopics.has(option)) ofTopics.set(option, line);
       if (found.lines.length > known)
         for (const doubt of [...doubts, isConditional ? `The command ${UNDER_CONDITION}` : undefined])
           if (doubt !== undefined) found.remarks.push(assumed(doubt, line));
+      if (found.lines.length > known)
+        for (const setting of repeatedSettings(words)) found.remarks.push(repeatedKey(setting, line));
       const name = files.some((file) => isInJson(file, line)) ? '' : nameOf(words);
       if (found.lines.length > known) continue;
       const isHidden = natsCommandIn(words.map((word) => word.replace(/^[({!@-]+(?=nats$)/, ''))) !== null;
@@ -93,6 +110,9 @@ export const importCommands: ImportFormat = (source) => {
     const { name, stream, config, problems, refusal, defaults = [] } = assetOf(command, outerLine, files);
     const open = unset(name) ?? unset(stream ?? '');
     const shown = `nats ${command.is} add ${[stream, name].filter(Boolean).join(' ')}`.trim();
+    for (const [, variable = ''] of command.options.join(' ').matchAll(/\$[({]?(\w+)/g))
+      if (ofContainers.has(variable))
+        found.remarks.push(leftOut(`Jetlab does not fill in ${variable} from the environment of a container.`, line));
     const braces = command.options.map((word) => BRACES.exec(word)?.[0]).find(Boolean);
     if (open !== null) found.leftOut(shown, line, `Jetlab cannot work out what ${open} is.`);
     else if (braces !== undefined) found.leftOut(shown, line, `It depends on the shell what ${braces} becomes.`);
@@ -117,9 +137,12 @@ export const importCommands: ImportFormat = (source) => {
         );
       for (const doubt of [...doubts, doubtOfRunner(command.before)])
         if (doubt !== undefined) found.remarks.push(assumed(doubt, line));
-      const servers = serversOf(command, words);
-      firstServers ??= servers;
-      if (servers !== undefined && servers !== firstServers) found.remarks.push(assumed(`${shown} ${ELSEWHERE}`, line));
+      const connection = connectionOf(command, words);
+      const elsewhere = doubtOfConnection(connection, (firstConnection ??= connection));
+      if (elsewhere !== null && !connections.has(JSON.stringify(connection)))
+        found.remarks.push(assumed(`${shown} ${elsewhere}`, line));
+      connections.add(JSON.stringify(connection));
+      firstLine = Math.min(firstLine, outerLine);
       found.remarks.push(...commaFilters(command, line));
       taken.push(...command.options);
       ofTool.add(known, defaults, line);
@@ -144,7 +167,7 @@ export const importCommands: ImportFormat = (source) => {
     const settings = settingsIn(configs.split(/,(?=[\w.]+=)/));
     addTopic(found, topic, at + 1, settings);
     for (const setting of [...(line.match(/PartitionCount|ReplicationFactor/g) ?? []), ...otherSettings(settings)])
-      ofTopics.add(setting);
+      if (!ofTopics.has(setting)) ofTopics.set(setting, at + 1);
   }
   if (found.lines.length === 0) return null;
   const names = [...streams.map(({ name }) => name), ...consumers.map(consumerName)];
@@ -152,7 +175,7 @@ export const importCommands: ImportFormat = (source) => {
   found.remarks.push(
     ...(isYaml ? [] : takenTasks(source, found.lines)),
     ...usedDefaults(source, taken),
-    ...otherServers(source),
+    ...otherServers(source, firstLine),
     ...blanksAfterBackslash(source),
     ...ofTool.remarks(),
   );
@@ -162,7 +185,12 @@ export const importCommands: ImportFormat = (source) => {
   }
   for (const line of computed) found.remarks.push(leftOut(NOT_WORKED_OUT, line));
   if (ofTopics.size > 0)
-    found.remarks.push(leftOut(`Jetlab left out these settings of topics: ${[...ofTopics].join(', ')}.`));
+    found.remarks.push(
+      leftOut(
+        `Jetlab left out these settings of topics: ${[...ofTopics.keys()].join(', ')}.`,
+        [...ofTopics.values()][0],
+      ),
+    );
   const named = [...others].slice(0, MAX_NAMED).map(([name, line]) => `${name} (line ${line})`);
   const more = others.size > MAX_NAMED ? ` and ${others.size - MAX_NAMED} more` : '';
   if (named.length > 0) found.remarks.push(leftOut(`Jetlab left out the other commands: ${named.join(', ')}${more}.`));
@@ -177,7 +205,6 @@ const STRAY_OPTIONS = 'These options belong to no command. The line before them 
 const BRACES = /(?<![${])\{[\w.*>-]*(?:,|\.\.)[\w.*>,-]*\}/;
 /** Matches the options that send a command to the JetStream of another domain or account. */
 const OTHER_DOMAIN = /^--(?:js-domain|domain|js-api-prefix)(?==|$)/;
-const ELSEWHERE = 'names another server or context than an earlier command. The design has both in one cluster.';
 const UNDER_CONDITION = 'may not run, because of a condition, a loop or an exit. Jetlab takes it as run.';
 /**
  * Matches the first word of a command whose name is known only at run time: `eval`, an unresolved `$variable`, or a
@@ -214,11 +241,26 @@ function blanksAfterBackslash(source: ImportSource): Remark[] {
   return Array.from(source.text.matchAll(/\\[ \t]+\n[ \t]*-/g), ({ index }) => assumed(text, source.lineAt(index)));
 }
 
-/** Reports the lines at which a script points the `nats` command to other servers than before. */
-function otherServers(source: ImportSource): Remark[] {
-  const all = [...source.text.matchAll(/^[ \t]*(?:export )?NATS_(?:URL|CONTEXT)=(\S+)/gm)];
+/**
+ * Reports the lines at which a script points the `nats` command to other servers than before.
+ *
+ * @param firstLine the line at which the first command runs. What is set before it, outside functions, holds for all
+ */
+function otherServers(source: ImportSource, firstLine: number): Remark[] {
+  const all = Array.from(
+    source.text.matchAll(/^[ \t]*(?:export )?NATS_(?:URL|CONTEXT)=(\S+)/gm),
+    ({ 1: value, index }) => ({
+      value,
+      line: source.lineAt(index),
+    }),
+  );
+  if (all.length === 0) return [];
+  const inFunctions = withFunctions(scriptLines(source.text)).flatMap((part) => ('body' in part ? part.body : []));
+  const isLater = ({ line }: { line: number }): boolean =>
+    line > firstLine || inFunctions.some((one) => one.line === line);
+  const first = all.findLast((one) => !isLater(one)) ?? all[0];
   const text = 'The script names other servers from here on. The design has everything in one cluster.';
-  return all.filter(([, value]) => value !== all[0]?.[1]).map(({ index }) => assumed(text, source.lineAt(index)));
+  return all.filter((one) => isLater(one) && one.value !== first?.value).map(({ line }) => assumed(text, line));
 }
 
 /**
@@ -237,9 +279,10 @@ function addTopic(found: Found, topic: string, line: number, settings: Fields): 
 /** The name of a command, such as `nats pub` or `sleep`; empty for control statements, and for what adds nothing. */
 function nameOf(words: readonly string[]): string {
   const [first = '', ...rest] = words;
+  if (first === 'command' && /^-[vV]$/.test(rest[0] ?? '')) return '';
   if (
     !/^[\w./][\w./-]*$/.test(first) ||
-    /^(?:fi|done|case|esac|return|exit|set|shift|true|:|EOF|then|else|echo|printf|sleep|wait|cd|mkdir|grep|test|date|which|false|head|tail)$/.test(
+    /^(?:fi|done|case|esac|return|exit|set|shift|true|:|EOF|then|else|echo|printf|sleep|wait|cd|mkdir|grep|test|date|which|type|hash|false|head|tail)$/.test(
       first,
     )
   )

@@ -2,10 +2,12 @@ import { configIn } from '#features/config/model/config-in.ts';
 import { withoutServerFields } from '../cluster/live.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { NANOS_FIELDS } from '../text/read-design.ts';
+import { withTexts } from './config-texts.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { missingItems } from './missing-items.ts';
-import { assumed, leftOut, type Remark } from './remark.ts';
-import { assumedSizes, readWritten } from './written-config.ts';
+import { assumed, changed, leftOut, type Remark } from './remark.ts';
+import type { ImportSource } from './source.ts';
+import { assumedSizes, fieldNamed, readWritten } from './written-config.ts';
 
 /**
  * Imports one JSON configuration of a stream or consumer, or a list of them: as `nats stream add --config` reads them,
@@ -15,9 +17,11 @@ import { assumedSizes, readWritten } from './written-config.ts';
 export const importConfigs: ImportFormat = (source) => {
   const all = source.documents.flatMap((document) => itemsIn(document, ''));
   const lines: ReadLine[] = [];
+  // The consumers of a backup follow its backup.json as bare configurations.
+  const isBackup = isOfServer(fields(source.documents[0])) && !('created' in fields(source.documents[0]));
   const assets = all.flatMap(({ value, account }) => {
-    const asset = assetOf(value);
-    return asset === null ? [] : { ...asset, account, isOfServer: isOfServer(fields(value)) };
+    const asset = assetOf(value, source);
+    return asset === null ? [] : { ...asset, account, isOfServer: isBackup || isOfServer(fields(value)) };
   });
   if (assets.length === 0 || assets.length < all.length) return null;
   const accounts = [...new Set(assets.map(({ account }) => account))].filter(Boolean);
@@ -37,21 +41,25 @@ export const importConfigs: ImportFormat = (source) => {
    * only if its configuration differs, because a cluster's report lists a stream once for each replica.
    */
   const isKnown = (name: string, config: Fields, line: number | null): boolean => {
-    const [first, own] = [known.get(name), JSON.stringify(config)];
-    if (first === undefined) known.set(name, own);
-    else if (first !== own)
+    const [earlier, own] = [known.get(name), JSON.stringify(config)];
+    if (earlier === undefined) known.set(name, own);
+    else if (earlier !== own)
       remarks.push(leftOut(`The file has ${name} more than once, and the design has the first one.`, line));
-    return first !== undefined;
+    return earlier !== undefined;
   };
   const others = new Set(source.documents.flatMap(besideConfigs));
+  const [beside = ''] = others;
   const streams: PlannedStream[] = [];
   const consumers: PlannedConsumer[] = [];
-  const own = found.filter((asset) => asset.stream === null);
-  const onlyStream = own.length === 1 ? text(own[0]?.config['name']) : undefined;
+  const [first, ...further] = found.filter((asset) => asset.stream === null);
+  const onlyStream = first && further.length === 0 ? source.writtenOf(first.config, 'name') || undefined : undefined;
   for (const asset of found) {
+    const kind = asset.stream === null ? 'stream' : 'consumer';
+    const written = withTexts(kind, asset.config, source);
+    const { metadata = null } = written;
     const { config, problems, unknown } = readWritten(
-      asset.stream === null ? 'stream' : 'consumer',
-      withoutServerFields(asset.config),
+      kind,
+      metadata === null || metadata === fields(metadata) ? withoutServerFields(written) : written,
       asset.isOfServer ? 'server' : 'program',
     );
     const why = [
@@ -70,7 +78,8 @@ export const importConfigs: ImportFormat = (source) => {
     }
     if (!asset.isOfServer) remarks.push(...oddDurations(config).map((sentence) => assumed(sentence, line)));
     const put = (is: 'stream' | 'consumer', became: string): void => {
-      remarks.push(...assumedSizes(is, asset.config, (key) => source.lineOf(asset.config, key)));
+      const lineOf = (key: string): number | null => source.lineOf(asset.config, key);
+      remarks.push(...assumedSizes(is, asset.config, lineOf), ...renamedFields(is, written, lineOf));
       lines.push({ part: '', line, found: became, is, became, why: why.filter(Boolean).join(' ') });
     };
     if (asset.stream !== null) {
@@ -94,7 +103,7 @@ export const importConfigs: ImportFormat = (source) => {
       const name = text(config['name']) ?? streamNameOf(source.name);
       if (config['name'] === undefined)
         remarks.push(
-          assumed(`The configuration has no name, so Jetlab calls the stream ${name}, after the file.`, line),
+          assumed(`Jetlab found no name in the configuration, so it calls the stream ${name}, after the file.`, line),
         );
       if (isKnown(name, config, line)) continue;
       streams.push({ ...config, name });
@@ -106,7 +115,10 @@ export const importConfigs: ImportFormat = (source) => {
   const design = designOf({ name: source.name, streams, consumers });
   if (others.size > 0)
     remarks.push(
-      leftOut(`Jetlab took the configurations, and left out what is beside them: ${[...others].join(', ')}.`),
+      leftOut(
+        `Jetlab took the configurations, and left out what is beside them: ${[...others].join(', ')}.`,
+        source.lineWith(beside),
+      ),
     );
   return {
     kind: 'JetStream configurations',
@@ -118,9 +130,22 @@ export const importConfigs: ImportFormat = (source) => {
   };
 };
 
+/** Reports the fields that the design has under the name that the server has for them. */
+function renamedFields(kind: 'stream' | 'consumer', config: Fields, lineOf: (key: string) => number | null): Remark[] {
+  return Object.entries(config).flatMap(([key, value]) => {
+    const field = fieldNamed(kind, key)?.replace('!', '') ?? key;
+    const isOwn = field === key || key === 'filter_subject' || (kind === 'consumer' && key === 'stream');
+    const isTaken = () => Object.keys(readWritten(kind, { [key]: value }, 'program').config).length > 0;
+    if (isOwn || field in config || !isTaken()) return [];
+    const ignored = key.toLowerCase() === field ? '' : ` The server and the nats command do not know ${key}.`;
+    return changed(`${key} became ${field}.${ignored}`, lineOf(key));
+  });
+}
+
 /** Whether a configuration comes with what only a server adds to it. */
 function isOfServer(item: Fields): boolean {
-  return 'config' in item && 'created' in item && ('state' in item || 'delivered' in item);
+  const hasState = 'created' in item ? 'state' in item || 'delivered' in item : 'last_ts' in fields(item['state']);
+  return 'config' in item && hasState;
 }
 
 /** Returns a remark if the documents are /jsz of only some nodes of a cluster. A node lists only its own replicas. */
@@ -152,7 +177,7 @@ function packedConsumers({ type, created, config, state }: Fields, read: number)
   const isBackup = text(type)?.endsWith('.stream_snapshot_response') ?? created === undefined;
   if (!isBackup || !(count > 0)) return '';
   const [had, them] = count === 1 ? ['1 consumer', 'it'] : [`${count} consumers`, 'them'];
-  return `${text(fields(config)['name']) ?? 'The stream'} had ${had}, but only the archive of the backup has ${them}, and Jetlab could not read it. Import the whole folder of the backup. If its archive is larger than 5 MB, restore the backup in the lab and create the design from the cluster.`;
+  return `The backup counts ${had} of ${text(fields(config)['name']) ?? 'the stream'} that the design lacks. Only its archive has ${them}, perhaps with more, and Jetlab could not read it. Import the whole folder of the backup. If its archive is larger than 5 MB, restore the backup in the lab and create the design from the cluster.`;
 }
 
 /**
@@ -171,9 +196,18 @@ function oddDurations(config: Fields): string[] {
 function besideConfigs(value: unknown): string[] {
   if (Array.isArray(value)) return value.flatMap(besideConfigs);
   const { config, ...others } = fields(value);
+  const { name, durable_name: durable } = fields(config);
+  const isConsumer = 'ack_policy' in fields(config) || 'deliver_policy' in fields(config);
+  const ofStream = isConsumer && ('stream_name' in others ? 'stream_name' : 'stream');
+  const isRead = (key: string): boolean =>
+    key === 'name'
+      ? others[key] === (durable ?? name)
+      : key === 'type'
+        ? String(others[key]).startsWith('io.nats.')
+        : key === ofStream && typeof others[key] !== 'object';
   return config === undefined
     ? []
-    : Object.keys(others).filter((key) => !/^(?:name|stream|stream_name|type)$/.test(key));
+    : Object.keys(others).filter((key) => !isRead(key) && !(LISTS.includes(key) && Array.isArray(others[key])));
 }
 
 /** Turns any text into a stream name that the server accepts. */
@@ -219,13 +253,13 @@ function backupIn({ type, configuration }: Fields): unknown {
  * Returns the configuration of a stream or consumer if `value` holds one; otherwise `null`. In the result, `stream` is
  * the name of a consumer's stream, or `null` if the configuration is a stream's.
  */
-function assetOf(value: unknown): { stream: string | null; config: Fields } | null {
+function assetOf(value: unknown, source: ImportSource): { stream: string | null; config: Fields } | null {
   const item = fields(value);
-  const stream = text(item['stream_name'] ?? item['stream']);
+  const stream = source.writtenOf(item, 'stream_name' in item ? 'stream_name' : 'stream');
   const own = fields(configIn(value));
   if ('ack_policy' in own || 'deliver_policy' in own) return { stream: stream ?? '', config: own };
   const { subjects, mirror, sources, retention, storage } = own;
-  const isSubjects = Array.isArray(subjects) && subjects.every((subject) => typeof subject === 'string');
+  const isSubjects = Array.isArray(subjects) && subjects.every((subject) => typeof subject !== 'object');
   const isCopy = 'name' in fields(mirror) || Array.isArray(sources);
   const isSaid = Object.keys(own).some((key) => key !== 'subjects' && key !== 'description');
   const isStream =

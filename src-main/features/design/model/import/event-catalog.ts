@@ -1,16 +1,19 @@
-import { visit } from 'yaml';
-import { parseYaml } from '#domain/yaml/parse-yaml.ts';
 import type { Placeholder, PlannedSubject } from '../document.ts';
+import { conform } from './conform.ts';
 import { Found } from './found.ts';
 import { fields, items, text, type Fields, type PartialImport } from './imported-design.ts';
 import { assumed, changed, leftOut, type Remark } from './remark.ts';
-import { unusedFields } from './unused-fields.ts';
+import { ImportSource } from './source.ts';
+import { fieldRemarks, unusedFieldLines, type LineOf } from './unused-fields.ts';
 
 /** A Markdown page of an EventCatalog site, with its parsed front matter. */
 export interface CatalogPage {
   path: string;
   is: 'channels' | 'events' | 'commands' | 'queries' | 'services';
   fields: Fields;
+  /** The values that are not in `fields`, because they have a wrong type. */
+  misfits: Remark[];
+  lineOf: LineOf;
 }
 
 const PATH = /(?:^|\/)(channels|events|commands|queries|services)\/[^/]+\/(?:index|changelog)?[^/]*\.mdx?$/;
@@ -25,20 +28,35 @@ const KINDS: Readonly<Record<string, PlannedSubject['kind']>> = {
  * a `versioned` folder).
  */
 export function catalogPage(path: string, page: string): CatalogPage | null {
-  const head = /^---\r?\n([^]*?)\r?\n---\s*(?:\r?\n|$)/.exec(page)?.[1];
+  const read = pageIn(path, page);
+  return read === null || read.fields['version'] === undefined || text(read.fields['id']) === undefined ? null : read;
+}
+
+/** Says why a file that looks like a page of an EventCatalog is none; `null` if it does not look like one. */
+export function faultOfPage(path: string, page: string): string | null {
+  const { fields: own = {}, problem } = pageIn(path, page) ?? {};
+  if (problem !== undefined) return `It looks like a page of an EventCatalog, but has an error. ${problem}`;
+  if (!['id', 'version', 'sends', 'receives', 'address'].some((field) => field in own)) return null;
+  const missing = [text(own['id']) === undefined ? ['id'] : [], own['version'] === undefined ? ['version'] : []].flat();
+  return `It looks like a page of an EventCatalog, but Jetlab found no ${missing.join(' and no ')} in it.`;
+}
+
+function pageIn(path: string, page: string): (CatalogPage & { problem: string | undefined }) | null {
+  const head = /^(---\r?\n[^]*?)\r?\n---\s*(?:\r?\n|$)/.exec(page)?.[1];
   if (head === undefined || /\/versioned\//.test(path)) return null;
-  const document = parseYaml(head);
-  // Every value that the import reads is a text, so `007` and `1.10` stay as they are written.
-  visit(document, {
-    Scalar(_, scalar) {
-      if (typeof scalar.value === 'number' || typeof scalar.value === 'bigint') scalar.value = scalar.source;
-    },
-  });
-  const own = document.errors.length > 0 ? {} : fields(document.toJS());
+  const source = new ImportSource(`${head}\n`, path);
+  const own = fields(source.documents[0]);
   const is = (PATH.exec(path)?.[1] as CatalogPage['is'] | undefined) ?? kindOf(own);
-  return is === null || text(own['id']) === undefined || own['version'] === undefined
-    ? null
-    : { path, is, fields: own };
+  if (is === null) return null;
+  const misfits = conform(source, USED[is]).map((remark) => ({ ...remark, part: path }));
+  return {
+    path,
+    is,
+    fields: own,
+    misfits,
+    lineOf: source.lineOf,
+    problem: source.problems.map((one) => source.problemAt(one))[0],
+  };
 }
 
 /** Guesses the kind of a page from its fields, if its folder is unknown. */
@@ -47,21 +65,22 @@ function kindOf(own: Fields): CatalogPage['is'] | null {
   return 'sends' in own || 'receives' in own ? 'services' : null;
 }
 
-const LINKS = ['sends/id', 'sends/to/id', 'receives/id', 'receives/from/id'];
-const OF_FACTS = ['summary', 'owners/id'];
-const OF_PARAMETERS = ['enum', 'description', 'examples'].map((item) => `parameters/*/${item}`);
-const OF_MESSAGES = [...OF_FACTS, 'channels/id', 'channels/version'];
+/** The paths of a list of links. A link can be only its id. */
+const links = (list: string): string[] => [list, `${list}/id`, `${list}/version`];
+const OF_PAGES = ['id', 'name', 'version'];
+const OF_FACTS = [...OF_PAGES, 'summary', 'owners[]?', 'owners[]?/id'];
+const OF_MESSAGES = [...OF_FACTS, ...links('channels[]?')];
 /**
  * For each kind of page, the fields that the import does not report as left out. These are the fields that it reads,
  * and the names and version numbers, which only serve to show and to link pages.
  */
-const USED = Object.entries({
-  channels: [...OF_FACTS, ...OF_PARAMETERS, 'address'],
+const USED = {
+  channels: [...OF_FACTS, 'address', ...['enum[]', 'description', 'examples[]'].map((item) => `parameters/*/${item}`)],
   events: OF_MESSAGES,
   commands: OF_MESSAGES,
   queries: OF_MESSAGES,
-  services: LINKS.flatMap((link) => [link, link.replace(/id$/, 'version')]),
-}).flatMap(([is, own]) => ['id', 'name', 'version', ...own].map((field) => `${is}/${field}`));
+  services: [...OF_PAGES, ...['sends[]', 'sends[]/to[]?', 'receives[]', 'receives[]/from[]?'].flatMap(links)],
+};
 
 const SIDES = [
   ['sends', 'publishers', 'to'],
@@ -133,7 +152,11 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
       found.leftOut(`service ${id}`, null, 'It has no list of what it sends or receives.');
     for (const [list, side, way] of SIDES)
       for (const link of items(page.fields[list])) {
-        const [message = ''] = idsIn(link);
+        const [message] = idsIn(link);
+        if (message === undefined) {
+          found.leftOut(`an item of ${list}`, page.lineOf(page.fields, list), 'Jetlab found no id of it.');
+          continue;
+        }
         const named = idsIn(fields(link)[way]);
         const subjects = subjectsOf(message, named);
         for (const subject of subjects) add(page, subject, { [side]: [service] });
@@ -154,16 +177,12 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
   }
   const read = found.imported('EventCatalog', name);
   const placeholders = read.design.placeholders.map((placeholder) => withValues(placeholder, [...channels.values()]));
-  const unused = unusedFields(
-    pages.map((page) => ({ [page.is]: page.fields })),
-    USED,
-    () => null,
-  );
   const remarks = [
     ...read.remarks,
     ...sharedIds(pages),
     ...lostParameters(placeholders, [...channels.values()]),
-    ...unused,
+    ...pages.flatMap(({ misfits }) => misfits),
+    ...ignoredFields(pages),
   ];
   if (ofIds.size > 0)
     remarks.push(
@@ -173,6 +192,19 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
     if (is !== 'services' && items(own['owners']).length > 1)
       remarks.push({ ...leftOut('It has several owners, and the design has the first one.'), part: path });
   return { ...read, design: { ...read.design, placeholders }, remarks };
+}
+
+/** Reports each field that the import ignores, at the first page of each kind that has it. */
+function ignoredFields(pages: readonly CatalogPage[]): Remark[] {
+  const named = new Set<string>();
+  return pages.flatMap(({ path, is, fields: own, lineOf }) => {
+    const all = [...unusedFieldLines([own], USED[is], lineOf)].map(
+      ([field, line]) => [`${is}.${field}`, line] as const,
+    );
+    const first = all.filter(([field]) => !named.has(field));
+    for (const [field] of first) named.add(field);
+    return fieldRemarks(new Map(first)).map((remark) => ({ ...remark, part: path }));
+  });
 }
 
 function titleOf(page: CatalogPage): string {

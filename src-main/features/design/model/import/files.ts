@@ -7,19 +7,22 @@ import { coveringWildcards } from '../match/covering-wildcards.ts';
 import { archivedConsumers } from './backup-archive.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { conflictsOf } from './conflicts.ts';
-import { catalogPage, importCatalog, type CatalogPage } from './event-catalog.ts';
+import { catalogPage, faultOfPage, importCatalog, type CatalogPage } from './event-catalog.ts';
 import { FolderLinks } from './folder-links.ts';
 import { MAX_BYTES, MAX_FILES, type GivenFile } from './given-file.ts';
 import { missingPart, type ImportedDesign, type ReadLine } from './imported-design.ts';
-import { crossFileVariableRemarks, withoutIncluded, type IncludedText } from './includes.ts';
+import { crossFileVariableRemarks, resolved, withoutIncluded, type IncludedText } from './includes.ts';
 import { importDesign, isDesignText, type ImportResult } from './index.ts';
 import { binaryKind, tooLarge } from './other-kinds.ts';
-import { assumed, type Remark } from './remark.ts';
+import { assumed, leftOut as leftOutRemark, type Remark } from './remark.ts';
 import type { Surroundings } from './source.ts';
 import { withMovedLines } from './tool-defaults.ts';
 
 /** Matches a Terraform override file. Its resources change those of the same address in the other files. */
 const OVERRIDE = /(?:^|[/_])override\.tf(?:\.json)?$/;
+
+const NOTHING = 'It has nothing for a design.';
+const MAX_REASONS = 10;
 
 const SKIPPED = {
   hidden: 'Jetlab reads no hidden files and folders. Import it by itself.',
@@ -91,8 +94,10 @@ async function importFile(
   if (page !== null)
     return { imported: { remarks: [], lines: [], parts: [], ...importCatalog([page], name) }, fault: null };
   const read = importDesign(text, name, only, columns, around);
-  if (read.imported === null || remark === null) return read;
-  return { ...read, imported: { ...read.imported, remarks: [...read.imported.remarks, assumed(remark)] } };
+  const ofPage = /\.mdx?$/.test(path) ? faultOfPage(path, text) : null;
+  if (read.imported === null) return ofPage === null ? read : { imported: null, fault: ofPage };
+  const more = [...(remark === null ? [] : [assumed(remark)]), ...(ofPage === null ? [] : [leftOutRemark(ofPage)])];
+  return { ...read, imported: { ...read.imported, remarks: [...read.imported.remarks, ...more] } };
 }
 
 async function importFolder(
@@ -119,6 +124,11 @@ async function importFolder(
     lines.push(...read);
     design = { ...own, name };
   }
+  const schemas = new Map(
+    pages
+      .filter(({ is }) => is !== 'services')
+      .map(({ path, fields }) => [resolved(path, String(fields['schemaPath'])), String(fields['id'])]),
+  );
   const links = new FolderLinks(rest, Text);
   const results: { path: string; place: string; read: ImportResult }[] = [];
   for (const { path, group } of groupsOf(withoutIncluded(rest, included, Text), archives)) {
@@ -132,6 +142,11 @@ async function importFolder(
     }
     if (pages.length > 0 && only === null && path.includes('/versioned/')) {
       leftOut(path, 'It belongs to an earlier version.');
+      continue;
+    }
+    const owner = only === null ? schemas.get(path) : undefined;
+    if (owner !== undefined) {
+      leftOut(path, `Jetlab does not read the schemaPath of a page, so the design has ${owner} without a payload.`);
       continue;
     }
     if (OVERRIDE.test(path)) {
@@ -153,7 +168,7 @@ async function importFolder(
     // The command of a script has the content of such a file already.
     if (links.usedFiles.has(path)) continue;
     if (read.imported === null) {
-      leftOut(place, read.isUnknown ? 'It has nothing for a design.' : read.fault);
+      leftOut(place, read.isUnknown ? NOTHING : read.fault);
       continue;
     }
     if (read.imported.kind.startsWith('AsyncAPI')) {
@@ -172,8 +187,11 @@ async function importFolder(
   }
   if (kinds.size === 0 && only !== null)
     return { imported: null, fault: lines[0] ? `${only} is left out. ${lines[0].why}` : missingPart(only, parts) };
-  if (kinds.size === 0)
-    return { imported: null, fault: `None of the ${files.length} files has anything for a design.` };
+  if (kinds.size === 0) {
+    const reasons = lines.filter(({ why }) => why !== NOTHING).map(({ found, why }) => `${found}: ${why}`);
+    const summary = `None of the ${files.length} files has anything for a design.`;
+    return { imported: null, fault: [summary, ...reasons.slice(0, MAX_REASONS)].join('\n') };
+  }
   // One file can list the subjects, and another the permissions for them. Drop the wildcards that only cover listed
   // subjects.
   const others = coveringWildcards(design.subjects);

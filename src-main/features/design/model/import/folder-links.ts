@@ -9,7 +9,7 @@ import type { Surroundings } from './source.ts';
 export class FolderLinks {
   /** The paths of the files that a script has read with `--config`. */
   readonly usedFiles = new Set<string>();
-  readonly #json: ReadonlyMap<string, () => string>;
+  readonly #texts: ReadonlyMap<string, () => string>;
   /** The variables of Terraform that a `module` block or a `.tfvars` file sets, by the folder of their module. */
   readonly #variables = new Map<string, Set<string>>();
 
@@ -19,7 +19,7 @@ export class FolderLinks {
         ? []
         : [[path, () => savedText(path, bytes, Text).text] as const],
     );
-    this.#json = new Map(texts.filter(([path]) => path.endsWith('.json')));
+    this.#texts = new Map(texts);
     const modules = texts.filter(([path]) => path.endsWith('.tf')).map(([path]) => resolved(path, '.'));
     for (const [path, text] of texts) {
       if (/\.tfvars(?:\.json)?$/.test(path)) {
@@ -51,10 +51,21 @@ export class FolderLinks {
   #configFile(script: string, written: string): string | null {
     const given = `/${written.replace(/^(?:\.\.?\/)+/, '')}`;
     const name = given.slice(given.lastIndexOf('/'));
-    const [path, ...others] = [...this.#json.keys()].filter((one) => `/${one}`.endsWith(name));
+    const [path, ...others] = [...this.#texts.keys()].filter((one) => `/${one}`.endsWith(name));
     if (path === undefined || others.length > 0 || path === script) return null;
     if (!`/${path}`.endsWith(given) && !given.endsWith(`/${path}`)) return null;
-    this.usedFiles.add(path);
-    return this.#json.get(path)?.() ?? null;
+    const text = this.#texts.get(path)?.() ?? '';
+    // A file that the command cannot give to the design is imported by itself.
+    if (isJson(text)) this.usedFiles.add(path);
+    return text;
+  }
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
   }
 }

@@ -106,7 +106,7 @@ operations:
   expect(imported.design.subjects).toEqual([{ subject: 'tasks.requests', subscribers: ['tasks'] }]);
   expect(leftOut(imported)).toEqual(['6 reply: Its address is only known at run time.']);
   expect(notesOf(imported)).toEqual([
-    'These channels have no address, so Jetlab proposes their names as subjects: tasks.requests.',
+    'Jetlab found no address of these channels, so it proposes their names as subjects: tasks.requests.',
   ]);
 });
 
@@ -300,7 +300,7 @@ test('imports JSON stream configurations: one, a list, or an answer of the serve
     { name: 'KV_settings', subjects: ['$KV.settings.>'] },
   ]);
   expect(design.consumers).toEqual([{ stream: 'ORDERS', durable_name: 'billing', ack_policy: 'explicit' }]);
-  expect(notes).toEqual(['The configuration has no name, so Jetlab calls the stream events, after the file.']);
+  expect(notes).toEqual(['Jetlab found no name in the configuration, so it calls the stream events, after the file.']);
 });
 
 test.each([

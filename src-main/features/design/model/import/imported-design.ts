@@ -87,8 +87,10 @@ export function designOf(parts: Partial<Design> & { name: string }, others: read
     ...design.roles.flatMap((role) => [...(role.publish?.allow ?? []), ...(role.subscribe?.allow ?? [])]),
     ...others,
   ];
+  // A value of a wrong type is reported and removed only after the import.
+  const texts = named.filter((item) => typeof item === 'string');
   // Cut off the queue group that a subscribe permission can have after the subject.
-  const subjects = new Set(named.map((item) => item.split(/\s/)[0] ?? '').filter((item) => !isSystemSubject(item)));
+  const subjects = new Set(texts.map((item) => item.split(/\s/)[0] ?? '').filter((item) => !isSystemSubject(item)));
   return { ...design, subjects: [...subjects].map((subject) => ({ subject })) };
 }
 

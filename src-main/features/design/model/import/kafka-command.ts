@@ -10,6 +10,13 @@ export function settingsIn(words: readonly string[]): Fields {
   return Object.fromEntries(settings);
 }
 
+/** The settings that a command gives more than once, with different values. */
+export function repeatedSettings(words: readonly string[]): string[] {
+  const last = settingsIn(words);
+  const all = words.flatMap((word) => Object.entries(settingsIn([word])));
+  return [...new Set(all.filter(([key, value]) => value !== last[key]).map(([key]) => key))];
+}
+
 /** Returns the options and settings of a topic-creating command that a design has no field for. */
 export function otherOptions(words: readonly string[]): string[] {
   const options = words.flatMap((word) => /^--[\w-]+|^-[pr]$/.exec(word)?.[0] ?? []);

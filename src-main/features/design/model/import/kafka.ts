@@ -1,8 +1,9 @@
 import type { PlannedSubject } from '../document.ts';
+import { conform } from './conform.ts';
 import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, items, text, type Fields, type ImportFormat, type PartialImport } from './imported-design.ts';
-import { elseRemarks, isTemplate, RENDER, resourcesIn, titleOf } from './kubernetes.ts';
+import { elseRemarks, isTemplate, RENDER, resourceFields, resourcesIn, titleOf } from './kubernetes.ts';
 import { leftOut } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { keepOfTopic } from './topic-keep.ts';
@@ -16,10 +17,11 @@ export const importKafka: ImportFormat = (source) =>
   importResources(source) ?? importJulie(source) ?? importTopicctl(source);
 
 function importResources(source: ImportSource): PartialImport | null {
-  const resources = resourcesIn(source, /kafka|confluent|redpanda|aiven/);
-  if (!resources?.some((resource) => resource.kind.endsWith('Topic'))) return null;
+  const inFile = resourcesIn(source, /kafka|confluent|redpanda|aiven/, /Topic$/, RESOURCES);
+  if (inFile === null) return null;
   const found = new Found();
-  for (const resource of resources) {
+  found.remarks.push(...inFile.misfits);
+  for (const resource of inFile.resources) {
     const { kind, name, spec, open, line } = resource;
     const expression = ['topicName', 'name', 'metadata.name'].map((item) => open.get(item)).find(Boolean);
     const isOpen = open.has('topicName') || open.has('name');
@@ -28,7 +30,11 @@ function importResources(source: ImportSource): PartialImport | null {
     else if (topic !== '') {
       const { facts, why } = keepOfTopic(fields(spec['config'] ?? spec['configs']));
       found.subject(topic, line, facts, why);
-    } else found.leftOut(titleOf(resource), line, `Only the chart has its name: ${expression ?? '(none)'}.`);
+      for (const [field, first] of Object.entries({ name: 'topicName', configs: 'config' }))
+        if (spec[first] && spec[field] && JSON.stringify(spec[first]) !== JSON.stringify(spec[field]))
+          found.remarks.push(leftOut(`Jetlab reads ${first}, and not ${field} beside it.`, resource.lineOf(field)));
+    } else if (expression === undefined) found.leftOut(titleOf(resource), line, 'Jetlab found no name of it.');
+    else found.leftOut(titleOf(resource), line, `Only the chart has its name: ${expression}.`);
   }
   if (isTemplate(source)) found.remarks.push(leftOut(RENDER), ...elseRemarks(source));
   else addUnused(found, source, RESOURCES);
@@ -41,20 +47,26 @@ function importResources(source: ImportSource): PartialImport | null {
  */
 function importJulie(source: ImportSource): PartialImport | null {
   const [root] = source.documents.map(fields);
-  const projects = items(root?.['projects']).map(fields);
-  const isDescriptor = projects.some(
-    (project) => 'topics' in project || 'consumers' in project || 'streams' in project,
-  );
+  const isDescriptor = items(root?.['projects'])
+    .map(fields)
+    .some((project) => 'topics' in project || 'consumers' in project || 'streams' in project);
   if (root === undefined || !isDescriptor) return null;
   const found = new Found();
+  const used = [
+    ...DESCRIPTOR,
+    ...Object.keys(root).filter((key) => typeof root[key] !== 'object' && key !== 'special_topics'),
+  ];
+  found.remarks.push(...conform(source, used, { documents: [root] }));
   const { context, ...others } = root;
-  const isPart = (item: unknown): boolean => typeof item === 'number' || text(item) !== undefined;
+  const isPart = (item: unknown): boolean => text(item) !== undefined;
   const before = [context, ...Object.values(others)].filter(isPart);
   const add = (topic: Fields, path: readonly unknown[], facts: Partial<PlannedSubject>): void => {
     const parts = [...path, topic['name'], topic['dataType']].filter(isPart);
-    found.subject(parts.join('.'), source.lineOf(topic, 'name'), facts);
+    const line = source.lineOf(topic, 'name') ?? source.lineOf(topic, Object.keys(topic)[0] ?? '');
+    if (isPart(topic['name'])) found.subject(parts.join('.'), line, facts);
+    else found.leftOut('topic', line, 'Jetlab found no name of it.');
   };
-  for (const project of projects)
+  for (const project of items(root['projects']).map(fields))
     for (const topic of items(project['topics']).map(fields))
       add(topic, [...before, project['name']], {
         ...servicesOf('publishers', [...items(project['producers']), ...items(topic['producers'])]),
@@ -63,16 +75,22 @@ function importJulie(source: ImportSource): PartialImport | null {
   for (const topic of items(root['special_topics']).map(fields)) add(topic, [], {});
   found.remarks.push(...furtherDocuments(source));
   found.remarks.push(leftOut('Jetlab took the declared topics, and not those that only have access rights.'));
-  addUnused(found, source, [...DESCRIPTOR, ...Object.keys(others).filter((key) => isPart(others[key]))]);
+  addUnused(found, source, used);
   return found.imported('JulieOps descriptor', source.name);
 }
 
 /** Imports the files of topicctl, each of which defines one topic. */
 function importTopicctl(source: ImportSource): PartialImport | null {
   const found = new Found();
-  for (const { meta, spec } of source.documents.map(fields))
-    if ('partitions' in fields(spec)) found.subject(text(fields(meta)['name']) ?? '', source.lineOf(meta, 'name'));
-  if (found.subjects.length === 0) return null;
+  const isTopic = ({ meta, spec }: Fields): boolean => 'partitions' in fields(spec) && 'name' in fields(meta);
+  if (!source.documents.map(fields).some(isTopic)) return null;
+  found.remarks.push(...conform(source, ['meta/name']));
+  for (const document of source.documents.map(fields)) {
+    const [name, line] = [text(fields(document['meta'])['name']), source.lineOf(document['meta'], 'name')];
+    if (name === undefined) continue;
+    if (isTopic(document)) found.subject(name, line);
+    else found.leftOut(name, line, 'It has no partitions, so it is no topic.');
+  }
   addUnused(found, source, ['meta/name']);
   return found.imported('Kafka topics', source.name);
 }
@@ -80,16 +98,16 @@ function importTopicctl(source: ImportSource): PartialImport | null {
 const OF_TOPICS = [
   'topicName',
   'name',
-  ...['config', 'configs'].flatMap((item) => [`${item}/retention.ms`, `${item}/cleanup.policy`]),
+  ...['config', 'configs'].flatMap((item) => [`${item}/retention.ms`, `${item}/cleanup.policy[]?`]),
 ];
-const RESOURCES = ['apiVersion', 'kind', 'metadata/name', ...OF_TOPICS.map((topic) => `spec/${topic}`)];
-const SERVICES = ['producers/principal', 'consumers/principal'];
+const RESOURCES = resourceFields(OF_TOPICS);
+const SERVICES = ['producers[]/principal', 'consumers[]/principal'];
 const DESCRIPTOR = [
   'context',
-  'projects/name',
-  'special_topics/name',
+  'projects[]/name',
+  'special_topics[]/name',
   'special_topics/dataType',
-  ...['topics/name', 'topics/dataType', ...SERVICES, ...SERVICES.map((service) => `topics/${service}`)].map(
+  ...['topics[]/name', 'topics/dataType', ...SERVICES, ...SERVICES.map((service) => `topics/${service}`)].map(
     (item) => `projects/${item}`,
   ),
 ];

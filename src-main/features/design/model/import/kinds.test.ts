@@ -179,7 +179,7 @@ test.each([
   const { imported } = await importFiles(files, 'ORDERS', null, TextDecoder);
 
   expect(imported?.design.streams).toMatchObject([{ name: 'ORDERS' }]);
-  expect(notesOf(imported ?? { remarks: [] }).join(' ')).toContain('ORDERS had 2 consumers, but only the archive');
+  expect(notesOf(imported ?? { remarks: [] }).join(' ')).toContain('The backup counts 2 consumers of ORDERS');
   expect(imported?.lines.at(-1)).toMatchObject({ is: 'left out', why: expect.stringContaining('at most 5 MB') });
 });
 

@@ -1,3 +1,4 @@
+import { conform } from './conform.ts';
 import { fields, items, text, type Fields } from './imported-design.ts';
 import { leftOut, type Remark } from './remark.ts';
 import { ImportSource } from './source.ts';
@@ -85,19 +86,40 @@ export function isTemplate(source: ImportSource): boolean {
   return TEMPLATE.test(source.text);
 }
 
-/** Returns the Kubernetes resources in a text; `null` if none belongs to an API group that `groups` matches. */
-export function resourcesIn(source: ImportSource, groups: RegExp): Resource[] | null {
+/** The paths of the fields that are read of each resource, also in a `List`, given those of its `spec`. */
+export function resourceFields(ofSpec: readonly string[]): string[] {
+  const own = ['apiVersion', 'kind', 'metadata/name', ...ofSpec.map((field) => `spec/${field}`)];
+  return [...own, ...own.map((field) => `items[]/${field}`)];
+}
+
+/**
+ * Returns the Kubernetes resources in a text, with remarks about their values of a wrong type; `null` if none belongs
+ * to an API group that `groups` matches, or none has a kind that `kinds` matches.
+ *
+ * @param used the result of `resourceFields`
+ */
+export function resourcesIn(
+  source: ImportSource,
+  groups: RegExp,
+  kinds: RegExp,
+  used: readonly string[],
+): { resources: Resource[]; misfits: Remark[] } | null {
   if (!source.text.includes('apiVersion') || !groups.test(source.text)) return null;
   const expressions: string[] = [];
   const plain = isTemplate(source) ? withMarks(source, expressions) : source;
-  const found = plain.documents
-    .filter((value) => value !== null)
-    .flatMap((value) => {
-      const list = items(fields(value)['items']);
-      return list.length > 0 ? list : [value];
-    })
-    .map((value) => resourceOf(value, plain, expressions));
-  return found.some((resource) => groups.test(resource.apiVersion)) ? found : null;
+  const read = (): Resource[] =>
+    plain.documents
+      .filter((value) => value !== null)
+      .flatMap((value) => {
+        const list = items(fields(value)['items']);
+        return list.length > 0 ? list : [value];
+      })
+      .map((value) => resourceOf(value, plain, expressions));
+  const found = read();
+  if (!found.some(({ apiVersion }) => groups.test(apiVersion)) || !found.some(({ kind }) => kinds.test(kind)))
+    return null;
+  const misfits = conform(plain, used, { isOpen: (value) => MARK.test(value) });
+  return { resources: read(), misfits };
 }
 
 function resourceOf(value: unknown, source: ImportSource, expressions: readonly string[]): Resource {
@@ -106,7 +128,8 @@ function resourceOf(value: unknown, source: ImportSource, expressions: readonly 
   const known = Object.entries({ ...fields(spec), 'metadata.name': fields(metadata)['name'] }).filter(([key, one]) => {
     const mark = MARK.exec(JSON.stringify(one ?? ''))?.[1];
     if (mark !== undefined) open.set(key, expressions[Number(mark)] ?? '');
-    return mark === undefined;
+    // Kubernetes drops a field without a value.
+    return mark === undefined && one !== null;
   });
   const { 'metadata.name': name, ...own } = Object.fromEntries(known);
   return {

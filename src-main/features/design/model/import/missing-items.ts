@@ -43,7 +43,10 @@ function ofJsz(answer: Fields, source: ImportSource): Remark[] {
     .map(fields)
     .filter(({ name }) => source.only === null || name === source.only)
     .flatMap((account) => items(account['stream_detail']).map(fields));
-  if (streams.some((stream) => 'consumer_detail' in stream)) return [];
+  if (streams.some((stream) => 'consumer_detail' in stream))
+    return streams
+      .filter((stream) => !('config' in stream))
+      .map((stream) => leftOut(`The file has no config of ${String(stream['name'])}.`, source.lineOf(stream, 'name')));
   return streams.flatMap((stream) => {
     const count = Number(fields(stream['state'])['consumer_count']);
     const said = `${String(stream['name'])} has ${formatCountOf(count || 0, 'consumer')}, which the file lacks. Ask /jsz with consumers=true&config=true.`;

@@ -3,7 +3,7 @@ import { parseDuration } from '#domain/text/duration.ts';
 import { FOR_CONTROLLER, readNack } from '#features/codegen/model/config/read-nack.ts';
 import { kvBucketOf, kvStreamName, kvSubjectPrefix } from '#features/kv/model/kv-key.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
-import { kvStream, objectStream } from './buckets.ts';
+import { faultOfKv, kvStream, objectStream } from './buckets.ts';
 import { withoutIgnored } from './ignored-by-tools.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import {
@@ -12,6 +12,7 @@ import {
   isTemplate,
   KUSTOMIZE,
   RENDER,
+  resourceFields,
   resourcesIn,
   titleOf,
   type Resource,
@@ -24,9 +25,9 @@ import { fieldRemarks, unusedFields, type FieldLines } from './unused-fields.ts'
  * resources, and resources of a Helm template whose names come from the chart.
  */
 export const importNack: ImportFormat = (source) => {
-  const resources = resourcesIn(source, /jetstream\.nats\.io\//);
-  if (resources === null) return null;
-  const remarks: Remark[] = [];
+  const inFile = resourcesIn(source, /jetstream\.nats\.io\//, /./, USED);
+  if (inFile === null) return null;
+  const { resources, misfits: remarks } = inFile;
   const lines: ReadLine[] = [];
   const streams: PlannedStream[] = [];
   const consumers: PlannedConsumer[] = [];
@@ -65,7 +66,7 @@ export const importNack: ImportFormat = (source) => {
 };
 
 /** The fields that this importer reads. */
-const USED = ['apiVersion', 'kind', 'metadata/name', 'items/**', 'spec/**'];
+const USED = resourceFields(['*/**']);
 
 /** Reports the fields of the specs that only tell NACK's controller how to connect, each at its first line. */
 function ofController(resources: readonly Resource[]): Remark[] {
@@ -128,8 +129,12 @@ const TEXTS = [
   'filterSubjects',
   'deliverSubject',
   'deliverGroup',
+  'deliverPolicy',
   'metadata',
 ];
+
+/** Matches those of `TEXTS` that have several texts. */
+const SEVERAL = /ubjects$|^metadata$/;
 
 function hasNonText(value: unknown): boolean {
   if (value !== null && typeof value === 'object') return Object.values(value).some(hasNonText);
@@ -148,12 +153,21 @@ function assetOf(
   const { apiVersion, kind, name, spec } = resource;
   if (kind === 'Kustomization') return KUSTOMIZE;
   if (!apiVersion.startsWith('jetstream.nats.io/')) return 'It is not a resource of JetStream.';
+  const single = TEXTS.find((field) => !SEVERAL.test(field) && typeof (spec[field] ?? '') === 'object');
+  if (single !== undefined) return `Its ${single} must be one text, also for Kubernetes.`;
+  const nested = Object.keys(spec).find(
+    (field) => DURATIONS.test(field) && [spec[field]].flat(Infinity).some((one) => one === fields(one)),
+  );
+  if (nested !== undefined) return `Its ${nested} must be a duration, and not a map.`;
   const unquoted = TEXTS.find((field) => hasNonText(spec[field]));
   if (unquoted !== undefined) return `Its ${unquoted} must be text, also for Kubernetes. Put the value in quotes.`;
   const identifying = IDENTIFYING.get(kind) ?? [];
   if (identifying.length > 0 && !identifying.some((field) => field in spec || resource.open.has(field)))
     return `It has no ${identifying[0]}, so it looks like a patch of another resource. ${KUSTOMIZE}`;
-  if (kind === 'KeyValue' || kind === 'ObjectStore') return { stream: bucketOf(resource, remarks) };
+  if (kind === 'KeyValue' || kind === 'ObjectStore') {
+    const stream = bucketOf(resource, remarks);
+    return typeof stream === 'string' ? stream : { stream };
+  }
   const read = readNack({ apiVersion, kind, spec });
   if (read === null) return 'A design has nothing like it.';
   if (read.kind === 'stream') {
@@ -211,8 +225,12 @@ const OF_BUCKETS = [
 /** Fields that a bucket passes on to its stream. */
 const OF_STREAMS = ['mirror', 'sources', 'placement', 'republish'];
 
-/** @throws JetlabError `invalid-config` for an unknown field */
-function bucketOf({ apiVersion, kind, name, spec: given, line }: Resource, remarks: Remark[]): PlannedStream {
+/**
+ * The stream of a bucket, or a sentence that says why it is left out.
+ *
+ * @throws JetlabError `invalid-config` for an unknown field
+ */
+function bucketOf({ apiVersion, kind, name, spec: given, line }: Resource, remarks: Remark[]): PlannedStream | string {
   const spec: Fields = {};
   for (const [field, value] of Object.entries(given)) {
     const problem = problemOfBucket(kind, field, value);
@@ -239,6 +257,8 @@ function bucketOf({ apiVersion, kind, name, spec: given, line }: Resource, remar
     compression: spec['compression'] === true,
   };
   const bucket = text(spec['bucket']) ?? name;
+  const fault = kind === 'KeyValue' ? faultOfKv(bucket, options) : null;
+  if (fault !== null) return fault;
   if (text(spec['bucket']) === undefined)
     remarks.push(assumed(`${name} names no bucket, so it gets its own name.`, line));
   const unused = Object.keys(others).filter((field) => ![...OF_STREAMS, ...FOR_CONTROLLER].includes(field));
@@ -260,6 +280,7 @@ function problemOfBucket(kind: string, field: string, value: unknown): string | 
     return 'must be a whole number';
   if (/^(?:mirror|sources)$/.test(field) && ![value].flat().every((origin) => text(fields(origin)['name'])))
     return 'each origin must have a name';
+  if (field === 'limitMarkerTtl' && typeof value !== 'string' && !Number.isInteger(value)) return 'must be a duration';
   if (field === 'ttl' && typeof value !== 'string' && value !== 0) return 'must have a unit';
   if (field === 'storage' && value !== 'file' && value !== 'memory') return 'must be file or memory';
   return field === 'compression' && typeof value !== 'boolean' ? 'must be true or false' : null;

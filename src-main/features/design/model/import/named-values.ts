@@ -3,6 +3,7 @@ import { fields, type Fields, type ImportFormat } from './imported-design.ts';
 import { subjectOf } from './read-name.ts';
 import { assumed, leftOut } from './remark.ts';
 import type { ImportSource } from './source.ts';
+import type { FieldLines } from './unused-fields.ts';
 
 /** Matches keys whose values are topic names: `state_topic`, `topics`, `subject`, `routingKey`. */
 const NAMED =
@@ -36,16 +37,18 @@ export const importNamedValues: ImportFormat = (source) => {
   for (const document of source.documents)
     if (document !== null && typeof document === 'object') walk(document, source, found, baseOf(document));
   if (found.subjects.length > 0) {
-    const others = new Set<string>();
+    const others: FieldLines = new Map();
     const taken = new Set([
       ...found.lines.map((line) => line.found),
       ...found.subjects.flatMap((one) => one.purpose ?? []),
     ]);
-    for (const document of source.documents) addOthers(document, others, taken, false);
+    for (const document of source.documents) addOthers(document, others, taken, false, source);
     const more = others.size > MAX_OTHERS ? ` and ${others.size - MAX_OTHERS} more` : '';
-    const named = [...others].slice(0, MAX_OTHERS).join(', ');
+    const named = [...others.keys()].slice(0, MAX_OTHERS).join(', ');
     if (named !== '')
-      found.remarks.push(leftOut(`Jetlab took only the names of topics, and left out ${named}${more}.`));
+      found.remarks.push(
+        leftOut(`Jetlab took only the names of topics, and left out ${named}${more}.`, [...others.values()][0]),
+      );
     return found.imported('Names of topics in YAML or JSON', source.name);
   }
   const [only] = source.documents;
@@ -66,15 +69,28 @@ const OF_SETTINGS = /schema|class|type|file|path|host|url|group|serde|serializer
  * @param taken the names and texts that the import has taken, or has left out by themselves
  * @param isBelowNames whether `value` is below a key such as `topics`
  */
-function addOthers(value: unknown, to: Set<string>, taken: ReadonlySet<string>, isBelowNames: boolean): void {
+function addOthers(
+  value: unknown,
+  to: FieldLines,
+  taken: ReadonlySet<string>,
+  isBelowNames: boolean,
+  source: ImportSource,
+): void {
   if (value === null || typeof value !== 'object') return;
   for (const [key, inner] of Object.entries(value)) {
     const isNamed = NAMED.test(key) || SHORT.test(key);
-    const isRead = isBelowNames
-      ? inner === null || taken.has(String(inner)) || (SIDE.test(key) && typeof inner === 'string')
-      : isNamed || (/^(?:description|purpose)$/.test(key) ? taken.has(String(inner)) : /^(?:destination|~)$/.test(key));
-    if (inner !== null && typeof inner === 'object') addOthers(inner, to, taken, isBelowNames || isNamed);
-    else if (!isRead && !Array.isArray(value)) to.add(key);
+    const isRead = (one: unknown): boolean =>
+      isBelowNames
+        ? one === null || (typeof one === 'string' && (taken.has(one) || SIDE.test(key)))
+        : isNamed ||
+          (key === '~'
+            ? typeof one === 'string'
+            : /^(?:description|purpose|destination)$/.test(key) &&
+              typeof one === 'string' &&
+              (taken.has(one) || one.split(',').every((name) => taken.has(name.trim()))));
+    const scalars = [inner].flat(Infinity).filter((one) => one === null || typeof one !== 'object');
+    if (!Array.isArray(value) && !to.has(key) && !scalars.every(isRead)) to.set(key, source.lineOf(value, key));
+    addOthers(inner, to, taken, isBelowNames || isNamed, source);
   }
 }
 
@@ -106,7 +122,10 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
   if (typeof value === 'string') {
     // A list such as `orders,payments`, or `orders:3:1,payments:1:1` with the partitions and replicas of each topic.
     if (/^[\w.-]+(?:(?::\d+)+(?:,|$)|(?:, ?[\w.-]+)+$)/.test(value)) {
-      for (const item of value.split(',')) found.subject(item.replace(/:.*/, '').trim(), line);
+      for (const item of value.split(',')) {
+        const [name = '', ...more] = item.trim().split(':');
+        found.subject(name, line, {}, more.length === 0 ? '' : `Left out: :${more.join(':')} after the name.`);
+      }
       return;
     }
     const name = value.replace(/^~|~$/g, base);
@@ -126,11 +145,14 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
       if (/^(?:.*channel|(?:.*mail.*)?subject)$/i.test(key) && !/^[^\s#]+[./]\S+$/.test(name))
         found.remarks.push(assumed(`Jetlab takes “${name}” as a subject, because its key is ${key}.`, line));
     }
-  } else if (typeof value === 'number') {
-    found.leftOut(`${key}: ${value}`, line, 'It is a number. Put it in quotes if it is a name.');
+  } else if (typeof value === 'number' || typeof value === 'boolean') {
+    const written = `${Array.isArray(holder) ? '' : `${key}: `}${source.writtenOf(holder, key)}`;
+    const kind = typeof value === 'number' ? 'a number' : 'true or false';
+    found.leftOut(written, line, `It is ${kind}. Put it in quotes if it is a name.`);
   } else if (Array.isArray(value)) {
     for (const [at, item] of value.entries()) {
-      if (typeof item !== 'object') take(item, value as unknown as Fields, String(at), source, found, base);
+      if (typeof item !== 'object' || Array.isArray(item))
+        take(item, value as unknown as Fields, String(at), source, found, base);
       else {
         const named = ['name', 'topic', 'subject', 'pattern'].find((field) => typeof fields(item)[field] === 'string');
         if (named !== undefined) take(fields(item)[named], fields(item), named, source, found, base);

@@ -5,14 +5,17 @@ import {
   type ToolConfig,
 } from '#features/codegen/model/config/read-tool.ts';
 import { configIn } from '#features/config/model/config-in.ts';
-import { kvStream, objectStream } from './buckets.ts';
+import { roundedNumbers } from '../text/rounded-numbers.ts';
+import { faultOfKv, kvStream, objectStream } from './buckets.ts';
 import { withoutIgnored } from './ignored-by-tools.ts';
 import { fields, items, text, type Fields } from './imported-design.ts';
 import { natsCommandIn, type NatsCommand } from './nats-command.ts';
+import { keysAgainIn } from './repeated-keys.ts';
 import { fileNameOf, type Command } from './shell-commands.ts';
 import type { ImportSource } from './source.ts';
 import { withoutDefaults } from './without-defaults.ts';
 import { bareDurations, fieldNamed, readWritten } from './written-config.ts';
+import { misfitOf } from './wrong-values.ts';
 
 interface Asset {
   name: string;
@@ -28,8 +31,16 @@ interface Asset {
 
 /** Matches a here-document that `cat` writes to a file. The file can be before or after the `<<`. */
 const WRITTEN = /cat\s*(?:>\s*(\S+)\s*)?<<-?\s*['"]?(\w+)['"]?(?:[ \t]*>[ \t]*([^\s>]+))?\n([^]*?)\n\s*\2\n/g;
+const NO_FILE = 'its file is not in the script, and Jetlab cannot tell which other file it is';
 /** Matches a program that can change or replace a file that its arguments name. */
 const EDITS = /^(?:sed|perl|yq|jq|awk|mv|cp|tee|sponge|python3?|node)$/;
+
+/** The configuration in a JSON file. */
+interface Content {
+  config: Fields;
+  /** What the file has, and `config` lacks or has in another form. */
+  problems: string[];
+}
 
 interface WrittenFile {
   name: string;
@@ -40,7 +51,7 @@ interface WrittenFile {
   /** A command that may change the file after it is written, such as `sed`. */
   editor: string | undefined;
   /** `null` if the file is not JSON. */
-  content: Fields | null;
+  content: Content | null;
 }
 
 /**
@@ -65,19 +76,30 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
     },
   );
   const paths = new Set(commands.flatMap(({ words }) => configPathIn(natsCommandIn(words)?.options ?? []) ?? []));
-  const beside = [...paths].flatMap((path) => {
+  const beside = [...paths].flatMap((path): WrittenFile | [] => {
     const name = fileNameOf(path);
-    const isOwn = written.some((file) => file.name === name) || editorOf(name) !== undefined;
+    if (written.some((file) => file.name === name)) return [];
+    const [place, editor] = [{ name, line: 0, lastLine: 0, isSure: true }, editorOf(name)];
+    if (editor !== undefined) return { ...place, editor, content: null };
     const isShared = [...paths].some((other) => other !== path && fileNameOf(other) === name);
-    const json = isOwn || isShared ? null : source.around.configFile(path);
-    return json === null ? [] : { name, line: 0, lastLine: 0, isSure: true, editor: undefined, content: jsonIn(json) };
+    const json = isShared ? null : source.around.configFile(path);
+    return json === null ? [] : { ...place, editor, content: jsonIn(json) };
   });
   return [...written, ...beside];
 }
 
-function jsonIn(json: string): Fields | null {
+function jsonIn(json: string): Content | null {
   try {
-    return fields(configIn(JSON.parse(json)));
+    const whole: unknown = JSON.parse(json);
+    const config = fields(configIn(whole));
+    const beside = config === whole ? [] : Object.keys(fields(whole)).filter((key) => key !== 'config');
+    const problems = [
+      ...(Array.isArray(whole) ? ['the list in its file'] : []),
+      ...beside.map((key) => `${key} beside the config in its file`),
+      ...keysAgainIn(json).map(({ key }) => `the earlier ${key} in its file`),
+      ...roundedNumbers(json, config).map(({ offset }) => `the last digits of ${/\d+/.exec(json.slice(offset))?.[0]}`),
+    ];
+    return { config, problems };
   } catch {
     return null;
   }
@@ -143,14 +165,14 @@ function asCreated({ config: given, problems, defaults }: ToolConfig, options: r
  * Returns the JSON content that a file written by the script has when the command at `line` reads it. If the content is
  * unknown, returns the reason as a string.
  */
-function contentOf(path: string, line: number, files: readonly WrittenFile[]): Fields | string {
+function contentOf(path: string, line: number, files: readonly WrittenFile[]): Content | string {
   if (/^(?:-$|\/dev\/|\/proc\/)/.test(path)) return 'its file is the standard input or the output of a command';
   const versions = files.filter(({ name }) => name !== '' && name === fileNameOf(path));
   if (versions.length > 1 && !versions.every(({ isSure }) => isSure))
     return 'its file, which the script writes in several places';
   const file = versions.findLast((version) => versions.length === 1 || version.line <= line);
   if (file?.editor !== undefined) return `its file, which ${file.editor} may change`;
-  return file === undefined ? 'its file is not in the script' : (file.content ?? 'its file is not JSON');
+  return file === undefined ? NO_FILE : (file.content ?? 'its file is not JSON');
 }
 
 /**
@@ -174,16 +196,23 @@ const OVER_FILE = new Map([
 ]);
 
 /** Reads a command with `--config`. A name on the command line replaces the name in the file. */
-function readFile(kind: 'stream' | 'consumer', options: readonly string[], file: Fields | string): ToolConfig {
+function readFile(kind: 'stream' | 'consumer', options: readonly string[], file: Content | string): ToolConfig {
   const config: Fields = {};
-  const problems = typeof file === 'string' ? [file] : [];
-  for (const [key, value] of Object.entries(fields(file))) {
+  const problems = typeof file === 'string' ? [file] : [...file.problems];
+  for (const [written, value] of Object.entries(typeof file === 'string' ? {} : file.config)) {
+    // Go reads the keys of JSON in any letter case.
+    const key = fieldNamed(kind, written) === null ? written : written.toLowerCase();
+    const misfit = misfitOf(kind, key, value);
     const isBare = bareDurations(kind, { [key]: value }).length > 0;
     const doubts = isBare ? readWritten(kind, { [key]: value }, 'program').problems : [];
     if (doubts.length > 0) problems.push(...doubts);
+    else if (misfit !== undefined)
+      problems.push(`${written} in its file, because ${misfit.path} must be ${misfit.expected}`);
+    else if (key in config) problems.push(`${written} in its file, because ${key} is already set`);
     // `nats` knows only the server's names: `num_replicas`, but not `replicas`.
-    else if (key === 'filter_subject' || (fieldNamed(kind, key) ?? key) === key) config[key] = value;
-    else problems.push(`${key} in its file, which is no field of the server`);
+    else if (key === 'filter_subject' || (fieldNamed(kind, key) ?? key) === key) {
+      if (value !== null) config[key] = value;
+    } else problems.push(`${written} in its file, which is no field of the server`);
   }
   const given = readNatsOptions(kind, options).config;
   for (const option of options.flatMap((word) => /^--(?!defaults$|pull$)[\w-]+/.exec(word)?.[0] ?? [])) {
@@ -248,6 +277,8 @@ function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset {
   };
   if (!/^[\w-]+$/.test(name))
     return { name, config: {}, problems, refusal: 'The name of a bucket can have only letters, digits, - and _.' };
+  const refusal = is === 'kv' ? faultOfKv(name, bucket) : null;
+  if (refusal !== null) return { name, config: {}, problems, refusal };
   const stream = (is === 'kv' ? kvStream : objectStream)(name, bucket);
   return { name: stream.name, config: { ...stream }, problems: [...problems, ...read.problems] };
 }

@@ -48,9 +48,34 @@ export function natsChangeIn(words: readonly string[]): string | null {
 export const ONLY_LOOKS =
   /^nats(?:$| (?:rtt|account (?:info|report)|server (?:check|ping|info|ls|list|report)|\w+ (?:ls|list|info|report|state|status|find|view|get|keys|history|subjects))\b)/;
 
-/** The servers that a `nats` command names with `--context` or `--server`; `undefined` if it names none. */
-export function serversOf({ before }: NatsCommand, words: readonly string[]): string | undefined {
-  return /(?:^| )(?:--context|--server|-s)[ =](\S+)/.exec(words.slice(before.length).join(' '))?.[1];
+/** Where a `nats` command connects to, and as whom. Each is `undefined` if its options do not say it. */
+export interface Connection {
+  servers: string | undefined;
+  login: string | undefined;
+}
+
+/** Reads the options of a `nats` command that choose its servers and its account. */
+export function connectionOf({ before }: NatsCommand, words: readonly string[]): Connection {
+  const own = words.slice(before.length).join(' ');
+  return {
+    servers: /(?:^| )(?:--context|--server|-s)[ =](\S+)/.exec(own)?.[1],
+    login: /(?:^| )--(?:user|creds|nkey|token|jwt)[ =](\S+)/.exec(own)?.[1],
+  };
+}
+
+/** Says how a command may reach another cluster or account than the first one; `null` if it connects alike. */
+export function doubtOfConnection(own: Connection, first: Connection): string | null {
+  if (own.servers === first.servers)
+    return own.login === first.login
+      ? null
+      : 'logs in otherwise than the first command, perhaps to another account. The design has both in one account.';
+  const how =
+    own.servers === undefined
+      ? 'names no server or context, but an earlier command does'
+      : first.servers === undefined
+        ? 'names a server or context, but an earlier command does not'
+        : 'names another server or context than an earlier command';
+  return `${how}. The design has both in one cluster.`;
 }
 
 type Candidate = NatsCommand & { verb: string };

@@ -107,15 +107,16 @@ test.each([
   expect(remarksOf(text)[0]).toContain(`Assumed, line 1: The design has ${said}.`);
 });
 
-test('names a value that loses its zeros, because YAML reads it as a number', () => {
+test('names a number of a schema that loses its zeros, and keeps those of a parameter', () => {
   const api = (values: string) =>
-    `asyncapi: 3.0.0\ninfo: { title: a, version: v1 }\nchannels:\n  a:\n    address: a.{n}\n    parameters:\n      n: { enum: [${values}] }`;
+    `asyncapi: 3.0.0\nchannels:\n  a:\n    address: a.{n}\n    parameters: { n: { enum: [${values}] } }\n    messages: { m: { payload: { enum: [${values}] } } }`;
 
-  expect(remarksOf(api('007, 1.10')).filter((remark) => remark.includes('YAML'))).toEqual([
-    expect.stringMatching(/^Assumed, line 7: .*007/),
-    expect.stringMatching(/^Assumed, line 7: .*1\.10/),
+  expect(read(api('007, 1.10')).design.placeholders).toMatchObject([{ values: ['007', '1.10'] }]);
+  expect(remarksOf(api('007, 1.10'))).toEqual([
+    expect.stringMatching(/^Assumed, line 6: .*007/),
+    expect.stringMatching(/^Changed, line 6: .*1\.10/),
   ]);
-  expect(remarksOf(api("'007', 7")).join()).not.toContain('YAML');
+  expect(remarksOf(api("'007', 7"))).toEqual([]);
 });
 
 test('a design names a duration without a unit, and a field that the server calls otherwise', () => {

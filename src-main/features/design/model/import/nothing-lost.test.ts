@@ -116,17 +116,6 @@ test.each([
   expect(read(text).design.subjects.map(({ subject }) => toPattern(subject))).toEqual(subjects);
 });
 
-test.each(['42', '[a, b]'])('AsyncAPI: the queue group %s, which is no text, is named', (queue) => {
-  const text = `asyncapi: 3.0.0
-info: { title: S }
-channels: { one: { address: a.b } }
-operations:
-  o: { action: receive, channel: { $ref: '#/channels/one' }, bindings: { nats: { queue: ${queue} } } }
-`;
-
-  expect(gapsOf(text)).toContain('Left out, line 5: The queue of a NATS binding must be one text');
-});
-
 test('EventCatalog: numbers stay as they are written', () => {
   const head = 'id: 404\nversion: 1.0.0\nparameters: { branch: { enum: [001, 1.10, 1234567890123456789] } }';
 

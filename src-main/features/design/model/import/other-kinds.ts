@@ -40,7 +40,7 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
   ],
   [
     (_, first) => 'server_id' in first && ('account_details' in first || 'reserved_storage' in first),
-    'It is the page /jsz without configurations. Ask for /jsz?accounts=true&streams=true&consumers=true&config=true.',
+    'It is the page /jsz without configurations. Ask for /jsz?accounts=true&streams=true&consumers=true&config=true, without an offset.',
   ],
   [({ text }) => /^\s*syntax\s*=\s*"proto\d"/m.test(text), 'It is a Protobuf file. A schema has no subjects.'],
   [

@@ -1,7 +1,8 @@
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
+import { withTexts } from './config-texts.ts';
 import { isPlainlyDesign } from './design-text.ts';
 import { Found } from './found.ts';
-import { fields, text, type Fields, type ImportFormat } from './imported-design.ts';
+import { fields, type Fields, type ImportFormat } from './imported-design.ts';
 import { assumed, assumedNanoseconds } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { fieldRemarks, type FieldLines } from './unused-fields.ts';
@@ -9,6 +10,8 @@ import { assumedSizes, bareDurations, fieldNamed, readWritten } from './written-
 
 const STREAMS = /(?:^|[._-]|(?<=[a-z]))streams?$/i;
 const CONSUMERS = /(?:^|[._-]|(?<=[a-z]))(?:consumers?|durables?)$/i;
+/** The keys with which a consumer names its stream. */
+const OF_STREAM = ['stream', 'stream_name', 'streamName'];
 const MAX_LEVELS = 8;
 
 interface Assets {
@@ -52,10 +55,10 @@ export const importProjectStreams: ImportFormat = (source) => {
 };
 
 function walk(value: unknown, into: Assets, depth: number): void {
-  if (value === null || typeof value !== 'object' || depth > MAX_LEVELS) return;
+  if (value === null || typeof value !== 'object') return;
   for (const [key, inner] of Object.entries(value)) {
-    const assets = STREAMS.test(key) ? assetsIn('stream', inner) : [];
-    const hasScalar = [inner].flat().some((item) => typeof item !== 'object');
+    const assets = STREAMS.test(key) && depth <= MAX_LEVELS ? assetsIn('stream', inner, into.source) : [];
+    const hasScalar = [inner].flat(Infinity).some((item) => typeof item !== 'object');
     if (hasScalar && !Array.isArray(value) && !into.others.has(key))
       into.others.set(key, into.source.lineOf(value, key));
     if (assets.length === 0 && !(depth === 0 && key === 'consumers')) walk(inner, into, depth + 1);
@@ -71,9 +74,8 @@ function walk(value: unknown, into: Assets, depth: number): void {
     into.source.lineOf(value, 'consumers'),
     into,
   )) {
-    const stream = text(item.config['stream'] ?? item.config['stream_name'] ?? item.config['streamName']);
-    if (stream === undefined)
-      into.found.leftOut(item.name, into.source.lineWith(item.name), 'The consumer has no stream.');
+    const stream = OF_STREAM.map((key) => into.source.writtenOf(item.config, key)).find(Boolean);
+    if (!stream) into.found.leftOut(item.name, into.source.lineWith(item.name), 'The consumer has no stream.');
     else addConsumer(item, stream, into);
   }
 }
@@ -87,34 +89,34 @@ interface Named {
 /**
  * Returns the streams or consumers in a list, or in a map keyed by name. Returns none if any item is something else.
  */
-function assetsIn(kind: 'stream' | 'consumer', value: unknown): Named[] {
+function assetsIn(kind: 'stream' | 'consumer', value: unknown, source: ImportSource): Named[] {
   const isByName = !Array.isArray(value);
   const all = Object.entries(typeof value === 'object' && value !== null ? value : {}).map(([key, one]): Named => {
     const config = fields(one);
     const ownKey = Object.keys(config).find(
       (name) => fieldNamed(kind, name) === (kind === 'stream' ? 'name' : 'durable_name'),
     );
-    const written = config['name'] ?? config[ownKey ?? 'name'];
-    const named = typeof written === 'number' ? String(written) : text(written);
-    return { name: named ?? (isByName ? key : ''), config, isByName };
+    const named = source.writtenOf(config, 'name') ?? source.writtenOf(config, ownKey ?? 'name');
+    return { name: named || (isByName ? key : ''), config, isByName };
   });
   // The value can also be a single stream: `stream: { name: ORDERS, subjects: … }`.
   const own = fields(value);
-  if (isByName && isAsset(own) && typeof own['name'] === 'string')
-    return [{ name: own['name'], config: own, isByName: false }];
-  return all.length > 0 && all.every((item) => item.name !== '' && isAsset(item.config)) ? all : [];
+  const name = source.writtenOf(own, 'name');
+  if (isByName && isAsset(kind, own) && name !== null) return [{ name, config: own, isByName: false }];
+  return all.length > 0 && all.every((item) => item.name !== '' && isAsset(kind, item.config)) ? all : [];
 }
 
-function isAsset(config: Fields): boolean {
-  const subjects = config['subjects'] ?? config['subject'] ?? config['filter'] ?? config['filter_subject'];
+function isAsset(kind: 'stream' | 'consumer', config: Fields): boolean {
+  const filter = Object.keys(config).find((key) => kind === 'consumer' && fieldNamed(kind, key) === 'filter_subjects');
+  const subjects = config['subjects'] ?? config['subject'] ?? config['filter'] ?? config[filter ?? 'filter_subject'];
   const isNamed =
     typeof subjects === 'string' ||
-    (Array.isArray(subjects) && subjects.every((subject) => typeof subject === 'string'));
+    (Array.isArray(subjects) && subjects.every((subject) => typeof subject !== 'object'));
   return isNamed || 'mirror' in config || 'sources' in config || 'ack_policy' in config || 'ackPolicy' in config;
 }
 
 function addStream({ name, config, isByName }: Named, into: Assets): void {
-  const own = Object.entries(withPoints(config, into.source)).filter(([key]) => !holdsConsumers(key));
+  const own = Object.entries(asWritten('stream', config, into.source)).filter(([key]) => !holdsConsumers(key));
   const { config: read, problems, unknown } = readWritten('stream', Object.fromEntries(own), 'program');
   into.isForeign ||=
     isByName || own.some(([key]) => fieldNamed('stream', key) !== key) || own.length < Object.keys(config).length;
@@ -122,16 +124,17 @@ function addStream({ name, config, isByName }: Named, into: Assets): void {
   for (const key of unknown) delete read[key];
   into.streams.push({ ...read, name });
   put(into, 'stream', name, config, remarks);
-  for (const [key, inner] of Object.entries(config)) if (holdsConsumers(key)) addConsumers(key, inner, name, into);
+  for (const [key, inner] of Object.entries(config))
+    if (holdsConsumers(key)) addConsumers(key, inner, name, into.source.lineOf(config, key), into);
 }
 
-/** Puts back the text of a number such as `100.000`, which YAML has read as 100. */
-function withPoints(config: Fields, source: ImportSource): Fields {
-  const written = (key: string): string | undefined =>
-    /^["']?\s*:\s*(\d+\.\d{3})(?!\d)/.exec(source.textOf(source.lineOf(config, key)).split(key)[1] ?? '')?.[1];
-  return Object.fromEntries(
-    Object.entries(config).map(([key, value]) => [key, typeof value === 'number' ? (written(key) ?? value) : value]),
-  );
+/** Like `withTexts`. It also puts back the text of a number such as `100.000`, which YAML has read as 100. */
+function asWritten(kind: 'stream' | 'consumer', config: Fields, source: ImportSource): Fields {
+  const withPoints = Object.keys(config).flatMap((key) => {
+    const written = typeof config[key] === 'number' ? (source.writtenOf(config, key) ?? '') : '';
+    return /^\d+\.\d{3}$/.test(written) ? [[key, written] as const] : [];
+  });
+  return { ...withTexts(kind, config, source), ...Object.fromEntries(withPoints) };
 }
 
 /** Whether a key of a stream lists its consumers. `max_consumers` does not. */
@@ -139,32 +142,39 @@ function holdsConsumers(key: string): boolean {
   return CONSUMERS.test(key) && !/^max(?:imum)?[._-]?consumers$/i.test(key);
 }
 
-function addConsumers(key: string, value: unknown, stream: string, into: Assets): void {
-  for (const item of consumersIn(value, `${key} of ${stream}`, into.source.lineWith(key), into))
-    addConsumer(item, stream, into);
+function addConsumers(key: string, value: unknown, stream: string, line: number | null, into: Assets): void {
+  for (const item of consumersIn(value, `${key} of ${stream}`, line, into)) addConsumer(item, stream, into);
 }
 
 /**
  * Returns the consumers in a list or map. If any item is not a consumer, returns none, and reports the whole list or
  * map as left out.
  */
-function consumersIn(value: unknown, title: string, line: number | null, { found }: Assets): Named[] {
-  const all = assetsIn('consumer', value);
-  const isGiven = typeof value === 'number' || Object.keys(value ?? {}).length > 0;
+function consumersIn(value: unknown, title: string, line: number | null, { found, source }: Assets): Named[] {
+  const all = assetsIn('consumer', value, source);
+  const isGiven = typeof value === 'number' || typeof value === 'boolean' || Object.keys(value ?? {}).length > 0;
   if (all.length === 0 && isGiven) found.leftOut(title, line, 'Not each has a name, and a filter or an ack policy.');
   return all;
 }
 
 function addConsumer({ name, config }: Named, stream: string, into: Assets): void {
-  const { stream: _, stream_name: _named, streamName: _other, name: written, ...own } = withPoints(config, into.source);
-  const { config: read, problems, unknown } = readWritten('consumer', own, 'program');
+  const { name: written, ...all } = asWritten('consumer', config, into.source);
+  const own = Object.entries(all).filter(([key]) => !OF_STREAM.includes(key));
+  const { config: read, problems, unknown } = readWritten('consumer', Object.fromEntries(own), 'program');
+  for (const key of OF_STREAM)
+    if ((config[key] ?? null) !== null && into.source.writtenOf(config, key) !== stream)
+      problems.push(`its ${key}, which is not ${stream}`);
+  if (typeof written === 'object' && written !== null) problems.push('its name, which is no text');
   for (const key of unknown) delete read[key];
   const consumer = { durable_name: name, ...read, stream };
   if (written !== undefined && consumer.durable_name !== name)
     problems.push(`name ${name}, which differs from durable_name`);
   if (read['ack_policy'] === undefined)
     into.found.remarks.push(
-      assumed(`${name} sets no ack policy. The design uses explicit.`, into.source.lineWith(name)),
+      assumed(
+        `${name} sets no ack policy. The design uses explicit.`,
+        into.source.lineOf(config, Object.keys(config)[0] ?? ''),
+      ),
     );
   into.consumers.push(consumer);
   put(into, 'consumer', `${stream}/${consumerName(consumer)}`, config, [...problems, ...unknown]);

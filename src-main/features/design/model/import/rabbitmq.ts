@@ -1,9 +1,10 @@
+import { conform } from './conform.ts';
 import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, items, text, type Fields, type ImportFormat } from './imported-design.ts';
-import { elseRemarks, isTemplate, RENDER, resourcesIn } from './kubernetes.ts';
+import { elseRemarks, isTemplate, RENDER, resourceFields, resourcesIn, titleOf } from './kubernetes.ts';
 import { addBindings, mayBeSameHost } from './rabbitmq-bindings.ts';
-import { assumed, leftOut } from './remark.ts';
+import { assumed, leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { unusedFields } from './unused-fields.ts';
 
@@ -13,6 +14,10 @@ interface Topology {
   bindings: Fields[];
   /** Whether it is made of the resources of the operator, and so of all documents of the file. */
   isOfResources?: boolean;
+  /** The line of each item that is made of a resource. */
+  lines?: ReadonlyMap<Fields, number | null>;
+  /** What is left out before the exchanges, queues and bindings are read. */
+  remarks: Remark[];
 }
 
 /**
@@ -24,6 +29,8 @@ export const importRabbitMq: ImportFormat = (source) => {
   if (topology === null) return null;
   const { exchanges, queues, bindings } = topology;
   const found = new Found();
+  found.remarks.push(...topology.remarks);
+  const lineOf = (item: Fields, key: string): number | null => topology.lines?.get(item) ?? source.lineOf(item, key);
   const declared = exchanges.map(({ vhost, name, type }) => ({
     vhost: text(vhost),
     name: text(name),
@@ -35,7 +42,7 @@ export const importRabbitMq: ImportFormat = (source) => {
     key: String(binding['routing_key'] ?? ''),
     destination: text(binding['destination']) ?? '',
     isToExchange: binding['destination_type'] === 'exchange',
-    line: source.lineOf(binding, 'routing_key') ?? source.lineOf(binding, 'source'),
+    line: lineOf(binding, 'routing_key') ?? lineOf(binding, 'source'),
   }));
   addBindings(found, read, declared);
   const hosts = new Set([...bindings, ...queues].flatMap((fields) => text(fields['vhost']) ?? []));
@@ -47,12 +54,12 @@ export const importRabbitMq: ImportFormat = (source) => {
     const named = kind === 'exchange' ? [...to, ...(bySource.get(name) ?? [])] : to;
     if (named.some((binding) => mayBeSameHost(binding.vhost, vhost))) return;
     const place = named.length > 0 ? ` in ${vhost}` : '';
-    found.leftOut(`${kind} ${name}${place}`, source.lineOf(item, 'name'), 'It has no binding.');
+    found.leftOut(`${kind} ${name}${place}`.trim(), lineOf(item, 'name'), 'It has no binding.');
   };
   for (const queue of queues) {
     const name = text(queue['name']) ?? '';
     // If the file has no bindings at all, publishers send directly to the queues, so each queue's name is a subject.
-    if (bindings.length === 0) found.subject(name, source.lineOf(queue, 'name'), { subscribers: [name] });
+    if (bindings.length === 0) found.subject(name, lineOf(queue, 'name'), { subscribers: [name] });
     else leaveOutIfUnbound('queue', queue);
   }
   for (const exchange of exchanges) leaveOutIfUnbound('exchange', exchange);
@@ -62,52 +69,71 @@ export const importRabbitMq: ImportFormat = (source) => {
     );
   if (!topology.isOfResources) found.remarks.push(...furtherDocuments(source));
   if (isTemplate(source)) found.remarks.push(leftOut(RENDER), ...elseRemarks(source));
-  found.remarks.push(...unusedFields(source.documents, USED, source.lineOf));
+  const ofFile = Array.isArray(source.documents[0]) ? OF_BINDINGS : OF_DEFINITIONS;
+  found.remarks.push(...unusedFields(source.documents, topology.isOfResources ? OF_RESOURCES : ofFile, source.lineOf));
   return found.imported('RabbitMQ definitions', source.name);
 };
 
-const OF_BINDINGS = ['source', 'destination', 'routing_key', 'destination_type', 'vhost'];
-const OF_RESOURCES = ['name', 'type', 'source', 'destination', 'routingKey', 'destinationType'];
-/** The fields that this importer reads, in definitions and in Kubernetes resources. */
-const USED = [
-  ...OF_BINDINGS.flatMap((binding) => [binding, `bindings/${binding}`]),
-  'exchanges/name',
-  'exchanges/type',
-  'exchanges/vhost',
-  'queues/name',
-  'queues/vhost',
-  'apiVersion',
-  'kind',
-  'metadata/name',
-  ...OF_RESOURCES.map((resource) => `spec/${resource}`),
+const OF_BINDINGS = ['source', 'destination', 'routing_key', 'destination_type:queue|exchange', 'vhost'];
+/** The fields that this importer reads of definitions. */
+const OF_DEFINITIONS = [
+  ...OF_BINDINGS.map((binding) => `bindings[]/${binding}`),
+  ...['name', 'type', 'vhost'].map((field) => `exchanges[]/${field}`),
+  ...['name', 'vhost'].map((field) => `queues[]/${field}`),
 ];
+const OF_RESOURCES = resourceFields([
+  'name',
+  'type',
+  'source',
+  'destination',
+  'routingKey',
+  'destinationType:queue|exchange',
+  'vhost',
+]);
+const KINDS = /^(?:Exchange|Queue|Binding)$/;
 
 function topologyIn(source: ImportSource): Topology | null {
-  const resources = resourcesIn(source, /rabbitmq\.com\//);
-  if (resources !== null) {
+  const inFile = resourcesIn(source, /rabbitmq\.com\//, KINDS, OF_RESOURCES);
+  if (inFile !== null) {
+    const { resources, misfits } = inFile;
+    const lines = new Map<Fields, number | null>();
     const of = (kind: string): Fields[] =>
       resources
         .filter((resource) => resource.kind === kind)
-        .map(({ name, spec }) => ({
-          name,
-          vhost: '/',
-          ...spec,
-          routing_key: spec['routingKey'],
-          destination_type: spec['destinationType'],
-        }));
-    const topology = { exchanges: of('Exchange'), queues: of('Queue'), bindings: of('Binding'), isOfResources: true };
-    return topology.exchanges.length + topology.queues.length + topology.bindings.length === 0 ? null : topology;
+        .map(({ name, spec, line }) => {
+          const item = {
+            name,
+            vhost: '/',
+            ...spec,
+            routing_key: spec['routingKey'],
+            destination_type: spec['destinationType'],
+          };
+          lines.set(item, line);
+          return item;
+        });
+    const others = resources
+      .filter(({ kind }) => !KINDS.test(kind))
+      .map((resource) => leftOut(`${titleOf(resource)} is no exchange, queue or binding.`, resource.line));
+    const remarks = [...misfits, ...others];
+    return {
+      exchanges: of('Exchange'),
+      queues: of('Queue'),
+      bindings: of('Binding'),
+      isOfResources: true,
+      lines,
+      remarks,
+    };
   }
   const [root] = source.documents;
-  const list = Array.isArray(root) ? { bindings: root as unknown[] } : fields(root);
-  const bindings = items(list['bindings']).map(fields);
-  const queues = items(fields(root)['queues']).map(fields);
-  const exchanges = items(fields(root)['exchanges']).map(fields);
-  const isBindings = bindings.some(
+  const listOf = (key: string): Fields[] =>
+    items(Array.isArray(root) && key === 'bindings' ? root : fields(root)[key]).map(fields);
+  const isBindings = listOf('bindings').some(
     (binding) => 'destination' in binding && ('routing_key' in binding || 'source' in binding),
   );
-  const isRest = [...queues, ...exchanges].some(
-    (fields) => 'durable' in fields || 'vhost' in fields || 'auto_delete' in fields,
+  const isRest = [...listOf('queues'), ...listOf('exchanges')].some(
+    (item) => 'durable' in item || 'vhost' in item || 'auto_delete' in item,
   );
-  return isBindings || isRest ? { exchanges, queues, bindings } : null;
+  if (!isBindings && !isRest) return null;
+  const remarks = conform(source, Array.isArray(root) ? OF_BINDINGS : OF_DEFINITIONS, { documents: [root] });
+  return { exchanges: listOf('exchanges'), queues: listOf('queues'), bindings: listOf('bindings'), remarks };
 }

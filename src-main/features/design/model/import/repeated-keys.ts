@@ -11,15 +11,20 @@ export const repeatedKey = (key: string, line: number): Remark =>
 /** Reports the keys that an object of a JSON text has twice. In YAML, such a key is a syntax error. */
 export function repeatedJsonKeys(source: ImportSource): Remark[] {
   if (!/^\s*[{[]/.test(source.text) || source.documents.length === 0) return [];
+  return keysAgainIn(source.text).map(({ key, offset }) => repeatedKey(key, source.lineAt(offset)));
+}
+
+/** Finds each key, with its quotes, that its object in a JSON text has had before. */
+export function keysAgainIn(json: string): { key: string; offset: number }[] {
   const open: Set<string>[] = [];
-  const remarks: Remark[] = [];
-  for (const { 0: token, 1: key, 2: colon, index } of source.text.matchAll(TOKEN)) {
+  const again: { key: string; offset: number }[] = [];
+  for (const { 0: token, 1: key, 2: colon, index } of json.matchAll(TOKEN)) {
     if (token === '{') open.push(new Set());
     else if (token === '}') open.pop();
     else if (key !== undefined && colon !== undefined) {
-      if (open.at(-1)?.has(key)) remarks.push(repeatedKey(key, source.lineAt(index)));
+      if (open.at(-1)?.has(key)) again.push({ key, offset: index });
       open.at(-1)?.add(key);
     }
   }
-  return remarks;
+  return again;
 }

@@ -46,25 +46,25 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
     );
   const walk = (value: unknown, isUnderCondition: boolean, outerKey = ''): void => {
     if (value === null || typeof value !== 'object') return;
-    const words = Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : [];
+    const words = wordsIn(value, source);
     const hasBlocks = words.some((item) => !TOOLS.test(item) && ENDS_BLOCK.test(item));
     const isConditional =
-      hasBlocks || isUnderCondition || mergedEntries(value).some(([key, inner]) => mayPrevent(key, inner));
+      hasBlocks || isUnderCondition || Object.entries(value).some(([key, inner]) => mayPrevent(key, inner));
     const isCommand = natsCommandIn(words) !== null;
-    const split = splitCommandIn(value);
+    const split = splitCommandIn(fields(value), source);
     if (split !== null)
-      commands.push({ words: split.words, line: source.lineOf(split.holder, split.key) ?? 1, isConditional });
+      commands.push({ words: split.words, line: source.lineOf(value, split.key) ?? 1, isConditional });
     if (isCommand) commands.push({ words, line: source.lineOf(value, 0) ?? 1, isConditional });
     else
-      for (const [key, inner, holder] of mergedEntries(value)) {
+      for (const [key, inner] of Object.entries(value)) {
         // Compose runs an extension such as `x-init` only where a service refers to it.
         if (isCompose && key.startsWith('x-')) continue;
         if (split !== null && RUNS.test(key)) continue;
         if (key === 'include' ? outerKey === '' : key === 'extends' && 'file' in fields(inner))
-          remarks.push(leftOut(`Jetlab did not read the files of ${key}.`, source.lineOf(holder, key)));
+          remarks.push(leftOut(`Jetlab did not read the files of ${key}.`, source.lineOf(value, key)));
         if (RUNS.test(key)) {
-          const line = source.lineOf(holder, key) ?? 1;
-          const [own = []] = typeof inner === 'string' ? commandsOf(inner) : [[inner].flat().map(String)];
+          const line = source.lineOf(value, key) ?? 1;
+          const own = commandIn(inner, source);
           // The image's entrypoint, or another field, supplies the word `nats`.
           if (natsCommandIn(own) === null && natsCommandIn(['nats', ...own]) !== null) {
             const doubts = typeof inner === 'string' ? [doubtOfRedirection(quotedCommandsOf(inner)[0] ?? [])] : [];
@@ -78,7 +78,7 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
         if (typeof inner !== 'string')
           walk(inner, isConditional || DATA.test(key) || ON_EVENT.test(key), Array.isArray(value) ? outerKey : key);
         else if (!TITLES.test(key) && TOOLS.test(inner)) {
-          const at = source.lineOf(holder, Array.isArray(value) ? Number(key) : key) ?? 1;
+          const at = source.lineOf(value, Array.isArray(value) ? Number(key) : key) ?? 1;
           const isBlock = /[|>][-+\d]*\s*$/.test(lines[at - 1] ?? '');
           if (isCompose) remarks.push(...replacedByCompose(inner, at));
           const before = at - (isBlock ? 0 : 1);
@@ -113,7 +113,7 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
 
 /** Whether a field can keep the service, job or step that has it from running. */
 function mayPrevent(key: string, value: unknown): boolean {
-  if (key === 'deploy') return mergedEntries(fields(value)).some(([inner, one]) => mayPrevent(inner, one));
+  if (key === 'deploy') return Object.entries(fields(value)).some(([inner, one]) => mayPrevent(inner, one));
   if (/^(?:replicas|scale|parallelism|completions)$/.test(key)) return value !== null && !(Number(value) > 0);
   if (/^(?:suspend|disabled?)$/.test(key)) return value !== false;
   if (key === 'tags') return [value].flat().includes('never');
@@ -130,25 +130,25 @@ function doubtOfDocument({ version, tasks, scripts, metadata }: Fields): string 
 }
 
 /** The `nats` command of a container whose `entrypoint`, `command` and `args` each have only a part of it. */
-function splitCommandIn(container: object): { words: string[]; key: string; holder: object } | null {
-  const entries = mergedEntries(container);
-  const parts = ['entrypoint', 'command', 'args'].flatMap((name) => entries.filter(([key]) => key === name));
-  const [first = [], ...later] = parts.map(([, value]) =>
-    typeof value === 'string' ? (commandsOf(value)[0] ?? []) : items(value).map(String),
-  );
-  const [key = '', , holder = container] = parts[0] ?? [];
+function splitCommandIn(container: Fields, source: ImportSource): { words: string[]; key: string } | null {
+  const keys = ['entrypoint', 'command', 'args'].filter((key) => key in container);
+  const [first = [], ...later] = keys.map((key) => commandIn(container[key], source));
   const words = [...first, ...later.flat()];
   const isWholeLater = later.some((part) => natsCommandIn(['nats', ...part]) !== null);
-  return words.length > first.length && !isWholeLater && natsCommandIn(words) !== null ? { words, key, holder } : null;
+  return words.length > first.length && !isWholeLater && natsCommandIn(words) !== null
+    ? { words, key: keys[0] ?? '' }
+    : null;
 }
 
-/** The entries of a map with those that `<<` merges into it, each with the map that has it. Its own entries win. */
-function mergedEntries(map: object): [key: string, value: unknown, holder: object][] {
-  const own = Object.entries(map).map(([key, value]): [string, unknown, object] => [key, value, map]);
-  if (!('<<' in map)) return own;
-  const merged = [map['<<']].flat().flatMap((other) => mergedEntries(fields(other)));
-  const all = [...own.filter(([key]) => key !== '<<'), ...merged];
-  return all.filter(([key], at) => all.findIndex(([other]) => other === key) === at);
+/** The words of the first command in a text, or the words in a list. */
+function commandIn(value: unknown, source: ImportSource): string[] {
+  return typeof value === 'string' ? (commandsOf(value)[0] ?? []) : wordsIn(value, source);
+}
+
+/** The items of a list as the file spells them; empty if it is no list, or has lists or maps. */
+function wordsIn(list: unknown, source: ImportSource): string[] {
+  const words = items(list).map((_, at) => source.writtenOf(items(list), at));
+  return words.every((word) => word !== null) ? words : [];
 }
 
 /** Returns the names of the variables that a Compose file or a Kubernetes manifest sets for its containers. */

@@ -14,8 +14,8 @@ export interface SheetMarks {
 
 /** The built-in number formats for percentages. */
 const PERCENT = new Set(['9', '10']);
-/** Matches a number format that has a word or a percent sign, or that divides by thousands. */
-const SHOWS_MORE = /(?:"|&quot;)[ /]*\p{L}|\\\p{L}|%|[0#],+(?![0#,])/u;
+/** Matches a number format that has a word or a percent sign, divides by thousands, or adds leading zeros. */
+const SHOWS_MORE = /(?:"|&quot;)[ /]*\p{L}|\\\p{L}|%|[0#],+(?![0#,])|^00/u;
 
 /** Reads the marks of each sheet from the unpacked files of an xlsx file, by the name of the sheet. */
 export function sheetMarks(files: Readonly<Record<string, Uint8Array>>): Map<string, SheetMarks> {

@@ -110,6 +110,8 @@ interface Scope {
   given: string[] | null;
   called: { lines: number };
   splitting: Splitting;
+  /** Whether the script says that bash runs it, and not in its POSIX mode. */
+  isBash: boolean;
   /** Whether the shell has exited. A function passes that on to its caller. */
   exited: Ending;
   /** The variables that a function is certain to declare as its own, each with its value until then. */
@@ -128,6 +130,7 @@ export function commandsIn(text: string): Command[] {
     given: null,
     called: { lines: 0 },
     splitting: splittingOf(text),
+    isBash: /^#!.*\bbash\b/.test(text) && !/posix/i.test(text),
     exited: 'no',
     locals: new Map(),
   };
@@ -211,6 +214,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
         ...scope,
         variables: new Map(variables),
         locals: new Map(),
+        isBash: false,
         given: null,
       }))
         commands.push({
@@ -308,16 +312,11 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       else if (first === 'shift' && scope.given !== null)
         scope.given = runsOnce && /^\d*$/.test(second) ? scope.given.slice(Number(second || 1)) : null;
       else if (first.includes('=') && functions.has(withoutAssignments(words)[0] ?? '')) {
-        // In `A=1 call`, A has that value only during the call. Set A to a command substitution here, so that the
-        // import reports it as unknown. If A were deleted, `${A:-default}` would wrongly take the default.
         const call = withoutAssignments(words);
-        for (const word of words.slice(0, -call.length)) variables.set(word.split('=')[0] ?? '', [`$(${word})`]);
-        add(
-          call.flatMap((word) => expanded(word, variables)),
-          line,
-          isConditional,
-          runsOnce,
-        );
+        const given = call.flatMap((word) => expanded(word, variables));
+        const restore = assignForCall(words.slice(0, -call.length), scope);
+        add(given, line, isConditional, runsOnce);
+        restore();
       } else if (assignments.length > 0 && !words.some((word) => /(?:^|\/)nats$/.test(word))) {
         // Trust only plain assignments: `A=1 command` sets A for that command alone, and `declare -i` evaluates the
         // value.
@@ -363,6 +362,29 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
   return commands;
 }
 
+/**
+ * Sets the variables of `A=1 call` for that call. Returns a function that ends them. Bash then has their earlier values
+ * again, but a POSIX shell may keep the new ones.
+ */
+function assignForCall(assignments: readonly string[], { variables, isBash }: Scope): () => void {
+  // A variable with an unknown value stands for itself. If it were deleted, `${A:-default}` would take the default.
+  const unknown = (name: string): string[] => [`\${${name}}`];
+  const changes = assignments.map((word) => {
+    const [, name = '', given = ''] = ASSIGNED.exec(word) ?? [];
+    const value = expanded(given, variables).join(' ');
+    const [before, during] = [variables.get(name), /[$`]/.test(value) ? unknown(name) : [value]];
+    forgetUsersOf(name, variables);
+    variables.set(name, during);
+    return { name, before, during };
+  });
+  return () => {
+    for (const { name, before, during } of changes.toReversed())
+      if (!isBash || variables.get(name) !== during) variables.set(name, unknown(name));
+      else if (before === undefined) variables.delete(name);
+      else variables.set(name, before);
+  };
+}
+
 function addDoubt(command: Command, doubt: string | undefined): void {
   if (doubt !== undefined) command.doubts = [...(command.doubts ?? []), doubt];
 }
@@ -389,6 +411,7 @@ function commandsOfCall(
     given: given.map((word) => word.replaceAll('$', CALLERS_DOLLAR)),
     called: caller.called,
     splitting: caller.splitting,
+    isBash: caller.isBash,
     exited: 'no',
     locals: new Map(),
   };

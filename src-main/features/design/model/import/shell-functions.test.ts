@@ -77,6 +77,19 @@ test.each([
   expect(gapsOf(MAKE + lines)).toMatch(/Left out, line [4-6]: .*(?:subshell|cannot work out)/);
 });
 
-test.each(['AGE=2h mk B', 'old() { AGE=2h; }\nold | cat\nmk B'])('takes no value that may differ after %s', (lines) => {
-  expect(read(MAKE + lines).design.streams[1]).not.toHaveProperty('max_age');
+test.each(['AGE=2h mk A\nmk B', 'old() { AGE=2h; }\nold | cat\nmk B'])(
+  'takes no value that may differ after %s',
+  (lines) => {
+    expect(read(MAKE + lines).design.streams[1]).not.toHaveProperty('max_age');
+  },
+);
+
+test.each([
+  ['#!/bin/bash', 3600e9],
+  ['#!/bin/sh', undefined],
+])('a variable in front of a call holds for that call, with %s', (shell, after) => {
+  const script = `${shell}\n${MAKE}AGE=2h mk B\nmk C`;
+
+  expect(read(script).design.streams.map((stream) => stream.max_age)).toEqual([3600e9, 7200e9, after]);
+  expect(gapsOf(script)).not.toContain('$(');
 });

@@ -15,7 +15,7 @@ const HEAD = 50_000;
 export interface Surroundings {
   /** The variables of Terraform that another file sets. Their defaults do not count. */
   setVariables: ReadonlySet<string>;
-  /** The text of the JSON file that a script names; `null` if the folder does not have it for certain. */
+  /** The text of the file that a script names; `null` if the folder does not have it for certain. */
   configFile(path: string): string | null;
 }
 
@@ -73,6 +73,12 @@ export class ImportSource {
   readonly lineOf = (holder: unknown, key: string | number): number | null => {
     const offset = this.#documents().offsetOf(holder, key);
     return offset === null ? null : this.lineAt(offset);
+  };
+
+  /** Returns a text, a number or a boolean in `documents` as the file spells it, such as `007`; otherwise `null`. */
+  readonly writtenOf = (holder: object, key: string | number): string | null => {
+    const value: unknown = Reflect.get(holder, key);
+    return typeof value === 'string' ? value : this.#documents().writtenOf(holder, key);
   };
 
   /** Returns the number of the first line that contains this word outside a comment; `null` if there is none. */
@@ -154,13 +160,14 @@ function readDocuments(text: string): TextDocuments {
   if (/^\s*[{[]/.test(text) && text.search(NEXT_JSON) >= 0) {
     // Parse the JSON documents as one array. Each separating comma replaces a line break, so that the offsets within
     // the text stay the same.
-    const { values, problems, offsetOf } = readYamlDocuments(`[${text.replaceAll(NEXT_JSON, '$1,$2')}]`);
+    const { values, problems, offsetOf, writtenOf } = readYamlDocuments(`[${text.replaceAll(NEXT_JSON, '$1,$2')}]`);
     const [list] = values;
     const found = (holder: unknown, key: string | number): number | null => (offsetOf(holder, key) ?? 0) - 1;
     if (problems.length === 0 && Array.isArray(list))
       return {
         values: list as unknown[],
         problems,
+        writtenOf,
         offsetOf: (...at) => (offsetOf(...at) === null ? null : found(...at)),
       };
   }

@@ -5,9 +5,9 @@ import { importSpreadsheet } from './spreadsheet.ts';
 
 const MAIN = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"';
 const RELATIONS = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
-const STYLES = `<styleSheet ${MAIN}><numFmts><numFmt numFmtId="164" formatCode="0&quot; KB&quot;"/></numFmts>
+const STYLES = `<styleSheet ${MAIN}><numFmts><numFmt numFmtId="164" formatCode="0&quot; KB&quot;"/><numFmt numFmtId="165" formatCode="000"/></numFmts>
 <fonts><font/><font><strike/></font></fonts>
-<cellXfs><xf numFmtId="0" fontId="0"/><xf numFmtId="0" fontId="1"/><xf numFmtId="164" fontId="0"/></cellXfs></styleSheet>`;
+<cellXfs><xf numFmtId="0" fontId="0"/><xf numFmtId="0" fontId="1"/><xf numFmtId="164" fontId="0"/><xf numFmtId="165" fontId="0"/><xf numFmtId="14" fontId="0"/></cellXfs></styleSheet>`;
 
 const text = (at: string, value: string, style = 0) =>
   `<c r="${at}" s="${style}" t="inlineStr"><is><t>${value}</t></is></c>`;
@@ -67,4 +67,15 @@ test.each([
   [row(4, '<c r="B4" t="e"><f>X</f><v>#REF!</v></c>'), 'saved result: B4'],
 ])('what a cell shows otherwise than it is saved is named: %#', async (more, said) => {
   expect((await imported(['name="A"', TITLES + PAID + more])).gaps).toContain(said);
+});
+
+test('a long number keeps its digits, and leading zeros and dates are named', async () => {
+  const number = (at: number, value: string, style = 0) =>
+    row(at, `<c r="B${at}" s="${style}"><v>${value}</v></c>${text(`C${at}`, '9')}`);
+  const rows = number(4, '1234567890123456789') + number(5, '7', 3) + number(6, '47882', 4);
+  const { subjects, gaps } = await imported(['name="A"', TITLES + PAID + rows]);
+
+  expect(subjects).toEqual(['orders.paid', '1234567890123456789', '7', '2031-02-03']);
+  expect(gaps).toMatch(/leading zeros of their format: B5/);
+  expect(gaps).toContain('line 6: A cell has a date');
 });

@@ -1,5 +1,6 @@
 import { unzipSync, zipSync } from 'fflate';
 import readSheets from 'read-excel-file/universal';
+import type { Design } from '../document.ts';
 import type { ChosenColumns } from './column-uses.ts';
 import { withoutTwins } from './conflicts.ts';
 import { missingPart } from './imported-design.ts';
@@ -8,6 +9,7 @@ import { assumed, leftOut, type Remark } from './remark.ts';
 import { placeOf, sheetMarks, type SheetMarks } from './sheet-marks.ts';
 import type { TableRow } from './table-text.ts';
 import { columnsOfRows, importRows, tablesIn } from './tables.ts';
+import { withoutWrongValues } from './wrong-values.ts';
 
 /** The limit for the unpacked size in bytes, because a small file can unpack to a huge size. */
 const MAX_UNPACKED = 50_000_000;
@@ -34,7 +36,7 @@ export async function importSpreadsheet(
     // Zip the files again without compression. To unpack compressed sheets, the xlsx library would start a web worker
     // from a code string, which Jetlab's window does not allow.
     const { buffer } = zipSync(files, { level: 0 });
-    const sheets = await readSheets(buffer as ArrayBuffer);
+    const sheets = await readSheets(buffer as ArrayBuffer, { parseNumber: numberAsWritten });
     const rows = sheets.map(({ data }) => data.map((row, at) => ({ cells: row.map(textOf), line: at + 1 })));
     const marks = sheetMarks(files);
     const ofSheets = sheets.map(({ sheet }, at) => applyMarks(rows[at] ?? [], marks.get(sheet)));
@@ -61,8 +63,10 @@ export async function importSpreadsheet(
       return own.map((remark) => ({ ...remark, part: sheet }));
     });
     const { lines = [], remarks = [] } = read;
-    const { design, twins } = withoutTwins(read.design, lines);
-    return { imported: { ...read, design, lines, remarks: [...said, ...remarks, ...twins], parts }, fault: null };
+    const { design: checked, wrong } = withoutWrongValues(read.design, lines);
+    const { design, twins } = withoutTwins(checked, lines);
+    const all = [...said, ...remarks, ...takenDates(sheets, design), ...wrong, ...twins];
+    return { imported: { ...read, design, lines, remarks: all, parts }, fault: null };
   } catch {
     return fault('It is a damaged spreadsheet or archive.');
   }
@@ -86,15 +90,39 @@ function applyMarks(rows: readonly TableRow[], marks: SheetMarks | undefined): R
   }
   const hidden = marks.hiddenRows.filter((row) => rows[row - 1]?.cells.some(Boolean));
   add(assumed, 'Jetlab reads hidden rows like the others', hidden);
-  add(assumed, 'Jetlab reads the saved numbers, without the unit or the scale of their format', marks.formatted);
+  add(
+    assumed,
+    'Jetlab reads the saved numbers, without the unit, the scale or the leading zeros of their format',
+    marks.formatted,
+  );
   add(leftOut, 'These cells have text that is struck through', struck);
   add(leftOut, 'These cells have an error, or a formula without a saved result', marks.unsaved);
   return remarks;
 }
 
+/** A whole number keeps all its digits. Other numbers are saved with noise, such as 0.10000000000000001 for 0.1. */
+function numberAsWritten(saved: string): string {
+  return /^-?\d+$/.test(saved) ? saved : String(Number(saved));
+}
+
+/** Reports the dates that the design has. A spreadsheet makes a date of a text such as `1-10`, and forgets the text. */
+function takenDates(
+  sheets: readonly { sheet: string; data: readonly (readonly unknown[])[] }[],
+  design: Design,
+): Remark[] {
+  const taken = JSON.stringify(design);
+  return sheets.flatMap(({ sheet, data }) =>
+    data.flatMap((row, at) =>
+      [...new Set(row.filter((cell) => cell instanceof Date).map(textOf))]
+        .filter((date) => taken.includes(date))
+        .map((date) => ({ ...assumed(`A cell has a date, which the design has as ${date}.`, at + 1), part: sheet })),
+    ),
+  );
+}
+
 function textOf(cell: unknown): string {
   if (cell === null || cell === undefined) return '';
-  return cell instanceof Date ? cell.toISOString() : String(cell);
+  return cell instanceof Date ? cell.toISOString().replace(/T00:00:00\.000Z$/, '') : String(cell);
 }
 
 function kindOf(paths: readonly string[]): string {

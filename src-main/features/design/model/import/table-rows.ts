@@ -15,7 +15,7 @@ import { assumedSize } from './size-units.ts';
 import { doubtsOfServices, isOwnTable } from './table-cells.ts';
 import { plainCell, TOTAL, type TableRow, type TextTable } from './table-text.ts';
 import { keepByKey } from './topic-keep.ts';
-import { assumedSizes, readWritten } from './written-config.ts';
+import { assumedSizes, fieldNamed, readWritten } from './written-config.ts';
 
 const MAX_NOTES = 100;
 /** Matches a retention in months: `6 months`, `P6M`, or a number followed by a column title such as `Keep (months)`. */
@@ -177,11 +177,18 @@ export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], fo
         found.written(name, line, isNothing(service) ? {} : { [side]: [service] });
       }
     }
+    for (const extra of cells.slice(uses.length).filter(Boolean))
+      found.remarks.push({ ...leftOut(`“${extra}” is in no column.`, line), part: found.part });
     if (count > 0 && isNothing(service)) found.remarks.push(leftOut('The row names no service.', line));
     if (count > 0 && !isNothing(service)) found.remarks.push(...doubtOfName(service, 'service', line));
     if (count === 0 && !isNothing(service)) found.leftOut(service, line, 'The table names no subject for it.');
   }
 }
+
+/** Matches the words with which people say that a consumer gets all messages. */
+const NO_FILTER = /^(?:\(?(?:all|any|everything|no filter)\)?|\(none\))$/i;
+/** The fields that the columns for names and subjects give. */
+const OF_OWN_COLUMN = { stream: ['name', 'subjects'], consumer: ['durable_name'] };
 
 /** Reads a table in which each row is a stream or consumer with its settings. */
 export function readAssets(table: TextTable, { is, uses }: TableForm, into: Reference, found: Found): void {
@@ -191,15 +198,24 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
     const { cells, line } = row;
     const cell = (use: ColumnUse): string => plainCell(cells[uses.indexOf(use)] ?? '');
     const given: Fields = {};
+    const again: string[] = [];
+    const noFilters: Remark[] = [];
     for (const [i, use] of uses.entries()) {
       const value = plainCell(cells[i] ?? '');
       const title = heads[i] ?? '';
       // A Retention column with a number holds the maximum age, not the retention policy.
       const key = /^retention/i.test(title) && /\d/.test(value) ? 'max_age' : title;
-      if (use === 'setting' && !isNothing(value)) given[key] = value;
+      if (use !== 'setting' || isNothing(value)) continue;
+      const field = fieldNamed(kind, key);
+      if (field === 'filter_subjects' && NO_FILTER.test(value))
+        noFilters.push({ ...assumed(`Jetlab takes “${value}” under ${title} as no filter.`, line), part: found.part });
+      else if (key in given ? given[key] !== value : OF_OWN_COLUMN[kind].includes(field ?? '') && value !== cell(kind))
+        again.push(`“${value}” under ${title}, because another column says that`);
+      else given[key] = value;
     }
     const { config, problems } = readWritten(kind, given, isOwnTable(table) ? 'program' : 'person');
     problems.push(
+      ...again,
       ...cells.slice(heads.length).flatMap((extra) => (extra === '' ? [] : `“${extra}”, which is in no column`)),
     );
     const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
@@ -212,7 +228,7 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
       if (kind === 'stream') into.streams.push({ name, ...stored, ...config });
       else into.consumers.push({ stream, durable_name: name, ...config });
       found.remarks.push(...assumedSizes(kind, given, () => line).map((remark) => ({ ...remark, part: found.part })));
-      found.remarks.push(...doubtOfName(stream, 'stream', line));
+      found.remarks.push(...noFilters, ...doubtOfName(stream, 'stream', line));
       if (kind === 'consumer') found.remarks.push(...doubtOfName(name, kind, line));
       for (const subject of [config['subjects'], config['filter_subject'], config['filter_subjects']].flat())
         if (typeof subject === 'string') found.remarks.push(...doubtOfSubject(subject, subject, line));

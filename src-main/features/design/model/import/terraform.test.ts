@@ -53,5 +53,5 @@ test('a number that is too long for JavaScript arrives as written', () => {
 });
 
 test.each(['max_age = 3600 4', 'max_age = 60 * (1 + 1 }', 'max_msgs = 1_000'])('names the line of %s', (line) => {
-  expect(gapsOf(resource('jetstream_stream', 'name = "A"', line))).toMatch(/^Assumed, line [34]: .*cannot read/);
+  expect(gapsOf(resource('jetstream_stream', 'name = "A"', line))).toMatch(/^Assumed, line [34]: .*cannot read/m);
 });

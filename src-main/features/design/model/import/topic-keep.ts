@@ -2,6 +2,9 @@ import { nanos, writeDuration } from '#domain/text/duration.ts';
 import type { PlannedSubject } from '../document.ts';
 import type { Fields } from './imported-design.ts';
 
+/** The longest retention that fits into the 64 bits of a duration in nanoseconds: about 290 years. */
+const MAX_MILLIS = 9.2e12;
+
 interface Kept {
   facts: Partial<PlannedSubject>;
   /** A remark for the user about this retention. */
@@ -21,7 +24,9 @@ export function keepOfTopic(config: Fields): Kept {
     return { facts, why: `${unread} ${why}`.trim() };
   }
   if (millis === -1) return { facts: { keep: 'forever' }, why: '' };
-  return millis > 0 ? { facts: { keep: writeDuration(nanos({ millis })) }, why: '' } : { facts: {}, why: unread };
+  return millis > 0 && millis <= MAX_MILLIS
+    ? { facts: { keep: writeDuration(nanos({ millis })) }, why: '' }
+    : { facts: {}, why: unread };
 }
 
 /** The settings of a topic that `keepOfTopic` does not read. */
@@ -37,6 +42,6 @@ export function otherSettings(config: Fields): string[] {
 export function keepByKey(facts: Partial<PlannedSubject>, subject: string): Kept {
   if (facts.keep !== 'last' || /[{*>]/.test(subject)) return { facts, why: '' };
   const why =
-    'A stream keeps the last message of each subject, so Jetlab keeps all. Add a token such as {id}, then declare keep: last.';
+    'The topic keeps the last message of each key, but the subject has no token for the key. So the design has keep: forever. Add a token such as {id}, then declare keep: last.';
   return { facts: { ...facts, keep: 'forever' }, why };
 }

@@ -1,10 +1,6 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import { leftOut, type Remark } from './remark.ts';
-
-interface Used {
-  isWhole: boolean;
-  inner: Map<string, Used>;
-}
+import { shapeOf, type Shape } from './shape.ts';
 
 /** Maps the path of each field that an import ignores to the first line that has it; `null` if that is not known. */
 export type FieldLines = Map<string, number | null>;
@@ -18,8 +14,7 @@ const INTRODUCTION = 'Jetlab left out these fields: ';
 /**
  * Returns remarks about the fields of a file that its importer ignores.
  *
- * @param used paths of the fields that it reads, such as `info/title`. `*` is any name, and `**` everything below. List
- * indexes are not part of a path
+ * @param used paths of the fields that it reads, as `shapeOf` takes them
  * @param found further unused fields that the importer has found itself
  */
 export function unusedFields(
@@ -28,13 +23,23 @@ export function unusedFields(
   lineOf: LineOf,
   found: FieldLines = new Map(),
 ): Remark[] {
-  const known = usedTree(used);
+  return fieldRemarks(unusedFieldLines(documents, used, lineOf, found));
+}
+
+/** Like `unusedFields`, but returns the fields. */
+export function unusedFieldLines(
+  documents: readonly unknown[],
+  used: readonly string[],
+  lineOf: LineOf,
+  found: FieldLines = new Map(),
+): FieldLines {
+  const known = shapeOf(used);
   const others = new Map(found);
   for (const document of documents)
     collect(document, known, '', (path, holder, key) => {
       if (!others.has(path)) others.set(path, lineOf(holder, key));
     });
-  return fieldRemarks(others);
+  return others;
 }
 
 /**
@@ -56,7 +61,7 @@ export function fieldRemarks(fields: FieldLines): Remark[] {
 }
 
 /** Whether a remark is one of `fieldRemarks`. */
-export function isAboutFields({ text }: Remark): boolean {
+export function isAboutFields({ text }: Pick<Remark, 'text'>): boolean {
   return text.startsWith(INTRODUCTION);
 }
 
@@ -68,26 +73,9 @@ export function withFieldsJoined(remarks: readonly Remark[]): Remark[] {
   return remarks.flatMap((remark) => (remark === about[0] ? joined : isAboutFields(remark) ? [] : remark));
 }
 
-function usedTree(paths: readonly string[]): Used {
-  const root: Used = { isWhole: false, inner: new Map() };
-  for (const path of paths) {
-    let at = root;
-    for (const part of path.split('/')) {
-      if (part === '**') {
-        at.isWhole = true;
-        break;
-      }
-      const next: Used = at.inner.get(part) ?? { isWhole: false, inner: new Map() };
-      at.inner.set(part, next);
-      at = next;
-    }
-  }
-  return root;
-}
-
 function collect(
   value: unknown,
-  known: Used,
+  known: Shape,
   path: string,
   onUnused: (path: string, holder: object, key: string) => void,
 ): void {

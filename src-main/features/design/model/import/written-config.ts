@@ -185,7 +185,9 @@ export function readWritten(kind: Kind, values: Record<string, unknown>, reader:
       const read = 'value' in amount ? amount.value : amount.guess;
       const name = field.name.replace('!', '');
       if (read === undefined)
-        problems.push(`${key} is ${JSON.stringify(value)}, which is no ${UNITS[field.unit] ?? 'value of it'}`);
+        problems.push(
+          `${key} is ${JSON.stringify(value)}, which is no ${UNITS[field.unit] ?? (field.unit === 'text' ? 'text' : 'value of it')}`,
+        );
       else if ('doubts' in amount)
         problems.push(`${key} is ${JSON.stringify(value)}, ${amount.doubts.map(({ reason }) => reason).join(' and ')}`);
       else {
@@ -267,6 +269,13 @@ function innerDurations({ name }: KnownField, value: unknown): unknown[] {
   return name === 'consumer_limits' ? [(value as Record<string, unknown>)['inactive_threshold']] : [];
 }
 
+/** Converts the `innerDurations` that are texts, such as `5s`. Returns `undefined` if one is no duration. */
+function withParsedDurations(field: KnownField, value: unknown): unknown {
+  const all = innerDurations(field, value).map((one) => (typeof one === 'string' ? parsed(parseDuration, one) : one));
+  if (all.includes(undefined)) return undefined;
+  return Array.isArray(value) ? all : { ...(value as object), inactive_threshold: all[0] };
+}
+
 const AMOUNTS: Partial<Record<FieldUnit, AmountPlace['kind']>> = {
   nanos: 'duration',
   bytes: 'size',
@@ -295,7 +304,8 @@ function wireOf(field: KnownField, value: unknown): unknown {
   const { unit, unlimited } = field;
   if (text !== null && unlimited !== undefined && NO_LIMIT.test(text)) return unlimited;
   if (innerDurations(field, value).some((one) => typeof one === 'number' && !isNanos(field, one))) return undefined;
-  if (unit === 'nanos' && text === null) return isNanos(field, Number(value)) ? value : undefined;
+  if (innerDurations(field, value).some((one) => typeof one === 'string')) return withParsedDurations(field, value);
+  if (unit === 'nanos' && text === null) return typeof value === 'number' && isNanos(field, value) ? value : undefined;
   if (unit === 'nanos') return parsed(parseDuration, text ?? '');
   if (unit === 'bytes') {
     if (text === null) return typeof value === 'number' ? value : undefined;
@@ -339,7 +349,8 @@ function wireOf(field: KnownField, value: unknown): unknown {
           .split(/[,;\s]+/)
           .map((item) => item.replaceAll('`', ''))
           .filter((item) => item !== '');
-  return unit === 'text' && typeof value === 'number' ? String(value) : value;
+  if (unit !== 'text' && unit !== 'subject') return value;
+  return typeof value === 'object' ? undefined : String(value);
 }
 
 /** Parses a count such as `1,000,000` or `5M`. */

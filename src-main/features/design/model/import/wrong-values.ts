@@ -1,23 +1,27 @@
 import { partIn, UNITS, type Owner } from '#features/codegen/model/config/field-units.ts';
 import { consumerName, type Design } from '../document.ts';
-import type { ReadLine } from './imported-design.ts';
+import { fields, type ReadLine } from './imported-design.ts';
 import { leftOut, type Remark } from './remark.ts';
 import { expectedInstead } from './written-config.ts';
 
 /**
  * Removes the values of streams and consumers that have the wrong type, such as `three` for the replicas, whichever
- * importer has let them through. Returns a remark for each.
+ * importer has let them through. Returns a remark for each, and for each unknown field inside a known one.
  */
 export function withoutWrongValues(design: Design, lines: readonly ReadLine[]): { design: Design; wrong: Remark[] } {
   const wrong: Remark[] = [];
   const lineOf = new Map(lines.map(({ is, became, line }) => [`${is} ${became}`, line]));
   const checked = <T extends object>(kind: 'stream' | 'consumer', name: string, config: T): T => {
     const right = Object.entries(config).filter(([field, value]) => {
-      const expected = expectedInstead(kind, field, value);
-      const misfit = expected === null ? misfitIn(kind, field, value) : { path: field, value, expected };
+      const misfit = misfitOf(kind, field, value);
+      const unknown = misfit === undefined ? unknownIn(kind, field, value) : [];
+      if (unknown.length > 0) {
+        const text = `${unknown.join(', ')} of ${name} has no effect. No server of a version that Jetlab knows has it.`;
+        wrong.push(leftOut(text, lineOf.get(`${kind} ${name}`)));
+      }
       if (misfit === undefined) return true;
       const lost = misfit.path === field ? '' : ` The design has no ${field}.`;
-      const text = `${misfit.path} of ${name} is ${JSON.stringify(misfit.value)}, but must be ${misfit.expected}.${lost}`;
+      const text = `${misfit.path} of ${name} is ${JSON.stringify(misfit.value ?? null)}, but must be ${misfit.expected}.${lost}`;
       wrong.push(leftOut(text, lineOf.get(`${kind} ${name}`)));
       return false;
     });
@@ -28,10 +32,27 @@ export function withoutWrongValues(design: Design, lines: readonly ReadLine[]): 
   return { design: { ...design, streams, consumers }, wrong };
 }
 
+/** The paths of the fields inside a field, such as `mirror.filterSubject`, that no server knows. */
+function unknownIn(owner: Owner, field: string, value: unknown, path = field): string[] {
+  if (UNITS[owner][field] !== 'object' && UNITS[owner][field] !== 'objects') return [];
+  const part = partIn(field);
+  const entries = [value].flat().flatMap((item) => Object.entries(fields(item)));
+  const paths = entries.flatMap(([key, inner]) =>
+    Object.hasOwn(UNITS[part], key) ? unknownIn(part, key, inner, `${path}.${key}`) : `${path}.${key}`,
+  );
+  return [...new Set(paths)];
+}
+
 interface Misfit {
   path: string;
   value: unknown;
   expected: string;
+}
+
+/** Finds the first value that the server cannot read in a field of a stream or consumer in wire format. */
+export function misfitOf(kind: 'stream' | 'consumer', field: string, value: unknown): Misfit | undefined {
+  const expected = expectedInstead(kind, field, value);
+  return expected === null ? misfitIn(kind, field, value) : { path: field, value, expected };
 }
 
 /** Finds the first value of a wrong type in a field, also inside lists and objects such as `sources`. */
@@ -44,7 +65,15 @@ function misfitIn(owner: Owner, field: string, value: unknown, path = field): Mi
       : Object.entries(item)
           .map(([key, inner]) => misfitIn(partIn(field), key, inner, `${path}.${key}`))
           .find(Boolean);
+  if (field === 'metadata')
+    return unless(
+      value === fields(value) && Object.values(value).every((item) => typeof item === 'string'),
+      'a map of texts',
+    );
   const unit = UNITS[owner][field];
+  if (unit === 'nanos-list')
+    return unless(Array.isArray(value) && value.every(Number.isInteger), 'a list of whole numbers');
+  if (unit === 'nanos') return unless(Number.isInteger(value), 'a whole number');
   if (unit === 'object') return inObject(value);
   if (unit === 'objects') return Array.isArray(value) ? value.map(inObject).find(Boolean) : unless(false, 'a list');
   if (unit === 'texts' || unit === 'subjects')

@@ -1,33 +1,51 @@
-import { isAlias, isMap, isScalar, isSeq, type Document } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq, visit, type Document } from 'yaml';
 import type { KeyPositions } from '#domain/yaml/plain-data.ts';
 
 /**
- * Returns the text offset of each key in YAML documents. A key that is reached through an alias gets the offset where
+ * Returns the text offset of each key in YAML documents. A key that is reached through an alias or `<<` gets the offset where
  * it is written, under the anchor.
  *
  * @param values the parsed value of each document, in the order of `documents`
  */
 export function yamlPositions(documents: readonly Document[], values: readonly unknown[]): KeyPositions {
   const positions: KeyPositions = new Map();
-  const visit = (node: unknown, value: unknown): void => {
-    if (value === null || typeof value !== 'object' || isAlias(node)) return;
-    const own = new Map<string | number, number>();
-    positions.set(value, own);
-    if (isMap(node)) {
-      for (const { key, value: inner } of node.items) {
-        if (!isScalar(key)) continue;
-        const name = String(key.value);
+  const anchors = new Map<string, unknown>();
+  const targets = new Map<unknown, unknown>();
+  const resolved = (node: unknown): unknown => (isAlias(node) ? targets.get(node) : node);
+  const addKeys = (map: unknown, value: object, own: Map<string | number, number>): void => {
+    if (!isMap(map)) return;
+    const merged: unknown[] = [];
+    for (const { key, value: inner } of map.items) {
+      if (!isScalar(key)) continue;
+      const name = String(key.value);
+      if (typeof key.value === 'symbol') merged.push(resolved(inner));
+      else if (!own.has(name)) {
         own.set(name, key.range?.[0] ?? 0);
-        visit(inner, (value as Record<string, unknown>)[name]);
-      }
-    } else if (isSeq(node)) {
-      for (const [at, item] of node.items.entries()) {
-        own.set(at, (item as { range?: [number] }).range?.[0] ?? 0);
-        visit(item, (value as unknown[])[at]);
+        add(resolved(inner), (value as Record<string, unknown>)[name]);
       }
     }
+    for (const other of merged.flatMap((node) => (isSeq(node) ? node.items : node)))
+      addKeys(resolved(other), value, own);
   };
-  for (const [at, document] of documents.entries()) visit(document.contents, values[at]);
+  const add = (node: unknown, value: unknown): void => {
+    if (value === null || typeof value !== 'object') return;
+    const own = new Map<string | number, number>();
+    positions.set(value, own);
+    addKeys(node, value, own);
+    for (const [at, item] of (isSeq(node) ? node.items : []).entries()) {
+      own.set(at, (item as { range?: [number] }).range?.[0] ?? 0);
+      add(resolved(item), (value as unknown[])[at]);
+    }
+  };
+  for (const [at, document] of documents.entries()) {
+    visit(document, {
+      Node(_, node) {
+        if (isAlias(node)) targets.set(node, anchors.get(node.source));
+        else if (node.anchor !== undefined) anchors.set(node.anchor, node);
+      },
+    });
+    add(document.contents, values[at]);
+  }
   return positions;
 }
 

@@ -10,7 +10,7 @@ const PADDED_NUMBER = /(?<=[\s[,])(?:0\d+|\d+\.\d*0)(?=[,\]}:]|[ \t]*(?:#|$))/gm
  * Finds the integers in a text that were rounded when it was read into `design`. It compares the text with the design,
  * so it works for every format. Numbers that the design has as a string, or not at all, are skipped.
  */
-export function roundedNumbers(text: string, design: Design): TextProblem[] {
+export function roundedNumbers(text: string, design: object): TextProblem[] {
   const tooLong = [...text.matchAll(LONG_NUMBER)].filter(([written]) => String(Number(written)) !== written);
   if (tooLong.length === 0) return [];
   const held = valuesIn(design);

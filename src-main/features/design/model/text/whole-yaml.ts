@@ -1,10 +1,11 @@
-import { isMap, isNode, isPair, isScalar, isSeq, visit, type Document, type Node } from 'yaml';
+import { isMap, isNode, isPair, isScalar, isSeq, visit, type Document, type Node, type Scalar } from 'yaml';
 import { offsetsIn, parseYamlDocuments } from '#domain/yaml/parse-yaml.ts';
 import { readPlainData, type KeyPositions } from '#domain/yaml/plain-data.ts';
 import { NotPlain } from '#domain/yaml/plain-reader.ts';
 import { parseTypedYaml } from '#domain/yaml/typed-yaml.ts';
 import { jsonPositions, yamlPositions } from './key-positions.ts';
 import { COMMENT_KEY, isDesignList, keyInMemory, keysInMemory } from './plain-yaml.ts';
+import { jsonAsWritten, spellingsOf, type Spellings } from './spellings.ts';
 import { keepWrittenKeys, writtenOf } from './written-texts.ts';
 
 /** A syntax error in a YAML or JSON text. */
@@ -62,36 +63,81 @@ export interface TextDocuments {
   problems: TextProblem[];
   /** Where a key of a map or an item of a list begins in the text; `null` if it is unknown. */
   offsetOf(holder: unknown, key: string | number): number | null;
+  /** A number or a boolean of a map or a list as the text spells it, such as `007`; `null` for any other value. */
+  writtenOf(holder: unknown, key: string | number): string | null;
 }
 
-/** Reads all documents in a YAML text, without comments. JSON is one document. */
+/**
+ * Reads all documents in a YAML text, without comments. JSON is one document. Keys stay as they are written, and `<<`
+ * merges maps.
+ */
 export function readYamlDocuments(text: string): TextDocuments {
   const problem = (offset: number, reported: string): TextDocuments =>
     documentsOf([], [{ offset, text: reported }], () => new Map());
   const tooDeep = deepFlow(text);
   if (tooDeep !== null) return problem(tooDeep, TOO_DEEP);
   const json = jsonIn(text);
-  if (json !== undefined) return documentsOf([json], [], () => jsonPositions(text, json));
+  if (json !== undefined)
+    return documentsOf(
+      [json],
+      [],
+      () => jsonPositions(text, json),
+      () => [jsonAsWritten(text)],
+    );
   const plain = plainIn(text);
-  if (plain !== null) return documentsOf([keysInMemory(plain.value)], [], () => plain.positions);
+  if (plain !== null) {
+    const asWritten = () => [
+      readPlainData(text, (value, written) => (typeof value === 'string' ? value : written)).value,
+    ];
+    return documentsOf([keysInMemory(plain.value)], [], () => plain.positions, asWritten);
+  }
   try {
-    const documents = parseYamlDocuments(text);
+    const documents = parseYamlDocuments(text, { merge: true, keyOf: writtenKey });
     const problems = documents.flatMap(problemsOf);
     if (problems.length > 0) return documentsOf([], problems, () => new Map());
     const cycle = documents.map(ownAlias).find((offset) => offset !== null);
     if (cycle !== undefined) return problem(cycle, OWN_ALIAS);
+    for (const document of documents)
+      visit(document, { Scalar: (role, node) => void (role === 'key' && (node.value = writtenKey(node))) });
     const values = documents.map(valueOf);
-    return documentsOf(values, [], () => yamlPositions(documents, values));
+    return documentsOf(
+      values,
+      [],
+      () => yamlPositions(documents, values),
+      () => documents.map(writtenValueOf),
+    );
   } catch (error) {
     return problem(0, unreadable(error));
   }
 }
 
-function documentsOf(values: unknown[], problems: TextProblem[], find: () => KeyPositions): TextDocuments {
+function writtenKey(key: Scalar): unknown {
+  return writtenOf(key) ?? (key.value === null ? (key.source ?? '') : key.value);
+}
+
+/** Like `valueOf`, with each number and boolean as its source text. It changes the document. */
+function writtenValueOf(document: Document): unknown {
+  visit(document, { Scalar: (_, node) => void (node.value = writtenOf(node) ?? node.value) });
+  return valueOf(document);
+}
+
+function documentsOf(
+  values: unknown[],
+  problems: TextProblem[],
+  find: () => KeyPositions,
+  asWritten = (): unknown[] => values,
+): TextDocuments {
   let positions: KeyPositions | null = null;
   const offsetOf = (holder: unknown, key: string | number): number | null =>
     holder !== null && typeof holder === 'object' ? ((positions ??= find()).get(holder)?.get(key) ?? null) : null;
-  return { values, problems, offsetOf };
+  let spellings: Spellings | null = null;
+  const spelled = (holder: unknown, key: string | number): string | null => {
+    if (holder === null || typeof holder !== 'object') return null;
+    const value: unknown = Reflect.get(holder, key);
+    if (typeof value !== 'number' && typeof value !== 'boolean') return null;
+    return (spellings ??= spellingsOf(values, asWritten())).get(holder)?.get(String(key)) ?? String(value);
+  };
+  return { values, problems, offsetOf, writtenOf: spelled };
 }
 
 /**

@@ -1,0 +1,155 @@
+import { parse, stringify } from 'yaml';
+
+/** A sample with one change, as the text of a file. */
+export interface Mutant {
+  /** What was changed, for the message of a failed test. */
+  title: string;
+  text: string;
+  /** The lines of the change. */
+  lines: number[];
+  /** The keys above the change, the innermost last. */
+  keys: string[];
+  /** Texts of the change that a design must have, unless the account names the place. */
+  texts: string[];
+  /** A text that says the same in the usual spelling or letter case. The change may give the same design. */
+  sameAs?: string;
+}
+
+export type Syntax = 'yaml' | 'json';
+type Path = (string | number)[];
+
+const MARK = 'MUTATED';
+const IN_JSON = [
+  '4711',
+  '1.10',
+  '1234567890123456789',
+  'true',
+  '"zqx"',
+  '["zqx"]',
+  '[["zqx"]]',
+  '{"zqx": "zqy"}',
+  '[{"zqx": "zqy"}]',
+];
+/** Values that say nothing. They must only not break the import, or make it invent a text. */
+const EMPTY = ['null', '[null]', '{}'];
+const IN_YAML = ['007', '1e3', '0x10', 'True', 'no', '2031-02-03', '[001, 1.10]', '{zqx: 1.10}'];
+
+const isHolder = (value: unknown): value is Record<string | number, unknown> =>
+  typeof value === 'object' && value !== null;
+const print = (value: unknown, syntax: Syntax): string =>
+  syntax === 'json' ? JSON.stringify(value, null, 2) : stringify(value, { aliasDuplicateObjects: false });
+
+/** Whether a number or a boolean replaces one. A number that is too long for a design does not count. */
+function isSameType(value: unknown, written: string): boolean {
+  return /^(?:number|boolean)$/.test(typeof value) && typeof parse(written) === typeof value && written.length < 16;
+}
+
+function placesIn(value: unknown, path: Path = []): { path: Path; value: unknown }[] {
+  if (!isHolder(value)) return [];
+  return Object.entries(value).flatMap(([key, inner]) => {
+    const own = [...path, Array.isArray(value) ? Number(key) : key];
+    return [{ path: own, value: inner }, ...placesIn(inner, own)];
+  });
+}
+
+/** Returns a copy of the sample in which `change` gives the entries that replace the one at `path`. */
+function changed(
+  sample: unknown,
+  [key, ...rest]: Path,
+  change: (key: string, value: unknown) => [string, unknown][],
+): unknown {
+  const entries = Object.entries(sample as object).flatMap(([own, value]): [string, unknown][] => {
+    if (own !== String(key)) return [[own, value]];
+    return rest.length === 0 ? change(own, value) : [[own, changed(value, rest, change)]];
+  });
+  return Array.isArray(sample) ? entries.map(([, value]) => value) : Object.fromEntries(entries);
+}
+
+/**
+ * Changes each place of a sample in each of these ways: another type, another spelling, an unknown key beside it, its
+ * key twice, and its key in another letter case.
+ */
+export function mutantsOf(sample: object, syntax: Syntax): Mutant[] {
+  return placesIn(sample).flatMap(({ path, value }) => {
+    const key = path.at(-1);
+    const keys = path.filter((step) => typeof step === 'string');
+    /** `change` puts `MARK` where `written` goes. */
+    const mutant = (written: string, change: Parameters<typeof changed>[2], more: Partial<Mutant>): Mutant => {
+      const marked = print(changed(sample, path, change), syntax);
+      const line = marked.slice(0, marked.indexOf(MARK)).split('\n').length;
+      const text = marked.replace(new RegExp(`"?${MARK}"?`), () => written);
+      return { title: `${path.join('.')} ← ${written}`, text, lines: [line], keys, texts: [], ...more };
+    };
+    const quoted = (text: string): string => JSON.stringify(text);
+    const values = (syntax === 'json' ? [...IN_JSON, ...EMPTY] : IN_YAML).map((written) =>
+      mutant(written, (own) => [[own, MARK]], {
+        texts: written.replace('null', '').match(/[\w.-]+/g) ?? [],
+        ...(isSameType(value, written) && {
+          sameAs: print(
+            changed(sample, path, (own) => [[own, parse(written)]]),
+            syntax,
+          ),
+        }),
+      }),
+    );
+    const cases = typeof value === 'string' && /^[a-z]+$/.test(value) ? [value.toUpperCase()] : [];
+    const ofValue = cases.map((upper) =>
+      mutant(quoted(upper), (own) => [[own, MARK]], { texts: [upper], sameAs: print(sample, syntax) }),
+    );
+    if (typeof key !== 'string') return [...values, ...ofValue];
+    const upper = key.replace(/[a-z]/, (letter) => letter.toUpperCase());
+    const withKey = (written: string, more: Partial<Mutant>, first: boolean): Mutant =>
+      mutant(
+        quoted(written),
+        (own, kept) =>
+          first
+            ? [
+                [MARK, 'zqy'],
+                [own, kept],
+              ]
+            : [[MARK, kept]],
+        { keys: [...keys.slice(0, -1), written], ...more },
+      );
+    return [
+      ...values,
+      ...ofValue,
+      withKey('zqx', { texts: ['zqy'] }, true),
+      withKey(key, { texts: ['zqy'] }, true),
+      ...(upper === key
+        ? []
+        : [
+            withKey(upper, { texts: ['zqy'] }, true),
+            withKey(upper, { texts: [upper], sameAs: print(sample, syntax) }, false),
+          ]),
+    ];
+  });
+}
+
+/** Repeats each item of a list that is a map, with one of its texts changed, so that most twins have the same name. */
+export function twinsOf(sample: object, syntax: Syntax): Mutant[] {
+  return placesIn(sample)
+    .filter(({ path, value }) => typeof path.at(-1) === 'number' && isHolder(value))
+    .flatMap(({ path, value }) =>
+      placesIn(value)
+        .filter((inner) => typeof inner.value === 'string')
+        .map((inner) => {
+          const twin = changed(value, inner.path, (own) => [[own, 'zqx']]);
+          const text = print(
+            changed(sample, path, (own, kept) => [
+              [own, kept],
+              [own, twin],
+            ]),
+            syntax,
+          );
+          const keys = [...path, ...inner.path].filter((step) => typeof step === 'string');
+          const line = text.slice(0, text.indexOf('zqx')).split('\n').length;
+          return {
+            title: `a twin of ${path.join('.')} with another ${inner.path.join('.')}`,
+            text,
+            lines: [line],
+            keys,
+            texts: ['zqx'],
+          };
+        }),
+    );
+}
