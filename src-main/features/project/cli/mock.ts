@@ -13,6 +13,7 @@ import { projectError } from '../model/errors.ts';
 import type { RunningMock } from '../model/mock/mock.ts';
 import { filesOfKind } from '../service/files-of-kind.ts';
 import { readText } from '../service/read-file.ts';
+import { projectSecrets } from '../service/request/project-secrets.ts';
 import { nameIn } from '../service/request/request-files.ts';
 import { watchFolders } from '../service/watch-project.ts';
 import { readProjectForUser } from './read-outside.ts';
@@ -30,7 +31,11 @@ export function mockCommand(mock: Command, cli: () => Cli): void {
       const interrupted = interrupt.requested();
       const mocks = new Map<string, MockText>();
       try {
-        for (const file of mocksAt(paths, cli()))
+        const files = mocksAt(paths, cli());
+        // The host reads the keychain itself, but it may have been started with other environment variables.
+        const own = { env: process.env, read: (name: string) => Promise.resolve(process.env[name] ?? null) };
+        await lab.host.call('mock.hide', { secrets: await projectSecrets(cli().workspaceDir, own) });
+        for (const file of files)
           mocks.set((await lab.host.call('mock.start', { name: file.name, text: file.text })).id, file);
         const printed = new Map<string, RunningMock>();
         const stopPrinting = lab.host.watch('mock.running', null, (running) => {

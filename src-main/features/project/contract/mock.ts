@@ -36,5 +36,10 @@ export const mock = {
     input: z.object({ name: z.string().max(1_000), text: text.optional() }),
     output: z.object({ id: z.string() }),
   }),
+  /**
+   * Masks these values from now on in the calls of mocks and in the last errors of services. The host keeps them only in
+   * memory. It cannot read the environment variables of another process itself.
+   */
+  'mock.hide': command({ effect: 'local', input: z.object({ secrets: z.array(z.string()) }), output: z.null() }),
   'mock.stop': command({ effect: 'read', input: z.object({ id: z.string() }), output: z.null() }),
 };

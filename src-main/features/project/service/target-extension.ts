@@ -3,6 +3,7 @@ import type { TargetExtension } from '#core/feature.ts';
 import { ServiceService } from './micro/service-service.ts';
 import { MockService } from './mock/mock-service.ts';
 import { linkDesign } from './project-folders.ts';
+import { SecretMask } from './request/mask-secrets.ts';
 import { RequestService } from './request/request-service.ts';
 import { projectSchemas } from './schema/project-schemas.ts';
 
@@ -15,8 +16,9 @@ export const projectExtension: TargetExtension = ({ target, files }) => {
   return {
     schemas: projectSchemas(workspace),
     serve({ host, schemas }) {
-      const services = new ServiceService(target, schemas);
-      const mocks = new MockService(workspace, target);
+      const mask = new SecretMask();
+      const services = new ServiceService(target, schemas, mask);
+      const mocks = new MockService(workspace, target, mask);
       const served = () => [...services.subjects(), ...mocks.subjects()];
       return {
         ...new RequestService({ workspace, root: files.root, host, schemas, served }).served,

@@ -12,6 +12,7 @@ import { changesOf, workOf } from '../../model/micro/between-polls.ts';
 import { afterPoll, totalsOf, type EndpointPoint, type FoundServices } from '../../model/micro/service.ts';
 import { jsonOr } from '../../model/request/json-value.ts';
 import type { NamedSubject } from '../request/known-subjects.ts';
+import type { SecretMask } from '../request/mask-secrets.ts';
 import { findServices, type FoundInstance } from './find-services.ts';
 
 const POLL_MS = 2_000;
@@ -29,6 +30,7 @@ const NOT_ASKED: FoundServices = { lookedAt: null, problem: null, services: [], 
 export class ServiceService {
   readonly served: Served<typeof part>;
   readonly #target: Target;
+  readonly #mask: SecretMask;
   readonly #list: Cell<FoundServices>;
   /** The recent activity, by service name and then by `endpointKey`. */
   readonly #points = new Map<string, Map<string, EndpointPoint[]>>();
@@ -38,8 +40,9 @@ export class ServiceService {
   #looking: Promise<void> | null = null;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(target: Target, schemas: () => SchemaRegistry) {
+  constructor(target: Target, schemas: () => SchemaRegistry, mask: SecretMask) {
     this.#target = target;
+    this.#mask = mask;
     this.#list = new Cell<FoundServices>(NOT_ASKED, {
       onWatched: (isWatched) => {
         if (isWatched) return void this.#poll();
@@ -119,7 +122,7 @@ export class ServiceService {
       // Check the connection with a round trip, which throws if the server is unreachable. The missing responses would
       // otherwise look as if all services had stopped.
       await connection.rtt();
-      this.#take(found);
+      this.#take(found.map((one) => withMaskedErrors(one, this.#mask)));
     } catch (error) {
       this.#rest();
       this.#list.set({ ...this.#list.value, problem: error instanceof Error ? error.message : String(error) });
@@ -156,4 +159,10 @@ export class ServiceService {
     this.#connection = null;
     void connection?.then((open) => open.close()).catch(() => undefined);
   }
+}
+
+/** The last error of an endpoint often quotes the request. */
+function withMaskedErrors({ instance, ...found }: FoundInstance, mask: SecretMask): FoundInstance {
+  const endpoints = instance.endpoints.map((own) => ({ ...own, lastError: own.lastError && mask.text(own.lastError) }));
+  return { ...found, instance: { ...instance, endpoints } };
 }

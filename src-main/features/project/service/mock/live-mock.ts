@@ -7,6 +7,7 @@ import { openTaskConnection } from '#features/target/service/task-connection.ts'
 import type { MockFile } from '../../model/mock/mock-file.ts';
 import type { MockCall, RunningMock } from '../../model/mock/mock.ts';
 import { findServices } from '../micro/find-services.ts';
+import type { SecretMask } from '../request/mask-secrets.ts';
 import { versionOf } from '../request/request-files.ts';
 import { parseMock } from './parse-mock.ts';
 import { runMock } from './run-mock.ts';
@@ -18,6 +19,7 @@ const RETRY_MS = 250;
 export class LiveMock {
   state: RunningMock;
   readonly #target: Target;
+  readonly #mask: SecretMask;
   readonly #onChange: (urgency: 'now' | 'measure') => void;
   #file: MockFile;
   #disconnect: (() => Promise<void>) | null = null;
@@ -29,11 +31,12 @@ export class LiveMock {
   constructor(
     target: Target,
     { id, path, text }: { id: string; path: string; text: string },
+    mask: SecretMask,
     onChange: (urgency: 'now' | 'measure') => void,
   ) {
     const { file, problems, ...read } = parseMock(text);
     if (file === null) throw fileError('project-file-invalid', { file: path, problems });
-    [this.#target, this.#file, this.#onChange] = [target, file, onChange];
+    [this.#target, this.#file, this.#mask, this.#onChange] = [target, file, mask, onChange];
     const about = aboutOf(path, text, { file, ...read });
     this.state = { id, file: path, ...about, startedAt: Date.now(), calls: 0, last: [], others: [], problem: null };
   }
@@ -94,7 +97,7 @@ export class LiveMock {
     const others = found.filter(({ instance }) =>
       instance.endpoints.some((endpoint) => subjectsCollide(endpoint.subject, file.subject)),
     );
-    const stop = await runMock(connection, { ...file, name }, (call) => this.#called(call)).catch(
+    const stop = await runMock(connection, { ...file, name }, this.#mask, (call) => this.#called(call)).catch(
       async (error: unknown) => {
         await connection.close();
         const text = error instanceof Error ? error.message : String(error);

@@ -10,7 +10,10 @@ import type { MockEntry, RunningMock } from '../../model/mock/mock.ts';
 import { textOfKind } from '../files-of-kind.ts';
 import { FolderFiles } from '../folder-files.ts';
 import type { NamedSubject } from '../request/known-subjects.ts';
+import type { SecretMask } from '../request/mask-secrets.ts';
+import { projectSecrets } from '../request/project-secrets.ts';
 import { nameIn, versionOf, yamlFilesIn } from '../request/request-files.ts';
+import { Secrets } from '../request/secrets.ts';
 import { folderCell } from '../watch-project.ts';
 import { LiveMock } from './live-mock.ts';
 import { parseMock } from './parse-mock.ts';
@@ -34,13 +37,15 @@ function entryOf(folder: string, at: string): MockEntry | null {
 export class MockService {
   readonly served: Served<typeof part>;
   readonly #target: Target;
+  readonly #mask: SecretMask;
   readonly #folder: FolderFiles;
   readonly #files: Cell<ValueOf<'mock.files'>>;
   readonly #running = new Cell<RunningMock[]>([]);
   readonly #mocks = new Map<string, { mock: LiveMock; unwatch: () => void }>();
 
-  constructor(workspace: string, target: Target) {
+  constructor(workspace: string, target: Target, mask: SecretMask) {
     this.#target = target;
+    this.#mask = mask;
     this.#folder = new FolderFiles(workspace, 'mocks');
     this.#files = folderCell<ValueOf<'mock.files'>>({ folder: '', files: [] }, workspace, 'mocks', () => this.#poll());
     const all = () => [...this.#mocks.values()].map(({ mock }) => mock);
@@ -60,11 +65,14 @@ export class MockService {
         return { problems: read.problems, remarks: read.file === null ? [] : (read.remarks ?? []) };
       },
       'mock.start': async ({ name, text }, caller) => {
+        // The user's own programs send the project's secrets too.
+        mask.add(await projectSecrets(workspace, new Secrets(workspace)));
         const id = await this.#start(name, text);
         endWithCaller(caller, () => this.#stop(id));
         return { id };
       },
       'mock.reload': ({ id, text }) => this.#mocks.get(id)?.mock.reload(text),
+      'mock.hide': ({ secrets }) => mask.add(secrets),
       'mock.stop': ({ id }) => this.#stop(id),
     });
   }
@@ -91,7 +99,7 @@ export class MockService {
       throw projectError('mock-missing', { path });
     const id = randomUUID();
     const text = given ?? this.#folder.read(path).text;
-    const mock = new LiveMock(this.#target, { id, path, text }, (urgency) => this.#notify(urgency));
+    const mock = new LiveMock(this.#target, { id, path, text }, this.#mask, (urgency) => this.#notify(urgency));
     await mock.start();
     this.#mocks.set(id, { mock, unwatch: given === undefined ? this.#follow(mock, path) : () => undefined });
     this.#notify('now');

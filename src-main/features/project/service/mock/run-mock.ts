@@ -16,16 +16,22 @@ import type { MockCall } from '../../model/mock/mock.ts';
 import { MOCK_HEADER } from '../../model/mock/who-answered.ts';
 import { ANY, Filler } from '../../model/request/fill-in.ts';
 import { jsonOr } from '../../model/request/json-value.ts';
+import type { SecretMask } from '../request/mask-secrets.ts';
 
 const SHOWN_CHARACTERS = 500;
 const NO_JSON = ' (the body is no JSON, and when.body compares the fields of JSON only, not those of Protobuf)';
 
 type NamedMock = MockFile & { name: string };
 
-/** Answers requests as the mock's file describes, until the returned function is called. */
+/**
+ * Answers requests as the mock's file describes, until the returned function is called.
+ *
+ * @param mask hides secrets in what the mock reports. Its answers stay as they are
+ */
 export async function runMock(
   connection: NatsConnection,
   file: NamedMock,
+  mask: SecretMask,
   onCall: (call: MockCall) => void,
 ): Promise<() => Promise<void>> {
   const used = file.answers.map(() => 0);
@@ -38,7 +44,7 @@ export async function runMock(
   const handle = (message: Msg): void => {
     const startedAt = performance.now();
     const body = new TextDecoder().decode(message.data);
-    const call = { at: Date.now(), subject: message.subject, body: body.slice(0, SHOWN_CHARACTERS) };
+    const call = { at: Date.now(), subject: mask.text(message.subject), body: mask.beginning(body, SHOWN_CHARACTERS) };
     void answer(filled, used, message, body)
       .catch((error: unknown): Answered => ({
         did: `could not answer: ${error instanceof Error ? error.message : String(error)}`,
@@ -46,8 +52,8 @@ export async function runMock(
       .then(({ did, error }) => {
         done.requests += 1;
         done.nanos += Math.round((performance.now() - startedAt) * 1e6);
-        if (error !== undefined) [done.errors, done.lastError] = [done.errors + 1, error];
-        onCall({ ...call, did });
+        if (error !== undefined) [done.errors, done.lastError] = [done.errors + 1, mask.text(error)];
+        onCall({ ...call, did: mask.text(did) });
       });
   };
   if (service === undefined) {

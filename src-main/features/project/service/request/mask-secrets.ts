@@ -1,31 +1,96 @@
+import { formsOf, withFields } from './secret-forms.ts';
+import { CUT, readingsOf } from './unescaped.ts';
+
 /** Shorter values are not masked: they are no real secrets, and masking them would hide common words. */
 const SHORTEST_SECRET = 4;
+/** So many characters in a row count as a part of a secret, wherever the rest of it is. */
+const SHORTEST_PART = 12;
 const MASK = '•••';
-/** Ends a long value of which a message shows only the beginning. */
-const CUT = '…';
+/** The fields that hold one of Jetlab's own words, such as `sent`. A variable can have the same value. */
+const OWN_WORDS = new Set(['at', 'result', 'code']);
 
-/**
- * Returns a copy of an outcome with the secrets masked, also where they have JSON escapes, and where a long value is
- * cut in the middle of one.
- */
-export function masked<Outcome>(outcome: Outcome, secrets: readonly string[]): Outcome {
-  const forms = secrets
-    .filter((value) => value.length >= SHORTEST_SECRET)
-    .flatMap((value) => [value, JSON.stringify(value).slice(1, -1)]);
-  if (forms.length === 0) return outcome;
-  const hide = (value: unknown): unknown => (typeof value === 'string' ? forms.reduce(withoutSecret, value) : value);
-  return JSON.parse(JSON.stringify(outcome), (_, value) => hide(value)) as Outcome;
-}
+type Range = [from: number, to: number];
 
-function withoutSecret(text: string, secret: string): string {
-  const parts = text.replaceAll(secret, MASK).split(CUT);
-  return parts.map((part, i) => (i < parts.length - 1 ? withoutBeginning(part, secret) : part)).join(CUT);
-}
+/** Hides secrets in texts: whole, in parts, escaped or encoded. */
+export class SecretMask {
+  readonly #forms = new Set<string>();
+  /** Every run of `SHORTEST_PART` characters of a form. */
+  readonly #parts = new Set<string>();
 
-/** Masks the end of a text if that is the beginning of the secret. */
-function withoutBeginning(text: string, secret: string): string {
-  for (let length = Math.min(secret.length, text.length); length >= SHORTEST_SECRET; length -= 1) {
-    if (text.endsWith(secret.slice(0, length))) return `${text.slice(0, -length)}${MASK}`;
+  constructor(secrets: Iterable<string> = []) {
+    this.add(secrets);
   }
-  return text;
+
+  add(secrets: Iterable<string>): void {
+    const values = [...secrets].flatMap(withFields).filter((value) => value.trim().length >= SHORTEST_SECRET);
+    for (const form of values.flatMap(formsOf).map(withPlainBlanks)) {
+      if (this.#forms.has(form)) continue;
+      this.#forms.add(form);
+      for (let at = 0; at + SHORTEST_PART <= form.length; at += 1) this.#parts.add(form.slice(at, at + SHORTEST_PART));
+    }
+  }
+
+  get isEmpty(): boolean {
+    return this.#forms.size === 0;
+  }
+
+  /** Returns a copy of a JSON value with the secrets masked in all its texts. */
+  inside<Value>(value: Value): Value {
+    if (this.isEmpty) return value;
+    return JSON.parse(JSON.stringify(value), (name, one: unknown) =>
+      typeof one === 'string' && !OWN_WORDS.has(name) ? this.text(one) : one,
+    ) as Value;
+  }
+
+  text(text: string): string {
+    if (this.isEmpty) return text;
+    const ranges = readingsOf(text).flatMap(({ text: read, originOf }) =>
+      this.#rangesIn(withPlainBlanks(read)).map(([from, to]): Range => [originOf(from), originOf(to)]),
+    );
+    let [shown, done] = ['', 0];
+    for (const [from, to] of joined(ranges)) [shown, done] = [shown + text.slice(done, from) + MASK, to];
+    return shown + text.slice(done);
+  }
+
+  /** Returns the masked beginning of a text, which ends with `…` if the text is longer. */
+  beginning(text: string, length: number): string {
+    return this.text(text.length > length ? text.slice(0, length) + CUT : text);
+  }
+
+  #rangesIn(text: string): Range[] {
+    const ranges: Range[] = [];
+    for (let at = 0; at + SHORTEST_PART <= text.length; at += 1)
+      if (this.#parts.has(text.slice(at, at + SHORTEST_PART))) ranges.push([at, at + SHORTEST_PART]);
+    const cuts = positionsOf(CUT, text);
+    for (const form of this.#forms) {
+      if (form.length < SHORTEST_PART) for (const at of positionsOf(form, text)) ranges.push([at, at + form.length]);
+      for (const cut of cuts) {
+        for (let length = SHORTEST_SECRET; length < SHORTEST_PART && length <= form.length; length += 1)
+          if (text.endsWith(form.slice(0, length), cut)) ranges.push([cut - length, cut]);
+      }
+    }
+    return joined(ranges);
+  }
+}
+
+/** A URL has `+` for a space, and a header has a space for a line break. */
+function withPlainBlanks(text: string): string {
+  return text.replaceAll(/[+\s]/g, ' ');
+}
+
+function positionsOf(part: string, text: string): number[] {
+  const all: number[] = [];
+  for (let at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + 1)) all.push(at);
+  return all;
+}
+
+/** Sorts ranges, and joins those that touch. */
+function joined(ranges: readonly Range[]): Range[] {
+  const all: Range[] = [];
+  for (const [from, to] of ranges.toSorted(([a], [b]) => a - b)) {
+    const last = all.at(-1);
+    if (last !== undefined && from <= last[1]) last[1] = Math.max(last[1], to);
+    else all.push([from, to]);
+  }
+  return all;
 }

@@ -86,7 +86,10 @@ export class RequestService {
             Object.keys(environment.variables),
           ),
         }),
-      'request.keepSecret': ({ name, secret }) => this.#secrets.write(name, secret),
+      'request.keepSecret': async ({ name, secret }) => {
+        await this.#secrets.write(name, secret);
+        if (secret !== null) await host.call('mock.hide', { secrets: [secret] });
+      },
       'request.run': ({ path, text, environment }) =>
         this.#run(path, requireValid(path, text), environment ?? undefined),
       'request.runFolder': ({ folder, environment }) => this.#runFolder(folder, environment ?? undefined),

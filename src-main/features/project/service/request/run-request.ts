@@ -14,7 +14,8 @@ import { checksAfter, positionsOf } from './check-after.ts';
 import { unfilledFields } from './check-body-file.ts';
 import { encoded, schemaChecks, tooLarge } from './check-body.ts';
 import { checksOf } from './check-result.ts';
-import { masked } from './mask-secrets.ts';
+import { SecretMask } from './mask-secrets.ts';
+import { maskedStep } from './mask-step.ts';
 import { readBeside } from './request-files.ts';
 import { variablesOf, type VariableSources } from './request-variables.ts';
 
@@ -42,12 +43,13 @@ export async function runRequest(file: RequestFile, options: RunOptions): Promis
   const [at, startedAt] = [Date.now(), performance.now()];
   const kept: Variables = {};
   const steps: StepOutcome[] = [];
+  const mask = new SecretMask(hidden.values());
   for (const [index, step] of file.steps.entries()) {
     const outcome =
       problems.length > 0
         ? withFailure(unsent(step, step.subject), NOT_FILLED, problems.join(' '))
-        : masked(await runStep(step, variables, kept, { ...options, index, hidden }), [...hidden.values()]);
-    steps.push(outcome);
+        : await runStep(step, variables, kept, { ...options, index, hidden });
+    steps.push(maskedStep(outcome, mask));
     if (outcome.checks.some(({ isMet }) => !isMet)) break;
   }
   const isMet = steps.length === file.steps.length && steps.every(({ checks }) => checks.every((check) => check.isMet));
@@ -94,6 +96,7 @@ async function runStep(
     const early = expect && filled(new Filler({ ...variables, ...kept }, sources), afterOf(expect));
     const before = expect && (await positionsOf(options.host, { ...expect, ...early }));
     recordOutsideValues(draft, options);
+    if (options.hidden.size > 0) await options.host.call('mock.hide', { secrets: [...options.hidden.values()] });
     const counting = expect?.answers ? { moreRepliesMs: expect.eventually } : {};
     const result = await options.host.call('publish.send', { ...draft, isKept: false, ...counting });
     outcome.answer = answerOf(result);
