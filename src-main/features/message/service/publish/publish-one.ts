@@ -8,6 +8,7 @@ import { messageError } from '../../model/errors.ts';
 import type { PublishResult, Reply } from '../../model/publish.ts';
 import { serviceErrorOf } from '../service-error.ts';
 import type { Outgoing } from './outgoing.ts';
+import { watchDenial } from './watch-denial.ts';
 
 export interface PublishTo {
   connection: NatsConnection;
@@ -44,8 +45,11 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
   const options = headers ? { headers } : {};
   try {
     if (how === 'core') {
+      using denial = watchDenial(connection, subject);
       connection.publish(subject, payload, { ...options, ...(reply === '' ? {} : { reply }) });
-      return await confirmSent(to, subject);
+      const sent = await confirmSent(to, subject);
+      const error = await denial.seen();
+      return error === null ? sent : failure(error, { ...to, subject, tookMs: took() });
     }
     if (how === 'request' && to.waitsForMoreReplies) {
       const [first, ...others] = await answersOf(message, to);
@@ -234,7 +238,8 @@ const MAX_ANSWERS = 1_000;
 const MAX_REPORTED_ANSWERS = 50;
 const NO_ACK =
   'No ack came in time. If a stream has this subject, the message may be stored: look at the stream, or send it again with a message id. A plain subscriber sends no ack: publish to it with Core NATS.';
-const NO_REPLY = 'The subject has subscribers, but none of them answered in time.';
+/** The reason of a request that was sent and got no reply, in contrast to one whose connection was lost. */
+export const NO_REPLY = 'The subject has subscribers, but none of them answered in time.';
 
 function objectOf(answer: Msg): Record<string, unknown> {
   try {

@@ -27,6 +27,9 @@ function checkOf(check: CheckResult): RequestCheck {
 export const held = (text: string, seen: string): RequestCheck => checkOf(ruledOut(text, { seen }));
 export const failed = (text: string, seen: string): RequestCheck => checkOf(found(text, { seen }));
 export const unchecked = (text: string, because: string): RequestCheck => checkOf(notChecked(text, because));
+/** Fails an expectation that the evidence can neither prove nor refute. */
+export const cannotCheck = (whether: string, because: string): RequestCheck =>
+  failed(`Jetlab cannot check whether ${whether}`, because);
 
 /** Builds the result of an expectation, with the first sentence if it held and the second if it failed. */
 export function judged(isMet: boolean, [yes, no]: readonly [held: string, failed: string], seen: string): RequestCheck {

@@ -66,7 +66,7 @@ export const Expectation = z.object({
   answer: JsonValue.optional().describe('the answer of the service. Of an object, only the fields here are compared'),
   headers: Headers.optional().describe('headers of the answer'),
   error: WrittenText.min(1).optional().describe('the code of the error that the service sends, or a part of its text'),
-  answers: z.number().int().min(0).max(1_000).optional().describe('how many services answer'),
+  answers: z.number().int().min(0).max(1_000).optional().describe('how many answers come'),
   within: WrittenDuration.optional().describe('the time until the ack or the answer'),
   ...After,
   eventually: WrittenDuration.default(3_000).describe(
@@ -105,7 +105,7 @@ export const RequestStep = z.object({
     .partial()
     .default({})
     .describe('what the stream must check or do, as on the Publish form'),
-  timeout: WrittenDuration.default(5_000).describe('how long to wait for the ack or the answer'),
+  timeout: WrittenDuration.optional().describe('how long to wait for the ack or the answer: 5s, or a longer expect.within'),
   expect: Expectation.optional(),
   keep: z
     .record(VariableName, z.string().min(1).max(500))

@@ -77,3 +77,33 @@ test.for([
 
   expect(checksOf({ how: 'request', expect: { error } }, reply, '').at(-1)?.isMet).toBe(isMet);
 });
+
+test('that a server took a core message does not count as an expectation that held', () => {
+  expect(checksOf({ how: 'core' }, { at: 'sent', tookMs: 1, node: null }, null)).toMatchObject([
+    { result: 'not-checked', isMet: true },
+  ]);
+});
+
+test.for([{ answers: 0 }, { refused: true }])('a lost connection proves nothing about %j', (expected) => {
+  const lost = { at: 'indeterminate', tookMs: 1, reason: 'The connection was lost.' } as const;
+
+  expect(checksOf({ how: 'request', expect: expected }, lost, null)).toMatchObject([
+    { isMet: false, text: expect.stringContaining('cannot check') },
+  ]);
+});
+
+test('the acks of streams are no answers of services, however many they are', () => {
+  const reply = { at: 'replied' as const, tookMs: 1, subject: 'a', headers: [], payload: '', error: null };
+  const acks = { ...reply, ackOf: 'A', others: 1, otherAcks: 1 };
+  const isMet = (expected: object) => checksOf({ how: 'request', expect: expected }, acks, '{}').at(0)?.isMet;
+
+  expect([isMet({}), isMet({ answers: 0 })]).toEqual([false, true]);
+});
+
+test('a duplicate is not said to be stored', () => {
+  const ack = { stream: 'A', seq: 1, duplicate: true, node: null, value: null, batchCount: null };
+
+  const [first] = checksOf({ how: 'jetstream', expect: { duplicate: true } }, { at: 'acked', tookMs: 1, ack }, null);
+
+  expect(first?.text).toBe('A stream acks the message');
+});

@@ -2,11 +2,12 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { describeAckAsReply } from '#features/message/model/ack-remark.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
+import { NO_REPLY } from '#features/message/service/publish/publish-one.ts';
 import { compareBody, differences } from '../../model/request/differences.ts';
 import { apiErrorIn, hasErrorField } from '../../model/request/error-in-body.ts';
 import { ANY } from '../../model/request/fill-in.ts';
 import { textOf } from '../../model/request/json-value.ts';
-import { failed, judged, unchecked, type RequestCheck } from '../../model/request/outcome.ts';
+import { cannotCheck, failed, held, judged, unchecked, type RequestCheck } from '../../model/request/outcome.ts';
 import type { Expectation, RequestStep } from '../../model/request/request-file.ts';
 
 type Expected = Partial<Expectation>;
@@ -36,7 +37,7 @@ interface Asked {
  */
 export function checksOf({ how, expect = {} }: Asked, result: PublishResult, answer: string | null): RequestCheck[] {
   const first = arrivalCheck(how, expect, result);
-  if (!first.isMet) return [first];
+  if (!first.isMet || expect.answers === 0) return [first];
   const apiError = apiErrorIn(answer);
   // A step can expect the server's error with `error`, or as a part of `answer`.
   if (apiError !== null && expect.error === undefined && !hasErrorField(textOf(expect.answer ?? '')))
@@ -65,36 +66,61 @@ export function checksOf({ how, expect = {} }: Asked, result: PublishResult, ans
 
 /** Checks that the message was stored, answered or refused, as the step expects. */
 function arrivalCheck(how: Asked['how'], expect: Expected, result: PublishResult): RequestCheck {
-  const { refused = false, answers, stream, error } = expect;
+  const { refused = false, answers, stream, stored = [], keys = [], consumers = [] } = expect;
   const seen = describeResult(result);
-  if (refused !== false) {
-    const reason = refused === true ? '' : ` with “${refused}”`;
-    const isMet =
-      result.at === 'refused' &&
-      (refused === true ? !NOT_REACHED.has(result.error.code) : isReason(refused, result.error));
-    return judged(isMet, [`The message is refused${reason}`, `The message was not refused${reason}`], seen);
+  if (refused !== false) return refusalCheck(refused, result);
+  if (answers === 0) return silenceCheck(result);
+  if (how === 'request') return replyCheck(expect, result);
+  if (how === 'core') {
+    if (result.at === 'indeterminate') return cannotCheck('a server took the message', seen);
+    if (result.at !== 'sent') return failed('No server took the message', seen);
+    return stored.length + keys.length + consumers.length > 0
+      ? held('A server takes the message', seen)
+      : unchecked('Whether anybody got the message', 'a server took it, and Core NATS confirms nothing more');
   }
-  if (answers === 0) {
-    const isSilent =
-      result.at === 'indeterminate' || (result.at === 'refused' && result.error.code === 'no-responders');
-    const otherwise = result.at === 'replied' ? 'A service answered, and none should' : 'The request was not sent';
-    return judged(isSilent, ['No service answers', otherwise], seen);
+  if (result.at !== 'acked' || (stream !== undefined && result.ack.stream !== stream))
+    return failed(`${stream === undefined ? 'No stream acked' : `${stream} did not ack`} the message`, seen);
+  const isStored = !result.ack.duplicate && !result.ack.isGone;
+  return held(`${stream ?? 'A stream'} ${isStored ? 'stores' : 'acks'} the message`, seen);
+}
+
+function refusalCheck(refused: true | string, result: PublishResult): RequestCheck {
+  const [reason, seen] = [refused === true ? '' : ` with “${refused}”`, describeResult(result)];
+  if (result.at === 'indeterminate') return cannotCheck(`the message was refused${reason}`, seen);
+  if (result.at === 'replied' && result.error !== null)
+    return failed('No server refused the message', `${seen}. For that, expect \`error\``);
+  const isMet =
+    result.at === 'refused' && (refused === true ? !NOT_REACHED.has(result.error.code) : isReason(refused, result.error));
+  return judged(isMet, [`The message is refused${reason}`, `The message was not refused${reason}`], seen);
+}
+
+/** Checks `answers: 0`. */
+function silenceCheck(result: PublishResult): RequestCheck {
+  const [silent, seen] = ['No service answers', describeResult(result)];
+  if (result.at === 'replied')
+    return hasOnlyAcks(result) ? held(silent, 'only a stream acked') : failed('A service answered, and none should', seen);
+  // After a lost connection, an answer could not have come.
+  if (result.at === 'indeterminate')
+    return result.reason === NO_REPLY ? held(silent, seen) : cannotCheck('a service answered', seen);
+  const isUnheard = result.at === 'refused' && result.error.code === 'no-responders';
+  return judged(isUnheard, [silent, 'The request was not sent'], seen);
+}
+
+function replyCheck({ answer, error }: Expected, result: PublishResult): RequestCheck {
+  const seen = describeResult(result);
+  if (result.at !== 'replied') return failed('No service answered', seen);
+  if (result.ackOf !== undefined && hasOnlyAcks(result)) {
+    // A stream's ack is no reply of a service. If the step expects a specific body, a separate check compares that.
+    const takesAnyAnswer = answer === undefined || [ANY, '{}'].includes(textOf(answer));
+    return takesAnyAnswer
+      ? failed('The answer is not from a service', describeAckAsReply(result.ackOf))
+      : held('A stream answers', `${result.ackOf} sent its ack`);
   }
-  if (how === 'core')
-    return judged(result.at === 'sent', ['A server takes the message', 'No server took the message'], seen);
-  if (how === 'request') {
-    // A stream's PubAck does not count as a service's reply. If the step expects a specific reply body, accept the
-    // PubAck here, because a separate check compares the body.
-    const takesAnyAnswer = expect.answer === undefined || [ANY, '{}'].includes(textOf(expect.answer));
-    if (result.at === 'replied' && result.ackOf !== undefined && !result.others && takesAnyAnswer)
-      return failed('No service answered', describeAckAsReply(result.ackOf));
-    const isMet = result.at === 'replied' && (error !== undefined || result.error === null);
-    const otherwise = result.at === 'replied' ? 'The answer is an error' : 'No service answered';
-    return judged(isMet, ['A service answers', otherwise], seen);
-  }
-  const isStored = result.at === 'acked' && (stream === undefined || result.ack.stream === stream);
-  const otherwise = stream === undefined ? 'No stream acked' : `${stream} did not ack`;
-  return judged(isStored, [`${stream ?? 'A stream'} stores the message`, `${otherwise} the message`], seen);
+  return judged(error !== undefined || result.error === null, ['A service answers', 'The answer is an error'], seen);
+}
+
+function hasOnlyAcks({ ackOf, others = 0, otherAcks = 0 }: Replied): boolean {
+  return ackOf !== undefined && others === otherAcks;
 }
 
 const isCode = (text: string): boolean => /^\d+$/.test(text);
@@ -139,8 +165,8 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
   if (error === undefined && (answer ?? ANY) === ANY && hasErrorField(text))
     checks.push(unchecked('Whether the answer is an error', 'it has a field error, and the step does not compare it'));
   if (answers !== undefined) {
-    // An ack that is the only answer has come this far because the step expects it.
-    const acks = result.others ? Number(result.ackOf !== undefined) + (result.otherAcks ?? 0) : 0;
+    // Acks that are the only answers have come this far because the step expects them.
+    const acks = hasOnlyAcks(result) ? 0 : Number(result.ackOf !== undefined) + (result.otherAcks ?? 0);
     const [came, wanted] = [1 + (result.others ?? 0) - acks, formatCountOf(answers, 'answer')];
     const seen = `${came} came${acks === 0 ? '' : ', beside the ack of a stream'}`;
     checks.push(judged(came === answers, [`The request gets ${wanted}`, `The request did not get ${wanted}`], seen));
@@ -185,7 +211,7 @@ function describeResult(result: PublishResult): string {
     case 'acked':
       return result.ack.duplicate
         ? `${result.ack.stream} has its message id already, in message ${result.ack.seq}`
-        : `${result.ack.stream} stored it as message ${result.ack.seq}`;
+        : `${result.ack.stream} stored it as message ${result.ack.seq}${result.ack.isGone ? ', and has deleted it already' : ''}`;
     case 'sent':
       return 'a server took it';
     case 'replied':

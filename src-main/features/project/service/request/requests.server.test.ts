@@ -13,6 +13,9 @@ import { TestCore } from '#core/testing/test-core.ts';
 import { failures } from '../../model/request/outcome.ts';
 import { Expectation } from '../../model/request/request-file.ts';
 import { checksAfter, positionsOf } from './check-after.ts';
+import { requireValid } from './parse-request.ts';
+import { runRequest } from './run-request.ts';
+import { NO_SECRETS } from './secrets.ts';
 
 const PROTO = `syntax = "proto3";
 import "google/protobuf/timestamp.proto";
@@ -418,4 +421,19 @@ test('a case has no runs of a request whose file is gone', async () => {
   const { failures: failed } = await lab.core.call('case.plan', { masks: [], withData: false, withRecording: false });
 
   expect(failed.map(({ path }) => path).filter((path) => path.startsWith('case/'))).toEqual(['case/here.yaml']);
+});
+
+test('an answer is awaited as long as within allows', async () => {
+  const timeouts: number[] = [];
+  const { host } = lab.core;
+  const call: typeof host.call = (name, input) => {
+    if (name === 'publish.send') timeouts.push((input as { timeoutMs: number }).timeoutMs);
+    return host.call(name, input);
+  };
+  const options = { host: { ...host, call }, name: 'a', variables: {}, folder: '', secrets: NO_SECRETS };
+
+  for (const more of ['', 'expect: { within: 20s }', 'timeout: 4s\nexpect: { within: 20s }'])
+    await runRequest(requireValid('a', `jetlab: request\nsubject: prices\nhow: request\n${more}`), options);
+
+  expect(timeouts).toEqual([5_000, 20_000, 4_000]);
 });

@@ -16,6 +16,7 @@ import { encoded, schemaChecks, tooLarge } from './check-body.ts';
 import { checksOf } from './check-result.ts';
 import { SecretMask } from './mask-secrets.ts';
 import { maskedStep } from './mask-step.ts';
+import { textIn } from './payload-text.ts';
 import { readBeside } from './request-files.ts';
 import { variablesOf, type VariableSources } from './request-variables.ts';
 
@@ -36,6 +37,8 @@ export interface RunOptions extends VariableSources {
 
 const NOT_FILLED = 'Jetlab cannot fill in a field';
 const NOT_SENT = 'Jetlab cannot send the message';
+const NOT_READ = 'Jetlab has not sent the message, because it cannot read what the step expects';
+const TIMEOUT_MS = { usual: 5_000, longest: 120_000 };
 
 /** Sends the steps of a request one after the other, until one is not as expected. */
 export async function runRequest(file: RequestFile, options: RunOptions): Promise<RequestOutcome> {
@@ -76,6 +79,7 @@ async function runStep(
   const subject = filler.text(step.subject);
   const outcome = unsent(step, subject);
   const { expect } = step;
+  let failure = NOT_SENT;
   try {
     const written = draftOf(step, subject, filler, options);
     const first = expect && { ...expect, ...filled(filler, firstOf(expect)) };
@@ -94,12 +98,14 @@ async function runStep(
     // Fill in the template fields of the expectations now, because the positions of their streams and consumers must be
     // read before sending. Fields whose values come from the reply stay unfilled for now.
     const early = expect && filled(new Filler({ ...variables, ...kept }, sources), afterOf(expect));
+    failure = NOT_READ;
     const before = expect && (await positionsOf(options.host, { ...expect, ...early }));
+    failure = NOT_SENT;
     recordOutsideValues(draft, options);
     if (options.hidden.size > 0) await options.host.call('mock.hide', { secrets: [...options.hidden.values()] });
-    const counting = expect?.answers ? { moreRepliesMs: expect.eventually } : {};
+    const counting = expect?.answers === undefined ? {} : { moreRepliesMs: expect.eventually };
     const result = await options.host.call('publish.send', { ...draft, isKept: false, ...counting });
-    outcome.answer = answerOf(result);
+    outcome.answer = result.at === 'replied' ? textIn(result.payload) : null;
     // Drop the base64 payload if `answer` has the whole reply as text. Secrets can be found and masked only in the
     // text.
     outcome.result = result.at === 'replied' && outcome.answer !== null ? { ...result, payload: '' } : result;
@@ -119,8 +125,7 @@ async function runStep(
     return outcome;
   } catch (error) {
     if (!isJetlabError(error)) throw error;
-    const what = outcome.result === null ? NOT_SENT : 'Jetlab cannot check what the message led to';
-    return withFailure(outcome, what, toErrorData(error, 'request').message);
+    return withFailure(outcome, failure, toErrorData(error, 'request').message);
   }
 }
 
@@ -183,7 +188,9 @@ function filled<T extends object>(filler: Filler, values: T): T {
  * encoded, so that publishing does not fill it in a second time.
  */
 function draftOf(step: RequestStep, subject: string, filler: Filler, { folder }: RunOptions): PublishDraft {
-  const { how, timeout: timeoutMs, options, headers, bodyFile } = step;
+  const { how, timeout, expect, options, headers, bodyFile } = step;
+  // An answer that comes as late as the step allows must still be heard.
+  const timeoutMs = timeout ?? Math.min(Math.max(TIMEOUT_MS.usual, Math.ceil(expect?.within ?? 0)), TIMEOUT_MS.longest);
   const plain = (text: string): string => withoutFields(filler.text(text));
   const bytes = bodyFile === undefined ? bodyOf(step, filler) : readBeside(folder, filler.text(bodyFile));
   const written = Object.entries(headers).flatMap(([name, values]) =>
@@ -213,14 +220,6 @@ function draftOf(step: RequestStep, subject: string, filler: Filler, { folder }:
 
 function bodyOf({ body = '', encoding }: RequestStep, filler: Filler): Buffer {
   return encoding === 'base64' ? Buffer.from(textOf(body), 'base64') : Buffer.from(filler.body(body));
-}
-
-/** Returns the payload of a reply as text; `null` if there is no reply, or if it is not valid UTF-8. */
-function answerOf(result: PublishResult): string | null {
-  if (result.at !== 'replied') return null;
-  const bytes = Buffer.from(result.payload, 'base64');
-  const text = bytes.toString('utf8');
-  return Buffer.from(text, 'utf8').equals(bytes) ? text : null;
 }
 
 /** Returns the values that a step's `keep` can refer to: `answer.id`, `ack.seq`, `headers.Nats-Service-Error`. */

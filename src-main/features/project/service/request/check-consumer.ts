@@ -1,0 +1,144 @@
+import { isDeepStrictEqual } from 'node:util';
+import { pollUntil, type Polling } from '#broker/wait/index.ts';
+import { isJetlabError } from '#domain/errors.ts';
+import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { filtersOf } from '#features/consumer/model/config/defaults.ts';
+import type { Host } from '#features/contracts.ts';
+import { countGets, type Bounds } from '../../model/request/count-gets.ts';
+import { cannotCheck, judged, type RequestCheck } from '../../model/request/outcome.ts';
+import type { Expectation } from '../../model/request/request-file.ts';
+import { deletedAfter, isOtherStream, sequencesIn, streamPosition, type StreamPosition } from './stream-since.ts';
+
+type Gets = Expectation['consumers'][number];
+/** The new messages of a consumer, or why they cannot be counted. */
+type Count = Bounds | string;
+
+/** How often Jetlab reads a consumer and its stream to get figures that belong to one moment. */
+const READS = 3;
+
+/** The state of a consumer and its stream at one moment. */
+export interface ConsumerPosition {
+  created: string;
+  filters: string[];
+  /** A redelivery is another delivery. */
+  deliveries: number;
+  /** The sequence of the stream up to which it has delivered. */
+  reached: number;
+  pending: number;
+  unacked: number;
+  stream: StreamPosition;
+}
+
+/** The question of a `consumers` expectation, for a result that cannot answer it. */
+export const whetherGets = ({ consumer, gets }: Gets): string => `${consumer} got ${formatCountOf(gets, 'new message')}`;
+
+async function positionOf(host: Host, { stream, consumer: name }: Gets): Promise<ConsumerPosition> {
+  const { created, config, figures } = await host.call('consumer.get', { stream, name });
+  return {
+    created,
+    filters: filtersOf(config).filter((filter) => filter !== '>'),
+    deliveries: figures.delivered.consumer_seq,
+    reached: figures.delivered.stream_seq,
+    pending: figures.num_pending,
+    unacked: figures.num_ack_pending,
+    stream: await streamPosition(host, stream),
+  };
+}
+
+/** The position of a consumer before the step. */
+export async function consumerBefore(host: Host, wanted: Gets): Promise<ConsumerPosition> {
+  const position = await positionOf(host, wanted);
+  if (position.pending > 0) return position;
+  // A consumer learns of a message a moment after its ack, so it may not count that of the step before yet.
+  const range = { stream: wanted.stream, after: position.reached, last: position.stream.last };
+  try {
+    return { ...position, pending: (await sequencesIn(host, range, position.filters)).length };
+  } catch (error) {
+    if (isJetlabError(error, 'not-permitted')) return position;
+    throw error;
+  }
+}
+
+/**
+ * Waits until a consumer has got the expected number of new messages, and then watches it for `steady`. Without that,
+ * `gets: 1` would pass between the first and the second of two messages. `gets: 0` is watched for the whole time.
+ */
+export async function checkConsumer(
+  host: Host,
+  wanted: Gets,
+  before: ConsumerPosition,
+  { polling, steady }: Record<'polling' | 'steady', Polling>,
+): Promise<RequestCheck> {
+  const seen = new Set<number>();
+  const look = () => countOf(host, wanted, before, seen);
+  const isTooMany = (count: Count): boolean => typeof count === 'string' || count[0] > wanted.gets;
+  if (wanted.gets === 0) return verdict(wanted, await pollUntil(look, isTooMany, polling));
+  const count = await pollUntil(look, (now) => typeof now === 'string' || verdict(wanted, now).isMet, polling);
+  // Only too many end the watch early. During a delivery, a message can be missing from both counters for a moment.
+  return verdict(wanted, verdict(wanted, count).isMet ? await pollUntil(look, isTooMany, steady) : count);
+}
+
+function verdict(wanted: Gets, count: Count): RequestCheck {
+  if (typeof count === 'string') return cannotCheck(whetherGets(wanted), count);
+  const [{ consumer, gets }, [least, most]] = [wanted, count];
+  const got = `it got ${least === most ? '' : `between ${formatCount(least)} and `}${formatCount(most)}`;
+  if (least < most && least <= gets && gets <= most) {
+    const why = 'It had messages from before the step, and the server counts their deliveries together with the new ones';
+    return cannotCheck(whetherGets(wanted), `${got}. ${why}`);
+  }
+  const expected = formatCountOf(gets, 'new message');
+  return judged(least === gets, [`${consumer} gets ${expected}`, `${consumer} did not get exactly ${expected}`], got);
+}
+
+/** @param seen the new messages for the consumer that earlier looks have found in the stream. This look adds its own */
+async function countOf(host: Host, wanted: Gets, before: ConsumerPosition, seen: Set<number>): Promise<Count> {
+  let now = await positionOf(host, wanted);
+  for (let read = 1; ; read += 1) {
+    const change = changeOf(before, now);
+    if (change !== null) return change;
+    if (now.stream.last === before.stream.last) return [0, 0];
+    if (before.pending + before.unacked === 0) {
+      const got = now.deliveries - before.deliveries + now.pending;
+      return [got, got];
+    }
+    const count = await countBesideOld(host, wanted.stream, { before, now }, seen);
+    const after = await positionOf(host, wanted);
+    if (read === READS || (after.deliveries === now.deliveries && after.stream.deleted === now.stream.deleted))
+      return count;
+    now = after;
+  }
+}
+
+/** Why two positions cannot be compared; `null` if they can. */
+function changeOf(before: ConsumerPosition, now: ConsumerPosition): string | null {
+  if (isOtherStream(before.stream, now.stream)) return 'its stream was created again meanwhile';
+  if (now.created !== before.created) return 'it was created again meanwhile';
+  if (!isDeepStrictEqual(now.filters, before.filters)) return 'its filters were changed meanwhile';
+  return now.deliveries < before.deliveries ? 'its count of deliveries went back meanwhile' : null;
+}
+
+/** Counts for a consumer whose counters also move for old messages. It needs the messages of the stream for that. */
+async function countBesideOld(
+  host: Host,
+  stream: string,
+  { before, now }: Record<'before' | 'now', ConsumerPosition>,
+  seen: Set<number>,
+): Promise<Bounds> {
+  const after = before.stream.last;
+  const range = { stream, after: Math.max(after, before.reached), last: now.stream.last };
+  const stored = await sequencesIn(host, range, now.filters);
+  for (const seq of stored) seen.add(seq);
+  const deleted = await deletedAfter(host, stream, after, now.stream);
+  const deletedOwn = now.filters.length === 0 ? deleted : seen.size - stored.length;
+  const waiting = stored.filter((seq) => seq > now.reached).length;
+  return countGets({
+    deliveries: now.deliveries - before.deliveries,
+    oldWaiting: before.pending,
+    oldDeleted: Math.max(0, now.stream.deleted - before.stream.deleted - deleted),
+    hasReachedNew: now.reached > after,
+    waiting,
+    delivered: stored.length - waiting,
+    deletedOwn,
+    deletedUnknown: Math.max(0, deleted - deletedOwn),
+  });
+}

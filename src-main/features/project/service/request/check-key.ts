@@ -1,0 +1,67 @@
+import { pollUntil, type Polling } from '#broker/wait/index.ts';
+import { isJetlabError } from '#domain/errors.ts';
+import type { Host } from '#features/contracts.ts';
+import { compareBody } from '../../model/request/differences.ts';
+import { failed, held, type RequestCheck } from '../../model/request/outcome.ts';
+import type { Expectation } from '../../model/request/request-file.ts';
+import { textIn } from './payload-text.ts';
+
+type Key = Expectation['keys'][number];
+type Entry = Awaited<ReturnType<typeof entryOf>>;
+
+/** The question of a `keys` expectation, for a result that cannot answer it. */
+export const whetherKey = ({ bucket, key }: Key): string => `the key ${key} of ${bucket} is as expected`;
+
+/** The revision of a key before the step; `null` if it has no value. */
+export type KeyPosition = number | null | 'unknown';
+
+export async function revisionBefore(host: Host, wanted: Key): Promise<KeyPosition> {
+  // Such a key takes a value from the answer.
+  if (wanted.key.includes('{{')) return 'unknown';
+  try {
+    return (await entryOf(host, wanted))?.revision ?? null;
+  } catch (error) {
+    // The step can create the bucket. Any other error comes again in the check.
+    if (isJetlabError(error)) return 'unknown';
+    throw error;
+  }
+}
+
+/**
+ * Waits until a key is as expected. If it was so before the step, a service may be about to change it: a value is then
+ * watched for `steady`, and a missing key for the whole time.
+ */
+export async function checkKey(
+  host: Host,
+  wanted: Key,
+  before: KeyPosition,
+  { polling, steady }: Record<'polling' | 'steady', Polling>,
+): Promise<RequestCheck> {
+  const { bucket, key, exists } = wanted;
+  // Fail for a key with a wildcard, such as `order.*`. It is never found, so `exists: false` would always pass.
+  if (/[*>]/.test(key)) return failed(`${bucket} cannot have a key ${key}`, 'a key has no wildcards');
+  const read = () => entryOf(host, wanted);
+  const fits = (entry: Entry): boolean => compare(wanted, entry).isMet;
+  let entry = await read();
+  const first = before === 'unknown' ? (entry?.revision ?? null) : before;
+  const isChanged = (now: Entry): boolean => (now?.revision ?? null) !== first;
+  if (!exists && first === null) return compare(wanted, entry ?? (await pollUntil(read, isChanged, polling)));
+  if (exists && fits(entry) && !isChanged(entry)) entry = await pollUntil(read, isChanged, steady);
+  if (!fits(entry)) entry = await pollUntil(read, fits, polling);
+  const check = compare(wanted, entry);
+  const isOld = entry?.revision === before;
+  return isOld ? { ...check, found: `${check.found}, and nothing has written the key since the step began` } : check;
+}
+
+function compare({ bucket, key, value, exists }: Key, entry: Entry): RequestCheck {
+  const [has, hasNot] = [`${bucket} has the key ${key}`, `${bucket} has no key ${key}`];
+  if (entry === null) return (exists ? failed : held)(hasNot, 'it has no value');
+  if (!exists) return failed(`${has}, and should not`, `revision ${entry.revision}`);
+  if (value === undefined) return held(has, `revision ${entry.revision}`);
+  return compareBody(`The key ${key} of ${bucket}`, value, textIn(entry.value));
+}
+
+async function entryOf(host: Host, { bucket, key }: Key) {
+  const { entry } = await host.call('kv.get', { bucket, key, from: 'leader' });
+  return entry?.operation === 'put' ? entry : null;
+}

@@ -1,0 +1,56 @@
+import { pollUntil, type Polling } from '#broker/wait/index.ts';
+import { formatCountOf } from '#domain/text/count.ts';
+import type { Host } from '#features/contracts.ts';
+import type { WholeMessage } from '#features/message/model/message.ts';
+import { compareBody } from '../../model/request/differences.ts';
+import { cannotCheck, failed, held, type RequestCheck } from '../../model/request/outcome.ts';
+import type { Expectation } from '../../model/request/request-file.ts';
+import { textIn } from './payload-text.ts';
+import { deletedAfter, isOtherStream, messagesIn, streamPosition, type StreamPosition } from './stream-since.ts';
+
+type Stored = Expectation['stored'][number];
+
+/** The question of a `stored` expectation, for a result that cannot answer it. */
+export const whetherStored = ({ stream, subject, body }: Stored): string =>
+  `${stream} got ${body === undefined ? 'a' : 'the expected'} message on ${subject}`;
+
+/** Waits until the newest message that a subject has got since `before` is as expected. */
+export async function checkStored(
+  host: Host,
+  wanted: Stored,
+  before: StreamPosition,
+  polling: Polling,
+): Promise<RequestCheck> {
+  const { stream, subject } = wanted;
+  let newest: WholeMessage | undefined;
+  const look = async () => {
+    const now = await streamPosition(host, stream);
+    if (isOtherStream(before, now)) return null;
+    const range = { stream, after: newest?.seq ?? before.last, last: now.last };
+    for await (const message of messagesIn(host, range, subject)) if (!isMarker(message)) newest = message;
+    return newest && compare(wanted, newest);
+  };
+  const check = await pollUntil(look, (seen) => seen === null || seen?.isMet === true, polling);
+  if (check === null) return cannotCheck(whetherStored(wanted), 'the stream was created again meanwhile');
+  if (check?.isMet) return check;
+  // The expected message can be among those that the stream has deleted before Jetlab looked, as in a work queue.
+  const now = await streamPosition(host, stream);
+  const deleted = await deletedAfter(host, stream, newest?.seq ?? before.last, now);
+  if (deleted === 0) return check ?? failed(`${stream} got no message on ${subject}`, `none after sequence ${before.last}`);
+  const seen = check === undefined ? 'it has none' : `the last one that Jetlab saw differs (${check.found})`;
+  const lacks = `${now.isMirror ? 'skipped or' : 'already'} deleted ${formatCountOf(deleted, 'new message')}`;
+  return cannotCheck(
+    whetherStored(wanted),
+    `${seen}, but the stream has ${lacks}. For a work queue, expect \`stream\` or \`consumers\``,
+  );
+}
+
+/** Whether the server itself wrote the message, to mark that a subject has lost its last one. */
+function isMarker({ headers }: WholeMessage): boolean {
+  return headers.some(([name]) => name === 'Nats-Marker-Reason');
+}
+
+function compare({ stream, subject, body }: Stored, { seq, payload }: WholeMessage): RequestCheck {
+  if (body === undefined) return held(`${stream} gets a message on ${subject}`, `sequence ${seq}`);
+  return compareBody(`The message of ${stream} on ${subject}`, body, textIn(payload));
+}

@@ -1,0 +1,36 @@
+import { jetstream, jetstreamManager } from '@nats-io/jetstream';
+import { expect, test } from 'vitest';
+import { ConfiguredServer } from '#broker/testing/index.ts';
+import { openWith, valueOf } from '#features/connection/service/testing/open-with.ts';
+import { failures } from '../../model/request/outcome.ts';
+
+test('what a login may not send or read does not pass', async () => {
+  await using server = await ConfiguredServer.start(`authorization { users: [
+    { user: "root", password: "root" },
+    { user: "bob", password: "bob", permissions: {
+      publish: { deny: ["closed", "$JS.API.DIRECT.>", "$JS.API.STREAM.MSG.>"] } } } ] }`);
+  const root = await server.connect({ user: 'root', pass: 'root' });
+  const manager = await jetstreamManager(root);
+  await manager.streams.add({ name: 'ORDERS', subjects: ['orders.*'] });
+  await jetstream(root).publish('orders.other');
+  await manager.consumers.add('ORDERS', { durable_name: 'c', ack_policy: 'explicit', filter_subject: 'orders.new' });
+  await using lab = await openWith({ shop: { url: `127.0.0.1:${server.clientPort}`, user: 'bob', password: 'bob' } });
+  const shop = lab.core.hostFor('app', 'context/shop');
+  await valueOf(shop, 'stream.list', null, (list) => list.length > 0);
+  const reasons = async (fields: string) => {
+    const text = `jetlab: request\n${fields}`;
+    return (await shop.call('request.run', { path: 'a.yaml', text, environment: null })).steps.flatMap(failures);
+  };
+
+  expect(await reasons('subject: open\nhow: core')).toEqual([]);
+  expect(await reasons('subject: closed\nhow: core')).toEqual([expect.stringContaining('No server took the message')]);
+  expect(await reasons('subject: closed\nhow: request\nexpect: { answers: 0 }')).toEqual([
+    expect.stringContaining('was not sent'),
+  ]);
+  expect(
+    await reasons(`subject: orders.new
+expect:
+  stored: [{ stream: ORDERS, subject: orders.new }]
+  consumers: [{ stream: ORDERS, consumer: c, gets: 1 }]`),
+  ).toEqual([expect.stringContaining('Jetlab cannot check whether ORDERS got a message')]);
+});
