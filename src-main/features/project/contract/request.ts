@@ -80,10 +80,18 @@ export const request = {
     input: z.object({ name: secretName, secret: z.string().min(1).max(20_000).nullable() }),
     output: z.null(),
   }),
-  /** Sends the request as it is in `text`, with the variables of the environment. */
+  /**
+   * Sends the request as it is in `text`, with the variables of the environment. With `callOf`, a body whose subject has
+   * no schema must fit the one that this endpoint reports.
+   */
   'request.run': command({
     effect: 'write',
-    input: z.object({ path, text, environment: z.string().nullable() }),
+    input: z.object({
+      path,
+      text,
+      environment: z.string().nullable(),
+      callOf: z.object({ service: z.string(), endpoint: z.string() }).optional(),
+    }),
     output: RequestOutcome,
   }),
   /**

@@ -76,6 +76,15 @@ test('forty instances are one service, with their sum, their changes, their time
     from: 'the service prices',
     fields: [{ path: ['sku'], isRequired: true }],
   });
+  const call = async (body: string) => {
+    const text = `jetlab: request\nsubject: prices.get\nhow: request\nbody: ${body}`;
+    const callOf = { service: 'prices', endpoint: 'get' };
+    return (await lab.call('request.run', { path: 'a.yaml', text, environment: null, callOf })).steps.flatMap(failures);
+  };
+  expect(await call('{ sku: a }')).toEqual([]);
+  expect(await call('{ sku: 1 }')).toEqual([
+    'The body does not fit its schema in the service prices: sku must be a string',
+  ]);
 
   await instances.pop()?.stop();
   instances.push(await start('2.0.0'));

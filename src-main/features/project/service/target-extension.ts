@@ -21,7 +21,7 @@ export const projectExtension: TargetExtension = ({ target, files }) => {
       const mocks = new MockService(workspace, target, mask);
       const served = () => [...services.subjects(), ...mocks.subjects()];
       return {
-        ...new RequestService({ workspace, root: files.root, host, schemas, served }).served,
+        ...new RequestService({ workspace, root: files.root, host, schemas, served, services }).served,
         ...services.served,
         ...mocks.served,
       };

@@ -1,8 +1,9 @@
 import type { NatsConnection } from '@nats-io/transport-node';
 import { subjectsCollide } from '#domain/subject/subject.ts';
 import type { OutputOf } from '#features/contracts.ts';
+import type { SchemaVerdict } from '#features/message/model/payload-schema.ts';
 import { schemaFields } from '#features/message/service/payload/schema/schema-fields.ts';
-import type { SchemaRegistry } from '#features/message/service/payload/schema/schema-registry.ts';
+import { jsonRules, SchemaRegistry } from '#features/message/service/payload/schema/schema-registry.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { openTaskConnection } from '#features/target/service/task-connection.ts';
 import { Cell } from '#platform/rpc/cell.ts';
@@ -10,7 +11,6 @@ import { serve, type Served } from '#platform/rpc/serve.ts';
 import { service as part } from '../../contract/service.ts';
 import { changesOf, workOf } from '../../model/micro/between-polls.ts';
 import { afterPoll, totalsOf, type EndpointPoint, type FoundServices } from '../../model/micro/service.ts';
-import { jsonOr } from '../../model/request/json-value.ts';
 import type { NamedSubject } from '../request/known-subjects.ts';
 import type { SecretMask } from '../request/mask-secrets.ts';
 import { findServices, type FoundInstance } from './find-services.ts';
@@ -25,6 +25,9 @@ const IDLE_MS = 90_000;
 const MAX_POINTS = 150;
 const MAX_CHANGES = 200;
 const NOT_ASKED: FoundServices = { lookedAt: null, problem: null, services: [], firstAt: null, changes: [] };
+
+/** An endpoint of a service, and the subject on which it is called. */
+export type Call = Record<'service' | 'endpoint' | 'subject', string>;
 
 /** Discovers the NATS services (`$SRV`) on a target, and polls their statistics while the list has subscribers. */
 export class ServiceService {
@@ -77,20 +80,36 @@ export class ServiceService {
     );
   }
 
+  /** Validates a body against the schema that the endpoint reports; `null` if it reports none. */
+  check(call: Call, body: Uint8Array): SchemaVerdict | null {
+    const schema = this.#reportedSchema(call);
+    if (schema === null) return null;
+    const rules = jsonRules({ from: `the service ${call.service}`, rules: [{ pattern: '>', schemas: [schema] }] });
+    return new SchemaRegistry(rules).check(call.subject, body);
+  }
+
+  /** The JSON Schema in an endpoint's `request_schema`; `null` if that is missing or something else, such as a URL. */
+  #reportedSchema({ service, endpoint, subject }: Call): object | null {
+    const reported = this.#found
+      .flatMap(({ name, schemas }) => (name === service ? schemas : []))
+      .findLast((own) => own.name === endpoint && own.text !== '' && subjectsCollide(own.subject, subject));
+    try {
+      const schema: unknown = JSON.parse(reported?.text ?? '');
+      return typeof schema === 'object' && !Array.isArray(schema) ? schema : null;
+    } catch {
+      return null;
+    }
+  }
+
   /**
    * Returns the form fields for a request to an endpoint. The project's schema is preferred to the one that the service
    * reports, because the request is validated against it.
    */
-  #form(
-    { service, endpoint, subject }: Record<'service' | 'endpoint' | 'subject', string>,
-    registry: SchemaRegistry,
-  ): OutputOf<'service.form'> {
+  #form(call: Call, registry: SchemaRegistry): OutputOf<'service.form'> {
+    const { service, subject } = call;
     const rule = registry.ruleOf(subject);
     if (rule !== null) return { from: rule.from, fields: registry.fieldsOf(subject) };
-    const reported = this.#found
-      .flatMap(({ name, schemas }) => (name === service ? schemas : []))
-      .findLast((own) => own.name === endpoint && own.text !== '' && subjectsCollide(own.subject, subject));
-    const schema = jsonOr(reported?.text ?? '');
+    const schema = this.#reportedSchema(call) ?? {};
     const fields = schemaFields({ schema, shared: {}, uri: 'file:///schema', files: {} });
     return { from: fields.length > 0 ? `the service ${service}` : null, fields };
   }

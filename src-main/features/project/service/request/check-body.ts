@@ -1,6 +1,7 @@
 import { Buffer } from 'node:buffer';
 import type { Host } from '#features/contracts.ts';
 import { schemaName } from '#features/message/model/format-schema.ts';
+import type { SchemaVerdict } from '#features/message/model/payload-schema.ts';
 import { describeTooLarge } from '#features/message/model/publish-draft.ts';
 import { hasParts } from '../../model/request/json-value.ts';
 import { failed, judged, unchecked, type RequestCheck } from '../../model/request/outcome.ts';
@@ -9,21 +10,28 @@ import type { RequestStep } from '../../model/request/request-file.ts';
 /** A larger body is not checked against its schema, because it does not fit into the call to the host. */
 const LARGE_BYTES = 600_000;
 
+/** Validates a body against the schema that the called service reports; `null` if it reports none. */
+export type CheckByService = (subject: string, body: Uint8Array) => SchemaVerdict | null;
+
 /**
  * Checks a body against the schema of its subject, if there is one. A schema that cannot be used fails the request, so
  * that a CI build does not pass without the check.
+ *
+ * @param byService is used if the subject has no schema
  */
-export async function schemaChecks(host: Host, subject: string, base64: string): Promise<RequestCheck[]> {
+export async function schemaChecks(host: Host, subject: string, base64: string, byService?: CheckByService): Promise<RequestCheck[]> {
   const isLarge = Buffer.byteLength(base64, 'base64') > LARGE_BYTES;
   // Sends an empty body in place of a large one, which still shows whether the subject has a schema.
-  const verdict = await host.call('payload.check', {
+  const own = await host.call('payload.check', {
     subject,
     source: { at: 'inline', base64: isLarge ? '' : base64 },
   });
+  const verdict = own ?? byService?.(subject, Buffer.from(base64, 'base64')) ?? null;
   if (verdict === null) return [];
   const schema = schemaName(verdict);
   const because = isLarge ? `it is larger than ${LARGE_BYTES / 1_000} kB` : verdict.unchecked;
-  if (because !== null && (isLarge || because === 'it is compressed'))
+  // The user cannot mend the schema of a service, so one that cannot be used does not fail the call.
+  if (because !== null && (isLarge || own === null || because === 'it is compressed'))
     return [unchecked(`Whether the body fits ${schema}`, because)];
   if (because !== null) return [failed(`Jetlab cannot check the body against ${schema}`, because)];
   const texts = [`The body fits ${schema}`, `The body does not fit ${schema}`] as const;

@@ -10,6 +10,7 @@ import type { RequestOutcome } from '../../model/request/outcome.ts';
 import type { RequestFile } from '../../model/request/request-file.ts';
 import { requestFilesAt } from '../files-of-kind.ts';
 import { FolderFiles } from '../folder-files.ts';
+import type { ServiceService } from '../micro/service-service.ts';
 import { OutsideValues } from '../outside/outside-values.ts';
 import { environmentOf, projectOf } from '../project-folders.ts';
 import { folderCell } from '../watch-project.ts';
@@ -19,7 +20,7 @@ import { parseRequest, requireValid } from './parse-request.ts';
 import { nameIn, yamlFilesIn } from './request-files.ts';
 import { RequestHistory } from './request-history.ts';
 import { KeptValues } from './request-variables.ts';
-import { runRequest } from './run-request.ts';
+import { runRequest, type RunOptions } from './run-request.ts';
 import { Secrets } from './secrets.ts';
 import { templateFiles } from './template-text.ts';
 import { templatesFor } from './templates.ts';
@@ -37,6 +38,7 @@ interface RequestServiceOptions {
   schemas(): SchemaRegistry;
   /** The subjects on which services and mocks answer. */
   served(): NamedSubject[];
+  services: Pick<ServiceService, 'check'>;
 }
 
 /** Manages the request files of a workspace, sends them, and keeps their results. */
@@ -53,7 +55,7 @@ export class RequestService {
   readonly #outcomes = new Map<string, Cell<RequestOutcome[]>>();
   #change = 0;
 
-  constructor({ workspace, root, host, schemas, served }: RequestServiceOptions) {
+  constructor({ workspace, root, host, schemas, served, services }: RequestServiceOptions) {
     this.#workspace = workspace;
     this.#host = host;
     this.#folder = new FolderFiles(workspace, 'requests');
@@ -90,8 +92,10 @@ export class RequestService {
         await this.#secrets.write(name, secret);
         if (secret !== null) await host.call('mock.hide', { secrets: [secret] });
       },
-      'request.run': ({ path, text, environment }) =>
-        this.#run(path, requireValid(path, text), environment ?? undefined),
+      'request.run': ({ path, text, environment, callOf }) =>
+        this.#run(path, requireValid(path, text), environment ?? undefined, {
+          checkByService: callOf && ((subject, body) => services.check({ ...callOf, subject }, body)),
+        }),
       'request.runFolder': ({ folder, environment }) => this.#runFolder(folder, environment ?? undefined),
       'request.outcomes': ({ path }) => this.#outcomesOf(path),
       'request.templates': async () => ({ count: (await templatesFor(host, workspace)).length }),
@@ -121,7 +125,7 @@ export class RequestService {
     const kept = new KeptValues();
     const sent = [];
     for (const { path, file } of requests)
-      sent.push({ file: path, outcome: await this.#run(path, file, environment, kept) });
+      sent.push({ file: path, outcome: await this.#run(path, file, environment, { kept }) });
     return { sent, others: others.map(nameOf), unread: unread.map(({ path }) => nameOf(path)) };
   }
 
@@ -129,14 +133,14 @@ export class RequestService {
     path: string,
     file: RequestFile,
     environment: string | undefined,
-    kept?: KeptValues,
+    more: Pick<RunOptions, 'kept' | 'checkByService'>,
   ): Promise<RequestOutcome> {
     const variables = environmentOf(projectOf(this.#workspace), environment)?.variables ?? {};
     const outcome = await runRequest(file, {
       host: this.#host,
       variables,
       environment,
-      kept,
+      ...more,
       secrets: this.#secrets,
       name: basename(path).replace(/\.ya?ml$/i, ''),
       folder: dirname(this.#folder.at(path)),

@@ -12,7 +12,7 @@ import type { Expectation, RequestFile, RequestStep, Variables } from '../../mod
 import { findValue, type OutsideValues } from '../outside/outside-values.ts';
 import { checksAfter, positionsOf } from './check-after.ts';
 import { unfilledFields } from './check-body-file.ts';
-import { encoded, schemaChecks, tooLarge } from './check-body.ts';
+import { encoded, schemaChecks, tooLarge, type CheckByService } from './check-body.ts';
 import { checksOf } from './check-result.ts';
 import { SecretMask } from './mask-secrets.ts';
 import { maskedStep } from './mask-step.ts';
@@ -33,6 +33,7 @@ export interface RunOptions extends VariableSources {
   outsideValues?: OutsideValues | undefined;
   /** The name of the environment, for the outcome. */
   environment?: string | undefined;
+  checkByService?: CheckByService | undefined;
 }
 
 const NOT_FILLED = 'Jetlab cannot fill in a field';
@@ -94,7 +95,7 @@ async function runStep(
       outcome.checks.push(...unfilledFields(step.bodyFile, Buffer.from(written.body, 'base64')));
     // Skips the schema check for a step that expects a refusal, which may send an invalid body on purpose.
     if (!expect?.refused && expect?.error === undefined)
-      outcome.checks.push(...(await schemaChecks(options.host, subject, draft.body)));
+      outcome.checks.push(...(await schemaChecks(options.host, subject, draft.body, options.checkByService)));
     // Fill in the template fields of the expectations now, because the positions of their streams and consumers must be
     // read before sending. Fields whose values come from the reply stay unfilled for now.
     const early = expect && filled(new Filler({ ...variables, ...kept }, sources), afterOf(expect));
