@@ -73,7 +73,9 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
             variant="primary"
             busy={send.isBusy}
             isDisabled={wrong !== null || form === null}
-            onPress={() => void send.call({ path, text, environment: null, callOf: { service, endpoint: endpoint.name } })}
+            onPress={() =>
+              void send.call({ path, text, environment: null, callOf: { service, endpoint: endpoint.name } })
+            }
           >
             Call
           </Button>

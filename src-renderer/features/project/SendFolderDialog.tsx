@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { formatCount } from '#domain/text/count.ts';
 import type { OutputOf, ValueOf } from '#features/contracts.ts';
 import { countExpectations, describeCheck } from '#features/project/model/request/outcome.ts';
 import { useCall } from '#renderer/host/index.ts';
@@ -72,7 +73,7 @@ function Results({ result: { sent, others, unread }, onOpen }: { result: Result;
   return (
     <section aria-label="Results" className="stack gap-6">
       <p role="status" className="fw-semi">
-        {failed === 0 ? `${total} as expected.` : `${failed} of ${total} not as expected.`}{' '}
+        {failed === 0 ? `${total} as expected.` : `${formatCount(failed)} of ${total} not as expected.`}{' '}
         {countExpectations(sent.map(({ outcome }) => outcome))}.
       </p>
       <ul className="stack gap-6">

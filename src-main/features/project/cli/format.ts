@@ -1,5 +1,5 @@
 import type { Style } from '#cli/format/style.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { whoAnswered } from '../model/mock/who-answered.ts';
 import { countExpectations, describeCheck, failures, type RequestOutcome } from '../model/request/outcome.ts';
@@ -36,7 +36,7 @@ export function totalLine(all: readonly Sent[], style: Style): string {
   const failed = all.filter(({ outcome }) => !outcome.isMet).length;
   const total = formatCountOf(all.length, 'request');
   const counted = `${countExpectations(all.map(({ outcome }) => outcome))}.`;
-  return `${failed === 0 ? `${total} as expected.` : style.bad(`${failed} of ${total} not as expected.`)} ${counted}`;
+  return `${failed === 0 ? `${total} as expected.` : style.bad(`${formatCount(failed)} of ${total} not as expected.`)} ${counted}`;
 }
 
 /** Formats the results of the requests that were sent during an experiment, with one line for each request file. */
@@ -59,7 +59,10 @@ export function duringLines(run: ExperimentEnd, all: readonly Sent[], style: Sty
       const line = `${wrong.length === 0 ? style.good('ok    ') : style.bad('failed')} ${file}  ${formatCountOf(runs.length, 'time')}`;
       const reasons = new Set(wrong.flatMap(({ outcome }) => outcome.steps.flatMap(failures)));
       if (wrong.length === 0) return [line];
-      return [`${line}, ${wrong.length} not as expected`, ...[...reasons].slice(0, 5).map((text) => `       ${text}`)];
+      return [
+        `${line}, ${formatCount(wrong.length)} not as expected`,
+        ...[...reasons].slice(0, 5).map((text) => `       ${text}`),
+      ];
     }),
   ];
 }

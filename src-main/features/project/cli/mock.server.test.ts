@@ -1,3 +1,5 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { cloneShop, ENTRY } from './testing/shop.ts';
@@ -13,4 +15,22 @@ test('jetlab mock says why it ends at jetlab down, and keeps its released exit c
   expect(await shop.jetlab('down')).toMatchObject({ code: 0 });
 
   expect(await mock.ended).toMatchObject({ code: 4, err: expect.stringContaining('the mocks have ended') });
+});
+
+test('without a project, jetlab mock runs the mocks of the workspace, and masks the secrets that it can read', async () => {
+  await using shop = await cloneShop();
+  const workspace = join(shop.home, 'plain');
+  const jetlab = (...words: string[]) => shop.jetlabIn(shop.home)(...words, '--workspace', workspace);
+  expect(await jetlab('up', '--detach')).toMatchObject({ code: 0 });
+  for (const folder of ['mocks', 'requests']) await mkdir(join(workspace, folder), { recursive: true });
+  await writeFile(join(workspace, 'mocks/door.yaml'), 'jetlab: mock\nsubject: door\nanswers: [{ body: open }]');
+  await writeFile(join(workspace, 'requests/a.yaml'), "jetlab: request\nsubject: door\nbody: '{{env.DOOR}}'");
+  const mock = shop.start([ENTRY, 'mock', '--workspace', workspace], { DOOR: 'open-sesame' }, shop.home);
+  await until('the mock answers', () => mock.output.out.includes('answers on door'), {
+    lastSeen: () => mock.output.err,
+  });
+
+  await jetlab('pub', 'door', 'key open-sesame', '--core');
+
+  await until('the call is masked', () => mock.output.out.includes('key •••'), { lastSeen: () => mock.output.out });
 });

@@ -12,6 +12,7 @@ import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { projectError } from '../model/errors.ts';
 import type { RunningMock } from '../model/mock/mock.ts';
 import { filesOfKind } from '../service/files-of-kind.ts';
+import { folderOf } from '../service/project-folders.ts';
 import { readText } from '../service/read-file.ts';
 import { projectSecrets } from '../service/request/project-secrets.ts';
 import { nameIn } from '../service/request/request-files.ts';
@@ -106,14 +107,13 @@ function print({ out }: Cli, now: RunningMock, before: RunningMock | undefined):
 }
 
 /**
- * Reads the mock files at these paths, or those of the project if no path is given.
+ * Reads the mock files at these paths, or else those of the project, or else those of the workspace.
  *
  * @throws JetlabError `project-missing`, `mock-missing`
  */
 function mocksAt(paths: readonly string[], cli: Cli): MockText[] {
   const project = paths.length > 0 ? null : readProjectForUser(cli);
-  if (paths.length === 0 && project === null) throw projectError('project-missing', { folder: process.cwd() });
-  const wanted = project === null ? paths : [project.mocks];
+  const wanted = paths.length > 0 ? paths : [project?.mocks ?? mocksOfWorkspace(cli)];
   return wanted.flatMap((path) => {
     const stats = statSync(path, { throwIfNoEntry: false });
     if (stats === undefined) throw projectError('mock-missing', { path });
@@ -125,4 +125,11 @@ function mocksAt(paths: readonly string[], cli: Cli): MockText[] {
     if (texts.length === 0) throw projectError('mock-missing', { path });
     return texts.map((file) => ({ ...file, name: nameIn(path, file.path) }));
   });
+}
+
+/** The folder in which the window keeps mocks without a project. @throws JetlabError `project-missing` if it has none */
+function mocksOfWorkspace({ workspaceDir }: Cli): string {
+  const folder = folderOf(workspaceDir, 'mocks');
+  if (filesOfKind('mock', folder).texts.length === 0) throw projectError('project-missing', { folder: process.cwd() });
+  return folder;
 }

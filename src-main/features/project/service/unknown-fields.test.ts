@@ -13,6 +13,8 @@ test.each([
   'result',
   'want',
   'ensure',
+  'postconditions',
+  'post_condition',
 ])('a request with %s in place of expect is refused', (field) => {
   expect(request(field).problems).toMatchObject([{ line: 4, text: expect.stringContaining('name is expect') }]);
 });
@@ -23,11 +25,18 @@ test.each(['when_subject', 'whenBody', 'onlyIf', 'only_for'])('a mock with %s in
   ]);
 });
 
+test('a list of expectations under any name is refused, and a list of notes is not', () => {
+  const problems = (line: string) => parseRequest(`jetlab: request\nsubject: a\n${line}\n`).problems;
+
+  expect(problems('afterwards: [{ stream: A }]')).toMatchObject([{ line: 3 }]);
+  expect(problems('tags: [stream, { team: a }]')).toEqual([]);
+});
+
 test('a status code in place of expect is refused', () => {
   expect(parseRequest('jetlab: request\nsubject: a\nstatus: 500\n').problems).toMatchObject([{ line: 3 }]);
 });
 
-test.each(['owner', 'status', 'reviewed_by', 'test_id', 'x-test-case'])(
+test.each(['owner', 'preconditions', 'status', 'reviewed_by', 'test_id', 'x-test-case'])(
   'the note %s does not stop a request',
   (field) => {
     expect(request(field).problems).toEqual([]);
@@ -100,6 +109,9 @@ const mockWith = (...answers: string[]) =>
 
 test.each([
   ['status: 500', 'name is error'],
+  ['once: true', 'name is times'],
+  ['max_calls: 2', 'name is times'],
+  ['enabled: false', 'name is when'],
   ["when: { headers: { Auth: 'Bearer {{any}}' } }", 'only for a whole value'],
   ["when: { subject: 'a.{{any}}' }", 'In a subject, write *'],
 ])('a mock with %s is refused', (answer, said) => {

@@ -20,6 +20,8 @@ export interface Section {
   synonyms: readonly string[];
   /** The field for a code such as `status: 500`, if it is not this section. */
   forCodes?: string;
+  /** For a known field, the words that other tools use in its place. */
+  otherWords?: Readonly<Record<string, readonly string[]>>;
 }
 
 /**
@@ -33,7 +35,7 @@ export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, s
   if (nearest !== null) return `${unknown}. The nearest known name is ${nearest}`;
   if (path.includes(section.name) || typeof path.at(-2) === 'string')
     return `${unknown}. The fields here are ${known.join(', ')}`;
-  const inner = typeof value === 'object' && value !== null ? Object.keys(value) : [];
+  const inner = [value].flat().flatMap((one) => (typeof one === 'object' && one !== null ? Object.keys(one) : []));
   if (section.fields.includes(name)) return `${unknown} here. It belongs in ${section.name}`;
   const names = [section.name, ...section.synonyms];
   const words = name.split(/[-_. ]|(?=[A-Z])/).map((word) => word.toLowerCase());
@@ -41,6 +43,11 @@ export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, s
   // look like annotations, such as `test_id` and `x-test-case`.
   const isNote = words[0] === 'x' || /^(?:id|name|notes?|owner|by|on|url)$/.test(words.at(-1) ?? '');
   const isCompound = !isNote && words.some((word) => names.includes(word));
+  const [meant] =
+    Object.entries(section.otherWords ?? {}).find(
+      ([field, others]) => known.includes(field) && others.includes(words.join('')),
+    ) ?? [];
+  if (meant !== undefined) return `${unknown}. The nearest known name is ${meant}`;
   // Treat `status: 500` as a misplaced expectation, as HTTP tools write them. `status: draft` is only a note.
   const isCode = /^(?:status|code)$/.test(words.at(-1) ?? '') && /^\d{3}$/.test(String(value));
   if (isCode && !isCompound && section.forCodes) return `${unknown}. The nearest known name is ${section.forCodes}`;

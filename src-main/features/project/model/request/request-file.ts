@@ -105,7 +105,9 @@ export const RequestStep = z.object({
     .partial()
     .default({})
     .describe('what the stream must check or do, as on the Publish form'),
-  timeout: WrittenDuration.optional().describe('how long to wait for the ack or the answer: 5s, or a longer expect.within'),
+  timeout: WrittenDuration.optional().describe(
+    'how long to wait for the ack or the answer: 5s, or a longer expect.within',
+  ),
   expect: Expectation.optional(),
   keep: z
     .record(VariableName, z.string().min(1).max(500))

@@ -16,6 +16,10 @@ const WHEN = {
   fields: Object.keys(MockCondition.shape),
   synonyms: ['if', 'match', 'condition', 'given', 'request', 'where', 'on', 'only', 'unless', 'filter'],
   forCodes: 'error',
+  otherWords: {
+    times: ['once', 'twice', 'repeat', 'count', 'limit', 'uses', 'maxuses', 'maxcalls', 'maxtimes'],
+    when: ['enabled', 'disabled', 'skip', 'probability', 'chance'],
+  },
 };
 
 const SOURCES = { index: 0, now: 0, random: () => 0 };

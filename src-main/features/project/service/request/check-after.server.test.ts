@@ -123,7 +123,11 @@ test('a consumer or stream that is created again cannot be compared with the old
 
 test('a new leader and a changed limit do not spoil the count', async () => {
   const stream = await streamWith('MOVED', { num_replicas: 3 });
-  const end = await begin({ stored: [{ stream: 'MOVED', subject: 'MOVED.a' }], ...gets('MOVED', 1), eventually: '30s' });
+  const end = await begin({
+    stored: [{ stream: 'MOVED', subject: 'MOVED.a' }],
+    ...gets('MOVED', 1),
+    eventually: '30s',
+  });
   await stream.publish();
   await lab.manager.streams.update('MOVED', { max_msgs: 10 });
   await lab.manager.consumers.update('MOVED', 'c', { max_deliver: 10 });

@@ -37,7 +37,10 @@ export function checksAfter(host: Host, expect: Expectation, before: Positions):
   const { stored, keys, consumers, eventually } = expect;
   const endsAt = performance.now() + eventually;
   const polling = () => ({ timeoutMs: endsAt - performance.now(), everyMs: POLL_MS });
-  const waits = () => ({ polling: polling(), steady: { timeoutMs: Math.min(eventually, STEADY_MS), everyMs: POLL_MS } });
+  const waits = () => ({
+    polling: polling(),
+    steady: { timeoutMs: Math.min(eventually, STEADY_MS), everyMs: POLL_MS },
+  });
   const answer = (whether: string, check: () => Promise<RequestCheck>) =>
     retry(check, (error) => isJetlabError(error) && isTransient(error), polling()).catch((error: unknown) => {
       if (!isJetlabError(error)) throw error;

@@ -19,7 +19,12 @@ export type CheckByService = (subject: string, body: Uint8Array) => SchemaVerdic
  *
  * @param byService is used if the subject has no schema
  */
-export async function schemaChecks(host: Host, subject: string, base64: string, byService?: CheckByService): Promise<RequestCheck[]> {
+export async function schemaChecks(
+  host: Host,
+  subject: string,
+  base64: string,
+  byService?: CheckByService,
+): Promise<RequestCheck[]> {
   const isLarge = Buffer.byteLength(base64, 'base64') > LARGE_BYTES;
   // Sends an empty body in place of a large one, which still shows whether the subject has a schema.
   const own = await host.call('payload.check', {

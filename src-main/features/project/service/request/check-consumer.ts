@@ -30,7 +30,8 @@ export interface ConsumerPosition {
 }
 
 /** The question of a `consumers` expectation, for a result that cannot answer it. */
-export const whetherGets = ({ consumer, gets }: Gets): string => `${consumer} got ${formatCountOf(gets, 'new message')}`;
+export const whetherGets = ({ consumer, gets }: Gets): string =>
+  `${consumer} got ${formatCountOf(gets, 'new message')}`;
 
 async function positionOf(host: Host, { stream, consumer: name }: Gets): Promise<ConsumerPosition> {
   const { created, config, figures } = await host.call('consumer.get', { stream, name });
@@ -83,7 +84,8 @@ function verdict(wanted: Gets, count: Count): RequestCheck {
   const [{ consumer, gets }, [least, most]] = [wanted, count];
   const got = `it got ${least === most ? '' : `between ${formatCount(least)} and `}${formatCount(most)}`;
   if (least < most && least <= gets && gets <= most) {
-    const why = 'It had messages from before the step, and the server counts their deliveries together with the new ones';
+    const why =
+      'It had messages from before the step, and the server counts their deliveries together with the new ones';
     return cannotCheck(whetherGets(wanted), `${got}. ${why}`);
   }
   const expected = formatCountOf(gets, 'new message');
@@ -111,7 +113,7 @@ async function countOf(host: Host, wanted: Gets, before: ConsumerPosition, seen:
 
 /** Why two positions cannot be compared; `null` if they can. */
 function changeOf(before: ConsumerPosition, now: ConsumerPosition): string | null {
-  if (isOtherStream(before.stream, now.stream)) return 'its stream was created again meanwhile';
+  if (isOtherStream(before.stream, now.stream)) return 'its stream was created again, or has lost its last sequences';
   if (now.created !== before.created) return 'it was created again meanwhile';
   if (!isDeepStrictEqual(now.filters, before.filters)) return 'its filters were changed meanwhile';
   return now.deliveries < before.deliveries ? 'its count of deliveries went back meanwhile' : null;

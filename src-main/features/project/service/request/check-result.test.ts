@@ -107,3 +107,18 @@ test('a duplicate is not said to be stored', () => {
 
   expect(first?.text).toBe('A stream acks the message');
 });
+
+test('an ack that comes before the answer says nothing about the error or the time of the service', () => {
+  const reply = { at: 'replied' as const, tookMs: 1, subject: 'a', headers: [], payload: '', error: null };
+
+  const checks = checksOf(
+    { how: 'request', expect: { error: '400', within: 5 } },
+    { ...reply, ackOf: 'A', others: 1 },
+    '{}',
+  );
+
+  expect(checks.slice(1).map(describeCheck)).toEqual([
+    expect.stringContaining('cannot check whether the service refused with 400'),
+    expect.stringContaining('Not checked: Whether the service answers within'),
+  ]);
+});

@@ -26,6 +26,8 @@ const NOT_REACHED: ReadonlySet<string> = new Set([
   'no-responders',
 ]);
 
+const ACK_FIRST = 'the first answer is the ack of a stream, and only the first is compared';
+
 interface Asked {
   how: RequestStep['how'];
   expect?: Expected | undefined;
@@ -59,7 +61,12 @@ export function checksOf({ how, expect = {} }: Asked, result: PublishResult, ans
   if (within !== undefined) {
     const [what, limit] = [how === 'request' ? 'The answer' : 'The ack', formatLength(within)];
     const texts = [`${what} comes within ${limit}`, `${what} took longer than ${limit}`] as const;
-    checks.push(judged(result.tookMs <= within, texts, `it came after ${formatLength(result.tookMs)}`));
+    const isOfStream = result.at === 'replied' && result.ackOf !== undefined && !hasOnlyAcks(result);
+    checks.push(
+      isOfStream && result.tookMs <= within
+        ? unchecked(`Whether the service answers within ${limit}`, ACK_FIRST)
+        : judged(result.tookMs <= within, texts, `it came after ${formatLength(result.tookMs)}`),
+    );
   }
   return checks;
 }
@@ -90,7 +97,8 @@ function refusalCheck(refused: true | string, result: PublishResult): RequestChe
   if (result.at === 'replied' && result.error !== null)
     return failed('No server refused the message', `${seen}. For that, expect \`error\``);
   const isMet =
-    result.at === 'refused' && (refused === true ? !NOT_REACHED.has(result.error.code) : isReason(refused, result.error));
+    result.at === 'refused' &&
+    (refused === true ? !NOT_REACHED.has(result.error.code) : isReason(refused, result.error));
   return judged(isMet, [`The message is refused${reason}`, `The message was not refused${reason}`], seen);
 }
 
@@ -98,7 +106,9 @@ function refusalCheck(refused: true | string, result: PublishResult): RequestChe
 function silenceCheck(result: PublishResult): RequestCheck {
   const [silent, seen] = ['No service answers', describeResult(result)];
   if (result.at === 'replied')
-    return hasOnlyAcks(result) ? held(silent, 'only a stream acked') : failed('A service answered, and none should', seen);
+    return hasOnlyAcks(result)
+      ? held(silent, 'only a stream acked')
+      : failed('A service answered, and none should', seen);
   // After a lost connection, an answer could not have come.
   if (result.at === 'indeterminate')
     return result.reason === NO_REPLY ? held(silent, seen) : cannotCheck('a service answered', seen);
@@ -151,7 +161,9 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
   const valuesOf = (wanted: string): string[] =>
     result.headers.flatMap(([name, value]) => (name === wanted ? value : []));
   const checks: RequestCheck[] = [];
-  if (error !== undefined) {
+  if (error !== undefined && result.ackOf !== undefined && apiErrorIn(text) === null)
+    checks.push(cannotCheck(`the service refused with ${error}`, ACK_FIRST));
+  else if (error !== undefined) {
     const { codes, description } = apiErrorIn(text) ?? {
       codes: valuesOf('Nats-Service-Error-Code').slice(0, 1),
       description: result.error,

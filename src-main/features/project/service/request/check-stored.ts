@@ -31,12 +31,14 @@ export async function checkStored(
     return newest && compare(wanted, newest);
   };
   const check = await pollUntil(look, (seen) => seen === null || seen?.isMet === true, polling);
-  if (check === null) return cannotCheck(whetherStored(wanted), 'the stream was created again meanwhile');
+  if (check === null)
+    return cannotCheck(whetherStored(wanted), 'the stream was created again, or has lost its last sequences');
   if (check?.isMet) return check;
   // The expected message can be among those that the stream has deleted before Jetlab looked, as in a work queue.
   const now = await streamPosition(host, stream);
   const deleted = await deletedAfter(host, stream, newest?.seq ?? before.last, now);
-  if (deleted === 0) return check ?? failed(`${stream} got no message on ${subject}`, `none after sequence ${before.last}`);
+  if (deleted === 0)
+    return check ?? failed(`${stream} got no message on ${subject}`, `none after sequence ${before.last}`);
   const seen = check === undefined ? 'it has none' : `the last one that Jetlab saw differs (${check.found})`;
   const lacks = `${now.isMirror ? 'skipped or' : 'already'} deleted ${formatCountOf(deleted, 'new message')}`;
   return cannotCheck(

@@ -94,6 +94,9 @@ const EXPECT = {
     'contains',
     'outcome',
     'reply',
+    'postconditions',
+    'verification',
+    'validation',
   ],
 };
 

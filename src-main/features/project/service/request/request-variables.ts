@@ -11,14 +11,27 @@ export class KeptValues {
   readonly values: Variables = {};
   /** The secrets that earlier files have read, by their source. A kept value can contain one. */
   readonly hidden = new Map<string, string>();
+  /** For each value that was not kept, the name of the request that failed to. */
+  readonly #missing = new Map<string, string>();
 
   /**
    * Stores the values that a request file has saved with `keep`. If the file failed to produce one of them, deletes the
    * old value of that name, so that later files do not use a stale value.
    */
-  replace({ steps }: RequestFile, kept: Variables): void {
-    for (const name of steps.flatMap(({ keep }) => Object.keys(keep))) delete this.values[name];
+  replace(request: string, { steps }: RequestFile, kept: Variables): void {
+    for (const name of steps.flatMap(({ keep }) => Object.keys(keep))) {
+      delete this.values[name];
+      if (Object.hasOwn(kept, name)) this.#missing.delete(name);
+      else this.#missing.set(name, request);
+    }
     Object.assign(this.values, kept);
+  }
+
+  /** Adds the cause to a problem of a `Filler`, if it is about a value that an earlier request should have kept. */
+  explain(problem: string): string {
+    const [, name = ''] = /^There is no field ([\w-]+)/.exec(problem) ?? [];
+    const request = this.#missing.get(name);
+    return request === undefined ? problem : `${problem} The request ${request} should have kept ${name}, but failed.`;
   }
 }
 

@@ -20,7 +20,9 @@ import { NO_SECRETS } from './secrets.ts';
 const PROTO = `syntax = "proto3";
 import "google/protobuf/timestamp.proto";
 import "google/protobuf/duration.proto";
-message Stop { google.protobuf.Timestamp at = 1; google.protobuf.Duration took = 2; }
+import "google/protobuf/wrappers.proto";
+message Stop { google.protobuf.Timestamp at = 1; google.protobuf.Duration took = 2;
+  google.protobuf.StringValue note = 3; google.protobuf.Int64Value id = 4; }
 message Scan { string parcel_id = 1; uint64 seq = 2; Kind kind = 3; repeated sint32 steps = 4; map<string, Part> parts = 5; }
 message Part { double kg = 1; bytes code = 2; bool is_wet = 3; oneof size { int32 cm = 4; int32 inch = 5; } float share = 6; }
 enum Kind { IN = 0; OUT = 1; }`;
@@ -198,6 +200,19 @@ test('a time and a duration of Protobuf can be written as texts', async () => {
     took: { seconds: -1, nanos: -500e6 },
   });
   expect(await send('{ at: 2025-02-30T00:00:00Z }')).toEqual([expect.stringContaining('at must be a time such as')]);
+});
+
+test('a wrapper of Protobuf takes its plain value', async () => {
+  const send = (body: string) => reasons(`jetlab: request\nsubject: stops\nbody: ${body}`);
+  const sent = async (body: string) => {
+    expect(await send(body)).toEqual([]);
+    return (await lastOn('stops'))?.data;
+  };
+
+  expect(await sent('{ note: a, id: 1234567890123456789 }')).toEqual(
+    await sent('{ note: { value: a }, id: { value: 1234567890123456789 } }'),
+  );
+  expect(await send('{ id: 1.5 }')).toEqual([expect.stringContaining('id must be of the type int64')]);
 });
 
 test('a message that reaches nobody is not refused, unless the file gives that reason', async () => {
@@ -387,6 +402,9 @@ test('after a file has failed to keep a value, no later file sends the earlier o
 
   expect(sent.map(({ outcome }) => outcome.isMet)).toEqual([true, false, false]);
   expect(sent[2]?.outcome.steps[0]?.result).toBeNull();
+  expect(sent[2]?.outcome.steps.flatMap(failures)).toEqual([
+    expect.stringContaining('There is no field id. The request 2 should have kept id, but failed.'),
+  ]);
 });
 
 test('variables are filled into the names of headers', async () => {

@@ -36,7 +36,6 @@ export interface RunOptions extends VariableSources {
   checkByService?: CheckByService | undefined;
 }
 
-const NOT_FILLED = 'Jetlab cannot fill in a field';
 const NOT_SENT = 'Jetlab cannot send the message';
 const NOT_READ = 'Jetlab has not sent the message, because it cannot read what the step expects';
 const TIMEOUT_MS = { usual: 5_000, longest: 120_000 };
@@ -51,7 +50,7 @@ export async function runRequest(file: RequestFile, options: RunOptions): Promis
   for (const [index, step] of file.steps.entries()) {
     const outcome =
       problems.length > 0
-        ? withFailure(unsent(step, step.subject), NOT_FILLED, problems.join(' '))
+        ? unfilled(unsent(step, step.subject), problems, options)
         : await runStep(step, variables, kept, { ...options, index, hidden });
     steps.push(maskedStep(outcome, mask));
     if (outcome.checks.some(({ isMet }) => !isMet)) break;
@@ -60,7 +59,7 @@ export async function runRequest(file: RequestFile, options: RunOptions): Promis
   const { environment, name } = options;
   const tookMs = performance.now() - startedAt;
   const later = file.steps.slice(steps.length).map((step) => step.name ?? step.subject);
-  options.kept?.replace(file, kept);
+  options.kept?.replace(file.name ?? name, file, kept);
   const more = { ...(later.length > 0 && { unsent: later }), ...(environment !== undefined && { environment }) };
   return { name: file.name ?? name, at, tookMs, steps, isMet, ...more };
 }
@@ -84,7 +83,7 @@ async function runStep(
   try {
     const written = draftOf(step, subject, filler, options);
     const first = expect && { ...expect, ...filled(filler, firstOf(expect)) };
-    if (filler.problems.length > 0) return withFailure(outcome, NOT_FILLED, filler.problems.join(' '));
+    if (filler.problems.length > 0) return unfilled(outcome, filler.problems, options);
     const { body, problems } = await encoded(options.host, step, subject, written.body);
     if (problems.length > 0)
       return withFailure(outcome, 'The body does not fit its Protobuf type', problems.join('; '));
@@ -120,7 +119,7 @@ async function runStep(
     if (expect && before && outcome.checks.every(({ isMet }) => isMet)) {
       const later = new Filler({ ...variables, ...kept }, sources);
       const after = { ...expect, ...filled(later, afterOf(expect)) };
-      if (later.problems.length > 0) return withFailure(outcome, NOT_FILLED, later.problems.join(' '));
+      if (later.problems.length > 0) return unfilled(outcome, later.problems, options);
       outcome.checks.push(...(await checksAfter(options.host, after, before)));
     }
     return outcome;
@@ -155,6 +154,11 @@ function recordOutsideValues(draft: PublishDraft, { hidden, outsideValues, name 
 function withFailure(outcome: StepOutcome, text: string, found: string): StepOutcome {
   outcome.checks.push(failed(text, found));
   return outcome;
+}
+
+function unfilled(outcome: StepOutcome, problems: readonly string[], { kept }: RunOptions): StepOutcome {
+  const explained = problems.map((problem) => kept?.explain(problem) ?? problem);
+  return withFailure(outcome, 'Jetlab cannot fill in a field', explained.join(' '));
 }
 
 /** The expectations that are compared with the ack or the reply. */

@@ -6,6 +6,8 @@ import { textFormOf } from './protobuf-times.ts';
 
 const WIRE_TYPES = { varint: 0, fixed64: 1, bytes: 2, fixed32: 5 } as const;
 const INTEGER = /^(u?int|sint|s?fixed)(32|64)$/;
+/** The well-known types that wrap one scalar. Protobuf's JSON form writes only that scalar. */
+const WRAPPER = /^\.?google\.protobuf\.(?:Double|Float|U?Int(?:32|64)|Bool|String|Bytes)Value$/;
 type IntegerType = `${'int' | 'uint' | 'sint' | 'fixed' | 'sfixed'}${32 | 64}`;
 
 /**
@@ -67,6 +69,12 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
       const [found] = Object.entries(names).find((entry) => entry.includes(text)) ?? [];
       if (found === undefined) problems.push(`${path} must be one of ${Object.values(names).join(', ')}`);
       else writer.int32(Number(found));
+    } else if (field.of !== null && WRAPPER.test(field.of) && !isRecord(item)) {
+      const inner = shapes.messages[field.of]?.fields[1];
+      writer.fork();
+      if (inner === undefined) problems.push(`the type of ${path} is unknown`);
+      else writeValue(1, inner, item, path);
+      writer.ldelim();
     } else if (field.of !== null) {
       const form = typeof item === 'string' ? textFormOf(field.of) : undefined;
       const fields = form === undefined ? item : form.read(text);
