@@ -455,3 +455,18 @@ test('an answer is awaited as long as within allows', async () => {
 
   expect(timeouts).toEqual([5_000, 20_000, 4_000]);
 });
+
+test('a key that is named by a value kept anew is not taken for the key of the earlier value', async () => {
+  const text = `jetlab: request
+variables: { id: p1 }
+subject: prices
+how: request
+keep: { id: answer.id }
+expect: { keys: [{ bucket: tracking, key: '{{id}}', exists: false }], eventually: 300ms }`;
+
+  const { isMet, tookMs } = await run(text);
+
+  // The key p1 exists, and the other one never did. So it is watched for the whole time.
+  expect(isMet).toBe(true);
+  expect(tookMs).toBeGreaterThanOrEqual(300);
+});

@@ -3,6 +3,7 @@ import { isJetlabError } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { Host } from '#features/contracts.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
+import type { TemplateSources } from '#features/message/model/message-template.ts';
 import { optionHeaders, type PublishDraft } from '#features/message/model/publish-draft.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { ANY, Filler, withoutFields } from '../../model/request/fill-in.ts';
@@ -95,9 +96,7 @@ async function runStep(
     // Skips the schema check for a step that expects a refusal, which may send an invalid body on purpose.
     if (!expect?.refused && expect?.error === undefined)
       outcome.checks.push(...(await schemaChecks(options.host, subject, draft.body, options.checkByService)));
-    // Fill in the template fields of the expectations now, because the positions of their streams and consumers must be
-    // read before sending. Fields whose values come from the reply stay unfilled for now.
-    const early = expect && filled(new Filler({ ...variables, ...kept }, sources), afterOf(expect));
+    const early = expect && filledEarly(expect, { ...variables, ...kept }, step.keep, sources);
     failure = NOT_READ;
     const before = expect && (await positionsOf(options.host, { ...expect, ...early }));
     failure = NOT_SENT;
@@ -169,6 +168,19 @@ function firstOf({ stream, refused, answer, error, headers }: Expectation) {
 /** Picks the expectations that are checked after the response, and that can therefore use values from the reply. */
 function afterOf({ stored, keys, consumers }: Expectation) {
   return { stored, keys, consumers };
+}
+
+/**
+ * Fills in the expectations before sending, when the positions of their streams, consumers and keys are read. Fields
+ * whose values come from the reply stay unfilled.
+ */
+function filledEarly(expect: Expectation, variables: Variables, keep: RequestStep['keep'], sources: TemplateSources) {
+  // An earlier value of a name that the step keeps again would lead to another key.
+  const lasting = Object.fromEntries(Object.entries(variables).filter(([name]) => !Object.hasOwn(keep, name)));
+  return {
+    ...filled(new Filler(variables, sources), afterOf(expect)),
+    ...filled(new Filler(lasting, sources), { keys: expect.keys }),
+  };
 }
 
 const BODIES = new Set(['answer', 'body', 'value']);
