@@ -126,7 +126,6 @@ test('a new leader and a changed limit do not spoil the count', async () => {
   const end = await begin({
     stored: [{ stream: 'MOVED', subject: 'MOVED.a' }],
     ...gets('MOVED', 1),
-    eventually: '30s',
   });
   await stream.publish();
   await lab.manager.streams.update('MOVED', { max_msgs: 10 });
@@ -134,7 +133,9 @@ test('a new leader and a changed limit do not spoil the count', async () => {
   await lab.core.call('raft.stepDown', { group: streamGroupId('MOVED') });
   await (await lab.core.connect(['n1'])).request('$JS.API.CONSUMER.LEADER.STEPDOWN.MOVED.c', '', { timeout: 10_000 });
 
-  expect(await end()).toEqual([true, true]);
+  await until('both hold after the elections', async () => (await end()).every((check) => check === true), {
+    lastSeen: end,
+  });
 });
 
 test('an older message is not compared in place of one that a work queue has deleted', async () => {

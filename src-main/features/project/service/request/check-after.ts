@@ -1,7 +1,5 @@
-import { retry } from '#broker/wait/index.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import type { Host } from '#features/contracts.ts';
-import { isTransient } from '#platform/nats/retry-during-election.ts';
 import { cannotCheck, type RequestCheck } from '../../model/request/outcome.ts';
 import type { Expectation } from '../../model/request/request-file.ts';
 import { checkConsumer, consumerBefore, whetherGets, type ConsumerPosition } from './check-consumer.ts';
@@ -31,32 +29,32 @@ export async function positionsOf(host: Host, { stored, keys, consumers }: Expec
 
 /**
  * Checks the contents of streams, buckets and consumers after the step. Polls for up to `expect.eventually`, because
- * the user's services may need time to process the message. A check that meets an election begins again in that time.
+ * the user's services may need time to process the message. Does not wait for an election to end: a run with `--during`
+ * would then send nothing while there is no leader, and pass.
  */
 export function checksAfter(host: Host, expect: Expectation, before: Positions): Promise<RequestCheck[]> {
   const { stored, keys, consumers, eventually } = expect;
-  const endsAt = performance.now() + eventually;
-  const polling = () => ({ timeoutMs: endsAt - performance.now(), everyMs: POLL_MS });
-  const waits = () => ({
-    polling: polling(),
-    steady: { timeoutMs: Math.min(eventually, STEADY_MS), everyMs: POLL_MS },
-  });
-  const answer = (whether: string, check: () => Promise<RequestCheck>) =>
-    retry(check, (error) => isJetlabError(error) && isTransient(error), polling()).catch((error: unknown) => {
-      if (!isJetlabError(error)) throw error;
-      return cannotCheck(whether, error.message);
-    });
+  const polling = { timeoutMs: eventually, everyMs: POLL_MS };
+  const waits = { polling, steady: { timeoutMs: Math.min(eventually, STEADY_MS), everyMs: POLL_MS } };
   return Promise.all([
     ...paired(stored, before.streams).map(([item, position]) =>
-      answer(whetherStored(item), () => checkStored(host, item, position, polling())),
+      orReason(whetherStored(item), checkStored(host, item, position, polling)),
     ),
     ...paired(keys, before.keys).map(([key, revision]) =>
-      answer(whetherKey(key), () => checkKey(host, key, revision, waits())),
+      orReason(whetherKey(key), checkKey(host, key, revision, waits)),
     ),
     ...paired(consumers, before.consumers).map(([item, position]) =>
-      answer(whetherGets(item), () => checkConsumer(host, item, position, waits())),
+      orReason(whetherGets(item), checkConsumer(host, item, position, waits)),
     ),
   ]);
+}
+
+/** Turns an error into the result of its own expectation, so that the others keep theirs. */
+function orReason(whether: string, check: Promise<RequestCheck>): Promise<RequestCheck> {
+  return check.catch((error: unknown) => {
+    if (!isJetlabError(error)) throw error;
+    return cannotCheck(whether, error.message);
+  });
 }
 
 function paired<Item, Position>(items: readonly Item[], positions: readonly Position[]): [Item, Position][] {
