@@ -1,5 +1,5 @@
 import type { PlannedConsumer, PlannedStream } from '../document.ts';
-import { kvStream } from './buckets.ts';
+import { faultOfKv, kvStream } from './buckets.ts';
 import { Found } from './found.ts';
 import { fitsText, Open, openIn, plainText, type HclObject, type HclValue } from './hcl-values.ts';
 import { instancesOf, keyOfInstance, type HclBlock } from './hcl.ts';
@@ -139,7 +139,8 @@ export class ResourceReader {
     // Accept a string of digits too, because Terraform converts such a string to a number.
     const number = (field: string): number | undefined =>
       /^-?\d+$/.test(String(values[field])) ? Number(values[field]) : undefined;
-    const stream = kvStream(plainText(values['name']) ?? label, {
+    const bucket = plainText(values['name']) ?? label;
+    const options = {
       description: plainText(values['description']) ?? undefined,
       history: number('history'),
       ttl: (number('ttl') ?? 0) * 1e9,
@@ -147,7 +148,10 @@ export class ResourceReader {
       maxBytes: number('max_bucket_size'),
       storage: values['storage'] === 'memory' ? 'memory' : 'file',
       replicas: number('replicas'),
-    });
+    } as const;
+    const fault = faultOfKv(bucket, options);
+    if (fault !== null) return this.#leaveOut(instance, fault);
+    const stream = kvStream(bucket, options);
     this.streams.push(stream);
     const lost = Object.entries(values).filter(([key, value]) =>
       NUMBERS_OF_BUCKETS.has(key)

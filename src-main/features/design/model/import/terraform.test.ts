@@ -25,6 +25,7 @@ test.each([
   ['how many of x', resource('kafka_topic', 'for_each = [for t in ["a"] : t if var.on]', 'name = each.key')],
   ['more than 1000 instances', resource('kafka_topic', 'count = 1001', 'name = "t${count.index}"')],
   ['no copy', consumer('count = 0')],
+  ['history is not valid', resource('jetstream_kv_bucket', 'name = "k"', 'history = 99999999999999999999')],
   ['ttl', resource('jetstream_kv_bucket', 'name = "k"', 'ttl = "1h"')],
   ['description', consumer('description = format("%.2f", 1)')],
   ['description', consumer('description = "a%{ if var.on }b%{ endif }"')],
