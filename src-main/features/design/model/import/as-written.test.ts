@@ -254,6 +254,22 @@ const SAMPLES: Record<string, Sample> = {
       routingKey: 'order.*',
     }),
   },
+  'the options of nats-server in Helm values': {
+    syntaxes: ['yaml'],
+    value: {
+      accounts: {
+        A: {
+          users: [
+            { user: 'web', permissions: { publish: { allow: ['a.>'], deny: 'a.x' }, subscribe: ['b.>'] } },
+            { user: 'mail', permissions: { subscribe: 'c.>', allow_responses: { max: 2, expires: '1m' } } },
+          ],
+          exports: [{ stream: 'd.>', accounts: ['B'] }],
+          mappings: { 'e.x': 'f.x', 'e.y': [{ destination: 'g.x', weight: 40, cluster: 'east' }] },
+        },
+        B: { users: [{ user: 'shop' }], imports: [{ stream: { account: 'A', subject: 'd.>' }, prefix: 'from' }] },
+      },
+    },
+  },
   'names of topics': {
     value: {
       mqtt: { sensor: [{ state_topic: 'home/door', description: 'the door' }], brokers: ['here'] },

@@ -6,24 +6,33 @@ import { leftOut, type Remark } from './remark.ts';
 import type { LineOf } from './unused-fields.ts';
 
 const OF_PERMISSIONS = [
-  ...['publish', 'pub', 'import', 'subscribe', 'sub', 'export'].flatMap((list) => [`${list}/allow`, `${list}/deny`]),
-  ...['allow_responses', 'publish_allow_responses'].flatMap((key) => [`${key}/max`, `${key}/expires`]),
+  ...['publish', 'pub', 'import', 'subscribe', 'sub', 'export'].flatMap((list) => [
+    `${list}[]?`,
+    `${list}/allow[]?`,
+    `${list}/deny[]?`,
+  ]),
+  ...['allow_responses', 'publish_allow_responses'].flatMap((key) => [
+    `${key}:true|false`,
+    `${key}/max/**`,
+    `${key}/expires`,
+  ]),
 ].flatMap((path) => ['permissions', 'permission', 'default_permissions'].map((key) => `${key}/${path}`));
 const OF_USERS = ['user', 'username', 'nkey', ...OF_PERMISSIONS];
 const OF_MAPPINGS = ['mappings', 'maps'].flatMap((key) =>
-  ['destination', 'dest', 'weight', 'cluster'].map((field) => `${key}/*/${field}`),
+  ['[]?', '/destination', '/dest', '/weight/**', '/cluster'].map((field) => `${key}/*${field}`),
 );
 const OF_ACCOUNTS = [
-  ...OF_USERS.map((user) => `users/${user}`),
+  ...OF_USERS.map((user) => `users[]/${user}`),
   'user',
+  'username',
   ...OF_MAPPINGS,
   ...OF_PERMISSIONS,
-  ...['stream/**', 'service/**', 'accounts'].map((item) => `exports/${item}`),
+  ...['stream', 'service', 'accounts[]'].map((item) => `exports[]/${item}`),
   ...['stream/account', 'stream/subject', 'service/account', 'service/subject', 'to', 'prefix'].map(
-    (item) => `imports/${item}`,
+    (item) => `imports[]/${item}`,
   ),
 ];
-/** The paths of the options that Jetlab reads. */
+/** The options that Jetlab reads, as `shapeOf` takes them. */
 export const USED = [
   'system_account',
   'system',
@@ -140,12 +149,14 @@ function listOf(value: ConfValue | undefined): PermissionList | undefined {
 }
 
 function strings(value: ConfValue | undefined): string[] | undefined {
-  return value === undefined ? undefined : (Array.isArray(value) ? value : [value]).map(String);
+  return value === undefined
+    ? undefined
+    : (Array.isArray(value) ? value : [value]).filter((item) => typeof item === 'string');
 }
 
 function responsesOf(value: ConfValue | undefined): PlannedRole['allow_responses'] {
   const { max, expires } = fields(value);
-  if (max === undefined && expires === undefined) return value === undefined || value === false ? undefined : true;
+  if (max === undefined && expires === undefined) return value === undefined || value === 'false' ? undefined : true;
   return { max: max === undefined ? max : Number(max), expires: text(expires) };
 }
 

@@ -1,4 +1,4 @@
-import { assumed, type Remark } from './remark.ts';
+import { assumed, leftOut, type Remark } from './remark.ts';
 import type { LineOf } from './unused-fields.ts';
 
 /** The options that have several names. The importer takes the first of them that a map has. */
@@ -17,6 +17,7 @@ const OTHERS =
 const OPTIONS = new Set([...SYNONYMS.flat(), ...OTHERS.split(' ')]);
 /** Matches the options whose keys are names that the user has chosen. */
 const OF_NAMES = /^(?:accounts|mappings|maps)$/;
+const OF_PERMISSIONS = /^(?:publish|pub|import|subscribe|sub|export)$/;
 
 /**
  * Puts the options of a parsed nats-server.conf into lower case, in place, because the server ignores their case.
@@ -53,16 +54,18 @@ export function normalizeOptions(root: unknown, variables: ReadonlySet<string>, 
 }
 
 function oddValues(map: Record<string, unknown>, lineOf: LineOf): Remark[] {
-  const { weight, allow_responses: responses, password } = map;
+  const { weight, max, password } = map;
   const remarks: Remark[] = [];
-  if (typeof weight === 'string' && !/^\d+%?$/.test(weight))
-    remarks.push(
-      assumed(`The weight ${weight} is no whole number, so the design can have another.`, lineOf(map, 'weight')),
-    );
-  if (typeof responses === 'string')
-    remarks.push(
-      assumed(`allow_responses is the text ${responses}. The design has true.`, lineOf(map, 'allow_responses')),
-    );
+  for (const [key, value] of Object.entries({ weight, max })) {
+    const written = typeof value === 'string' ? value : JSON.stringify(value);
+    if (value !== undefined && !/^-?\d+%?$/.test(written))
+      remarks.push(
+        assumed(`The ${key} ${written} is no whole number, so the design can have another.`, lineOf(map, key)),
+      );
+  }
+  for (const [key, list] of Object.entries(map))
+    if (OF_PERMISSIONS.test(key) && Array.isArray(list) && list.some((item) => typeof item === 'object'))
+      remarks.push(leftOut(`The list of ${key} has an item that is no subject.`, lineOf(map, key)));
   if (password !== undefined && !['user', 'username', 'nkey'].some((key) => key in map))
     remarks.push(
       assumed('A password has no user. In a list of users, the design calls it user.', lineOf(map, 'password')),

@@ -8,6 +8,8 @@ const MAX_REMARKS = 100;
 interface Options {
   /** The documents that the importer reads, if not all. */
   documents?: readonly unknown[];
+  /** Where the keys are, if the documents are not those of the source. */
+  lineOf?: ImportSource['lineOf'];
   /** Whether a text only stands for a value that is filled in later, and so may have any type. */
   isOpen?: (text: string) => boolean;
   /** Whether the design gets numbers unchecked, as in a schema. Those that lose their spelling are then named. */
@@ -22,7 +24,7 @@ interface Options {
  * @param used the fields that the importer reads, as `shapeOf` takes them
  */
 export function conform(source: ImportSource, used: readonly string[], options: Options = {}): Remark[] {
-  const { documents = source.documents, isOpen = () => false, takesNumbers = false } = options;
+  const { documents = source.documents, lineOf = source.lineOf, isOpen = () => false, takesNumbers = false } = options;
   const remarks: Remark[] = [];
   const numbers: Respelled[] = [];
   /** Returns whether the value can stay. */
@@ -33,7 +35,7 @@ export function conform(source: ImportSource, used: readonly string[], options: 
     if (shape.isWhole || (value === null && !isItem) || (typeof value === 'string' && isOpen(value))) return true;
     const refuse = (found: string): false => {
       const [place, expected] = isItem ? [`An item of ${path}`, itemOf(shape)] : [path, wholeOf(shape)];
-      const line = source.lineOf(holder, key);
+      const line = lineOf(holder, key);
       remarks.push(leftOut(`${place} is ${found}, but Jetlab reads only ${expected} there.`, line));
       return false;
     };

@@ -4,11 +4,12 @@ import { importCommands } from './commands.ts';
 import { readPart, unusedPermissions, USED, type Part } from './conf-account.ts';
 import { normalizeOptions } from './conf-keys.ts';
 import { besideOptions, hasConfText, hasInside, optionsIn, PLANNED } from './conf-options.ts';
+import { conform } from './conform.ts';
 import { designOf, fields, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { changed, leftOut, type Remark } from './remark.ts';
 import { repeatedKey } from './repeated-keys.ts';
 import type { ImportSource } from './source.ts';
-import { unusedFields, type LineOf } from './unused-fields.ts';
+import { unusedFields } from './unused-fields.ts';
 
 /**
  * Matches the header of a configuration that Jetlab exported from a design, and captures the design's name. That name
@@ -51,11 +52,16 @@ export const importServerConf: ImportFormat = (source) => {
     };
   if (read === null || 'offset' in read) return read;
   const root = read.value;
-  const lineOf: LineOf = (holder, key) => {
-    const offset = read.offsets.get(holder)?.get(key);
+  const lineOf: ImportSource['lineOf'] = (holder, key) => {
+    const offset = read.offsets.get(holder)?.get(String(key));
     return offset === undefined ? source.lineOf(holder, key) : source.lineAt(offset);
   };
   const twice = normalizeOptions(root, read.used, lineOf);
+  const misfits = conform(source, USED, {
+    documents: [root],
+    lineOf,
+    isOpen: (value) => read.open.has(value),
+  });
   const open = openIn([root['accounts'], root['authorization'], root['mappings']], read.open);
   const system = text(root['system_account'] ?? root['system']) ?? '$SYS';
   const all = Object.entries(fields(root['accounts'])).filter(([account]) => account !== system);
@@ -66,7 +72,11 @@ export const importServerConf: ImportFormat = (source) => {
       source.lineAt(offset),
     ),
   );
-  remarks.push(...twice, ...read.repeated.map(({ key, offset }) => repeatedKey(key, source.lineAt(offset))));
+  remarks.push(
+    ...twice,
+    ...misfits,
+    ...read.repeated.map(({ key, offset }) => repeatedKey(key, source.lineAt(offset))),
+  );
   if (open.size > 0)
     remarks.push(
       leftOut(
@@ -123,8 +133,6 @@ export const importServerConf: ImportFormat = (source) => {
     hasInside(document, root) ? besideOptions(document, root, lineOf) : [],
   );
   remarks.push(...otherDocuments(source, root));
-  if (Array.isArray(root['accounts']))
-    remarks.push(leftOut('Jetlab does not read accounts that are only a list of names.', lineOf(root, 'accounts')));
   const variables = [...read.used].flatMap((name) =>
     ['', 'authorization/', 'accounts/*/'].map((map) => `${map}${name}/**`),
   );
