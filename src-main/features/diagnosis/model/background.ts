@@ -108,12 +108,12 @@ export function backgroundFacts(
       ? `${name} (${filters.join(' ') || 'all subjects'}${to ? `, delivers to ${to}` : ''})`
       : `${name} (does not answer)`,
   );
+  // The filters of a consumer that does not answer are unknown.
+  const ownCopy = consumers?.every(({ answers }) => answers) ? ': each gets its own copy of a message' : '';
   const listeners = (subscribers ?? []).map((client) => `${nameOfClient(client)} on ${client.subject}`);
   return [
     ...remarks.map((value) => ({ label: 'The server says', value })),
-    ...(readers.length === 0
-      ? []
-      : [{ label: 'Other consumers', value: `${formatFew(readers)}: each gets its own copy of a message` }]),
+    ...(readers.length === 0 ? [] : [{ label: 'Other consumers', value: `${formatFew(readers)}${ownCopy}` }]),
     ...(listeners.length === 0 ? [] : [{ label: 'Subscribers', value: `${formatFew(listeners, 3)}: ${CORE_ONLY}` }]),
     ...(newest === null || newest.count === 0 ? [] : [{ label: 'Newest messages', value: describeNewest(newest) }]),
     ...changeFacts(changes ?? [], now),
@@ -167,6 +167,7 @@ export const storedTwice: Rule<StreamContext> = {
     const same = background?.newest?.sameId;
     if (!flow || !same) return null;
     const { mirror, duplicate_window: window } = flow.config;
+    const isLongEnough = !mirror && (window ?? 0) / 1e6 > same.apartMs;
     return {
       severity: 'warning',
       cause: `${flow.config.name} has the id ${same.id} twice: as ${same.seqs.join(' and ')}, stored ${formatLength(same.apartMs)} apart.`,
@@ -174,7 +175,9 @@ export const storedTwice: Rule<StreamContext> = {
       effect: 'For consumers, these are two messages.',
       ways: [
         advice(
-          `${mirror ? `Its origin ${mirror.name}` : 'The stream'} knows an id only for its duplicate_window. Make that longer than the retries take`,
+          isLongEnough
+            ? 'The present duplicate_window is longer than that. Look whether it was shorter then'
+            : `${mirror ? `Its origin ${mirror.name}` : 'The stream'} knows an id only for its duplicate_window. Make that longer than the retries take`,
         ),
       ],
     };

@@ -44,6 +44,14 @@ export const Pull = z.object({
 });
 export type Pull = z.infer<typeof Pull>;
 
+/** Jetlab keeps at most this many of the requests, and of the naks, that it hears during a diagnosis. */
+export const MAX_HEARD = 200;
+
+/** Formats how many requests or naks Jetlab heard: `12`, or `at least 200`. */
+export function formatHeard({ length }: readonly unknown[]): string {
+  return `${length < MAX_HEARD ? '' : 'at least '}${length}`;
+}
+
 /** Describes a client connection: `billing on n1 (connection 12)`. */
 export function nameOfClient({ node, cid, name }: z.infer<typeof Connection>): string {
   return `${name ?? 'A client without a name'} on ${node} (connection ${cid})`;

@@ -13,6 +13,7 @@ export const UNREACHED = new Set([
   'stream.replica-behind',
   'stream.replica-down',
   'publish.offline',
+  'publish.unanswered',
   'node.cut-off',
   'META_006',
   'JETSTREAM_008',

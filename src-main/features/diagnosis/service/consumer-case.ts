@@ -29,7 +29,7 @@ import { heldMessages, storedGivenUp } from './consumer-record.ts';
 import { copyFacts } from './copy-facts.ts';
 import { listen, type Observed } from './listen.ts';
 import { notRunning } from './not-running.ts';
-import { askForOffer, isOfferUnclear, mayBeUncounted } from './offer.ts';
+import { askForOffer, isOfferUnclear, mayBeUncounted, PROBE_MS } from './offer.ts';
 import { refusals } from './refusals.ts';
 import { ALL_MS, ANSWER_MS, isCutOff, optional, replicasOf } from './servers.ts';
 import { notRunningCase, silentCase } from './silent-case.ts';
@@ -46,6 +46,7 @@ const MAX_NEAR = 3;
 const MAX_SUBJECTS = 10_000;
 const MAX_FILTERS = 20;
 const MAX_REFUSALS = 20;
+const MAX_RETAKES = 3;
 
 interface Key {
   stream: string;
@@ -95,17 +96,19 @@ async function countersCase(options: Sources, key: Key, watchMs: number, deniedR
 
 async function caseOf(options: Sources, key: Key, watchMs: number): Promise<ConsumerCase | SilentCase> {
   const { account } = options.target.run;
-  const first = await takeSample(options, key, ALL_MS);
-  if ((await notRunning(account, [first.detail])).length > 0) return notRunningCase(key);
+  const earliest = await takeSample(options, key, ALL_MS);
+  if ((await notRunning(account, [earliest.detail])).length > 0) return notRunningCase(key);
   const connection = account.pick('requests for messages');
   const observed = listen(connection, key.stream, key.consumer, options.isOwn);
   try {
+    const mayBeProbed = earliest.detail.figures.num_ack_pending > 0;
+    const first = mayBeProbed ? await withoutProbes(options, key, observed, earliest) : earliest;
     const [{ stream, ...around }] = await Promise.all([
       surroundings(options, key, first.detail),
       waitFor(first, observed, watchMs),
     ]);
     const isOffered = await offerTo(options, key, observed, around.of);
-    const second = await takeSample(options, key);
+    const second = await withoutProbes(options, key, observed, await takeSample(options, key));
     const { figures, config, cluster } = second.detail;
     const theirs = observed.pulls && [...observed.pulls];
     const isUncounted = mayBeUncounted(second.detail, around.of);
@@ -157,6 +160,17 @@ async function takeSample({ target }: Sources, { stream, consumer }: Key, timeou
   if (isCutOff(target, consumerGroupId(stream, consumer), detail.cluster.leader))
     throw natsError('no-leader', { asset: `${stream}/${consumer}` });
   return { detail, info, at: performance.now() };
+}
+
+/** Takes a sample again while its `num_waiting` can count the probe of another diagnosis, which is no client. */
+async function withoutProbes(options: Sources, key: Key, observed: Observed, taken: Sample): Promise<Sample> {
+  let sample = taken;
+  for (let tries = 0; tries < MAX_RETAKES; tries += 1) {
+    if (sample.detail.figures.num_waiting === 0 || sample.at - observed.probedAt > PROBE_MS) break;
+    await delay(PROBE_MS + 10);
+    sample = await takeSample(options, key);
+  }
+  return sample;
 }
 
 /**
@@ -296,6 +310,9 @@ async function newestFor({ target }: Sources, { config, state }: StreamDetail, f
 async function nextOf(options: Sources, detail: ConsumerDetail) {
   const next = await firstAfter(options, detail, detail.figures.delivered.stream_seq);
   if (next === undefined) return null;
+  // Of the messages from before its creation, such a consumer delivers only some.
+  const isChosen = detail.config.deliver_policy === 'last_per_subject' && detail.figures.num_pending > 0;
+  if (isChosen && Date.parse(next.time) < Date.parse(detail.created)) return null;
   const size = next.subject.length + next.headerBytes + next.data.length;
   return { seq: next.seq, size, at: timeOf(next.time) };
 }

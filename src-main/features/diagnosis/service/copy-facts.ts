@@ -16,6 +16,8 @@ const MAX_ORIGINS = 10;
 const MAX_FILTERS = 10;
 /** How many of a stream's newest messages to read when looking for the last one that it sourced from a given origin. */
 const MAX_READ = 20;
+/** How far the clocks of a stream and of its origin may differ. */
+const SKEW_MS = 5_000;
 
 type Servers = Pick<AccountSession, 'api'>;
 
@@ -47,6 +49,7 @@ export function copyFacts(account: Servers, copy: StreamDetail): Promise<CopyFac
 
 type Compared = Pick<CopyFacts, 'origin' | 'position' | 'lacks'>;
 type Told = Extract<CopyFacts['origin'], { at: 'told' }>;
+type Position = Pick<CopyFacts, 'position'> & Pick<Told, 'earlierSeq'>;
 type Own = Pick<CopyFacts, 'isMirror' | 'filters' | 'startSeq'>;
 
 /** Reads the origin's state, which stays in the answer even if the login may not read messages. */
@@ -54,6 +57,13 @@ async function compared(account: Servers, copy: StreamDetail, from: StreamSource
   const context = { request: `the state of ${from.name}`, stream: from.name, timeoutMs: ANSWER_MS };
   const info = await reaching(account, from).api.streamInfo(from.name, context);
   const reported = streamDetail(info);
+  // Without a leader, a replica answers, whose figures can be behind those of the copy.
+  if (reported.cluster.leader === null && reported.cluster.replicas.length > 0)
+    return {
+      origin: { at: 'unknown', because: `the replica of ${from.name} that answers knows no leader` },
+      position: own.isMirror ? copy.state.last_seq : null,
+      lacks: null,
+    };
   const { messages, first_seq, last_seq } = reported.state;
   const told: Told = {
     at: 'told',
@@ -61,6 +71,7 @@ async function compared(account: Servers, copy: StreamDetail, from: StreamSource
     first_seq,
     last_seq,
     subjects: storedSubjects(reported.config, new Map()),
+    ...(Date.parse(reported.created) > Date.parse(copy.created) && { isYounger: true }),
   };
   const now = Date.parse(String(info['ts'])) || Date.now();
   try {
@@ -90,8 +101,10 @@ async function comparedByMessages(
     return all.flatMap((message) => message ?? []).toSorted((a, b) => a.seq - b.seq);
   };
   const newest = messages === 0 ? undefined : (await read((filter) => ({ last_by_subj: filter }))).at(-1);
-  const origin = { ...told, isMatched: newest !== undefined };
-  const position = isMirror ? copy.state.last_seq : await positionOf(account, copy, from, { newest, created });
+  const { position, ...earlier } = isMirror
+    ? { position: copy.state.last_seq }
+    : await positionOf(account, copy, from, { newest, reported });
+  const origin = { ...told, ...earlier, isMatched: newest !== undefined };
   const isWanted =
     newest !== undefined &&
     newest.seq >= startSeq &&
@@ -118,7 +131,7 @@ async function comparedByMessages(
 
 /**
  * Looks for a sequence at which a mirror and its origin have different messages. A mirror keeps the sequences and times
- * of its origin, so that is possible only if the origin was recreated after the mirror had copied from it.
+ * of its origin, so that is possible only if the origin began again after the mirror had copied from it.
  */
 async function differenceOf(
   [here, mirror]: [Servers, StreamDetail],
@@ -133,9 +146,12 @@ async function differenceOf(
   return own && theirs && own.time !== theirs.time ? { differsAt: own.seq } : {};
 }
 
-/** Whether a mirror has a message that is older than its origin. */
+/** Whether a mirror has a message that is older than its origin, or than an earlier sequence there. */
 function mayBeOfEarlierOrigin({ state }: StreamDetail, origin: StreamDetail): boolean {
-  return state.messages > 0 && Date.parse(state.first_ts) < Date.parse(origin.created);
+  // An origin that loses its storage keeps the time of its creation.
+  const hasEarlier = origin.state.messages > 0 && origin.state.first_seq <= state.first_seq;
+  const beganAt = Math.max(Date.parse(origin.created), hasEarlier ? Date.parse(origin.state.first_ts) : 0);
+  return state.messages > 0 && Date.parse(state.first_ts) < beganAt;
 }
 
 /** Returns the API that reaches a source's origin. The API of another domain or account has another prefix. */
@@ -145,27 +161,33 @@ function reaching(account: Servers, { external }: StreamSource): Servers {
 
 /**
  * Returns the origin's sequence of the last message that the stream has sourced from it, as recorded in the
- * `Nats-Stream-Source` header. Returns `null` if that is unknown, for example because the stream has deleted the
- * sourced messages, or has too many newer messages from elsewhere.
+ * `Nats-Stream-Source` header. The position is `null` if that is unknown, for example because the stream has deleted the
+ * sourced messages, or has too many newer messages from elsewhere. It is 0 if that message is of an earlier origin.
  */
 async function positionOf(
   account: Servers,
   { config, state }: StreamDetail,
   from: StreamSource,
-  { newest, created }: { newest: StoredMessage | undefined; created: string },
-): Promise<number | null> {
-  if (state.last_seq === 0) return 0;
-  const sequenceIn = (message: StoredMessage): number | null => {
+  { newest, reported }: { newest: StoredMessage | undefined; reported: StreamDetail },
+): Promise<Position> {
+  if (state.last_seq === 0) return { position: 0 };
+  const positionIn = (message: StoredMessage): (Position & { position: number }) | null => {
     const seq = originSeqOf(message, from);
     if (seq === null) return null;
-    // A message copied before the origin was created came from an earlier stream of the same name, so the position is
-    // 0.
-    return Date.parse(message.time) < Date.parse(created) ? 0 : seq;
+    const copiedAt = Date.parse(message.time);
+    const { messages, first_ts: oldest, last_seq: last } = reported.state;
+    // A restored origin is newer than its messages, and has kept their sequences.
+    const isCreatedLater = copiedAt < Date.parse(reported.created) && !(messages > 0 && Date.parse(oldest) <= copiedAt);
+    // An origin that loses its storage keeps the time of its creation. Only a message that the stream had before the
+    // origin was read can prove that its sequences went back.
+    const isAhead = seq > last && message.seq <= state.last_seq;
+    const isOther = newest !== undefined && seq >= newest.seq && copiedAt + SKEW_MS < Date.parse(newest.time);
+    return isCreatedLater || isAhead || isOther ? { position: 0, earlierSeq: seq } : { position: seq };
   };
   const subject = newest && !config.subject_transform ? copiedAs(from, newest.subject) : null;
   const same = subject === null ? null : await readFromLeader(account, config.name, { last_by_subj: subject });
-  const likely = same && sequenceIn(same);
-  if (likely !== null && likely >= (newest?.seq ?? 0)) return likely;
+  const likely = same && positionIn(same);
+  if (likely !== null && likely.position >= (newest?.seq ?? 0)) return likely;
   // Give up in two cases. `Nats-Stream-Source` does not reliably distinguish two sources with the same name. And if the
   // origin's newest message has an id, the stream may have dropped it as a duplicate of a message from elsewhere, which
   // leaves no header to read.
@@ -175,13 +197,13 @@ async function positionOf(
     (newest?.headers.some(([key]) => key === 'Nats-Msg-Id') &&
       originsIn(config).length + (config.subjects?.length ?? 0) > 1)
   )
-    return null;
+    return { position: null };
   for (let seq = state.last_seq; seq > state.last_seq - MAX_READ; seq -= 1) {
-    if (seq === 0) return 0;
+    if (seq === 0) return { position: 0 };
     const message = await readFromLeader(account, config.name, { seq });
-    if (message === null) return null;
-    const found = sequenceIn(message);
+    if (message === null) break;
+    const found = positionIn(message);
     if (found !== null) return found;
   }
-  return null;
+  return { position: null };
 }

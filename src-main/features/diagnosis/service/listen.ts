@@ -1,6 +1,7 @@
 import type { NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
 import { apiSubjects } from '#domain/api-subjects.ts';
+import { MAX_HEARD } from '../model/clients.ts';
 import { PROBE_SUFFIX } from './offer.ts';
 
 const maybe = z.number().nullable().catch(null);
@@ -33,10 +34,10 @@ export interface Observed {
   naks: { seq: number; deliveries: number }[];
   /** The number of observed acks; `null` if Jetlab did not subscribe to them. */
   acks: number | null;
+  /** When Jetlab last heard a probe, by `performance.now()`. At first it is when it began to listen. */
+  probedAt: number;
   stop(): void;
 }
-
-const MAX_COUNT = 200;
 
 /**
  * Observes the pull requests and naks of a consumer's clients. It uses plain subscriptions, so the server still
@@ -49,6 +50,7 @@ export function listen(connection: NatsConnection, stream: string, consumer: str
     pulls: [],
     naks: [],
     acks: withAcks ? 0 : null,
+    probedAt: performance.now(),
     stop: () => subscriptions.forEach((subscription) => subscription.unsubscribe()),
   };
   const on = (subject: string, take: (text: string, reply: string) => void, refused: () => void) =>
@@ -59,7 +61,8 @@ export function listen(connection: NatsConnection, stream: string, consumer: str
     on(
       apiSubjects.nextMessage(stream, consumer),
       (text, reply) => {
-        if (observed.pulls !== null && observed.pulls.length < MAX_COUNT && !reply.endsWith(PROBE_SUFFIX))
+        if (reply.endsWith(PROBE_SUFFIX)) observed.probedAt = performance.now();
+        else if (observed.pulls !== null && observed.pulls.length < MAX_HEARD)
           observed.pulls.push({ reply, at: performance.now(), body: requestOf(text) });
       },
       () => void (observed.pulls = null),
@@ -68,7 +71,7 @@ export function listen(connection: NatsConnection, stream: string, consumer: str
       `$JS.EVENT.ADVISORY.CONSUMER.MSG_NAKED.${stream}.${consumer}`,
       (text) => {
         const nak = Nak.safeParse(jsonOf(text)).data;
-        if (nak && observed.naks.length < MAX_COUNT)
+        if (nak && observed.naks.length < MAX_HEARD)
           observed.naks.push({ seq: nak.stream_seq, deliveries: nak.deliveries });
       },
       () => undefined,

@@ -6,6 +6,8 @@ import { isCopyBehind, type ConsumerCase } from '../model/consumer/case.ts';
 
 const WAIT_MS = 60;
 const ANSWER_MS = 500;
+/** The server counts a probe in `num_waiting` for at most this time. */
+export const PROBE_MS = 2.5 * WAIT_MS;
 
 /** Ends the reply subject of a probe, so that no diagnosis takes it for the request of a client. */
 export const PROBE_SUFFIX = '.jetlab-probe';

@@ -8,6 +8,7 @@ import { countKeysOfStream } from '#features/kv/service/count-keys.ts';
 import { isAssetName } from '#features/stream/model/config/checks/identity.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import { accountFacts } from '#features/target/service/account-facts.ts';
+import { hasNoJetStream } from '#features/target/service/find-streams.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { userInfo } from '#platform/nats/user-info.ts';
 import type { Listener } from '../model/clients.ts';
@@ -45,8 +46,12 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
   // Keep only the headers that the servers act on. The others do not matter, and may be secret.
   const reported = serverHeaders(headers, minor);
   const expected = reported['Nats-Expected-Stream'];
-  const [mapped, listeners, denied, facts, mirror, maxPayload, user] = await Promise.all([
-    options.extras ? targetsOf(here, subject, options.extras.present.mappings) : null,
+  const [routes, listeners, denied, facts, mirror, maxPayload, user] = await Promise.all([
+    options.extras
+      ? targetsOf(here, subject, options.extras.present.mappings).catch((error: unknown) =>
+          unansweredBy(error, reported),
+        )
+      : null,
     listenersOn(options.target, subject),
     options.log && options.extras ? refusals(options.log, options.extras.present) : null,
     optional(accountFacts(account), null),
@@ -54,9 +59,11 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
     account.messageLimit(account.pick('the limits of a server'), size ?? 0),
     options.isOwn ? null : userInfo(account.pick('the permissions'), ANSWER_MS),
   ]);
+  const mapped = Array.isArray(routes) ? routes : null;
   const to = mapped?.find(({ stream }) => stream !== null)?.subject ?? subject;
-  const taker = await takerOf(here, { mapped, subject: to, until }, reported);
-  const isUntaken = taker.stream === null && taker.unread === undefined;
+  const taker: Taker =
+    routes === null || Array.isArray(routes) ? await takerOf(here, { mapped, subject: to, until }, reported) : routes;
+  const isUntaken = taker.stream === null && taker.unread === undefined && taker.unanswered === undefined;
   const others = isUntaken ? await allStreams(options) : [];
   const now = Date.now();
   const found: PublishCase = {
@@ -88,17 +95,19 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
   return withKeyCounts(account, found);
 }
 
+type Taker = Pick<PublishCase, 'stream' | 'unread' | 'unanswered'>;
+
 /**
- * Finds and reads the stream that captures the subject, or names the request that the login may not send for that.
+ * Finds and reads the stream that captures the subject, or says why that was not possible.
  *
- * @throws JetlabError `not-permitted` for a message that expects a last id. A wrong one can ruin a stream, so Jetlab
- * must not send it unchecked
+ * @throws JetlabError in that case for a message that expects a last id. A wrong one can ruin a stream, so Jetlab must
+ * not send it unchecked
  */
 async function takerOf(
   here: StreamSources,
   { mapped, subject, until }: Pick<PublishCase, 'mapped' | 'subject'> & { until: number },
   headers: Record<string, string>,
-): Promise<Pick<PublishCase, 'stream' | 'unread'>> {
+): Promise<Taker> {
   let name = mapped?.find(({ stream }) => stream !== null)?.stream ?? null;
   try {
     if (mapped === null) name = await capturingStream(here, subject);
@@ -106,15 +115,27 @@ async function takerOf(
     // A mirror or a stream with only sources is listed under its name, but takes no publish.
     return { stream: stream?.isUp && !stream.config.subjects?.length ? null : stream };
   } catch (error) {
-    if (!isJetlabError(error, 'not-permitted') || 'Nats-Expected-Last-Msg-Id' in headers) throw error;
+    if (!isJetlabError(error, 'not-permitted')) return unansweredBy(error, headers);
+    if ('Nats-Expected-Last-Msg-Id' in headers) throw error;
     return { stream: null, unread: { request: error.details.subject, stream: name } };
   }
 }
 
+/** Turns the error of a server that does not reach a meta leader into a fact, and throws any other. */
+function unansweredBy(error: unknown, headers: Record<string, string>): Taker {
+  const isSilent =
+    isJetlabError(error, 'jetstream-unavailable') ||
+    isJetlabError(error, 'no-leader') ||
+    isJetlabError(error, 'server-timeout');
+  if (!isSilent || hasNoJetStream(error) || 'Nats-Expected-Last-Msg-Id' in headers) throw error;
+  return { stream: null, unanswered: error.message };
+}
+
 /** Counts the user's clients among the subscribers; `null` if there may be some only behind a leaf node. */
 function countReceivers(listeners: readonly Listener[]): number | null {
-  const { length } = listeners.filter(({ name, isLeaf }) => !isLeaf && !name?.startsWith('jetlab-'));
-  return length === 0 && listeners.some(({ isLeaf }) => isLeaf) ? null : length;
+  const own = listeners.filter(({ name, isLeaf }) => !isLeaf && !name?.startsWith('jetlab-'));
+  const { size } = new Set(own.map(({ node, cid }) => `${node} ${cid}`));
+  return size === 0 && listeners.some(({ isLeaf }) => isLeaf) ? null : size;
 }
 
 /**

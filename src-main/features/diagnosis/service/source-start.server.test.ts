@@ -1,4 +1,5 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
+import { headers } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { ConfiguredServer, oldServerProgram, until } from '#broker/testing/index.ts';
 import { openWith } from '#features/connection/service/testing/open-with.ts';
@@ -32,7 +33,9 @@ test(
     await streams.add({ name: 'COPY', sources: [{ name: 'ORIGIN' }] });
     await hasStored('COPY', 3);
     await streams.delete('ORIGIN');
-    await fill('ORIGIN', 5);
+    await fill('ORIGIN', 2);
+    const waiting = await why('COPY');
+    await fill('ORIGIN', 3);
     await fill('LATER', 2);
     await hasStored('COPY', 5);
 
@@ -42,6 +45,7 @@ test(
     await hasStored('COPY', 7);
     const whole = await why('COPY');
 
+    expect(waiting.findings[0]?.cause).toMatch(/ORIGIN was created again.*lacks up to 2 messages/);
     expect(skipped.findings[0]).toMatchObject({
       severity: 'critical',
       cause: expect.stringContaining('ORIGIN was created again'),
@@ -50,3 +54,29 @@ test(
     expect(whole.excluded).toContain('It has the newest message of each origin.');
   },
 );
+
+test('a source whose origin has lost its storage does not have the newest message', async ({ skip }) => {
+  const old = await oldServerProgram();
+  if ('absent' in old) return skip(old.absent);
+  await using server = await ConfiguredServer.start('', old.path);
+  await using opened = await openWith({ old: { url: `127.0.0.1:${server.clientPort}` } });
+  const connection = await server.connect();
+  const { streams } = await jetstreamManager(connection, { timeout: 20_000 });
+  const js = jetstream(connection, { timeout: 20_000 });
+  await streams.add({ name: 'ORIGIN', subjects: ['origin'] });
+  await streams.add({ name: 'COPY', subjects: ['copy'], sources: [{ name: 'ORIGIN' }] });
+  await js.publish('origin');
+  await until('it has copied', async () => (await streams.info('COPY')).state.messages === 1);
+  // What the copy has after an origin that was at sequence 9 has begun again under its old time of creation.
+  const earlier = headers();
+  earlier.set('Nats-Stream-Source', 'ORIGIN 9 > >');
+  await js.publish('copy', '', { headers: earlier });
+  await streams.deleteMessage('COPY', 1);
+
+  const { findings, excluded } = await opened.core
+    .hostFor('cli', 'context/old')
+    .call('doctor.thing', { kind: 'stream', stream: 'COPY', watchMs: 300 });
+
+  expect(findings[0]?.cause).toContain('is of an earlier ORIGIN');
+  expect(excluded).not.toContain('It has the newest message of each origin.');
+});

@@ -38,9 +38,9 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number): 
   }
   if (origin.at === 'told' && canMatch(filters, origin.subjects) === false) {
     return {
-      cause: `${stream} copies only ${filters.join(', ')} of ${name}, which stores only ${origin.subjects?.join(', ') || 'nothing'}.`,
+      cause: `${stream} copies only ${filters.join(', ')} of ${name}, which stores only ${origin.subjects?.join(', ') || 'nothing'}${origin.isMatched === false ? '' : ' from now on'}.`,
       evidence,
-      effect: 'It gets nothing from there.',
+      effect: 'It gets no new message from there.',
       ways: [
         copy.isMirror
           ? `Create ${isBucketStream(name) ? 'a second mirror' : 'the mirror again'} with another filter`
@@ -67,13 +67,25 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number): 
     return {
       severity: 'critical',
       cause: copy.isMirror
-        ? `Message ${origin.differsAt} of ${stream} is another one than message ${origin.differsAt} of its origin ${name}: ${name} was created again.`
+        ? `Message ${origin.differsAt} of ${stream} is another one than message ${origin.differsAt} of its origin ${name}: ${name} was created again, or has lost its messages.`
         : `${stream} has skipped message ${origin.differsAt} of its origin: ${name} was created again.`,
       evidence,
       effect: copy.isMirror
         ? 'It has messages of the earlier stream, and lacks those that have the same sequences now.'
         : 'It has messages of the earlier stream, and went on at a later sequence of the new one. It may lack more of the first messages.',
       ways: [startOver(stream, name)],
+    };
+  }
+  if (origin.at === 'told' && origin.earlierSeq !== undefined && (copy.lacks || isSilent)) {
+    const lacks = copy.lacks ? ` ${stream} lacks ${missingOf(copy, origin, 0)} of the present one.` : '';
+    return {
+      cause: `The last message that ${stream} has from its origin is of an earlier ${name}: ${name} was created again, or has lost messages.${lacks}`,
+      evidence: { ...evidence, 'Copied up to': `${origin.earlierSeq} of the earlier ${name}` },
+      effect: `A source can go on after sequence ${formatCount(origin.earlierSeq)}, as on nats-server 2.10. It then never copies the messages up to there.`,
+      ways: [
+        'Ask again in a minute: a newer server can begin again by itself',
+        `If it does not: ${startOver(stream, name).replace(/^\w/, (first) => first.toLowerCase())}`,
+      ],
     };
   }
   const isLate = copy.lacks ? copy.lacks.forMs > LATE_MS : copy.lacks === null && copy.lag > MAX_LAG;
@@ -85,7 +97,7 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number): 
         ? `${stream} has no contact with its origin ${name}.`
         : `${stream} last heard from its origin ${name} ${formatUptime(activeMs)} ago.`,
     evidence,
-    effect: `It does not get the new messages of the origin. ${copy.lacks === false ? 'None is missing yet.' : `How many are missing is unknown${origin.at === 'unknown' ? `, because ${origin.because}` : ''}.`}`,
+    effect: `Without contact, it gets no new message of the origin. ${copy.lacks === false ? 'It lacks no newer one yet.' : `How many are missing is unknown${origin.at === 'unknown' ? `, because ${origin.because}` : ''}.`}`,
     ways: reconnectRemedies(copy),
   };
 }
@@ -117,7 +129,7 @@ function behind(stream: string, copy: CopyFacts, evidence: Trouble['evidence']):
   return {
     cause: `${stream} lacks ${missing} of its origin ${name}${hasContact ? '' : ', and has no contact with it'}.`,
     evidence,
-    effect: `Its readers do not see them yet.${lost > 0 ? ` ${name} has deleted ${formatCount(lost)} more that it had not copied.` : ''}`,
+    effect: `Its readers do not see them.${lost > 0 ? ` ${name} has deleted ${formatCount(lost)} more that it had not copied.` : ''}`,
     ways: hasContact
       ? [
           'Wait if it was just created or started',
@@ -153,6 +165,7 @@ function reconnectRemedies({ name, origin }: CopyFacts): Trouble['ways'] {
 function evidenceOf({ name, origin, position, lag, activeMs, error }: CopyFacts): Trouble['evidence'] {
   return {
     ...(origin.at === 'told' ? { [`last_seq of ${name}`]: origin.last_seq } : {}),
+    ...(origin.at === 'told' && origin.isYounger ? { [`${name} was created`]: 'after this copy' } : {}),
     'Copied up to': position ?? 'unknown',
     lag,
     'Last contact': activeMs === null ? 'none under its present leader' : `${formatUptime(activeMs)} ago`,

@@ -9,10 +9,15 @@ const STORED = '2026-12-24T12:00:00Z';
 const NOW = Date.parse(STORED) + 3_600_000;
 
 /** The diagnosis, as text, of a stream that stored two messages an hour ago. */
-function said(config: StreamConfig, background: Partial<Background> = {}, consumers: StreamReader[] = []): string {
+function said(
+  config: StreamConfig,
+  background: Partial<Background> = {},
+  consumers: StreamReader[] = [],
+  leader: string | null = null,
+): string {
   const range = { first_seq: 1, first_ts: STORED, last_seq: 2, last_ts: STORED };
   const state = { ...range, messages: 2, bytes: 80, consumers: 0, subjects: 1, deleted: 0 };
-  const cluster = { leader: null, group: null, replicas: [] };
+  const cluster = { leader, group: null, replicas: [] };
   return JSON.stringify(
     diagnoseStream({
       who: config.name,
@@ -41,6 +46,11 @@ test('a wipe is no loss for a stream that has older messages', () => {
 
   expect(wipedAt(NOW)).not.toContain('stream.wiped');
   expect(wipedAt(NOW - 7_200_000)).toContain('stream.wiped');
+});
+
+test('a stream with fewer members than num_replicas says so', () => {
+  expect(said({ name: 'S', num_replicas: 3 }, {}, [], 'n1')).toContain('S has 1 of 3 replicas.');
+  expect(said({ name: 'S', num_replicas: 1 }, {}, [], 'n1')).not.toContain('few-replicas');
 });
 
 test('only wildcards match the random part of an inbox', () => {

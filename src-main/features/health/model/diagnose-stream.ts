@@ -31,6 +31,7 @@ import { BUCKET_RULES } from './bucket-causes.ts';
 import { READER_RULES, readerBalance } from './reader-causes.ts';
 import { SCHEDULE_RULES } from './schedule-causes.ts';
 import { sourceGaps } from './source-gaps.ts';
+import { sourcePaths } from './source-paths.ts';
 import { STORAGE_RULES } from './storage-causes.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 import { STREAM_RULES } from './stream-causes.ts';
@@ -73,6 +74,7 @@ const RULES = [
   tooLargeToCopy,
   ...STREAM_RULES,
   sourceGaps,
+  sourcePaths,
   ...STORAGE_RULES,
   ...READER_RULES,
   ...BUCKET_RULES,

@@ -351,7 +351,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
         severity: isStuck ? 'warning' : 'info',
         cause:
           holding.length === 0
-            ? `${who} has ${unclaimed < held ? 'at least ' : ''}${formatCountOf(unclaimed + given, 'message')} that no consumer counts as waiting or delivered.`
+            ? `${who} has ${unclaimed < held ? 'at least ' : ''}${formatCountOf(unclaimed + given, 'message')} that no consumer counts as waiting or in flight.`
             : `${who} has ${kept} for an ack of ${formatFew(holding.map(({ name }) => name))}.`,
         evidence: toFigures(
           Object.fromEntries(

@@ -19,7 +19,8 @@ export const STORAGE_RULES: readonly Rule<StreamCase>[] = [
         used: formatBytes(account.used),
         limit: account.most === null ? 'none' : formatBytes(account.most),
       };
-      if (account.used < (account.most ?? Infinity) * NEAR) return ruledOut('The account has room.', figures);
+      if (account.used < (account.most ?? Infinity) * NEAR)
+        return ruledOut('The account is not near a storage limit.', figures);
       const replicas = config.num_replicas ?? 1;
       const own = `${formatBytes(state.bytes)}${replicas > 1 ? `, which counts ${replicas} times, once for each replica` : ''}`;
       return {
@@ -40,7 +41,8 @@ export const STORAGE_RULES: readonly Rule<StreamCase>[] = [
           'only the monitoring port or the system account shows that',
         );
       const figures = { used: formatBytes(server.used), limit: formatBytes(server.most) };
-      if (server.most <= 0 || server.used < server.most * NEAR) return ruledOut(`${server.node} has room.`, figures);
+      if (server.most <= 0 || server.used < server.most * NEAR)
+        return ruledOut(`${server.node} is not near its storage limit.`, figures);
       return {
         severity: 'warning',
         cause: `${server.node} uses ${figures.used} of its ${figures.limit} of storage.`,

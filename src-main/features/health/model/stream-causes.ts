@@ -19,6 +19,7 @@ import {
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { causeOf } from './check.ts';
+import { tooFewReplicas } from './checks/quorum.ts';
 import { compareCopy } from './compare-copy.ts';
 import { LASTING_MS } from './share.ts';
 import { lower, type StreamCase } from './stream-case.ts';
@@ -98,6 +99,15 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
           : `It needs ${Math.floor(members.length / 2) + 1} of its ${members.length} replicas to take messages.`,
         ways: reviveAll(members),
       };
+    },
+  },
+  {
+    code: 'stream.few-replicas',
+    judge({ who, stream: { cluster, config, move } }) {
+      const { num_replicas: wanted = 1 } = config;
+      const members = [cluster.leader, ...cluster.replicas.map(({ node }) => node)];
+      if (cluster.leader === null || members.length >= wanted || move?.to.length) return null;
+      return causeOf(tooFewReplicas(who, members.map(String), wanted), 'warning');
     },
   },
   {
@@ -304,7 +314,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       const what = bucket === null ? 'message' : bucket === 'kv' ? 'key' : 'object';
       return {
         severity: 'info',
-        cause: `${who} has no ${what}s. Either none has arrived, or its storage was lost: both leave it at its first sequence.`,
+        cause: `${who} has no ${what}s. Either it has stored none yet, or its storage was lost: both leave it at its first sequence.`,
         evidence: toFigures({ 'Last sequence': state.last_seq, ...(isCopy ? {} : { Subjects: subjects }) }),
         effect: 'Readers that have caught up get nothing new.',
         ways: isCopy

@@ -48,7 +48,7 @@ test('a stream: sealed, without interest, held by consumers, quiet', async () =>
   });
   expect(await why({ kind: 'stream', stream: 'EMPTY' })).toMatchObject({
     codes: ['stream.quiet', 'stream.fine'],
-    text: expect.stringContaining('EMPTY has no messages. Either none has arrived, or its storage was lost'),
+    text: expect.stringContaining('EMPTY has no messages. Either it has stored none yet, or its storage was lost'),
   });
   await expect(why({ kind: 'stream', stream: 'NOWHERE' })).rejects.toMatchObject({ code: 'stream-not-found' });
 });

@@ -35,6 +35,7 @@ const SAME_AS: Readonly<Record<string, string>> = {
   JETLAB_OBJECT_CHUNKS: 'bucket.unused-chunks',
   JETLAB_STREAM_ORPHANS: 'stream.orphaned',
   JETLAB_CONSUMER_GIVEN_UP: 'consumer.gave-up',
+  JETLAB_STREAM_REPLICAS: 'stream.few-replicas',
   OPT_SYS_003: 'consumer.full',
 };
 /** Maps the code of a diagnosis rule to the codes of the health checks whose findings replace it. */

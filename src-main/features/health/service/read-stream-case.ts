@@ -5,7 +5,7 @@ import { storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
-import { countSequences, skipsSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
+import { beganAt, countSequences, skipsSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { tallyOf } from '#features/diagnosis/model/balance/tally.ts';
 import { wasEmptiedSince } from '#features/diagnosis/model/emptied.ts';
 import { timeOf } from '#features/diagnosis/model/format.ts';
@@ -87,14 +87,15 @@ export async function readStreamCase(
     optional(orphansOf(run, second.detail, details), null),
   ]);
   const afterCopies = config.sources?.length ? await optional(readStream(run.account, name), null) : null;
+  const flow = flowOf(first, second);
   const counted = {
     ...second.detail.state,
     start: startOf(config),
     subjects: storedSubjects(config, origins),
     skipsSequences: skipsSequences(config),
     isMirror: config.mirror != null,
+    createdAt: beganAt(flow),
   };
-  const flow = flowOf(first, second);
   const seen = { ...background, remarks: second.remarks };
   const wasReset = (consumer: string) => background.changes?.some((change) => change.consumer === consumer);
   return {
@@ -159,15 +160,15 @@ async function nextMessageTimes(
 
 /**
  * Reads the first sequence that the stream stored after each consumer was created. It shows which gaps between stored
- * messages arose while the consumer existed, so a stream without gaps needs none.
+ * messages arose while the consumer existed, and where one with `deliver_policy: new` began.
  */
 async function firstNewSequences(
   account: AccountSession,
   stream: StreamDetail,
   consumers: readonly ConsumerDetail[],
 ): Promise<Map<string, number | null>> {
-  if (stream.state.deleted === 0) return new Map();
   const sequences = consumers
+    .filter(({ config }) => stream.state.deleted > 0 || config.deliver_policy === 'new')
     .slice(0, MAX_CLOSER)
     .map(async ({ name, created }) => [name, await optional(firstSeqSince(account, stream, created), null)] as const);
   return new Map(await Promise.all(sequences));

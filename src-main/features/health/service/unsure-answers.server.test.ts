@@ -1,8 +1,9 @@
-import { nanos } from '@nats-io/transport-node';
+import { createInbox, nanos } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { judgeCase } from '#features/diagnosis/model/case-file.ts';
-import { row, said, troubleLab, warnings } from './testing/trouble-lab.ts';
+import { PROBE_SUFFIX } from '#features/diagnosis/service/offer.ts';
+import { ackAll, row, said, troubleLab, warnings } from './testing/trouble-lab.ts';
 
 /* In each of these situations, the counters alone would give a reassuring answer. */
 const { lab, make, whyStream, whyConsumer } = troubleLab();
@@ -60,6 +61,65 @@ test('a way out that cannot be undone says so', async () => {
   const verdict = await lab.core.call('doctor.publish', { subject: 'TTL.a', size: 1, headers: [['Nats-TTL', '1h']] });
 
   expect(verdict.findings[0]?.ways[0]?.text).toContain('Nobody can turn allow_msg_ttl off again');
+});
+
+test('a stream proves a loss by the start time of its consumer', async () => {
+  const start = { deliver_policy: 'by_start_time', opt_start_time: new Date(0).toISOString() } as const;
+  const consumer = await make('TIMED', { max_msgs: 2 }, start, 6);
+  await ackAll(consumer, 2);
+
+  expect(row(await whyStream('TIMED'), 'Consumer w')).toContain('at least 4 gone unread');
+});
+
+test('a filter that the stream no longer takes is named while messages are pending', async () => {
+  await make('MOVED', {}, { filter_subject: 'MOVED.a' }, 2);
+  await lab.manager.streams.update('MOVED', { subjects: ['ELSEWHERE.*'] });
+
+  expect(said(await whyConsumer('MOVED'))).toContain('No new message of MOVED can match its filter MOVED.a.');
+});
+
+test('two sources that lead to one origin are named, unless their filters divide it', async () => {
+  await make('TOP', {}, {}, 2);
+  await lab.js.publish('TOP.b', 'x');
+  const copies = {
+    LEFT: [[{ name: 'TOP' }], 3],
+    RIGHT: [[{ name: 'TOP' }], 3],
+    BOTH: [[{ name: 'LEFT' }, { name: 'RIGHT' }], 6],
+    APART: [
+      [
+        { name: 'LEFT', filter_subject: 'TOP.a' },
+        { name: 'RIGHT', filter_subject: 'TOP.b' },
+      ],
+      3,
+    ],
+  } as const;
+  for (const [name, [sources, count]] of Object.entries(copies)) {
+    await lab.manager.streams.add({ name, sources: [...sources] });
+    await until('it has copied', async () => (await lab.manager.streams.info(name)).state.messages === count);
+  }
+
+  expect(said(await whyStream('BOTH'))).toContain('both lead to TOP');
+  expect(warnings(await whyStream('APART'))).not.toContain('stream.source-paths');
+});
+
+test('the probe of one diagnosis is no waiting client for another', async () => {
+  const consumer = await make('PROBED', {}, { ack_wait: nanos(600_000) }, 1);
+  await consumer.next();
+  const ask = () => lab.core.call('doctor.case', { stream: 'PROBED', consumer: 'w', watchMs: 300 });
+  const probe = () =>
+    lab.connection.request(
+      '$JS.API.CONSUMER.MSG.NEXT.PROBED.w',
+      JSON.stringify({ batch: 1, max_bytes: 1, expires: nanos(60) }),
+      {
+        noMux: true,
+        reply: `${createInbox()}${PROBE_SUFFIX}`,
+        timeout: 20_000,
+      },
+    );
+
+  const [, found] = await Promise.all([probe(), ask()]);
+
+  expect(found).toMatchObject({ first: { num_waiting: 0 }, second: { num_waiting: 0 }, pulls: [] });
 });
 
 test('nothing is promised while a fault cuts nodes off, also in a saved case', async () => {

@@ -23,6 +23,10 @@ export const CopyFacts = z.object({
       last_seq: z.number(),
       /** A sequence of the origin at which a mirror has another message, or that a source has skipped. */
       differsAt: z.number().optional(),
+      /** Set if the last message that a source has copied is of an earlier origin: the sequence that it had there. */
+      earlierSeq: z.number().optional(),
+      /** Set if the origin was created after the stream that copies it. */
+      isYounger: z.literal(true).optional(),
       /** Whether the origin has any message that matches the copy's filters; missing if that was not looked up. */
       isMatched: z.boolean().optional(),
       /** The subjects under which the origin stores messages; `null` if unknown. */

@@ -39,6 +39,11 @@ export function startOf({ first_seq: first = 0, mirror }: Partial<StreamConfig> 
   return Math.max(1, first, mirror?.opt_start_seq ?? 0);
 }
 
+/** The time before which the stream had no message; `null` if it has older ones, as after a restore. */
+export function beganAt({ created, second }: StreamFlow): number | null {
+  return second.messages > 0 && Date.parse(second.first_ts) < (created ?? 0) ? null : created;
+}
+
 /** Whether the stream is a mirror with a filter. It skips the sequences of the messages that it does not copy. */
 export function skipsSequences({ mirror }: Partial<StreamConfig> = {}): boolean {
   return mirror != null && filtersOfCopy(mirror).length > 0;

@@ -88,9 +88,9 @@ export const inboxDenied: Rule<ConsumerCase> = {
     if (denial === undefined || context.second.num_waiting > 0) return null;
     return {
       severity: 'critical',
-      cause: `${nameOfUser(denial)} may not subscribe to its inbox, so it can receive no messages.`,
+      cause: `${nameOfUser(denial)} may not subscribe to the inbox ${denial.subject}, so it can receive no messages there.`,
       ...proofOf(denial, context),
-      effect: 'If your client has this login, that is the cause. If it has another one, it does not ask.',
+      effect: 'The log does not tell whether that was a client of this consumer. Compare it with the login of yours.',
     };
   },
 };

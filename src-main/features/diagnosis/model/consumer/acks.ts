@@ -4,7 +4,7 @@ import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
 import { GIVEN_UP } from '#features/consumer/model/given-up.ts';
 import { describeRepeats } from '../balance/tally.ts';
-import { nameOfClient } from '../clients.ts';
+import { formatHeard, nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, command, duration, messages, moment, waiting, type Evidence, timeOf } from '../format.ts';
 import { describeAfterGivingUp, describeGivingUp, givenUpRemedies, INTEREST_MAY_DELETE } from '../given-up-remedies.ts';
@@ -211,7 +211,11 @@ export const full: Rule<ConsumerCase> = {
     const delayed = isOverdue && isAtWork && isAsked(context) && !second.paused;
     const stuckMs = blockedForMs(context);
     const isStuck = stuckMs > STUCK_MS;
-    const still = isStuck ? ` Its counters show no delivery and no ack for ${formatUptime(stuckMs)} or longer.` : '';
+    const seen =
+      lastDelivery(context) === null
+        ? `A message has waited for ${formatUptime(stuckMs)} or longer. The server reports no time of the last delivery, as after a restart.`
+        : `Its counters show no delivery and no ack for ${formatUptime(stuckMs)} or longer.`;
+    const still = isStuck ? ` ${seen}` : '';
     const isAbove = second.num_ack_pending > (config.max_ack_pending ?? 0);
     const own = labLimit(context.limits, 'max_ack_pending', config.max_ack_pending);
     return {
@@ -239,11 +243,13 @@ export const full: Rule<ConsumerCase> = {
 /** A consumer at its `max_ack_pending` counts as stuck after this time without a delivery or an ack. */
 const STUCK_MS = 60_000;
 
-/** Returns a lower bound for how long a message has waited while clients neither got nor acked one; 0 if unknown. */
+/** Returns a lower bound for how long a message has waited since the last delivery or ack that the server reports. */
 function blockedForMs(context: ConsumerCase): number {
-  const { second, next, of, now } = context;
+  const { second, next, of, created, now } = context;
   const storedAt = next?.at ?? of.lastAt ?? now;
-  return now - Math.max(storedAt, lastDelivery(context) ?? now, timeOf(second.ack_floor.last_active) ?? 0);
+  // A server forgets both times in a restart. The messages of a mirror have the times of its origin.
+  const deliveredAt = lastDelivery(context) ?? (of.mirror === null ? (created ?? now) : now);
+  return now - Math.max(storedAt, deliveredAt, timeOf(second.ack_floor.last_active) ?? 0);
 }
 
 /** Returns the remedy that raises `max_ack_pending`, within the limits of the stream and the lab. */
@@ -280,7 +286,7 @@ function untilWhen(context: ConsumerCase): string {
   if (next.until !== null)
     return `Without an ack or a report of progress, what a client holds is delivered again from ${moment(next.until)} on.`;
   if (next.unknown !== null) return `When it delivers one again is unknown, because ${next.unknown}.`;
-  return `Each of them had its last delivery (max_deliver ${context.config.max_deliver}), so the consumer does not try it again by itself.`;
+  return 'Each of them is gone from the stream or had its last delivery (max_deliver), so the consumer does not try it again by itself.';
 }
 
 export const backoff: Rule<ConsumerCase> = {
@@ -315,11 +321,11 @@ export const waitsForAcks: Rule<ConsumerCase> = {
   judge(context) {
     const { num_pending: pending, num_ack_pending: held } = context.second;
     if (held === 0) return null;
-    const naks = context.naks.length > 0 ? [{ label: 'Refused (nak)', value: String(context.naks.length) }] : [];
+    const naks = context.naks.length > 0 ? [{ label: 'Refused (nak)', value: formatHeard(context.naks) }] : [];
     const subject = `$JS.EVENT.ADVISORY.CONSUMER.MSG_NAKED.${context.stream}.${context.consumer}`;
     return {
       severity: 'info',
-      cause: `Clients have ${messages(held)} without an ack: they work on them, have ended, or have asked for a delay (nak).`,
+      cause: `The consumer counts ${messages(held)} without an ack. Clients may work on them, have ended, or have refused them (nak).`,
       since: null,
       evidence: [redeliveryWait(context), ...naks, ...blocking(context), ...holders(context), ...figures(context)],
       effect: `${pending === 0 ? 'No other message is pending.' : `${waiting(pending)} until a client asks again.`} ${untilWhen(context)}`,
@@ -334,7 +340,8 @@ export const waitsForAcks: Rule<ConsumerCase> = {
 export const gaveUp: Rule<ConsumerCase> = {
   code: 'consumer.gave-up',
   isAside: true,
-  isFor: ({ config }) => config.ack_policy !== 'none' && (config.max_deliver ?? -1) > 0,
+  // Given-up messages stay so after max_deliver is raised or removed.
+  isFor: ({ config }) => config.ack_policy !== 'none',
   judge(context) {
     const gone = givenUpOf(context);
     // An empty work queue has nothing to deliver again, and has probably got the acks late.
@@ -350,7 +357,7 @@ export const gaveUp: Rule<ConsumerCase> = {
       cause: describeGivingUp('The consumer', gone),
       since: null,
       evidence: [
-        { label: 'max_deliver', value: String(context.config.max_deliver) },
+        maxDeliver(context),
         ...(seqs.length === 0 ? [] : [{ label: 'Stored among them', value: `sequence ${seqs.join(', ')}` }]),
         ...(gone.unknown === null ? [] : [{ label: 'Exact number', value: `unknown. ${gone.unknown}` }]),
         ...figures(context),
@@ -367,6 +374,10 @@ export const gaveUp: Rule<ConsumerCase> = {
   },
 };
 
+function maxDeliver({ config: { max_deliver: most = -1 } }: ConsumerCase): Evidence[number] {
+  return { label: 'max_deliver', value: most > 0 ? String(most) : 'no limit now' };
+}
+
 /** Returns the way to the given-up messages. Outside the lab, only the advisories name their sequences. */
 function findGivenUp({ stream, consumer, givenUpSeqs: [first] = [] }: ConsumerCase): Remedy {
   if (first !== undefined)
@@ -379,11 +390,12 @@ function findGivenUp({ stream, consumer, givenUpSeqs: [first] = [] }: ConsumerCa
  * Returns the finding for messages that reached `max_deliver` according to the advisories, but that the consumer's
  * counters do not show.
  */
-function gaveUpEarlier({ givenUp: count, config, of }: ConsumerCase): Cause {
+function gaveUpEarlier(context: ConsumerCase): Cause {
+  const { givenUp: count, of } = context;
   return {
     severity: 'info',
     cause: `Since Jetlab began to listen, the server has reported ${messages(count)} that reached max_deliver.`,
-    evidence: [{ label: 'max_deliver', value: String(config.max_deliver) }],
+    evidence: [maxDeliver(context)],
     effect: `The counters do not tell whether they were acked late, are gone from the stream, or are still stored without an ack.${of.retention === 'interest' ? ` ${INTEREST_MAY_DELETE}` : ''}`,
     ways: [],
   };

@@ -11,7 +11,7 @@ import { KeptLoss } from '#features/consumer/model/retained.ts';
 import { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { StreamCopy } from '#features/stream/model/stream.ts';
 import { Background, type RecentChange } from '../background.ts';
-import { skipsSequences, startOf, StreamFlow } from '../balance/stream-balance.ts';
+import { beganAt, skipsSequences, startOf, StreamFlow } from '../balance/stream-balance.ts';
 import { tallyOf, type Tally } from '../balance/tally.ts';
 import { Cut, Denial, Listener, Pull } from '../clients.ts';
 import { wasEmptiedSince } from '../emptied.ts';
@@ -200,6 +200,10 @@ export const isPush = ({ config }: ConsumerCase): boolean => (config.deliver_sub
 export const subscribers = ({ listeners, config }: ConsumerCase): Listener[] =>
   (listeners ?? []).filter(({ subject }) => subject === config.deliver_subject);
 
+/** Whether the server can hold a message back for its pace. It then counts it as neither pending nor delivered. */
+export const isPaced = ({ config }: ConsumerCase): boolean =>
+  config.replay_policy === 'original' || (config.rate_limit_bps ?? 0) > 0;
+
 export const deliversAll = ({ config }: ConsumerCase): boolean => (config.deliver_policy ?? 'all') === 'all';
 
 /** The number of outstanding messages: not yet delivered, or delivered without an ack. */
@@ -284,6 +288,8 @@ export function lastStartOver({ background, config, flow, replicas, created }: C
 export function givenUpOf(context: ConsumerCase): GivenUp {
   const { config, second, held } = context;
   const counted = givenUp(config, second, lastStartOver(context) ? 0 : context.givenUp);
+  const isFarBelow = second.delivered.consumer_seq < (config.max_deliver ?? -1);
+  if (isFarBelow && counted.least === 0) return { least: 0, most: 0, unknown: null };
   if (!held || counted.most === null || counted.least === counted.most) return counted;
   // The state file shows which of the redelivered messages are still in flight.
   const count = Math.max(counted.least, counted.most - held.filter(({ deliveries }) => deliveries > 1).length);
@@ -305,7 +311,7 @@ export function tally(context: ConsumerCase): Tally {
       subjects: isOpen ? null : of.subjects,
       skipsSequences: skipsSequences(flow?.config),
       isMirror: of.mirror !== null,
-      createdAt: flow?.created,
+      createdAt: flow && beganAt(flow),
     },
     firstNewSeq: firstNewSeq ?? null,
     everMatching: everMatching ?? null,

@@ -296,3 +296,77 @@ test('a failing message names the backoff, and what a lower max_deliver does to 
     }),
   );
 });
+
+const full = { ...unused, num_pending: 5, num_ack_pending: 2 };
+const ofTwo = { ...explicit, max_ack_pending: 2 };
+const pull = { batch: 1, expires: 1_000, maxBytes: null, noWait: false, group: null, client: null };
+const plainPull = { ...pull, minPending: null, minAckPending: null };
+
+test('a consumer at max_ack_pending is a warning also when a restart has taken its times', () => {
+  const { findings } = diagnoseSample({ ...full, delivered: at(2, 2) }, { config: ofTwo });
+
+  expect(findings).toMatchObject([{ code: 'consumer.full', severity: 'warning' }]);
+  expect(findings[0]?.cause).toContain('reports no time of the last delivery');
+});
+
+test('a reached max_ack_pending is named also when nobody asks', () => {
+  expect(said({ ...full, delivered: at(2, 2, 3_000) }, { config: ofTwo })).toContain('reached max_ack_pending 2');
+});
+
+test.each([
+  [20, 'warning'],
+  [300, 'critical'],
+])('a consumer that nobody has asked in its %i s is a %s', (seconds, severity) => {
+  const { findings } = diagnoseSample({ ...unused, num_pending: 10 }, { created: NOW - seconds * 1_000 });
+
+  expect(findings).toMatchObject([{ code: 'consumer.nobody-pulls', severity }]);
+});
+
+test('fewer deliveries than max_deliver give nothing up', () => {
+  const counters = { ...unused, delivered: at(54, 2, 1), num_ack_pending: 2, num_redelivered: 2 };
+
+  const { balance } = diagnoseSample(counters, { config: { ...explicit, max_deliver: 1_000 } });
+
+  expect(JSON.stringify(balance)).not.toContain('given up');
+});
+
+test('given-up messages are a finding also after max_deliver was removed', () => {
+  expect(said({ num_redelivered: 2, delivered: at(12, 10, 60) })).toContain('gave up 2 messages');
+});
+
+test('a request with an expiry of 0 waits', () => {
+  expect(said({ num_waiting: 1 }, { pulls: [{ ...plainPull, expires: 0 }] })).not.toContain('wait only');
+});
+
+test('a paused consumer refuses no request for the size of its next message', () => {
+  const facts = { pulls: [{ ...plainPull, maxBytes: 10 }], next: { seq: 1, size: 5_000 } };
+
+  expect(said({ ...unused, num_pending: 10, paused: true }, facts)).not.toContain('pull-refused');
+});
+
+test('more naks than Jetlab keeps are a lower bound', () => {
+  const many = Array.from({ length: 200 }, (_, seq) => ({ seq, deliveries: 1 }));
+
+  expect(said({}, { naks: many })).toContain('refused at least 200 deliveries');
+});
+
+test('a slow client from before the last delivery is not the cause', () => {
+  const cut = [{ node: 'n1', cid: 7, name: 'app', at: NOW - 600_000, reason: 'Slow Consumer', subjects: ['to.me'] }];
+  const counters = { push_bound: false, num_pending: 2, delivered: at(8, 8, 60) };
+
+  expect(said(counters, { config: { ...explicit, deliver_subject: 'to.me' }, cut })).not.toContain('consumer.cut');
+});
+
+test('a message waits for a consumer only since that exists', () => {
+  const facts = { created: NOW - 3_000, next: { seq: 3, size: 1, at: NOW - 3_600_000 } };
+
+  const text = said({ ...unused, delivered: at(2, 2, 0), num_pending: 8 }, facts, { ...unused, num_pending: 7 });
+
+  expect(text).not.toMatch(/falls behind|the next for/);
+});
+
+test('a work queue with max_deliver 1 names the messages that its consumer has left', () => {
+  const facts = { config: { ...explicit, max_deliver: 1 }, of: { ...stream, retention: 'workqueue' }, isMatched: true };
+
+  expect(said({}, facts)).toContain('a missing ack with max_deliver 1');
+});

@@ -99,7 +99,7 @@ export const matchesNothing: Rule<ConsumerCase> = {
       cause: canMatch
         ? `${context.stream} has ${messages(stored)}, and none matches ${named}.${near}${divided}`
         : mappedAway.length > 0
-          ? `No message can match ${named}, because a mapping of the account sends them elsewhere.`
+          ? `No message can match ${named}. A mapping of the account sends those on ${mappedAway.join(', ')} elsewhere.`
           : `No message can match ${named}, because ${context.stream} stores messages only as ${subjects.join(', ')}.${near}`,
       since: null,
       evidence: [
@@ -124,7 +124,7 @@ export const matchesNothing: Rule<ConsumerCase> = {
   },
 };
 
-/** Finds a filter that seems to be wrong, among several of which others work. */
+/** Finds a filter that no new message can match, or that seems to be wrong among several of which others work. */
 export const idleFilter: Rule<ConsumerCase> = {
   code: 'consumer.idle-filter',
   isAside: true,
@@ -134,9 +134,10 @@ export const idleFilter: Rule<ConsumerCase> = {
     const { idleFilters = [], stream, of } = context;
     if (idleFilters === null)
       return notChecked('Whether each of its filters matches a message', 'they were not all looked up');
-    const suspects = idleFilters
-      .map(({ filter, nearest }) => {
+    const suspects = filters(context)
+      .map((filter) => {
         const isDead = mayMatch({ ...context, config: { filter_subject: filter } }) === false;
+        const nearest = idleFilters.find((idle) => idle.filter === filter)?.nearest ?? [];
         return { filter, nearest, isDead };
       })
       .filter(({ nearest, isDead }) => isDead || nearest.length > 0);
@@ -152,7 +153,10 @@ export const idleFilter: Rule<ConsumerCase> = {
         (of.messages === of.last_seq && !isDivided) || suspects.some(({ isDead }) => isDead) ? 'warning' : 'info',
       cause: sentences.join(' '),
       since: null,
-      evidence: [{ label: 'filter_subjects', value: filters(context).join(', ') }],
+      evidence: [
+        { label: 'filter_subjects', value: filters(context).join(', ') },
+        { label: 'subjects of the stream', value: of.subjects.join(', ') || 'those of its origins' },
+      ],
       effect: 'The consumer gets only what one of its filters matches.',
       ways: [
         advice(

@@ -172,7 +172,9 @@ export const shared: Rule<ConsumerCase> = {
     const members = subscribers(context).filter(({ queue }) => queue === context.config.deliver_group);
     const idle = members.filter((member) => member.messages === 0);
     const [first] = idle;
-    if (first === undefined || idle.length === members.length) return null;
+    // The messages of a subscription include heartbeats.
+    if (first === undefined || idle.length === members.length || context.second.delivered.consumer_seq === 0)
+      return null;
     return {
       severity: 'info',
       cause: `Other members of the queue group ${context.config.deliver_group} get the messages. ${nameOfClient(first)} got none.`,

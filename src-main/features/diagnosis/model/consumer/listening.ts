@@ -42,7 +42,9 @@ const CUT_MS = 15_000;
 function cutOf(context: ConsumerCase): Cut | undefined {
   const { deliver_subject: subject = '' } = context.config;
   const last = lastDelivery(context);
-  if (isPush(context)) return context.cut?.findLast(({ subjects }) => subjects.includes(subject));
+  // A connection that ended before the consumer existed, or before later deliveries, does not explain the standstill.
+  const since = Math.max(context.created ?? 0, (last ?? 0) - CUT_MS);
+  if (isPush(context)) return context.cut?.findLast(({ subjects, at }) => subjects.includes(subject) && at >= since);
   return context.cut?.findLast(({ subjects, at }) => {
     const isSoon = last !== null && at > last - 1_000 && at < last + CUT_MS;
     return isSoon && subjects.some((subject) => subject.startsWith('_INBOX'));
@@ -60,14 +62,17 @@ export const cut: Rule<ConsumerCase> = {
     const last = cutOf(context);
     const isLost = context.config.ack_policy === 'none';
     if (last === undefined) return null;
+    const now = isPush(context)
+      ? 'No client subscribes now.'
+      : 'Only the time suggests that it was a client of this consumer.';
     return {
       severity: 'critical',
-      cause: `${nameOfClient(last)} read too slowly, so the server ended its connection.`,
+      cause: `${nameOfClient(last)} did not take its data in time, so the server ended its connection.`,
       since: last.at,
       evidence: [{ label: 'reason', value: `${last.reason}, ${ago(last.at, context.now)}` }, ...figures(context)],
       effect: isLost
-        ? 'No client is there now. Without acks, messages that were on the way count as delivered.'
-        : `No client is there now. ${waiting(owed(context))}.`,
+        ? `${now} Without acks, messages that were on the way count as delivered.`
+        : `${now} ${waiting(owed(context))}.`,
       ways: [
         advice('Start the client again, and let it read faster'),
         ...(isLost || context.second.num_ack_pending <= FEWER

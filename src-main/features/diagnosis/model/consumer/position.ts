@@ -6,8 +6,10 @@ import type { Rule } from '../rule.ts';
 import {
   deliversAll,
   filters,
+  givenUpOf,
   isAsked,
   isFull,
+  isPaced,
   isPush,
   isWaiting,
   mayMatch,
@@ -30,7 +32,7 @@ export const futureStart: Rule<ConsumerCase> = {
     if (!isWaiting(context, 'future-start') || delivered.stream_seq <= last) return null;
     return {
       severity: 'warning',
-      cause: `The consumer begins at sequence ${delivered.stream_seq + 1}, and the stream ends at ${last}.`,
+      cause: `The consumer ${delivered.consumer_seq === 0 ? 'begins' : 'goes on'} at sequence ${delivered.stream_seq + 1}, and the stream ends at ${last}.`,
       since: null,
       evidence: [
         { label: 'Begins at', value: String(delivered.stream_seq + 1) },
@@ -65,7 +67,7 @@ export const notSignalled: Rule<ConsumerCase> = {
         { label: 'last_seq', value: String(last) },
         ...figures(context),
       ],
-      effect: 'The server does that after an update has taken the filter away. A new request makes it look again.',
+      effect: 'A server can do that after an update has taken the filter away. A new request then makes it look again.',
       ways: [edit(context, 'Set a filter for everything', 'filter_subject=>')],
     };
   },
@@ -97,19 +99,25 @@ export const passedOver: Rule<ConsumerCase> = {
   code: 'consumer.passed-over',
   isFor: (context) =>
     context.of.retention === 'workqueue'
-      ? context.isMatched !== null && context.config.max_deliver !== 1
+      ? context.isMatched !== null && givenUpOf(context).least === 0
       : hasSkippedAll(context),
   judge(context) {
     const { newest, first, second } = context;
     const isBusy = !standsStill(context) || owed(context) > 0 || first.num_ack_pending > 0;
-    if (newest === null || isBusy || second.num_redelivered > 0) return null;
+    // With max_deliver 1, no counter need show a message that was given up.
+    const mayBeGivenUp = context.config.max_deliver === 1 && second.delivered.consumer_seq > 0;
+    if (newest === null || isBusy || (second.num_redelivered > 0 && !mayBeGivenUp)) return null;
+    if (isPaced(context) && newest.seq > second.delivered.stream_seq) return null;
+    const reason = mayBeGivenUp
+      ? 'as after a nak or a missing ack with max_deliver 1'
+      : 'as after a change of its filter or a reset';
     return {
       severity: 'warning',
-      cause: `${context.stream} has ${context.matching ? messages(context.matching) : 'messages'} for the consumer, but it has gone past them, as after a change of its filter or a reset.`,
+      cause: `${context.stream} has ${context.matching ? messages(context.matching) : 'messages'} for the consumer, but it has gone past them, ${reason}.`,
       since: null,
       evidence: [{ label: 'Newest of them', value: describeNewest(context, newest) }, ...figures(context)],
       effect:
-        context.of.retention === 'workqueue'
+        context.of.retention === 'workqueue' && !mayBeGivenUp
           ? 'It does not go back by itself, and the server can delete them at any time.'
           : 'It does not go back by itself.',
       ways: [restart(context)],
@@ -187,7 +195,9 @@ export const busy: Rule<ConsumerCase> = {
     const perSecond = ((second.delivered.consumer_seq - first.delivered.consumer_seq) * 1_000) / apartMs;
     const pace = `${perSecond < 10 ? perSecond.toFixed(1) : Math.round(perSecond)} deliveries a second`;
     const needed = formatLength((pending / (first.num_pending - pending)) * apartMs);
-    const lateMs = pending > 0 && context.next?.at ? context.now - context.next.at : 0;
+    // A message waits only since the consumer exists, and the messages of a mirror have the times of its origin.
+    const storedAt = pending > 0 && context.of.mirror === null ? context.next?.at : null;
+    const lateMs = storedAt ? context.now - Math.max(storedAt, context.created ?? 0) : 0;
     const isFallingBehind = pending > first.num_pending && lateMs > LATE_MS;
     const late = lateMs > LATE_MS ? `, the next for ${formatUptime(lateMs)}` : '';
     const seen =

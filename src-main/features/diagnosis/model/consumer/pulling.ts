@@ -2,7 +2,7 @@ import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { mayBeAtWork } from '#features/consumer/model/at-work.ts';
-import type { Pull } from '../clients.ts';
+import { formatHeard, MAX_HEARD, type Pull } from '../clients.ts';
 import { action, advice, duration, messages, waiting } from '../format.ts';
 import type { Cause, Rule } from '../rule.ts';
 import {
@@ -37,7 +37,8 @@ export const noPuller: Rule<ConsumerCase> = {
     // nothing to deliver, so a client's pulls would have left no trace in the counters.
     const last = lastDelivery(context);
     const since = Math.max(quietSince(context) ?? 0, context.next?.at ?? 0);
-    const isRecent = last !== null && context.now - since < RECENT_MS;
+    const isShort = context.now - since < RECENT_MS;
+    const isRecent = last !== null && isShort;
     const mayWork =
       context.second.num_ack_pending > 0 && !context.held && mayBeAtWork(context.config, context.now - (last ?? 0));
     const unobservedNote =
@@ -45,12 +46,16 @@ export const noPuller: Rule<ConsumerCase> = {
         ? ' Jetlab may not listen for requests, so one that was refused is unknown.'
         : ' Earlier requests that got nothing have left no trace.';
     const mayHaveNothing = context.second.num_ack_pending > 0 && nextOf(context).gets === 'unknown';
+    const unasked =
+      context.pulls === null
+        ? 'No request for messages waits at the consumer.'
+        : `No client asked for messages in these ${formatLength(context.apartMs)}.`;
+    const limit = isFull(context)
+      ? ` The consumer has reached max_ack_pending ${context.config.max_ack_pending}, so it delivers no new message.`
+      : '';
     const finding: Cause = {
-      severity: isRecent || mayWork ? 'info' : 'critical',
-      cause:
-        context.pulls === null
-          ? 'No request for messages waits at the consumer.'
-          : `No client asked for messages in these ${formatLength(context.apartMs)}.`,
+      severity: isRecent || mayWork ? 'info' : isShort ? 'warning' : 'critical',
+      cause: `${unasked}${limit}`,
       since: null,
       evidence: figures(context),
       effect: `${waiting(owed(context))}.${isRecent ? ' A client may ask only now and then.' : ''}${mayWork ? ' One that holds messages may still work, if it reports progress.' : ''}${unobservedNote}`,
@@ -78,7 +83,7 @@ export const noPuller: Rule<ConsumerCase> = {
       ...finding,
       severity: finding.severity === 'info' ? 'info' : 'warning',
       evidence: [...blocking(context), ...finding.evidence],
-      effect: `That need not be the cause. The consumer counts ${messages(context.second.num_ack_pending)} without an ack. Such a message can be in work, wait for the delay of a nak${lastTry}: then a client that asks does not get it.${unobservedNote}`,
+      effect: `A missing client need not be the cause. The consumer counts ${messages(context.second.num_ack_pending)} without an ack. Such a message can be in work, or wait for the delay of a nak${lastTry}: then a client that asks does not get it.${unobservedNote}`,
       ways: [advice('Look whether the client still runs, and whether it has refused a message (nak)')],
     };
   },
@@ -98,8 +103,10 @@ function refusal(context: ConsumerCase, pull: Pull): { asked: string; because: s
       asked: pull.group === null ? 'no group' : `group ${pull.group}`,
       because: `the groups are ${groups?.join(', ')}`,
     };
-  // The size of the next message explains nothing if its payload is left out, or if other messages were delivered.
-  if (next === null || config.headers_only === true || !standsStill(context)) return null;
+  // The size of the next message explains nothing if its payload is left out, if other messages were delivered, or if
+  // the server does not try to deliver it.
+  const isHeld = context.second.paused || isFull(context);
+  if (next === null || config.headers_only === true || !standsStill(context) || isHeld) return null;
   const size = next.size + ACK_SUBJECT_BYTES + stream.length + consumer.length;
   if (!over(size, pull.maxBytes ?? 0)) return null;
   const because = `the next message has at least ${size} bytes with its subject and ack subject`;
@@ -120,7 +127,7 @@ export const unserved: Rule<ConsumerCase> = {
     const sizes = new Set((pulls ?? []).flatMap(({ maxBytes }) => maxBytes || []));
     return {
       severity: 'critical',
-      cause: `Clients asked ${formatCountOf(pulls?.length ?? 0, 'time')} in ${formatLength(apartMs)} and got nothing, although a message is there for them.`,
+      cause: `Clients asked ${pulls?.length === 1 ? 'once' : `${formatHeard(pulls ?? [])} times`} in ${formatLength(apartMs)} and got nothing, although the consumer has a message to deliver.`,
       since: null,
       evidence: [
         ...(sizes.size > 0 ? [{ label: 'max_bytes of the requests', value: [...sizes].join(', ') }] : []),
@@ -151,7 +158,10 @@ export const pullRefused: Rule<ConsumerCase> = {
       cause: `Clients ask with ${first.asked}, but ${first.because}, so the server refuses.`,
       since: null,
       evidence: [
-        { label: 'Refused requests', value: `${refused.length} in ${Math.round(context.apartMs)} ms` },
+        {
+          label: 'Refused requests',
+          value: `${context.pulls.length < MAX_HEARD ? '' : 'at least '}${refused.length} in ${Math.round(context.apartMs)} ms`,
+        },
         ...pullers(context),
         ...figures(context),
       ],
@@ -194,18 +204,19 @@ export const pullsExpire: Rule<ConsumerCase> = {
   isAside: true,
   isFor: (context) => !isPush(context) && (context.pulls ?? []).length > 0,
   judge(context) {
-    const isShort = (context.pulls ?? []).every(({ expires, noWait }) =>
-      expires === null ? noWait : expires < SHORT_MS,
-    );
+    // For the server, an expiry of 0 is none.
+    const isShort = (context.pulls ?? []).every(({ expires, noWait }) => (expires ? expires < SHORT_MS : noWait));
     // Tolerate one waiting pull request, because the client's latest one may not have expired yet.
-    if (!isShort || context.second.num_waiting > 1 || isFull(context) || !standsStill(context)) return null;
+    if (!isShort || context.second.num_waiting > 1 || context.second.paused || isFull(context) || !standsStill(context))
+      return null;
     const [{ expires } = { expires: null }] = context.pulls ?? [];
     return {
-      severity: context.second.num_pending > 0 ? 'critical' : 'info',
-      cause: `Clients ask, but ${expires === null ? 'do not wait for a message' : `wait only ${expires} ms for a message`}.`,
+      // A message that arrived after the last request has not been missed.
+      severity: Math.min(context.first.num_pending, context.second.num_pending) > 0 ? 'critical' : 'info',
+      cause: `Clients ask, but ${expires ? `wait only ${expires} ms for a message` : 'do not wait for a message'}.`,
       since: null,
       evidence: [
-        { label: 'Requests', value: `${context.pulls?.length} in ${Math.round(context.apartMs)} ms` },
+        { label: 'Requests', value: `${formatHeard(context.pulls ?? [])} in ${Math.round(context.apartMs)} ms` },
         ...pullers(context),
         ...figures(context),
       ],

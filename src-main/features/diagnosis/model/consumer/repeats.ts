@@ -2,7 +2,7 @@ import { notChecked } from '#domain/check-result.ts';
 import { formatCount, formatFew } from '#domain/text/count.ts';
 import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
 import { describeMovedBack, describeRepeats, isMovedBack, MOVED_BACK_EFFECT, type Tally } from '../balance/tally.ts';
-import { nameOfClient } from '../clients.ts';
+import { formatHeard, nameOfClient } from '../clients.ts';
 import type { Finding } from '../finding.ts';
 import { advice, duration } from '../format.ts';
 import type { Rule } from '../rule.ts';
@@ -59,19 +59,22 @@ export const repeated: Rule<ConsumerCase> = {
     const deliveries = second.delivered.consumer_seq;
     const isRefusing = naks.length > 1 && config.max_deliver !== 1;
     if (counted.repeats === 0 && !isRefusing) return null;
-    // A backoff replaces ack_wait with its first value.
-    const setting = config.backoff?.length ? 'the first value of backoff' : 'ack_wait';
-    const wait = `${setting}, which is now ${duration(config.ack_wait)} and may have been shorter`;
+    const steps = config.backoff ?? [];
+    const setting = steps.length > 0 ? 'the steps of backoff' : 'ack_wait';
+    const wait =
+      steps.length > 0
+        ? `the step of its backoff, which is now ${steps.map(duration).join(', ')}`
+        : `ack_wait, which is now ${duration(config.ack_wait)} and may have been shorter`;
     const failing = [...(held ?? []), ...naks].findLast((message) => message.deliveries >= FEW.repeats);
     return {
       severity: failing || isRefusing ? 'warning' : severityOfRepeats(counted, first, second),
       cause:
         counted.repeats === 0
-          ? `Clients refused ${formatCount(naks.length)} deliveries (nak) while Jetlab listened.`
+          ? `Clients refused ${formatHeard(naks)} deliveries (nak) while Jetlab listened.`
           : describeRepeats(counted, deliveries),
       evidence: [
         repeatsMeanwhile(context),
-        ...(naks.length === 0 ? [] : [{ label: 'Refused (nak)', value: `${naks.length} while Jetlab listened` }]),
+        ...(naks.length === 0 ? [] : [{ label: 'Refused (nak)', value: `${formatHeard(naks)} while Jetlab listened` }]),
         ...(failing
           ? [{ label: 'Delivered again and again', value: `sequence ${failing.seq}, ${failing.deliveries} times` }]
           : second.num_redelivered > 0

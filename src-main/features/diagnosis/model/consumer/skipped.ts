@@ -1,17 +1,15 @@
 import { subjectsCollide } from '#domain/subject/subject.ts';
 import { countSequences, startOf } from '../balance/stream-balance.ts';
-import { deliversAll, filters, isCopyBehind, standsStill, type ConsumerCase } from './case.ts';
+import { deliversAll, filters, isCopyBehind, isPaced, standsStill, type ConsumerCase } from './case.ts';
 
 /**
  * Returns a lower bound for the number of stored messages that the consumer has skipped: they match its filter, but it
  * counts them neither as delivered nor as pending.
  */
 export function countSkipped(context: ConsumerCase): number {
-  const { flow, of, leader, config, first, second, everMatching } = context;
+  const { flow, of, leader, first, second, everMatching } = context;
   const { consumer_seq: deliveries, stream_seq: position } = second.delivered;
-  // A message that is held back by the replay policy or a rate limit counts as neither pending nor delivered.
-  const isPaced = config.replay_policy === 'original' || (config.rate_limit_bps ?? 0) > 0;
-  if (!flow || position === 0 || of.retention !== 'limits' || !deliversAll(context) || isPaced) return 0;
+  if (!flow || position === 0 || of.retention !== 'limits' || !deliversAll(context) || isPaced(context)) return 0;
 
   // The stream's state was read after the consumer's. So `messages` cannot include a message that the consumer skipped
   // because it was already deleted.

@@ -115,6 +115,8 @@ export const PublishCase = z.object({
   limits: LabLimits.optional(),
   /** Set if the login may not send the request that finds or reads the stream. `stream` is then `null`. */
   unread: z.object({ request: z.string(), stream: z.string().nullable() }).optional(),
+  /** The error, if the servers did not say which stream captures the subject. `stream` is then `null`. */
+  unanswered: z.string().optional(),
   /** The stream that captures the subject; `null` if there is none. */
   stream: TakenStream.nullable(),
   /** Streams of edges that also capture the subject, because a leaf connection carries messages to them. */

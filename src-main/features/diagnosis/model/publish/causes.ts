@@ -22,6 +22,7 @@ const ROUTING_RULES: readonly Rule<PublishCase>[] = [
   place.mapped,
   place.mirror,
   place.unread,
+  place.unanswered,
   place.noStream,
 ];
 const IN_THE_STREAM: readonly Rule<TakenCase>[] = [

@@ -78,6 +78,7 @@ function predictAt(context: PublishCase): PublishOutcome {
   if (targets.length > 1 || (targets[0]?.share ?? 100) < 100)
     return unknown('a mapping of the account sends each message to one of several subjects by chance');
   if (context.unread) return unknown(`this login may not publish to ${context.unread.request}`);
+  if (context.unanswered !== undefined) return unknown('the servers did not say which stream takes the subject');
   if (stream === null) return { at: 'unheard' };
   const { name, no_ack } = stream.config;
   if (!stream.isUp) return unknown(`${name} has no leader that answers`);

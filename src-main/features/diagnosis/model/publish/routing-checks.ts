@@ -3,7 +3,16 @@ import { formatCountOf, formatPercent } from '#domain/text/count.ts';
 import { plainName } from '#domain/text/plain-name.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, command } from '../format.ts';
-import { isAway, noLeaderFor, noQuorumHere, quorumOf, reviveAll, sinceSilent, states } from '../replicas.ts';
+import {
+  isAway,
+  noLeaderFor,
+  noQuorumHere,
+  quorumOf,
+  reviveAll,
+  sinceSilent,
+  START_SERVERS,
+  states,
+} from '../replicas.ts';
 import type { Rule } from '../rule.ts';
 import { strandedCause } from '../stranded.ts';
 import type { PublishCase, TakenCase } from './case.ts';
@@ -41,6 +50,7 @@ export const denied: Rule<PublishCase> = {
 export const mapped: Rule<PublishCase> = {
   code: 'publish.mapped',
   isAside: true,
+  isFor: ({ unanswered }) => unanswered === undefined,
   judge({ mapped: targets, subject }) {
     if (targets === null)
       return notChecked('Whether a mapping of the account moves it', 'servers do not report their mappings');
@@ -107,6 +117,22 @@ export const unread: Rule<PublishCase> = {
   },
 };
 
+/** Says that the rules about the stream cannot run, because no server has named it. */
+export const unanswered: Rule<PublishCase> = {
+  code: 'publish.unanswered',
+  judge({ unanswered: said, subject }) {
+    if (said === undefined) return null;
+    return {
+      severity: 'warning',
+      cause: `Whether the message is stored is unknown: the servers did not say which stream takes ${subject}.`,
+      evidence: [{ label: 'Answer', value: said }],
+      effect:
+        'Only the meta leader tells that. There may be none, or it is busy, or the server that Jetlab asked is cut off from it. A stream with a leader still stores what reaches it.',
+      ways: [advice('Ask through another server'), START_SERVERS],
+    };
+  },
+};
+
 export const noStream: Rule<PublishCase> = {
   code: 'publish.no-stream',
   isFor: ({ mapped: targets, subject }) => targets?.every((target) => target.subject === subject) ?? true,
@@ -120,11 +146,11 @@ export const noStream: Rule<PublishCase> = {
     const create = createFor(subject, isNameTaken);
     return {
       severity: 'critical',
-      cause: `No stream ${isLab ? '' : 'of this account and domain '}takes ${subject}${receivers === 0 ? ', and no client listens to it' : ''}.${near === '' ? '' : ` ${near}.`}`,
+      cause: `No stream ${isLab ? '' : 'of this account and domain '}takes ${subject}${receivers === 0 ? ', and no application listens to it' : ''}.${near === '' ? '' : ` ${near}.`}`,
       since: null,
       evidence: [
         { label: 'Streams for this subject', value: 'none' },
-        { label: 'Clients that listen', value: receivers === null ? 'unknown' : String(receivers) },
+        { label: 'Applications that listen', value: receivers === null ? 'unknown' : String(receivers) },
       ],
       effect: `${isLab ? '' : `${ELSEWHERE} `}${withoutStream(receivers)}`,
       ways: [
@@ -150,8 +176,8 @@ const ELSEWHERE =
 function withoutStream(receivers: number | null): string {
   if (receivers)
     return `${formatCountOf(receivers, 'client')} may get it, but nothing is stored. A JetStream publish gets a timeout, or the answer of a client in place of an ack.`;
-  const how = receivers === null ? ', with “no responders” or a timeout' : ' with “no responders”';
-  return `A JetStream publish fails${how}. A core publish reports nothing and is lost if no client listens.`;
+  // A subscription of Jetlab itself is not counted, and turns “no responders” into a timeout.
+  return 'A JetStream publish fails, with “no responders” or a timeout. A core publish reports nothing and is lost if no client listens.';
 }
 
 /** The name that Jetlab proposes for a new stream on this subject. */
@@ -189,7 +215,7 @@ export const subscribed: Rule<TakenCase> = {
         `Whether a service subscribes too, whose callers would get the ack of ${config.name} as their answer`,
         'Jetlab has no full list of the connections. It asks for them only in the lab, or with a second login for the system account',
       );
-    if (receivers === 0) return ruledOut('No client subscribes to it.', { Subscriptions: 0 });
+    if (receivers === 0) return ruledOut('No application subscribes to it.', { Subscriptions: 0 });
     return {
       severity: 'info',
       cause: `${formatCountOf(receivers, 'client subscribes', 'clients subscribe')} to ${subject}, and ${config.name} captures it too.`,

@@ -190,7 +190,7 @@ export const inboxDenied: Rule<TakenCase> = {
       // The severity is only `info`, because it is unknown whether the denied client is one that publishes on the
       // diagnosed subject.
       severity: 'info',
-      cause: `${user === null ? 'A client' : `The user ${user}`} may not subscribe to its inbox, so it receives no acks.`,
+      cause: `${user === null ? 'A client' : `The user ${user}`} may not subscribe to the inbox ${denial.subject}, so it receives no acks there.`,
       since: at,
       evidence: [{ label: `log of ${node}`, value: `Subscription Violation, ${ago(at, now)}` }],
       effect:

@@ -1,5 +1,5 @@
 import { formatCountOf, formatPercent } from '#domain/text/count.ts';
-import { ofConsumers, passes, type Check } from '../check.ts';
+import { inconclusive, ofConsumers, passes, type Check } from '../check.ts';
 import { ownLimit } from '../monitor-keys.ts';
 import { LASTING_MS } from '../share.ts';
 
@@ -17,14 +17,16 @@ export const consumerRedelivery: Check = {
   judge: ofConsumers(({ stream, name, config, detail: { num_redelivered: again, delivered } }) => {
     const all = delivered?.consumer_seq ?? 0;
     if (again < FEW || again <= all * MAX_SHARE) return passes({ num_redelivered: again, Deliveries: all });
+    if (config.max_deliver === 1)
+      return inconclusive('with max_deliver 1, num_redelivered can count given-up messages');
     const own = ownLimit('consumer', config, 'redelivery-critical');
     if (own > 0) return passes({ 'Replaced by redelivery-critical': own });
     return {
       cause: `${formatCountOf(again, 'message')} of ${stream}/${name} were delivered more than once.`,
       evidence: { num_redelivered: again, Deliveries: all, Share: formatPercent((100 * again) / all) },
-      effect: 'Clients get the same messages again.',
+      effect: 'Clients may have done the same work twice.',
       ways: [
-        'Raise ack_wait if the work takes long',
+        `Raise ${config.backoff?.length ? 'the steps of backoff' : 'ack_wait'} if the work takes long`,
         'Let clients report progress',
         'Look at the errors of the clients',
       ],

@@ -36,7 +36,10 @@ export const metaOffline: Check = {
       ...unheard.map((node): Judged => [{ kind: 'node', node }, NO_ANSWER]),
       ...[...others].map((node): Judged => [
         { kind: 'node', node },
-        offline(node, view, { cause: 'is offline', ways: ['Start it'] }),
+        offline(node, view, {
+          cause: 'is reported as offline',
+          ways: ['Start it if it is down, or else check its routes'],
+        }),
       ]),
     ];
   },

@@ -70,7 +70,7 @@ export const consumerThresholds: Check = {
       const ms = last ? at - Date.parse(last) : null;
       return {
         key,
-        value: ms === null ? 'never' : formatUptime(ms),
+        value: ms === null ? 'not reported' : formatUptime(ms),
         limit: formatUptime(limit(key)),
         isSet: limit(key) > 0,
         isHit: ms === null || ms >= limit(key),

@@ -184,16 +184,22 @@ export const missingReplicas: Check = {
   judge: ofGroups(['stream'], (group) => {
     const { leader, members, replicas } = group;
     if (leader === null) return unchecked('no leader reported the members');
-    const evidence = { Members: members.map(({ node }) => node).join(', '), num_replicas: replicas };
-    if (members.length >= replicas) return passes(evidence);
-    return {
-      cause: `${nameOf(group)} has ${members.length} of ${replicas} replicas.`,
-      evidence,
-      effect: 'It survives fewer failures than its configuration says.',
-      ways: [
-        'If no server can take a replica, add one, or lower num_replicas',
-        'If one can, lower num_replicas to the members that it has, and raise it again',
-      ],
-    };
+    const nodes = members.map(({ node }) => node);
+    return nodes.length >= replicas
+      ? passes({ Members: nodes.join(', '), num_replicas: replicas })
+      : tooFewReplicas(nameOf(group), nodes, replicas);
   }),
 };
+
+/** Describes a stream whose leader names fewer members than `num_replicas`. */
+export function tooFewReplicas(who: string, members: readonly string[], replicas: number): Trouble {
+  return {
+    cause: `${who} has ${members.length} of ${replicas} replicas.`,
+    evidence: { Members: members.join(', '), num_replicas: replicas },
+    effect: 'It survives fewer failures than its configuration says.',
+    ways: [
+      'If no server can take a replica, add one, or lower num_replicas',
+      'If one can, lower num_replicas to the members that it has, and raise it again',
+    ],
+  };
+}

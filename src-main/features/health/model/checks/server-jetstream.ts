@@ -16,7 +16,7 @@ export const serverJetStream: Check = {
       effect: 'Its replicas are offline, and streams with a single replica there do not work.',
       ways: [
         ['Look for the reason in its log', 'logs', name],
-        [`Make space on the disk, then restart it. ${RESTART_LOSS}`, 'restart', name],
+        [`If its disk is full, make space, then restart it. ${RESTART_LOSS}`, 'restart', name],
       ],
     };
   }),

@@ -12,7 +12,7 @@ export const serverLogin: Check = {
     return {
       cause: `${name} takes clients without a login at ${host}.`,
       evidence: { auth_required: 'false', host },
-      effect: 'Every machine of the network can read, write and delete everything.',
+      effect: 'Whoever reaches it can read, write and delete everything.',
       ways: ['Add accounts and users to the configuration', 'Let it listen on 127.0.0.1 only'],
     };
   }),

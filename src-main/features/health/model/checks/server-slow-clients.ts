@@ -20,12 +20,13 @@ export const serverSlowClients: Check = {
     const names = new Set(cut.map((item) => item.name ?? `connection ${item.cid}`));
     return {
       severity: at - last < RECENT_MS ? 'warning' : 'info',
-      cause: `${name} has closed ${formatCountOf(count, 'connection')} because the client read too slowly.`,
+      cause: `${name} counts ${formatCountOf(count, 'slow consumer')}: a connection did not take its data in time.`,
       evidence: {
         slow_consumers: count,
         ...(last === 0 ? {} : { Last: `${formatUptime(at - last)} ago`, Clients: [...names].join(', ') }),
       },
-      effect: 'These clients connected again, or are gone. Core messages that waited for them are lost.',
+      effect:
+        'If it closes such a connection, core messages that waited for it are lost. It counts routes and leaf nodes too.',
       ways: ['Let the client do slow work outside its callback', 'Ask for smaller batches, or run more clients'],
     };
   }),

@@ -12,7 +12,7 @@ export const serverVersion: Check = {
     const commonest = versions.toSorted((a, b) => count(b) - count(a))[0] ?? version;
     if (version === commonest) return passes({ version });
     return {
-      cause: `${name} runs nats-server ${version}, and most others run ${commonest}.`,
+      cause: `${name} runs nats-server ${version}, and others run ${commonest}.`,
       evidence: { [name]: version, Others: commonest },
       effect: 'New features do not work everywhere, and a stream can be offline on the older servers.',
       ways: ['Finish the upgrade, one server at a time'],

@@ -30,12 +30,12 @@ export const ACKS: Record<string, Situation> = {
   },
   'a client asked for a long delay': {
     is: 'consumer.waits-for-acks',
-    says: 'delay (nak)',
+    says: 'refused them (nak)',
     arrange: (at) => at.pull(10, (message) => message.nak(3_600_000)),
   },
   'a client asked for a delay longer than ack_wait': {
     is: 'consumer.waits-for-acks',
-    says: 'delay (nak)',
+    says: 'refused them (nak)',
     config: { ack_wait: seconds(0.5) },
     arrange: async (at) => {
       await at.pull(10, (message) => message.nak(3_600_000));

@@ -5,7 +5,7 @@ import { large } from './values.ts';
 
 /** Situations in which the clients of a consumer are missing, refused or too slow. */
 export const CLIENTS: Record<string, Situation> = {
-  'no client pulls': { is: 'consumer.nobody-pulls', severity: 'critical' },
+  'no client pulls': { is: 'consumer.nobody-pulls', severity: 'warning' },
   'nobody listens to the deliver subject': {
     is: 'consumer.nobody-listens',
     severity: 'critical',
