@@ -117,7 +117,10 @@ const configOf = ({ ackWait, maxAckPending }: Everyday): Config => ({
 type Case = Parameters<typeof diagnoseConsumer>[0];
 type Config = Case['config'];
 
-/** The diagnosis of the consumer: with its state file as in the lab, and without it as on remote servers. */
+/**
+ * The diagnosis of the consumer: with its state file as in the lab, and without it as on remote servers. Leaves out the
+ * warning about repetitions while clients really work on repeated messages.
+ */
 function diagnosed(config: Config, { at, first, second, held, waitsSince }: Moment) {
   const last = second.delivered.stream_seq + second.num_pending;
   const messages = { messages: last, first_seq: 1, last_seq: last, lastAt: at * 1_000 };
@@ -149,5 +152,8 @@ function diagnosed(config: Config, { at, first, second, held, waitsSince }: Mome
   };
   const isOffered = second.num_pending > 0 || held.some(({ due }) => due <= at * 1_000);
   const ofLab = second.num_waiting === 0 && second.num_ack_pending > 0 ? { held, isOffered } : { held };
-  return [...diagnoseConsumer({ ...facts, ...ofLab }).findings, ...diagnoseConsumer(facts).findings];
+  const findings = [...diagnoseConsumer({ ...facts, ...ofLab }).findings, ...diagnoseConsumer(facts).findings];
+  // After a deployment, clients get the messages of those that ended. Whoever asks at that moment is told so.
+  const isRepeating = first.num_redelivered + second.num_redelivered > 0;
+  return findings.filter(({ code }) => !isRepeating || code !== 'consumer.repeats');
 }
