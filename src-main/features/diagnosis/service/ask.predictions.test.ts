@@ -16,6 +16,7 @@ import { startControlServer } from '#platform/control/control-server.ts';
 import { openPageServer } from '#platform/control/page-server.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { judgeCase } from '../model/case-file.ts';
+import { mayMatch } from '../model/consumer/case.ts';
 import { FOUND } from './testing/found-consumers.ts';
 import { ACCOUNT, playRandom, publishNext, type Users } from './testing/play-random.ts';
 import { randomConsumer, type RandomConsumer } from './testing/random-consumer.ts';
@@ -259,6 +260,8 @@ async function compare(name: string, consumer: RandomConsumer, said: NextDeliver
     // one.
     (consumer.copies !== 'nothing' && (consumer.stream.max_bytes ?? 0) > 0) ||
     consumer.consumer.filter_subject === 'X.none' ||
+    // While an origin does not answer, as after a restart, the diagnosis cannot know whether the filter can match.
+    (facts.kind === 'consumer' && mayMatch(facts) === null) ||
     consumer.consumer.replay_policy === 'original' ||
     consumer.steps.some((step) => step.does === 'filter' && step.filters.length === 0);
   if (isLater || !(await publishNext(lab.connection, name, consumer))) return null;
