@@ -67,7 +67,7 @@ test('`jetlab up` follows the limits and the callout of a project, in the order 
 
   // The server would also refuse this config for a new stream, so the error must not suggest deleting and recreating
   // the stream.
-  pull('limits: { max_streams: 3 }', `${A}, max_bytes: 10MB`, B, C);
+  pull('limits: { max_streams: 3 }', `${A}, max_bytes: 1048576, max_msgs_per_subject: 1.5`, B, C);
   const mistake = await jetlab('up', '--apply');
   expect(mistake.err).toMatch(/cannot update the stream A.*\nCorrect the file/);
   expect(mistake.out + mistake.err).not.toContain('stream rm');
