@@ -48,7 +48,7 @@ test.each([
   ['const SubjectDone = "orders.%s.done"', 'Assumed, line 1: The design has orders.*.done'],
   ['{ "name": "A", "subjects": ["a"], "max_msgs": 1234567890123456789 }', 'Assumed, line 1: The number'],
   ['Subject,Rate\na.b,5', 'Assumed, line 2: Rate: Jetlab reads 5 and the like as messages per second.'],
-  ['Subject,Throughput (MB/s)\na.b,5', 'is not a plain number of messages'],
+  ['Subject,Throughput (MB/s)\na.b,5', 'left out the columns Throughput'],
   ['Stream,Subjects,Retention\nA,a.>,6m', 'minutes or months'],
   [`${ASYNCAPI}    description: one\n    summary: two`, 'has a summary'],
   [`${ASYNCAPI}    parameters: { id: {} }`, 'line 6: The parameter id is not in the subject'],
@@ -68,7 +68,7 @@ test.each([
 
 test.each([
   'Subject,Msg/s,Bytes,Keep\na.b,5,100,6m',
-  'Subject,Rate,Size (KiB),Retention\na.b,5/min,1,6 min',
+  'Subject,Rate,Message size (KiB),Retention\na.b,5/min,1,6 min',
   'Subject,TPS\na.b,5',
   "echo hello; sleep 1; nats stream add A --subjects '$JS.EVENT.>'",
   'const SubjectAll = "orders.*.done"',

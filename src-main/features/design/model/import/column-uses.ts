@@ -1,7 +1,7 @@
 import { natsError } from '#domain/nats-errors.ts';
 import { SUBJECT_KINDS } from '../document.ts';
 import { columnNamed } from '../table/columns.ts';
-import { ownColumn } from './own-columns.ts';
+import { columnTitle, saysSubjects } from './column-titles.ts';
 import { isFileOrHost, subjectOf } from './read-name.ts';
 import { plainCell, TOTAL, type TextTable } from './table-text.ts';
 import { fieldNamed } from './written-config.ts';
@@ -135,7 +135,7 @@ export function formOf(table: TextTable, chosen: ChosenColumns): TableForm | nul
     // Columns with the same title as the subject column hold subjects too, as in the output of `nats stream subjects`.
     if (title === titles[subject]) return 'subject';
     const cells = rows.map((row) => plainCell(row.cells[at] ?? ''));
-    const use = factIn(title, cells);
+    const use = factIn(heads[at] ?? '', cells);
     if (use === null || (use !== 'purpose' && known.has(use)) || (use === 'size' && isOnDisk)) return 'ignore';
     known.add(use);
     return use;
@@ -155,9 +155,9 @@ function areNames(names: readonly string[]): boolean {
 function factIn(title: string, cells: readonly string[]): ColumnUse | null {
   const given = cells.filter((cell) => !isNothing(cell));
   const kinds: readonly string[] = SUBJECT_KINDS;
-  if (/^(?:message |event )?type$/.test(title))
+  if (/^(?:message |event )?type$/.test(columnKey(title)))
     return given.length > 0 && given.every((cell) => kinds.includes(cell.toLowerCase())) ? 'kind' : null;
-  const id = ownColumn(title, cells)?.id ?? null;
+  const id = columnTitle(title)?.id ?? null;
   const isCount = given.length > 0 && given.every((cell) => /^[\d.,\s]+$/.test(cell));
   const areFiles = given.some((cell) => /:\/\//.test(cell) || isFileOrHost(cell));
   // Despite its title, a column of numbers, file paths or URLs does not name publishers, subscribers or an ordering
@@ -178,6 +178,8 @@ function sizesOnDisk({ rows }: TextTable, titles: readonly string[]): boolean {
 }
 
 const NAMES = /\b(?:subjects?|topics?|channels?|routing[ _-]?keys?)\b/i;
+/** Matches the titles of columns whose names are not, or no longer, the subjects in use. */
+const NOT_USED = /\b(?:not?|non|old|former|previous|deprecated|removed|excluded|ignored|denied|e-?mail)\b/i;
 /** Matches the titles of columns that hold a property of a topic, and not its name. */
 const FACTS = /\b(?:id|count|number|type|description|partitions?|replicas?)\b/i;
 /**
@@ -194,9 +196,11 @@ function subjectColumn({ heads, rows, isOnPage = false }: TextTable, uses: reado
     return cells.length > 0 && cells.every((cell) => /^[~<>≈]?\s*\d[\d.,]*\s*%?$/.test(cell));
   };
   const index = (is: (title: string, at: number) => boolean): number =>
-    titles.findIndex((title, at) => uses[at] === null && is(title, at) && !areFigures(at));
-  const exact = index((title) => columnNamed(title) === 'subject');
-  if (exact >= 0) return exact;
+    titles.findIndex((title, at) => uses[at] === null && !NOT_USED.test(title) && is(title, at) && !areFigures(at));
+  for (const isExact of [saysSubjects, (title: string) => columnNamed(title) === 'subject']) {
+    const at = index(isExact);
+    if (at >= 0) return at;
+  }
   for (const words of [/\bnats\b.*\bsubject/i, NAMES]) {
     const at = index((title) => words.test(title) && !FACTS.test(title) && title.length < 60);
     if (at >= 0) return at;

@@ -1,9 +1,10 @@
-import { DESIGN_LISTS, type DesignList } from '../document.ts';
+import { consumerName, DESIGN_LISTS, type Design, type DesignList } from '../document.ts';
 import { parseDesign } from '../text/parse.ts';
 import { fields, items, type Fields, type ImportFormat } from './imported-design.ts';
 import { assumedNanoseconds, leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { assumedSizes, bareDurations, fieldNamed } from './written-config.ts';
+import { misfitOf } from './wrong-values.ts';
 
 /** Matches the beginning of a design as Jetlab writes it, perhaps after comments. */
 const WRITTEN = /^(?:[ \t]*(?:#.*)?\r?\n)*(?:\{\s*)?"?version"?: *\d+,?\s+"?name"?:/;
@@ -36,9 +37,39 @@ export const importDesignText: ImportFormat = (source) => {
   return {
     kind: 'Jetlab design',
     design,
-    remarks: [...remarks, ...configRemarks('stream', source), ...configRemarks('consumer', source)],
+    remarks: [
+      ...remarks,
+      ...configRemarks('stream', source),
+      ...configRemarks('consumer', source),
+      ...invalidFields(design, source),
+    ],
   };
 };
+
+/** Reports the fields of streams and consumers that a design keeps as written, but that no known server accepts. */
+function invalidFields({ streams, consumers }: Design, source: ImportSource): Remark[] {
+  const all = [
+    ...streams.map((config) => ({ kind: 'stream', config, name: config.name }) as const),
+    ...consumers.map((config) => ({ kind: 'consumer', config, name: consumerName(config) }) as const),
+  ];
+  return all.flatMap(({ kind, config, name }) =>
+    Object.entries(config).flatMap(([key, value]) => {
+      if (key === 'environments' || (kind === 'consumer' && key === 'stream')) return [];
+      const misfit = misfitOf(kind, key, value);
+      if (misfit !== undefined)
+        return leftOut(
+          `${misfit.path} of ${name} has no effect, because it must be ${misfit.expected}.`,
+          source.lineWith(name),
+        );
+      if (fieldNamed(kind, key) !== null) return [];
+      const hint = kind === 'stream' && key === 'consumers' ? ' A design lists consumers at its top level.' : '';
+      return leftOut(
+        `${key} of ${name} is no field of a ${kind} that Jetlab knows, and a server may refuse it.${hint}`,
+        source.lineWith(name),
+      );
+    }),
+  );
+}
 
 /**
  * Reports two things that are valid in a design but probably mistakes: a duration without a unit, and a field name of

@@ -13,11 +13,21 @@ import { placeholderNames } from '../tokens.ts';
 import { designOf, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import { doubtOfSubject, isPurpose } from './plain-names.ts';
 import { readName } from './read-name.ts';
-import { assumed, leftOut, type Remark } from './remark.ts';
+import { assumed, changed, leftOut, type Remark } from './remark.ts';
 import { unnamedLines } from './unnamed-lines.ts';
 
 /** Matches a variable with a default, as Spring (`${A:b}`) and Compose (`${A:-b}`) write it. */
 const WITH_DEFAULT = /\$\{([\w.-]+):-?([^{}\s$?][^{}\s$]*)\}/g;
+
+const MAX_NAMED = 5;
+
+/** Names that share one remark, which has the place of the first. */
+interface Group {
+  part: string;
+  line: number | null;
+  last: number | null;
+  names: Set<string>;
+}
 
 const HTTP_ROUTE = /^(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS)\s+\//;
 
@@ -30,6 +40,8 @@ export class Found {
   readonly remarks: Remark[] = [];
   readonly #subjects = new Map<string, PlannedSubject>();
   readonly #placeholders = new Map<string, Placeholder>();
+  readonly #guessed: Group[] = [];
+  readonly #rewritten: Group[] = [];
   /** The sheet or file that is being read. */
   part = '';
 
@@ -86,7 +98,49 @@ export class Found {
   written(name: string, line: number, facts: Partial<PlannedSubject> = {}, why = ''): void {
     this.subject(name, line, facts, why);
     const added = this.lines.at(-1);
-    if (added?.is === 'subject') this.remarks.push(...doubtOfSubject(name, added.became, line));
+    if (added?.is !== 'subject') return;
+    this.remarks.push(...doubtOfSubject(name, added.became, line));
+    this.rewrote(name, added.became, line);
+  }
+
+  /** Notes that a name is in the design in another spelling, if it is. */
+  rewrote(name: string, subject: string, line: number | null): void {
+    // A name that loses a part has its own remark.
+    if (name.trim() !== subject && readName(name).lost === '')
+      this.#add(this.#rewritten, `${name} as ${subject}`, line);
+  }
+
+  /** Notes that a subject, by default the last one, is taken for its looks, and not because its place says so. */
+  guessed(added = this.lines.at(-1)): void {
+    if (added?.is === 'subject') this.#add(this.#guessed, added.found, added.line);
+  }
+
+  /** A gap of a few lines begins another list. */
+  #add(groups: Group[], name: string, line: number | null): void {
+    const group = groups.at(-1);
+    if (group?.part === this.part && ((line ?? 0) - (group.last ?? 0) <= 3 || groups.length >= 20)) {
+      group.names.add(name);
+      group.last = line;
+    } else groups.push({ part: this.part, line, last: line, names: new Set([name]) });
+  }
+
+  /** The remarks on the names that were guessed or rewritten, one for each list. */
+  get nameRemarks(): Remark[] {
+    const listed = ({ names }: Group): string =>
+      [...names].slice(0, MAX_NAMED).join(', ') + (names.size > MAX_NAMED ? ` and ${names.size - MAX_NAMED} more` : '');
+    return [
+      ...this.#guessed.map((group) => ({
+        ...assumed(
+          `No title or key says that these are subjects. Jetlab takes them as such: ${listed(group)}.`,
+          group.line,
+        ),
+        part: group.part,
+      })),
+      ...this.#rewritten.map((group) => ({
+        ...changed(`The design has ${listed(group)}.`, group.line),
+        part: group.part,
+      })),
+    ];
   }
 
   /** Like `written`, for a name in a list. The words after it become its purpose, unless they look like more names. */
@@ -117,7 +171,7 @@ export class Found {
   imported(kind: string, name: string, parts: Partial<Design> = {}): ImportedDesign {
     const placeholders = [...this.#placeholders.values()];
     const design = { ...emptyDesign(name), placeholders, subjects: [...this.#subjects.values()], ...parts };
-    return { kind, design, remarks: this.remarks, lines: this.lines, parts: [] };
+    return { kind, design, remarks: [...this.remarks, ...this.nameRemarks], lines: this.lines, parts: [] };
   }
 
   /**

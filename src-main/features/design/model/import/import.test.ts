@@ -326,6 +326,7 @@ test.each([
   expect(notes).toEqual([
     expect.stringContaining('An empty cell'),
     'Jetlab left out the columns Partitions.',
+    ...(text.includes('Rate') ? [] : [expect.stringMatching(/^The design has orders\S+ as orders/)]),
     ...unit,
     ...rest,
   ]);

@@ -315,6 +315,7 @@ test('reads what a team says about its topics in its own words', () => {
     { subject: 'mail.send', keep: 'done' },
   ]);
   expect(notes).toEqual([
+    expect.stringContaining('“Avg. size (KB)” is read as'),
     expect.stringContaining('An empty cell'),
     'Jetlab left out the columns Ticket, Consumers.',
     expect.stringContaining('1,5 KB as 1,500 bytes'),

@@ -1,3 +1,4 @@
+import { saysSubjects } from './column-titles.ts';
 import { Found } from './found.ts';
 import { fields, type Fields, type ImportFormat } from './imported-design.ts';
 import { subjectOf } from './read-name.ts';
@@ -35,7 +36,7 @@ const OPTION = /^(?:description|title|summary|type|name|value|default|\$ref)$/i;
 export const importNamedValues: ImportFormat = (source) => {
   const found = new Found();
   for (const document of source.documents)
-    if (document !== null && typeof document === 'object') walk(document, source, found, baseOf(document));
+    if (document !== null && typeof document === 'object') walk(document, source, found, baseOf(document), []);
   if (found.subjects.length > 0) {
     const others: FieldLines = new Map();
     const taken = new Set([
@@ -54,8 +55,10 @@ export const importNamedValues: ImportFormat = (source) => {
   const [only] = source.documents;
   const tree = source.documents.length === 1 ? branchesIn(only, []) : null;
   if (tree === null || tree.length === 0) return null;
-  for (const { path, holder, key, remark } of tree)
+  for (const { path, holder, key, remark } of tree) {
     found.subject(path.join('.'), source.lineOf(holder, key), remark === '' ? {} : { purpose: remark });
+    if (!saysSubjects(source.name)) found.guessed();
+  }
   return found.imported('Tree of subjects', source.name);
 };
 
@@ -100,15 +103,39 @@ function baseOf(value: unknown): string {
   return typeof base === 'string' ? base : '';
 }
 
-function walk(value: unknown, source: ImportSource, found: Found, base: string): void {
+/** Matches the keys under which a subject or a channel is one of a message broker. */
+const OF_BROKER = /nats|jetstream|mqtt|kafka|rabbit|amqp|broker|messaging|pubsub|bindings/i;
+/** Matches the keys of other things that have a subject, a topic or a channel. */
+const OF_OTHERS = /mail|smtp|tls|ssl|cert|jwt|oidc|rbac|slack|discord|schema|registry/i;
+
+/** Whether the keys that lead to a value say that it has subjects. */
+function saysSo(path: readonly string[]): boolean {
+  const key = path.at(-1) ?? '';
+  if (path.some((one) => OF_OTHERS.test(one))) return false;
+  if (SHORT.test(key) || /^(?:state|command|availability)_topic$/.test(key)) return true;
+  return (
+    path.some((one) => OF_BROKER.test(one)) ||
+    (saysSubjects(key) && (path.length === 1 ? key !== 'subject' : /topic/i.test(key)))
+  );
+}
+
+function walk(value: unknown, source: ImportSource, found: Found, base: string, path: readonly string[]): void {
   if (value === null || typeof value !== 'object') return;
   const holder = value as Fields;
   const own = baseOf(value) || base;
   for (const [key, inner] of Object.entries(holder)) {
     if (NAMED.test(key) && NEGATED.test(key))
       found.leftOut(key, source.lineOf(holder, key), 'It seems to list what is not used.');
-    else if (NAMED.test(key) || SHORT.test(key)) take(inner, holder, key, source, found, own);
-    else walk(inner, source, found, own);
+    else if (NAMED.test(key) || SHORT.test(key)) {
+      const [lines, remarks] = [found.lines.length, found.remarks.length];
+      take(inner, holder, key, source, found, own);
+      const added = found.lines.slice(lines).filter(({ is }) => is === 'subject');
+      const named = new Set(found.remarks.slice(remarks).map(({ line }) => line));
+      for (const entry of added) {
+        found.rewrote(entry.found, entry.became, entry.line);
+        if (!saysSo([...path, key]) && !named.has(entry.line)) found.guessed(entry);
+      }
+    } else walk(inner, source, found, own, [...path, key]);
     // Spring Cloud Stream has its topics under `bindings`.
     if (key !== 'bindings') continue;
     for (const item of Object.values(fields(inner)).map(fields))
@@ -155,7 +182,9 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
         take(item, value as unknown as Fields, String(at), source, found, base);
       else {
         const named = ['name', 'topic', 'subject', 'pattern'].find((field) => typeof fields(item)[field] === 'string');
-        if (named !== undefined) take(fields(item)[named], fields(item), named, source, found, base);
+        if (/^(?:User|Group|ServiceAccount)$/.test(String(fields(item)['kind'])))
+          found.leftOut(`item ${at + 1} of ${key}`, source.lineOf(value, at), 'It is an account of Kubernetes.');
+        else if (named !== undefined) take(fields(item)[named], fields(item), named, source, found, base);
         else found.leftOut(`item ${at + 1} of ${key}`, source.lineOf(value, at), 'It has no name, topic or subject.');
       }
     }
@@ -172,6 +201,14 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
       found.subject(text, at);
       if (inner !== value && !Array.isArray(inner) && !NAMED.test(String(name)) && OF_SETTINGS.test(String(name)))
         found.remarks.push(assumed(`Jetlab takes ${text} as a subject, although its key is ${name}.`, at));
+      else if (
+        inner !== value &&
+        !Array.isArray(inner) &&
+        name !== 'name' &&
+        !NAMED.test(String(name)) &&
+        !SIDE.test(String(name))
+      )
+        found.guessed();
     }
     if (dotted.length > 0) {
       const read = new Set(dotted.map(([, , text]) => text));

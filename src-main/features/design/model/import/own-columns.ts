@@ -1,8 +1,9 @@
 import { isJetlabError } from '#domain/errors.ts';
 import { parseBytes } from '#domain/text/bytes.ts';
-import { columnNamed, TABLE_COLUMNS, type ColumnId, type ReadCell } from '../table/columns.ts';
+import { TABLE_COLUMNS, type ColumnId, type ReadCell } from '../table/columns.ts';
 import { perSecond, secondsOf } from '../table/read-rate.ts';
 import { BARE, COUNT, readAmount, type Amount, type AmountPlace } from './amounts.ts';
+import { unitOfTitle } from './column-titles.ts';
 
 /**
  * A recognized column of a team's hand-written table of subjects: which field of a subject it holds, and how to parse
@@ -16,63 +17,41 @@ export interface OwnColumn {
   read: (cell: string, isOwn: boolean) => Amount<ReadCell>;
 }
 
-/** Patterns for the titles that teams give each column, in addition to the names that `columnNamed` knows. */
-const TITLES: readonly (readonly [ColumnId, RegExp])[] = [
-  [
-    'durability',
-    /^(?:\w+[- ])?critical$|^(?:persist(?:ent|ed)|durable|stored|jetstream)$|^(?:may|can) be lost$|^delivery(?: guarantee)?$/,
-  ],
-  ['size', /^(?:(?:avg|average|usual|typical|max|maximum)\W+)?(?:(?:msg|message|payload) )?size$/],
-  ['rate', /^(?:(?:expected|avg|average|peak) )?(?:rate|frequency|throughput|traffic|load|volume|tps|rps)$/],
-  ['keep', /^(?:retention|keep|ttl|max age|expiry|expires|lifetime)(?: time| period| for| after)?$/],
-  [
-    'publishers',
-    /^(?:published|produced|sent|written|emitted) by$|^(?:from|sources?|senders?|emitters?|writers?|producing service|publishing service)$/,
-  ],
-  [
-    'subscribers',
-    /^(?:consumed|read|received|used) by$|^(?:consumer|subscriber) groups?$|^(?:to|targets?|receivers?|listeners?|readers?|handlers?|consuming services?|subscribing services?)$/,
-  ],
-  ['owner', /^(?:owned by|owners|owning team|responsible|maintainers?|contact)$/],
-  ['purpose', /^(?:comments?|remarks?|notes?|meaning|summary|details)$/],
-];
-const COUNTED = /^(?:\w+ )?(?:msgs?|messages|events|records|rate|volume|throughput|frequency)$/;
-/**
- * Matches the unit at the end of a column title: `Retention (days)`, `Messages per day`, `Size in KB`, `retention.ms`.
- */
-const UNIT = /\s*(?:[([](?:.*[/ ])?(\w+)[)\]]|(?:\/\s*|\b(?:per|in)\s+|[._](?=ms$))(\w+))$/;
-const PER_SECOND = /\b(?:[rmtqe]ps|hz)\b/;
 /** Matches a title whose rate counts thousands or bytes: `Rate (k/s)`, `Throughput (MB/s)`. */
 const SCALED = /\b(?:k|[kmg]i?b(?:its?|ps)?|bytes?|thousands?|millions?|x? ?1,?000s?)\b/;
-const YES = /^(?:yes|y|true|x|✓|✔|✅|1|high|critical|must|(?:at[- ]least|exactly)[- ]once)$/i;
-const NO = /^(?:no|n|false|✗|❌|0|low|at[- ]most[- ]once)$/i;
+const YES = /^(?:yes|y|true|x|✓|✔|✅|1)$/i;
+const NO = /^(?:no|n|false|✗|❌|0)$/i;
+const CRITICAL = /^(?:high|must|(?:at[- ]least|exactly)[- ]once)$/i;
+const TOLERANT = /^(?:low|at[- ]most[- ]once)$/i;
+/** Matches a title under which yes means that a message may be lost. */
+const MAY_BE_LOST = /^(?:may|can) be lost\b/;
+/** Matches a title that may turn yes and no around. The user can choose such a column. */
+const NEGATED =
+  /\b(?:non|not\b|no\b(?<!\/no)|un[a-z])|lost|lossy|tolera|ephemeral|transient|volatile|optional|best.effort/;
 
 /**
- * Recognizes a column by its title, including the unit that the title names. Returns `null` for an unknown column.
+ * Returns the reader for the cells of a column, with the unit that its title names. Returns `null` if `id` is no field
+ * of a subject.
  *
  * @param numbers the cells of all columns with numbers, from which to tell whether `1.250` means 1.25 or 1250
- * @param chosen the meaning that the user chose for the column
  */
-export function ownColumn(title: string, numbers: readonly string[], chosen: string | null = null): OwnColumn | null {
+export function ownColumn(title: string, numbers: readonly string[], id: string): OwnColumn | null {
+  const column = TABLE_COLUMNS.find((column) => column.id === id);
+  if (column === undefined) return null;
   const whole = title
     .replaceAll(/[`*?:]/g, '')
     .trim()
     .toLowerCase();
-  const unit = UNIT.exec(whole);
-  const of = (unit?.[1] ?? unit?.[2] ?? '').replace(/^bytes?$/, 'b');
-  const words = unit === null ? whole : whole.slice(0, unit.index);
+  const of = unitOfTitle(column.id, title);
   const seconds = of === '' ? Number.NaN : secondsOf(of);
-  const id =
-    chosen ??
-    columnNamed(whole) ??
-    (!Number.isNaN(seconds) && COUNTED.test(words) ? 'rate' : null) ??
-    columnNamed(words) ??
-    TITLES.find(([, pattern]) => pattern.test(words))?.[0];
-  const column = TABLE_COLUMNS.find((column) => column.id === id);
-  if (column === undefined) return null;
   const parse = (cell: string): ReadCell => {
-    if (column.id === 'durability' && (YES.test(cell) || NO.test(cell)))
-      return { patch: { durability: YES.test(cell) === whole.endsWith('lost') ? 'loss-tolerant' : 'loss-critical' } };
+    if (column.id === 'durability' && [YES, NO, CRITICAL, TOLERANT].some((words) => words.test(cell))) {
+      const isAnswer = YES.test(cell) || NO.test(cell);
+      const isTurned = isAnswer && MAY_BE_LOST.test(whole);
+      if (!isTurned && NEGATED.test(whole)) return { wrong: `“${cell}” can mean loss-critical or loss-tolerant here.` };
+      const isCritical = isAnswer ? YES.test(cell) !== isTurned : CRITICAL.test(cell);
+      return { patch: { durability: isCritical ? 'loss-critical' : 'loss-tolerant' } };
+    }
     if (column.id === 'rate' && SCALED.test(whole) && COUNT.test(cell))
       return { wrong: `“${cell}” is not a plain number of messages.` };
     const isBare = BARE.test(cell);
@@ -86,9 +65,7 @@ export function ownColumn(title: string, numbers: readonly string[], chosen: str
   };
   const kind = AMOUNTS[column.id];
   if (kind === undefined) return { id: column.id, unit: of, read: (cell) => ({ value: parse(cell) }) };
-  const hasUnit =
-    kind === 'rate' ? !Number.isNaN(seconds) || PER_SECOND.test(whole) : of !== '' || /\bbytes?\b/.test(whole);
-  const place = { kind, hasUnit, isLimit: kind === 'duration', others: numbers };
+  const place = { kind, hasUnit: of !== '', isLimit: kind === 'duration', others: numbers };
   return {
     id: column.id,
     unit: of,

@@ -8,6 +8,10 @@ const TAG = /<\/\w+>|<br\s*\/?>/i;
 /** Matches the name of a file or a host, unless its end is also a usual last token, such as `json` or `dev`. */
 const FILE = /\.(?:md|go|tsx?|js|mjs|py|rs|java|cs|sh|ya?ml|toml|html|txt|com|exe)$/;
 
+/** Matches the words that people write in place of a name. */
+const ANSWER =
+  /^(?:yes|no|true|false|all|any|anyone|everyone|nobody|many|multiple|several|various|others?|etc\.?|unknown|todo|tba)$/i;
+
 /** Whether a name of a service, a queue, a stream or a consumer has only letters, digits, `-`, `_` and `.`. */
 export function isPlainName(name: string): boolean {
   return NAME.test(name);
@@ -20,13 +24,16 @@ export function isPlainSubject(subject: string): boolean {
 
 /** Returns a remark if a name from free text may be more than a name, or several. */
 export function doubtOfName(name: string, of: string, line: number): Remark[] {
-  return isPlainName(name) ? [] : [assumed(`Jetlab takes “${name}” as the name of one ${of}.`, line)];
+  // In place of a stream, `core` means that the subject has none.
+  const isWord = ANSWER.test(name) || (of === 'stream' && /^[Cc]ore$/.test(name));
+  return isPlainName(name) && !isWord ? [] : [assumed(`Jetlab takes “${name}” as the name of one ${of}.`, line)];
 }
 
 /** Returns a remark if a subject from free text has other characters than subjects usually have. */
 export function doubtOfSubject(written: string, subject: string, line: number | null): Remark[] {
   const hasBlanks = /\s/.test(written.trim().replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, 'x'));
-  if (isPlainSubject(subject) && !hasBlanks && !TAG.test(written) && !FILE.test(written)) return [];
+  if (isPlainSubject(subject) && !hasBlanks && !TAG.test(written) && !FILE.test(written) && !ANSWER.test(written))
+    return [];
   return [assumed(`Jetlab takes “${written}” as the subject ${subject}. It does not look like one.`, line)];
 }
 

@@ -6,7 +6,7 @@ import { fields, type Fields, type ImportFormat } from './imported-design.ts';
 import { assumed, assumedNanoseconds } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { fieldRemarks, type FieldLines } from './unused-fields.ts';
-import { assumedSizes, bareDurations, fieldNamed, readWritten } from './written-config.ts';
+import { assumedMeanings, assumedSizes, bareDurations, fieldNamed, isAnswer, readWritten } from './written-config.ts';
 
 const STREAMS = /(?:^|[._-]|(?<=[a-z]))streams?$/i;
 const CONSUMERS = /(?:^|[._-]|(?<=[a-z]))(?:consumers?|durables?)$/i;
@@ -65,7 +65,22 @@ function walk(value: unknown, into: Assets, depth: number): void {
     if (depth > 0 && assets.length > 0) into.isForeign = true;
     if (assets.length > 0 && (Array.isArray(inner) || assets[0]?.isByName))
       into.lists.push(into.source.lineOf(value, key));
-    for (const asset of assets) addStream(asset, into);
+    for (const asset of assets) {
+      const line = into.source.lineOf(inner, Array.isArray(inner) ? Number(asset.key) : asset.key);
+      if (asset.name === '' || (asset.isByName && Object.keys(asset.config).length === 0)) {
+        into.found.leftOut(
+          asset.isByName ? asset.key : `item ${Number(asset.key) + 1} of ${key}`,
+          line,
+          'It is no stream with a name.',
+        );
+        continue;
+      }
+      if (!isAsset('stream', asset.config))
+        into.found.remarks.push(
+          assumed(`Jetlab takes ${asset.name} as a stream, because it stands among streams.`, line),
+        );
+      addStream(asset, into);
+    }
   }
   if (depth > 0) return;
   for (const item of consumersIn(
@@ -81,29 +96,34 @@ function walk(value: unknown, into: Assets, depth: number): void {
 }
 
 interface Named {
+  /** Its key in the map, or its index in the list. */
+  key: string;
   name: string;
   config: Fields;
   isByName: boolean;
 }
 
 /**
- * Returns the streams or consumers in a list, or in a map keyed by name. Returns none if any item is something else.
+ * Returns the streams or consumers in a list, or in a map keyed by name. Returns none if no item is a stream, or if any item is no consumer.
  */
 function assetsIn(kind: 'stream' | 'consumer', value: unknown, source: ImportSource): Named[] {
   const isByName = !Array.isArray(value);
   const all = Object.entries(typeof value === 'object' && value !== null ? value : {}).map(([key, one]): Named => {
     const config = fields(one);
     const ownKey = Object.keys(config).find(
-      (name) => fieldNamed(kind, name) === (kind === 'stream' ? 'name' : 'durable_name'),
+      (name) =>
+        fieldNamed(kind, name) === (kind === 'stream' ? 'name' : 'durable_name') &&
+        (/name$/i.test(name) || !isAnswer(config[name])),
     );
     const named = source.writtenOf(config, 'name') ?? source.writtenOf(config, ownKey ?? 'name');
-    return { name: named || (isByName ? key : ''), config, isByName };
+    return { key, name: named || (isByName ? key : ''), config, isByName };
   });
   // The value can also be a single stream: `stream: { name: ORDERS, subjects: … }`.
   const own = fields(value);
   const name = source.writtenOf(own, 'name');
-  if (isByName && isAsset(kind, own) && name !== null) return [{ name, config: own, isByName: false }];
-  return all.length > 0 && all.every((item) => item.name !== '' && isAsset(kind, item.config)) ? all : [];
+  if (isByName && isAsset(kind, own) && name !== null) return [{ key: 'name', name, config: own, isByName: false }];
+  const isOne = (item: Named): boolean => item.name !== '' && isAsset(kind, item.config);
+  return (kind === 'stream' ? all.some(isOne) : all.every(isOne)) ? all : [];
 }
 
 function isAsset(kind: 'stream' | 'consumer', config: Fields): boolean {
@@ -190,7 +210,8 @@ function put(into: Assets, is: 'stream' | 'consumer', became: string, config: Fi
     if (left.some((problem) => problem.startsWith(`${key} is`))) continue;
     found.remarks.push(assumedNanoseconds(key, became, source.lineOf(config, key)));
   }
-  found.remarks.push(...assumedSizes(is, config, (key) => source.lineOf(config, key)));
+  const lineOf = (key: string): number | null => source.lineOf(config, key);
+  found.remarks.push(...assumedSizes(is, config, lineOf), ...assumedMeanings(is, config, lineOf));
   const why = left.length === 0 ? '' : `Left out: ${left.join(', ')}.`;
   found.lines.push({ part: '', line, found: became, is, became, why });
 }

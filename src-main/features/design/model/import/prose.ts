@@ -4,6 +4,7 @@ import type { PlannedStream } from '../document.ts';
 import { toPattern } from '../tokens.ts';
 import { Found } from './found.ts';
 import { designOf, isSystemSubject, type ImportFormat } from './imported-design.ts';
+import { underSubjects } from './name-places.ts';
 import { isFileOrHost, subjectOf } from './read-name.ts';
 import { assumed } from './remark.ts';
 import { streamsIn } from './stream-sections.ts';
@@ -43,6 +44,7 @@ export const importProse: ImportFormat = (source) => {
   const found = new Found();
   found.remarks.push(...streams.flatMap(({ remarks }) => remarks));
   const patterns = patternsIn(mentions);
+  const isSaid = underSubjects(source.text, source.name);
   for (const mention of mentions) {
     const pattern = patterns.get(mention);
     if (pattern !== undefined) {
@@ -53,6 +55,8 @@ export const importProse: ImportFormat = (source) => {
         found.remarks.push(
           assumed(`Jetlab takes ${mention.name} as a subject, from the text around it.`, mention.line),
         );
+      // An indented item is about the item above it, such as a field of its payload.
+      else if (!isSaid(mention.line) || /^\s{2,}[-*+]/.test(source.textOf(mention.line))) found.guessed();
     } else {
       const why =
         mention.is === 'general' ? 'It is the general form of others.' : 'It belongs to a pattern of the page.';

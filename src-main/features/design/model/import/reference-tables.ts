@@ -2,7 +2,7 @@ import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import { PLACEHOLDER_TYPES, type Design } from '../document.ts';
 import type { Found } from './found.ts';
 import type { ReadLine } from './imported-design.ts';
-import { leftOut } from './remark.ts';
+import { assumed, leftOut } from './remark.ts';
 import { plainCell, type TextTable } from './table-text.ts';
 
 export type Reference = Pick<Design, 'placeholders' | 'streams' | 'consumers' | 'mappings' | 'roles'>;
@@ -28,6 +28,15 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
   const used = isPlaceholders ? [0, 1, 2, 3] : isMappings ? [from, to] : [role, publish, subscribe];
   const others = heads.filter((head, at) => !used.includes(at) && head !== '');
   if (others.length > 0) found.remarks.push(leftOut(`Jetlab left out the columns ${others.join(', ')}.`));
+  const remark = (of: typeof assumed, text: string, line: number | null): void =>
+    void found.remarks.push({ ...of(text, line), part: found.part });
+  // Jetlab writes the weight after each target.
+  if (isMappings && !rows.every(({ cells }) => (cells[to] ?? '').endsWith('%')))
+    remark(
+      assumed,
+      `Columns “${heads[from]}” and “${heads[to]}” are read as mappings of subjects.`,
+      rows[0]?.line ?? null,
+    );
   for (const { cells, line } of rows) {
     const cell = (at: number): string => plainCell(cells[at] ?? '');
     const put = (is: ReadLine['is'], name: string): void =>
@@ -35,6 +44,7 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
     if (isPlaceholders) {
       const [, word = '', form = ''] = /^(\w+)(?: `(.*)`)?$/.exec(cells[1] ?? '') ?? [];
       const type = PLACEHOLDER_TYPES.find((type) => type === word) ?? 'string';
+      if (type !== word) remark(assumed, `Jetlab reads the type “${cell(1)}” as string.`, line);
       const values = cell(2) === '' ? undefined : cell(2).split(', ');
       const distinct = cell(3) === '' ? {} : { distinct: Number(cell(3)) };
       into.placeholders.push({
@@ -57,6 +67,11 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
       put('mapping', subject);
     } else {
       const sides = { publish: permissionsIn(cells[publish]), subscribe: permissionsIn(cells[subscribe]) };
+      for (const at of [publish, subscribe]) {
+        const rest = (cells[at] ?? '').replaceAll(/(?:not )?`[^`]+`|<br\s*\/?>|[,;]/g, '').trim();
+        if (rest !== '')
+          remark(leftOut, `${heads[at]}: “${rest}”. Jetlab reads only subjects in backticks here.`, line);
+      }
       into.roles.push({
         name: cell(role),
         ...Object.fromEntries(Object.entries(sides).filter(([, one]) => one !== null)),

@@ -11,7 +11,9 @@ const CODE =
  * around the `=`.
  */
 const CONSTANT = /^[A-Z][A-Z\d_]*(?:: \w+)? = f?["']/m;
-const OTHER = /^#!.*sh\b|^#{1,6}\s|^```|^\s*\||^\s*syntax\s*=/m;
+/** Matches a function of Python. Beside it, a line that begins with `#` is a comment and no heading. */
+const PYTHON = /^\s*def \w+\(.*:\s*$/m;
+const OTHER = /^#!.*sh\b|^```|^\s*\||^\s*syntax\s*=/m;
 /** Matches identifiers of constants, types and functions that contain a word such as subject, topic or channel. */
 const ABOUT = /(?:[Ss]ubj(?:ect)?|[Tt]opic|[Cc]hannel|[Rr]outing_?[Kk]ey)s?(?![a-z])|SUBJ|TOPIC|CHANNEL|ROUTING_?KEY/;
 const USES = /\b(?:publish|subscribe|request)\w*\(|@(?:Message|Event)Pattern\(/i;
@@ -27,11 +29,16 @@ const COMMENT = /^\s*(?:\/[/*]|\*\s|#\s|--\s)/;
 /** Matches a docstring or a block comment that begins its line. */
 const DOCUMENTATION = /^[ \t]*(?:[ru]?("""|''')(?![ \t]*[),;])[^]*?\1|\/\*[^]*?(?:\*\/|(?![^])))|("""|''')[^]*?\2/gm;
 /** Matches an identifier for something else that has a subject, or for the name of a setting. */
-const OTHER_MEANING = /mail|jwt|cert|claim|config|setting|propert|header|(?<![a-z])env(?![a-z])/i;
+const OTHER_MEANING = /mail|jwt|cert|tls|slack|schema|claim|config|setting|propert|header|(?<![a-z])env(?![a-z])/i;
 /** Matches an identifier for what often stands among subjects, such as the name of their stream. */
 const OTHER_ASSET = /stream|queue|durable|consumer|group|bucket|exchange|version/i;
 /** Matches the text before the first argument of a call that sends or receives. A context can come first. */
-const FIRST_ARGUMENT = /(?:(?:publish|subscribe|request)\w*|Pattern)\(\s*(?:ctx,\s*)?[f$]?$/i;
+const FIRST_ARGUMENT =
+  /(?:(?:publish|subscribe)\w*|request(?:msg|async|many|with\w+)*|Pattern)\(\s*(?:ctx,\s*)?[f$]?$/i;
+/** Matches code that gives a value to an identifier that ends with subject or topic, or has such a word. */
+const ASSIGNED = /(?:subj|topic|routing_?key)[^,()=]*(?:[=:](?!=)[^;]*|\(\s*[f$]?)$/i;
+/** Matches an identifier for a property of a topic, such as `TOPIC_PARTITIONS`. */
+const PROPERTY = /partition|replica|retention|compress|format|timeout|separator|delimiter|(?:type|count|arn|id)\b/i;
 /** Matches an identifier for the beginning of names, such as `subjectPrefix` or `BASE_TOPIC`, but not `database`. */
 const PREFIX = /[Pp]refix|PREFIX|(?:Base|(?<![a-z])base)(?![a-z\d])|(?<![A-Z])BASE(?![A-Z\d])/;
 /** Matches an operator that adds a text to the one before, also as PHP, Lua and Elixir write it. */
@@ -45,8 +52,9 @@ const TEXT = /(["'`])((?:\$?\{[^{}"'`]*\}|(?!\1)[^\\\s])*)\1/g;
  * `SubjectOrderPaid = "orders.%s.paid"`.
  */
 export const importSourceCode: ImportFormat = (source) => {
-  const isProgram = /;\s*$/m.test(source.text) || typeof source.documents[0] !== 'object';
+  const isProgram = /;\s*$|^def \w+\(/m.test(source.text) || typeof source.documents[0] !== 'object';
   if (!isProgram || OTHER.test(source.text) || !(CODE.test(source.text) || CONSTANT.test(source.text))) return null;
+  if (/^#{1,6}\s/m.test(source.text) && !PYTHON.test(source.text)) return null;
   const found = new Found();
   // A string in triple quotes that begins later in its line is matched too, so that its end opens no docstring.
   const code = source.text.replaceAll(DOCUMENTATION, (match, _, inLine?: string) =>
@@ -66,7 +74,9 @@ export const importSourceCode: ImportFormat = (source) => {
     const isAbout = isInside || ABOUT.test(words);
     around.push({ depth, isAbout: isInside || ABOUT.test(DECLARED.exec(words)?.[1] ?? '') });
     if (LOG_LINE.test(words) || !(isAbout || USES.test(words) || isOfSubjects)) continue;
-    const remark = /(?:\/\/|\s#|--)\s*([^/].*)$/.exec(words)?.[1]?.trim() ?? '';
+    const note = /(?:\/\/|\s#|--)\s*([^/].*)$/.exec(words)?.[1]?.trim() ?? '';
+    // A comment whose texts are cut out, or that is code, is no purpose.
+    const remark = line.includes(note) && !note.includes('=') ? note : '';
     const comment = line
       .replaceAll(/(["'`])(?:(?!\1)[^\\]|\\.)*\1/g, (text) => '_'.repeat(text.length))
       .search(/\/[/*]|\s#/);
@@ -100,6 +110,10 @@ export const importSourceCode: ImportFormat = (source) => {
         const reason = USES.test(words) ? 'its line publishes or subscribes' : 'of the name of the file';
         if (!isAbout && !FIRST_ARGUMENT.test(label))
           found.remarks.push(assumed(`Jetlab takes ${name} as a subject, because ${reason}.`, at + 1));
+        else if (!FIRST_ARGUMENT.test(label)) {
+          const isSaid = isInside || ASSIGNED.test(line.slice(0, index).replaceAll(TEXT, ''));
+          if (!isSaid || (!name.includes('.') && PROPERTY.test(label))) found.guessed();
+        }
         const [other] =
           OTHER_MEANING.exec(label) ?? (!isAbout || ABOUT.test(label) ? null : OTHER_ASSET.exec(label)) ?? [];
         if (other !== undefined && !(name.includes('.') && name.toLowerCase().includes(other.toLowerCase())))

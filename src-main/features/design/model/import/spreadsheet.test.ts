@@ -12,7 +12,7 @@ const STYLES = `<styleSheet ${MAIN}><numFmts><numFmt numFmtId="164" formatCode="
 const text = (at: string, value: string, style = 0) =>
   `<c r="${at}" s="${style}" t="inlineStr"><is><t>${value}</t></is></c>`;
 const row = (at: number, cells: string, more = '') => `<row r="${at}"${more}>${cells}</row>`;
-const TITLES = row(2, text('B2', 'Subject') + text('C2', 'Size (bytes)'));
+const TITLES = row(2, text('B2', 'Subject') + text('C2', 'Message size (bytes)'));
 const PAID = row(3, text('B3', 'orders.paid'));
 
 async function imported(...sheets: [attributes: string, rows: string][]) {

@@ -3,7 +3,7 @@ import type { Fields } from './imported-design.ts';
 import { isPlainSubject } from './plain-names.ts';
 import type { Remark } from './remark.ts';
 import { plainCell } from './table-text.ts';
-import { assumedSizes, fieldNamed, readWritten } from './written-config.ts';
+import { assumedMeanings, assumedSizes, fieldNamed, readWritten } from './written-config.ts';
 
 /** A stream that a Markdown page describes with a heading and a list below it. */
 export interface StreamSection {
@@ -49,7 +49,8 @@ export function streamsIn(lines: readonly string[]): StreamSection[] {
     const others = words.filter((word) => !subjects.includes(word));
     if (others.length > 0) problems.push(`“${others.join(' ')}” among its subjects`);
     // `read` has the line of the heading, and then one for each key of `given`.
-    const remarks = assumedSizes('stream', given, (key) => read[Object.keys(given).indexOf(key) + 1] ?? null);
+    const lineOf = (key: string): number | null => read[Object.keys(given).indexOf(key) + 1] ?? null;
+    const remarks = [...assumedSizes('stream', given, lineOf), ...assumedMeanings('stream', given, lineOf)];
     return [{ stream: { ...config, name, subjects }, lines: read, problems, remarks }];
   });
 }

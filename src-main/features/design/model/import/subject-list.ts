@@ -1,6 +1,7 @@
 import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, type ImportFormat } from './imported-design.ts';
+import { underSubjects } from './name-places.ts';
 import { subjectOf } from './read-name.ts';
 import { assumed } from './remark.ts';
 import { ImportSource } from './source.ts';
@@ -49,13 +50,16 @@ export const importSubjectList: ImportFormat = (source) => {
   const isSetting = ({ name }: ListedName): boolean => name.includes('=');
   if (names.every(isSetting)) return null;
   const found = new Found();
+  const isSaid = underSubjects(source.text, source.name);
+  const areKeys = Object.keys(fields(document)).length > 0;
   for (const listed of names) {
     const { name, line, remark, beside = [] } = listed;
     for (const word of beside) found.leftOut(word, line, 'The other names of its line have several tokens.');
     if (isSetting(listed)) found.leftOut(name, line, 'It is a setting with its value, and no name.');
     else found.listed(name, line, remark);
+    if (!areKeys && !isSaid(line)) found.guessed();
   }
-  if (Object.keys(fields(document)).length > 0)
+  if (areKeys)
     found.remarks.push(assumed('Jetlab takes the keys of the file as subjects, and their values as purposes.'));
   if (isList) found.remarks.push(...furtherDocuments(source));
   else found.addUnnamedLines(source.text);
@@ -80,7 +84,7 @@ function namesIn(text: string): ListedName[] {
   const lines = text
     .split(/\r?\n/)
     .map((line, at) => {
-      if (/^\s*#|:\s*$/.test(line)) return { long: [], short: [] };
+      if (/^\s*(?:#|\/\/)|:\s*$/.test(line)) return { long: [], short: [] };
       const cells = line
         .replace(BULLET, '')
         .split(/[\t,;]/)

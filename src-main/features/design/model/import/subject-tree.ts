@@ -1,5 +1,6 @@
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
+import { underSubjects } from './name-places.ts';
 
 /** Matches the branch lines that programs such as `tree` draw: `├── created`. */
 const DRAWN = /^[\s│┃|]*[├└┣┗+`][─━-]+\s*/;
@@ -30,6 +31,7 @@ export const importSubjectTree: ImportFormat = (source) => {
   if (read === null) return null;
   if ('offset' in read) return read;
   const found = new Found();
+  const isSaid = underSubjects(source.text, source.name);
   for (const { line, name, remark, isBranch } of read) {
     // In a tree where each line continues the name in the line above, a single word is a setting or a heading and not a
     // subject, so leave it out.
@@ -37,6 +39,7 @@ export const importSubjectTree: ImportFormat = (source) => {
     else if (isContinued && drawn < 2 && !/[/.]/.test(name))
       found.leftOut(name, line, 'The other names have several tokens.');
     else found.listed(name, line, remark);
+    if (!isSaid(line)) found.guessed();
   }
   if (found.subjects.length === 0) return null;
   const own = drawn >= 2 ? drawnLines(lines) : null;

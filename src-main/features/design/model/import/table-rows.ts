@@ -3,6 +3,7 @@ import type { PlannedStream, PlannedSubject } from '../document.ts';
 import { withoutOverlap } from '../match/without-overlap.ts';
 import { toPattern } from '../tokens.ts';
 import { BARE } from './amounts.ts';
+import { readingOfCell } from './column-doubts.ts';
 import { isNothing, type ColumnUse, type TableForm } from './column-uses.ts';
 import type { Found } from './found.ts';
 import type { Fields } from './imported-design.ts';
@@ -15,7 +16,7 @@ import { assumedSize } from './size-units.ts';
 import { doubtsOfServices, isOwnTable } from './table-cells.ts';
 import { plainCell, TOTAL, type TableRow, type TextTable } from './table-text.ts';
 import { keepByKey } from './topic-keep.ts';
-import { assumedSizes, fieldNamed, readWritten } from './written-config.ts';
+import { assumedMeanings, assumedSizes, fieldNamed, readWritten } from './written-config.ts';
 
 const MAX_NOTES = 100;
 /** Matches a retention in months: `6 months`, `P6M`, or a number followed by a column title such as `Keep (months)`. */
@@ -88,6 +89,10 @@ export function readSubjects(
           found.remarks.push(assumed(`${heads[i] ?? ''}: Jetlab reads ${reading}.`, line));
         doubted.add(`${i} ${of}`);
       }
+      const written = column.id === 'keep' && BARE.test(cell) ? `${cell} ${column.unit}` : cell;
+      const inexact = 'patch' in read ? readingOfCell(column.id, written, read.patch) : null;
+      if (inexact !== null && found.remarks.length < MAX_NOTES)
+        addOnce({ ...assumed(`${heads[i] ?? ''}: ${inexact}`, line), part: found.part });
       if (column.id === 'size' && 'patch' in read && !isOwn)
         for (const remark of assumedSize(
           BARE.test(cell) ? `${cell} ${column.unit.toUpperCase()}` : cell,
@@ -207,9 +212,10 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
       const key = /^retention/i.test(title) && /\d/.test(value) ? 'max_age' : title;
       if (use !== 'setting' || isNothing(value)) continue;
       const field = fieldNamed(kind, key);
-      if (field === 'filter_subjects' && NO_FILTER.test(value))
+      if (field === null) again.push(`“${value}” under ${title}, whose title Jetlab does not understand`);
+      else if (field === 'filter_subjects' && NO_FILTER.test(value))
         noFilters.push({ ...assumed(`Jetlab takes “${value}” under ${title} as no filter.`, line), part: found.part });
-      else if (key in given ? given[key] !== value : OF_OWN_COLUMN[kind].includes(field ?? '') && value !== cell(kind))
+      else if (key in given ? given[key] !== value : OF_OWN_COLUMN[kind].includes(field) && value !== cell(kind))
         again.push(`“${value}” under ${title}, because another column says that`);
       else given[key] = value;
     }
@@ -227,7 +233,8 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
     else {
       if (kind === 'stream') into.streams.push({ name, ...stored, ...config });
       else into.consumers.push({ stream, durable_name: name, ...config });
-      found.remarks.push(...assumedSizes(kind, given, () => line).map((remark) => ({ ...remark, part: found.part })));
+      const doubts = [...assumedSizes(kind, given, () => line), ...assumedMeanings(kind, given, () => table.line)];
+      found.remarks.push(...doubts.map((remark) => ({ ...remark, part: found.part })));
       found.remarks.push(...noFilters, ...doubtOfName(stream, 'stream', line));
       if (kind === 'consumer') found.remarks.push(...doubtOfName(name, kind, line));
       for (const subject of [config['subjects'], config['filter_subject'], config['filter_subjects']].flat())
@@ -247,6 +254,7 @@ function storedIn(cell: string, line: number, found: Found): Partial<PlannedStre
   const names = namesIn(how === undefined ? cell : cell.replace(/^[^`]*/, ''), line, found);
   if (names.length === 0 && how === undefined) return null;
   found.remarks.push(...names.flatMap((name) => doubtOfSubject(name, subjectOf(name), line)));
+  for (const name of names) found.rewrote(name, subjectOf(name), line);
   return {
     ...(names.length === 0 ? {} : { subjects: names.map((name) => toPattern(subjectOf(name))) }),
     ...(how === undefined ? {} : how === 'copies' ? { sources: origins } : { mirror: origins[0] }),

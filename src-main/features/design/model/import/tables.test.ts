@@ -14,7 +14,7 @@ test('finds the subjects by the cells where no title says so', () => {
     { subject: 'orders.created', owner: 'Ann' },
     { subject: 'orders.paid', owner: 'Ben' },
   ]);
-  expect(notes).toEqual(['Jetlab left out the columns Since, Doc.']);
+  expect(notes).toEqual(['Column “Event name” is read as subjects.', 'Jetlab left out the columns Since, Doc.']);
   expect(subjectsOf('| Event | Doc |\n|--|--|\n| a.b | wiki/a.md |\n')).toEqual([{ subject: 'a.b' }]);
 });
 

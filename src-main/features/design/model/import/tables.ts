@@ -1,5 +1,6 @@
 import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import { columnNamed } from '../table/columns.ts';
+import { doubtsOfColumns } from './column-doubts.ts';
 import {
   columnKey,
   formOf,
@@ -31,12 +32,8 @@ export const importTables: ImportFormat = (source) => {
   const read = importRows(found, source.name, 'Table', source.columns);
   if (read === null || tables.length === 0) return read;
   const taken = linesOfTables(source.text);
-  const [, before = '', description] = INTRODUCTION.exec(source.text) ?? [];
-  if (description !== undefined) {
-    read.design.description = unescapeMarkdown(description);
-    const from = before.split('\n').length;
-    taken.push(...description.split('\n').map((_, at) => from + at));
-  }
+  const [, , description] = INTRODUCTION.exec(source.text) ?? [];
+  if (description !== undefined) read.design.description = unescapeMarkdown(description);
   const remark = unnamedLines(source.text, read.lines ?? [], taken);
   return remark === null ? read : { ...read, remarks: [...(read.remarks ?? []), leftOut(remark)] };
 };
@@ -112,9 +109,13 @@ function isTable(table: TextTable, chosen: ChosenColumns): boolean {
   return filled.length > 0 && plain.length * 2 >= filled.length;
 }
 
-/** Returns the line numbers of all tables on a Markdown page, including their title rows. */
+/** Returns the line numbers of all tables on a Markdown page, including their title rows, and of its introduction. */
 export function linesOfTables(text: string): number[] {
-  return markdownTables(text).flatMap(({ line, rows }) => [line, line + 1, ...rows.map((row) => row.line)]);
+  const [, before = '', description] = INTRODUCTION.exec(text) ?? [];
+  return [
+    ...(description?.split('\n') ?? []).map((_, at) => before.split('\n').length + at),
+    ...markdownTables(text).flatMap(({ line, rows }) => [line, line + 1, ...rows.map((row) => row.line)]),
+  ];
 }
 
 /** Returns the columns of the text's first table, without assigning a meaning to any; empty if the text is no table. */
@@ -157,6 +158,7 @@ export function importRows(
     const form = readReference(table, reference, found) ? null : formOf(table, chosen);
     if (form !== null) {
       columns.push(...columnsOf(table, form.uses));
+      found.remarks.push(...doubtsOfColumns(table, form.uses, chosen));
       readTable(table, form, reference, found);
     } else if (found.lines.at(-1)?.line !== table.rows.at(-1)?.line) others.push(table);
     hasTable ||= form !== null || !others.includes(table);
@@ -176,7 +178,7 @@ export function importRows(
   const { subjects } = found.subjects.length > 0 ? read.design : designOf({ name, ...reference });
   return {
     ...read,
-    remarks: onceForEachUnit(found.remarks),
+    remarks: onceForEachUnit(read.remarks),
     columns,
     design: { ...read.design, ...reference, subjects, placeholders },
   };

@@ -7,7 +7,7 @@ import { consumerFields } from '#features/consumer/model/config/fields/all.ts';
 import { streamFields } from '#features/stream/model/config/fields/all.ts';
 import { readNumber } from '../table/read-number.ts';
 import { readAmount, type Amount, type AmountPlace } from './amounts.ts';
-import type { Remark } from './remark.ts';
+import { assumed, type Remark } from './remark.ts';
 import { assumedSize } from './size-units.ts';
 
 type Kind = 'stream' | 'consumer';
@@ -175,11 +175,17 @@ export function readWritten(kind: Kind, values: Record<string, unknown>, reader:
   const config: Record<string, unknown> = {};
   const problems: string[] = [];
   const unknown: string[] = [];
+  /** The key that has set each field. */
+  const setBy = new Map<string, string>();
   for (const [key, value] of Object.entries(values)) {
     const field = FIELDS[kind].get(plainName(key));
     if (field === undefined) {
       config[key] = value;
       unknown.push(key);
+    } else if (isSwitchForName(field, key, value)) {
+      // Each consumer of a design is durable.
+      if (field.name !== 'durable_name' || !/^(?:true|yes)$/i.test(String(value)))
+        problems.push(`${key} is ${String(value)}, which is no name`);
     } else if (value !== null && value !== undefined && value !== '') {
       const amount = amountOf(field, key, value, reader);
       const read = 'value' in amount ? amount.value : amount.guess;
@@ -196,9 +202,15 @@ export function readWritten(kind: Kind, values: Record<string, unknown>, reader:
         const wire = field.name.startsWith('!') ? read === false : read;
         // Two keys can mean the same field, as `filter_subject` and `filter_subjects` do. If one of them has an empty
         // list, use the value of the other.
-        if (!(name in config) || isEmptyList(config[name])) config[name] = wire;
-        else if (!isEmptyList(wire) && JSON.stringify(wire) !== JSON.stringify(config[name]))
-          problems.push(`${key} is ${JSON.stringify(value)}, but ${name} is already set`);
+        if (!(name in config) || isEmptyList(config[name])) {
+          config[name] = wire;
+          setBy.set(name, key);
+        } else if (!isEmptyList(wire) && JSON.stringify(wire) !== JSON.stringify(config[name])) {
+          // The server's own name of a field counts before another one.
+          const loser = key === name ? (setBy.get(name) ?? key) : key;
+          if (key === name) config[name] = wire;
+          problems.push(`${loser} is ${JSON.stringify(values[loser])}, but ${name} is already set`);
+        }
       }
     }
   }
@@ -209,6 +221,43 @@ export function readWritten(kind: Kind, values: Record<string, unknown>, reader:
     problems,
     unknown,
   };
+}
+
+/** Whether a value is yes or no. */
+export function isAnswer(value: unknown): boolean {
+  return typeof value !== 'object' && /^(?:true|false|yes|no)$/i.test(String(value));
+}
+
+/** Whether a key such as `durable` or `queue`, which can give a name, only says yes or no. */
+function isSwitchForName({ name, unit }: KnownField, key: string, value: unknown): boolean {
+  const isExact = plainName(key) === plainName(name) || plainName(key) === 'filtersubject';
+  return !isExact && name !== 'description' && /^(?:text|subjects?)$/.test(unit) && isAnswer(value);
+}
+
+/** The other names of fields that can mean something else, as `age` can be how old a stream is. */
+const UNCERTAIN = /^(?:age|keep|ttl|r|replica|duplicates|maxsize|wait|target|maxpending)$/;
+
+/** Reports the keys and values that `readWritten` takes from a configuration, and that can mean something else. */
+export function assumedMeanings(
+  kind: Kind,
+  values: Record<string, unknown>,
+  lineOf: (key: string) => number | null,
+): Remark[] {
+  const { config } = readWritten(kind, values, 'program');
+  return Object.entries(values).flatMap(([key, value]) => {
+    const field = fieldNamed(kind, key);
+    const own = Object.values(readWritten(kind, { [key]: value }, 'program').config);
+    if (field === null || own.length === 0) return [];
+    const text = typeof value === 'string' ? value : '';
+    const doubts = [
+      UNCERTAIN.test(plainName(key)) && own[0] === config[field] && `Jetlab reads “${key}” as ${field}.`,
+      field === 'max_age' && /\d ?(?:years?|yrs?)\b/i.test(text) && `Jetlab reads “${text}” with years of 365 days.`,
+      field === 'filter_subjects' &&
+        /^(?:all|any|none|everything)$/i.test(text) &&
+        `Jetlab takes “${text}” under ${key} as a subject. Remove it for no filter.`,
+    ];
+    return doubts.flatMap((doubt) => (doubt === false ? [] : assumed(doubt, lineOf(key))));
+  });
 }
 
 /** Whether a text says more than the choice that it begins with, as `file, 10 GB` does. */

@@ -1,0 +1,68 @@
+import type { PlannedSubject } from '../document.ts';
+import type { ColumnId } from '../table/columns.ts';
+import { columnTitle, saysSubjects, unitOfTitle } from './column-titles.ts';
+import { columnKey, type ChosenColumns, type ColumnUse } from './column-uses.ts';
+import { assumed, type Remark } from './remark.ts';
+import { isOwnTable } from './table-cells.ts';
+import type { TextTable } from './table-text.ts';
+
+/** How Jetlab reads a column whose title leaves its meaning open. */
+const READINGS: Partial<Record<ColumnUse, string>> = {
+  subject: 'subjects',
+  publishes: 'the subjects that the service publishes',
+  subscribes: 'the subjects that the service subscribes to',
+  publishers: 'the services that publish',
+  subscribers: 'the services that subscribe',
+  rate: 'the usual number of messages',
+  size: 'the size of a usual message',
+  keep: 'how long a message must stay',
+  durability: 'whether a message is loss-critical',
+  owner: 'the owner',
+  order: 'the key by which messages stay in order',
+};
+const SIDE = /^(?:publish|subscribe|produce|consume|emit|listen)|(?:subject|topic)s?$/;
+
+/** Says how each column is read whose meaning comes neither from its whole title nor from the user. */
+export function doubtsOfColumns(table: TextTable, uses: readonly ColumnUse[], chosen: ChosenColumns): Remark[] {
+  if (isOwnTable(table)) return [];
+  return uses.flatMap((use, at) => {
+    const title = table.heads[at] ?? '';
+    const reading = READINGS[use];
+    if (reading === undefined || Object.hasOwn(chosen, columnKey(title)) || isCertain(title, use)) return [];
+    if (title === 'Bytes' && table.heads.includes('Msg/s')) return [];
+    const unit = use === 'rate' || use === 'keep' ? unitOfTitle(use, title) : '';
+    const units: Record<string, string> = { s: 'second', min: 'minute', month: 'month of 30 days' };
+    const how =
+      unit === '' ? '' : use === 'rate' ? ` per ${units[unit] ?? unit}` : `, in ${unit.replace(/^min$/, 'minutes')}`;
+    const text = `Column “${title || at + 1}” is read as ${reading}${how}.`;
+    return { ...assumed(text, table.line), part: table.part };
+  });
+}
+
+function isCertain(title: string, use: ColumnUse): boolean {
+  if (use === 'subject') return saysSubjects(title);
+  if (use === 'publishes' || use === 'subscribes') return SIDE.test(columnKey(title));
+  return columnTitle(title)?.isCertain === true;
+}
+
+const ROUGH = /^(?:[~≈<>]|about|approx|circa|ca\b|up to|max)|\+$/i;
+/** Matches the cells that say more, or less, than the value that Jetlab makes of them. */
+const INEXACT: Partial<Record<ColumnId, RegExp>> = {
+  rate: new RegExp(String.raw`${ROUGH.source}|month|(?:/|per |every \d* ?)m$`, 'i'),
+  size: ROUGH,
+  keep: /\d ?(?:years?|yrs?)\b/i,
+  durability:
+    /^(?!(?:yes|no|y|n|true|false|[x✓✔✅✗❌01]|(?:loss-)?(?:critical|tolerant)|at[- ](?:least|most)[- ]once|exactly[- ]once)$)/iu,
+  kind: /^(?!(?:event|command|request|state)$)/i,
+};
+
+/** Says what a cell has become, if that is not exactly what it says; otherwise `null`. */
+export function readingOfCell(id: ColumnId, cell: string, patch: Partial<PlannedSubject>): string | null {
+  if (INEXACT[id]?.test(cell) !== true) return null;
+  const units: Partial<Record<ColumnId, string>> = {
+    rate: ' messages per second',
+    size: ' bytes',
+    keep: ', with years of 365 days',
+  };
+  return `Jetlab reads “${cell}” as ${String(patch[id])}${units[id] ?? ''}.`;
+}

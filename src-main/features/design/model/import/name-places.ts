@@ -1,0 +1,17 @@
+import { saysSubjects } from './column-titles.ts';
+
+const TITLE = /^\s*(?:#|\/\/)|:[\s*]*$/;
+
+/**
+ * Returns a test of whether the place of a line says that its name is a subject: the nearest title above it, or the
+ * name of the file if there is none. A title is a heading, a comment, or a line that ends with a colon.
+ */
+export function underSubjects(text: string, fileName: string): (line: number) => boolean {
+  let isSaid = saysSubjects(fileName);
+  const said = text.split('\n').map((line) => {
+    const above = isSaid;
+    if (TITLE.test(line) || saysSubjects(line)) isSaid = saysSubjects(line);
+    return above;
+  });
+  return (line) => said[line - 1] ?? false;
+}
