@@ -3,6 +3,7 @@ import type { Host } from '#features/contracts.ts';
 import { schemaName } from '#features/message/model/format-schema.ts';
 import type { SchemaVerdict } from '#features/message/model/payload-schema.ts';
 import { describeTooLarge } from '#features/message/model/publish-draft.ts';
+import { INEXACT } from '#features/message/service/payload/schema/decimal.ts';
 import { hasParts } from '../../model/request/json-value.ts';
 import { failed, judged, unchecked, type RequestCheck } from '../../model/request/outcome.ts';
 import type { RequestStep } from '../../model/request/request-file.ts';
@@ -36,7 +37,7 @@ export async function schemaChecks(
   const schema = schemaName(verdict);
   const because = isLarge ? `it is larger than ${LARGE_BYTES / 1_000} kB` : verdict.unchecked;
   // The user cannot mend the schema of a service, so one that cannot be used does not fail the call.
-  if (because !== null && (isLarge || own === null || because === 'it is compressed'))
+  if (because !== null && (isLarge || own === null || because === 'it is compressed' || because === INEXACT))
     return [unchecked(`Whether the body fits ${schema}`, because)];
   if (because !== null) return [failed(`Jetlab cannot check the body against ${schema}`, because)];
   const texts = [`The body fits ${schema}`, `The body does not fit ${schema}`] as const;

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import protobuf from 'protobufjs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { schemasOf } from '#features/message/service/payload/schema/schema-registry.ts';
+import { jsonRules, SchemaRegistry, schemasOf } from '#features/message/service/payload/schema/schema-registry.ts';
 import { FolderGuard } from '#platform/workspace/files/folder-guard.ts';
 import { linkProject } from '#platform/workspace/project-folder.ts';
 import { readProject } from '../read-project.ts';
@@ -170,4 +170,50 @@ components:
   expect(problems('orders.7.created', '{"total":"1"}')).toEqual(['total must be a number']);
   expect(problems('orders.7.created', 'null')).toEqual([]);
   expect(problems('avro', 'x')).toBeUndefined();
+});
+
+const draft = (name: string): string => `$schema: 'https://json-schema.org/${name}/schema'`;
+
+test.each([
+  ['multipleOf: 0.01', ['19.99', '4.35', '0.07', '-1e2', '0', '1e400'], ['19.991', '19.990000000000000001']],
+  ['multipleOf: 2', ['9007199254740994'], ['9007199254740993']],
+  ['const: 9007199254740993', ['9007199254740993', '9007199254740993.0'], ['9007199254740992']],
+  ['enum: [{ a: [9007199254740993] }, x]', ['{"a":[9007199254740993]}', '"x"'], ['{"a":[9007199254740992]}', '{}']],
+  ['maximum: 9223372036854775807', ['9223372036854775807', '1'], ['9223372036854775808']],
+  ['minimum: -9223372036854775808', ['-9223372036854775808'], ['-9223372036854775809']],
+  ['items: { properties: { a/b: { exclusiveMinimum: 0 } } }', ['[{"a/b":1e-400}]'], ['[{"a/b":0e1}]']],
+  ['not: { items: { exclusiveMaximum: 9007199254740993 } }', ['[9007199254740993]'], ['[9007199254740992]']],
+  ['uniqueItems: true', ['[9007199254740992,9007199254740993,"1",1]'], ['[{"a":1,"b":2},{"b":2.0,"a":1}]']],
+  ['type: integer', ['1.0', '9007199254740993'], ['9007199254740993.5', '1.5']],
+  ['propertyNames: { enum: [a] }', ['{"a":1e1}'], ['{"b":1e1}']],
+  ['items: { id: one, minimum: 0, exclusiveMinimum: true, maximum: 1, exclusiveMaximum: false }', ['[1]'], ['[0]']],
+  ['nullable: true, allOf: [{ type: string }]', ['null', '"a"'], ['1']],
+  ['nullable: true, type: string', ['null'], ['1']],
+  ['properties: { nullable: false, id: { const: { id: a } } }', ['{"id":{"id":"a"}}'], ['{"nullable":1}']],
+  [`${draft('draft/2019-09')}, items: [{ type: string }], additionalItems: false`, ['["a"]'], ['["a",1]']],
+  [
+    `${draft('draft-07')}, items: { $ref: '#/definitions/a', maximum: 1 }, definitions: { a: { minimum: 1 } }`,
+    ['[2]'],
+    ['[0]'],
+  ],
+  ['prefixItems: [{ type: string }], items: false', ['["a"]'], ['[1]']],
+  ['dependentRequired: { a: [b] }', ['{"a":1,"b":1}'], ['{"a":1}']],
+  ['required: [valueOf], properties: { constructor: { type: string } }', ['{"valueOf":1}'], ['{}']],
+  [String.raw`pattern: '^.\-\p{L}$', maxLength: 3`, ['"😀-ü"'], ['"😀-1"']],
+  ["pattern: '^.$'", ['"😀"'], ['"ab"']],
+  ['required: [a], properties: { a: { type: number, default: 1 } }', ['{"a":1}'], ['{}', '{"a":"1"}']],
+])('the verdict is that of the standard: %s', (schema, right, wrong) => {
+  const { check } = project([{ subject: 'a', file: 'a.yaml' }], { 'a.yaml': `{ ${schema} }` });
+
+  for (const payload of right)
+    expect([payload, check('a', payload)]).toMatchObject([payload, { problems: [], unchecked: null }]);
+  expect(wrong.filter((payload) => check('a', payload)?.problems.length === 0)).toEqual([]);
+});
+
+test('a number is not checked if the digits that decide are lost, and the next one is', () => {
+  const rules = [{ pattern: 'a', schemas: [{ maximum: 2 ** 63 }] }];
+  const registry = new SchemaRegistry(jsonRules({ from: 'a design', rules }));
+
+  expect(registry.check('a', Buffer.from('9223372036854775808'))?.unchecked).toContain('cannot be compared exactly');
+  expect(registry.check('a', Buffer.from('1'))).toMatchObject({ problems: [], unchecked: null });
 });

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { visit } from 'yaml';
 import { fileText } from '#domain/text/file-text.ts';
 import { parseYaml } from '#domain/yaml/parse-yaml.ts';
 import { subjectOfKey } from '#features/message/model/format-schema.ts';
@@ -96,12 +97,12 @@ export function readSchemas({ folder, schemas }: Project, guard: FolderGuard): P
       if (/\.proto$/i.test(from))
         return [{ pattern: needed(pattern), from, ...protoAt(path, type, folder, { exists, bytesAt }) }];
       const uri = pathToFileURL(path).href;
-      const files = withReferred(uri, bytesAt);
+      const { files, numbers } = withReferred(uri, bytesAt);
       const { [uri]: document } = files;
       const reported = isAsyncApi(document)
         ? asyncApiRules(from, document)
         : { from, rules: [{ pattern: needed(pattern), schemas: [document] }] };
-      return jsonRules(reported, { uri, files });
+      return jsonRules(reported, { uri, files, numbers });
     } catch (error) {
       const reason = (error instanceof Error ? error.message : String(error)).replace(/\.$/, '');
       problems.push(`Jetlab cannot use the schema ${from}: ${reason}.`);
@@ -140,8 +141,12 @@ function protoAt(
   return { kind: 'protobuf' as const, type, shapes };
 }
 
-/** Reads a schema file and all files that it refers to, keyed by URL. Never fetches a file from a network. */
-function withReferred(first: string, bytesAt: (path: string) => Buffer): Record<string, unknown> {
+/**
+ * Reads a schema file and all files that it refers to, keyed by URL, and their numbers as they are written. Never
+ * fetches a file from a network.
+ */
+function withReferred(first: string, bytesAt: (path: string) => Buffer) {
+  const numbers = new Set<string>();
   const files = new Map<string, unknown>([[first, null]]);
   for (const uri of files.keys()) {
     if (files.size > MAX_FILES) throw new Error(`it refers to more than ${MAX_FILES} files`);
@@ -149,6 +154,11 @@ function withReferred(first: string, bytesAt: (path: string) => Buffer): Record<
     const parsed = parseYaml(fileText(path, bytesAt(path), TextDecoder));
     const [mistake] = parsed.errors;
     if (mistake) throw new Error(mistake.message.split('\n')[0]?.replace(/:$/, ''));
+    visit(parsed, {
+      Scalar(_, { value, source = '' }) {
+        if (typeof value === 'number' && /^[-+\d.e]+$/i.test(source)) numbers.add(source);
+      },
+    });
     const document: unknown = parsed.toJS();
     files.set(uri, document);
     for (const [, ref = ''] of JSON.stringify(document).matchAll(/"\$ref":"([^"#]+)/g)) {
@@ -158,5 +168,5 @@ function withReferred(first: string, bytesAt: (path: string) => Buffer): Record<
       if (isLocal && /\.(?:json|ya?ml)$/i.test(url.pathname) && !files.has(url.href)) files.set(url.href, null);
     }
   }
-  return Object.fromEntries(files);
+  return { files: Object.fromEntries(files), numbers: [...numbers] };
 }

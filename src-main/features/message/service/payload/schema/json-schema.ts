@@ -1,7 +1,8 @@
 import { createContext, Script } from 'node:vm';
-import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
-import { Ajv2020 } from 'ajv/dist/2020.js';
+import type { ErrorObject, ValidateFunction } from 'ajv';
 import { utf8 } from '../formats/format-value.ts';
+import { patternOf, readableByAjv, validatorFor } from './dialects.ts';
+import { asSentIn, exactKeywords, type AsSent } from './exact-keywords.ts';
 
 /** A schema with everything that it refers to. */
 export interface WholeSchema {
@@ -11,6 +12,8 @@ export interface WholeSchema {
   /** The URI of the schema's file. `files` has the other files by their URIs. */
   uri: string;
   files: Record<string, unknown>;
+  /** The numbers of these files as they are written. Without them, the last digits of one above 2^53 are not known. */
+  numbers?: readonly string[];
 }
 
 /**
@@ -19,6 +22,7 @@ export interface WholeSchema {
  */
 const OPTIONS = {
   allErrors: true,
+  ownProperties: true,
   strict: false,
   validateFormats: false,
   logger: false,
@@ -34,18 +38,20 @@ const TIMED = new Script('run()');
  * Returns a function that lists the problems of a payload. The list is empty if the payload matches any of the schemas.
  * Otherwise it has the problems for the closest schema, which is the one with the fewest.
  *
- * @throws Error if a schema cannot be used. The returned function can throw this too
+ * @throws Error if a schema cannot be used. The returned function can throw this too, and `InexactNumber`
  */
 export function jsonChecker(schemas: readonly WholeSchema[]): (payload: Uint8Array) => string[] {
   const validators = schemas.map(compiled);
   return (payload) => {
+    const json = utf8(payload) ?? '';
     let value: unknown;
     try {
-      value = JSON.parse(utf8(payload) ?? '');
+      value = JSON.parse(json);
     } catch {
       return ['it is not JSON'];
     }
-    return validators.map((problemsOf) => problemsOf(value)).toSorted((a, b) => a.length - b.length)[0] ?? [];
+    const asSent = asSentIn(json);
+    return validators.map((problemsOf) => problemsOf(value, asSent)).toSorted((a, b) => a.length - b.length)[0] ?? [];
   };
 }
 
@@ -54,25 +60,31 @@ export function documentOf({ schema, shared }: WholeSchema): unknown {
   return typeof schema === 'object' && schema !== null ? { ...shared, ...schema } : schema;
 }
 
-function compiled(whole: WholeSchema): (value: unknown) => string[] {
-  const { $schema = '' } = (whole.schema ?? {}) as { $schema?: unknown };
+function compiled(whole: WholeSchema): (value: unknown, asSent: AsSent) => string[] {
   let hasPatterns = false;
   const regExp = Object.assign(
-    (pattern: string, flags: string) => {
+    (pattern: string) => {
       hasPatterns = true;
-      // Use the flag `u` only for patterns that need it. Many schemas have unnecessary escapes, which that flag
-      // refuses.
-      return new RegExp(pattern, /\\[pP]\{/.test(pattern) ? flags : '');
+      return patternOf(pattern);
     },
     { code: 'new RegExp' },
   );
-  const options = { ...OPTIONS, code: { regExp } };
-  const ajv = /2019-09|2020-12/.test(String($schema)) ? new Ajv2020(options) : new Ajv(options);
-  for (const [uri, file] of Object.entries({ ...whole.files, [whole.uri]: documentOf(whole) }))
-    ajv.addSchema(withoutDialect(file), uri);
+  const files = { ...whole.files, [whole.uri]: documentOf(whole) };
+  const ajv = validatorFor(whole.schema, Object.values(files), { ...OPTIONS, code: { regExp } });
+  let present: AsSent | undefined;
+  for (const definition of exactKeywords(whole.numbers ?? [], (parsed, pointer) => present?.(parsed, pointer)))
+    ajv.removeKeyword(definition.keyword).addKeyword(definition);
+  for (const [uri, file] of Object.entries(files)) ajv.addSchema(readableByAjv(file), uri);
   const validate = ajv.getSchema(whole.uri) as ValidateFunction;
   const fits = hasPatterns ? inTime(validate) : validate;
-  return (value) => (fits(value) ? [] : [...new Set((validate.errors ?? []).map(formatProblem))]);
+  return (value, asSent) => {
+    present = asSent;
+    if (fits(value)) return [];
+    // The error of `if` only repeats that those of its branch exist.
+    const errors = validate.errors ?? [];
+    const telling = errors.filter(({ keyword }) => keyword !== 'if');
+    return [...new Set((telling.length > 0 ? telling : errors).map(formatProblem))];
+  };
 }
 
 function inTime(validate: ValidateFunction): (value: unknown) => boolean {
@@ -88,14 +100,6 @@ function inTime(validate: ValidateFunction): (value: unknown) => boolean {
   };
 }
 
-/** Removes `$schema`, `id` and `$async` from a schema, so that Ajv reads the unsupported drafts 4 and 6 as draft 7. */
-function withoutDialect(schema: unknown): object {
-  if (typeof schema === 'boolean') return schema ? {} : { not: {} };
-  if (typeof schema !== 'object' || schema === null) throw new Error('it is not a JSON Schema');
-  const { $schema: _dialect, id: _id, $async: _async, ...rest } = schema as Record<string, unknown>;
-  return rest;
-}
-
 /** Formats a validation error: "order.total must be a number". */
 function formatProblem({ instancePath, keyword, message = 'is wrong', params }: ErrorObject): string {
   const path = instancePath.split('/').slice(1);
@@ -109,9 +113,8 @@ function formatProblem({ instancePath, keyword, message = 'is wrong', params }: 
     case 'type':
       return `${at()} must be ${String(params['type']).split(',').map(withArticle).join(' or ')}`;
     case 'enum':
-      return `${at()} must be one of ${(params['allowedValues'] as unknown[]).map((item) => JSON.stringify(item)).join(', ')}`;
     case 'const':
-      return `${at()} must be ${JSON.stringify(params['allowedValue'])}`;
+      return `${at()} ${message}`;
     default:
       return `${at()} ${message.replace('NOT', 'not')}`;
   }

@@ -4,6 +4,7 @@ import type { JsonSchemas, SchemaField, SchemaVerdict } from '../../../model/pay
 import { sampleOfSchema } from '../../../model/schema-sample.ts';
 import type { ProtobufShapes } from '../formats/protobuf.ts';
 import { packingOf } from '../unpack.ts';
+import { INEXACT, InexactNumber } from './decimal.ts';
 import { jsonChecker, type WholeSchema } from './json-schema.ts';
 import { protobufChecker } from './protobuf-check.ts';
 import { schemaFields } from './schema-fields.ts';
@@ -34,7 +35,7 @@ const MAX_BYTES_IN_LISTS = 262_144;
  */
 export function jsonRules(
   { from, rules, shared = {} }: JsonSchemas,
-  location: Pick<WholeSchema, 'uri' | 'files'> = { uri: 'file:///schema', files: {} },
+  location: Pick<WholeSchema, 'uri' | 'files' | 'numbers'> = { uri: 'file:///schema', files: {} },
 ): SchemaRule[] {
   return rules.map(({ pattern, schemas }) => ({
     pattern,
@@ -95,6 +96,7 @@ export class SchemaRegistry {
         return { ...verdict, unchecked: `the schema cannot be used, because ${checker.reason}` };
       return { ...verdict, problems: checker(payload).slice(0, MAX_PROBLEMS), unchecked: null };
     } catch (error) {
+      if (error instanceof InexactNumber) return { ...verdict, unchecked: INEXACT };
       if (error instanceof RangeError) return { ...verdict, unchecked: 'it or its schema is nested too deeply' };
       this.#checkers.set(rule, { reason: error instanceof Error ? error.message : String(error) });
       return this.check(subject, payload);

@@ -1,0 +1,51 @@
+/** Why a payload is not checked, if the verdict depends on digits that Jetlab does not have. */
+export const INEXACT = 'one of its numbers cannot be compared exactly with that of the schema';
+
+/** Ends the check of one payload. The schema is still of use for others. */
+export class InexactNumber extends Error {}
+
+/** A number as it is written: `digits` times ten to the `power`. The digits have no zero at either end. */
+interface Decimal {
+  sign: number;
+  digits: string;
+  power: number;
+}
+
+const DECIMAL = /^([-+]?)(\d*)(?:\.(\d*))?(?:e([-+]?\d{1,9}))?$/i;
+/** Calculating with more digits would block the host. */
+const MAX_CHARACTERS = 1_000;
+
+/** @throws InexactNumber */
+function decimalOf(text: string): Decimal {
+  const parts = text.length > MAX_CHARACTERS ? null : DECIMAL.exec(text);
+  if (parts === null) throw new InexactNumber();
+  const [, sign, whole = '', fraction = '', power = '0'] = parts;
+  const all = (whole + fraction).replace(/^0+/, '');
+  const digits = all.replace(/0+$/, '');
+  if (digits === '') return { sign: 0, digits, power: 0 };
+  return { sign: sign === '-' ? -1 : 1, digits, power: Number(power) - fraction.length + all.length - digits.length };
+}
+
+/** Returns a text that is the same for equal numbers, such as `12.50` and `12.5`. @throws InexactNumber */
+export function decimalKey(text: string): string {
+  const { sign, digits, power } = decimalOf(text);
+  return `${sign}*${digits}e${power}`;
+}
+
+/** Returns a negative number if the first is smaller, and 0 if both are equal. @throws InexactNumber */
+export function compareDecimals(first: string, second: string): number {
+  const [a, b] = [decimalOf(first), decimalOf(second)];
+  if (a.sign !== b.sign) return a.sign - b.sign;
+  const byLength = a.digits.length + a.power - (b.digits.length + b.power);
+  return a.sign * (byLength || (a.digits < b.digits ? -1 : Number(a.digits > b.digits)));
+}
+
+/** Whether a number is a whole multiple of a positive one. @throws InexactNumber */
+export function isMultiple(value: string, of: string): boolean {
+  const [a, b] = [decimalOf(value), decimalOf(of)];
+  if (a.sign === 0) return true;
+  if (a.power < b.power) return false;
+  // A divisor has fewer than four factors 2 or 5 for each digit, so further zeros change nothing.
+  const zeros = Math.min(a.power - b.power, 4 * b.digits.length);
+  return BigInt(a.digits + '0'.repeat(zeros)) % BigInt(b.digits) === 0n;
+}

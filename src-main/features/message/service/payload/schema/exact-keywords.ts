@@ -1,0 +1,129 @@
+import type { FuncKeywordDefinition } from 'ajv';
+import { isExact, isExactNumber, parseExactJson } from '#domain/text/exact-json.ts';
+import { compareDecimals, decimalKey, InexactNumber, isMultiple } from './decimal.ts';
+
+/** A keyword that stands beside `type: integer`, because parsing can round a fraction away. */
+export const WHOLE_NUMBER = 'x-jetlab-whole-number';
+
+/** Matches JSON in which parsing may round a number. */
+const MAY_ROUND = /[\d.]{16}|\d[eE]/;
+
+const LIMITS = [
+  ['minimum', '>=', (order: number) => order >= 0],
+  ['maximum', '<=', (order: number) => order <= 0],
+  ['exclusiveMinimum', '>', (order: number) => order > 0],
+  ['exclusiveMaximum', '<', (order: number) => order < 0],
+] as const;
+
+/** Returns a part of the payload with the digits that were sent, given its parsed value and its JSON pointer. */
+export type AsSent = (parsed: unknown, pointer: string) => unknown;
+
+/** Reads the digits of a payload. It is parsed a second time only if a keyword needs that. */
+export function asSentIn(json: string): AsSent {
+  if (!MAY_ROUND.test(json)) return (parsed) => parsed;
+  let whole: unknown;
+  return (parsed, pointer) => {
+    // The name of a property has the pointer of its object.
+    if (typeof parsed === 'string') return parsed;
+    whole ??= parseExactJson(json, 'digits');
+    const steps = pointer.split('/').slice(1);
+    return steps.reduce<unknown>(
+      (above, step) => (above as Record<string, unknown>)[step.replaceAll('~1', '/').replaceAll('~0', '~')],
+      whole,
+    );
+  };
+}
+
+const isNumber = (value: unknown): boolean => typeof value === 'number' || isExactNumber(value);
+const hasParts = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !isExactNumber(value);
+
+/**
+ * The keywords that compare numbers, in place of those of Ajv, which calculates with doubles. They throw
+ * `InexactNumber` if the verdict depends on digits of the schema that are not known.
+ *
+ * @param numbers the numbers of the schema's files as they are written
+ */
+export function exactKeywords(numbers: readonly string[], asSent: AsSent) {
+  const spellings = Map.groupBy(numbers, Number);
+  const knownDigits = (number: number): string | null => {
+    const [first, ...others] = spellings.get(number) ?? [];
+    if (first === undefined) return isExact(number) ? String(number) : null;
+    return others.every((other) => compareDecimals(first, other) === 0) ? first : null;
+  };
+  const digitsOf = (number: number): string => {
+    const digits = knownDigits(number);
+    if (digits === null) throw new InexactNumber();
+    return digits;
+  };
+  const shown = (value: unknown): string =>
+    (typeof value === 'number' ? knownDigits(value) : null) ?? JSON.stringify(value);
+  const compare = (sent: unknown, limit: number): number => {
+    const text = JSON.stringify(sent);
+    // Rounding keeps the order, so only numbers that round to the same double need their digits.
+    return Number(text) === limit ? compareDecimals(text, digitsOf(limit)) : Number(text) - limit;
+  };
+  const isEqual = (sent: unknown, wanted: unknown): boolean => {
+    if (typeof wanted === 'number') return isNumber(sent) && compare(sent, wanted) === 0;
+    if (!hasParts(sent) || !hasParts(wanted)) return sent === wanted;
+    const names = Object.keys(wanted);
+    return (
+      Array.isArray(sent) === Array.isArray(wanted) &&
+      Object.keys(sent).length === names.length &&
+      names.every((name) => Object.hasOwn(sent, name) && isEqual(sent[name], wanted[name]))
+    );
+  };
+  const define = <Value>(
+    about: Pick<FuncKeywordDefinition, 'type' | 'schemaType'> & { keyword: string },
+    message: (value: Value) => string,
+    fits: (sent: unknown, value: Value) => boolean,
+  ): FuncKeywordDefinition & { keyword: string } => ({
+    ...about,
+    errors: false,
+    error: { message: ({ schema }) => message(schema as Value) },
+    validate: (value: Value, parsed: unknown, _schema?: unknown, place?: { instancePath: string }) =>
+      fits(asSent(parsed, place?.instancePath ?? ''), value),
+  });
+  return [
+    define<unknown>({ keyword: 'const' }, (value) => `must be ${shown(value)}`, isEqual),
+    define<unknown[]>(
+      { keyword: 'enum', schemaType: 'array' },
+      (values) => `must be one of ${values.map(shown).join(', ')}`,
+      (sent, values) => values.some((value) => isEqual(sent, value)),
+    ),
+    ...LIMITS.map(([keyword, sign, holds]) =>
+      define<number>(
+        { keyword, type: 'number', schemaType: 'number' },
+        (limit) => `must be ${sign} ${shown(limit)}`,
+        (sent, limit) => holds(compare(sent, limit)),
+      ),
+    ),
+    define<number>(
+      { keyword: 'multipleOf', type: 'number', schemaType: 'number' },
+      (step) => `must be multiple of ${shown(step)}`,
+      (sent, step) => {
+        if (step <= 0) throw new Error('multipleOf must be above 0');
+        return isMultiple(JSON.stringify(sent), digitsOf(step));
+      },
+    ),
+    define<true>(
+      { keyword: WHOLE_NUMBER, type: 'number' },
+      () => 'must be an integer',
+      (sent) => typeof sent === 'number' || isMultiple(JSON.stringify(sent), '1'),
+    ),
+    define<boolean>(
+      { keyword: 'uniqueItems', type: 'array', schemaType: 'boolean' },
+      () => 'must not have duplicate items',
+      (sent, isWanted) => !isWanted || new Set((sent as unknown[]).map(keyOf)).size === (sent as unknown[]).length,
+    ),
+  ];
+}
+
+/** Returns a text that is the same for equal JSON values. */
+function keyOf(value: unknown): string {
+  if (isNumber(value)) return decimalKey(JSON.stringify(value));
+  if (Array.isArray(value)) return `[${value.map(keyOf).join()}]`;
+  if (!hasParts(value)) return JSON.stringify(value);
+  const fields = Object.entries(value).map(([name, item]) => `${JSON.stringify(name)}:${keyOf(item)}`);
+  return `{${fields.toSorted().join()}}`;
+}
