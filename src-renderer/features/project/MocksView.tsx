@@ -135,7 +135,9 @@ function Mock({ entry, running, isChanged, onEdit }: MockProps) {
       )}
       {running?.problem && <p className="text-late fs-12">{running.problem}</p>}
       {running && running.others.length > 0 && (
-        <p className="text-late fs-12">{running.others.join(' and ')} answers on this subject as well.</p>
+        <p className="text-late fs-12">
+          At its start, {running.others.join(' and ')} had an endpoint on this subject too.
+        </p>
       )}
       {running && running.last.length > 0 && (
         <ol className={styles.calls} aria-label={`Requests to ${name}`}>

@@ -48,7 +48,13 @@ export function duringLines(run: ExperimentEnd, all: readonly Sent[], style: Sty
     `The experiment “${run.name}” ended: ${run.verdict?.word ?? 'without a verdict'}.`,
     `Faults: ${run.faults.join(', ') || 'none on the servers'}.`,
     ...[...run.streams, ...run.consumers].map(({ name, leader, isHit }) =>
-      isHit ? `They hit ${leader}, the leader of ${name}.` : style.late(`They did not hit the leader of ${name}.`),
+      isHit
+        ? `They hit ${leader}, the leader of ${name}.`
+        : style.late(
+            leader === null
+              ? `${name} had no known leader at the start.`
+              : `They did not hit the leader of ${name} at the start, ${leader}.`,
+          ),
     ),
     ...(run.streams.length === 0
       ? [style.late('The requests use no stream, so the faults were not aimed at them.')]

@@ -93,7 +93,9 @@ function print({ out }: Cli, now: RunningMock, before: RunningMock | undefined):
       problem === null
         ? [
             `${style.strong(name)} answers on ${subject}${isNewText ? ', by its changed file' : ''}.`,
-            ...(others.length > 0 ? [style.late(`${others.join(' and ')} answers there as well.`)] : []),
+            ...(others.length > 0
+              ? [style.late(`At its start, ${others.join(' and ')} had an endpoint there too.`)]
+              : []),
             ...remarks.map((remark) => style.late(remark)),
           ]
         : style.late(`${name}: ${problem}`),

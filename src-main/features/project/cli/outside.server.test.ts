@@ -68,7 +68,7 @@ test('an assistant gets nothing from outside a project; `jetlab up` and a case n
   expect(await call('run_requests', { paths: ['ask.yaml'], variables: { token: 'from-the-assistant' } })).toMatchObject(
     {
       asExpected: true,
-      requests: [{ held: 2 }],
+      requests: [{ held: 2, answeredByMocks: [expect.any(String)] }],
     },
   );
   const events = JSON.stringify(await call('history', { view: 'events' }));

@@ -121,7 +121,7 @@ test('a service that answers after its time fails the request, and stays on the 
   // The late reply to the first request must not be mistaken for the reply to the second.
   for (const step of [first, second])
     expect(failures(step)).toEqual([
-      'No service answered: The subject has subscribers, but none of them answered in time.',
+      'No service answered: No answer came in time. A subscriber may be slow or silent, or a server on the way may be down.',
     ]);
   expect((await serviceNamed('slow')).instances).toMatchObject([{ isGone: false }]);
   for (const subscription of [endpoint, toIt]) subscription.unsubscribe();
@@ -140,8 +140,8 @@ test('when a mock and the real service both answer, the result says who did', as
 
   expect(whoAnswered(both.result)).toBe(
     both.answer === 'real'
-      ? 'A real service answered first, and that answer counts. Then the mock Zahlung ü answered too.'
-      : 'The mock Zahlung ü answered first, and that answer counts. Then a real service answered too.',
+      ? 'A real service answered first, and that answer counts. Then came 1 answer of the mock Zahlung ü.'
+      : 'The mock Zahlung ü answered first, and that answer counts. Then came 1 real answer.',
   );
   expect(whoAnswered(alone.result)).toBe('The mock Zahlung ü answered.');
   expect(lab.topic('mock.running', null).value).toMatchObject([{ others: ['payments'] }]);

@@ -11,7 +11,12 @@ interface Sent {
   file: string;
   outcome: {
     isMet: boolean;
-    steps: { name: string; answer: string | null; checks: { text: string; found: string | null; result: string }[] }[];
+    steps: {
+      name: string;
+      answer: string | null;
+      result: { headers?: [string, string][] } | null;
+      checks: { text: string; found: string | null; result: string }[];
+    }[];
   };
 }
 
@@ -24,6 +29,8 @@ interface MockHost {
   watch<Value>(name: 'mock.files' | 'mock.running', params: null, onValue: (value: Value) => void): () => void;
 }
 
+/** Every answer of a mock has this header, with the name of the mock. */
+const MOCK_HEADER = 'Jetlab-Mock';
 const MAX_ANSWER = 300;
 const MAX_REMARKS = 20;
 
@@ -71,12 +78,19 @@ export const runRequests = tool({
 
 function briefOf({ file, outcome: { isMet, steps } }: Sent) {
   const checks = steps.flatMap((step) => step.checks);
-  const open = checks.filter(({ result }) => result !== 'ruled-out');
+  const linesOf = (wanted: string) => {
+    const lines = checks.flatMap(({ result, text, found }) => (result === wanted ? `${text}: ${found}` : []));
+    return lines.length > 0 ? lines : undefined;
+  };
+  const headers = steps.flatMap(({ result }) => result?.headers ?? []);
+  const mockNames = new Set(headers.flatMap(([name, value]) => (name === MOCK_HEADER ? value : [])));
   return {
     file,
     asExpected: isMet,
-    held: checks.length - open.length,
-    notHeld: open.length > 0 ? open.map(({ text, found }) => `${text}: ${found}`) : undefined,
+    held: checks.filter(({ result }) => result === 'ruled-out').length,
+    notHeld: linesOf('found'),
+    notChecked: linesOf('not-checked'),
+    answeredByMocks: mockNames.size > 0 ? [...mockNames] : undefined,
     lastAnswer: steps.at(-1)?.answer?.slice(0, MAX_ANSWER),
   };
 }

@@ -237,9 +237,10 @@ const MORE_ANSWERS_MS = 150;
 const MAX_ANSWERS = 1_000;
 const MAX_REPORTED_ANSWERS = 50;
 const NO_ACK =
-  'No ack came in time. If a stream has this subject, the message may be stored: look at the stream, or send it again with a message id. A plain subscriber sends no ack: publish to it with Core NATS.';
+  'No ack came in time. If a stream has this subject, the message may be stored: look at the stream. A second try is safe if both have the same message id. A plain subscriber sends no ack: publish to it with Core NATS.';
 /** The reason of a request that was sent and got no reply, in contrast to one whose connection was lost. */
-export const NO_REPLY = 'The subject has subscribers, but none of them answered in time.';
+export const NO_REPLY =
+  'No answer came in time. A subscriber may be slow or silent, or a server on the way may be down.';
 
 function objectOf(answer: Msg): Record<string, unknown> {
   try {

@@ -1,4 +1,4 @@
-import { formatCount } from '#domain/text/count.ts';
+import { formatCountOf } from '#domain/text/count.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 
 /** Every answer of a mock has this header, with the name of the mock. */
@@ -6,7 +6,7 @@ export const MOCK_HEADER = 'Jetlab-Mock';
 
 /**
  * Returns a sentence that says who answered a request. Returns `null` unless a mock answered or there were several
- * replies.
+ * replies. It counts answers, because nothing tells whether two of them come from the same service.
  */
 export function whoAnswered(result: PublishResult | null): string | null {
   if (result?.at !== 'replied') return null;
@@ -14,16 +14,20 @@ export function whoAnswered(result: PublishResult | null): string | null {
   const first = mockIn(headers);
   if (others === 0) return first === null ? null : `The mock ${first} answered.`;
   const mocks = otherHeaders.flatMap((header) => mockIn(header) ?? []);
-  const services = Math.max(0, otherHeaders.length - mocks.length - otherAcks);
-  const untold = others - mocks.length - services - otherAcks;
+  // The answer of a mock can look like an ack.
+  const acks = Math.min(otherAcks, others - mocks.length);
+  const real = Math.max(0, otherHeaders.length - mocks.length - acks);
+  const untold = others - mocks.length - real - acks;
   const later = [
-    ...mocks.map((name) => `the mock ${name}`),
-    ...(services === 0 ? [] : [services === 1 ? 'a real service' : `${formatCount(services)} real services`]),
-    ...(otherAcks === 0 ? [] : ['a stream']),
-    ...(untold === 0 ? [] : [`${formatCount(untold)} more`]),
+    ...[...Map.groupBy(mocks, (name) => name)].map(
+      ([name, all]) => `${formatCountOf(all.length, 'answer')} of the mock ${name}`,
+    ),
+    ...(real === 0 ? [] : [formatCountOf(real, 'real answer')]),
+    ...(acks === 0 ? [] : [formatCountOf(acks, 'stream ack')]),
+    ...(untold === 0 ? [] : [formatCountOf(untold, 'more answer')]),
   ];
   const who = first !== null ? `The mock ${first}` : ackOf === undefined ? 'A real service' : `The stream ${ackOf}`;
-  return `${who} answered first, and that answer counts. Then ${later.join(' and ')} answered too.`;
+  return `${who} answered first, and that answer counts. Then came ${later.join(' and ')}.`;
 }
 
 function mockIn(headers: readonly (readonly [string, string])[]): string | null {

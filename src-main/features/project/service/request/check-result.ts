@@ -180,7 +180,7 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
     // Acks that are the only answers have come this far because the step expects them.
     const acks = hasOnlyAcks(result) ? 0 : Number(result.ackOf !== undefined) + (result.otherAcks ?? 0);
     const [came, wanted] = [1 + (result.others ?? 0) - acks, formatCountOf(answers, 'answer')];
-    const seen = `${came} came${acks === 0 ? '' : ', beside the ack of a stream'}`;
+    const seen = `${came} came${acks === 0 ? '' : `, beside ${acks === 1 ? 'the ack of a stream' : `${acks} stream acks`}`}`;
     checks.push(judged(came === answers, [`The request gets ${wanted}`, `The request did not get ${wanted}`], seen));
   }
   if (result.others) checks.push(...laterAnswerChecks({ answer, answers, error, headers }, result));
@@ -227,6 +227,7 @@ function describeResult(result: PublishResult): string {
     case 'sent':
       return 'a server took it';
     case 'replied':
+      if (hasOnlyAcks(result)) return `${result.ackOf} sent its ack`;
       return result.error === null ? 'a service answered' : `the service refused: ${withCode(result.error, result)}`;
     case 'refused':
       return result.error.message;
