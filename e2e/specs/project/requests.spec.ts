@@ -58,6 +58,8 @@ test('a user sends a saved request to a mock, and edits it here and in another e
     const text = page.getByRole('textbox', { name: 'Text of charge.yaml' });
     await writeFile(join(folder, 'charge.yaml'), CHARGE.replace('total: 5', 'total: 6'));
     await expect(text).toContainText('total: 6');
+    await expect(result).toContainText('This run sent another text');
+    await expect(result.getByText('as expected', { exact: true })).toHaveCount(0);
     await text.press('ControlOrMeta+End');
     await page.keyboard.type('# mine');
     await writeFile(join(folder, 'charge.yaml'), CHARGE.replace('total: 5', 'total: 7'));
@@ -257,6 +259,10 @@ test('a user switches to a project, works with its schemas, services and branche
     await expect(dialog.getByText('as expected', { exact: true })).toBeVisible();
     await expect(dialog).toContainText('"total": 12.5');
     await meetsAA(page, 'call');
+    await dialog.getByRole('textbox', { name: 'Subject' }).fill('no.schema');
+    await expect(dialog).toContainText('The fields are those of the subject before.');
+    await expect(dialog.getByRole('textbox', { name: 'total' })).toHaveValue('12.5');
+    await expect(dialog).toContainText('This run sent another text');
     await page.keyboard.press('Escape');
     await expect(page.getByRole('img', { name: /^Mean time .* 2 requests/ })).toBeVisible();
   });

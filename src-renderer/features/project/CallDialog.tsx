@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { hasWildcard } from '#domain/subject/subject.ts';
 import type { SchemaField } from '#features/message/model/payload-schema.ts';
 import { textOf } from '#features/project/model/request/json-value.ts';
+import type { RequestOutcome } from '#features/project/model/request/outcome.ts';
 import { draftBytes, emptyDraft, PayloadEditor, type PayloadDraft } from '#renderer/features/message/payload/index.ts';
 import { HeaderFields } from '#renderer/features/message/publish/index.ts';
 import { useAnswer, useCall, useTopic } from '#renderer/host/index.ts';
@@ -28,6 +29,7 @@ interface CallDialogProps {
 }
 
 const LEFT_OUT = ' ';
+const MAX_CALLS = 20;
 
 /**
  * The dialog that calls a service endpoint. It shows a form if the endpoint has a JSON Schema for requests, otherwise a
@@ -40,11 +42,15 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
   /** The payload as the user writes it by hand; `null` while the form is used instead. */
   const [written, setWritten] = useState<PayloadDraft | null>(null);
   const { answer: form } = useAnswer('service.form', { service, endpoint: endpoint.name, subject });
-  const fields = form?.fields ?? [];
+  /** The fields that the user last typed in. They stay if the subject changes to one without a form. */
+  const [filled, setFilled] = useState<readonly SchemaField[]>([]);
+  const hasForm = form !== null && form.fields.length > 0;
+  const fields = hasForm ? form.fields : filled;
   const draft = written ?? (form !== null && fields.length === 0 ? emptyDraft : null);
   const name = [service, endpoint.name].map((item) => item.replaceAll(/[^\w-]+/g, '-') || '-').join('/');
   const path = `${name}.yaml`;
-  const outcomes = useTopic('request.outcomes', { path }) ?? [];
+  /** The calls of this dialog, newest first. The whole text of each is its version. */
+  const [outcomes, setOutcomes] = useState<RequestOutcome[]>([]);
   const files = useTopic('request.files', null)?.files ?? [];
   const send = useCall('request.run');
   const text =
@@ -52,6 +58,10 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
       ? requestText(subject, headers, bodyOf(fields, typed), 'text')
       : textOfDraft(subject, headers, draft);
   const wrong = hasWildcard(subject) ? 'Put a token in the place of each wildcard.' : null;
+  const call = async () => {
+    const outcome = await send.call({ path, text, environment: null, callOf: { service, endpoint: endpoint.name } });
+    if (outcome) setOutcomes((before) => [{ ...outcome, version: text }, ...before].slice(0, MAX_CALLS));
+  };
   const keep = () => {
     onClose();
     navigate(pathOfRequest(newRequest([...files, ...Object.keys(useDrafts.getState().drafts)], name, text)));
@@ -73,9 +83,7 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
             variant="primary"
             busy={send.isBusy}
             isDisabled={wrong !== null || form === null}
-            onPress={() =>
-              void send.call({ path, text, environment: null, callOf: { service, endpoint: endpoint.name } })
-            }
+            onPress={() => void call()}
           >
             Call
           </Button>
@@ -104,7 +112,9 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
                   { id: 'text', label: 'Text' },
                 ]}
               />
-              <span className="text-3 fs-12 ellipsis">The fields come from {form?.from}.</span>
+              <span className="text-3 fs-12 ellipsis">
+                {hasForm ? `The fields come from ${form.from}.` : 'The fields are those of the subject before.'}
+              </span>
             </div>
           )}
           {draft === null ? (
@@ -112,7 +122,10 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
               fields={fields}
               object={[]}
               typed={typed}
-              onChange={(id, value) => setTyped({ ...typed, [id]: value })}
+              onChange={(id, value) => {
+                setTyped({ ...typed, [id]: value });
+                setFilled(fields);
+              }}
             />
           ) : (
             <PayloadEditor label="Payload" value={draft} onChange={setWritten} lines={10} subject={subject} hasFields />
@@ -120,7 +133,7 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
         </div>
         <div role="region" aria-label="Result">
           {send.error && <ErrorNote error={send.error} />}
-          <Outcome key={outcomes[0]?.at} outcomes={outcomes} />
+          <Outcome key={outcomes[0]?.at} outcomes={outcomes} present={{ version: text, environment: null }} />
         </div>
       </div>
     </Dialog>

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { formatJson } from '#domain/text/json-text.ts';
 import { whoAnswered } from '#features/project/model/mock/who-answered.ts';
+import { whyOtherRun, type PresentRequest } from '#features/project/model/request/other-run.ts';
 import {
   countExpectations,
   describeCheck,
@@ -14,6 +15,7 @@ import { Code } from '#renderer/ui/Code.tsx';
 import { DiffView } from '#renderer/ui/diff/DiffView.tsx';
 import { EmptyState } from '#renderer/ui/EmptyState.tsx';
 import { Icon } from '#renderer/ui/Icon.tsx';
+import { Note } from '#renderer/ui/Note.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
 import { clock } from '#renderer/ui/times.ts';
@@ -25,8 +27,13 @@ const ICONS = {
   'not-checked': { name: 'warn', label: 'not checked', className: 'text-late' },
 } as const;
 
+interface OutcomeProps {
+  outcomes: readonly RequestOutcome[];
+  present: PresentRequest;
+}
+
 /** The result of a request: its checks, the replies, and the differences from the previous run. */
-export function Outcome({ outcomes }: { outcomes: readonly RequestOutcome[] }) {
+export function Outcome({ outcomes, present }: OutcomeProps) {
   const [chosenAt, setChosenAt] = useState<string | null>(null);
   const index = Math.max(
     0,
@@ -42,23 +49,31 @@ export function Outcome({ outcomes }: { outcomes: readonly RequestOutcome[] }) {
       </div>
     );
   const before = outcomes[index + 1];
+  const other = whyOtherRun(shown, present);
+  const verdictOf = (run: RequestOutcome): string =>
+    `${whyOtherRun(run, present) === null ? '' : 'was '}${run.isMet ? 'as expected' : 'not as expected'}`;
   return (
     <div className={styles.outcome}>
+      {other !== null && (
+        <Note kind="late">
+          <SafeText text={other} />
+        </Note>
+      )}
       <p className="line">
-        <Chip kind={shown.isMet ? 'ok' : 'down'} icon={shown.isMet ? 'check' : 'error'}>
-          {shown.isMet ? 'as expected' : 'not as expected'}
-        </Chip>
+        {other === null ? (
+          <Chip kind={shown.isMet ? 'ok' : 'down'} icon={shown.isMet ? 'check' : 'error'}>
+            {verdictOf(shown)}
+          </Chip>
+        ) : (
+          <Chip>{verdictOf(shown)}</Chip>
+        )}
         <span className="text-2 fs-12">
           {[countExpectations([shown]), formatLength(shown.tookMs), shown.environment ?? []].flat().join(', ')}
         </span>
         <Select
           label="Run"
           size="sm"
-          options={outcomes.map(({ at, isMet }) => ({
-            id: String(at),
-            label: runTime(at),
-            detail: isMet ? 'as expected' : 'not as expected',
-          }))}
+          options={outcomes.map((run) => ({ id: String(run.at), label: runTime(run.at), detail: verdictOf(run) }))}
           value={String(shown.at)}
           onChange={setChosenAt}
           className={styles.runs}

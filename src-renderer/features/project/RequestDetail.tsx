@@ -171,7 +171,13 @@ export function RequestDetail({ path, found, onRename }: RequestDetailProps) {
         </div>
         <div className={styles.half} role="region" aria-label="Result" tabIndex={0}>
           {send.error && <ErrorNote error={send.error} />}
-          <Outcome key={outcomes[0]?.at} outcomes={outcomes} />
+          {text !== null && (
+            <Outcome
+              key={outcomes[0]?.at}
+              outcomes={outcomes}
+              present={{ version: request.version, environment: environment.name }}
+            />
+          )}
         </div>
       </div>
       {isMerging && <Conflict path={path} request={request} onClose={() => setMerging(false)} />}

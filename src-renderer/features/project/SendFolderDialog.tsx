@@ -22,7 +22,7 @@ const ALL = '/';
 /** Sends the saved requests of a folder in the order of their names, and lists the results. */
 export function SendFolderDialog({ found, onClose }: { found: ValueOf<'request.files'>; onClose: () => void }) {
   const [chosen, setChosen] = useState(ALL);
-  const [result, setResult] = useState<Result | null>(null);
+  const [result, setResult] = useState<(Result & { folder: string; environment: string | null }) | null>(null);
   const environment = useEnvironment(found.environments, found.files[0] ?? '');
   const send = useCall('request.runFolder');
   const folder = chosen === ALL ? '' : chosen;
@@ -30,7 +30,9 @@ export function SendFolderDialog({ found, onClose }: { found: ValueOf<'request.f
   const options = [{ id: ALL, label: 'All requests' }, ...foldersOf(found.files).map((id) => ({ id, label: id }))];
   const run = async () => {
     setResult(null);
-    setResult((await send.call({ folder, environment: environment.name })) ?? null);
+    const wanted = { folder, environment: environment.name };
+    const sent = await send.call(wanted);
+    if (sent) setResult({ ...sent, ...wanted });
   };
   const open = (path: string) => {
     onClose();
@@ -62,7 +64,9 @@ export function SendFolderDialog({ found, onClose }: { found: ValueOf<'request.f
       {environment.elsewhere}
       {unsaved.length > 0 && <p className="text-late fs-12">Unsaved changes are not sent: {unsaved.join(', ')}.</p>}
       {send.error && <ErrorNote error={send.error} />}
-      {result && <Results result={result} onOpen={open} />}
+      {result?.folder === folder && result.environment === environment.name && (
+        <Results result={result} onOpen={open} />
+      )}
     </Dialog>
   );
 }

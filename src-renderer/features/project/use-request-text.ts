@@ -47,7 +47,10 @@ export function useRequestText(path: string, { files, change }: ValueOf<'request
     isChanged,
     base: draft?.base?.text ?? '',
     isSaving: saving.isBusy,
-    ...(checked.answer ?? { problems: [], remarks: [] }),
+    problems: checked.answer?.problems ?? [],
+    remarks: checked.answer?.remarks ?? [],
+    /** The version of `text`; `null` until the host has told it. */
+    version: (isChanged ? (checked.isCurrent ? checked.answer : null) : saved)?.version ?? null,
     error: (isFile ? read.error : null) ?? saving.error ?? checked.error,
     /**
      * The file's current text and version, if another program has changed the file since the user began editing;

@@ -33,4 +33,10 @@ test('without a project, jetlab mock runs the mocks of the workspace, and masks 
   await jetlab('pub', 'door', 'key open-sesame', '--core');
 
   await until('the call is masked', () => mock.output.out.includes('key •••'), { lastSeen: () => mock.output.out });
+
+  await writeFile(join(workspace, 'requests/a.yaml'), 'jetlab: request\nsubject: door\nhow: request');
+  expect(await jetlab('request', 'run')).toMatchObject({ code: 0, out: expect.stringContaining('The mock door') });
+  expect(await jetlab('request', 'check')).toMatchObject({ code: 0, out: expect.stringContaining('2 files') });
+  for (const path of ['plain/mocks/door.yaml', 'plain/mocks'])
+    expect(await jetlab('request', 'check', path)).toMatchObject({ code: 0, out: expect.stringContaining('1 file') });
 });

@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
 import { assistantGuard } from '#cli/assistant-guard.ts';
@@ -14,14 +15,15 @@ import { junitError, junitText } from '../model/request/junit.ts';
 import type { RequestOutcome } from '../model/request/outcome.ts';
 import type { RequestFile, Variables } from '../model/request/request-file.ts';
 import { withTyped } from '../model/request/typed-variables.ts';
+import { isOfKind } from '../service/file-kind.ts';
 import { filesOfKind, requestFilesAt, type FilesOfKind } from '../service/files-of-kind.ts';
 import { parseMock } from '../service/mock/parse-mock.ts';
 import { OutsideValues } from '../service/outside/outside-values.ts';
 import { environmentOf, folderOf } from '../service/project-folders.ts';
-import { readText } from '../service/read-file.ts';
+import { readText, readTextIf } from '../service/read-file.ts';
 import { parseProject, readProject, type Project } from '../service/read-project.ts';
 import { parseRequest } from '../service/request/parse-request.ts';
-import { nameIn } from '../service/request/request-files.ts';
+import { nameIn, versionOf } from '../service/request/request-files.ts';
 import { RequestHistory } from '../service/request/request-history.ts';
 import { KeptValues, unusedVariables } from '../service/request/request-variables.ts';
 import { runRequest, type RunOptions } from '../service/request/run-request.ts';
@@ -40,6 +42,7 @@ interface Flags {
 
 interface NamedRequest {
   path: string;
+  version: string;
   file: RequestFile;
 }
 
@@ -74,9 +77,16 @@ export function requestCommand(request: Command, cli: () => Cli): void {
     .action((paths: string[]) => {
       const { out } = cli();
       const known = readProjectForUser(cli());
-      const others = paths.length > 0 || known === null ? [] : othersOf(known, cli());
-      // A project can have mocks and no requests.
-      const found = pathsOr(paths, known).map((path) => requestFilesAt(path, { mayBeEmpty: paths.length === 0 }));
+      const wanted = paths.length > 0 ? paths : [usualFolder(known, cli(), ['request', 'mock'])];
+      const mocks = new Map(paths.map((path) => [path, mocksAt(path)]));
+      const others =
+        paths.length === 0
+          ? othersOf(known, cli())
+          : [...mocks.values()].flat().map(({ path, text }) => ({ path, read: parseMock(text) }));
+      const found = wanted
+        .filter((path) => !mocks.get(path)?.length)
+        // A project can have mocks and no requests.
+        .map((path) => requestFilesAt(path, { mayBeEmpty: paths.length === 0 }));
       // Passes each request's folder, so that its `bodyFile` is checked too.
       const requests = requestsIn(found, cli()).map(({ path, text }) => ({
         path,
@@ -99,7 +109,10 @@ async function run(paths: readonly string[], options: Flags, cli: Cli): Promise<
   const isAssistant = process.env['JETLAB_ACTOR'] === 'assistant';
   const known = isAssistant ? (project === null ? null : readProject(project)) : readProjectForUser(cli);
   const environment = environmentOf(known, options.env);
-  const wanted = pathsOr(paths, known);
+  // The folder of a workspace is outside what an assistant may read.
+  if (isAssistant && known === null && paths.length === 0)
+    throw projectError('project-missing', { folder: process.cwd() });
+  const wanted = paths.length > 0 ? paths : [usualFolder(known, cli, ['request'])];
   if (isAssistant) for (const path of wanted) assistantGuard(cli).require(resolve(path));
   const requests = requestsIn(
     wanted.map((path) => requestFilesAt(path)),
@@ -131,19 +144,35 @@ async function run(paths: readonly string[], options: Flags, cli: Cli): Promise<
   }).catch((error: unknown) => {
     throw namingEnvironment(error, options.env, environment?.context);
   });
-  if (targetCli.context === null) remember(workspaceDir, outcomes);
+  if (targetCli.context === null) remember(workspaceDir, requests, outcomes, options.var);
   return outcomes;
 }
 
 /**
- * Returns the given files and folders, or, if there are none, the project's folder of requests.
+ * Returns the folder of requests of the project, or else that in which the window keeps them without a project.
  *
- * @throws JetlabError `project-missing`
+ * @throws JetlabError `project-missing` if the workspace has no file of these kinds either
  */
-function pathsOr(paths: readonly string[], project: Project | null): readonly string[] {
-  if (paths.length > 0) return paths;
-  if (project === null) throw projectError('project-missing', { folder: process.cwd() });
-  return [relative(process.cwd(), project.requests) || '.'];
+function usualFolder(
+  project: Project | null,
+  { workspaceDir, out }: Cli,
+  kinds: readonly ('request' | 'mock')[],
+): string {
+  if (project !== null) return relative(process.cwd(), project.requests) || '.';
+  if (kinds.every((kind) => filesOfKind(kind, folderOf(workspaceDir, `${kind}s`)).texts.length === 0))
+    throw projectError('project-missing', { folder: process.cwd() });
+  out.remark(`Without a project, the files are those of the workspace ${workspaceDir}.`);
+  return folderOf(workspaceDir, 'requests');
+}
+
+/** Returns the mock at a path, or the mocks of a folder that has no requests. */
+function mocksAt(path: string): FilesOfKind['texts'] {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (stats?.isDirectory()) return filesOfKind('request', path).texts.length > 0 ? [] : filesOfKind('mock', path).texts;
+  const text = stats?.isFile()
+    ? readTextIf(path, (head) => isOfKind('mock', head) && !isOfKind('request', head))
+    : null;
+  return text === null ? [] : [{ path, text }];
 }
 
 /** Returns the request files that were found, and prints a note for each file that was skipped. */
@@ -155,13 +184,13 @@ function requestsIn(found: readonly FilesOfKind[], { out }: Cli): FilesOfKind['t
 }
 
 /** Checks the project's files other than requests: jetlab.yaml and the mocks. Prints a note for each skipped file. */
-function othersOf({ file, mocks }: Project, { out }: Cli) {
+function othersOf(project: Project | null, { out, workspaceDir }: Cli) {
   const here = (path: string): string => relative(process.cwd(), path);
-  const { texts, others, unread } = filesOfKind('mock', mocks);
+  const { texts, others, unread } = filesOfKind('mock', project?.mocks ?? folderOf(workspaceDir, 'mocks'));
   for (const path of others) out.remark(`${here(path)} is not checked: it lacks the line jetlab: mock.`);
   for (const { path, why } of unread) out.remark(`${here(path)} is not checked: ${why}.`);
   return [
-    { path: here(file), read: parseProject(readText(file)) },
+    ...(project === null ? [] : [{ path: here(project.file), read: parseProject(readText(project.file)) }]),
     ...texts.map(({ path, text }) => ({ path: here(path), read: parseMock(text) })),
   ];
 }
@@ -171,7 +200,7 @@ function valid({ path, text }: { path: string; text: string }, { out }: Cli): Na
   const read = parseRequest(text);
   if (read.file === null) throw fileError('project-file-invalid', { file: path, problems: read.problems });
   for (const remark of read.remarks ?? []) out.remark(`${path}:${remark.line}:${remark.column}  ${remark.text}.`);
-  return { path, file: read.file };
+  return { path, version: versionOf(text), file: read.file };
 }
 
 /**
@@ -184,11 +213,14 @@ function namingEnvironment(error: unknown, name: string | undefined, context: st
 }
 
 /** Saves the results of the project's requests to the request history, which the window shows. */
-function remember(workspace: string, outcomes: Outcomes): void {
+function remember(workspace: string, requests: readonly NamedRequest[], outcomes: Outcomes, typed: Flags['var']): void {
   const [folder, history] = [folderOf(workspace, 'requests'), new RequestHistory(workspace)];
-  for (const file of new Set(outcomes.map((outcome) => outcome.file))) {
+  for (const [file, request] of new Map(requests.map((named) => [named.path, named]))) {
     const path = nameIn(folder, resolve(file));
-    const runs = outcomes.flatMap((outcome) => (outcome.file === file ? [outcome.outcome] : []));
+    const unused = unusedVariables([request.file], typed);
+    const typedVariables = Object.keys(typed).filter((name) => !unused.includes(name));
+    const sent = { version: request.version, ...(typedVariables.length > 0 && { typedVariables }) };
+    const runs = outcomes.flatMap((outcome) => (outcome.file === file ? [{ ...outcome.outcome, ...sent }] : []));
     // If a request was sent many times and some runs failed, save only the failed runs, because the user is most likely
     // to need those.
     const failed = runs.filter(({ isMet }) => !isMet);

@@ -54,7 +54,7 @@ export const request = {
   'request.check': command({
     effect: 'local',
     input: z.object({ text, path: path.optional() }),
-    output: Checked,
+    output: Checked.extend({ version: z.string() }),
   }),
   /** The completions at a position in a text. A completion replaces the text between `from` and that position. */
   'request.complete': command({
@@ -82,7 +82,7 @@ export const request = {
   }),
   /**
    * Sends the request as it is in `text`, with the variables of the environment. With `callOf`, a body whose subject has
-   * no schema must fit the one that this endpoint reports.
+   * no schema must fit the one that this endpoint reports, and the run is not kept, because it is that of no file.
    */
   'request.run': command({
     effect: 'write',

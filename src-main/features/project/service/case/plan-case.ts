@@ -1,5 +1,3 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import type { CoreServices } from '#core/feature.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
@@ -14,12 +12,12 @@ import { whenTopic } from '#platform/protocol/when-topic.ts';
 import type { CaseWish } from '../../model/case.ts';
 import { failures, type RequestOutcome } from '../../model/request/outcome.ts';
 import { OutsideValues } from '../outside/outside-values.ts';
-import { folderOf } from '../project-folders.ts';
-import { RequestHistory, type KeptRuns } from '../request/request-history.ts';
+import type { KeptRuns } from '../request/request-history.ts';
 import { carriedValues } from './carried-values.ts';
 import type { CaseEntry } from './case-file.ts';
 import { projectPart } from './case-file.ts';
 import { projectFiles, secretsIn } from './project-files.ts';
+import { runsOfFiles } from './runs-of-files.ts';
 
 /** How many of the newest messages of each stream are searched for secrets. */
 const SEARCHED_MESSAGES = 500;
@@ -51,11 +49,9 @@ export async function planCase(
   const { name, entries, files, secrets, notes } = projectFiles(workspace.files.root);
   const parts: CasePlan['summary']['parts'] = [projectPart(files)];
 
-  // Leave out the recorded runs of request files that no longer exist, for example after a rename or a change of
-  // branch.
-  const requests = folderOf(workspace.files.root, 'requests');
-  const kept = new RequestHistory(workspace.files.root).all().filter(({ path }) => existsSync(join(requests, path)));
-  const runs = kept.map(({ path, outcomes }) => ({
+  const kept = runsOfFiles(workspace.files.root);
+  notes.push(...kept.notes);
+  const runs = kept.runs.map(({ path, outcomes }) => ({
     path,
     outcomes: mask === null ? outcomes : outcomes.map((outcome) => maskedOutcome(outcome, mask)),
   }));

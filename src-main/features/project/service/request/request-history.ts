@@ -41,9 +41,7 @@ export class RequestHistory {
    * @param outcomes newest first
    */
   add(path: string, outcomes: readonly RequestOutcome[]): void {
-    const newest = outcomes
-      .slice(0, MAX_OUTCOMES)
-      .map((outcome) => ({ ...outcome, steps: outcome.steps.map(shortened) }));
+    const newest = outcomes.slice(0, MAX_OUTCOMES).map(shortenedRun);
     mkdirSync(this.dir, { recursive: true, mode: 0o700 });
     const kept: KeptRuns = { path, outcomes: [...newest, ...this.of(path)].slice(0, MAX_OUTCOMES) };
     replaceFile(this.#fileOf(path), JSON.stringify(kept));
@@ -64,6 +62,11 @@ function readRuns(file: string): KeptRuns | null {
   } catch {
     return null;
   }
+}
+
+/** Cuts off the answers that are too long to keep or to show. */
+export function shortenedRun(outcome: RequestOutcome): RequestOutcome {
+  return { ...outcome, steps: outcome.steps.map(shortened) };
 }
 
 function shortened(step: StepOutcome): StepOutcome {

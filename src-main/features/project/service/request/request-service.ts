@@ -17,8 +17,8 @@ import { folderCell } from '../watch-project.ts';
 import { completeRequest } from './complete-request.ts';
 import { knownSubjects, type NamedSubject } from './known-subjects.ts';
 import { parseRequest, requireValid } from './parse-request.ts';
-import { nameIn, yamlFilesIn } from './request-files.ts';
-import { RequestHistory } from './request-history.ts';
+import { nameIn, versionOf, yamlFilesIn } from './request-files.ts';
+import { RequestHistory, shortenedRun } from './request-history.ts';
 import { KeptValues } from './request-variables.ts';
 import { runRequest, type RunOptions } from './run-request.ts';
 import { Secrets } from './secrets.ts';
@@ -78,7 +78,11 @@ export class RequestService {
       },
       'request.check': ({ text, path }) => {
         const read = parseRequest(text, path === undefined ? undefined : dirname(this.#folder.at(path)));
-        return { problems: read.problems, remarks: read.file === null ? [] : (read.remarks ?? []) };
+        return {
+          problems: read.problems,
+          remarks: read.file === null ? [] : (read.remarks ?? []),
+          version: versionOf(text),
+        };
       },
       'request.complete': ({ text, position }) =>
         completeRequest(text, position, {
@@ -92,10 +96,14 @@ export class RequestService {
         await this.#secrets.write(name, secret);
         if (secret !== null) await host.call('mock.hide', { secrets: [secret] });
       },
-      'request.run': ({ path, text, environment, callOf }) =>
-        this.#run(path, requireValid(path, text), environment ?? undefined, {
+      'request.run': async ({ path, text, environment, callOf }) => {
+        const outcome = await this.#run(path, requireValid(path, text), environment ?? undefined, {
           checkByService: callOf && ((subject, body) => services.check({ ...callOf, subject }, body)),
-        }),
+        });
+        if (callOf) return shortenedRun(outcome);
+        this.#remember(path, text, outcome);
+        return outcome;
+      },
       'request.runFolder': ({ folder, environment }) => this.#runFolder(folder, environment ?? undefined),
       'request.outcomes': ({ path }) => this.#outcomesOf(path),
       'request.templates': async () => ({ count: (await templatesFor(host, workspace)).length }),
@@ -121,22 +129,29 @@ export class RequestService {
   async #runFolder(folder: string, environment: string | undefined) {
     const { texts, others, unread } = requestFilesAt(folder === '' ? this.#folder.folder : this.#folder.at(folder));
     const nameOf = (path: string): string => nameIn(this.#folder.folder, path);
-    const requests = texts.map(({ path, text }) => ({ path: nameOf(path), file: requireValid(nameOf(path), text) }));
+    const requests = texts.map(({ path, text }) => ({
+      path: nameOf(path),
+      text,
+      file: requireValid(nameOf(path), text),
+    }));
     const kept = new KeptValues();
     const sent = [];
-    for (const { path, file } of requests)
-      sent.push({ file: path, outcome: await this.#run(path, file, environment, { kept }) });
+    for (const { path, text, file } of requests) {
+      const outcome = await this.#run(path, file, environment, { kept });
+      this.#remember(path, text, outcome);
+      sent.push({ file: path, outcome });
+    }
     return { sent, others: others.map(nameOf), unread: unread.map(({ path }) => nameOf(path)) };
   }
 
-  async #run(
+  #run(
     path: string,
     file: RequestFile,
     environment: string | undefined,
     more: Pick<RunOptions, 'kept' | 'checkByService'>,
   ): Promise<RequestOutcome> {
     const variables = environmentOf(projectOf(this.#workspace), environment)?.variables ?? {};
-    const outcome = await runRequest(file, {
+    return runRequest(file, {
       host: this.#host,
       variables,
       environment,
@@ -146,9 +161,11 @@ export class RequestService {
       folder: dirname(this.#folder.at(path)),
       outsideValues: this.#outsideValues,
     });
-    this.#history.add(path, [outcome]);
+  }
+
+  #remember(path: string, text: string, outcome: RequestOutcome): void {
+    this.#history.add(path, [{ ...outcome, version: versionOf(text) }]);
     this.#outcomes.get(path)?.set(this.#history.of(path));
-    return outcome;
   }
 
   #outcomesOf(path: string): Cell<RequestOutcome[]> {

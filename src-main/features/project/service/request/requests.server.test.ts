@@ -441,6 +441,27 @@ test('a case has no runs of a request whose file is gone', async () => {
   expect(failed.map(({ path }) => path).filter((path) => path.startsWith('case/'))).toEqual(['case/here.yaml']);
 });
 
+test('neither a call of an endpoint nor an unsaved text counts as a run of the saved file', async () => {
+  const [path, text] = ['own/get.yaml', 'jetlab: request\nsubject: nobody\nhow: request'];
+  const other = { path, text: text.replace('nobody', 'prices'), environment: null };
+  const plan = () => lab.core.call('case.plan', { masks: [], withData: false, withRecording: false });
+  lab.write(`requests/${path}`, text);
+  await lab.core.call('request.runFolder', { folder: 'own/', environment: null });
+  const { version } = await lab.core.call('request.read', { path });
+
+  const call = await lab.core.call('request.run', { ...other, callOf: { service: 'own', endpoint: 'get' } });
+  expect(call.isMet).toBe(true);
+  expect(lab.core.topic('request.outcomes', { path }).value).toMatchObject([{ isMet: false, version }]);
+
+  await lab.core.call('request.run', other);
+  expect((await plan()).failures.map((failure) => failure.path)).toContain(path);
+
+  lab.write(`requests/${path}`, `${text}\nbody: new`);
+  const changed = await plan();
+  expect(changed.failures.map((failure) => failure.path)).not.toContain(path);
+  expect(changed.notes.join()).toContain(`The last run of ${path} is left out`);
+});
+
 test('an answer is awaited as long as within allows', async () => {
   const timeouts: number[] = [];
   const { host } = lab.core;

@@ -1,0 +1,18 @@
+import type { RequestOutcome } from './outcome.ts';
+
+/** What a press on Send would send now. */
+export interface PresentRequest {
+  /** The version of the text; `null` while it is not known. */
+  version: string | null;
+  environment: string | null;
+}
+
+/** Returns a sentence that says why a run is no result of the present request; `null` if it is one. */
+export function whyOtherRun(run: RequestOutcome, present: PresentRequest): string | null {
+  const { version, environment = null, typedVariables = [] } = run;
+  if (version === undefined) return 'Jetlab does not know which text this run sent.';
+  if (version !== present.version) return 'This run sent another text than the one that is here now.';
+  if (environment !== present.environment)
+    return `This run used ${environment === null ? 'no environment' : `the environment ${environment}`}.`;
+  return typedVariables.length === 0 ? null : `This run got ${typedVariables.join(', ')} from --var.`;
+}
