@@ -106,12 +106,13 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
     consumersOf: (stream) => consumers.of(stream),
   });
   const live = new LiveService(target, schemas);
+  const past: Past = { ...options.past, snapshots: () => snapshots.list() };
   const diagnosis = serveDiagnosis({
     target,
     streams: () => streams.list,
     extras: options.extras,
     log: options.log,
-    past: options.past,
+    past,
     isOwn: options.log !== null,
     losses,
   });
@@ -136,7 +137,7 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
   const health = new HealthService({
     target,
     log: options.log,
-    past: options.past,
+    past,
     diagnoseConsumer: async (context) => diagnosis['doctor.consumer'].handler(context, { actor: 'app' }),
   });
   const below = {

@@ -62,7 +62,7 @@ export function givenUp(
   return { least: min, most: redelivered, unknown };
 }
 
-/** Formats the count: "10 messages", "at least 10 messages". */
-export function describeGivenUp({ least, most }: GivenUp): string {
-  return `${least === most ? '' : 'at least '}${formatCountOf(least, 'message')}`;
+/** Formats the count as a lower bound, because a server can forget a given-up message once the stream has removed it. */
+export function describeGivenUp({ least }: GivenUp): string {
+  return `at least ${formatCountOf(least, 'message')}`;
 }

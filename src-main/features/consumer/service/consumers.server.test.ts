@@ -400,12 +400,12 @@ test('list, health and diagnosis agree on what a consumer gave up', async () => 
   expect(troubles()['well']).toBeNull();
   const { findings } = await lab.call('health.audit', null);
   expect(findings.filter(({ code }) => code === 'JETLAB_CONSUMER_GIVEN_UP').map(({ cause }) => cause)).toContain(
-    'AGREE/fails gave up 3 messages after max_deliver.',
+    'AGREE/fails gave up at least 3 messages after max_deliver.',
   );
   expect(JSON.stringify(findings)).not.toContain('AGREE/well');
   const why = async (consumer: string) => (await lab.call('doctor.consumer', { stream, consumer })).findings;
   expect((await why('fails')).map(({ cause }) => cause)).toContain(
-    'The consumer gave up 3 messages after max_deliver.',
+    'The consumer gave up at least 3 messages after max_deliver.',
   );
   expect((await why('well')).map(({ code }) => code)).toEqual(['consumer.caught-up']);
 });

@@ -30,6 +30,7 @@ accounts {
     ]
   }
   SIZED { jetstream: { max_bytes_required: true }, users: [{ user: sized, password: sized }] }
+  BOOKED { jetstream: { max_file: 50000 }, users: [{ user: booked, password: booked }] }
 }`;
 
 let server: ConfiguredServer;
@@ -41,7 +42,7 @@ const config = mkdtempSync(join(tmpdir(), 'jetlab-contexts-'));
 beforeAll(async () => {
   server = await ConfiguredServer.start(ACCOUNTS);
   mkdirSync(join(config, 'nats/context'), { recursive: true });
-  for (const user of ['app', 'noinfo', 'noget', 'nosub', 'unknown', 'sized']) {
+  for (const user of ['app', 'noinfo', 'noget', 'nosub', 'unknown', 'sized', 'booked']) {
     const context = { url: `nats://127.0.0.1:${server.clientPort}`, user, password: user };
     writeFileSync(join(config, `nats/context/${user}.json`), JSON.stringify(context));
   }
@@ -356,6 +357,18 @@ test('no command creates a stream that the account would refuse', async () => {
   const { out } = await whyAs('sized', 'publish', 'nowhere.a');
 
   expect(out).toContain('The account requires a max_bytes');
+  expect(out).not.toContain('stream add');
+});
+
+test('no command creates a stream in an account whose storage is reserved', async () => {
+  const own = await jetstreamManager(await server.connect({ user: 'booked', pass: 'booked' }));
+  expect((await whyAs('booked', 'publish', 'nowhere.a')).out).toContain('stream add');
+  await own.streams.add({ name: 'ALL', subjects: ['all'], max_bytes: 50_000 });
+
+  const { out } = await whyAs('booked', 'publish', 'nowhere.a');
+
+  await expect(own.streams.add({ name: 'NOWHERE' })).rejects.toMatchObject({ code: 10047 });
+  expect(out).toContain('reserved all file storage');
   expect(out).not.toContain('stream add');
 });
 

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { notChecked, type Figure } from '#domain/check-result.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
-import { countSequences, startOf, type StreamFlow } from './balance/stream-balance.ts';
+import { countSequences, startOfFlow, type StreamFlow } from './balance/stream-balance.ts';
 import { nameOfClient, Listener } from './clients.ts';
 import { deniedCheck } from './denied-request.ts';
 import type { Verdict } from './finding.ts';
@@ -27,6 +27,8 @@ const RecentChange = z.object({
   consumer: z.string().optional(),
   /** Set if the change is a start of the whole lab. */
   isLabStart: z.literal(true).optional(),
+  /** Set if the change is the deletion of the stream. */
+  isStreamDeletion: z.literal(true).optional(),
   /** Set for a wipe of a node or a reset of the lab. Its kind is `other` if it did not hit a present replica. */
   isStorageLoss: z.literal(true).optional(),
 });
@@ -211,7 +213,7 @@ export const rolledUp: Rule<StreamContext> = {
   isAside: true,
   judge({ flow, background }) {
     const rollup = background?.newest?.rollup;
-    if (!flow || !rollup || countSequences(flow.second, startOf(flow.config)).gone === 0) return null;
+    if (!flow || !rollup || countSequences(flow.second, startOfFlow(flow)).gone === 0) return null;
     return {
       severity: 'info',
       cause: `Message ${rollup.seq} of ${flow.config.name} is a rollup, which deletes ${rollup.isAll ? 'all earlier messages' : `the earlier messages on ${rollup.subject}`}.`,

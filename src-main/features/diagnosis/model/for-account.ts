@@ -49,7 +49,7 @@ export function forAccount(verdict: Verdict, account: AccountLimits, details: re
   const streams = details.map(({ config }) => config);
   const fitted = (remedy: Remedy, finding: Finding): Remedy => {
     if (pendingOf(remedy) !== null) return withinPending(remedy, finding, account, streams);
-    if (addsStream(remedy)) return withinStreams(remedy, account, streams.length);
+    if (addsStream(remedy)) return withinStreams(remedy, account, streams);
     const extended = details.find(({ config }) => config.name === streamOfNewConsumer(remedy));
     if (extended !== undefined) return withinConsumers(remedy, extended, account);
     const proposal = proposalOf(remedy);
@@ -99,11 +99,21 @@ function addsStream(remedy: Remedy): boolean {
   return kind === 'stream' && verb === 'add';
 }
 
-function withinStreams(remedy: Remedy, { limits, tiers }: AccountLimits, count: number): Remedy {
-  const { max_streams: most = Infinity } = limits;
-  if (count >= most)
+/** A proposed stream has one replica, file storage and no `max_bytes`. */
+function withinStreams(remedy: Remedy, account: AccountLimits, streams: readonly StreamConfig[]): Remedy {
+  const tiers = Object.keys(account.tiers);
+  const tier = account.tiers['R1'];
+  if (tiers.length > 0 && tier === undefined)
+    return advice(`${remedy.text}. Its replicas must fit a tier of the account: ${tiers.join(', ')}`);
+  const { max_streams: most = Infinity, max_bytes_required: needsSize, max_storage: storage } = tier ?? account.limits;
+  const counted = streams.filter(({ num_replicas: replicas = 1 }) => tier === undefined || replicas <= 1);
+  if (counted.length >= most)
     return advice(`${remedy.text}. That needs a higher max_streams of the account, which allows ${most}`);
-  const needsSize = [limits, ...Object.values(tiers)].some(({ max_bytes_required: isRequired }) => isRequired);
+  if (storage === 0) return advice(`${remedy.text}. The account allows no file storage for it`);
+  if (mostBytes({ name: '' }, account, streams) === 0)
+    return advice(
+      `${remedy.text}. Other streams have reserved all file storage of the account, so first lower their max_bytes, or raise its limit`,
+    );
   return needsSize ? advice(`${remedy.text}. The account requires a max_bytes for it`) : remedy;
 }
 

@@ -38,7 +38,7 @@ export function givenUpRemedies({ stream, consumer, retention, canReset, hasDead
  */
 const mayBeAckedLate = ({ most }: GivenUp): boolean => most === null;
 
-/** Formats the given-up messages for a balance: "3 messages given up". */
+/** Formats the given-up messages for a balance: "at least 3 messages given up". */
 export function countGivenUp(gone: GivenUp): string {
   return `${describeGivenUp(gone)} given up${mayBeAckedLate(gone) ? ' or acked late' : ''}`;
 }

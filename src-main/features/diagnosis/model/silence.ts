@@ -16,6 +16,7 @@ import {
 } from './replicas.ts';
 import { verdictOf } from './rule.ts';
 import { strandedCause } from './stranded.ts';
+import { describeUndo, UndoSnapshot } from './undo-snapshot.ts';
 
 /**
  * The facts for diagnosing a consumer whose info request failed, because the consumer is missing or its servers do not
@@ -41,6 +42,8 @@ export const SilentCase = z.object({
   /** Set if the stream's last replica was on a removed node. */
   isStranded: z.literal(true).optional(),
   changes: Background.shape.changes.optional(),
+  /** Set if the stream is missing, and Jetlab can undo a deletion of it. */
+  snapshot: UndoSnapshot.optional(),
 });
 export type SilentCase = z.infer<typeof SilentCase>;
 
@@ -72,7 +75,7 @@ function hasLostQuorum({ replicas, areOfStream }: SilentCase): boolean {
 }
 
 function causeOf(context: SilentCase): Finding {
-  const { stream, consumer, what, said, replicas, nearest, isNotRunning, isStranded } = context;
+  const { stream, consumer, what, said, replicas, nearest, isNotRunning, isStranded, snapshot, now } = context;
   const evidence = [{ label: 'Answer', value: said }, ...states(replicas)];
   const near = nearest.length === 0 ? '' : ` There is ${nearest.join(', ')}.`;
   if (what === 'no-stream')
@@ -82,7 +85,10 @@ function causeOf(context: SilentCase): Finding {
       cause: `There is no stream ${stream}.${near}`,
       evidence,
       effect: 'Clients of its consumers get an error.',
-      ways: [command('List the streams', 'streams')],
+      ways: [
+        ...(snapshot ? [command(describeUndo(snapshot, now), 'undo', snapshot.id)] : []),
+        command('List the streams', 'streams'),
+      ],
     };
   if (isStranded) return { code: 'consumer.no-leader', severity: 'critical', evidence, ...strandedCause(stream) };
   if (isNotRunning)

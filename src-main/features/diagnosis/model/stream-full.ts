@@ -3,6 +3,7 @@ import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { StreamContext } from './background.ts';
 import type { StreamFlow } from './balance/stream-balance.ts';
+import { mayOutgrowLimits } from './full-mirror.ts';
 import { raiseLimit } from './publish/facts.ts';
 import type { Rule } from './rule.ts';
 
@@ -12,19 +13,19 @@ import type { Rule } from './rule.ts';
 export const streamFull: Rule<{ flow?: StreamFlow | undefined }> = {
   code: 'stream.full',
   isAside: true,
+  isFor: ({ flow }) => !mayOutgrowLimits(flow?.config ?? {}),
   judge({ flow }) {
     // Skip a sealed stream: it has `discard: new` too, but a higher limit would not help it.
     if (flow?.config.discard !== 'new' || flow.config.sealed === true) return null;
     const reached = reachedLimits(flow.config, flow.second);
     const [limit] = reached;
     if (limit === undefined || flow.second.last_seq > flow.first.last_seq) return null;
-    const mayReplace = (flow.config.max_msgs_per_subject ?? 0) > 0 && flow.config.discard_new_per_subject !== true;
     return {
       severity: 'warning',
       cause: `${flow.config.name} is full: it has ${reached.map(({ used }) => used).join(' and has ')}, and discard is new.`,
       since: null,
       evidence: [],
-      effect: `It refuses ${limit.refused} (10077).${mayReplace ? ' One that replaces an older message of its subject can still fit.' : ''}`,
+      effect: `It refuses ${limit.refused}${errorCodeOf(flow.config)}.${describeReplacing(flow.config)}`,
       ways: [raiseLimit(flow, 'Raise the limit', ...reached.map(({ raised }) => raised))],
     };
   },
@@ -34,6 +35,7 @@ export const streamFull: Rule<{ flow?: StreamFlow | undefined }> = {
 export const subjectsFull: Rule<StreamContext> = {
   code: 'stream.subjects-full',
   isAside: true,
+  isFor: ({ flow }) => !mayOutgrowLimits(flow?.config ?? {}),
   judge({ flow, background }) {
     if (flow?.config.discard_new_per_subject !== true || flow.config.sealed === true) return null;
     const full = background?.fullSubjects;
@@ -45,11 +47,22 @@ export const subjectsFull: Rule<StreamContext> = {
       severity: each === 1 ? 'info' : 'warning',
       cause: `${formatCountOf(full.count, 'subject')} of ${name} ${full.count === 1 ? 'is' : 'are'} at max_msgs_per_subject ${formatCount(each)}: ${full.some.join(', ')}${full.count > full.some.length ? ' and more' : ''}.`,
       evidence: [{ label: 'discard_new_per_subject', value: 'true' }],
-      effect: 'The stream refuses a new message on such a subject (10077).',
+      effect: `The stream refuses a new message on such a subject${errorCodeOf(flow.config)}.`,
       ways: [raiseLimit(flow, 'If that is not intended, raise the limit', `max_msgs_per_subject=${each * 2}`)],
     };
   },
 };
+
+/** Only a publisher gets the error, and a stream without subjects has none. */
+function errorCodeOf({ subjects }: StreamFlow['config']): string {
+  return subjects?.length ? ' (10077)' : '';
+}
+
+/** Returns the sentence about messages that a full stream still takes, after a space. Empty if it takes none. */
+export function describeReplacing(config: Partial<StreamFlow['config']>): string {
+  const mayReplace = (config.max_msgs_per_subject ?? 0) > 0 && config.discard_new_per_subject !== true;
+  return mayReplace ? ' One that replaces an older message of its subject can still fit.' : '';
+}
 
 /** The limits of a stream that leave no room for another message of average size, each with a higher value. */
 export function reachedLimits(

@@ -17,6 +17,7 @@ import { subjectCounts } from '#features/stream/service/read-stream.ts';
 import { requireAssetName } from '#features/stream/service/require-up.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { Target } from '#features/target/service/target.ts';
+import { withOriginStart } from '../model/balance/stream-balance.ts';
 import type { ConsumerCase } from '../model/consumer/case.ts';
 import type { CountersCase } from '../model/consumer/counters-only.ts';
 import { timeOf } from '../model/format.ts';
@@ -103,7 +104,9 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
   try {
     const mayBeProbed = earliest.detail.figures.num_ack_pending > 0;
     const first = mayBeProbed ? await withoutProbes(options, key, observed, earliest) : earliest;
-    const [{ stream, ...around }] = await Promise.all([
+    // Naks and acks are shown with the time between the samples, so count only those.
+    if (first !== earliest) Object.assign(observed, { naks: [], acks: observed.acks && 0 });
+    const [{ stream, origins, ...around }] = await Promise.all([
       surroundings(options, key, first.detail),
       waitFor(first, observed, watchMs),
     ]);
@@ -111,6 +114,7 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
     const second = await withoutProbes(options, key, observed, await takeSample(options, key));
     const { figures, config, cluster } = second.detail;
     const theirs = observed.pulls && [...observed.pulls];
+    const [naks, acks] = [[...observed.naks], observed.acks];
     const isUncounted = mayBeUncounted(second.detail, around.of);
     const [pulls, held, next, later, givenUpSeqs] = await Promise.all([
       theirs && namedPulls(options.target, theirs),
@@ -133,6 +137,7 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
       replicas: replicasOf(options.target, second.info),
       ...around,
       ...later,
+      ...(later.flow && { flow: withOriginStart(later.flow, origins) }),
       background: { ...around.background, remarks: [...stream.remarks, ...remarksIn(second.info)] },
       givenUp: options.target.watch.givenUp.of(consumerGroupId(key.stream, key.consumer), second.detail.created),
       ...(givenUpSeqs.length > 0 && { givenUpSeqs }),
@@ -143,8 +148,8 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
       next: next ?? null,
       oldest: await optional(oldestOf(options, second.detail, held), null),
       isOffered: isUncounted && next === null ? false : isOffered,
-      naks: observed.naks,
-      acks: observed.acks,
+      naks,
+      acks,
       limits: options.target.run.limits,
       serverVersion: connection.info?.version,
     };
@@ -237,6 +242,7 @@ async function surroundings(options: Sources, key: Key, own: ConsumerDetail) {
       copies,
     },
     stream,
+    origins,
     background,
     firstNewSeq,
     idleFilters,

@@ -15,9 +15,11 @@ export async function fitToAccount(target: Target, verdict: Verdict): Promise<Ve
   ]);
   const streams = listed?.['streams'];
   if (account === null || !Array.isArray(streams)) return forUnknownAccount(verdict);
-  return forAccount(
+  const fitted = forAccount(
     verdict,
     readAccountLimits(account),
     streams.map((info) => streamDetail(info)),
   );
+  // The streams on later pages of the list count towards the limits too.
+  return Number(listed?.['total']) > streams.length ? forUnknownAccount(fitted) : fitted;
 }

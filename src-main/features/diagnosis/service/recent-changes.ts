@@ -2,6 +2,7 @@ import { isTerminatedByDeletion } from '#domain/lab/advisory.ts';
 import type { Injection } from '#domain/lab/fault.ts';
 import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
 import type { ChangeReport } from '#features/history/model/change.ts';
+import type { Snapshot } from '#features/stream/model/snapshot.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { kindInfo } from '#features/timeline/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
@@ -14,6 +15,8 @@ export interface Past {
   events(range: Range): Promise<TimelineEvent[]>;
   /** The faults that were injected, including those that are still active. Only the lab has faults. */
   faults?(): readonly Injection[] | undefined;
+  /** The snapshots with which a deletion or a purge can be undone. */
+  snapshots?(): Promise<readonly Snapshot[]>;
 }
 
 interface Range {
@@ -51,6 +54,11 @@ const KINDS: Readonly<Record<string, RecentChange['kind']>> = {
   'consumer-deleted': 'deletion',
   'message-terminated': 'terminated',
 };
+
+/** The events that replace all data of the lab. */
+const LAB_RESTORES = new Set<string>(['labState.restore', 'labState.make']);
+/** After a restore, the counters need not show these changes any more. */
+const UNDONE = new Set<RecentChange['kind']>(['wipe', 'removal', 'reset', 'deletion', 'unacked', 'terminated']);
 
 /** The events after which a node has no process, and so nothing in memory. */
 const ENDS_PROCESS = /^(?:fault\.)?node\.(?:kill|stop|restart|wipe|crashed|stopped)$/;
@@ -111,7 +119,9 @@ export async function recentChanges(
   const describeLoss = ({ kind, node, at, text }: TimelineEvent): string => {
     // The text of a fault has its whole proof, which is too long here.
     const what = kind === 'fault.storage.wipe' ? `${node} was wiped of its stored data by a fault.` : text;
-    return at < createdAt ? `${what} The present ${stream} was created after that.` : what;
+    return at < createdAt
+      ? `${what} The present ${stream} was ${restoredAt > at ? 'created or restored' : 'created'} after that.`
+      : what;
   };
   const kindOf = ({ kind, node, group, facts, at, severity }: TimelineEvent): RecentChange['kind'] | undefined => {
     if (kind === 'node.ready' || kindInfo(kind).startsLab) {
@@ -123,6 +133,7 @@ export async function recentChanges(
       const isOwnNode = kind !== 'node.ready' || node === inMemory?.node;
       return isOwnNode && severity !== 'late' && startedAt > (inMemory?.since ?? Infinity) ? 'restart' : undefined;
     }
+    if (LAB_RESTORES.has(kind)) return severity === 'info' ? 'other' : undefined;
     if (kind === 'leader.elected') return groups.includes(group ?? '') && facts['from'] ? 'other' : undefined;
     // The deletion of a consumer matters in an interest stream, which deletes the messages that only this consumer
     // needed.
@@ -138,6 +149,17 @@ export async function recentChanges(
     }
     return isOwn && severity === 'info' ? KINDS[String(facts['advisory'] ?? kind)] : undefined;
   };
+  const restores = events.filter(
+    ({ kind, facts, severity }) =>
+      severity === 'info' && (LAB_RESTORES.has(kind) || (kind === 'stream.restore' && facts['stream'] === stream)),
+  );
+  const timeOfChange = (event: TimelineEvent, kind: RecentChange['kind']): number => {
+    // A node takes messages before Jetlab finds it ready, so the loss is dated to the node's start.
+    if (kind === 'memory-lost') return event.at - Number(event.facts['tookMs'] ?? 0);
+    // A restore first deletes the stream that it replaces, so it is dated to its end.
+    return restores.includes(event) ? (event.endedAt ?? event.at) : event.at;
+  };
+  const restoredAt = Math.max(0, ...restores.map((event) => timeOfChange(event, 'other')));
   const all: RecentChange[] = [
     ...events.flatMap((event) => {
       const isLoss = STORAGE_LOSSES.has(event.kind);
@@ -146,10 +168,10 @@ export async function recentChanges(
       if (kind === undefined) return [];
       const text = isLoss ? describeLoss(event) : `${event.text}${times > 1 ? ` (${times} times)` : ''}`;
       return {
-        // A node takes messages before Jetlab finds it ready, so the loss is dated to the node's start.
-        at: kind === 'memory-lost' ? event.at - Number(event.facts['tookMs'] ?? 0) : event.at,
-        kind,
+        at: timeOfChange(event, kind),
+        kind: UNDONE.has(kind) && event.at <= restoredAt ? 'other' : kind,
         text,
+        ...(event.facts['advisory'] === 'stream-deleted' && { isStreamDeletion: true as const }),
         ...(kindInfo(event.kind).startsLab && { isLabStart: true as const }),
         ...(isLoss && { isStorageLoss: true as const }),
         ...(isResetInStream(event.kind) && { consumer: String(event.facts['consumer']) }),

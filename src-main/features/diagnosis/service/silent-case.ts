@@ -7,6 +7,7 @@ import { streamNames } from '#features/stream/service/stream-names.ts';
 import { isStranded } from '#features/target/service/stranded.ts';
 import { isTransient } from '#platform/nats/retry-during-election.ts';
 import type { SilentCase } from '../model/silence.ts';
+import { snapshotOfDeleted } from './deleted-stream.ts';
 import { recentChanges } from './recent-changes.ts';
 import { membersOf, membersOfSilentStream, optional } from './servers.ts';
 import type { Sources } from './sources.ts';
@@ -46,6 +47,7 @@ export async function silentCase(
     said: error.message,
     now: Date.now(),
     ...(isStranded(target, stream) && { isStranded: true }),
+    ...(what === 'no-stream' && { snapshot: await snapshotOfDeleted(past, [stream]) }),
     changes: await optional(recentChanges(past, { stream, consumer }), null),
     replicas: what === 'silent' ? (members.length > 0 ? members : await membersOfSilentStream(target, stream)) : [],
     ...(what === 'silent' && members.length === 0 && { areOfStream: true }),

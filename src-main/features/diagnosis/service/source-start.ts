@@ -30,7 +30,8 @@ export async function checkSourceStart(
   { oldest, created }: { oldest: StoredMessage; created: string },
 ): Promise<'copied' | 'skipped' | 'unknown'> {
   const { config } = copy;
-  const since = await firstStoredSince(account, copy, Date.parse(created));
+  // A restored origin is newer than its messages.
+  const since = await firstStoredSince(account, copy, Math.min(Date.parse(created), Date.parse(oldest.time)));
   // A stream that had stored nothing by then has no position in an earlier origin.
   if (since <= startOf(config)) return 'copied';
   if (originsIn(config).filter(({ name }) => name === from.name).length > 1) return 'unknown';

@@ -5,7 +5,7 @@ import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { readStream, subjectCounts } from '#features/stream/service/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { countSequences, startOf, type StreamFlow } from '../model/balance/stream-balance.ts';
+import { beganAt, countSequences, startOf, type StreamFlow } from '../model/balance/stream-balance.ts';
 import { timeOf } from '../model/format.ts';
 import { optional } from './servers.ts';
 
@@ -52,10 +52,11 @@ export async function countMatching(account: AccountSession, stream: string, fil
 
 /**
  * The sequence of the first message stored since a time, or one more than the last sequence if there is none. `null`
- * for a mirror, whose messages keep the timestamps of its origin.
+ * for a mirror, whose messages keep the timestamps of its origin, and for a restored stream, whose consumers can be older
+ * than they report.
  */
-export async function firstSeqSince(account: AccountSession, { config, state }: StreamDetail, time: string) {
-  if (config.mirror != null) return null;
+export async function firstSeqSince(account: AccountSession, { config, state, created }: StreamDetail, time: string) {
+  if (config.mirror != null || beganAt({ created: timeOf(created), second: state }) === null) return null;
   if (state.messages === 0 || Date.parse(state.last_ts) < Date.parse(time)) return state.last_seq + 1;
   if (Date.parse(state.first_ts) > Date.parse(time)) return state.first_seq;
   return (await readFromLeader(account, config.name, { start_time: time }))?.seq ?? state.last_seq + 1;

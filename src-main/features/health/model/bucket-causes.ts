@@ -72,7 +72,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
     code: 'bucket.no-room',
     // `stream.full` reports a store that has no room for a chunk.
     isFor: ({ stream: { config, state } }) =>
-      config.discard === 'new' && config.sealed !== true && reachedLimits(config, state).length === 0,
+      config.discard === 'new' && config.sealed !== true && !config.mirror && reachedLimits(config, state).length === 0,
     judge({ who, stream, unusedChunks: counted }) {
       const { max_bytes: most = -1 } = stream.config;
       if (most <= 0 || !counted?.objects) return null;

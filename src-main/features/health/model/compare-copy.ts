@@ -1,9 +1,13 @@
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { canMatch } from '#domain/subject/stored-subjects.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
+import { stopsWhenFull } from '#features/diagnosis/model/full-mirror.ts';
+import { RESTART_LOSS } from '#features/diagnosis/model/replicas.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import type { Trouble } from './check.ts';
+import { lower } from './stream-case.ts';
 
 /**
  * A mirror or source counts as late if it has lacked a message or contact for this long. Normally it gets a message
@@ -15,13 +19,19 @@ const MAX_LAG = 1_000;
 
 type Reported = Extract<CopyFacts['origin'], { at: 'told' }>;
 
+/** The stream that copies, as far as it is known. */
+interface Copier {
+  config?: Partial<StreamConfig> | undefined;
+  leader?: string | null;
+}
+
 /**
  * Returns the problem of a mirror or source that lacks messages of its origin or has lost contact with it; `null` if
  * there is no sign of a problem. Both the health checks and the diagnosis use it.
  *
  * @param silentMs how long the copy may be without contact to its origin while no message is known to be missing
  */
-export function compareCopy(stream: string, copy: CopyFacts, silentMs: number): Trouble | null {
+export function compareCopy(stream: string, copy: CopyFacts, silentMs: number, copier: Copier): Trouble | null {
   const { name, origin, activeMs, filters, position } = copy;
   const isSilent = activeMs === null || activeMs > silentMs;
   const evidence = evidenceOf(copy);
@@ -67,7 +77,7 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number): 
     return {
       severity: 'critical',
       cause: copy.isMirror
-        ? `Message ${origin.differsAt} of ${stream} is another one than message ${origin.differsAt} of its origin ${name}: ${name} was created again, or has lost its messages.`
+        ? `Message ${origin.differsAt} of ${lower(stream)} is another one than message ${origin.differsAt} of its origin ${name}: ${name} was created again, or has lost its messages.`
         : `${stream} has skipped message ${origin.differsAt} of its origin: ${name} was created again.`,
       evidence,
       effect: copy.isMirror
@@ -79,7 +89,7 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number): 
   if (origin.at === 'told' && origin.earlierSeq !== undefined && (copy.lacks || isSilent)) {
     const lacks = copy.lacks ? ` ${stream} lacks ${missingOf(copy, origin, 0)} of the present one.` : '';
     return {
-      cause: `The last message that ${stream} has from its origin is of an earlier ${name}: ${name} was created again, or has lost messages.${lacks}`,
+      cause: `The last message that ${lower(stream)} has from its origin is of an earlier ${name}: ${name} was created again, or has lost messages.${lacks}`,
       evidence: { ...evidence, 'Copied up to': `${origin.earlierSeq} of the earlier ${name}` },
       effect: `A source can go on after sequence ${formatCount(origin.earlierSeq)}, as on nats-server 2.10. It then never copies the messages up to there.`,
       ways: [
@@ -89,7 +99,7 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number): 
     };
   }
   const isLate = copy.lacks ? copy.lacks.forMs > LATE_MS : copy.lacks === null && copy.lag > MAX_LAG;
-  if (isLate) return behind(stream, copy, evidence);
+  if (isLate) return behind(stream, copy, evidence, copier);
   if (!isSilent) return null;
   return {
     cause:
@@ -109,10 +119,10 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number): 
 function startOver(stream: string, origin: string): string {
   return isBucketStream(origin)
     ? `Create a new copy under another name. Keep this one: it may have data that ${origin} has lost`
-    : `Save what you need of ${stream}, then delete it and create it again`;
+    : `Save what you need of ${lower(stream)}, then delete it and create it again`;
 }
 
-function behind(stream: string, copy: CopyFacts, evidence: Trouble['evidence']): Trouble {
+function behind(stream: string, copy: CopyFacts, evidence: Trouble['evidence'], copier: Copier): Trouble {
   const { name, origin, activeMs, position, lag } = copy;
   const hasContact = activeMs !== null && activeMs < LATE_MS;
   const reported = origin.at === 'told' && position !== null ? { origin, position } : null;
@@ -130,13 +140,21 @@ function behind(stream: string, copy: CopyFacts, evidence: Trouble['evidence']):
     cause: `${stream} lacks ${missing} of its origin ${name}${hasContact ? '' : ', and has no contact with it'}.`,
     evidence,
     effect: `Its readers do not see them.${lost > 0 ? ` ${name} has deleted ${formatCount(lost)} more that it had not copied.` : ''}`,
-    ways: hasContact
-      ? [
-          'Wait if it was just created or started',
-          `Check the link to the origin, and that ${stream} has room for the messages`,
-        ]
-      : reconnectRemedies(copy),
+    ways: hasContact ? catchUpRemedies(stream, copier) : reconnectRemedies(copy),
   };
+}
+
+function catchUpRemedies(stream: string, { config = {}, leader }: Copier): Trouble['ways'] {
+  const check = `Check the link to the origin, and that ${lower(stream)} has room for the messages`;
+  const askAgain = 'If it was just created or started, ask again to see whether it catches up';
+  if (!stopsWhenFull(config)) return [askAgain, check];
+  const restart = `restart ${leader ?? 'its server'}. It can take a minute to go on. ${RESTART_LOSS}`;
+  if (config.discard !== 'new')
+    return [askAgain, check, `If it stays at this sequence, and was once full with discard new, ${restart}`];
+  return [
+    `A mirror with one replica that has refused a message for being full does not go on by itself, even with a higher limit. If it stays at this sequence, give it room, then ${restart}`,
+    check,
+  ];
 }
 
 /**
@@ -165,7 +183,7 @@ function reconnectRemedies({ name, origin }: CopyFacts): Trouble['ways'] {
 function evidenceOf({ name, origin, position, lag, activeMs, error }: CopyFacts): Trouble['evidence'] {
   return {
     ...(origin.at === 'told' ? { [`last_seq of ${name}`]: origin.last_seq } : {}),
-    ...(origin.at === 'told' && origin.isYounger ? { [`${name} was created`]: 'after this copy' } : {}),
+    ...(origin.at === 'told' && origin.isYounger ? { [`${name} was created or restored`]: 'after this copy' } : {}),
     'Copied up to': position ?? 'unknown',
     lag,
     'Last contact': activeMs === null ? 'none under its present leader' : `${formatUptime(activeMs)} ago`,

@@ -93,10 +93,11 @@ export function diagnoseStream(context: StreamCase): Judged & Pick<Verdict, 'bal
   // The finding about a copy explains the server's error about it. The error's own words are then among the facts.
   const isExplained = all.some(({ code }) => code === 'stream.copy-differs') && errorsOf(background).every(isOfContact);
   const findings = all.filter(({ code }) => !(isExplained && code === serverError.code));
-  const keys = keyCounts && `${formatCount(keyCounts.keys)} with a value, ${formatCount(keyCounts.markers)} deleted`;
+  const keys =
+    keyCounts && `${formatCount(keyCounts.keys)} with a value, ${formatCount(keyCounts.markers)} marked as deleted`;
   const stored =
     objects &&
-    `${formatCount(objects.objects)} with ${formatBytes(objects.objectBytes)}, ${formatCount(objects.markers ?? 0)} deleted`;
+    `${formatCount(objects.objects)} with ${formatBytes(objects.objectBytes)}, ${formatCount(objects.markers ?? 0)} marked as deleted`;
   const uncounted = notChecked('How many keys have a value', 'reading them was refused or took too long');
   const isReported = findings.some(({ code }) => code === serverError.code);
   return {

@@ -1,5 +1,6 @@
 import { notChecked, toFigures } from '#domain/check-result.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 
@@ -10,13 +11,14 @@ import { lower, type StreamCase } from './stream-case.ts';
 export const sourceGaps: Rule<StreamCase> = {
   code: 'stream.source-gaps',
   isFor: ({ stream }) => (stream.config.sources ?? []).length > 0,
-  judge({ who, stream: { config }, copies, cameAfterCopies: came }) {
+  judge({ who, stream: { config }, copies, origins: configs, cameAfterCopies: came }) {
     const sources = config.sources ?? [];
     // Sources with the same name share one position, so they would count its sequences twice.
     const counted = copies.flatMap(({ name, filters, position, startSeq }) => {
       const [source, ...more] = sources.filter((item) => item.name === name);
       if (position === null || filters.length > 0 || source?.opt_start_time || more.length > 0) return [];
-      return { name, passed: Math.max(0, position - Math.max(startSeq, 1) + 1) };
+      const start = Math.max(startSeq, startOf(source?.external ? undefined : configs.get(name)));
+      return { name, passed: Math.max(0, position - start + 1) };
     });
     const passed = counted.reduce((sum, item) => sum + item.passed, 0);
     if (came === null || passed <= came) {

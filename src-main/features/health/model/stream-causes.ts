@@ -2,7 +2,13 @@ import { notChecked, ruledOut, toFigures } from '#domain/check-result.ts';
 import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { countSequences, limitsAtWork, removersOf, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
+import {
+  countSequences,
+  limitsAtWork,
+  removersOf,
+  startOf,
+  startOfFlow,
+} from '#features/diagnosis/model/balance/stream-balance.ts';
 import { lastEmptying, lastRestart } from '#features/diagnosis/model/emptied.ts';
 import { advice, command } from '#features/diagnosis/model/format.ts';
 import { editStream } from '#features/diagnosis/model/publish/facts.ts';
@@ -34,7 +40,12 @@ function copyTroubles({ who, copies, stream, now }: StreamCase) {
   const isNew = now - Date.parse(stream.created) < LASTING_MS;
   return copies.flatMap((copy) => {
     const isConnecting = isNew && copy.activeMs === null && copy.error === null;
-    return compareCopy(who, isConnecting ? { ...copy, activeMs: 0 } : copy, LASTING_MS) ?? [];
+    return (
+      compareCopy(who, isConnecting ? { ...copy, activeMs: 0 } : copy, LASTING_MS, {
+        config: stream.config,
+        leader: stream.cluster.leader,
+      }) ?? []
+    );
   });
 }
 
@@ -57,7 +68,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         severity: 'info',
         cause: `${who} is sealed: nobody can add, change or delete anything in it.`,
         evidence: toFigures({ sealed: 'true' }),
-        effect: 'Each publish is refused (10109).',
+        effect: config.subjects?.length ? 'Each publish is refused (10109).' : 'It stores no new message.',
         ways: [advice('A seal cannot be undone. To go on writing, copy the messages into a new stream')],
       };
     },
@@ -212,6 +223,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   },
   {
     code: 'stream.no-ack',
+    isFor: ({ stream }) => (stream.config.subjects ?? []).length > 0,
     judge({ who, stream }) {
       if (stream.config.no_ack !== true || stream.config.sealed === true) return null;
       return {
@@ -248,7 +260,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
     isFor: ({ bucket }) => bucket === null,
     judge({ who, stream, flow, background, consumers, copies, now }) {
       const { config, state } = stream;
-      const { came, gone } = countSequences(state, startOf(config));
+      const { came, gone } = countSequences(state, startOfFlow(flow));
       if (gone === 0 && lastEmptying({ flow, background })) return null;
       if (gone === 0)
         return ruledOut('It has a message for each of its sequences.', { 'came in': came, stored: state.messages });
@@ -284,7 +296,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.removed',
     judge({ who, bucket, stream: { config, state }, flow, background, now }) {
-      const { gone } = countSequences(state, startOf(config));
+      const { gone } = countSequences(state, startOfFlow(flow));
       // A rollup is no limit, so report it here unless `stream.rolled-up` names one. Buckets and schedules use rollups
       // by design.
       const mayHideRollup =
@@ -308,7 +320,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       const came = state.last_seq - flow.first.last_seq;
       if (came > 0) return ruledOut('New messages arrive.', { [`in ${formatLength(flow.apartMs)}`]: came });
       // The balance has the time of the last write, and `stream.memory-lost` explains a stream that a restart emptied.
-      if (state.last_seq >= startOf(config) || lastRestart({ flow, background })) return null;
+      if (state.last_seq >= startOfFlow(flow) || lastRestart({ flow, background })) return null;
       const isCopy = copies.length > 0;
       const subjects = (config.subjects ?? []).join(', ') || 'none';
       const what = bucket === null ? 'message' : bucket === 'kv' ? 'key' : 'object';

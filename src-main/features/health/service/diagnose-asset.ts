@@ -14,6 +14,7 @@ import { streamFull } from '#features/diagnosis/model/stream-full.ts';
 import { withoutUnsureForecast } from '#features/diagnosis/model/unsure-forecast.ts';
 import { WATCH_MS } from '#features/diagnosis/model/watch-time.ts';
 import { readConsumers } from '#features/diagnosis/service/background.ts';
+import { withDeletion } from '#features/diagnosis/service/deleted-stream.ts';
 import { fitToAccount } from '#features/diagnosis/service/fit-to-account.ts';
 import type { Past } from '#features/diagnosis/service/recent-changes.ts';
 import { keptLines } from '#features/diagnosis/service/refusals.ts';
@@ -200,7 +201,8 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
     return verdict(asset, { ...causes, findings }, others, looked.consumers.length > 0);
   }
   const { error } = looked;
-  if (!(error instanceof JetlabError) || isJetlabError(error, 'stream-not-found')) throw error;
+  if (!(error instanceof JetlabError)) throw error;
+  if (isJetlabError(error, 'stream-not-found')) throw await withDeletion(error, past, name);
   if (isJetlabError(error, 'not-permitted')) {
     const { subject } = error.details;
     const consumers = subject.includes('.STREAM.INFO.') ? await readConsumers(target.run.account, name) : null;

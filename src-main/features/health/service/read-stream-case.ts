@@ -5,7 +5,14 @@ import { storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
-import { beganAt, countSequences, skipsSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
+import {
+  beganAt,
+  countSequences,
+  skipsSequences,
+  startOf,
+  startOfFlow,
+  withOriginStart,
+} from '#features/diagnosis/model/balance/stream-balance.ts';
 import { tallyOf } from '#features/diagnosis/model/balance/tally.ts';
 import { wasEmptiedSince } from '#features/diagnosis/model/emptied.ts';
 import { timeOf } from '#features/diagnosis/model/format.ts';
@@ -87,10 +94,10 @@ export async function readStreamCase(
     optional(orphansOf(run, second.detail, details), null),
   ]);
   const afterCopies = config.sources?.length ? await optional(readStream(run.account, name), null) : null;
-  const flow = flowOf(first, second);
+  const flow = withOriginStart(flowOf(first, second), origins);
   const counted = {
     ...second.detail.state,
-    start: startOf(config),
+    start: startOfFlow(flow),
     subjects: storedSubjects(config, origins),
     skipsSequences: skipsSequences(config),
     isMirror: config.mirror != null,

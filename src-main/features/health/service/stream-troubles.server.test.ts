@@ -21,7 +21,7 @@ test('an interest stream names the consumer that gave a message up', async () =>
   });
   worker.stop();
 
-  expect((await whyStream('KEPT')).findings[0]?.cause).toBe('w gave up 1 message after max_deliver.');
+  expect((await whyStream('KEPT')).findings[0]?.cause).toBe('w gave up at least 1 message after max_deliver.');
 });
 
 test('a bucket whose source has no transform says that no client finds its keys', async () => {
@@ -50,7 +50,7 @@ test('a bucket has the keys that its transforms lead to its own subjects, and na
     const verdict = await whyStream(name);
 
     expect(isFound).toBe(name === 'renamed');
-    expect(row(verdict, 'Keys')).toBe(`${Number(isFound)} with a value, 0 deleted`);
+    expect(row(verdict, 'Keys')).toBe(`${Number(isFound)} with a value, 0 marked as deleted`);
     expect(warnings(verdict)).toEqual(isFound ? [] : ['bucket.foreign-subjects']);
   }
 });
@@ -105,7 +105,7 @@ test('an object store counts the markers of deleted objects', async () => {
 
   const verdict = await whyStream('files');
 
-  expect(row(verdict, 'Objects')).toBe('1 with 10 B, 3 deleted');
+  expect(row(verdict, 'Objects')).toBe('1 with 10 B, 3 marked as deleted');
   expect(verdict.findings.map(({ code }) => code)).toContain('bucket.object-markers');
 });
 

@@ -16,6 +16,8 @@ export const StreamFlow = z.object({
   second: StreamDetail.shape.state,
   /** Milliseconds between the two samples. */
   apartMs: z.number(),
+  /** For a mirror: the sequence at which its origin began, if that is known. */
+  originStart: z.number().optional(),
 });
 export type StreamFlow = z.infer<typeof StreamFlow>;
 
@@ -39,9 +41,24 @@ export function startOf({ first_seq: first = 0, mirror }: Partial<StreamConfig> 
   return Math.max(1, first, mirror?.opt_start_seq ?? 0);
 }
 
+/** Like `startOf`, but a mirror does not begin before its origin. */
+export function startOfFlow(flow: StreamFlow | undefined): number {
+  return Math.max(startOf(flow?.config), flow?.originStart ?? 0);
+}
+
+/** Adds to the samples of a mirror the sequence at which its origin began. */
+export function withOriginStart(flow: StreamFlow, origins: ReadonlyMap<string, StreamConfig>): StreamFlow {
+  const { mirror } = flow.config;
+  const originStart = mirror && !mirror.external ? startOf(origins.get(mirror.name)) : 1;
+  // A mirror with lower sequences has copied them from an earlier origin.
+  const hasEarlier = flow.second.messages > 0 && flow.second.first_seq < originStart;
+  return originStart === 1 || hasEarlier ? flow : { ...flow, originStart };
+}
+
 /** The time before which the stream had no message; `null` if it has older ones, as after a restore. */
-export function beganAt({ created, second }: StreamFlow): number | null {
-  return second.messages > 0 && Date.parse(second.first_ts) < (created ?? 0) ? null : created;
+export function beganAt({ created, second }: Pick<StreamFlow, 'created' | 'second'>): number | null {
+  const oldestAt = timeOf(second.messages > 0 ? second.first_ts : second.last_ts);
+  return (oldestAt ?? Infinity) < (created ?? 0) ? null : created;
 }
 
 /** Whether the stream is a mirror with a filter. It skips the sequences of the messages that it does not copy. */
@@ -63,9 +80,10 @@ export function countSequences({ first_seq: first, last_seq: last, messages }: S
  * Returns the limits that may have removed messages by now, each formatted like `max_msgs 5`. No server records why it
  * removed a message, so a purge or a deletion can always be the true reason.
  */
-export function limitsAtWork({ config, created, second: state }: StreamFlow, now: number): string[] {
+export function limitsAtWork(flow: StreamFlow, now: number): string[] {
+  const { config, second: state } = flow;
   const { max_msgs: count = -1, max_bytes: bytes = -1, max_msgs_per_subject: each = -1, max_age: age = 0 } = config;
-  const { came, gone, between } = countSequences(state, startOf(config));
+  const { came, gone, between } = countSequences(state, startOfFlow(flow));
   // `max_msgs`, `max_bytes` and `max_age` remove the oldest message, so they cannot explain a gap between stored
   // messages.
   const isOldestGone = gone > between;
@@ -83,7 +101,7 @@ export function limitsAtWork({ config, created, second: state }: StreamFlow, now
         state.bytes > Math.min(bytes * NEARLY_FULL, bytes - MAX_MESSAGE_BYTES)) &&
       `max_bytes ${writeBytes(bytes)}`,
     each > 0 && came > each && config.discard_new_per_subject !== true && `max_msgs_per_subject ${formatCount(each)}`,
-    isOldestGone && age > 0 && (isCopy || now - (created ?? 0) >= age / 1e6) && `max_age ${duration(age)}`,
+    isOldestGone && age > 0 && (isCopy || now - (beganAt(flow) ?? 0) >= age / 1e6) && `max_age ${duration(age)}`,
   ].filter((limit) => limit !== false);
 }
 
@@ -106,7 +124,7 @@ export function removersOf(flow: StreamFlow, now: number): string[] {
  */
 export function streamBalance(flow: StreamFlow, now: number): Figure[] {
   const { config, first, second, apartMs } = flow;
-  const start = startOf(config);
+  const start = startOfFlow(flow);
   const [before, { came, gone, between }] = [countSequences(first, start), countSequences(second, start)];
   // An empty mirror has the time at which it skipped sequences, not that of a message.
   const lastAt = came === 0 || (config.mirror != null && second.messages === 0) ? null : timeOf(second.last_ts);

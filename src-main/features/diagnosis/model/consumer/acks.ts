@@ -2,7 +2,8 @@ import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
-import { GIVEN_UP } from '#features/consumer/model/given-up.ts';
+import { GIVEN_UP, type GivenUp } from '#features/consumer/model/given-up.ts';
+import { limitsAtWork } from '../balance/stream-balance.ts';
 import { describeRepeats } from '../balance/tally.ts';
 import { formatHeard, nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
@@ -349,7 +350,8 @@ export const gaveUp: Rule<ConsumerCase> = {
     if ((gone.least === 0 || isEmptyQueue) && context.givenUp > 0) return gaveUpEarlier(context);
     if (gone.least === 0) {
       const because = gone.unknown?.replace(/^\w/, (first) => first.toLowerCase()).replace(/\.$/, '');
-      return because === undefined ? null : notChecked('Whether it has given up messages', because);
+      if (because !== undefined) return notChecked('Whether it has given up messages', because);
+      return mayHaveForgotten(context) ? notChecked('Whether it gave up messages that are gone', FORGETS) : null;
     }
     const { givenUpSeqs: seqs = [] } = context;
     return {
@@ -359,7 +361,7 @@ export const gaveUp: Rule<ConsumerCase> = {
       evidence: [
         maxDeliver(context),
         ...(seqs.length === 0 ? [] : [{ label: 'Stored among them', value: `sequence ${seqs.join(', ')}` }]),
-        ...(gone.unknown === null ? [] : [{ label: 'Exact number', value: `unknown. ${gone.unknown}` }]),
+        ...exactNumber(context, gone),
         ...figures(context),
       ],
       effect: describeAfterGivingUp(context.of.retention),
@@ -373,6 +375,27 @@ export const gaveUp: Rule<ConsumerCase> = {
     };
   },
 };
+
+const FORGETS = 'a server can forget a given-up message once the stream has removed it';
+
+/** Whether the stream may have removed a message that the consumer had given up. */
+function mayHaveForgotten(context: ConsumerCase): boolean {
+  const { config, second, of, flow, now } = context;
+  const { max_deliver: most = -1 } = config;
+  if (most <= 0 || second.delivered.consumer_seq < most || tally(context).gone === 0) return false;
+  // In a work queue, acks explain that messages are gone.
+  return of.retention !== 'workqueue' || (flow !== undefined && limitsAtWork(flow, now).length > 0);
+}
+
+/** Returns evidence of why more messages may have been given up than the counters show. */
+function exactNumber(context: ConsumerCase, { least, unknown }: GivenUp): Evidence {
+  const because = unknown === null ? mayHaveForgotten(context) && `unknown: ${FORGETS}` : `unknown. ${unknown}`;
+  const reported = `at least ${messages(context.givenUp)} reached max_deliver since Jetlab began to listen`;
+  return [
+    ...(because ? [{ label: 'Exact number', value: because }] : []),
+    ...(context.givenUp > least ? [{ label: 'Advisories', value: reported }] : []),
+  ];
+}
 
 function maxDeliver({ config: { max_deliver: most = -1 } }: ConsumerCase): Evidence[number] {
   return { label: 'max_deliver', value: most > 0 ? String(most) : 'no limit now' };

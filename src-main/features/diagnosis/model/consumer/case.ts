@@ -11,7 +11,7 @@ import { KeptLoss } from '#features/consumer/model/retained.ts';
 import { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { StreamCopy } from '#features/stream/model/stream.ts';
 import { Background, type RecentChange } from '../background.ts';
-import { beganAt, skipsSequences, startOf, StreamFlow } from '../balance/stream-balance.ts';
+import { beganAt, skipsSequences, startOfFlow, StreamFlow } from '../balance/stream-balance.ts';
 import { tallyOf, type Tally } from '../balance/tally.ts';
 import { Cut, Denial, Listener, Pull } from '../clients.ts';
 import { wasEmptiedSince } from '../emptied.ts';
@@ -307,7 +307,7 @@ export function tally(context: ConsumerCase): Tally {
     figures,
     stream: {
       ...of,
-      start: startOf(flow?.config),
+      start: startOfFlow(flow),
       subjects: isOpen ? null : of.subjects,
       skipsSequences: skipsSequences(flow?.config),
       isMirror: of.mirror !== null,

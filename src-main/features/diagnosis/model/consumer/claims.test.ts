@@ -40,7 +40,7 @@ test.each([{}, { backoff: [600e9, 700e9] }])('a first delivery after a given-up 
   const held = [{ seq: 2, deliveries: 1, due: NOW + 600_000 }];
 
   expect(said(counters, { config, held })).not.toMatch(/again and again|failed before/);
-  expect(said(counters, { config, held })).toContain('gave up 1 message');
+  expect(said(counters, { config, held })).toContain('gave up at least 1 message');
   expect(diagnoseSample(counters, { config }).findings[0]?.cause).toBe('1 message had several deliveries and no ack.');
 });
 
@@ -49,7 +49,7 @@ test('given-up messages need not be stored, nor have reached the present max_del
 
   const text = said({ num_redelivered: 2 }, { config: { ...explicit, max_deliver: 50 }, of: purged });
 
-  expect(text).toContain('gave up 2 messages after max_deliver.');
+  expect(text).toContain('gave up at least 2 messages after max_deliver.');
   expect(text).not.toContain('keeps them');
 });
 
@@ -331,7 +331,7 @@ test('fewer deliveries than max_deliver give nothing up', () => {
 });
 
 test('given-up messages are a finding also after max_deliver was removed', () => {
-  expect(said({ num_redelivered: 2, delivered: at(12, 10, 60) })).toContain('gave up 2 messages');
+  expect(said({ num_redelivered: 2, delivered: at(12, 10, 60) })).toContain('gave up at least 2 messages');
 });
 
 test('a request with an expiry of 0 waits', () => {
@@ -369,4 +369,24 @@ test('a work queue with max_deliver 1 names the messages that its consumer has l
   const facts = { config: { ...explicit, max_deliver: 1 }, of: { ...stream, retention: 'workqueue' }, isMatched: true };
 
   expect(said({}, facts)).toContain('a missing ack with max_deliver 1');
+});
+
+test('no more deliveries are repeated between the samples than were made', () => {
+  const naks = Array.from({ length: 30 }, (_, count) => ({ seq: 10, deliveries: count + 2 }));
+  const failing = { num_ack_pending: 1, num_redelivered: 1, ack_floor: at(9, 9) };
+
+  const text = said({ ...failing, delivered: at(40, 10, 0) }, { naks }, { ...failing, delivered: at(20, 10, 0) });
+
+  expect(text).toMatch(/"Repeated in [^"]+","value":"at least 20"/);
+});
+
+test('the only running replica of a stream without a leader is not called silent', () => {
+  const stale = { ...replica, current: false, silentMs: 7_000 };
+  const stopped = ['n2', 'n3'].map((node) => ({ ...stale, node, isDown: true, revive: 'start' as const }));
+  const replicas = [{ ...stale, node: 'n1', isRunning: true as const }, ...stopped];
+
+  const [finding] = diagnoseSample({}, { of: { ...stream, replicas, isLeaderless: true } }).findings;
+
+  expect(finding?.cause).toBe('2 of the 3 replicas of ORDERS do not answer, so it has no quorum.');
+  expect(finding?.evidence).toContainEqual({ label: 'replica n1', value: 'runs' });
 });

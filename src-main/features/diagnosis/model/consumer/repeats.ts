@@ -195,17 +195,32 @@ export const fannedOut: Rule<ConsumerCase> = {
   },
 };
 
+/** A server reports the deletions of a stream and of its consumers within this time. */
+const TOGETHER_MS = 1_000;
+
 /** Finds a consumer that was deleted and created again, whose counters therefore hide what the earlier one delivered. */
 export const recreated: Rule<ConsumerCase> = {
   code: 'consumer.recreated',
   isAside: true,
   judge({ background, config }) {
-    const deletions = (background?.changes ?? []).filter(({ kind }) => kind === 'deletion');
-    if (deletions.length === 0) return null;
+    const changes = background?.changes ?? [];
+    const deletion = changes.find(({ kind }) => kind === 'deletion');
+    if (deletion === undefined) return null;
+    const evidence = [{ label: 'deliver_policy', value: config.deliver_policy ?? 'all' }];
+    // Jetlab does not see it if another client restores the stream.
+    if (changes.some(({ isStreamDeletion, at }) => isStreamDeletion && at > deletion.at - TOGETHER_MS))
+      return {
+        severity: 'info',
+        cause: 'A consumer of this name was deleted earlier, and so was its stream.',
+        evidence,
+        effect:
+          'Unless it is from a backup, the present one knows no earlier acks, and starts where its deliver_policy says.',
+        ways: [],
+      };
     return {
       severity: 'info',
       cause: 'A consumer of this name was deleted earlier. The counters above begin with the present one.',
-      evidence: [{ label: 'deliver_policy', value: config.deliver_policy ?? 'all' }],
+      evidence,
       effect: 'A new consumer knows no earlier acks, and starts where its deliver_policy says.',
       ways: [
         advice(

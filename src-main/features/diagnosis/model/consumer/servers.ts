@@ -58,8 +58,14 @@ export const noQuorum: Rule<ConsumerCase> = {
 };
 
 /** Counts the members of one Raft group. A leader does not list itself; without a leader, the list is complete. */
-function groupOf(listed: readonly Replica[], isLeaderless: boolean) {
-  const size = Math.max(1, listed.length + Number(!isLeaderless));
+function groupOf(reported: readonly Replica[], isLeaderless: boolean) {
+  const size = Math.max(1, reported.length + Number(!isLeaderless));
+  // Without a leader, the server that answers lists itself as not heard. If stopped nodes explain the lost quorum, the
+  // running ones are not to blame.
+  const isExplained = isLeaderless && reported.filter(({ revive }) => revive !== null).length >= size / 2;
+  const listed = reported.map((replica) =>
+    isExplained && replica.isRunning && !replica.isDown ? { ...replica, current: true, silentMs: null } : replica,
+  );
   const away = listed.filter(isAway).length;
   // Only a leader tracks its followers, so during an election a running replica can look absent.
   const isSure = !isLeaderless || listed.filter(isAway).every(({ isDown }) => isDown);
@@ -131,9 +137,9 @@ export const mirrorOrSourceBehind: Rule<ConsumerCase> = {
   code: 'stream.copy-stands-still',
   isAside: true,
   isFor: ({ of }) => copiesOf(of).length > 0,
-  judge({ of, now, stream }) {
+  judge({ of, now, stream, flow }) {
     const troubles = copiesOf(of).flatMap((copy) => {
-      const trouble = compareCopy(stream, copy, SILENT_MS);
+      const trouble = compareCopy(stream, copy, SILENT_MS, { config: flow?.config });
       return trouble === null ? [] : { trouble, silentMs: copy.activeMs ?? Infinity };
     });
     const [first, ...more] = troubles;

@@ -3,6 +3,7 @@ import { natsFor } from '#features/codegen/model/nats-command.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, command } from '../format.ts';
+import { stopsWhenFull } from '../full-mirror.ts';
 import { neededBytes } from './capacity-checks.ts';
 import type { Taken, TakenCase } from './case.ts';
 import type { Arrival } from './header-checks.ts';
@@ -64,7 +65,10 @@ export function raiseLimit(stream: Pick<Taken, 'config'>, text: string, ...chang
   if (originsIn(stream.config).length === 0)
     return editStream(stream, changes.length > 1 ? `Raise ${limits}` : text, ...changes);
   const raise = `Raise ${limits} by more than it has yet to copy`;
+  const then = stopsWhenFull(stream.config)
+    ? '. If it has refused a message, it also needs a restart of its server'
+    : '';
   return limits === 'max_msgs'
-    ? editStream(stream, `${raise}, or remove the limit`, 'max_msgs=-1')
-    : action('stream.edit', { stream: stream.config.name }, advice(raise));
+    ? editStream(stream, `${raise}, or remove the limit${then}`, 'max_msgs=-1')
+    : action('stream.edit', { stream: stream.config.name }, advice(`${raise}${then}`));
 }

@@ -25,7 +25,7 @@ export const streamCopies: Check = {
     if (detail.mirror === null && detail.sources.length === 0)
       return unchecked('the server reported no state of the copy');
     const copies = origins.map((from) => factsOf(stream, from, view));
-    const [trouble] = copies.flatMap((copy) => compareCopy(name, copy, SILENT_MS) ?? []);
+    const [trouble] = copies.flatMap((copy) => compareCopy(name, copy, SILENT_MS, { config }) ?? []);
     const failed = reportedErrors(name, detail, trouble);
     if (failed !== null) return failed;
     if (trouble !== undefined) return trouble;

@@ -1,10 +1,15 @@
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { action, advice } from '#features/diagnosis/model/format.ts';
+import { mayOutgrowLimits } from '#features/diagnosis/model/full-mirror.ts';
 import { compactRemedies } from '#features/diagnosis/model/markers.ts';
 import { raiseLimit } from '#features/diagnosis/model/publish/facts.ts';
-import { reachedLimits } from '#features/diagnosis/model/stream-full.ts';
+import { describeReplacing, reachedLimits } from '#features/diagnosis/model/stream-full.ts';
 import { ofStreams, type Check } from '../check.ts';
 import { nearLimit } from '../share.ts';
+
+const OUTGROWS =
+  'With discard new, a mirror with several replicas can grow past this limit. Older servers stop copying there.';
+const KEEP_WITHIN = 'Raise the limit, or set discard to old, which deletes its oldest messages';
 
 export const streamLimits: Check = {
   code: 'JETSTREAM_003',
@@ -14,18 +19,17 @@ export const streamLimits: Check = {
   severity: 'warning',
   judge: ofStreams(({ name, config, detail: { state } }) => {
     // A sealed stream has `discard: new` too, but takes no messages at any limit.
-    const refuses = config.discard === 'new' && config.sealed !== true;
-    const effect = 'At the limit it refuses new messages.';
+    const keepsOld = config.discard === 'new' && config.sealed !== true;
+    const refuses = keepsOld && !mayOutgrowLimits(config);
+    const sizes = (effect: string) => [
+      { of: 'max_msgs', used: state.messages, max: config.max_msgs ?? -1, effect },
+      { of: 'max_bytes', used: state.bytes, max: config.max_bytes ?? -1, effect },
+    ];
     const stream = { config: { ...config, name } };
     const judgement = nearLimit(
       name,
       [
-        ...(refuses
-          ? [
-              { of: 'max_msgs', used: state.messages, max: config.max_msgs ?? -1, effect },
-              { of: 'max_bytes', used: state.bytes, max: config.max_bytes ?? -1, effect },
-            ]
-          : []),
+        ...(refuses ? sizes(`At the limit it refuses new messages.${describeReplacing(config)}`) : []),
         {
           of: 'max_consumers',
           used: state.consumer_count,
@@ -45,6 +49,11 @@ export const streamLimits: Check = {
         return [raiseLimit(stream, text, `${limit}=${value}`, ...others), ...compactRemedies(stream.config, null)];
       },
     );
+    if (keepsOld && !refuses && 'result' in judgement) {
+      const outgrown = nearLimit(name, sizes(OUTGROWS), () => [advice(KEEP_WITHIN)]);
+      // Only `info`, because JETSTREAM_015 warns if the mirror lacks messages.
+      if (!('result' in outgrown)) return { ...outgrown, severity: 'info' };
+    }
     return 'result' in judgement && judgement.result === 'ruled-out'
       ? { ...judgement, evidence: [{ label: 'discard', value: config.discard ?? 'old' }, ...judgement.evidence] }
       : judgement;

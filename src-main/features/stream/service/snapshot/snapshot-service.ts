@@ -11,6 +11,7 @@ import type { Journal } from '#platform/workspace/journal.ts';
 import { snapshot as snapshotPart } from '../../contract/snapshot.ts';
 import { streamError } from '../../model/errors.ts';
 import { isRefusal } from '../../model/refusal.ts';
+import type { Snapshot } from '../../model/snapshot.ts';
 import type { StreamDetail, Undo } from '../../model/stream.ts';
 import { readStream } from '../read-stream.ts';
 import { requireStreamUp } from '../require-up.ts';
@@ -122,6 +123,12 @@ export class SnapshotService {
   /** Whether `takeBefore` could take a snapshot now. */
   async undoFor(stream: string): Promise<Undo> {
     return this.undoOf(await this.#read(stream));
+  }
+
+  /** The snapshots that are kept. */
+  async list(): Promise<readonly Snapshot[]> {
+    await this.#opened;
+    return this.#store.list;
   }
 
   has(id: string): boolean {

@@ -1,0 +1,12 @@
+import { z } from 'zod';
+import { formatUptime } from '#domain/text/elapsed.ts';
+import { messages } from './format.ts';
+
+/** The snapshot that Jetlab took before it deleted a stream. */
+export const UndoSnapshot = z.object({ id: z.string(), messages: z.number(), takenAt: z.number() });
+export type UndoSnapshot = z.infer<typeof UndoSnapshot>;
+
+/** Says what an undo brings back. The command follows it. */
+export function describeUndo(snapshot: UndoSnapshot, now: number): string {
+  return `Jetlab deleted it ${formatUptime(now - snapshot.takenAt)} ago. Bring it back with the ${messages(snapshot.messages)} of that time`;
+}

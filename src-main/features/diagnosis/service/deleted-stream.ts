@@ -1,0 +1,30 @@
+import { JetlabError } from '#domain/errors.ts';
+import { formatUptime } from '#domain/text/elapsed.ts';
+import { describeUndo, type UndoSnapshot } from '../model/undo-snapshot.ts';
+import { recentChanges, type Past } from './recent-changes.ts';
+import { optional } from './servers.ts';
+
+/** Returns the newest snapshot from before a deletion of one of these streams. */
+export async function snapshotOfDeleted(past: Past | undefined, names: string[]): Promise<UndoSnapshot | undefined> {
+  const [newest] = ((await past?.snapshots?.()) ?? [])
+    .filter(({ stream, before }) => names.includes(stream) && before.endsWith('deleted'))
+    .toSorted((a, b) => b.takenAt - a.takenAt);
+  return newest && { id: newest.id, messages: newest.messages, takenAt: newest.takenAt };
+}
+
+/** Adds to the error about a missing stream or bucket when it was deleted, and how to undo that. */
+export async function withDeletion(error: JetlabError, past: Past, asked: string): Promise<JetlabError> {
+  const names = [asked, `KV_${asked}`, `OBJ_${asked}`];
+  const [snapshot, changes] = await Promise.all([
+    snapshotOfDeleted(past, names),
+    Promise.all(names.map((stream) => optional(recentChanges(past, { stream }), null))),
+  ]);
+  const deletion = changes.flat().find((change) => change?.isStreamDeletion);
+  const now = Date.now();
+  const seen = deletion ? ` Jetlab saw its deletion ${formatUptime(now - deletion.at)} ago.` : '';
+  return JetlabError.fromData({
+    ...error.toData(),
+    message: `${error.message}${seen}`,
+    ...(snapshot && { help: `${describeUndo(snapshot, now)}: \`jetlab undo ${snapshot.id}\`.` }),
+  });
+}
