@@ -35,8 +35,8 @@ test('without a project, jetlab mock runs the mocks of the workspace, and masks 
   await until('the call is masked', () => mock.output.out.includes('key •••'), { lastSeen: () => mock.output.out });
 
   await writeFile(join(workspace, 'requests/a.yaml'), 'jetlab: request\nsubject: door\nhow: request');
-  expect(await jetlab('request', 'run')).toMatchObject({ code: 0, out: expect.stringContaining('The mock door') });
-  expect(await jetlab('request', 'check')).toMatchObject({ code: 0, out: expect.stringContaining('2 files') });
+  expect((await jetlab('request', 'run')).err).toContain('There is no jetlab.yaml');
+  expect((await jetlab('request', 'run', 'plain/requests')).out).toContain('The mock door');
   for (const path of ['plain/mocks/door.yaml', 'plain/mocks'])
     expect(await jetlab('request', 'check', path)).toMatchObject({ code: 0, out: expect.stringContaining('1 file') });
 });

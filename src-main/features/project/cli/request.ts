@@ -77,13 +77,12 @@ export function requestCommand(request: Command, cli: () => Cli): void {
     .action((paths: string[]) => {
       const { out } = cli();
       const known = readProjectForUser(cli());
-      const wanted = paths.length > 0 ? paths : [usualFolder(known, cli(), ['request', 'mock'])];
       const mocks = new Map(paths.map((path) => [path, mocksAt(path)]));
       const others =
-        paths.length === 0
+        paths.length === 0 && known !== null
           ? othersOf(known, cli())
           : [...mocks.values()].flat().map(({ path, text }) => ({ path, read: parseMock(text) }));
-      const found = wanted
+      const found = pathsOr(paths, known)
         .filter((path) => !mocks.get(path)?.length)
         // A project can have mocks and no requests.
         .map((path) => requestFilesAt(path, { mayBeEmpty: paths.length === 0 }));
@@ -109,10 +108,7 @@ async function run(paths: readonly string[], options: Flags, cli: Cli): Promise<
   const isAssistant = process.env['JETLAB_ACTOR'] === 'assistant';
   const known = isAssistant ? (project === null ? null : readProject(project)) : readProjectForUser(cli);
   const environment = environmentOf(known, options.env);
-  // The folder of a workspace is outside what an assistant may read.
-  if (isAssistant && known === null && paths.length === 0)
-    throw projectError('project-missing', { folder: process.cwd() });
-  const wanted = paths.length > 0 ? paths : [usualFolder(known, cli, ['request'])];
+  const wanted = pathsOr(paths, known);
   if (isAssistant) for (const path of wanted) assistantGuard(cli).require(resolve(path));
   const requests = requestsIn(
     wanted.map((path) => requestFilesAt(path)),
@@ -149,20 +145,15 @@ async function run(paths: readonly string[], options: Flags, cli: Cli): Promise<
 }
 
 /**
- * Returns the folder of requests of the project, or else that in which the window keeps them without a project.
+ * Returns the given files and folders, or, if there are none, the project's folder of requests. The requests of the
+ * workspace are no fallback: a run in the wrong folder would send them, and pass.
  *
- * @throws JetlabError `project-missing` if the workspace has no file of these kinds either
+ * @throws JetlabError `project-missing`
  */
-function usualFolder(
-  project: Project | null,
-  { workspaceDir, out }: Cli,
-  kinds: readonly ('request' | 'mock')[],
-): string {
-  if (project !== null) return relative(process.cwd(), project.requests) || '.';
-  if (kinds.every((kind) => filesOfKind(kind, folderOf(workspaceDir, `${kind}s`)).texts.length === 0))
-    throw projectError('project-missing', { folder: process.cwd() });
-  out.remark(`Without a project, the files are those of the workspace ${workspaceDir}.`);
-  return folderOf(workspaceDir, 'requests');
+function pathsOr(paths: readonly string[], project: Project | null): readonly string[] {
+  if (paths.length > 0) return paths;
+  if (project === null) throw projectError('project-missing', { folder: process.cwd() });
+  return [relative(process.cwd(), project.requests) || '.'];
 }
 
 /** Returns the mock at a path, or the mocks of a folder that has no requests. */
@@ -184,13 +175,13 @@ function requestsIn(found: readonly FilesOfKind[], { out }: Cli): FilesOfKind['t
 }
 
 /** Checks the project's files other than requests: jetlab.yaml and the mocks. Prints a note for each skipped file. */
-function othersOf(project: Project | null, { out, workspaceDir }: Cli) {
+function othersOf({ file, mocks }: Project, { out }: Cli) {
   const here = (path: string): string => relative(process.cwd(), path);
-  const { texts, others, unread } = filesOfKind('mock', project?.mocks ?? folderOf(workspaceDir, 'mocks'));
+  const { texts, others, unread } = filesOfKind('mock', mocks);
   for (const path of others) out.remark(`${here(path)} is not checked: it lacks the line jetlab: mock.`);
   for (const { path, why } of unread) out.remark(`${here(path)} is not checked: ${why}.`);
   return [
-    ...(project === null ? [] : [{ path: here(project.file), read: parseProject(readText(project.file)) }]),
+    { path: here(file), read: parseProject(readText(file)) },
     ...texts.map(({ path, text }) => ({ path: here(path), read: parseMock(text) })),
   ];
 }
