@@ -1,3 +1,4 @@
+import '#domain/problem-texts.ts';
 import { KvBucketDraft, kvStreamConfig } from '#features/kv/model/kv-config.ts';
 import { newObjectBucketDraft, objectStreamConfig } from '#features/object/model/object-bucket.ts';
 import type { PlannedStream } from '../document.ts';
