@@ -3,6 +3,7 @@ import type { PlannedStream, PlannedSubject } from '../document.ts';
 import { withoutOverlap } from '../match/without-overlap.ts';
 import { toPattern } from '../tokens.ts';
 import { BARE } from './amounts.ts';
+import { namesIn } from './cell-names.ts';
 import { readingOfCell } from './column-doubts.ts';
 import { isNothing, type ColumnUse, type TableForm } from './column-uses.ts';
 import type { Found } from './found.ts';
@@ -259,27 +260,4 @@ function storedIn(cell: string, line: number, found: Found): Partial<PlannedStre
     ...(names.length === 0 ? {} : { subjects: names.map((name) => toPattern(subjectOf(name))) }),
     ...(how === undefined ? {} : how === 'copies' ? { sources: origins } : { mirror: origins[0] }),
   };
-}
-
-/** Returns the names in a cell: those in inline code, or else all parts between commas and line breaks. */
-function namesIn(cell: string, line: number, found: Found): string[] {
-  const code = [...cell.matchAll(/`([^`]+)`/g)].flatMap(({ 1: written = '', index }, i) => {
-    const name = unescapeMarkdown(written);
-    if (i === 0 || !isInRemark(cell.slice(0, index))) return name;
-    found.leftOut(name, line, 'It stands in a remark on the names before it.');
-    return [];
-  });
-  const beside =
-    code.length > 0 ? plainCell(cell.replaceAll(/`[^`]+`/g, ' ')).match(/[\w-]{2,}(?:\.[\w*>{}-]+)+/g) : null;
-  for (const name of beside ?? []) found.leftOut(name, line, 'The other names of its cell are written as code.');
-  const names = code.length > 0 ? code : plainCell(cell).split(/[,;\n]|<br\s*\/?>/);
-  return names.map((name) => name.trim()).filter((item) => !isNothing(item) || item === '*');
-}
-
-/** Whether a name that follows this text is in parentheses, or after a word such as “was” or “except”. */
-function isInRemark(before: string): boolean {
-  const words = before.replaceAll(/`[^`]+`|<br\s*\/?>/g, ' ').replaceAll(/\([^()]*\)/g, ' ');
-  return (
-    words.includes('(') || /\b(?:was|were|except|excluding|not|without|formerly|previously|instead)\b/i.test(words)
-  );
 }

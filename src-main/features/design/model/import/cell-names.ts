@@ -1,0 +1,55 @@
+import { unescapeMarkdown } from '#domain/text/markdown.ts';
+import { isNothing } from './column-uses.ts';
+import type { Found } from './found.ts';
+import { assumed, leftOut } from './remark.ts';
+import { plainCell } from './table-text.ts';
+
+const TOKEN = String.raw`(?:\*(?!\*)|>|\{[\w-]+\}|[\w-]+)`;
+/** Matches inline code with the tokens that dots join to it, as when only a part of a subject is written as code. */
+const CODE = new RegExp(`(?<![\\w-])((?:${TOKEN}\\.){0,16})\`([^\`]+)\`((?:\\.${TOKEN})*)|\`([^\`]+)\``, 'g');
+const DOTTED = /[\w-]{2,}(?:\.[\w*>{}-]+)+/g;
+
+/**
+ * Returns the names in a cell: those in inline code, or else all parts between commas and line breaks. Names what else
+ * the cell says as left out.
+ */
+export function namesIn(cell: string, line: number, found: Found): string[] {
+  const code = [...cell.matchAll(CODE)].flatMap(
+    ({ 1: before = '', 2: inner, 3: after = '', 4: alone = '', index }, i) => {
+      const name = unescapeMarkdown(before + (inner ?? alone) + after);
+      if (i === 0 || !isInRemark(cell.slice(0, index))) return name;
+      found.leftOut(name, line, 'It stands in a remark on the names before it.');
+      return [];
+    },
+  );
+  if (code.length > 0) leaveOutBeside(cell, line, found);
+  const names = (code.length > 0 ? code : plainCell(cell).split(/[,;\n]|<br\s*\/?>/))
+    .map((name) => name.trim())
+    .filter((item) => !isNothing(item) || item === '*');
+  // In `orders.created, updated`, the second name can be short for `orders.updated`.
+  const short = names[0]?.includes('.') ? names.filter((name) => /^[\w-]+$/.test(name)) : [];
+  if (short.length > 0)
+    found.remarks.push({
+      ...assumed(`Jetlab takes ${short.join(', ')} as written, and not as another ending of ${names[0]}.`, line),
+      part: found.part,
+    });
+  return names;
+}
+
+/** Names the text that a cell has outside its inline code. */
+function leaveOutBeside(cell: string, line: number, found: Found): void {
+  const beside = plainCell(cell.replaceAll(CODE, '…').replaceAll(/<br\s*\/?>/g, ' '));
+  for (const name of beside.match(DOTTED) ?? [])
+    found.leftOut(name, line, 'The other names of its cell are written as code.');
+  if (!/[\p{L}\p{N}]/u.test(beside.replaceAll(DOTTED, '').replaceAll(/\b(?:and|or)\b/g, ''))) return;
+  const text = `Jetlab took only the names from “${plainCell(cell)}”.`;
+  found.remarks.push({ ...leftOut(text, line), part: found.part });
+}
+
+/** Whether a name that follows this text is in parentheses, or after a word such as “was” or “except”. */
+function isInRemark(before: string): boolean {
+  const words = before.replaceAll(/`[^`]+`|<br\s*\/?>/g, ' ').replaceAll(/\([^()]*\)/g, ' ');
+  return (
+    words.includes('(') || /\b(?:was|were|except|excluding|not|without|formerly|previously|instead)\b/i.test(words)
+  );
+}
