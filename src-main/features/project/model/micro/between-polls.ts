@@ -1,6 +1,7 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import {
   endpointKey,
+  sumByKey,
   totalsOf,
   versionsOf,
   type EndpointPoint,
@@ -43,10 +44,10 @@ export function changesOf(before: ServiceView | undefined, after: ServiceView): 
  */
 export function workOf(before: ServiceView | undefined, after: ServiceView, at: number): Map<string, EndpointPoint> {
   const sums = new Map<string, { requests: number; errors: number; spentMs: number }>();
-  const earlier = new Map(running(before).map((item) => [item.id, item]));
+  const earlier = new Map(running(before).map((item) => [item.id, sumByKey(item.endpoints)]));
   for (const { id, endpoints } of running(after)) {
-    for (const now of endpoints) {
-      const then = earlier.get(id)?.endpoints.find((own) => endpointKey(own) === endpointKey(now));
+    for (const now of sumByKey(endpoints)) {
+      const then = earlier.get(id)?.find((own) => endpointKey(own) === endpointKey(now));
       // Skips an endpoint without earlier figures, or whose count has fallen because the service has reset its figures.
       if (then === undefined || now.requests < then.requests) continue;
       const sum = sums.get(endpointKey(now)) ?? { requests: 0, errors: 0, spentMs: 0 };

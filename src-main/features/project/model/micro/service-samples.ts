@@ -1,6 +1,6 @@
 import type { Sample } from '#features/metrics/model/sample.ts';
 import { spentMsOf } from './between-polls.ts';
-import type { ServiceView } from './service.ts';
+import { sumByKey, type ServiceView } from './service.ts';
 
 /**
  * Returns the figures of the services as Prometheus samples. An instance is labelled `service_id`, because Prometheus
@@ -10,7 +10,7 @@ export function serviceSamples(services: readonly ServiceView[]): Sample[] {
   return services.flatMap(({ name: service, instances }) => {
     const running = instances.filter(({ isGone }) => !isGone);
     const counters = running.flatMap(({ id, version, endpoints }) =>
-      endpoints.flatMap((endpoint): Sample[] => {
+      sumByKey(endpoints).flatMap((endpoint): Sample[] => {
         const labels = { service, service_id: id, version, endpoint: endpoint.name, subject: endpoint.subject };
         const counter = (name: string, from: string, value: number): Sample => ({
           name: `nats_service_${name}_total`,

@@ -77,8 +77,13 @@ export function endpointKey({ name, subject }: { name: string; subject: string }
 
 /** Returns the figures of each endpoint, summed over the running instances of the service. */
 export function totalsOf({ instances }: ServiceView): ServiceInstance['endpoints'] {
+  return sumByKey(instances.filter(({ isGone }) => !isGone).flatMap(({ endpoints }) => endpoints));
+}
+
+/** Sums the figures of endpoints with the same `endpointKey`. One instance can have several, in different queue groups. */
+export function sumByKey(endpoints: ServiceInstance['endpoints']): ServiceInstance['endpoints'] {
   const all = new Map<string, ServiceInstance['endpoints'][number]>();
-  for (const endpoint of instances.filter(({ isGone }) => !isGone).flatMap(({ endpoints }) => endpoints)) {
+  for (const endpoint of endpoints) {
     const known = all.get(endpointKey(endpoint));
     if (known === undefined) {
       all.set(endpointKey(endpoint), endpoint);

@@ -107,7 +107,13 @@ function isNoResponders(error: unknown): boolean {
 }
 
 function instanceOf(info: Reported, stats: Reported | undefined): ServiceInstance {
-  const figures = new Map((stats?.endpoints ?? []).map((endpoint) => [endpointKey(endpoint), endpoint]));
+  // Several endpoints can have the same name and subject, so each entry of the statistics is taken only once.
+  const figures = Map.groupBy(stats?.endpoints ?? [], endpointKey);
+  const take = (key: string, queue: string) => {
+    const left = figures.get(key) ?? [];
+    const at = left.findIndex((own) => own.queue_group === queue);
+    return left.splice(Math.max(0, at), 1)[0];
+  };
   return {
     id: info.id,
     version: info.version,
@@ -116,7 +122,7 @@ function instanceOf(info: Reported, stats: Reported | undefined): ServiceInstanc
     seenAt: Date.now(),
     isGone: false,
     endpoints: info.endpoints.map(({ name, subject, queue_group: queue }) => {
-      const known = figures.get(endpointKey({ name, subject })) ?? figures.get(endpointKey({ name, subject: '' }));
+      const known = take(endpointKey({ name, subject }), queue) ?? take(endpointKey({ name, subject: '' }), queue);
       return {
         name,
         subject,
