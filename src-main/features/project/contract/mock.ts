@@ -29,7 +29,7 @@ export const mock = {
   /**
    * Starts a mock from a text, or from a file of `mock.files`. A mock from a file is reloaded when the file changes.
    *
-   * @throws `project-file-invalid`
+   * @throws `project-file-invalid`, or `not-allowed` if the login may not subscribe
    */
   'mock.start': command({
     effect: 'write',

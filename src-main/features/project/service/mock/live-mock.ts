@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { isJetlabError } from '#domain/errors.ts';
 import { subjectsCollide } from '#domain/subject/subject.ts';
 import { fileError } from '#domain/text/file-errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
@@ -41,7 +42,7 @@ export class LiveMock {
     this.state = { id, file: path, ...about, startedAt: Date.now(), calls: 0, last: [], others: [], problem: null };
   }
 
-  /** Begins to answer. @throws JetlabError `lab-not-running`, `project-file-invalid` */
+  /** Begins to answer. @throws JetlabError `lab-not-running`, `not-allowed`, `project-file-invalid` */
   start(): Promise<void> {
     return this.#inTurn(() => this.#connect());
   }
@@ -100,6 +101,7 @@ export class LiveMock {
     const stop = await runMock(connection, { ...file, name }, this.#mask, (call) => this.#called(call)).catch(
       async (error: unknown) => {
         await connection.close();
+        if (isJetlabError(error, 'not-allowed')) throw error;
         const text = error instanceof Error ? error.message : String(error);
         throw fileError('project-file-invalid', { file: path, problems: [{ line: 1, column: 1, text }] });
       },

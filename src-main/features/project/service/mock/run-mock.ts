@@ -17,6 +17,7 @@ import { MOCK_HEADER } from '../../model/mock/who-answered.ts';
 import { ANY, Filler } from '../../model/request/fill-in.ts';
 import { jsonOr } from '../../model/request/json-value.ts';
 import type { SecretMask } from '../request/mask-secrets.ts';
+import { watchDenials } from './watch-denials.ts';
 
 const SHOWN_CHARACTERS = 500;
 const NO_JSON = ' (the body is no JSON, and when.body compares the fields of JSON only, not those of Protobuf)';
@@ -27,6 +28,7 @@ type NamedMock = MockFile & { name: string };
  * Answers requests as the mock's file describes, until the returned function is called.
  *
  * @param mask hides secrets in what the mock reports. Its answers stay as they are
+ * @throws JetlabError `not-allowed` if the login may not subscribe
  */
 export async function runMock(
   connection: NatsConnection,
@@ -41,6 +43,7 @@ export async function runMock(
   const filled = { ...file, variables, answers: file.answers.map((one) => withFilledCondition(one, conditions)) };
   const { subject, queue, service } = file;
   const done = { requests: 0, nanos: 0, errors: 0, lastError: '' };
+  const denials = watchDenials(connection, subject);
   const handle = (message: Msg): void => {
     const startedAt = performance.now();
     const body = new TextDecoder().decode(message.data);
@@ -49,11 +52,11 @@ export async function runMock(
       .catch((error: unknown): Answered => ({
         did: `could not answer: ${error instanceof Error ? error.message : String(error)}`,
       }))
-      .then(({ did, error }) => {
+      .then(async ({ did, error }) => {
         done.requests += 1;
         done.nanos += Math.round((performance.now() - startedAt) * 1e6);
         if (error !== undefined) [done.errors, done.lastError] = [done.errors + 1, mask.text(error)];
-        onCall({ ...call, did: mask.text(did) });
+        onCall({ ...call, did: mask.text(await denials.outcomeOf(did, message.reply)) });
       });
   };
   if (service === undefined) {
@@ -63,7 +66,7 @@ export async function runMock(
         if (error === null) handle(message);
       },
     });
-    await connection.flush();
+    await denials.requireSubscribed();
     return () => observed.drain();
   }
   const running = await new Svcm(connection).add({ ...service, ...(queue !== undefined && { queue }) });
@@ -88,7 +91,7 @@ export async function runMock(
       if (error === null) handle(message);
     },
   });
-  await connection.flush();
+  await denials.requireSubscribed();
   return async () => void (await running.stop());
 }
 

@@ -1,0 +1,28 @@
+import { jetstreamManager } from '@nats-io/jetstream';
+import { expect, test } from 'vitest';
+import { ConfiguredServer } from '#broker/testing/index.ts';
+import { openWith, valueOf } from '#features/connection/service/testing/open-with.ts';
+
+test('a mock says what its login may not subscribe to or publish', async () => {
+  await using server = await ConfiguredServer.start(`authorization { users: [
+    { user: "root", password: "root" },
+    { user: "bob", password: "bob", permissions: {
+      subscribe: { deny: ["closed"] }, publish: { deny: ["reply.closed"] } } } ] }`);
+  const root = await server.connect({ user: 'root', pass: 'root' });
+  await (await jetstreamManager(root)).streams.add({ name: 'ORDERS', subjects: ['orders.*'] });
+  await using lab = await openWith({ shop: { url: `127.0.0.1:${server.clientPort}`, user: 'bob', password: 'bob' } });
+  const shop = lab.core.hostFor('app', 'context/shop');
+  await valueOf(shop, 'stream.list', null, (list) => list.length > 0);
+  const start = (fields: string) =>
+    shop.call('mock.start', { name: 'a.yaml', text: `jetlab: mock\n${fields}\nanswers: [{ body: x }]` });
+
+  for (const more of ['', 'queue: q', 'service: { name: pay, version: 1.0.0 }'])
+    await expect(start(`subject: closed\n${more}`)).rejects.toThrow('may not subscribe to closed');
+  const { id } = await start('subject: open');
+  for (const reply of ['reply.closed', 'reply.closed', 'reply.open']) root.publish('open', '', { reply });
+  const [mock] = await valueOf(shop, 'mock.running', null, ([first]) => first?.calls === 3);
+
+  await shop.call('mock.stop', { id });
+  const denied = 'could not answer: its login may not publish to reply.closed';
+  expect(mock?.last.map(({ did }) => did)).toEqual(['answered', denied, denied]);
+});
