@@ -15,7 +15,6 @@ const sources = globSync('**/*.ts', { cwd: root })
 
 /** The exceptions to the ban on importing Node modules and packages: for each file, the modules that it may import. */
 const REACHES: Record<string, readonly string[]> = {
-  'probe/probe-line.ts': ['node:net'],
   'probe/client-probe.ts': ['node:crypto', 'node:events', 'node:net'],
   'probe/route-probe.ts': ['node:crypto', 'node:timers/promises'],
   'fault-injector.ts': ['node:crypto'],

@@ -1,4 +1,4 @@
 /** How Jetlab's clients log in to any NATS server. */
 export { clientOptions, loginAnswer, LoginMessage, NO_LOGIN, type Login } from './login.ts';
 export { withSafeClose } from './safe-close.ts';
-export { WireLine, type DialOutcome } from './wire-line.ts';
+export { RawClient, type DialOutcome } from './raw-client.ts';

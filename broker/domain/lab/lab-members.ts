@@ -8,7 +8,7 @@ export const LabMember = z.strictObject({
   name: NodeName,
   /**
    * The node's position in the port block, which determines the server's own ports and its routes. A later node reuses
-   * the slot of a removed one.
+   * the port slot of a removed one.
    */
   slot: z
     .number()

@@ -135,7 +135,7 @@ export function routeLinksOf(sites: readonly LabSite[]): RingLink[] {
 
 /**
  * Returns the ports of the link proxies that the node in `slot` dials, in a lab where nodes were added or removed. The
- * list includes the links to empty slots, so it never changes. Running nodes therefore need no new configuration when a
+ * list includes the links to empty port slots, so it never changes. Running nodes therefore need no new configuration when a
  * node joins or leaves. A node that keeps dialing an old route still goes through the link for that pair of slots.
  */
 export function dialsOfSlot(base: number, founded: number, slot: number): number[] {
@@ -143,7 +143,7 @@ export function dialsOfSlot(base: number, founded: number, slot: number): number
 }
 
 /**
- * Returns one link for each pair of slots. The slots of the lab's original nodes are linked as in `ringLinks`. Each
+ * Returns one link for each pair of port slots. The slots of the lab's original nodes are linked as in `ringLinks`. Each
  * later slot dials every earlier one.
  */
 function slotLinks(founded: number): { from: number; to: number; offset: number }[] {

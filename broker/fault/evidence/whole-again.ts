@@ -41,9 +41,9 @@ export function nodesAreUp(context: FaultContext, { nodes }: FaultTarget): Proof
 }
 
 async function clientIsAnswered(context: FaultContext, node: NodeName): Promise<Proof> {
-  const line = await context.probeClient(node).open(SILENCE_MS);
-  if (line === null) return unproved(`${node} does not answer a new client.`);
-  const tookMs = await line.roundTrip(SILENCE_MS).finally(() => line.close());
+  const connection = await context.probeClient(node).open(SILENCE_MS);
+  if (connection === null) return unproved(`${node} does not answer a new client.`);
+  const tookMs = await connection.roundTrip(SILENCE_MS).finally(() => connection.close());
   if (tookMs === null) return unproved(`${node} has not answered a new client yet.`);
   return proved(`${node} answered a new client within ${tookMs.toFixed(1)} ms.`);
 }

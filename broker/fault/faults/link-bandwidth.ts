@@ -3,8 +3,8 @@ import type { Direction } from '../../link/index.ts';
 import { linksPassAgain } from '../evidence/whole-again.ts';
 import { defineFault } from '../fault.ts';
 import { directionsOf } from '../link-aims.ts';
-import { withLines } from './lines.ts';
 import { onLinks, putOnLinks } from './on-links.ts';
+import { withProbePaths } from './probe-paths.ts';
 import { proveRates } from './prove-rates.ts';
 
 /**
@@ -21,12 +21,12 @@ export const linkBandwidth = defineFault({
   },
   inject: async (job) => {
     const { direction, bytesPerSecond } = job.recipe;
-    return withLines(job, direction, async (lines) => {
+    return withProbePaths(job, direction, async (paths) => {
       const heal = await putOnLinks(job, (link) => {
         const lines = link.kind === 'site' ? linesOf(job.id, link.forward) : undefined;
         return { does: 'bandwidth', directions: directionsOf(link, direction), bytesPerSecond, lines };
       });
-      return { facts: { bytesPerSecond }, heal, prove: (signal) => proveRates(job, direction, lines, signal) };
+      return { facts: { bytesPerSecond }, heal, prove: (signal) => proveRates(job, direction, paths, signal) };
     });
   },
 });

@@ -4,8 +4,8 @@ import { together } from '../evidence/poll-until.ts';
 import { linksPassAgain } from '../evidence/whole-again.ts';
 import { defineFault } from '../fault.ts';
 import { directionsOf } from '../link-aims.ts';
-import { proveDirections, withLines } from './lines.ts';
 import { onLinks, putOnLinks } from './on-links.ts';
+import { proveDirections, withProbePaths } from './probe-paths.ts';
 
 /** Holds the data of one direction, like a broken wire or a firewall rule. The other direction works. */
 export const linkHold = defineFault({
@@ -15,7 +15,7 @@ export const linkHold = defineFault({
   aim: ({ link, direction }, roles) => onLinks('A hold', { link, direction, roles, words: (name) => `${name} held` }),
   inject: async (job) => {
     const { context, target, recipe } = job;
-    return withLines(job, recipe.direction, async (lines) => {
+    return withProbePaths(job, recipe.direction, async (paths) => {
       const heal = await putOnLinks(job, (link) => ({
         does: 'hold',
         directions: directionsOf(link, recipe.direction),
@@ -29,8 +29,8 @@ export const linkHold = defineFault({
                 ? proveClientSilent(context, link.to, { greets: recipe.direction === 'forward', signal })
                 : [],
             ),
-            ...lines.map((line) =>
-              proveDirections(job, line, [recipe.direction], (laneProbe) =>
+            ...paths.map((path) =>
+              proveDirections(job, path, [recipe.direction], (laneProbe) =>
                 proveHeld({ ...laneProbe, context, signal }),
               ),
             ),

@@ -4,8 +4,8 @@ import { linksPassAgain } from '../evidence/whole-again.ts';
 import { defineFault, type AnyJob, type Proof } from '../fault.ts';
 import { directionsOf, nameEnds, nameLinks, type AimedLink } from '../link-aims.ts';
 import { delayOf } from '../link-effects.ts';
-import { nothingBefore, withLines, type Hop, type Line } from './lines.ts';
 import { onLinks, putOnLinks } from './on-links.ts';
+import { nothingBefore, withProbePaths, type Hop, type ProbePath } from './probe-paths.ts';
 
 const DIAL_MS = 1_000;
 const BASE_MS = 1_000;
@@ -21,10 +21,10 @@ export const linkLatency = defineFault({
   },
   inject: async (job) => {
     const { target, recipe } = job;
-    return withLines(job, recipe.direction, async (lines) => {
+    return withProbePaths(job, recipe.direction, async (paths) => {
       const clients = target.links.filter((link) => link.kind === 'client');
       const before = {
-        lines: await Promise.all(lines.map((line) => usualOverLine(job, line))),
+        paths: await Promise.all(paths.map((path) => usualOverPath(job, path))),
         clients: await Promise.all(clients.map((link) => usualOfClient(job, link))),
       };
       const { ms, jitterMs, seed } = recipe;
@@ -36,7 +36,7 @@ export const linkLatency = defineFault({
         heal,
         prove: async (signal) => {
           const verdicts = [
-            ...lines.map((line, i) => proveLine(job, line, { beforeMs: before.lines[i] ?? null, jitterMs, signal })),
+            ...paths.map((path, i) => provePath(job, path, { beforeMs: before.paths[i] ?? null, jitterMs, signal })),
             ...clients.map((link, i) =>
               proveClient(job, link, { beforeMs: before.clients[i] ?? null, jitterMs, signal }),
             ),
@@ -72,31 +72,31 @@ function hopsOfClient({ id }: Client): Hop[] {
   ];
 }
 
-async function usualOverLine(job: AnyJob, line: Line): Promise<number | null> {
-  if (addedOn(job, Object.values(await line.hops())) > 0) return 0;
-  return line.probe === null ? null : measureRoundTrip(line.probe, BASE_MS);
+async function usualOverPath(job: AnyJob, path: ProbePath): Promise<number | null> {
+  if (addedOn(job, Object.values(await path.hops())) > 0) return 0;
+  return path.probe === null ? null : measureRoundTrip(path.probe, BASE_MS);
 }
 
 async function usualOfClient(job: AnyJob, link: Client): Promise<number | null> {
   if (addedOn(job, hopsOfClient(link)) > 0) return 0;
-  const line = await job.context.probeClient(link.to).open(DIAL_MS);
-  if (line === null) return null;
-  return measureRoundTrip(line, BASE_MS).finally(() => line.close());
+  const connection = await job.context.probeClient(link.to).open(DIAL_MS);
+  if (connection === null) return null;
+  return measureRoundTrip(connection, BASE_MS).finally(() => connection.close());
 }
 
-async function proveLine(job: AnyJob, line: Line, { beforeMs, ...o }: Known): Promise<Proof> {
-  const name = nameEnds(line, 'both');
-  if (line.probe === null || beforeMs === null) return nothingBefore(line);
-  const addedMs = addedOn(job, Object.values(await line.hops()));
-  return proveRoundTrip({ ...o, name, beforeMs, addedMs, direction: line.probe });
+async function provePath(job: AnyJob, path: ProbePath, { beforeMs, ...o }: Known): Promise<Proof> {
+  const name = nameEnds(path, 'both');
+  if (path.probe === null || beforeMs === null) return nothingBefore(path);
+  const addedMs = addedOn(job, Object.values(await path.hops()));
+  return proveRoundTrip({ ...o, name, beforeMs, addedMs, direction: path.probe });
 }
 
 async function proveClient(job: AnyJob, link: Client, { beforeMs, ...o }: Known): Promise<Proof> {
   const name = nameLinks([link], 'both');
   if (beforeMs === null) return nothingBefore({ from: 'Applications', to: link.to });
   const addedMs = addedOn(job, hopsOfClient(link));
-  const clientLine = await job.context.probeClient(link.to).open(DIAL_MS + 4 * addedMs);
-  if (clientLine === null)
+  const connection = await job.context.probeClient(link.to).open(DIAL_MS + 4 * addedMs);
+  if (connection === null)
     return unproved(`${name}: a new client was not answered within ${DIAL_MS + 4 * addedMs} ms.`);
-  return proveRoundTrip({ ...o, name, beforeMs, addedMs, direction: clientLine }).finally(() => clientLine.close());
+  return proveRoundTrip({ ...o, name, beforeMs, addedMs, direction: connection }).finally(() => connection.close());
 }

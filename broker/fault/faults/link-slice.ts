@@ -1,8 +1,8 @@
 import { linksPassAgain } from '../evidence/whole-again.ts';
 import { defineFault } from '../fault.ts';
 import { directionsOf } from '../link-aims.ts';
-import { withLines } from './lines.ts';
 import { onLinks, putOnLinks } from './on-links.ts';
+import { withProbePaths } from './probe-paths.ts';
 import { proveRates } from './prove-rates.ts';
 
 /** Makes a link forward its data in small pieces with pauses between them, so that messages arrive in fragments. */
@@ -19,11 +19,11 @@ export const linkSlice = defineFault({
     }),
   inject: async (job) => {
     const { direction, maxBytes, delayMs } = job.recipe;
-    return withLines(job, direction, async (lines) => {
+    return withProbePaths(job, direction, async (paths) => {
       const heal = await putOnLinks(job, (link) => {
         return { does: 'slice', directions: directionsOf(link, direction), maxBytes, delayMs };
       });
-      return { facts: { maxBytes, delayMs }, heal, prove: (signal) => proveRates(job, direction, lines, signal) };
+      return { facts: { maxBytes, delayMs }, heal, prove: (signal) => proveRates(job, direction, paths, signal) };
     });
   },
 });

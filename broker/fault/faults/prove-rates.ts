@@ -5,7 +5,7 @@ import type { AnyJob, Proof } from '../fault.ts';
 import { directionOf, nameLinks, type AimedLink } from '../link-aims.ts';
 import { lineOf, rateOf } from '../link-effects.ts';
 import type { ProbeDirection } from '../probe/route-probe.ts';
-import { proveDirections, probeDirectionsOf, type Hop, type Line } from './lines.ts';
+import { proveDirections, probeDirectionsOf, type Hop, type ProbePath } from './probe-paths.ts';
 
 const DIAL_MS = 5_000;
 
@@ -16,7 +16,7 @@ const DIAL_MS = 5_000;
 export async function proveRates(
   job: AnyJob,
   direction: FaultDirection,
-  lines: readonly Line[],
+  paths: readonly ProbePath[],
   signal: AbortSignal,
 ): Promise<Proof> {
   const probeDirections = probeDirectionsOf(direction);
@@ -26,8 +26,8 @@ export async function proveRates(
     for (const probeDirection of probeDirections)
       verdicts.push(await proveClientRate(job, link, probeDirection, signal));
   }
-  for (const line of lines) {
-    const verdict = await proveDirections(job, line, probeDirections, async ({ name, direction, hop, probe }) => {
+  for (const path of paths) {
+    const verdict = await proveDirections(job, path, probeDirections, async ({ name, direction, hop, probe }) => {
       const carrier = {
         send: (bytes: number) => probe.send(direction, bytes),
         arrived: () => probe.arrived(direction).messages,

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { WireLine, type DialOutcome, type Login } from '../../login/index.ts';
+import { RawClient, type DialOutcome, type Login } from '../../login/index.ts';
 import { Mailbox } from './mailbox.ts';
 
 /** A test connection through the client link of one node, like the one that an application would open. */
-export interface ClientLine {
+export interface ProbeConnection {
   /** Measures a round trip in milliseconds; `null` if it took longer than `withinMs`. */
   roundTrip(withinMs: number): Promise<number | null>;
   /**
@@ -31,30 +31,30 @@ export class ClientProbe {
 
   /** Opens a connection, reports how the server reacts, and closes it. */
   async tryConnect(withinMs: number): Promise<Exclude<DialOutcome, { at: 'answers' }> | { at: 'answers' }> {
-    const outcome = await WireLine.dial(this.#port, this.#login, withinMs);
+    const outcome = await RawClient.dial(this.#port, this.#login, withinMs);
     if (outcome.at !== 'answers') return outcome;
-    outcome.line.close();
+    outcome.client.close();
     return { at: 'answers' };
   }
 
   /** Opens a connection through the link; `null` if that does not succeed within the time limit. */
-  async open(withinMs: number): Promise<ClientLine | null> {
-    const outcome = await WireLine.dial(this.#port, this.#login, withinMs);
+  async open(withinMs: number): Promise<ProbeConnection | null> {
+    const outcome = await RawClient.dial(this.#port, this.#login, withinMs);
     if (outcome.at !== 'answers') return null;
-    const { line } = outcome;
+    const { client } = outcome;
     const subject = `_jetlab.probe.${randomBytes(6).toString('hex')}`;
     const box = new Mailbox();
-    line.subscribe(subject, (bytes) => box.put(bytes));
+    client.subscribe(subject, (bytes) => box.put(bytes));
     return {
       roundTrip: async (ms) => {
         const sentAt = performance.now();
-        const isHere = await within(line.ping(), ms);
+        const isHere = await within(client.ping(), ms);
         return isHere ? performance.now() - sentAt : null;
       },
-      send: (bytes) => line.publish(subject, Buffer.alloc(bytes, 0x2e)),
+      send: (bytes) => client.publish(subject, Buffer.alloc(bytes, 0x2e)),
       arrived: () => box.messages,
       hasArrived: (messages, ms) => box.reaches(messages, ms),
-      close: () => line.close(),
+      close: () => client.close(),
     };
   }
 

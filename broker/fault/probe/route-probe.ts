@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import { WireLine, type Login } from '../../login/index.ts';
+import { RawClient, type Login } from '../../login/index.ts';
 import { Mailbox } from './mailbox.ts';
 
 const DIAL_MS = 1_000;
@@ -17,12 +17,12 @@ export type ProbeDirection = 'forward' | 'backward';
  * about each other's subscriptions.
  */
 export class RouteProbe {
-  readonly #a: WireLine;
-  readonly #b: WireLine;
+  readonly #a: RawClient;
+  readonly #b: RawClient;
   readonly #subjects: Record<ProbeDirection, string>;
   readonly #boxes: Record<ProbeDirection, Mailbox>;
 
-  private constructor(a: WireLine, b: WireLine) {
+  private constructor(a: RawClient, b: RawClient) {
     const name = `_jetlab.probe.${randomBytes(6).toString('hex')}`;
     this.#a = a;
     this.#b = b;
@@ -37,13 +37,13 @@ export class RouteProbe {
    * directions within two seconds.
    */
   static async open(portA: number, portB: number, login: Login): Promise<RouteProbe | null> {
-    const [a, b] = await Promise.all([WireLine.dial(portA, login, DIAL_MS), WireLine.dial(portB, login, DIAL_MS)]);
+    const [a, b] = await Promise.all([RawClient.dial(portA, login, DIAL_MS), RawClient.dial(portB, login, DIAL_MS)]);
     if (a.at !== 'answers' || b.at !== 'answers') {
-      if (a.at === 'answers') a.line.close();
-      if (b.at === 'answers') b.line.close();
+      if (a.at === 'answers') a.client.close();
+      if (b.at === 'answers') b.client.close();
       return null;
     }
-    const probe = new RouteProbe(a.line, b.line);
+    const probe = new RouteProbe(a.client, b.client);
     if (await probe.#passesMessages()) return probe;
     probe.close();
     return null;
@@ -61,9 +61,9 @@ export class RouteProbe {
   }
 
   send(direction: ProbeDirection, bytes: number): void {
-    const line = direction === 'forward' ? this.#a : this.#b;
+    const client = direction === 'forward' ? this.#a : this.#b;
     // The payload is random so that it cannot be compressed. Servers compress the data on a slow leaf connection.
-    line.publish(this.#subjects[direction], randomBytes(bytes));
+    client.publish(this.#subjects[direction], randomBytes(bytes));
   }
 
   /** How many messages have arrived. */

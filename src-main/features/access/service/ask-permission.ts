@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { WireLine, type Login } from '#broker/login/index.ts';
+import { RawClient, type Login } from '#broker/login/index.ts';
 import { hasWildcard } from '#domain/subject/subject.ts';
 import type { AccessAnswer } from '../model/may.ts';
 
@@ -18,14 +18,14 @@ export async function askPermission(
   endpoint: { node: string; port: number; login: Login },
   subject: string,
 ): Promise<AccessAnswer['server']> {
-  const outcome = await WireLine.dial(endpoint.port, endpoint.login, ANSWER_MS);
+  const outcome = await RawClient.dial(endpoint.port, endpoint.login, ANSWER_MS);
   if (outcome.at !== 'answers') {
     return {
       problem: outcome.at === 'refused' ? `${endpoint.node} refuses this login` : `${endpoint.node} does not answer`,
     };
   }
-  const { line } = outcome;
-  const refusalsOf = (text: string) => Promise.race([line.refusalsOf(text), delay(ANSWER_MS, null)]);
+  const { client } = outcome;
+  const refusalsOf = (text: string) => Promise.race([client.refusalsOf(text), delay(ANSWER_MS, null)]);
   try {
     const ofPublish = hasWildcard(subject) ? [] : await refusalsOf(`PUB ${subject} ${NOWHERE} 0\r\n\r\n`);
     const ofSubscribe = await refusalsOf(`SUB ${subject} 1\r\nUNSUB 1\r\n`);
@@ -37,6 +37,6 @@ export async function askPermission(
       subscribe: ofSubscribe.length === 0,
     };
   } finally {
-    line.close();
+    client.close();
   }
 }

@@ -16,7 +16,7 @@ export interface Hop {
 }
 
 /** The path between two nodes, or between two sites, with test messages that travel along it. */
-export interface Line {
+export interface ProbePath {
   from: string;
   to: string;
   /** Sends the test messages. `null` if messages did not pass even before the fault. */
@@ -26,26 +26,26 @@ export interface Line {
 }
 
 /**
- * Runs `inject` with the lines that the proof needs: one for each affected route, and one for each affected pair of
- * sites. The lines are opened before the fault begins, and closed after the proof.
+ * Runs `inject` with the paths that the proof needs: one for each affected route, and one for each affected pair of
+ * sites. The paths are opened before the fault begins, and closed after the proof.
  *
  * @throws JetlabError `fault-impossible` if no messages use the affected links. A server sends all messages for
  *   another site over one connection, so a link between two sites can be unused.
  */
-export async function withLines(
+export async function withProbePaths(
   job: AnyJob,
   direction: FaultDirection,
-  inject: (lines: readonly Line[]) => Promise<AppliedFault>,
+  inject: (paths: readonly ProbePath[]) => Promise<AppliedFault>,
 ): Promise<AppliedFault> {
   const { context, target } = job;
-  const lines = await Promise.all([
-    ...routesOf(target.links).map((link) => routeLine(context, link)),
-    ...joinsOf(target.links).map((links) => siteLine(context, links)),
+  const paths = await Promise.all([
+    ...routesOf(target.links).map((link) => routePath(context, link)),
+    ...joinsOf(target.links).map((links) => sitePath(context, links)),
   ]);
-  const close = (): void => lines.forEach(({ probe }) => probe?.close());
+  const close = (): void => paths.forEach(({ probe }) => probe?.close());
   try {
-    for (const line of lines) await refuseUnused(job, line, probeDirectionsOf(direction));
-    const placed = await inject(lines);
+    for (const path of paths) await refuseUnused(job, path, probeDirectionsOf(direction));
+    const placed = await inject(paths);
     return { ...placed, prove: (signal) => placed.prove(signal).finally(close) };
   } catch (error) {
     close();
@@ -57,15 +57,19 @@ export function probeDirectionsOf(direction: FaultDirection): readonly ProbeDire
   return direction === 'both' ? ['forward', 'backward'] : [direction];
 }
 
-async function refuseUnused({ target }: AnyJob, line: Line, probeDirections: readonly ProbeDirection[]): Promise<void> {
-  const hops = await line.hops();
+async function refuseUnused(
+  { target }: AnyJob,
+  path: ProbePath,
+  probeDirections: readonly ProbeDirection[],
+): Promise<void> {
+  const hops = await path.hops();
   const used = probeDirections.flatMap((probeDirection) => hops[probeDirection] ?? []);
   if (used.length === 0 || used.some((hop) => isOn(target, hop))) return;
   const [first] = used;
   const isOneLink = probeDirections.length > 1 && used.every(({ link }) => link === first?.link);
   const reason = isOneLink
-    ? `messages between ${line.from} and ${line.to} pass the link ${first?.link} now`
-    : probeDirections.map((probeDirection) => elsewhere(line, probeDirection, hops[probeDirection])).join(', and ');
+    ? `messages between ${path.from} and ${path.to} pass the link ${first?.link} now`
+    : probeDirections.map((probeDirection) => elsewhere(path, probeDirection, hops[probeDirection])).join(', and ');
   throw faultError('fault-impossible', { fault: 'This fault', reason });
 }
 
@@ -73,45 +77,45 @@ function isOn({ links }: FaultTarget, hop: Hop | null): boolean {
   return links.some(({ id }) => id === hop?.link);
 }
 
-function elsewhere({ from, to }: Line, probeDirection: ProbeDirection, hop: Hop | null): string {
+function elsewhere({ from, to }: ProbePath, probeDirection: ProbeDirection, hop: Hop | null): string {
   const [a, b] = probeDirection === 'forward' ? [from, to] : [to, from];
   return `messages from ${a} to ${b} ${hop === null ? 'do not pass' : `pass the link ${hop.link}`} now`;
 }
 
 /**
- * Proves the fault in each of the given directions of a line, one after the other. The test messages of a direction may
+ * Proves the fault in each of the given directions of a path, one after the other. The test messages of a direction may
  * bypass the links that the fault hits: messages from another region can still reach a node through the node's
  * neighbours. The evidence mentions such a bypass.
  */
 export async function proveDirections(
   { target }: AnyJob,
-  line: Line,
+  path: ProbePath,
   probeDirections: readonly ProbeDirection[],
   prove: (options: { name: string; direction: ProbeDirection; hop: Hop; probe: RouteProbe }) => Promise<Proof>,
 ): Promise<Proof> {
-  const { probe } = line;
-  if (probe === null) return nothingBefore(line);
-  const hops = await line.hops();
+  const { probe } = path;
+  if (probe === null) return nothingBefore(path);
+  const hops = await path.hops();
   const verdicts: Proof[] = [];
   for (const probeDirection of probeDirections) {
     const hop = hops[probeDirection];
     if (hop !== null && isOn(target, hop))
-      verdicts.push(await prove({ name: nameEnds(line, probeDirection), direction: probeDirection, hop, probe }));
+      verdicts.push(await prove({ name: nameEnds(path, probeDirection), direction: probeDirection, hop, probe }));
   }
   const others = probeDirections
     .filter((probeDirection) => !isOn(target, hops[probeDirection]))
-    .map((probeDirection) => `Without the fault, ${elsewhere(line, probeDirection, hops[probeDirection])}.`);
+    .map((probeDirection) => `Without the fault, ${elsewhere(path, probeDirection, hops[probeDirection])}.`);
   if (verdicts.length === 0) return unproved(others.join(' '));
   const { state, evidence } = together(verdicts);
   return { state, evidence: [evidence, ...others].join(' ') };
 }
 
-export function nothingBefore(line: Pick<Line, 'from' | 'to'>): Proof {
-  const name = nameEnds(line, 'both');
+export function nothingBefore(path: Pick<ProbePath, 'from' | 'to'>): Proof {
+  const name = nameEnds(path, 'both');
   return unproved(`${name}: Jetlab could not test it, because messages did not pass before the fault either.`);
 }
 
-async function routeLine(context: FaultContext, link: RouteLink): Promise<Line> {
+async function routePath(context: FaultContext, link: RouteLink): Promise<ProbePath> {
   const { id, from, to } = link;
   const hops = {
     forward: { link: id, direction: directionOf(link, 'forward') },
@@ -120,8 +124,8 @@ async function routeLine(context: FaultContext, link: RouteLink): Promise<Line> 
   return { from, to, probe: await context.probeRoute(from, to), hops: () => Promise.resolve(hops) };
 }
 
-/** Opens a line between two sites. As the ends of the line, it prefers nodes that are connected through `links` now. */
-async function siteLine(context: FaultContext, links: readonly SiteLinkAim[]): Promise<Line> {
+/** Opens a path between two sites. As the ends of the path, it prefers nodes that are connected through `links` now. */
+async function sitePath(context: FaultContext, links: readonly SiteLinkAim[]): Promise<ProbePath> {
   const dialers = [...new Set(links.map(({ dialer }) => dialer))];
   const used = (await Promise.all(dialers.map((node) => dialledLinks(context, node)))).flat();
   const carriers = links.filter(({ id }) => used.some((link) => link.id === id));

@@ -4,7 +4,7 @@ import { loginAnswer, type Login } from './login.ts';
 
 /** The result of an attempt to reach a server through a port. */
 export type DialOutcome =
-  | { at: 'answers'; line: WireLine }
+  | { at: 'answers'; client: RawClient }
   /** The connection was refused or reset. */
   | { at: 'refused'; afterMs: number }
   /** Connected, but no response came within the time limit. `hasReceived` is whether the server's greeting arrived. */
@@ -16,7 +16,7 @@ const LINE_END = Buffer.from('\r\n');
  * A minimal NATS client for measurements. It supports only the greeting, pings, publishing and subscribing. It does not
  * reconnect or buffer, so measurements show the behaviour of the link and not that of a client library.
  */
-export class WireLine {
+export class RawClient {
   #socket: Socket;
   readonly #listeners = new Map<string, (bytes: number) => void>();
   readonly #pongs: (() => void)[] = [];
@@ -36,24 +36,24 @@ export class WireLine {
   static async dial(port: number, login: Login, withinMs: number): Promise<DialOutcome> {
     const startedAt = performance.now();
     const socket = connect({ host: '127.0.0.1', port, noDelay: true });
-    const line = new WireLine(socket);
+    const client = new RawClient(socket);
     let observed = false;
     const closed = new Promise<'refused'>((resolve) => socket.once('close', () => resolve('refused')));
     const answered = new Promise<'answers'>((resolve) => {
-      line.#onInfo = ({ nonce }) => {
+      client.#onInfo = ({ nonce }) => {
         observed = true;
-        if (login.tls) line.#encrypt(login.tls);
+        if (login.tls) client.#encrypt(login.tls);
         const connectOptions = { verbose: false, pedantic: false, name: 'jetlab-probe', ...loginAnswer(login, nonce) };
-        line.#write(`CONNECT ${JSON.stringify(connectOptions)}\r\n`);
-        void line.ping().then(() => resolve('answers'));
+        client.#write(`CONNECT ${JSON.stringify(connectOptions)}\r\n`);
+        void client.ping().then(() => resolve('answers'));
       };
     });
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<'silent'>((resolve) => (timer = setTimeout(() => resolve('silent'), withinMs)));
     const at = await Promise.race([closed, answered, timeout]);
     clearTimeout(timer);
-    if (at === 'answers') return { at, line };
-    line.close();
+    if (at === 'answers') return { at, client };
+    client.close();
     return at === 'silent' ? { at, hasReceived: observed } : { at, afterMs: performance.now() - startedAt };
   }
 
