@@ -95,7 +95,7 @@ test('a limit for each subject deletes in spite of discard new: both diagnoses s
   await publish('CMDS.a');
 
   expect(verdict.outcome).toMatchObject({ at: 'stored', deletes: 'max_msgs_per_subject' });
-  expect(gone.err).toContain('2 messages went');
+  expect(gone.err).toContain('4 sequences, and has a message for 2');
   expect(gone.err).toContain('only this one deletes such a message: max_msgs_per_subject 2');
   expect(await countsIn('CMDS')).toEqual({ 'CMDS.a': 3 });
 });
@@ -241,13 +241,32 @@ test('a key says how long it lives if the server raises its TTL', async () => {
   expect(long.out + long.err).not.toContain('has a TTL of');
 });
 
-test('the way out for a message that is too large also makes room for it', async () => {
-  await fill('SMALL', { max_msg_size: 1_000, max_bytes: 3_000, discard: 'new' }, 'a');
-  const [command = ''] = commandsOf(await ask('why', 'publish', 'SMALL.a', '--size', '5000'), 'publish.too-large');
+test.for([
+  ['SMALL', { max_bytes: 3_000 }],
+  ['FEW', { max_msgs: 1 }],
+  ['ONCE', { max_msgs_per_subject: 1, discard_new_per_subject: true }],
+] as const)('the way out for a message that is too large for %s also makes room for it', async ([name, limits]) => {
+  await fill(name, { max_msg_size: 1_000, discard: 'new', ...limits }, 'a');
+  const [command = ''] = commandsOf(await ask('why', 'publish', `${name}.a`, '--size', '5000'), 'publish.too-large');
 
   expect(await lab.shell(command)).toMatchObject({ code: 0 });
 
-  expect(await jetstream(connection).publish('SMALL.a', new Uint8Array(5_000))).toMatchObject({ seq: 2 });
+  expect(await jetstream(connection).publish(`${name}.a`, new Uint8Array(5_000))).toMatchObject({ seq: 2 });
+});
+
+test('sequences that a purge has skipped are not said to be lost messages', async () => {
+  await fill('JUMPS', {}, 'a');
+  await manager.consumers.add('JUMPS', { durable_name: 'c', ack_policy: 'explicit' });
+  await manager.streams.purge('JUMPS', { seq: 100 });
+  await publish('JUMPS.a');
+
+  for (const question of [['JUMPS'], ['JUMPS/c'], ['message', 'JUMPS', '50']]) {
+    const { out, err } = await lab.run('why', ...question);
+    const claims = (out + err).replaceAll(/\s+/g, ' ').match(/(?:went without|are gone|is gone)[^.]*/g) ?? [];
+
+    expect(claims).not.toEqual([]);
+    for (const claim of claims) expect(claim).toContain('a purge skipped');
+  }
 });
 
 test('a TTL is not said to outlast max_age', async () => {

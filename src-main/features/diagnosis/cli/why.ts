@@ -49,6 +49,8 @@ export function whyCommand(why: Command, cli: () => Cli): void {
     .option('--from <file>', 'judge such a file; needs no lab')
     .action(async (...given: [string | undefined, string | undefined, string | undefined, Options, Command]) => {
       const [what, subject, seq, options, command] = given;
+      if (what !== 'publish' && (options.size !== undefined || headersOf(options).length > 0))
+        cli().out.remark('The size and the headers of a message are ignored: they count only after publish.');
       if (what === 'message') {
         const retention = await withLab(cli(), ({ host }) =>
           host.call('doctor.message', messageOf(subject, seq, command)),
@@ -61,6 +63,8 @@ export function whyCommand(why: Command, cli: () => Cli): void {
       const { result, to } = await answer(cli(), [what, subject], options, command);
       const verdict = forTarget(result, cli().site, to);
       cli().out.answer(verdict, (style) => verdictLines(verdict, style, cli().out.isVerbose));
+      if (options.from !== undefined && verdict.findings.some(({ ways }) => ways.some((way) => way.command !== null)))
+        cli().out.remark('The file does not name its servers. The commands act on the lab unless they have --context.');
       if (verdict.findings.some(({ severity }) => severity !== 'info')) process.exitCode = EXIT.fail;
       // A script must not take what Jetlab could not judge for something that works.
       else if (verdict.findings.some(({ code }) => code === 'stream.not-permitted')) process.exitCode = EXIT.refused;

@@ -297,7 +297,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.removed',
     judge({ who, bucket, stream: { config, state }, flow, background, now }) {
-      const { gone } = countSequences(state, startOfFlow(flow));
+      const { gone, between } = countSequences(state, startOfFlow(flow));
+      const mayBeSkipped = gone > between && config.deny_purge !== true;
       // A rollup is no limit, so report it here unless `stream.rolled-up` names one. Buckets and schedules use rollups
       // by design.
       const mayHideRollup =
@@ -308,7 +309,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       if (gone === 0 || removersOf(flow, now).length > Number(mayHideRollup)) return null;
       return {
         severity: 'info',
-        cause: `${formatCountOf(gone, 'message')} of ${lower(who)} ${gone === 1 ? 'is' : 'are'} gone.`,
+        cause: `${formatCountOf(gone, 'message')} of ${lower(who)} ${gone === 1 ? 'is' : 'are'} gone${mayBeSkipped ? ', or fewer if a purge skipped sequences' : ''}.`,
         evidence: toFigures({ first_seq: state.first_seq, last_seq: state.last_seq, messages: state.messages }),
         effect: `A ${mayHideRollup ? 'rollup, a ' : ''}purge, a deletion, a change of its settings or lost storage leaves these figures.`,
         ways: [],

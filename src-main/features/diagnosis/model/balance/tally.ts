@@ -144,9 +144,10 @@ export function describeRepeats(tally: Tally, deliveries: number, consumer?: str
 /**
  * Returns an ", unless …" clause for a finding about messages that were removed before delivery. The clause lists
  * harmless explanations. It always includes a consumer reset, because Jetlab cannot see a reset by another client.
+ * A purge up to a sequence that the stream has not reached skips sequences that never had a message.
  */
 export function unreadCaveat({ lost, unread }: Tally, isMirror: boolean): string {
-  const older = lost < unread ? ', was created later or once had a filter' : '';
+  const older = lost < unread ? ', was created later or once had a filter, or a purge skipped sequences' : '';
   return `, unless the consumer was reset${older}${isMirror ? ', or the mirror never had them' : ''}`;
 }
 

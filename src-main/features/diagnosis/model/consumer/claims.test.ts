@@ -212,6 +212,12 @@ test('a request that is too small for the next message is not blamed on the cons
   expect(said({ ...unused, num_pending: 10 }, { pulls, next: { seq: 1, size: 5_000 } })).toContain(
     'Raise max_bytes in',
   );
+  for (const limit of [500, 1_000]) {
+    const config = { ...explicit, max_bytes: limit };
+    expect(said({ ...unused, num_pending: 10 }, { pulls, config, next: { seq: 1, size: 5_000 } })).toContain(
+      'Leave max_bytes out of the request',
+    );
+  }
 });
 
 test('a filter within the subjects of the stream is not told to be within them', () => {

@@ -168,7 +168,9 @@ export const maybeDeletedUnacked: Rule<ConsumerCase> = {
 export const terminated: Rule<ConsumerCase> = {
   code: 'consumer.terminated',
   isAside: true,
-  judge({ background, created, of }) {
+  judge({ background, created, of, config, second }) {
+    if (!background?.changes && config.ack_policy !== 'none' && second.delivered.consumer_seq > 0)
+      return notChecked('Whether a client ended deliveries with term', 'the counters then look as after an ack');
     const last = background?.changes?.find(({ kind, at }) => kind === 'terminated' && at > (created ?? 0));
     if (last === undefined) return null;
     return {

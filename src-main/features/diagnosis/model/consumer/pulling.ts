@@ -90,27 +90,46 @@ export const noPuller: Rule<ConsumerCase> = {
 };
 
 /** Returns why the server refuses a pull request at once; `null` if it accepts it. */
-function refusal(context: ConsumerCase, pull: Pull): { asked: string; because: string; way?: string } | null {
-  const { config, next, stream, consumer } = context;
+function refusal(
+  context: ConsumerCase,
+  pull: Pull,
+): { asked: string; because: string; way?: string | undefined } | null {
+  const { config } = context;
   const { max_batch: batch = 0, max_expires: expires = 0, max_bytes: bytes = 0, priority_groups: groups } = config;
   const over = (asked: number | null, max: number) => max > 0 && (asked ?? 0) > max;
+  const size = nextSize(context);
+  // The consumer's max_bytes limits only the requests that have one.
+  const beyondConsumer = over(size, bytes)
+    ? `Leave max_bytes out of the request, or raise it in both the consumer and the request: the next message has at least ${size} bytes`
+    : undefined;
   if (over(pull.batch, batch)) return { asked: `batch ${pull.batch}`, because: `max_batch is ${batch}` };
   if (over((pull.expires ?? 0) * 1e6, expires))
     return { asked: `expires ${pull.expires} ms`, because: `max_expires is ${duration(expires)}` };
-  if (over(pull.maxBytes, bytes)) return { asked: `max_bytes ${pull.maxBytes}`, because: `max_bytes is ${bytes}` };
+  if (over(pull.maxBytes, bytes))
+    return { asked: `max_bytes ${pull.maxBytes}`, because: `max_bytes is ${bytes}`, way: beyondConsumer };
   if ((groups ?? []).length > 0 && !groups?.includes(pull.group ?? ''))
     return {
       asked: pull.group === null ? 'no group' : `group ${pull.group}`,
       because: `the groups are ${groups?.join(', ')}`,
     };
-  // The size of the next message explains nothing if its payload is left out, if other messages were delivered, or if
-  // the server does not try to deliver it.
-  const isHeld = context.second.paused || isFull(context);
-  if (next === null || config.headers_only === true || !standsStill(context) || isHeld) return null;
-  const size = next.size + ACK_SUBJECT_BYTES + stream.length + consumer.length;
   if (!over(size, pull.maxBytes ?? 0)) return null;
   const because = `the next message has at least ${size} bytes with its subject and ack subject`;
-  return { asked: `max_bytes ${pull.maxBytes}`, because, way: 'Raise max_bytes in the request of the client' };
+  return {
+    asked: `max_bytes ${pull.maxBytes}`,
+    because,
+    way: beyondConsumer ?? 'Raise max_bytes in the request of the client',
+  };
+}
+
+/**
+ * The fewest bytes of the next delivery. It is `null` where that explains nothing: if the payload is left out, if other
+ * messages were delivered, or if the server does not try to deliver it.
+ */
+function nextSize(context: ConsumerCase): number | null {
+  const { config, next, stream, consumer, second } = context;
+  const isHeld = second.paused || isFull(context);
+  if (next === null || config.headers_only === true || !standsStill(context) || isHeld) return null;
+  return next.size + ACK_SUBJECT_BYTES + stream.length + consumer.length;
 }
 
 /** Finds pull requests that get no message although one is waiting, whether or not Jetlab knows why. */

@@ -48,13 +48,17 @@ export const overMaxPayload: Rule<PublishCase> = {
 /** Room for the headers that clients add by themselves, such as a message id or the expected revision of a key. */
 const HEADER_ROOM_BYTES = 512;
 
-/** Returns the change of `max_bytes` that the message needs as well, if there is one. */
+/** Returns the changes of other limits that the message needs as well. */
 function roomFor(takenCase: TakenCase): string[] {
-  const { config, state } = takenCase.stream;
-  const { max_bytes: most = -1, discard } = config;
-  const needed = neededFor(takenCase);
-  const fits = most <= 0 || needed + (discard === 'new' ? state.bytes : 0) <= most;
-  return fits ? [] : [`max_bytes=${state.bytes + needed * 2}`];
+  const { config, state, onSubject } = takenCase.stream;
+  const { max_bytes: bytes = -1, max_msgs: most = -1, max_msgs_per_subject: each = -1 } = config;
+  const [needed, refuses] = [neededFor(takenCase), config.discard === 'new'];
+  const isSubjectFull = config.discard_new_per_subject === true && each > 0 && (onSubject?.messages ?? 0) >= each;
+  return [
+    bytes > 0 && needed + (refuses ? state.bytes : 0) > bytes && `max_bytes=${state.bytes + needed * 2}`,
+    refuses && most > 0 && state.messages >= most && `max_msgs=${state.messages * 2}`,
+    isSubjectFull && `max_msgs_per_subject=${each * 2}`,
+  ].filter((change) => change !== false);
 }
 
 export const tooLarge: Rule<TakenCase> = {

@@ -13,13 +13,15 @@ export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'st
   const held =
     state.messages === 0 ? 'none' : `${formatCount(state.messages)}, from ${formatCount(state.first_seq)} on`;
   const isInterior = state.messages > 0 && seq > state.first_seq;
+  // A purge up to a sequence that the stream has not reached skips sequences that never had a message.
+  const mayBeSkipped = !isInterior && config.deny_purge !== true;
   const causes = automaticCauses({ config, state }, isInterior);
   const others = [config.deny_delete !== true && 'a delete', config.deny_purge !== true && 'a purge'].filter(Boolean);
   const otherwise = `${others.join(', ')}${others.length === 0 ? '' : ' or '}a change of its settings`;
   return [
     mirror
       ? `It is gone, or this mirror never copied it. ${name} is at sequence ${formatCount(state.last_seq)}, and has ${held}.`
-      : `It is gone. ${name} has given out ${formatCountOf(used, 'sequence')}, and has ${held}: ${messages(used - state.messages)} went.`,
+      : `It is gone${mayBeSkipped ? ', unless a purge skipped this sequence' : ''}. ${name} has given out ${formatCountOf(used, 'sequence')}, and has a message for ${held}.`,
     isInterior && 'Older ones are still there.',
     causes.length === 0
       ? 'None of its present settings deletes such a message by itself.'
