@@ -274,6 +274,14 @@ test('a user switches to a project, works with its schemas, services and branche
     await expect(dialog.getByText('as expected', { exact: true })).toBeVisible();
     await expect(dialog).toContainText('"total": 12.5');
     await meetsAA(page, 'call');
+    await dialog.getByRole('radio', { name: 'Text' }).first().click();
+    await dialog.getByRole('textbox', { name: 'Payload' }).fill('{"id":8,"total":12.5,"gift":true}');
+    await dialog.getByRole('radio', { name: 'Form' }).click();
+    await expect(dialog.getByRole('textbox', { name: 'id', exact: true })).toHaveValue('8');
+    await expect(dialog).toContainText('The form lacks parts of your text.');
+    await dialog.getByRole('radio', { name: 'Text' }).click();
+    await expect(dialog.getByRole('textbox', { name: 'Payload' })).toContainText('"gift":true');
+    await dialog.getByRole('radio', { name: 'Form' }).click();
     await dialog.getByRole('textbox', { name: 'Subject' }).fill('no.schema');
     await expect(dialog).toContainText('The fields are those of the subject before.');
     await expect(dialog.getByRole('textbox', { name: 'total' })).toHaveValue('12.5');

@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import { hasWildcard } from '#domain/subject/subject.ts';
 import type { SchemaField } from '#features/message/model/payload-schema.ts';
-import { textOf } from '#features/project/model/request/json-value.ts';
+import { differences } from '#features/project/model/request/differences.ts';
+import { jsonOr, textOf, type Json } from '#features/project/model/request/json-value.ts';
 import type { RequestOutcome } from '#features/project/model/request/outcome.ts';
 import { draftBytes, emptyDraft, PayloadEditor, type PayloadDraft } from '#renderer/features/message/payload/index.ts';
 import { HeaderFields } from '#renderer/features/message/publish/index.ts';
@@ -16,7 +17,7 @@ import { Input } from '#renderer/ui/Input.tsx';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
 import { useDrafts } from './drafts.ts';
-import { bodyOf, fieldsIn, idOf, requestText, type Typed } from './endpoint-call.ts';
+import { bodyOf, fieldsIn, idOf, requestText, typedOf, type Typed } from './endpoint-call.ts';
 import { newRequest } from './new-request.ts';
 import { Outcome } from './Outcome.tsx';
 import styles from './project.module.css';
@@ -41,6 +42,8 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
   const [typed, setTyped] = useState<Typed>({});
   /** The payload as the user writes it by hand; `null` while the form is used instead. */
   const [written, setWritten] = useState<PayloadDraft | null>(null);
+  /** The payload that the user wrote before changing to the form, until a field of the form is changed. */
+  const [before, setBefore] = useState<PayloadDraft | null>(null);
   const { answer: form } = useAnswer('service.form', { service, endpoint: endpoint.name, subject });
   /** The fields that the user last typed in. They stay if the subject changes to one without a form. */
   const [filled, setFilled] = useState<readonly SchemaField[]>([]);
@@ -57,10 +60,19 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
     draft === null
       ? requestText(subject, headers, bodyOf(fields, typed), 'text')
       : textOfDraft(subject, headers, draft);
+  const showForm = () => {
+    if (draft !== null) setTyped(typedOf(fields, jsonOr(draft.text)));
+    setFilled(fields);
+    setBefore(draft);
+    setWritten(null);
+  };
+  const showText = () => setWritten(before ?? { form: 'json', text: JSON.stringify(bodyOf(fields, typed), null, 2) });
+  const lacksParts =
+    draft === null && before !== null && differences(jsonOr(before.text), bodyOf(fields, typed) as Json).length > 0;
   const wrong = hasWildcard(subject) ? 'Put a token in the place of each wildcard.' : null;
   const call = async () => {
     const outcome = await send.call({ path, text, environment: null, callOf: { service, endpoint: endpoint.name } });
-    if (outcome) setOutcomes((before) => [{ ...outcome, version: text }, ...before].slice(0, MAX_CALLS));
+    if (outcome) setOutcomes((earlier) => [{ ...outcome, version: text }, ...earlier].slice(0, MAX_CALLS));
   };
   const keep = () => {
     onClose();
@@ -102,11 +114,7 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
                 label="Write the payload as"
                 size="sm"
                 value={draft === null ? 'form' : 'text'}
-                onChange={(as) =>
-                  setWritten(
-                    as === 'form' ? null : { form: 'json', text: JSON.stringify(bodyOf(fields, typed), null, 2) },
-                  )
-                }
+                onChange={(as) => (as === 'form' ? showForm() : showText())}
                 options={[
                   { id: 'form', label: 'Form' },
                   { id: 'text', label: 'Text' },
@@ -117,6 +125,11 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
               </span>
             </div>
           )}
+          {lacksParts && (
+            <p className="text-late fs-12">
+              The form lacks parts of your text. Text keeps them until you change a field.
+            </p>
+          )}
           {draft === null ? (
             <Fields
               fields={fields}
@@ -125,6 +138,7 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
               onChange={(id, value) => {
                 setTyped({ ...typed, [id]: value });
                 setFilled(fields);
+                setBefore(null);
               }}
             />
           ) : (

@@ -1,5 +1,5 @@
 import type { SchemaField } from '#features/message/model/payload-schema.ts';
-import { jsonOr } from '#features/project/model/request/json-value.ts';
+import { hasParts, jsonOr, type Json } from '#features/project/model/request/json-value.ts';
 
 /**
  * The texts typed into a form's fields, keyed by the field's `idOf`. An empty field is left out of the request body.
@@ -25,6 +25,20 @@ export function bodyOf(
       return text === '' ? [] : [[name, field.type === 'string' && field.choices.length === 0 ? text : jsonOr(text)]];
     const inner = bodyOf(fields, typed, field.path);
     return field.isRequired || Object.keys(inner).length > 0 ? [[name, inner]] : [];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** The inverse of `bodyOf`. It leaves out the values for which the form has no field. */
+export function typedOf(fields: readonly SchemaField[], body: Json): Typed {
+  const entries = fields.flatMap((field): [string, string][] => {
+    const value = field.path.reduce<Json | undefined>(
+      (part, name) => (hasParts(part) ? Object.entries(part).find(([key]) => key === name)?.[1] : undefined),
+      body,
+    );
+    if (value === undefined || field.type === 'object') return [];
+    const isText = typeof value === 'string' && field.type === 'string' && field.choices.length === 0;
+    return [[idOf(field), isText ? value : JSON.stringify(value)]];
   });
   return Object.fromEntries(entries);
 }
