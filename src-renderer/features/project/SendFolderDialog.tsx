@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { OutputOf, ValueOf } from '#features/contracts.ts';
-import { countExpectations, countRuns, describeCheck } from '#features/project/model/request/outcome.ts';
+import { countExpectations, countRuns, notesOf } from '#features/project/model/request/outcome.ts';
 import { useCall } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -85,13 +85,11 @@ function Results({ result: { sent, others, unread }, onOpen }: { result: Result;
                 {file}
               </Button>
             </div>
-            {outcome.steps
-              .flatMap(({ checks }) => checks.filter((check) => check.result !== 'ruled-out'))
-              .map((check, i) => (
-                <p key={i} className="text-2 fs-12">
-                  <SafeText text={describeCheck(check)} />
-                </p>
-              ))}
+            {outcome.steps.flatMap(notesOf).map((text, i) => (
+              <p key={i} className="text-2 fs-12">
+                <SafeText text={text} />
+              </p>
+            ))}
             {remarks.map(({ line, text }, i) => (
               <p key={i} className="text-late fs-12">
                 <SafeText text={`Line ${line}: ${text}.`} />

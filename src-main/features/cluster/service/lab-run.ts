@@ -116,6 +116,10 @@ export class LabRun implements TargetSession {
     return this.cluster.listeners.network?.address ?? null;
   }
 
+  get isSelfContained(): boolean {
+    return this.edges.size === 0 && this.cluster.access.shares.length === 0;
+  }
+
   get limits(): LabLimits | undefined {
     return this.cluster.access.limits;
   }

@@ -13,7 +13,7 @@ import { callOther, valueOfOther } from '../service/call-other.ts';
 /** The outcome of an experiment that ran while the project's requests were being sent. */
 export interface ExperimentEnd {
   name: string;
-  verdict: { word: string } | null;
+  verdict: { word: string; because: string } | null;
   /** The titles of its faults, such as "n2 killed". */
   faults: string[];
   /**

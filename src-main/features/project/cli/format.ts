@@ -1,13 +1,13 @@
 import type { Style } from '#cli/format/style.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { whoAnswered } from '../model/mock/who-answered.ts';
 import {
   countExpectations,
   countRuns,
-  describeCheck,
   failures,
+  notesOf,
   uncheckedLines,
+  verdictOf,
   type RequestOutcome,
 } from '../model/request/outcome.ts';
 import type { ExperimentEnd } from './during.ts';
@@ -28,15 +28,22 @@ interface Problem {
  * of a mock.
  */
 export function outcomeLines({ file, outcome }: Sent, style: Style): string[] {
-  const { name, tookMs, steps, isMet } = outcome;
-  const word = isMet ? style.good('ok    ') : style.bad('failed');
+  const { name, tookMs, steps } = outcome;
   const wrong = steps.flatMap((step) =>
-    [
-      ...step.checks.filter(({ result }) => result !== 'ruled-out').map(describeCheck),
-      ...[whoAnswered(step.result) ?? []].flat(),
-    ].map((text) => `       ${steps.length > 1 ? `${step.name}: ` : ''}${text}`),
+    notesOf(step).map((text) => `       ${steps.length > 1 ? `${step.name}: ` : ''}${text}`),
   );
-  return [`${word} ${style.strong(name)}  ${style.faint(`${file}, ${formatLength(tookMs)}`)}`, ...wrong];
+  return [
+    `${wordFor([outcome], style)} ${style.strong(name)}  ${style.faint(`${file}, ${formatLength(tookMs)}`)}`,
+    ...wrong,
+  ];
+}
+
+/** The result of some runs of one request in a word. It is "ok" only if every expectation was checked. */
+function wordFor(outcomes: readonly RequestOutcome[], style: Style): string {
+  if (outcomes.some(({ isMet }) => !isMet)) return style.bad('failed');
+  return outcomes.every((outcome) => verdictOf(outcome) === 'as expected')
+    ? style.good('ok    ')
+    : style.late('unsure');
 }
 
 export function totalLine(all: readonly Sent[], style: Style): string {
@@ -45,14 +52,22 @@ export function totalLine(all: readonly Sent[], style: Style): string {
   return `${outcomes.every(({ isMet }) => isMet) ? runs : style.bad(runs)} ${countExpectations(outcomes)}.`;
 }
 
+/** Says how the experiment of `--during` ended, and which faults it set. */
+export function describeExperiment({ name, verdict, faults }: ExperimentEnd): string[] {
+  const reason = verdict === null || verdict.word === 'pass' ? '' : ` ${verdict.because}`;
+  return [
+    `The experiment “${name}” ended: ${verdict?.word ?? 'without a verdict'}.${reason}`,
+    `Faults: ${faults.join(', ') || 'none on the servers'}.`,
+  ];
+}
+
 /** Formats the results of the requests that were sent during an experiment, with one line for each request file. */
 export function duringLines(run: ExperimentEnd, all: readonly Sent[], style: Style): string[] {
   const files = new Map<string, Sent[]>();
   for (const sent of all) files.set(sent.file, [...(files.get(sent.file) ?? []), sent]);
   return [
     '',
-    `The experiment “${run.name}” ended: ${run.verdict?.word ?? 'without a verdict'}.`,
-    `Faults: ${run.faults.join(', ') || 'none on the servers'}.`,
+    ...describeExperiment(run),
     ...[...run.streams, ...run.consumers].map(({ name, leader, isHit }) =>
       isHit
         ? `They hit ${leader}, the leader of ${name}.`
@@ -68,7 +83,11 @@ export function duringLines(run: ExperimentEnd, all: readonly Sent[], style: Sty
     'Meanwhile:',
     ...[...files].flatMap(([file, runs]) => {
       const wrong = runs.filter(({ outcome }) => !outcome.isMet);
-      const line = `${wrong.length === 0 ? style.good('ok    ') : style.bad('failed')} ${file}  ${formatCountOf(runs.length, 'time')}`;
+      const word = wordFor(
+        runs.map(({ outcome }) => outcome),
+        style,
+      );
+      const line = `${word} ${file}  ${formatCountOf(runs.length, 'time')}`;
       const reasons = new Set(wrong.flatMap(({ outcome }) => outcome.steps.flatMap(failures)));
       const open = new Set(runs.flatMap(({ outcome }) => outcome.steps.flatMap(uncheckedLines)));
       return [

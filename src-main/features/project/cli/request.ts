@@ -29,7 +29,7 @@ import { KeptValues, unusedVariables } from '../service/request/request-variable
 import { runRequest, type RunOptions } from '../service/request/run-request.ts';
 import { NO_SECRETS, Secrets } from '../service/request/secrets.ts';
 import { duringExperiment } from './during.ts';
-import { checkLines, duringLines, outcomeLines, totalLine } from './format.ts';
+import { checkLines, describeExperiment, duringLines, outcomeLines, totalLine } from './format.ts';
 import { readProjectForUser } from './read-outside.ts';
 
 interface Flags {
@@ -67,7 +67,7 @@ export function requestCommand(request: Command, cli: () => Cli): void {
         warnings.push(warning);
         out.remark(warning.text);
       };
-      const outcomes = await run(paths, options, cli(), warn).catch((error: unknown) => {
+      const outcomes = await run(paths, options, cli(), warn, (note) => warnings.push(note)).catch((error: unknown) => {
         if (options.junit !== undefined)
           writeTextFile(options.junit, junitError(toErrorData(error, 'request run').message, Date.now()));
         throw error;
@@ -109,8 +109,12 @@ export function requestCommand(request: Command, cli: () => Cli): void {
     });
 }
 
-/** Sends the requests, and prints the result of each. */
-async function run(paths: readonly string[], options: Flags, cli: Cli, warn: Warn): Promise<Outcomes> {
+/**
+ * Sends the requests, and prints the result of each.
+ *
+ * @param report takes what only the JUnit report lacks
+ */
+async function run(paths: readonly string[], options: Flags, cli: Cli, warn: Warn, report: Warn): Promise<Outcomes> {
   const { out, context, workspaceDir, project } = cli;
   // When an assistant runs the command, it may not read secrets, environment variables or files outside the project.
   const isAssistant = process.env['JETLAB_ACTOR'] === 'assistant';
@@ -141,6 +145,7 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, warn: War
     const all: Outcomes = [];
     const round = async () => void all.push(...(await sendAll(lab, requests, sends, () => undefined)));
     const end = await duringExperiment(lab, options.during, files, round);
+    for (const text of describeExperiment(end)) report({ file: '', text });
     const { name: experiment, verdict, faults, streams, consumers } = end;
     out.answer({ experiment, verdict, faults, streams, consumers, requests: all }, (style) =>
       duringLines(end, all, style),

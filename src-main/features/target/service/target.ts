@@ -106,6 +106,8 @@ export interface TargetSession {
   readonly edges?: ReadonlyMap<string, AccountSession>;
   /** The limits that the user has set, with their origins. Only the lab has them. */
   readonly limits?: LabLimits | undefined;
+  /** Set if no message can go to another account or to an edge. Only the lab can tell. */
+  readonly isSelfContained?: boolean;
   /** The id by which the servers know the account. */
   readonly accountId: string;
   /** Aborted when the lab stops or the connection to the remote servers closes. */

@@ -7,6 +7,7 @@ import { translateServerError } from '#domain/server-errors.ts';
 import { messageError } from '../../model/errors.ts';
 import type { PublishResult, Reply } from '../../model/publish.ts';
 import { serviceErrorOf } from '../service-error.ts';
+import { hasHeaders, objectOf, sendersOf, type Sender } from './ack-sender.ts';
 import type { Outgoing } from './outgoing.ts';
 import { watchDenials } from './watch-denials.ts';
 
@@ -25,6 +26,11 @@ export interface PublishTo {
    * Whether the lab has edge sites. A stream there may store the message too, and each such stream sends its own ack.
    */
   hasEdges?: boolean;
+  /**
+   * Whether a stream takes a subject; `null` if Jetlab cannot tell. It can cost a request, so repeated publishes go
+   * without it, and believe each ack.
+   */
+  captures?(stream: string, subject: string): Promise<boolean | null>;
   /** The current leader of a stream. */
   leaderOf(stream: string): NodeName | null;
   /** Why the stream that captures the subject did not respond; `null` if no known stream captures it. */
@@ -52,14 +58,17 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
       return error === null ? sent : failure(error, { ...to, subject, tookMs: took() });
     }
     if (how === 'request' && to.waitsForMoreReplies) {
-      const [first, ...others] = await answersOf(message, to);
+      const answers = await withSenders(await answersOf(message, to), subject, to);
+      const [first, ...others] = answers;
       if (first === undefined) return { at: 'indeterminate', tookMs: took(), reason: NO_REPLY };
       const otherHeaders = others.slice(0, MAX_REPORTED_ANSWERS).map(({ answer }) => pairsOf(answer));
-      const otherAcks = others.filter(({ answer }) => replied(answer, 0).ackOf !== undefined).length;
+      const otherAcks = others.filter(({ sender }) => sender?.is === 'stream').length;
+      const possibleAcks = answers.filter(({ sender }) => sender?.is === 'unknown').length;
       return {
-        ...replied(first.answer, first.at - startedAt),
+        ...replied(first, startedAt),
         others: others.length,
         ...(otherAcks > 0 && { otherAcks }),
+        ...(possibleAcks > 0 && { possibleAcks }),
         ...(others.length > 0 && { otherHeaders }),
       };
     }
@@ -68,8 +77,12 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
         ? await bestAck(message, to)
         : await connection.request(subject, payload, { ...options, timeout: timeoutMs });
     if (answer === null) return { at: 'indeterminate', tookMs: took(), reason: NO_ACK };
-    if (how === 'request') return replied(answer, took());
-    return ackOf(answer, { subject, tookMs: took(), leaderOf: to.leaderOf, explain: to.explain });
+    if (how === 'request') return replied({ answer, at: performance.now() }, startedAt);
+    const result = ackOf(answer, { subject, tookMs: took(), leaderOf: to.leaderOf, explain: to.explain });
+    if (result.at !== 'acked' || to.hasEdges || (await to.captures?.(result.ack.stream, subject)) !== false)
+      return result;
+    const reason = `The answer has the form of an ack of ${result.ack.stream}, but no stream of that name takes this subject. Probably a service has sent it.`;
+    return { at: 'indeterminate', tookMs: result.tookMs, reason };
   } catch (error) {
     return failure(error, { ...to, subject, tookMs: took() });
   }
@@ -81,22 +94,23 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
  */
 export async function gatherReplies({ subject, payload, headers }: Outgoing, to: PublishTo) {
   const startedAt = performance.now();
-  const replies: Reply[] = [];
+  const answers: Answer[] = [];
   let leftOut = 0;
+  let failed: PublishResult | null = null;
   try {
     const options = { strategy: 'timer', maxWait: to.timeoutMs, ...(headers ? { headers } : {}) } as const;
     for await (const answer of await to.connection.requestMany(subject, payload, options)) {
-      if (replies.length === MAX_ANSWERS) {
-        leftOut += 1;
-        continue;
-      }
-      const { at: _at, subject: _inbox, ...reply } = replied(answer, performance.now() - startedAt);
-      replies.push(reply);
+      if (answers.length === MAX_ANSWERS) leftOut += 1;
+      else answers.push({ answer, at: performance.now() });
     }
-    return { replies, leftOut, failure: null };
   } catch (error) {
-    return { replies, leftOut, failure: failure(error, { ...to, subject, tookMs: performance.now() - startedAt }) };
+    failed = failure(error, { ...to, subject, tookMs: performance.now() - startedAt });
   }
+  const replies = (await withSenders(answers, subject, to)).map((answer): Reply => {
+    const { at: _at, subject: _inbox, ...reply } = replied(answer, startedAt);
+    return reply;
+  });
+  return { replies, leftOut, failure: failed };
 }
 
 /** Waits until the server confirms that it has received all earlier messages. */
@@ -124,7 +138,7 @@ export function ackOf(
     return { at: 'refused', tookMs, error: about.explain(error).toData() };
   }
   const { stream, seq, duplicate, val, count } = sent;
-  if (typeof stream !== 'string' || typeof seq !== 'number') {
+  if (typeof stream !== 'string' || typeof seq !== 'number' || hasHeaders(answer)) {
     const reason = 'The answer is not an ack of a stream. Probably a service subscribes to this subject.';
     return { at: 'indeterminate', tookMs, reason };
   }
@@ -140,13 +154,30 @@ export function ackOf(
   return { at: 'acked', tookMs, ack };
 }
 
+interface Answer {
+  answer: Msg;
+  /** When it came, by `performance.now()`. */
+  at: number;
+  sender?: Sender | undefined;
+}
+
+async function withSenders(answers: readonly Answer[], subject: string, to: PublishTo): Promise<Answer[]> {
+  const captures = async (stream: string) => (await to.captures?.(stream, subject)) ?? null;
+  const senders = await sendersOf(
+    answers.map(({ answer }) => answer),
+    captures,
+    to.hasEdges,
+  );
+  return answers.map((answer, at) => ({ ...answer, sender: senders[at] }));
+}
+
 /**
  * Sends a request, and collects replies until no new one has arrived for a short time.
  *
  * @throws if there are no responders
  */
 async function answersOf(message: Outgoing, to: PublishTo) {
-  const answers: { answer: Msg; at: number }[] = [];
+  const answers: Answer[] = [];
   for await (const answer of await askAll(message, to)) answers.push({ answer, at: performance.now() });
   return answers;
 }
@@ -174,31 +205,16 @@ function askAll({ subject, payload, headers }: Outgoing, { connection, timeoutMs
   });
 }
 
-function replied(answer: Msg, tookMs: number) {
-  const stream = ackingStream(answer);
+function replied({ answer, at, sender }: Answer, startedAt: number) {
   return {
     at: 'replied' as const,
-    tookMs,
+    tookMs: at - startedAt,
     subject: answer.subject,
     headers: pairsOf(answer),
     payload: Buffer.from(answer.data).toString('base64'),
     error: serviceErrorOf(answer.headers),
-    ...(stream !== null && { ackOf: stream }),
+    ...(sender?.is === 'stream' && { ackOf: sender.stream }),
   };
-}
-
-const ACK_FIELDS = new Set(['stream', 'seq', 'domain', 'duplicate', 'val', 'batch', 'count', 'error']);
-const MAX_ACK_BYTES = 2_000;
-
-/**
- * If the reply is a JetStream publish ack, returns the name of its stream; otherwise `null`. A reply counts as an ack
- * if it has an ack's fields and no others.
- */
-function ackingStream(answer: Msg): string | null {
-  const sent = answer.data.length > MAX_ACK_BYTES ? {} : objectOf(answer);
-  const { stream, seq } = sent;
-  const isAck = typeof seq === 'number' && Object.keys(sent).every((field) => ACK_FIELDS.has(field));
-  return isAck && typeof stream === 'string' ? stream : null;
 }
 
 function pairsOf({ headers }: Msg): [string, string][] {
@@ -241,15 +257,6 @@ const NO_ACK =
 /** The reason of a request that was sent and got no reply, in contrast to one whose connection was lost. */
 export const NO_REPLY =
   'No answer came in time. A subscriber may be slow or silent, or a server on the way may be down.';
-
-function objectOf(answer: Msg): Record<string, unknown> {
-  try {
-    const sent: unknown = answer.json();
-    return typeof sent === 'object' && sent !== null ? (sent as Record<string, unknown>) : {};
-  } catch {
-    return {};
-  }
-}
 
 async function withDeadline(work: Promise<void>, timeoutMs: number): Promise<void> {
   const late = Promise.withResolvers<never>();

@@ -1,6 +1,6 @@
 import type { NatsConnection } from '@nats-io/transport-node';
 import type { AccountExtras } from '#domain/access/lab-access.ts';
-import type { JetlabError } from '#domain/errors.ts';
+import { isJetlabError, type JetlabError } from '#domain/errors.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
 import { explainLimit } from '#domain/limits/explain-limit.ts';
 import { natsError } from '#domain/nats-errors.ts';
@@ -98,13 +98,37 @@ export class PublishService {
     return whyDown(this.#target.status.groups.value, owner.name) ?? natsError('no-leader', { asset: owner.name });
   }
 
+  /** Whether a stream takes a subject; `null` if Jetlab cannot tell. */
+  async #captures(stream: string, subject: string): Promise<boolean | null> {
+    const mapped = mapSubject(this.#extras?.present.mappings ?? [], subject).flatMap(({ subject: to }) => to ?? []);
+    const takes = (patterns: readonly string[] = []): boolean =>
+      [subject, ...mapped].some((one) => patterns.some((pattern) => subjectMatches(one, pattern)));
+    if (takes(this.#streams().find(({ name }) => name === stream)?.subjects)) return true;
+    // The list can lack a new stream or subject, and has no stream of an edge.
+    const { account, edges = new Map<string, never>(), isSelfContained = false } = this.#target.run;
+    const asked = [account, ...edges.values()].map(({ api }) =>
+      api.streamInfo(stream, { request: `the subjects of ${stream}`, stream }).then(
+        ({ config }) => takes(config.subjects),
+        (error: unknown) => (isJetlabError(error, 'stream-not-found') ? false : null),
+      ),
+    );
+    const answers = await Promise.all(asked);
+    if (answers.includes(true)) return true;
+    return isSelfContained && !answers.includes(null) ? false : null;
+  }
+
+  /** Like `to`, for a single message, whose answer is checked against the streams. */
+  async #toChecked(draft: PublishDraft): Promise<PublishTo> {
+    return { ...(await this.to(draft)), captures: (stream, subject) => this.#captures(stream, subject) };
+  }
+
   #serve(): Served<typeof publishPart> {
     return serve(publishPart, {
       'publish.place': ({ bytes }) => this.checkContext(bytes),
       'publish.send': async ({ isKept, moreRepliesMs, ...draft }) => {
         await this.check(draft);
         const message = outgoingOf(draft)({ index: 0, now: Date.now(), random: Math.random });
-        const to = await this.to(draft);
+        const to = await this.#toChecked(draft);
         const answer = await publishOne(message, { ...to, waitsForMoreReplies: true, moreRepliesMs });
         // Skip the lookup of the stored message if the lab has edges, because it is unknown which site's JetStream has
         // the stream.
@@ -117,7 +141,7 @@ export class PublishService {
         await this.check(draft);
         return gatherReplies(
           outgoingOf(draft)({ index: 0, now: Date.now(), random: Math.random }),
-          await this.to(draft),
+          await this.#toChecked(draft),
         );
       },
       'publish.batch': async ({ messages }) => {

@@ -5,6 +5,11 @@ import type { Variables } from './request-file.ts';
 /** A placeholder for use in an expected value. It matches anything, as long as the value is not missing. */
 export const ANY = '{{any}}';
 
+/** Whether a value is `ANY`, or has it as a part. */
+export function hasAny(value: Json): boolean {
+  return value === ANY || (hasParts(value) && Object.values(value).some(hasAny));
+}
+
 /** Says why an escaped `{{any}}` cannot be compared, if one is a whole value. Once filled in, it would match anything. */
 export function problemOfEscapedAny(expected: unknown): string | null {
   const hasOne = JSON.stringify(expected ?? null).includes(JSON.stringify(`\\${ANY}`));

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { found, notChecked, ruledOut, type CheckResult } from '#domain/check-result.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { PublishResult } from '#features/message/model/publish.ts';
+import { whoAnswered } from '../mock/who-answered.ts';
 
 /** The result of one expectation of a request. */
 export const RequestCheck = z.object({
@@ -84,6 +85,12 @@ export function failures({ checks }: StepOutcome): string[] {
 /** Returns a line for each expectation of a step that was not checked. */
 export function uncheckedLines({ checks }: StepOutcome): string[] {
   return checks.filter(({ result }) => result === 'not-checked').map(describeCheck);
+}
+
+/** Returns a line for each expectation of a step that failed or was not checked, and one if a mock answered. */
+export function notesOf({ checks, result }: StepOutcome): string[] {
+  const open = checks.filter((check) => check.result !== 'ruled-out').map(describeCheck);
+  return [...open, ...[whoAnswered(result) ?? []].flat()];
 }
 
 /** The result of a run in a few words. It is "as expected" only if every expectation was checked. */

@@ -127,3 +127,21 @@ test('a message without a reply subject uses up no answer', async () => {
   await Promise.all([connection.close(), lab.call('mock.stop', { id })]);
   expect(reply.string()).toBe('first');
 });
+
+test('a mock echoes a binary request unchanged, and puts none into a text', async () => {
+  const text = `jetlab: mock
+subject: echo.*
+answers:
+  - { when: { subject: echo.whole }, body: '{{request}}' }
+  - { body: 'got {{request}}' }`;
+  await lab.call('mock.start', { name: 'echo.yaml', text });
+  const connection = await lab.connect(['n1']);
+  const bytes = Uint8Array.of(0, 255, 128);
+  const ask = (subject: string) => connection.request(subject, bytes).catch(() => null);
+
+  await until('the mock answers', async () => (await ask('echo.whole')) !== null);
+
+  expect([...((await ask('echo.whole'))?.data ?? [])]).toEqual([...bytes]);
+  expect((await ask('echo.part'))?.headers?.get('Nats-Service-Error')).toContain('is no text');
+  await connection.close();
+});

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Svcm } from '@nats-io/services';
 import type { Msg, NatsConnection } from '@nats-io/transport-node';
@@ -158,21 +159,23 @@ async function answer(file: NamedMock, used: number[], message: Msg, body: strin
 
 function respond(message: Msg, { body, headers, error }: MockAnswer, filler: Filler, name: string): Answered {
   const pairs = Object.entries(headers).map(([header, value]): Pair => [filler.text(header), filler.text(value)]);
-  const text = body === undefined ? '' : filler.body(body);
+  const isEcho = body === '{{request}}';
+  const payload = isEcho ? message.data : body === undefined ? '' : filler.body(body);
   const refusal = error === undefined ? [] : errorHeaders(error.code, filler.text(error.description));
-  const [problem] = filler.problems;
+  const needsText = !isEcho && /\{\{\s*request\s*\}\}/.test(JSON.stringify([body, headers, error]));
+  const problem = needsText && !isUtf8(message.data) ? 'The payload of the request is no text.' : filler.problems[0];
   if (problem !== undefined) {
     send(message, '', errorHeaders('400', `the mock cannot fill in its answer. ${problem}`), name);
     return { did: `refused with 400. ${problem}`, error: `400 ${problem}` };
   }
-  send(message, text, [...pairs, ...refusal], name);
+  send(message, payload, [...pairs, ...refusal], name);
   if (error === undefined) return { did: 'answered' };
   return { did: `refused with ${error.code}`, error: refusal.map(([, value]) => value).join(' ') };
 }
 
 type Pair = [name: string, value: string];
 
-function send(message: Msg, body: string, pairs: readonly Pair[], name: string): void {
+function send(message: Msg, body: string | Uint8Array, pairs: readonly Pair[], name: string): void {
   // Replace line breaks in header values. A header must not contain any, but a field from the request can insert them.
   const headers = [...pairs, [MOCK_HEADER, name] as const].map(([header, value]): Pair => [
     header,

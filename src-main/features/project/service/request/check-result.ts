@@ -28,6 +28,8 @@ const NOT_REACHED: ReadonlySet<string> = new Set([
 
 const ACK_FIRST = 'the first answer is the ack of a stream, and only the first is compared';
 
+const LIKE_AN_ACK = 'an answer has the form of a stream’s ack, and Jetlab cannot tell whether a stream has sent it';
+
 interface Asked {
   how: RequestStep['how'];
   expect?: Expected | undefined;
@@ -105,6 +107,7 @@ function refusalCheck(refused: true | string, result: PublishResult): RequestChe
 /** Checks `answers: 0`. */
 function silenceCheck(result: PublishResult): RequestCheck {
   const [silent, seen] = ['No service answers', describeResult(result)];
+  if (result.at === 'replied' && mayHaveOnlyAcks(result)) return cannotCheck('a service answered', LIKE_AN_ACK);
   if (result.at === 'replied')
     return hasOnlyAcks(result)
       ? held(silent, 'only a stream acked')
@@ -119,9 +122,14 @@ function silenceCheck(result: PublishResult): RequestCheck {
 function replyCheck({ answer, error }: Expected, result: PublishResult): RequestCheck {
   const seen = describeResult(result);
   if (result.at !== 'replied') return failed('No service answered', seen);
+  // A stream's ack is no reply of a service. If the step expects a specific body, a separate check compares that.
+  const takesAnyAnswer = answer === undefined || [ANY, '{}'].includes(textOf(answer));
+  if (mayHaveOnlyAcks(result)) {
+    return takesAnyAnswer
+      ? cannotCheck('a service answered', `${LIKE_AN_ACK}. To accept it, expect its fields in answer`)
+      : held('An answer comes', 'it has the form of a stream’s ack');
+  }
   if (result.ackOf !== undefined && hasOnlyAcks(result)) {
-    // A stream's ack is no reply of a service. If the step expects a specific body, a separate check compares that.
-    const takesAnyAnswer = answer === undefined || [ANY, '{}'].includes(textOf(answer));
     return takesAnyAnswer
       ? failed('The answer is not from a service', describeAckAsReply(result.ackOf))
       : held('A stream answers', `${result.ackOf} sent its ack`);
@@ -131,6 +139,11 @@ function replyCheck({ answer, error }: Expected, result: PublishResult): Request
 
 function hasOnlyAcks({ ackOf, others = 0, otherAcks = 0 }: Replied): boolean {
   return ackOf !== undefined && others === otherAcks;
+}
+
+/** Whether no answer is surely from a service, and at least one is not surely from a stream. */
+function mayHaveOnlyAcks({ ackOf, others = 0, otherAcks = 0, possibleAcks = 0 }: Replied): boolean {
+  return possibleAcks > 0 && Number(ackOf !== undefined) + otherAcks + possibleAcks === 1 + others;
 }
 
 const isCode = (text: string): boolean => /^\d+$/.test(text);
@@ -183,7 +196,9 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
   }
   if (error === undefined && (answer ?? ANY) === ANY && hasErrorField(text))
     checks.push(unchecked('Whether the answer is an error', 'it has a field error, and the step does not compare it'));
-  if (answers !== undefined) {
+  if (answers !== undefined && result.possibleAcks)
+    checks.push(cannotCheck(`the request got ${formatCountOf(answers, 'answer')}`, LIKE_AN_ACK));
+  else if (answers !== undefined) {
     // Acks that are the only answers have come this far because the step expects them.
     const acks = hasOnlyAcks(result) ? 0 : Number(result.ackOf !== undefined) + (result.otherAcks ?? 0);
     const [came, wanted] = [1 + (result.others ?? 0) - acks, formatCountOf(answers, 'answer')];

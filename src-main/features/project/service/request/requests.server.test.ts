@@ -1,67 +1,20 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { jetstream, jetstreamManager } from '@nats-io/jetstream';
-import { Kvm } from '@nats-io/kv';
-import { headers, type Msg } from '@nats-io/transport-node';
+import type { Msg } from '@nats-io/transport-node';
 import protobuf from 'protobufjs';
 import { expect, test } from 'vitest';
 import { isMap, isScalar, parseDocument, visit, type Document, type Scalar } from 'yaml';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
-import { tempFolder } from '#core/testing/temp-folder.ts';
-import { TestCore } from '#core/testing/test-core.ts';
 import { failures } from '../../model/request/outcome.ts';
 import { Expectation } from '../../model/request/request-file.ts';
 import { checksAfter, positionsOf } from './check-after.ts';
 import { requireValid } from './parse-request.ts';
 import { variablesOf } from './request-variables.ts';
-import { runRequest } from './run-request.ts';
 import { NO_SECRETS } from './secrets.ts';
+import { parcelLab, PROTO } from './testing/parcel-lab.ts';
 
-const PROTO = `syntax = "proto3";
-import "google/protobuf/timestamp.proto";
-import "google/protobuf/duration.proto";
-import "google/protobuf/wrappers.proto";
-message Stop { google.protobuf.Timestamp at = 1; google.protobuf.Duration took = 2;
-  google.protobuf.StringValue note = 3; google.protobuf.Int64Value id = 4; }
-message Scan { string parcel_id = 1; uint64 seq = 2; Kind kind = 3; repeated sint32 steps = 4; map<string, Part> parts = 5; }
-message Part { double kg = 1; bytes code = 2; bool is_wet = 3; oneof size { int32 cm = 4; int32 inch = 5; } float share = 6; }
-enum Kind { IN = 0; OUT = 1; }`;
-
-const lab = forAllTests(async () => {
-  const folder = tempFolder('jetlab-requests-');
-  const write = (path: string, text: string): void => {
-    mkdirSync(dirname(join(folder.path, path)), { recursive: true });
-    writeFileSync(join(folder.path, path), text);
-  };
-  const schemas = '{ subject: scans, file: scan.proto, type: Scan }, { subject: stops, file: scan.proto, type: Stop }';
-  write('jetlab.yaml', `jetlab: project\nschemas: [${schemas}]\n`);
-  write('scan.proto', PROTO);
-  const core = await TestCore.ready({ project: join(folder.path, 'jetlab.yaml') });
-  const connection = await core.connect(['n1']);
-  const [manager, js] = [await jetstreamManager(connection), jetstream(connection)];
-  await manager.streams.add({ name: 'PARCELS', subjects: ['parcels.>', 'scans', 'stops'] });
-  await manager.consumers.add('PARCELS', { durable_name: 'sorter', ack_policy: 'explicit' });
-  await (await new Kvm(js).create('tracking')).put('p1', '{"status":"open","id":1234567890123456789}');
-  connection.subscribe('prices', {
-    callback(_, message) {
-      const own = headers();
-      own.set('Rate', '1.10');
-      if (['heavy', 'mute'].includes(message.string())) own.set('Nats-Service-Error-Code', '400');
-      if (message.string() === 'heavy') own.set('Nats-Service-Error', 'at most 401 kg');
-      message.respond('{"id":1234567890123456789,"price":4.9,"tags":["a",true]}', { headers: own });
-    },
-  });
-  for (const ms of [0, 400])
-    connection.subscribe('quotes', { callback: (_, message) => void setTimeout(() => message.respond('1'), ms) });
-  connection.subscribe('parcels.asked', { callback: (_, message) => void message.respond('1') });
-  await connection.flush();
-  const end = () => core[Symbol.asyncDispose]().finally(() => folder[Symbol.dispose]());
-  return { core, connection, manager, js, write, [Symbol.asyncDispose]: end };
-});
-
-const run = (text: string) => lab.core.call('request.run', { path: 'a.yaml', text, environment: null });
-const reasons = async (text: string) => (await run(text)).steps.flatMap(failures);
+const lab = forAllTests(parcelLab);
+const reasons = (text: string) => lab.reasons(text);
+const run = (text: string) => lab.run(text);
 const lastOn = async (subject: string) => lab.manager.streams.getMessage('PARCELS', { last_by_subj: subject });
 
 test.each([
@@ -145,32 +98,6 @@ test.each(PASSING)('request %# fails with any one misspelt field or changed expe
   expect(mutants.length).toBeGreaterThan(50);
 });
 
-test('a slow second answer is counted', async () => {
-  const expecting = (count: number) => `jetlab: request\nsubject: quotes\nhow: request\nexpect: { answers: ${count} }`;
-
-  expect(await Promise.all([1, 2].map((count) => reasons(expecting(count))))).toEqual([
-    [expect.stringContaining('2 came')],
-    [],
-  ]);
-});
-
-test('the ack of a stream is no answer of a service, unless the file expects it', async () => {
-  const request = 'jetlab: request\nsubject: parcels.price\nhow: request\n';
-
-  expect(await reasons(request)).toEqual([expect.stringContaining('the ack of the stream PARCELS')]);
-  expect(await reasons(`${request}expect: { answer: { stream: PARCELS } }`)).toEqual([]);
-});
-
-test('the ack of a stream is not counted among the answers of services', async () => {
-  const expecting = (count: number) =>
-    reasons(`jetlab: request\nsubject: parcels.asked\nhow: request\nexpect: { answers: ${count} }`);
-
-  expect(await Promise.all([expecting(1), expecting(2)])).toEqual([
-    [],
-    [expect.stringContaining('1 came, beside the ack of a stream')],
-  ]);
-});
-
 test('an expected sequence can be a part of a kept value', async () => {
   const steps = (field: string) => `jetlab: request
 steps:
@@ -182,38 +109,12 @@ steps:
   expect(await reasons(steps('stream'))).toEqual([expect.stringContaining('“PARCELS”, which is no sequence')]);
 });
 
-test('an empty variable is no reason of a refusal', async () => {
-  const text = `jetlab: request\nvariables: { why: '' }\nsubject: parcels.p1\noptions: { expectedStream: OTHER }\n`;
-
-  expect(await reasons(`${text}expect: { refused: '{{why}}' }`)).toEqual([expect.stringContaining('was not refused')]);
-});
-
-test('only the words of the server are the reason of its refusal', async () => {
-  const text = 'jetlab: request\nsubject: parcels.size\noptions: { expectedLastSequence: 99999 }\n';
-  const failed = (word: string) => reasons(`${text}expect: { refused: ${word} }`);
-
-  expect(await failed('wrong last sequence')).toEqual([]);
-  for (const word of ['size', 'server', 'message']) expect(await failed(word)).toHaveLength(1);
-  expect(await reasons('jetlab: request\nsubject: too.large\nexpect: { refused: large }')).toHaveLength(1);
-});
-
 test('a variable can use one that is given after it', async () => {
   const file = requireValid('a', "jetlab: request\nvariables: { key: 'k-{{tenant}}' }\nsubject: a\nbody: '{{key}}'");
 
   const { variables } = await variablesOf(file, { variables: { tenant: 'acme' }, secrets: NO_SECRETS });
 
   expect(variables['key']).toBe('k-acme');
-});
-
-test('a step that expects no answer waits as long as eventually says', async () => {
-  const late = lab.connection.subscribe('late', {
-    callback: (_, asked) => void setTimeout(() => asked.respond(), 400),
-  });
-  await lab.connection.flush();
-  const text = 'jetlab: request\nsubject: late\nhow: request\ntimeout: 100ms\nexpect: { answers: 0, eventually: 20s }';
-
-  expect(await reasons(text)).toEqual([expect.stringContaining('A service answered')]);
-  late.unsubscribe();
 });
 
 test('a time and a duration of Protobuf can be written as texts', async () => {
@@ -244,31 +145,10 @@ test('a wrapper of Protobuf takes its plain value', async () => {
   expect(await send('{ id: 1.5 }')).toEqual([expect.stringContaining('id must be of the type int64')]);
 });
 
-test('a message that reaches nobody is not refused, unless the file gives that reason', async () => {
-  const request = 'jetlab: request\nsubject: parcles.p1\noptions: { expectedStream: OTHER }\n';
-
-  expect(await reasons(`${request}expect: { refused: true }`)).toEqual([expect.stringContaining('was not refused')]);
-  expect(await reasons('jetlab: request\nsubject: nobody\nhow: request\nexpect: { refused: true }')).toHaveLength(1);
-  expect(await reasons(`${request}expect: { refused: No stream }`)).toEqual([]);
-  expect(await reasons(`${request.replace('parcles', 'parcels')}expect: { refused: true }`)).toEqual([]);
-});
-
-test('a core message has no time that could be expected', async () => {
-  await expect(run('jetlab: request\nsubject: a\nhow: core\nexpect: { within: 1s }')).rejects.toThrow(
-    'no ack or answer',
-  );
-});
-
 test('a key with a wildcard is not proved to be missing', async () => {
   const text = `jetlab: request\nsubject: parcels.p1\nexpect: { keys: [{ bucket: tracking, key: 'p*', exists: false }] }`;
 
   expect(await reasons(text)).toEqual([expect.stringContaining('tracking cannot have a key p*')]);
-});
-
-test('an expected error needs an error, also if its variable is empty', async () => {
-  const text = `jetlab: request\nvariables: { code: '' }\nsubject: prices\nhow: request\nexpect: { error: '{{code}}' }`;
-
-  expect(await reasons(text)).toEqual([expect.stringContaining('it sent no error')]);
 });
 
 test('a consumer that gets a second message a moment later has not got exactly one', async () => {
@@ -445,16 +325,6 @@ test('variables are filled into the names of headers', async () => {
   expect(await reasons(`${head}subject: prices\nhow: request\nexpect: { headers: { 'R{{k}}': 1.10 } }`)).toEqual([]);
 });
 
-test('an error of the JetStream API fails a request, unless the file expects it', async () => {
-  const request = 'jetlab: request\nsubject: $JS.API.STREAM.INFO.NOPE\nhow: request\n';
-
-  for (const expected of ['', "expect: { answer: '{{any}}' }", 'expect: { error: 10014 }'])
-    expect(await reasons(request + expected)).toEqual([expect.stringContaining('404 10059 stream not found')]);
-  for (const expected of ['error: 404', 'error: 10059', 'error: not found', 'answer: { error: { code: 404 } }'])
-    expect(await reasons(`${request}expect: { ${expected} }`)).toEqual([]);
-  expect(await reasons(request.replace('NOPE', 'PARCELS'))).toEqual([]);
-});
-
 test('a body that is not the Base64 that it claims to be is not sent', async () => {
   await expect(run("jetlab: request\nsubject: a\nencoding: base64\nbody: '{{n}}'")).rejects.toThrow('must be Base64');
 });
@@ -489,21 +359,6 @@ test('neither a call of an endpoint nor an unsaved text counts as a run of the s
   const changed = await plan();
   expect(changed.failures.map((failure) => failure.path)).not.toContain(path);
   expect(changed.notes.join()).toContain(`The last run of ${path} is left out`);
-});
-
-test('an answer is awaited as long as within allows', async () => {
-  const timeouts: number[] = [];
-  const { host } = lab.core;
-  const call: typeof host.call = (name, input) => {
-    if (name === 'publish.send') timeouts.push((input as { timeoutMs: number }).timeoutMs);
-    return host.call(name, input);
-  };
-  const options = { host: { ...host, call }, name: 'a', variables: {}, folder: '', secrets: NO_SECRETS };
-
-  for (const more of ['', 'expect: { within: 20s }', 'timeout: 4s\nexpect: { within: 20s }'])
-    await runRequest(requireValid('a', `jetlab: request\nsubject: prices\nhow: request\n${more}`), options);
-
-  expect(timeouts).toEqual([5_000, 20_000, 4_000]);
 });
 
 test('a key that is named by a value kept anew is not taken for the key of the earlier value', async () => {

@@ -6,7 +6,7 @@ import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 import type { TemplateSources } from '#features/message/model/message-template.ts';
 import { optionHeaders, type PublishDraft } from '#features/message/model/publish-draft.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
-import { ANY, Filler, withoutFields } from '../../model/request/fill-in.ts';
+import { ANY, Filler, hasAny, withoutFields } from '../../model/request/fill-in.ts';
 import { jsonOr, partAt, textOf, type Json } from '../../model/request/json-value.ts';
 import { failed, type RequestOutcome, type StepOutcome } from '../../model/request/outcome.ts';
 import {
@@ -108,7 +108,9 @@ async function runStep(
     failure = NOT_SENT;
     recordOutsideValues(draft, options);
     if (options.hidden.size > 0) await options.host.call('mock.hide', { secrets: [...options.hidden.values()] });
-    const counting = expect?.answers === undefined ? {} : { moreRepliesMs: expect.eventually };
+    // The ack of a stream must not change how long `answers: 0` waits for a service.
+    const moreRepliesMs = expect?.answers === 0 ? draft.timeoutMs : expect?.eventually;
+    const counting = expect?.answers === undefined ? {} : { moreRepliesMs };
     const result = await options.host.call('publish.send', { ...draft, isKept: false, ...counting });
     outcome.checks = outcome.checks.map((check) => sentAnyway(check, result));
     outcome.answer = result.at === 'replied' ? textIn(result.payload) : null;
@@ -120,6 +122,8 @@ async function runStep(
     for (const [name, path] of Object.entries(step.keep)) {
       const value = partAt(valuesOf(result, outcome.answer), path);
       if (value === undefined) withFailure(outcome, `Jetlab cannot keep ${name}`, `there is no value at ${path}`);
+      else if (hasAny(value))
+        withFailure(outcome, `Jetlab cannot keep ${name}`, `its text ${ANY} would match anything`);
       else kept[name] = value;
     }
     if (expect && before && outcome.checks.every(({ isMet }) => isMet)) {

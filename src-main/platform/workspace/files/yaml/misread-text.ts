@@ -1,14 +1,24 @@
 import { isScalar, visit, type Document } from 'yaml';
 
 /**
- * Finds unquoted text that YAML reads as syntax, so that part of the value is lost. There are two cases: a leading word
- * with `!` becomes a tag, and a comma inside `{ }` starts the next field.
+ * Finds unquoted text that YAML reads as syntax, so that part of the value is lost. A leading word with `!` becomes a
+ * tag, one with `&` an anchor, and a comma inside `{ }` starts the next field. It also finds `<<` and `!!binary`, which
+ * mean more to other readers of YAML.
  */
 export function misreadText(document: Document.Parsed): { offset: number; text: string }[] {
   const found = document.warnings
     .filter(({ code }) => code === 'TAG_RESOLVE_FAILED')
     .map(({ pos }) => ({ offset: pos[0], text: `YAML drops a first word that begins with “!”. ${QUOTE}` }));
+  const used = new Set<string>();
+  visit(document, { Alias: (_, { source }) => void used.add(source) });
   visit(document, {
+    Scalar(role, { anchor, tag, source, type, range }) {
+      const add = (text: string): void => void found.push({ offset: range?.[0] ?? 0, text });
+      if (anchor !== undefined && !used.has(anchor)) add(`YAML drops a first word that begins with “&”. ${QUOTE}`);
+      if (tag === 'tag:yaml.org,2002:binary') add('Jetlab does not read !!binary as bytes');
+      if (role === 'key' && source === '<<' && type === 'PLAIN')
+        add('Jetlab does not merge fields with <<, and reads it as the name of a field');
+    },
     Map(_, { flow, items }) {
       // A field without a colon has no value node. One with a colon and no value has an empty scalar.
       for (const { key, value } of flow ? items.slice(1) : [])

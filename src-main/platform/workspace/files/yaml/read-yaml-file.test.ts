@@ -64,6 +64,7 @@ test('an error names the value as it was written', () => {
 
 test.each([
   ['count: 1\ntext: !important note', 'drops a first word'],
+  ['count: 1\ntext: &more text', 'begins with “&”'],
   ['count: 1\nany: { price: 12,50 }', '50 is read as a field of its own'],
   ['count: 1\nany: [{ note: hello, world }]', 'world is read as a field of its own'],
 ])('names text that YAML takes for syntax: %j', (text, says) => {

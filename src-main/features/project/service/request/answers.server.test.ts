@@ -1,0 +1,145 @@
+import { expect, test } from 'vitest';
+import { forAllTests } from '#broker/testing/for-all-tests.ts';
+import { requireValid } from './parse-request.ts';
+import { runRequest } from './run-request.ts';
+import { NO_SECRETS } from './secrets.ts';
+import { parcelLab } from './testing/parcel-lab.ts';
+
+const lab = forAllTests(parcelLab);
+const reasons = (text: string) => lab.reasons(text);
+
+test('a slow second answer is counted', async () => {
+  const expecting = (count: number) => `jetlab: request\nsubject: quotes\nhow: request\nexpect: { answers: ${count} }`;
+
+  expect(await Promise.all([1, 2].map((count) => reasons(expecting(count))))).toEqual([
+    [expect.stringContaining('2 came')],
+    [],
+  ]);
+});
+
+test('the ack of a stream is no answer of a service, unless the file expects it', async () => {
+  const request = 'jetlab: request\nsubject: parcels.price\nhow: request\n';
+
+  expect(await reasons(request)).toEqual([expect.stringContaining('the ack of the stream PARCELS')]);
+  expect(await reasons(`${request}expect: { answer: { stream: PARCELS } }`)).toEqual([]);
+});
+
+test('the ack of a stream is not counted among the answers of services', async () => {
+  const expecting = (count: number) =>
+    reasons(`jetlab: request\nsubject: parcels.asked\nhow: request\nexpect: { answers: ${count} }`);
+
+  expect(await Promise.all([expecting(1), expecting(2)])).toEqual([
+    [],
+    [expect.stringContaining('1 came, beside the ack of a stream')],
+  ]);
+});
+
+test.for([
+  ['passes on the ack of its own publish', { stream: 'PARCELS', seq: 1, duplicate: false }],
+  ['names a stream that does not exist', { stream: 'stdout', seq: 4 }],
+] as const)('a service that %s is not taken for a stream', async ([, answer]) => {
+  const gateway = lab.connection.subscribe('gateway', {
+    callback: (_, asked) => void asked.respond(JSON.stringify(answer)),
+  });
+  await lab.connection.flush();
+  const request = 'jetlab: request\nsubject: gateway\n';
+
+  expect(await reasons(`${request}how: request`)).toEqual([]);
+  expect(await reasons(`${request}how: request\ntimeout: 300ms\nexpect: { answers: 0 }`)).toEqual([
+    expect.stringContaining('A service answered'),
+  ]);
+  expect(await reasons(request)).toEqual([expect.stringContaining('no stream of that name takes this subject')]);
+  gateway.unsubscribe();
+});
+
+test('of two acks of one stream, one may be the answer of a service', async () => {
+  const ack = JSON.stringify({ stream: 'PARCELS', seq: 1 });
+  const gateway = lab.connection.subscribe('parcels.gateway', { callback: (_, asked) => void asked.respond(ack) });
+  await lab.connection.flush();
+  const text = 'jetlab: request\nsubject: parcels.gateway\nhow: request\ntimeout: 2s\nexpect: { answers: 0 }';
+
+  expect(await reasons(text)).toEqual([expect.stringContaining('Jetlab cannot check whether a service answered')]);
+  gateway.unsubscribe();
+});
+
+test('an answer that would match anything later is not kept', async () => {
+  const odd = lab.connection.subscribe('odd', { callback: (_, asked) => void asked.respond('{"id":"{{any}}"}') });
+  await lab.connection.flush();
+
+  expect(await reasons('jetlab: request\nsubject: odd\nhow: request\nkeep: { id: answer.id }')).toEqual([
+    expect.stringContaining('Jetlab cannot keep id'),
+  ]);
+  odd.unsubscribe();
+});
+
+test('an empty variable is no reason of a refusal', async () => {
+  const text = `jetlab: request\nvariables: { why: '' }\nsubject: parcels.p1\noptions: { expectedStream: OTHER }\n`;
+
+  expect(await reasons(`${text}expect: { refused: '{{why}}' }`)).toEqual([expect.stringContaining('was not refused')]);
+});
+
+test('only the words of the server are the reason of its refusal', async () => {
+  const text = 'jetlab: request\nsubject: parcels.size\noptions: { expectedLastSequence: 99999 }\n';
+  const failed = (word: string) => reasons(`${text}expect: { refused: ${word} }`);
+
+  expect(await failed('wrong last sequence')).toEqual([]);
+  for (const word of ['size', 'server', 'message']) expect(await failed(word)).toHaveLength(1);
+  expect(await reasons('jetlab: request\nsubject: too.large\nexpect: { refused: large }')).toHaveLength(1);
+});
+
+test('a step that expects no answer waits as long as eventually says', async () => {
+  const late = lab.connection.subscribe('late', {
+    callback: (_, asked) => void setTimeout(() => void asked.respond(), 400),
+  });
+  await lab.connection.flush();
+  const text = 'jetlab: request\nsubject: late\nhow: request\ntimeout: 100ms\nexpect: { answers: 0, eventually: 20s }';
+
+  expect(await reasons(text)).toEqual([expect.stringContaining('A service answered')]);
+  late.unsubscribe();
+});
+
+test('a message that reaches nobody is not refused, unless the file gives that reason', async () => {
+  const request = 'jetlab: request\nsubject: parcles.p1\noptions: { expectedStream: OTHER }\n';
+
+  expect(await reasons(`${request}expect: { refused: true }`)).toEqual([expect.stringContaining('was not refused')]);
+  expect(await reasons('jetlab: request\nsubject: nobody\nhow: request\nexpect: { refused: true }')).toHaveLength(1);
+  expect(await reasons(`${request}expect: { refused: No stream }`)).toEqual([]);
+  expect(await reasons(`${request.replace('parcles', 'parcels')}expect: { refused: true }`)).toEqual([]);
+});
+
+test('a core message has no time that could be expected', async () => {
+  await expect(lab.run('jetlab: request\nsubject: a\nhow: core\nexpect: { within: 1s }')).rejects.toThrow(
+    'no ack or answer',
+  );
+});
+
+test('an expected error needs an error, also if its variable is empty', async () => {
+  const text = `jetlab: request\nvariables: { code: '' }\nsubject: prices\nhow: request\nexpect: { error: '{{code}}' }`;
+
+  expect(await reasons(text)).toEqual([expect.stringContaining('it sent no error')]);
+});
+
+test('an error of the JetStream API fails a request, unless the file expects it', async () => {
+  const request = 'jetlab: request\nsubject: $JS.API.STREAM.INFO.NOPE\nhow: request\n';
+
+  for (const expected of ['', "expect: { answer: '{{any}}' }", 'expect: { error: 10014 }'])
+    expect(await reasons(request + expected)).toEqual([expect.stringContaining('404 10059 stream not found')]);
+  for (const expected of ['error: 404', 'error: 10059', 'error: not found', 'answer: { error: { code: 404 } }'])
+    expect(await reasons(`${request}expect: { ${expected} }`)).toEqual([]);
+  expect(await reasons(request.replace('NOPE', 'PARCELS'))).toEqual([]);
+});
+
+test('an answer is awaited as long as within allows', async () => {
+  const timeouts: number[] = [];
+  const { host } = lab.core;
+  const call: typeof host.call = (name, input) => {
+    if (name === 'publish.send') timeouts.push((input as { timeoutMs: number }).timeoutMs);
+    return host.call(name, input);
+  };
+  const options = { host: { ...host, call }, name: 'a', variables: {}, folder: '', secrets: NO_SECRETS };
+
+  for (const more of ['', 'expect: { within: 20s }', 'timeout: 4s\nexpect: { within: 20s }'])
+    await runRequest(requireValid('a', `jetlab: request\nsubject: prices\nhow: request\n${more}`), options);
+
+  expect(timeouts).toEqual([5_000, 20_000, 4_000]);
+});
