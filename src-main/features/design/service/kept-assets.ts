@@ -14,7 +14,7 @@ export interface StreamSnapshots {
   /**
    * Takes a snapshot and returns its id; `null` if there is nothing to save, or if Jetlab cannot save it.
    *
-   * @param subjects the subjects that an undo gives the stream, if not its present ones
+   * @param subjects the subjects that an undo must restore, if they differ from the stream's current subjects
    */
   takeBefore(stream: string, before: string, subjects?: string[]): Promise<string | null>;
   /**

@@ -11,8 +11,8 @@ type ClientOn = Client & { node: string };
 const OWN = /^jetlab-(?!load|simulation|experiment|rehearsal)/;
 
 /**
- * Returns the clients that subscribe to a subject for which `matters` is true; `null` if Jetlab's login may not list
- * clients.
+ * Returns the clients that subscribe to a subject for which `matters` is true; `null` if Jetlab's login is not
+ * permitted to list clients.
  */
 export async function subscribersOf(target: Target, matters: (subject: string) => boolean): Promise<NameUser[] | null> {
   const clients = await clientsEverywhere(target);

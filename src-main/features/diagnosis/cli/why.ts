@@ -66,7 +66,7 @@ export function whyCommand(why: Command, cli: () => Cli): void {
       if (options.from !== undefined && verdict.findings.some(({ ways }) => ways.some((way) => way.command !== null)))
         cli().out.remark('The file does not name its servers. The commands act on the lab unless they have --context.');
       if (verdict.findings.some(({ severity }) => severity !== 'info')) process.exitCode = EXIT.fail;
-      // A script must not take what Jetlab could not judge for something that works.
+      // Also exit with an error if permissions prevented the diagnosis, so that a script does not read it as healthy.
       else if (verdict.findings.some(({ code }) => code === 'stream.not-permitted')) process.exitCode = EXIT.refused;
     });
 }

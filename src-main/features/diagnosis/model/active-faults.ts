@@ -20,14 +20,17 @@ export function withFaults(verdict: Verdict, faults: readonly Injection[] = []):
 
 const CUTS_OFF = new Set(['link.cut', 'link.black-hole', 'link.hold', 'split', 'split.hub', 'node.pause']);
 
-/** The titles of the active faults under which a client can be connected, and still not reach a leader. */
+/** The titles of the active faults that can keep a connected client from reaching a leader. */
 export function cuttingOff(faults: readonly Injection[] = []): string[] {
   return faults
     .filter(({ recipe, endedAt }) => endedAt === null && CUTS_OFF.has(recipe.kind))
     .map(({ title }) => title);
 }
 
-/** Where servers do not reach each other, offers to clear the faults that cut their routes, in place of a search. */
+/**
+ * In findings about servers that cannot reach each other, replaces the remedies that search for the cause with commands
+ * that clear the faults that cut the routes.
+ */
 export function withClearing(findings: readonly Finding[], faults: readonly Injection[] = []): Finding[] {
   const clear = faults
     .filter(cutsRoutes)
@@ -35,7 +38,7 @@ export function withClearing(findings: readonly Finding[], faults: readonly Inje
   return findings.map((finding) => {
     if (clear.length === 0 || !UNREACHED.has(finding.code)) return finding;
     const kept = finding.ways.filter((way) => way.text !== START_SERVERS.text && wordsOf(way)[0] !== 'fault');
-    // A node that is down or paused has to come back first.
+    // If a node is down or paused, list the remedy that brings it back first.
     const isHalted = kept.some((way) => ['start', 'resume'].includes(wordsOf(way)[0] ?? ''));
     return { ...finding, ways: isHalted ? [...kept, ...clear] : [...clear, ...kept] };
   });

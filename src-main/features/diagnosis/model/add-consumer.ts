@@ -2,7 +2,7 @@ import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { Remedy } from './finding.ts';
 import { advice, command } from './format.ts';
 
-/** Leaves room for a number within the server's limit of 255 characters. */
+/** The maximum length of a proposed name. It leaves room for a numeric suffix within the server's 255 characters. */
 const MAX_NAME_LENGTH = 200;
 
 interface ConsumersOfStream {

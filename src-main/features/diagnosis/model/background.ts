@@ -36,7 +36,7 @@ const RecentChange = z.object({
     'damage',
     'other',
   ]),
-  /** For a damage: the nodes of the replicas that it hit. */
+  /** For `damage`: the nodes whose replicas were damaged. */
   nodes: z.array(z.string()).optional(),
   /** For a reset among the changes of a stream: the consumer that was reset. */
   consumer: z.string().optional(),
@@ -44,7 +44,7 @@ const RecentChange = z.object({
   isLabStart: z.literal(true).optional(),
   /** Set if the change is the deletion of the stream. */
   isStreamDeletion: z.literal(true).optional(),
-  /** Set for a wipe, a damage or a reset of the lab. Its kind is `other` if it did not hit a present replica. */
+  /** Set for a wipe, damaged files or a reset of the lab. `kind` is `other` if no current replica was affected. */
   isStorageLoss: z.literal(true).optional(),
 });
 export type RecentChange = z.infer<typeof RecentChange>;
@@ -92,9 +92,9 @@ export const Background = z.object({
   /** Whether Jetlab asked the servers for their connections. Missing in case files from older versions. */
   isClientsAsked: z.boolean().optional(),
   newest: NewestMessages.nullable(),
-  /** The subject of the request for stored messages, if the login may not send it. */
+  /** The subject of the request for stored messages, if the login is not permitted to send it. */
   deniedRead: z.string().optional(),
-  /** Why the newest messages could not be read, if the login may read them. */
+  /** Why the newest messages could not be read, if the reason is not a missing permission. */
   readError: z.string().optional(),
   /** For a memory stream whose last sequence is 0: when its leader's server started. */
   leaderStartedAt: z.number().nullable().optional(),
@@ -108,7 +108,7 @@ export const Background = z.object({
 });
 export type Background = z.infer<typeof Background>;
 
-/** What the rules that apply to both a stream and its consumers need. */
+/** The input of the rules that apply to both streams and consumers. */
 export interface StreamContext {
   flow?: StreamFlow | undefined;
   background?: Background | undefined;

@@ -44,7 +44,7 @@ export const Pull = z.object({
 });
 export type Pull = z.infer<typeof Pull>;
 
-/** Jetlab keeps at most this many of the requests, and of the naks, that it hears during a diagnosis. */
+/** The maximum number of pull requests, and of naks, that Jetlab records during a diagnosis. */
 export const MAX_HEARD = 200;
 
 /** Formats how many requests or naks Jetlab heard: `12`, or `at least 200`. */

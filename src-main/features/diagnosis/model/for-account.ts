@@ -15,7 +15,7 @@ export function needsAccount({ findings }: Verdict): boolean {
   return findings.some(({ ways }) => ways.some(isLimited));
 }
 
-/** Says beside each remedy that an account can limit that those limits are unknown. */
+/** Appends a note that the account's limits are unknown to each remedy that those limits could affect. */
 export function forUnknownAccount(verdict: Verdict): Verdict {
   return withWays(verdict, (remedy) =>
     isLimited(remedy) ? { ...remedy, text: `${remedy.text} (the limits of the account could not be read)` } : remedy,
@@ -99,7 +99,10 @@ function addsStream(remedy: Remedy): boolean {
   return kind === 'stream' && verb === 'add';
 }
 
-/** A proposed stream has one replica, file storage and no `max_bytes`. */
+/**
+ * Adapts a remedy that creates a stream to the account's limits. A proposed stream has one replica, file storage and no
+ * `max_bytes`.
+ */
 function withinStreams(remedy: Remedy, account: AccountLimits, streams: readonly StreamConfig[]): Remedy {
   const tiers = Object.keys(account.tiers);
   const tier = account.tiers['R1'];

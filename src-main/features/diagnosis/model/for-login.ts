@@ -28,8 +28,8 @@ export function needsPermission({ findings }: Verdict): boolean {
 }
 
 /**
- * Adapts the remedies to the permissions of a login. If the login may not run a remedy's command, the remedy becomes
- * advice that names the missing permission.
+ * Adapts the remedies to the permissions of a login. If the login is not permitted to run a remedy's command, the
+ * remedy becomes advice that names the missing permission.
  *
  * @param permissions `null` if the server did not report them
  */

@@ -3,8 +3,8 @@ import type { Finding } from './finding.ts';
 const NO_CAUSE = /^No (?:other )?cause found\. /;
 
 /**
- * Keeps “No cause found” from standing above or against other findings. A note that says so comes last. A warning
- * keeps its place, and says first what was seen.
+ * Rewords and reorders a “No cause found” finding, so that it does not contradict other findings. With the severity
+ * `info`, it moves to the end. With a higher severity, it keeps its position, and begins with what was observed.
  */
 export function withNoCauseLast(findings: readonly Finding[]): Finding[] {
   if (findings.length < 2) return [...findings];

@@ -13,7 +13,7 @@ const KINDS = ['assumed', 'left out', 'changed', 'taken'] as const;
  */
 export type AccountEntry = Omit<Remark, 'kind' | 'isRepeat'> & { kind: (typeof KINDS)[number] };
 
-/** The report of an import: what was assumed, left out, changed and taken, the gravest first. */
+/** The report of an import: what was assumed, left out, changed and taken, the most serious first. */
 export function accountOf({ lines, remarks }: Pick<ImportedDesign, 'lines' | 'remarks'>): AccountEntry[] {
   // List the remarks on imported items before the items that were left out entirely. A setting that is missing from an
   // imported stream matters more to the user.

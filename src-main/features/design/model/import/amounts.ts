@@ -1,26 +1,29 @@
-/** What is known of the place in which a person has written an amount. */
+/** The context of an amount that a person has written, such as the table column that it is in. */
 export interface AmountPlace {
   kind: 'count' | 'size' | 'duration' | 'rate';
   /** Whether the title of the column or item gives the unit. */
   hasUnit: boolean;
-  /** Whether a wrong value deletes or refuses messages. Other cells then settle nothing. */
+  /**
+   * Whether the amount is a limit, so that a wrong value would delete or refuse messages. An ambiguous separator in a
+   * limit stays doubtful, whatever the `others` suggest.
+   */
   isLimit: boolean;
   /** Whether `6m` can mean months here. */
   mayBeMonths: boolean;
-  /** The amounts around it, from which to tell whether `1.250` means 1.25 or 1250. */
+  /** The neighbouring amounts, which help to decide whether `1.250` means 1.25 or 1250. */
   others: readonly string[];
 }
 
-/** One way in which an amount can be read otherwise. */
+/** One ambiguity of an amount: its unit or its separator could be read differently. */
 export interface Doubt {
   of: 'unit' | 'separator';
-  /** How the guess reads it: `1.250 as 1250, and such numbers likewise`. */
+  /** How Jetlab has read the amount: `1.250 as 1250, and such numbers likewise`. */
   reading: string;
   /** Why that is not certain, as a relative clause: `which has no unit`. */
   reason: string;
 }
 
-/** An amount. A doubtful one has no `value`, so that no caller can take it without its doubts. */
+/** A parsed amount. An ambiguous one has a `guess` instead of a `value`, so that no caller can overlook its doubts. */
 export type Amount<T> = { value: T } | { guess: T; doubts: Doubt[] };
 
 /** Matches a message count that names no period of time: `12k`, `~12000`, `1.2E+04`, `500 msgs`. */
@@ -34,9 +37,9 @@ const ONE_SEPARATOR = /(?<![\d.,])[1-9]\d{0,2}([.,])\d{3}(?![\d.,])/;
 const SETTLED_POINT = /\d\.\d{3}[.,]\d|,\d{3}\.\d|(?<![\d.])0\.\d|\d\.\d{1,2}(?!\d)/;
 
 /**
- * Reads a number, size, duration or rate that a person has written. Every importer of free text reads amounts with it.
+ * Reads a number, size, duration or rate that a person has written. All importers of free text use this function.
  *
- * @param parse converts the text, from which points that separate thousands are removed
+ * @param parse converts the text. Points that separate thousands have already been removed from it
  */
 export function readAmount<T>(text: string, place: AmountPlace, parse: (text: string) => T): Amount<T> {
   const hasPoints = pointsSeparateThousands(place.others);
@@ -74,7 +77,7 @@ function doubtOfSeparator(text: string, { kind, isLimit, others }: AmountPlace, 
   };
 }
 
-/** Whether a comma in these cells can be a decimal mark, as in `12,5`, or as it is beside `1.250`. */
+/** Whether a comma in these cells can be a decimal mark: a cell looks like `12,5`, or points separate thousands. */
 function hasDecimalComma(cells: readonly string[]): boolean {
   return cells.some((cell) => /\d,\d{1,2}(?!\d)|(?<![\d,])0,\d/.test(cell)) || pointsSeparateThousands(cells);
 }

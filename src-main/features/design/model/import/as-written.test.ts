@@ -5,8 +5,8 @@ import { importFiles } from './files.ts';
 import { mutantsOf, twinsOf, type Mutant, type Syntax } from './testing/mutations.ts';
 
 /*
- * Changes each place of a sample of each format: its type, its spelling, its letter case, and the keys beside it. What
- * is then written must be in the design, or the account must name the place.
+ * Mutates each value in a sample of each format: its type, its spelling, its letter case, and the keys beside it. Each
+ * mutation must either end up in the design or be mentioned in the import's report.
  */
 
 const STREAM = {
@@ -38,7 +38,7 @@ interface Sample {
   /** The files of the import, given the text of the sample. */
   files?: (text: string) => Record<string, string>;
   syntaxes?: Syntax[];
-  /** Matches the titles of the changes that do not count, such as those of a name that only links two items. */
+  /** Matches the titles of the mutations to ignore, such as mutations of a name that only links two items. */
   labels?: RegExp;
 }
 
@@ -192,7 +192,7 @@ const SAMPLES: Record<string, Sample> = {
     files: (text) => ({ 'a.json': text, 'init.sh': 'nats stream add --config a.json' }),
   },
   'streams of a project': {
-    // The account names the fields below an unknown key, and not the key.
+    // For an unknown key, the import's report names the fields below the key, but not the key itself.
     labels: /^consumers ← "Consumers"/,
     value: {
       app: {
@@ -298,7 +298,7 @@ async function imported(sample: Sample, text: string) {
   );
 }
 
-/** Whether a change has got lost without a word. A failed import has said why. */
+/** Whether the import has silently dropped a mutation. A failed import is not silent, because it gives a reason. */
 async function isSilent(sample: Sample, mutant: Mutant, before: readonly string[]): Promise<boolean> {
   const read = await imported(sample, mutant.text);
   if (read === null) return false;

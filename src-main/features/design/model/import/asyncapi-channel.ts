@@ -16,7 +16,7 @@ export function messagesOf(channel: Fields, root: Fields): number {
   );
 }
 
-/** The references of an operation of version 3 to messages that its channel does not have. */
+/** Returns the references in an AsyncAPI 3 operation to messages that the operation's channel does not have. */
 export function foreignMessages(operation: Fields, channel: Fields, root: Fields): string[] {
   const own = Object.values(fields(channel['messages'])).map((one) => JSON.stringify(resolve(root, one)));
   return items(operation['messages'])

@@ -4,8 +4,8 @@ import { changed, leftOut, type Remark } from './remark.ts';
 import type { LineOf } from './unused-fields.ts';
 
 /**
- * Adds the parameter of a channel to the design's placeholders. A design has one placeholder of each name, so the
- * returned remarks tell how it differs from that of an earlier channel.
+ * Adds the parameter of a channel to the design's placeholders. A design has only one placeholder per name, so this
+ * returns remarks if the parameter differs from an earlier channel's parameter of the same name.
  *
  * @param parameters the parameters of the channels read so far, by name
  */
@@ -68,7 +68,7 @@ export function placeholderOf(name: string, parameter: Fields): Placeholder {
   };
 }
 
-/** Reports the type or format of a parameter if its placeholder takes any text instead. */
+/** Reports that the type or format of a parameter is lost, because its placeholder accepts any string. */
 export function lostType({ name, type }: Placeholder, parameter: Fields, line: number | null): Remark[] {
   const schema = fields(parameter['schema']);
   const given = text(parameter['x-type']) ?? text(schema['format']) ?? text(schema['type']) ?? type;
@@ -77,7 +77,10 @@ export function lostType({ name, type }: Placeholder, parameter: Fields, line: n
     : [];
 }
 
-/** Reports a list that a parameter has twice, and differently: as its own field, which counts, and in its schema. */
+/**
+ * Reports an `enum` or `examples` list that differs between a parameter and its schema. The parameter's own list takes
+ * precedence.
+ */
 export function lostLists(name: string, parameter: Fields, lineOf: LineOf): Remark[] {
   const schema = fields(parameter['schema']);
   return ['enum', 'examples']

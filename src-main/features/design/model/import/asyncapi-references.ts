@@ -43,8 +43,8 @@ export function openReferences(root: Fields, value: unknown): string[] {
 }
 
 /**
- * Reports the fields beside a `$ref`, which the reference replaces, and the references inside the document that lead to
- * no map. Schemas and examples are taken as they are. `openReferences` reports missing components.
+ * Reports the fields beside a `$ref`, which have no effect, and the local references that do not resolve to a map. Does
+ * not check schemas and examples. `openReferences` reports missing components.
  */
 export function unfollowedReferences(root: Fields, lineOf: LineOf): Remark[] {
   const remarksIn = (value: unknown, key: string): Remark[] => {

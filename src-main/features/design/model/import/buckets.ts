@@ -17,7 +17,7 @@ interface BucketOptions {
   compression?: boolean | undefined;
 }
 
-/** Says which option a key-value bucket cannot have; `null` if `kvStream` takes them all. */
+/** Describes the first option that is invalid for a key-value bucket; `null` if all are valid for `kvStream`. */
 export function faultOfKv(bucket: string, options: BucketOptions): string | null {
   const [issue] = KvBucketDraft.safeParse({ bucket, ...options }).error?.issues ?? [];
   return issue === undefined ? null : `Its ${issue.path.join('.')} is not valid. ${issue.message.replace(/\.?$/, '.')}`;

@@ -5,13 +5,16 @@ import { assumed, leftOut } from './remark.ts';
 import { plainCell } from './table-text.ts';
 
 const TOKEN = String.raw`(?:\*(?!\*)|>|\{[\w-]+\}|[\w-]+)`;
-/** Matches inline code with the tokens that dots join to it, as when only a part of a subject is written as code. */
+/**
+ * Matches inline code together with any tokens that are joined to it by dots, because sometimes only a part of a
+ * subject is formatted as code.
+ */
 const CODE = new RegExp(`(?<![\\w-])((?:${TOKEN}\\.){0,16})\`([^\`]+)\`((?:\\.${TOKEN})*)|\`([^\`]+)\``, 'g');
 const DOTTED = /[\w-]{2,}(?:\.[\w*>{}-]+)+/g;
 
 /**
- * Returns the names in a cell: those in inline code, or else all parts between commas and line breaks. Names what else
- * the cell says as left out.
+ * Returns the names in a cell: those in inline code, or else all parts between commas, semicolons and line breaks.
+ * Reports the cell's remaining text as left out.
  */
 export function namesIn(cell: string, line: number, found: Found): string[] {
   const code = [...cell.matchAll(CODE)].flatMap(
@@ -36,7 +39,7 @@ export function namesIn(cell: string, line: number, found: Found): string[] {
   return names;
 }
 
-/** Names the text that a cell has outside its inline code. */
+/** Reports the text outside a cell's inline code as left out. */
 function leaveOutBeside(cell: string, line: number, found: Found): void {
   const beside = plainCell(cell.replaceAll(CODE, '…').replaceAll(/<br\s*\/?>/g, ' '));
   for (const name of beside.match(DOTTED) ?? [])

@@ -6,7 +6,7 @@ import { assumed, type Remark } from './remark.ts';
 import { isOwnTable } from './table-cells.ts';
 import type { TextTable } from './table-text.ts';
 
-/** How Jetlab reads a column whose title leaves its meaning open. */
+/** For each column use, the words with which a remark says how Jetlab has read a column with an ambiguous title. */
 const READINGS: Partial<Record<ColumnUse, string>> = {
   subject: 'subjects',
   publishes: 'the subjects that the service publishes',
@@ -22,7 +22,10 @@ const READINGS: Partial<Record<ColumnUse, string>> = {
 };
 const SIDE = /^(?:publish|subscribe|produce|consume|emit|listen)|(?:subject|topic)s?$/;
 
-/** Says how each column is read whose meaning comes neither from its whole title nor from the user. */
+/**
+ * Returns a remark for each column whose meaning Jetlab had to guess: its title is ambiguous, and the user has not
+ * chosen a meaning.
+ */
 export function doubtsOfColumns(table: TextTable, uses: readonly ColumnUse[], chosen: ChosenColumns): Remark[] {
   if (isOwnTable(table)) return [];
   return uses.flatMap((use, at) => {
@@ -46,7 +49,7 @@ function isCertain(title: string, use: ColumnUse): boolean {
 }
 
 const ROUGH = /^(?:[~≈<>]|about|approx|circa|ca\b|up to|max)|\+$/i;
-/** Matches the cells that say more, or less, than the value that Jetlab makes of them. */
+/** For each column, matches the cells that Jetlab can convert only approximately. */
 const INEXACT: Partial<Record<ColumnId, RegExp>> = {
   rate: new RegExp(String.raw`${ROUGH.source}|month|(?:/|per |every \d* ?)m$`, 'i'),
   size: ROUGH,
@@ -56,7 +59,7 @@ const INEXACT: Partial<Record<ColumnId, RegExp>> = {
   kind: /^(?!(?:event|command|request|state)$)/i,
 };
 
-/** Says what a cell has become, if that is not exactly what it says; otherwise `null`. */
+/** Describes the value that Jetlab has read from a cell, if the conversion is inexact; otherwise `null`. */
 export function readingOfCell(id: ColumnId, cell: string, patch: Partial<PlannedSubject>): string | null {
   if (INEXACT[id]?.test(cell) !== true) return null;
   const units: Partial<Record<ColumnId, string>> = {

@@ -1,10 +1,10 @@
 import type { ColumnId } from '../table/columns.ts';
 import { secondsOf } from '../table/read-rate.ts';
 
-/** What the whole title of a column says. */
+/** The meaning of a column, as derived from its complete title. */
 export interface ColumnTitle {
   id: ColumnId;
-  /** Whether the title can mean nothing else. Otherwise the account says how the column is read. */
+  /** Whether the title is unambiguous. If not, the import's report says how the column was read. */
   isCertain: boolean;
 }
 
@@ -14,7 +14,10 @@ const MESSAGES = '(?:msgs?|messages?|events?|records?|req|requests?)';
 const SIZE = '(?:(?:msg|message|payload) size)';
 const whole = (pattern: string): RegExp => new RegExp(`^(?:${pattern})$`);
 
-/** For each meaning, the titles that have only this meaning, and those that often have it. Each is without its unit. */
+/**
+ * For each column meaning, the titles that always have that meaning, and the titles that often have it. The patterns
+ * match a title without its unit.
+ */
 const TITLES: readonly (readonly [ColumnId, certain: RegExp, likely?: RegExp])[] = [
   [
     'durability',
@@ -54,7 +57,7 @@ const TITLES: readonly (readonly [ColumnId, certain: RegExp, likely?: RegExp])[]
 const QUALIFIED = /^(.*?)\s*(?:[([]([^()[\]]*)[)\]]|((?:\/\s*|\bper )\w+)|\bin (\w+)|[._](ms))$/;
 const LEADING = new RegExp(`^(?:${USUAL}|(${HIGHEST}))(?:[, ]+|$)`);
 const PERIOD = whole(String.raw`(?:${MESSAGES}|1|#)?\s*(?:/\s*|per )(\w+)`);
-/** Matches what adds nothing to the title of a column that has no amounts. */
+/** Matches a title suffix that can be ignored in a column without amounts, such as the `s` of `Subject(s)`. */
 const NEUTRAL = /^(?:s|services?|teams?|y\/n|yes\/no)$/;
 
 function partsOf(title: string): { words: string; rest: string; isHighest: boolean } {

@@ -1,7 +1,10 @@
 import type { NatsCommand } from './nats-command.ts';
 import { assumed, type Remark } from './remark.ts';
 
-/** For each option that the import takes as a list, what the `nats` command makes of its value. */
+/**
+ * The options that the import reads as lists, each with the two nouns for its remark: what the `nats` command treats
+ * the whole value as, and what each item is.
+ */
 const LISTS = new Map([
   ['--filter', ['filter', 'subject']],
   ['--source', ['name', 'stream']],
@@ -11,12 +14,13 @@ const LISTS = new Map([
 ]);
 
 /**
- * Reports each option such as `--filter a,b`, which the import takes as a list. The command splits at commas only what
- * is typed at its prompt, and the `--subjects` of a stream without sources and without a file.
+ * Reports each option such as `--filter a,b`, which the import reads as a list but `nats` reads as one literal value.
+ * `nats` splits at commas only in answers to its prompts, and in the `--subjects` of a stream that has neither
+ * `--source` nor `--config`.
  */
 export function commaFilters({ is, options }: NatsCommand, line: number): Remark[] {
   const has = (option: string): boolean => options.some((word) => word.split('=')[0] === option);
-  // Beside `--config`, the import leaves out the other options.
+  // With `--config`, report only `--subjects`, because the import then leaves out the other options.
   const isLiteral = (option: string): boolean =>
     option === '--subjects' ? has('--config') || has('--source') : !has('--config');
   if (is !== 'consumer' && is !== 'stream') return [];

@@ -46,16 +46,16 @@ export const importCommands: ImportFormat = (source) => {
   const others = new Map<string, number>();
   /** The lines whose command is computed at run time, such as `eval …`, and so cannot be imported. */
   const computed = new Set<number>();
-  /** Maps each setting of a topic that a design lacks to the first line that has it. */
+  /** Maps each topic setting that a design has no field for to the first line where it occurs. */
   const ofTopics = new Map<string, number>();
   const ofTool = new ToolDefaults('the nats command');
   const followed: number[] = [];
-  /** The arguments of the commands that the design has. Those for connecting are not among them. */
+  /** The arguments of the imported commands, without the connection options. */
   const taken: string[] = [];
   let firstConnection: Connection | undefined;
   /** Each way to connect is reported once. */
   const connections = new Set<string>();
-  /** The line at which the first command of the design runs. */
+  /** The line at which the first imported command runs. */
   let firstLine = Infinity;
   const ofContainers = containerVariables(source);
   const lines = source.text.split('\n');
@@ -242,9 +242,10 @@ function blanksAfterBackslash(source: ImportSource): Remark[] {
 }
 
 /**
- * Reports the lines at which a script points the `nats` command to other servers than before.
+ * Reports the lines at which a script switches the `nats` command to different servers.
  *
- * @param firstLine the line at which the first command runs. What is set before it, outside functions, holds for all
+ * @param firstLine the line at which the first command runs. A variable that is set before this line, outside any
+ *   function, applies to all commands and is not a switch
  */
 function otherServers(source: ImportSource, firstLine: number): Remark[] {
   const all = Array.from(
@@ -279,7 +280,7 @@ function addTopic(found: Found, topic: string, line: number, settings: Fields): 
 /** The name of a command, such as `nats pub` or `sleep`; empty for control statements, and for what adds nothing. */
 function nameOf(words: readonly string[]): string {
   const [first = '', ...rest] = words;
-  // Such a trap only removes temporary files.
+  // Ignore a `trap` that only runs `rm` on a variable: it just removes temporary files.
   if (first === 'trap' && /^rm(?: -\w+)* "?\$\{?\w+\}?"?$/.test(rest[0] ?? '')) return '';
   if (first === 'command' && /^-[vV]$/.test(rest[0] ?? '')) return '';
   if (

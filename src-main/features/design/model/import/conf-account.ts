@@ -107,8 +107,8 @@ function singleUser({ users, user, username }: Fields): unknown {
 }
 
 /**
- * A remark about default permissions that apply to no user of the design. The server gives them only to those in a list
- * of users that have none of their own.
+ * Returns a remark if the default permissions apply to no user of the design. The server applies them only to users who
+ * are in a `users` list and have no permissions of their own.
  */
 export function unusedPermissions(authorization: Fields, lineOf: LineOf): Remark[] {
   const key = ['permissions', 'permission', 'default_permissions'].find((name) => name in authorization);

@@ -1,7 +1,7 @@
 import { assumed, leftOut, type Remark } from './remark.ts';
 import type { LineOf } from './unused-fields.ts';
 
-/** The options that have several names. The importer takes the first of them that a map has. */
+/** The options that have several names. If a map has more than one of the names, the first listed here is used. */
 const SYNONYMS = [
   ['user', 'username'],
   ['permissions', 'permission', 'default_permissions'],
@@ -20,10 +20,10 @@ const OF_NAMES = /^(?:accounts|mappings|maps)$/;
 const OF_PERMISSIONS = /^(?:publish|pub|import|subscribe|sub|export)$/;
 
 /**
- * Puts the options of a parsed nats-server.conf into lower case, in place, because the server ignores their case.
- * Returns a remark for each option that a map has under two names, or with a value that the server refuses.
+ * Converts the option names of a parsed nats-server.conf to lower case, in place, because the server ignores their
+ * case. Returns a remark for each option that a map has under two names, or with a value that the server refuses.
  *
- * @param variables the keys that define variables, and so are no options
+ * @param variables the keys that define variables, and so are not options
  */
 export function normalizeOptions(root: unknown, variables: ReadonlySet<string>, lineOf: LineOf): Remark[] {
   const remarks: Remark[] = [];

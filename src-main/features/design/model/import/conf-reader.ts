@@ -16,13 +16,13 @@ interface Conf {
   used: Set<string>;
   /** The keys that replace an earlier key of the same map. */
   repeated: { key: string; offset: number }[];
-  /** For each map in `value`, the positions of its keys in the text, also by their lower case. */
+  /** For each map in `value`, the offsets of its keys in the text. Each key can also be looked up in lower case. */
   offsets: Map<unknown, Map<string, number>>;
 }
 
 /**
- * The file that an entry of `text` includes; `null` if the entry is no include. The server takes the word in any letter
- * case, but only without quotes, `:` or `=`.
+ * The file that an entry of `text` includes; `null` if the entry is not an include. The server accepts the keyword
+ * `include` in any letter case, but only if it has no quotes and is not followed by `:` or `=`.
  */
 export function includedName(text: string, { start, value }: ConfBlock['entries'][number]): string | null {
   if (!/^include\s+$/i.test(text.slice(start, value.start)) || value.kind === 'map' || value.kind === 'list')

@@ -6,8 +6,8 @@ import { fieldNamed } from './written-config.ts';
 const TEXTS = /^(?:texts?|subjects?)$/;
 
 /**
- * Returns a copy of the configuration of a stream or consumer in which each number or boolean in the place of a text is
- * the text that the file has, such as `007`.
+ * Returns a copy of a stream or consumer configuration. Wherever a string is expected, a number or boolean is replaced
+ * by its source text in the file, such as `007`.
  */
 export function withTexts(owner: Owner, config: Fields, source: ImportSource): Fields {
   const asTexts = (holder: object, key: string | number): unknown => {

@@ -33,7 +33,7 @@ export const importConfigs: ImportFormat = (source) => {
         `The design has the streams of the accounts ${accounts.join(', ')} in one account. Take one alone to keep them apart.`,
       ),
     );
-  /** For each name of a stream, the first account that has it. */
+  /** Maps each stream name to the first account that has a stream of that name. */
   const owners = new Map<string, string>();
   const known = new Map<string, string>();
   /**
@@ -134,7 +134,7 @@ export const importConfigs: ImportFormat = (source) => {
   };
 };
 
-/** Reports the fields that the design has under the name that the server has for them. */
+/** Reports the fields that the import has renamed to their wire names. */
 function renamedFields(kind: 'stream' | 'consumer', config: Fields, lineOf: (key: string) => number | null): Remark[] {
   return Object.entries(config).flatMap(([key, value]) => {
     const field = fieldNamed(kind, key)?.replace('!', '') ?? key;
@@ -146,7 +146,7 @@ function renamedFields(kind: 'stream' | 'consumer', config: Fields, lineOf: (key
   });
 }
 
-/** Whether a configuration comes with what only a server adds to it. */
+/** Whether an item was written by a server: it has state beside its `config`. */
 function isOfServer(item: Fields): boolean {
   const hasState = 'created' in item ? 'state' in item || 'delivered' in item : 'last_ts' in fields(item['state']);
   return 'config' in item && hasState;
@@ -185,8 +185,8 @@ function packedConsumers({ type, created, config, state }: Fields, read: number)
 }
 
 /**
- * Returns a remark for each duration that is probably not in nanoseconds: below a second, and no round figure. For
- * example, 604800000 is seven days in milliseconds.
+ * Returns a remark for each duration that is probably not in nanoseconds: as nanoseconds, it would be below a second
+ * and not a multiple of 100 ms. For example, 604800000 is seven days in milliseconds.
  */
 function oddDurations(config: Fields): string[] {
   return Object.entries(config).flatMap(([field, value]) =>

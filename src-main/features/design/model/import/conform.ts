@@ -8,18 +8,21 @@ const MAX_REMARKS = 100;
 interface Options {
   /** The documents that the importer reads, if not all. */
   documents?: readonly unknown[];
-  /** Where the keys are, if the documents are not those of the source. */
+  /** Finds the line of a key. Needed if `documents` are not the source's own documents. */
   lineOf?: ImportSource['lineOf'];
-  /** Whether a text only stands for a value that is filled in later, and so may have any type. */
+  /** Whether a string is a template for a value that is filled in later. Such a string is accepted for any type. */
   isOpen?: (text: string) => boolean;
-  /** Whether the design gets numbers unchecked, as in a schema. Those that lose their spelling are then named. */
+  /**
+   * Whether numbers are copied into the design unchecked, as in a schema. If so, the numbers whose spelling changes,
+   * such as `007`, are reported.
+   */
   takesNumbers?: boolean;
 }
 
 /**
- * Makes the documents of a source fit what their importer reads, so that it needs no check of its own. A number or a
- * boolean in the place of a text becomes the text that the file has, such as `007`. Any other value of a wrong type is
- * removed, and named in the remarks. It changes the documents, so call it only when the format is recognized.
+ * Corrects the types in a source's documents, so that the importer needs no type checks of its own. Where a string is
+ * expected, a number or boolean is replaced by its source text, such as `007`. Any other value of a wrong type is
+ * removed and reported. This modifies the documents in place, so call it only after the format is recognized.
  *
  * @param used the fields that the importer reads, as `shapeOf` takes them
  */

@@ -2,12 +2,12 @@ import { withoutPrinted } from './shell-words.ts';
 
 /** A place in a text that looks like the definition or the change of a stream, a consumer or a bucket. */
 export interface Definition {
-  /** The words that make it look so, such as `stream add` or `AddStream`. */
+  /** The words that matched, such as `stream add` or `AddStream`. */
   words: string;
   line: number;
   /** The line at which its statement begins. It is before `line` if lines are continued. */
   firstLine: number;
-  /** The name that a command gives, if it is written out; otherwise empty. */
+  /** The asset name in the command, if it is a literal; otherwise empty. */
   name: string;
   /** Whether an importer reads this form at all. */
   isReadable: boolean;
@@ -30,21 +30,24 @@ const CLIENT_CALL =
 const RESOURCE = /^[ \t]*resource[ \t]+"?(jetstream_\w+)/gm;
 const NACK_KIND = /\bkind"?:[ \t]*["']?(?:Stream|Consumer|KeyValue|ObjectStore)\b/g;
 
-/** Matches the text before a place that is in a comment. */
+/** Matches the start of a line if a definition that follows it is inside a comment. */
 const IN_COMMENT = /^\s*(?:#|\/\/|\*\s|::|rem\s)|^[^"']*\s(?:#|\/\/)\s/i;
-/** Matches the text before a place that is in the title of a step or a task. */
+/** Matches the start of a line if a definition that follows it is inside the title of a step or task. */
 const IN_TITLE = /^[\s-]*(?:name|desc|description|summary|title|displayName):/;
-/** Matches the text before a place that is only printed, unless a pipe or a file takes it. */
+/**
+ * Matches the start of a line if a definition that follows it is an argument of `echo` or the like. Such a definition
+ * is only printed, unless the output goes to a pipe or a file.
+ */
 const IN_PRINT =
   /\b(?:echo|printf|Write-Host|Write-Output)\s(?:[^;&|"'`(]|"[^"]*"|'[^']*')*(?:"(?:[^"$]|\$(?!\())*|'[^']*)?$/i;
 const PASSED_ON = /(?<!\|)\|(?!\|)|["']\s+>>?\s*[\w./$]/;
-/** How much of a line is looked at around a place. A line of JSON can have megabytes. */
+/** How many characters are examined on each side of a match. A line of JSON can be megabytes long. */
 const AROUND = 400;
 const MAX_CONTINUED = 60;
 
 /**
- * Finds everything that looks like the definition or the change of a stream, a consumer or a bucket. It knows no
- * format's grammar on purpose: what an importer overlooks because of its grammar must still be found here.
+ * Finds everything that looks like the definition or the change of a stream, a consumer or a bucket. It deliberately
+ * parses no format, so that it also finds what an importer's parser overlooks.
  *
  * @param isScript whether the text is known to have commands. Then the word `nats` can be missing, as after an alias
  */

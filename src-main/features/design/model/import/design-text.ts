@@ -90,7 +90,7 @@ function configRemarks(kind: 'stream' | 'consumer', source: ImportSource): Remar
       const misnamed = Object.keys(config).filter(
         (key) => key !== 'filter_subject' && (fieldNamed(kind, key) ?? key) !== key,
       );
-      // A design takes no size with a bare `G`.
+      // Check only sizes that end in `B`, because a design does not accept a bare unit such as `G`.
       const taken = Object.entries(config).filter(
         ([key, value]) => !misnamed.includes(key) && /b$/i.test(String(value)),
       );

@@ -211,7 +211,10 @@ function titleOf(page: CatalogPage): string {
   return text(page.fields['name']) ?? String(page.fields['id']);
 }
 
-/** Reports the pages that have the id of another one. Links find only one message or channel, and services merge. */
+/**
+ * Reports pages that share an id. Links resolve to only one of the messages or channels with that id, and services with
+ * the same id are merged.
+ */
 function sharedIds(pages: readonly CatalogPage[]): Remark[] {
   const byId = Map.groupBy(pages, ({ is, fields: own }) => `${is in KINDS ? 'messages' : is} ${String(own['id'])}`);
   return [...byId.values()].flatMap((same) => {
@@ -248,7 +251,10 @@ function withValues(placeholder: Placeholder, channels: readonly CatalogPage[]):
   };
 }
 
-/** Reports the parameters of channels that no placeholder has, or has as another channel describes it. */
+/**
+ * Reports the channel parameters that are lost: no placeholder has their name, or the placeholder follows the
+ * definition in another channel.
+ */
 function lostParameters(placeholders: readonly Placeholder[], channels: readonly CatalogPage[]): Remark[] {
   return channels.flatMap((channel) =>
     Object.keys(fields(channel.fields['parameters'])).flatMap((name) => {

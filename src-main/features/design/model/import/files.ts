@@ -162,10 +162,10 @@ async function importFolder(
     }
     results.push({ path, place: path.endsWith('*.tf') ? group.map((file) => file.path).join(', ') : path, read });
   }
-  /** For each title of an AsyncAPI document, which names its service, the first file that has it. */
+  /** Maps each AsyncAPI title, which is the name of the document's service, to the first file with that title. */
   const titles = new Map<string, string>();
   for (const { path, place, read } of results) {
-    // The command of a script has the content of such a file already.
+    // Skip a file that a script reads with `--config`: its content was already imported with that command.
     if (links.usedFiles.has(path)) continue;
     if (read.imported === null) {
       leftOut(place, read.isUnknown ? NOTHING : read.fault);

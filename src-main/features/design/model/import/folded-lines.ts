@@ -2,8 +2,8 @@ import { natsCommandIn } from './nats-command.ts';
 import type { Command } from './shell-commands.ts';
 
 /**
- * Finds the lines of the `nats … add` commands in a text whose line breaks YAML has folded into blanks. A command gets
- * a line only if the text has its verb and its first argument, written out, at one place.
+ * Finds the line numbers of the `nats … add` commands in a text whose line breaks YAML has folded into blanks. A
+ * command gets a line number only if its verb and its first argument occur literally, and exactly once, in the text.
  *
  * @param lines the lines of the file
  * @param first the number of the line at which the text begins
@@ -34,7 +34,10 @@ export function linesOfFolded(
   );
 }
 
-/** The line of a command that follows `&&`, `||` or `;` in a statement of continued lines; otherwise its own. */
+/**
+ * Returns the line on which a command is written if it follows `&&`, `||` or `;` in a statement that spans several
+ * lines. Otherwise returns `command.line`.
+ */
 export function lineInChain(command: Command, lines: readonly string[]): number {
   const { line, ownLine } = command;
   let last = line;

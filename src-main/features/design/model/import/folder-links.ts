@@ -5,7 +5,7 @@ import { resolved } from './includes.ts';
 import { binaryKind } from './other-kinds.ts';
 import type { Surroundings } from './source.ts';
 
-/** What the files of a folder say of each other. */
+/** The references between the files of a folder: `--config` files of scripts, and Terraform variables. */
 export class FolderLinks {
   /** The paths of the files that a script has read with `--config`. */
   readonly usedFiles = new Set<string>();
@@ -23,7 +23,7 @@ export class FolderLinks {
     const modules = texts.filter(([path]) => path.endsWith('.tf')).map(([path]) => resolved(path, '.'));
     for (const [path, text] of texts) {
       if (/\.tfvars(?:\.json)?$/.test(path)) {
-        // A file such as `env/prod.tfvars` belongs to a module in another folder.
+        // If the file's folder has no module, as for `env/prod.tfvars`, apply its variables to all modules.
         const owners = modules.includes(resolved(path, '.')) ? [resolved(path, '.')] : modules;
         const names = Array.from(text().matchAll(/(?:^|[{,])\s*"?([\w-]+)"?\s*[=:]/gm), ([, name = '']) => name);
         for (const owner of new Set(owners)) this.#add(owner, names);
@@ -35,7 +35,7 @@ export class FolderLinks {
     }
   }
 
-  /** The surroundings of the file with this path. */
+  /** Returns what the folder's other files contribute to the file with this path. */
   around(path: string): Surroundings {
     return {
       setVariables: this.#variables.get(resolved(path, '.')) ?? new Set(),
@@ -47,7 +47,10 @@ export class FolderLinks {
     this.#variables.set(folder, new Set([...(this.#variables.get(folder) ?? []), ...names]));
   }
 
-  /** The working directory of a script is unknown, so a file counts only if no other has its name. */
+  /**
+   * Returns the text of a file that a script names. The script's working directory is unknown, so the file is used only
+   * if no other file has the same name.
+   */
   #configFile(script: string, written: string): string | null {
     const given = `/${written.replace(/^(?:\.\.?\/)+/, '')}`;
     const name = given.slice(given.lastIndexOf('/'));
@@ -55,7 +58,7 @@ export class FolderLinks {
     if (path === undefined || others.length > 0 || path === script) return null;
     if (!`/${path}`.endsWith(given) && !given.endsWith(`/${path}`)) return null;
     const text = this.#texts.get(path)?.() ?? '';
-    // A file that the command cannot give to the design is imported by itself.
+    // Mark only JSON as used. The command cannot import any other file, so such a file is imported on its own.
     if (isJson(text)) this.usedFiles.add(path);
     return text;
   }

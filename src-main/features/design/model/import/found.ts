@@ -21,7 +21,7 @@ const WITH_DEFAULT = /\$\{([\w.-]+):-?([^{}\s$?][^{}\s$]*)\}/g;
 
 const MAX_NAMED = 5;
 
-/** Names that share one remark, which has the place of the first. */
+/** Names that share one remark. The remark has the line of the first name. */
 interface Group {
   part: string;
   line: number | null;
@@ -103,19 +103,22 @@ export class Found {
     this.rewrote(name, added.became, line);
   }
 
-  /** Notes that a name is in the design in another spelling, if it is. */
+  /** Records that a name was rewritten to form `subject`. Does nothing if the spelling is unchanged. */
   rewrote(name: string, subject: string, line: number | null): void {
-    // A name that loses a part has its own remark.
+    // Skip a name that loses a part, because it gets a separate remark.
     if (name.trim() !== subject && readName(name).lost === '')
       this.#add(this.#rewritten, `${name} as ${subject}`, line);
   }
 
-  /** Notes that a subject, by default the last one, is taken for its looks, and not because its place says so. */
+  /**
+   * Records that a subject, by default the last one added, is a guess: it looks like a subject, but no title or key
+   * says that it is one.
+   */
   guessed(added = this.lines.at(-1)): void {
     if (added?.is === 'subject') this.#add(this.#guessed, added.found, added.line);
   }
 
-  /** A gap of a few lines begins another list. */
+  /** Adds a name to the last group, or starts a new group after a gap of a few lines. */
   #add(groups: Group[], name: string, line: number | null): void {
     const group = groups.at(-1);
     if (group?.part === this.part && ((line ?? 0) - (group.last ?? 0) <= 3 || groups.length >= 20)) {
@@ -124,7 +127,7 @@ export class Found {
     } else groups.push({ part: this.part, line, last: line, names: new Set([name]) });
   }
 
-  /** The remarks on the names that were guessed or rewritten, one for each list. */
+  /** The remarks on the names that were guessed or rewritten, one for each group. */
   get nameRemarks(): Remark[] {
     const listed = ({ names }: Group): string =>
       [...names].slice(0, MAX_NAMED).join(', ') + (names.size > MAX_NAMED ? ` and ${names.size - MAX_NAMED} more` : '');

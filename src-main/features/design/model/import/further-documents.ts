@@ -2,7 +2,7 @@ import { fields } from './imported-design.ts';
 import { leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 
-/** Names the documents after the first, for an importer that reads only the first. */
+/** Reports the documents after the first as left out, for an importer that reads only the first. */
 export function furtherDocuments({ documents, lineOf }: ImportSource): Remark[] {
   return documents.slice(1).flatMap((document, at) => {
     if (document === null || document === undefined) return [];

@@ -4,7 +4,7 @@ export interface GivenFile {
   path: string;
   /** `null` if the file is too large to be read, or is skipped. */
   bytes: Uint8Array | null;
-  /** Why this entry of a folder is not read. The import names it as left out. */
+  /** Why this entry of a folder is not read. The import reports it as left out. */
   skipped?: 'hidden' | 'link';
 }
 

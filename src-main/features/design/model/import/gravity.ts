@@ -10,7 +10,7 @@ const LACKS_ASSETS = /lacks what it adds|are missing\.|which the file lacks|that
 const AS_RUN = /takes (?:it|every task|the text of \S+) as run\.$/;
 
 /**
- * The rank of an entry in the account of an import; the gravest has 0. First comes a whole stream or consumer that is
+ * The sort rank of an entry in the import's report; 0 is the most serious, and means that a whole stream or consumer is
  * missing. Ignored fields come late, because there are often many, such as all the other options of a server.
  */
 export function rankOf(entry: { kind: Remark['kind'] | 'taken'; text: string }): number {

@@ -93,7 +93,9 @@ function readTerm(scanner: HclScanner): Form {
   return WORDS.has(name) ? { is: 'literal', value: WORDS.get(name) ?? null } : { is: 'name', name };
 }
 
-/** A whole number that JavaScript would round stays a text, so that it arrives as written in a name or a subject. */
+/**
+ * Parses a number. An integer that JavaScript would round stays a string, so that it is exact in a name or a subject.
+ */
 function numberOf(written: string): number | string {
   return /^\d+$/.test(written) && !Number.isSafeInteger(Number(written)) ? BigInt(written).toString() : Number(written);
 }
@@ -116,7 +118,7 @@ function readObject(scanner: HclScanner): Form {
     for (scanner.skip(true); scanner.match(/\}/y) === undefined; scanner.skip(true)) {
       const key = readExpression(scanner);
       scanner.need(/[=:]/y);
-      // A bare name is the key itself, and no reference.
+      // A bare name is a literal key, not a reference.
       entries.push([key.is === 'name' ? { ...key, is: 'literal', value: key.name } : key, readExpression(scanner)]);
       scanner.need(/[,\n]|(?=\})/y);
     }

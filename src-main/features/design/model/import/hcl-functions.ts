@@ -82,7 +82,9 @@ export function calculated(sign: string, a: HclValue, b: HclValue): HclValue | u
   return sign === '&&' ? a && b : sign === '||' ? a || b : undefined;
 }
 
-/** Whether `===` gives what Terraform's `==` does: both values are known, and at most one is a list or a map. */
+/**
+ * Whether `===` agrees with Terraform's `==` for these values: both are resolved, and at most one is a list or a map.
+ */
 function canCompare(...both: HclValue[]): boolean {
   return !both.some(isOpen) && both.some((value) => value === null || typeof value !== 'object');
 }

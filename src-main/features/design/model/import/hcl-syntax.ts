@@ -19,8 +19,8 @@ const NEXT_BLOCK = /\n[ \t]*(?=(?:resource|module|variable|locals|provider|data|
  * Parses HCL, the language of Terraform, into its blocks. `errorAt` is the offset of the first syntax error, or `null`.
  * After an error, it goes on with the next block.
  *
- * The parsers on npm do not fit: `hcl2json` gives no positions for the account's lines, and the grammar of tree-sitter
- * needs a native module or an asynchronous start.
+ * The parsers on npm do not fit: `hcl2json` gives no positions, which the import's report needs for its line numbers,
+ * and the grammar of tree-sitter needs a native module or an asynchronous start.
  */
 export function parseHcl(text: string): { blocks: WrittenBlock[]; errorAt: number | null } {
   const scanner = new HclScanner(text);
@@ -34,7 +34,8 @@ export function parseHcl(text: string): { blocks: WrittenBlock[]; errorAt: numbe
       errorAt ??= scanner.at;
       const last = file.blocks.at(-1);
       if (last?.offset === from) last.isBroken = true;
-      // The error can be at the head of the next block, if this one lacks a bracket.
+      // Search from the start of the error's line: if this block lacks a closing bracket, the error is found at the
+      // head of the next block.
       NEXT_BLOCK.lastIndex = Math.max(from, text.lastIndexOf('\n', scanner.at));
       scanner.at = NEXT_BLOCK.test(text) ? NEXT_BLOCK.lastIndex : text.length;
     }
@@ -62,7 +63,7 @@ function readEntry(scanner: HclScanner, outer: WrittenBlock): void {
   const block = emptyBlock(name, offset);
   for (let label = scanner.take(LABEL); label !== undefined; label = scanner.take(LABEL))
     block.labels.push(label.replaceAll('"', ''));
-  // No block inside a resource has two labels, so the one before lacks its closing brace.
+  // A `resource` with two labels is never nested, so the enclosing block must lack its closing brace.
   if (name === 'resource' && block.labels.length === 2 && outer.type !== '') scanner.fail();
   scanner.need(/\{/y);
   outer.blocks.push(block);

@@ -59,7 +59,7 @@ export function entriesOf(value: HclValue | undefined): [HclValue, HclValue][] |
   return isMap(value) ? Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)) : null;
 }
 
-/** Whether a list or a map certainly lacks a key. An unresolved key can be any. */
+/** Whether a list or a map certainly lacks a key. An unresolved key could equal any key, so it gives `false`. */
 export function lacks(holder: HclValue[] | HclObject, key: string): boolean {
   return !Object.hasOwn(holder, key) && !isOpen(key) && !Object.keys(holder).some(isOpen);
 }

@@ -52,7 +52,10 @@ export function keyOfInstance({ each, count }: HclObject): string | undefined {
 const MAX_STEPS = 500_000;
 /** How deep an evaluation may go, also through references. Each level takes stack. */
 const MAX_DEPTH = 400;
-/** The most characters or items of a value. Locals that double each other would soon fill the memory. */
+/**
+ * The maximum length of a string or list. Without it, a chain of locals that each double the previous value would soon
+ * fill the memory.
+ */
 const MAX_LENGTH = 100_000;
 
 type Of<Is extends Expression['is']> = Extract<Expression, { is: Is }>;
@@ -156,7 +159,8 @@ class Module {
     const steps = path.steps.map((step) => String(this.#value(step, own)));
     const open = new Open(this.#written(path), steps);
     const root = path.of.is === 'name' && !Object.hasOwn(own, path.of.name) ? path.of.name : null;
-    // A resource has more attributes than its block writes, such as `id`.
+    // Do not treat a missing attribute of a resource as an error: a resource also has computed attributes, such as
+    // `id`.
     const isComplete = root === null || root === 'var' || root === 'local';
     let found = root === null ? this.#value(path.of, own) : this.#referred(`${root}.${steps[0]}`, steps[1]);
     for (const step of steps.slice(root === null ? 0 : 1)) {
@@ -164,7 +168,7 @@ class Module {
       if (isComplete && lacks(found, step)) return new Missing(open.expression, steps);
       found = Object.hasOwn(found, step) ? (found as HclObject)[step] : undefined;
     }
-    // A reference to a resource stays as it is, because its steps tell which stream a consumer is on.
+    // Keep an unresolved reference to a stream resource, because its steps tell which stream a consumer is on.
     if (found instanceof Open) return isComplete && found.expression.startsWith('jetstream_stream.') ? found : open;
     return found === undefined ? open : found;
   }
@@ -183,8 +187,8 @@ class Module {
   }
 
   /**
-   * Resolves `var.x`, `local.x` or `kafka_topic.x`. Of a resource with several instances, the result has only the one
-   * that `next` names.
+   * Resolves `var.x`, `local.x` or `kafka_topic.x`. If a resource has several instances, the result has only the
+   * instance whose key is `next`.
    */
   #referred(name: string, next: string | undefined): HclValue | undefined {
     if (this.#open.has(name)) return undefined;

@@ -4,7 +4,7 @@ import { fields, items, type Fields } from './imported-design.ts';
 interface Rule {
   /** The path of the setting in wire format. */
   field: string;
-  /** When the tool ignores it, as the end of a sentence. */
+  /** When the tool ignores the setting, worded as the end of a sentence, such as "for a push consumer". */
   where: string;
   applies(config: Fields): boolean;
 }
@@ -55,9 +55,9 @@ const RULES = {
 } satisfies Record<string, Rule[]>;
 
 /**
- * Removes the settings that a tool would not pass on to the server, so that the design has what the file creates.
+ * Removes the settings that a tool would not pass on to the server, so that the design matches what the tool creates.
  *
- * @param problems gets a text for each of them
+ * @param problems an output: gets a description of each removed setting
  */
 export function withoutIgnored(tool: keyof typeof RULES, given: Fields, problems: string[]): Fields {
   const config = { ...given };

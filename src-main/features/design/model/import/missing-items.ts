@@ -3,7 +3,7 @@ import { fields, items, text, type Fields } from './imported-design.ts';
 import { leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 
-/** Reports the streams and consumers that an answer of a server counts or names, but whose configuration it lacks. */
+/** Reports the streams and consumers that a server's response counts or names without including their configuration. */
 export function missingItems(source: ImportSource): Remark[] {
   const answers = source.documents.flat().map((document) => fields(fields(document)['data'] ?? document));
   return answers.flatMap((answer) => [...ofList(answer, answers, source), ...ofJsz(answer, source)]);

@@ -78,7 +78,7 @@ function ofController(resources: readonly Resource[]): Remark[] {
   return fieldRemarks(lines);
 }
 
-/** Matches a duration that Go reads. It knows no days. */
+/** Matches a duration that Go can parse. Go has no unit for days. */
 const GO_DURATION = /^(?:0|(?:[\d.]+(?:ns|us|µs|ms|s|m|h))*)$/;
 const DURATIONS =
   /^(?:maxAge|duplicateWindow|ackWait|backoff|heartbeatInterval|inactiveThreshold|maxRequestExpires|ttl|pinnedTtl|subjectDeleteMarkerTtl)$/;
@@ -97,7 +97,9 @@ function refusedDurations({ spec, lineOf }: Resource): Remark[] {
 /** Fields without which a resource is useless. */
 const NEEDED = ['name', 'subjects', 'bucket', 'streamName', 'durableName'];
 
-/** For each kind, the fields of which a whole resource has at least one. */
+/**
+ * For each kind, the fields of which a complete resource has at least one. A resource with none is probably a patch.
+ */
 const IDENTIFYING = new Map([
   ['Stream', ['name', 'subjects', 'mirror', 'sources']],
   ['Consumer', ['streamName']],
@@ -109,7 +111,10 @@ function missingIn({ open }: Resource): string | null {
   return field === undefined ? null : `Only the chart has its ${field}: ${open.get(field) ?? ''}.`;
 }
 
-/** Says so if the stream of a consumer in the design is that of another account; otherwise `null`. */
+/**
+ * If a consumer's stream name belongs to a stream of another account, returns a sentence that says so; otherwise
+ * `null`.
+ */
 function ofOtherAccount({ kind, spec }: Resource, resources: readonly Resource[]): string | null {
   if (kind !== 'Consumer' || !spec['account']) return null;
   const stream = resources.find(
@@ -133,7 +138,7 @@ const TEXTS = [
   'metadata',
 ];
 
-/** Matches those of `TEXTS` that have several texts. */
+/** Matches the fields in `TEXTS` that hold a list or a map of strings. */
 const SEVERAL = /ubjects$|^metadata$/;
 
 function hasNonText(value: unknown): boolean {

@@ -3,8 +3,8 @@ import { saysSubjects } from './column-titles.ts';
 const TITLE = /^\s*(?:#|\/\/)|:[\s*]*$/;
 
 /**
- * Returns a test of whether the place of a line says that its name is a subject: the nearest title above it, or the
- * name of the file if there is none. A title is a heading, a comment, or a line that ends with a colon.
+ * Returns a function that tells whether a line is under a title that announces subjects. It checks the nearest title
+ * above the line, or the file name if there is none. A title is a heading, a comment, or a line that ends with a colon.
  */
 export function underSubjects(text: string, fileName: string): (line: number) => boolean {
   let isSaid = saysSubjects(fileName);

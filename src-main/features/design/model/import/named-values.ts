@@ -67,9 +67,9 @@ const MAX_OTHERS = 25;
 const OF_SETTINGS = /schema|class|type|file|path|host|url|group|serde|serializer|version|owner|key$/i;
 
 /**
- * Collects the keys whose values are not topic names, also those of the settings of a topic.
+ * Collects the keys whose values are not topic names, including the keys of a topic's settings.
  *
- * @param taken the names and texts that the import has taken, or has left out by themselves
+ * @param taken the names and texts that the import has already used, or has reported separately as left out
  * @param isBelowNames whether `value` is below a key such as `topics`
  */
 function addOthers(
@@ -103,12 +103,12 @@ function baseOf(value: unknown): string {
   return typeof base === 'string' ? base : '';
 }
 
-/** Matches the keys under which a subject or a channel is one of a message broker. */
+/** Matches keys that refer to a message broker. Subjects and channels below such a key are the broker's. */
 const OF_BROKER = /nats|jetstream|mqtt|kafka|rabbit|amqp|broker|messaging|pubsub|bindings/i;
-/** Matches the keys of other things that have a subject, a topic or a channel. */
+/** Matches keys such as `mail` or `tls`, below which "subject", "topic" and "channel" have another meaning. */
 const OF_OTHERS = /mail|smtp|tls|ssl|cert|jwt|oidc|rbac|slack|discord|schema|registry/i;
 
-/** Whether the keys that lead to a value say that it has subjects. */
+/** Whether the path of keys to a value shows that the value holds subjects. */
 function saysSo(path: readonly string[]): boolean {
   const key = path.at(-1) ?? '';
   if (path.some((one) => OF_OTHERS.test(one))) return false;
@@ -169,7 +169,8 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
       found.leftOut(name, line, 'It is no name.');
     else {
       found.subject(name, line, factsOf(holder));
-      // A mail has a subject too, and a chat or a release has a channel.
+      // Report this as an assumption, because the key can also mean the subject of a mail, or a chat or release
+      // channel.
       if (/^(?:.*channel|(?:.*mail.*)?subject)$/i.test(key) && !/^[^\s#]+[./]\S+$/.test(name))
         found.remarks.push(assumed(`Jetlab takes “${name}” as a subject, because its key is ${key}.`, line));
     }
@@ -231,7 +232,8 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
     else
       for (const [name, inner] of sides) {
         const at = source.lineOf(value, name);
-        // `created: order-created` and `created: { name: order-created }` give the name that the key only stands for.
+        // In `created: order-created` and `created: { name: order-created }`, the key is only a label for the real
+        // name.
         const own: unknown = typeof inner === 'string' ? inner : (fields(inner)['name'] ?? fields(inner)['topic']);
         if (inner !== null && typeof inner !== 'object' && typeof inner !== 'string') {
           found.leftOut(name, at, 'It can be a setting or a name.');

@@ -39,7 +39,7 @@ const EDITS = /^(?:sed|perl|yq|jq|awk|mv|cp|tee|sponge|python3?|node)$/;
 /** The configuration in a JSON file. */
 interface Content {
   config: Fields;
-  /** What the file has, and `config` lacks or has in another form. */
+  /** Descriptions of the parts of the file that `config` lacks or has in another form. */
   problems: string[];
 }
 
@@ -150,7 +150,7 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
   return { name, stream: streamIn(own), config: withoutDefaults(is, created), problems, defaults };
 }
 
-/** The consumer that `nats consumer add` makes of its options, where that is not what they say. */
+/** Returns the consumer that `nats consumer add` really creates, which can differ from what its options say. */
 function asCreated({ config: given, problems, defaults }: ToolConfig, options: readonly string[]): Fields {
   const config = withoutIgnored('the nats command', given, problems);
   if (config['deliver_subject'] && config['replay_policy'] === 'original' && options.includes('--defaults')) {

@@ -44,11 +44,11 @@ export function natsChangeIn(words: readonly string[]): string | null {
   return command === undefined ? null : `nats ${command.is} ${command.verb}`;
 }
 
-/** Matches the name of a `nats` command that only looks. */
+/** Matches the name of a read-only `nats` command. */
 export const ONLY_LOOKS =
   /^nats(?:$| (?:rtt|account (?:info|report)|server (?:check|ping|info|ls|list|report)|\w+ (?:ls|list|info|report|state|status|find|view|get|keys|history|subjects))\b)/;
 
-/** Where a `nats` command connects to, and as whom. Each is `undefined` if its options do not say it. */
+/** The servers and the login of a `nats` command. Each is `undefined` if the command's options do not set it. */
 export interface Connection {
   servers: string | undefined;
   login: string | undefined;
@@ -63,7 +63,10 @@ export function connectionOf({ before }: NatsCommand, words: readonly string[]):
   };
 }
 
-/** Says how a command may reach another cluster or account than the first one; `null` if it connects alike. */
+/**
+ * Describes why a command may reach another cluster or account than the first command; `null` if both connect in the
+ * same way.
+ */
 export function doubtOfConnection(own: Connection, first: Connection): string | null {
   if (own.servers === first.servers)
     return own.login === first.login

@@ -25,7 +25,10 @@ const CRITICAL = /^(?:high|must|(?:at[- ]least|exactly)[- ]once)$/i;
 const TOLERANT = /^(?:low|at[- ]most[- ]once)$/i;
 /** Matches a title under which yes means that a message may be lost. */
 const MAY_BE_LOST = /^(?:may|can) be lost\b/;
-/** Matches a title that may turn yes and no around. The user can choose such a column. */
+/**
+ * Matches a negated title, such as `Non-critical`, under which yes and no may have the opposite meaning. Such a column
+ * can get here because the user has chosen it.
+ */
 const NEGATED =
   /\b(?:non|not\b|no\b(?<!\/no)|un[a-z])|lost|lossy|tolera|ephemeral|transient|volatile|optional|best.effort/;
 

@@ -7,7 +7,7 @@ import { plainCell, type TextTable } from './table-text.ts';
 
 const SECTION = /^(?:Placeholders|Streams|Consumers|Mappings|Roles)$/;
 
-/** The lines of the headings that Jetlab's Markdown export writes. They say nothing that its tables lack. */
+/** The line numbers of the headings that Jetlab's Markdown export writes. These headings add nothing to the tables. */
 export function ownHeadings(text: string, tables: readonly TextTable[]): number[] {
   if (!tables.some(isOwnTable)) return [];
   const lines = text.split('\n');
@@ -19,12 +19,12 @@ export function ownHeadings(text: string, tables: readonly TextTable[]): number[
   return text.startsWith('# ') ? [1, ...ofTables] : ofTables;
 }
 
-/** The index of the column “Stored in” of Jetlab's own table, which follows from the streams; otherwise -1. */
+/** The index of the column “Stored in” in a table that Jetlab wrote, or -1. The column is derived from the streams. */
 export function storedColumn(table: TextTable): number {
   return isOwnTable(table) ? table.heads.indexOf('Stored in') : -1;
 }
 
-/** Reports each table whose column “Stored in” says something else than the streams of the design. */
+/** Reports each table whose column “Stored in” disagrees with the streams of the design. */
 export function storedOtherwise(tables: readonly TextTable[], design: Design): Remark[] {
   const coverage = new Coverage(design);
   return tables.flatMap((table) => {

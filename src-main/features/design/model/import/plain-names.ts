@@ -2,10 +2,12 @@ import { assumed, type Remark } from './remark.ts';
 
 const NAME = /^[\p{L}\p{N}_][\p{L}\p{N}_.-]*$/u;
 const TOKEN = /^(?:[*>]|\$?(?:[\p{L}\p{N}_-]|\{[^{}]+\})+)$/u;
-/** Matches HTML that would pass for a placeholder in angle brackets. */
+/** Matches HTML tags, which could be mistaken for placeholders in angle brackets. */
 const TAG = /<\/\w+>|<br\s*\/?>/i;
 
-/** Matches the name of a file or a host, unless its end is also a usual last token, such as `json` or `dev`. */
+/**
+ * Matches the name of a file or a host. Leaves out endings that are also common last tokens, such as `json` or `dev`.
+ */
 const FILE = /\.(?:md|go|tsx?|js|mjs|py|rs|java|cs|sh|ya?ml|toml|html|txt|com|exe)$/;
 
 /** Matches the words that people write in place of a name. */
@@ -22,9 +24,9 @@ export function isPlainSubject(subject: string): boolean {
   return subject.split('.').every((token) => TOKEN.test(token));
 }
 
-/** Returns a remark if a name from free text may be more than a name, or several. */
+/** Returns a remark if a name from free text may not be a single name: it may have extra words, or be several names. */
 export function doubtOfName(name: string, of: string, line: number): Remark[] {
-  // In place of a stream, `core` means that the subject has none.
+  // `core` in place of a stream name means that no stream stores the subject.
   const isWord = ANSWER.test(name) || (of === 'stream' && /^[Cc]ore$/.test(name));
   return isPlainName(name) && !isWord ? [] : [assumed(`Jetlab takes “${name}” as the name of one ${of}.`, line)];
 }
@@ -37,7 +39,7 @@ export function doubtOfSubject(written: string, subject: string, line: number | 
   return [assumed(`Jetlab takes “${written}” as the subject ${subject}. It does not look like one.`, line)];
 }
 
-/** Whether the words after a name read as its purpose. `/ logout` and `orders.paid` are rather further names. */
+/** Whether the words after a name describe its purpose. `/ logout` and `orders.paid` are more likely further names. */
 export function isPurpose(words: string): boolean {
   return !/^(?:[/|,;&+]|(?:or|and) \S+$|[\w*{}-]{2,}(?:\.[\w*>{}-]+)+(?:$|[\s,]))/.test(words);
 }

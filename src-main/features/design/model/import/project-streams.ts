@@ -23,7 +23,7 @@ interface Assets {
   isForeign: boolean;
   /** The keys of scalar values outside the streams and consumers. The import reports them as left out. */
   others: { key: string; offset: number | null }[];
-  /** Where the keys of the streams and consumers are. A key that `<<` has merged is at its anchor. */
+  /** The offsets of the keys of the streams and consumers. A key merged with `<<` has its offset under the anchor. */
   taken: Set<number | null>;
   /** The line of each list of streams. */
   lists: (number | null)[];
@@ -102,7 +102,7 @@ function walk(value: unknown, into: Assets, depth: number): void {
 }
 
 interface Named {
-  /** Its key in the map, or its index in the list. */
+  /** The item's key in the map, or its index in the list. */
   key: string;
   name: string;
   config: Fields;
@@ -110,7 +110,8 @@ interface Named {
 }
 
 /**
- * Returns the streams or consumers in a list, or in a map keyed by name. Returns none if no item is a stream, or if any item is no consumer.
+ * Returns the streams or consumers in a list, or in a map keyed by name. For streams, at least one item must look like
+ * a stream. For consumers, every item must look like a consumer. Otherwise the result is empty.
  */
 function assetsIn(kind: 'stream' | 'consumer', value: unknown, source: ImportSource): Named[] {
   const isByName = !Array.isArray(value);

@@ -55,7 +55,7 @@ export const importProse: ImportFormat = (source) => {
         found.remarks.push(
           assumed(`Jetlab takes ${mention.name} as a subject, from the text around it.`, mention.line),
         );
-      // An indented item is about the item above it, such as a field of its payload.
+      // Treat an indented item as a guess too: it usually describes the item above it, such as a field of the payload.
       else if (!isSaid(mention.line) || /^\s{2,}[-*+]/.test(source.textOf(mention.line))) found.guessed();
     } else {
       const why =
@@ -118,7 +118,9 @@ function patternsIn(mentions: readonly Mention[]): Map<Mention, string> {
   return patterns;
 }
 
-/** Finds the names that can be subjects. `passed` has those that stand in the same places, but cannot. */
+/**
+ * Finds the names that can be subjects. `passed` lists the other names in the same positions, which cannot be subjects.
+ */
 function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>) {
   const mentions: Mention[] = [];
   const passed: { name: string; line: number }[] = [];

@@ -12,14 +12,14 @@ export interface Binding {
   line: number | null;
 }
 
-/** A RabbitMQ exchange. What is not known of it is `undefined`. */
+/** A RabbitMQ exchange. Unknown fields are `undefined`. */
 export interface Exchange {
   vhost: string | undefined;
   name: string | undefined;
   type: string | undefined;
 }
 
-/** Whether two virtual hosts can be the same. One that is not known can be any. */
+/** Whether two virtual hosts can be the same. An unknown host (`undefined`) can equal any host. */
 export function mayBeSameHost(a: string | undefined, b: string | undefined): boolean {
   return a === undefined || b === undefined || a === b;
 }
@@ -86,14 +86,14 @@ export function addBindings(found: Found, bindings: readonly Binding[], exchange
     );
 }
 
-/** The types that an exchange can have in a virtual host, given all exchanges of its name. */
+/** The types that an exchange can have in a virtual host. `named` has all exchanges with the same name. */
 function typesIn(vhost: string | undefined, named: readonly Exchange[]): string[] {
   const sure = named.filter((exchange) => vhost !== undefined && exchange.vhost === vhost);
   const possible = sure.length > 0 ? sure : named.filter((exchange) => mayBeSameHost(exchange.vhost, vhost));
   return [...new Set(possible.flatMap(({ type }) => type ?? []))];
 }
 
-/** Says why the key of a binding may not mean what its subject means; `null` if it does. */
+/** Explains why a binding's key may match differently than the subject made from it; `null` if both match alike. */
 function doubtOfKey(key: string, type = 'topic'): string | null {
   if (type !== 'topic' && type !== 'direct')
     return `Jetlab does not know exchanges of the type ${type}. It takes ${key} as a routing key.`;

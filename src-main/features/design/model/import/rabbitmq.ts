@@ -12,9 +12,9 @@ interface Topology {
   exchanges: Fields[];
   queues: Fields[];
   bindings: Fields[];
-  /** Whether it is made of the resources of the operator, and so of all documents of the file. */
+  /** Whether the topology comes from resources of the Kubernetes operator, and so from all documents of the file. */
   isOfResources?: boolean;
-  /** The line of each item that is made of a resource. */
+  /** The line of each item that comes from such a resource. */
   lines?: ReadonlyMap<Fields, number | null>;
   /** What is left out before the exchanges, queues and bindings are read. */
   remarks: Remark[];
@@ -75,7 +75,7 @@ export const importRabbitMq: ImportFormat = (source) => {
 };
 
 const OF_BINDINGS = ['source', 'destination', 'routing_key', 'destination_type:queue|exchange', 'vhost'];
-/** The fields that this importer reads of definitions. */
+/** The fields that this importer reads from a RabbitMQ definitions export. */
 const OF_DEFINITIONS = [
   ...OF_BINDINGS.map((binding) => `bindings[]/${binding}`),
   ...['name', 'type', 'vhost'].map((field) => `exchanges[]/${field}`),

@@ -30,7 +30,7 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
   if (others.length > 0) found.remarks.push(leftOut(`Jetlab left out the columns ${others.join(', ')}.`));
   const remark = (of: typeof assumed, text: string, line: number | null): void =>
     void found.remarks.push({ ...of(text, line), part: found.part });
-  // Jetlab writes the weight after each target.
+  // Report the reading as an assumption unless each destination ends with a weight, as in Jetlab's own export.
   if (isMappings && !rows.every(({ cells }) => (cells[to] ?? '').endsWith('%')))
     remark(
       assumed,

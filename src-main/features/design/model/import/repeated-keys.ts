@@ -14,7 +14,9 @@ export function repeatedJsonKeys(source: ImportSource): Remark[] {
   return keysAgainIn(source.text).map(({ key, offset }) => repeatedKey(key, source.lineAt(offset)));
 }
 
-/** Finds each key, with its quotes, that its object in a JSON text has had before. */
+/**
+ * Finds each key that repeats an earlier key of the same object in a JSON text. The returned keys have their quotes.
+ */
 export function keysAgainIn(json: string): { key: string; offset: number }[] {
   const open: Set<string>[] = [];
   const again: { key: string; offset: number }[] = [];

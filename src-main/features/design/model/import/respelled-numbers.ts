@@ -1,7 +1,7 @@
 import { assumed, changed, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 
-/** A number that a design spells otherwise than its file. */
+/** A number whose spelling in the design differs from its spelling in the imported file. */
 export interface Respelled {
   written: string;
   value: number;
@@ -14,7 +14,7 @@ const LONG = /^-?[1-9]\d{15,}$/;
 /** Matches a number that is valid in JSON. Any other, such as `007` or `0x10`, may be meant as a text. */
 const OF_JSON = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 
-/** Finds the numbers that lose their spelling in a value of a map or a list, at any depth. */
+/** Finds the numbers in `holder[key]`, at any depth, whose spelling is changed by parsing. */
 export function respelledIn(source: ImportSource, holder: object, key: string | number): Respelled[] {
   const value: unknown = Reflect.get(holder, key);
   if (typeof value === 'object' && value !== null)
@@ -26,7 +26,10 @@ export function respelledIn(source: ImportSource, holder: object, key: string | 
   return written === String(value) || LONG.test(written) ? [] : [{ written, value, line: source.lineOf(holder, key) }];
 }
 
-/** Reports each number that may be meant as a text. One further remark names the others, such as `1.10`. */
+/**
+ * Returns a remark for each number that may be meant as a string, such as `007`, and one shared remark for all other
+ * respelled numbers, such as `1.10`.
+ */
 export function respelledRemarks(numbers: readonly Respelled[]): Remark[] {
   const odd = numbers.filter(({ written }) => !OF_JSON.test(written));
   const plain = numbers.filter(({ written }) => OF_JSON.test(written));

@@ -2,11 +2,11 @@ import { leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 
 const MARK = /<!--|~~|<\/(?:del|s|strike)>/;
-/** Matches code and escapes, in which marks are plain text. */
+/** Matches code and escapes. Inside them, comment and strike-through markup is plain text. */
 const LITERAL = /^[ \t]*(?<fence>```|~~~)[^]*?(?:^[ \t]*\k<fence>|(?![^]))|`[^`\n]+`|\\./;
 const COMMENT = /(?<comment><!--[^]*?(?:-->|(?![^])))/;
 const STRUCK = /(?<!~)~~(?![\s~]).{1,500}?(?<![\s~])~~|<(?<tag>del|s|strike)>.{1,500}?<\/\k<tag>>/;
-/** An item of a list that begins with struck text is struck as a whole. */
+/** Matches a whole list item that begins with struck-through text. The entire item counts as struck through. */
 const ITEM = /(?:^[ \t]*(?:[-*+]|\d+[.)])[ \t]+(?:~~(?![\s~]).{1,500}?~~).*)/;
 const RETRACTED = new RegExp(`(?<literal>${LITERAL.source})|${COMMENT.source}|${ITEM.source}|${STRUCK.source}`, 'gm');
 
@@ -24,7 +24,7 @@ export function withoutRetracted(source: ImportSource): { text: string; remarks:
     const line = source.lineAt(index);
     const isComment = groups['comment'] !== undefined;
     remarks.push(leftOut(isComment ? 'Jetlab does not read a comment.' : `${match.trim()} is struck through.`, line));
-    // An empty row in place of a row keeps the table from ending there.
+    // Replace a removed table row with an empty row, so that the table does not end there.
     const isRow = match.includes('|') && source.textOf(line - 1).includes('|');
     rest += text.slice(from, index) + match.replaceAll(/.+/g, isRow ? '|' : '');
     from = index + match.length;

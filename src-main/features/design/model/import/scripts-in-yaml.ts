@@ -39,7 +39,8 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
   // Docker Compose hands `$$` to the shell as `$`.
   const isCompose = source.documents.some((document) => 'services' in fields(document));
   const ofContainers = containerVariables(source);
-  // A variable that a container sets does not have its default. Without the default, the import names it as unknown.
+  // Remove the default from `${NAME:-default}` if a container sets the variable, because the default then does not
+  // apply. The import then reports the variable as unknown.
   const asRun = (script: string): string =>
     (isCompose ? script.replaceAll('$$', '$') : script).replaceAll(/\$\{(\w+):?-[^{}]*\}/g, (whole, name: string) =>
       ofContainers.has(name) ? `\${${name}}` : whole,

@@ -141,7 +141,7 @@ export const importServerConf: ImportFormat = (source) => {
   return { kind: 'nats-server configuration', design, remarks, lines, parts: choices, hasPart: taken.length > 0 };
 };
 
-/** Gives each user a name of its own as a role, and lists what became of each user and mapping. */
+/** Converts each user to a role with a unique name, and lists what became of each user and mapping. */
 function rolesOf(parts: readonly Part[], source: ImportSource): { roles: PlannedRole[]; lines: ReadLine[] } {
   const areApart = parts.length > 1;
   const roles = new Map<string, PlannedRole>();
@@ -177,7 +177,7 @@ function rolesOf(parts: readonly Part[], source: ImportSource): { roles: Planned
   return { roles: [...roles.values()], lines };
 }
 
-/** Remarks about the documents of a YAML file beside the one that has the options. */
+/** Reports the documents of a YAML file as left out, except the document that has the server's options. */
 function otherDocuments(source: ImportSource, options: Fields): Remark[] {
   const others = source.documents.map(fields).filter((document) => !hasInside(document, options));
   if (others.length === source.documents.length) return [];

@@ -1,12 +1,15 @@
-/** What an importer reads at one place of a file. */
+/** The types of value that an importer accepts at one path of a file. */
 export interface Shape {
-  /** Whether everything is read here, whatever its type. */
+  /** Whether any value is accepted here, whatever its type. */
   isWhole: boolean;
-  /** Whether a list is read here: always, or beside a single value. */
+  /** Whether a list is expected here. `may` accepts either a list or a single value. */
   list: 'no' | 'yes' | 'may';
-  /** The single value that is read here: any text, a number, or one of some words. `null` if only a map is read. */
+  /**
+   * The scalar that is accepted here: any string, a number, or one of the listed words. `null` if only a map is
+   * accepted.
+   */
   scalar: 'text' | 'number' | readonly string[] | null;
-  /** The fields that are read of a map. `*` stands for any name. */
+  /** The fields that are read if the value is a map. `*` stands for any name. */
   inner: Map<string, Shape>;
 }
 
@@ -14,8 +17,8 @@ const STEP = /^(.*?)(\[\]\??)?(?::(.+))?$/;
 
 /**
  * Builds the shape of a file from the paths of the fields that an importer reads, such as `info/title`. `*` is any
- * name, and `**` everything below. `name[]` is a list, and `name[]?` a list or one of its items. A path ends in a text,
- * unless it ends with `:number`, or with words such as `:send|receive`.
+ * name, and `**` everything below. `name[]` is a list, and `name[]?` a list or a single item. The value at the end of a
+ * path is a string, unless the path ends with `:number`, or with the allowed words, such as `:send|receive`.
  */
 export function shapeOf(paths: readonly string[]): Shape {
   const empty = (): Shape => ({ isWhole: false, list: 'no', scalar: null, inner: new Map() });

@@ -45,7 +45,7 @@ export interface Command {
   outerLine?: number | undefined;
   /** The line of the command itself, if `line` points at a call of its function because the call supplies its values. */
   ownLine?: number | undefined;
-  /** Sentences that say why the shell may do something else with the command than Jetlab does. */
+  /** Sentences that say why the shell may treat the command differently than Jetlab does. */
   doubts?: (string | undefined)[];
   /** A word such as `$JS.API.>` whose `$` is neither escaped nor in single quotes, so that the shell expands `$JS`. */
   unprotected?: string | undefined;
@@ -88,7 +88,7 @@ const KEYWORD = /^(?:\$|do|then|else|\{|sudo|time|exec|!|if|elif|while|until)$/;
 const COMPUTED = /\$\(|`/;
 /** Matches a word that is one variable or argument, without quotes. */
 const UNQUOTED = /^\$(?:\w+|[@*]|\{\w+\})$/;
-/** Matches the head of a function in a line that `withFunctions` has not taken for one. */
+/** Matches the head of a function definition that `withFunctions` has not recognized. */
 const UNREAD_FUNCTION = /^[^'"#]*\w ?\(\)\s*[({]/;
 /** A loop whose values are unknown. Its commands are listed once, with its variable unset. */
 const UNKNOWN_LOOP: Omit<Loop, 'from'> = { name: '', values: [''], isUncertain: true };
@@ -114,7 +114,10 @@ interface Scope {
   isBash: boolean;
   /** Whether the shell has exited. A function passes that on to its caller. */
   exited: Ending;
-  /** The variables that a function is certain to declare as its own, each with its value until then. */
+  /**
+   * The variables that the function certainly declares as local, each with the value that it had before the
+   * declaration.
+   */
   locals: Map<string, string[] | undefined>;
 }
 
@@ -154,7 +157,9 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
   let conditions = 0;
   /** For each open block whose commands may not run, the text that closes it (see `endOfUncertainBlock`). */
   const blockEnds: string[] = [];
-  /** For each open subshell, the variables before it. Its assignments end with it. */
+  /**
+   * For each open subshell, the variables as they were before it began. A subshell's assignments end with the subshell.
+   */
   const outerVariables: Scope['variables'][] = [];
   /** For each open `{ … }` group and subshell, whether it follows `&&` or `||`. */
   const groups: boolean[] = [];
@@ -363,8 +368,8 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
 }
 
 /**
- * Sets the variables of `A=1 call` for that call. Returns a function that ends them. Bash then has their earlier values
- * again, but a POSIX shell may keep the new ones.
+ * Sets the variables of `A=1 call` for that call, and returns a function to run after the call. For bash, that function
+ * restores the earlier values. A POSIX shell may keep the new values, so there they become unknown.
  */
 function assignForCall(assignments: readonly string[], { variables, isBash }: Scope): () => void {
   // An unknown value is stored as the text `${NAME}`. Unsetting the variable would make `${NAME:-x}` give `x`.

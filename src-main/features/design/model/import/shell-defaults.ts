@@ -8,7 +8,7 @@ import type { ImportSource } from './source.ts';
  * Returns a remark for each `${NAME:-default}` in a script. The import assumes the default, although the environment
  * can override it. Skips variables that hold connection settings or credentials, unless the design has their value.
  *
- * @param taken the arguments of the commands that the design has
+ * @param taken the arguments of the imported commands
  */
 export function usedDefaults(source: ImportSource, taken: readonly string[]): Remark[] {
   const tokensOf = (text: string): string => ` ${text.replaceAll(/[\s=,.]+/g, ' ')} `;
@@ -27,7 +27,7 @@ export function usedDefaults(source: ImportSource, taken: readonly string[]): Re
   const assigned = new Set(Array.from(source.text.matchAll(ASSIGNED), ([, name, ofLoop]) => name ?? ofLoop));
   const ofVariables = [...source.text.matchAll(WITH_DEFAULT)].flatMap(({ 1: name, 2: value = '', index }) => {
     if (name === undefined || ofContainers.has(name) || isSkipped(name, value)) return [];
-    // An empty default in a test or a message only keeps `set -u` from ending the script.
+    // Do not report an empty default in a test or a message: it only keeps `set -u` from ending the script.
     if (value === '' && ONLY_READS.test(source.textOf(source.lineAt(index)))) return [];
     // The value of an inner variable can be a password.
     const shown = value === '' ? 'which is empty' : value.replaceAll(/(\$\{\w+):?-[^{}]*\}/g, '$1}');
@@ -44,7 +44,7 @@ const WITH_DEFAULT = /(?<!\S)#.*|\$(?=\{([A-Za-z_]\w*):?-((?:[^{}\n]|\{[^{}\n]*\
 /** Matches where a script sets a variable, other than to itself with a default. It also matches comments. */
 const ASSIGNED = /(?<!\S)#.*|(?<![\w-])(\w+)=(?!"?\$\{\1:?-)|\bfor (\w+) in\b/g;
 const ONLY_READS = /^\s*(?:(?:if|elif|while)\s+)?(?:\[|(?:test|echo|printf)\s)/;
-/** Matches a name whose value the account never shows. */
+/** Matches the name of a secret variable, whose value the import's report never shows. */
 const IS_SECRET = /(?:PASS|PASSWORD|TOKEN|CREDS)$/i;
 
 /** Whether a variable seems to hold a connection setting or a credential: `NATS_USER`, but not `USER_STREAM`. */

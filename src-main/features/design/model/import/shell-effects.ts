@@ -28,7 +28,10 @@ export function declaredBy([name = '', ...given]: readonly string[]): string[] {
   return given.map((word) => word.split('=')[0] ?? '');
 }
 
-/** Deletes the variables that hold an unknown earlier value of `name`, so that they do not get its new one. */
+/**
+ * Deletes the variables that contain an unexpanded `$name`. They refer to the earlier, unknown value of `name`, and
+ * must not be expanded with its new value.
+ */
 export function forgetUsersOf(name: string, variables: Map<string, string[]>): void {
   const uses = (value: string): boolean => [...value.matchAll(/\$\{?(\w+)/g)].some(([, used]) => used === name);
   for (const [other, values] of variables) if (values.some(uses)) variables.delete(other);

@@ -38,7 +38,10 @@ export function withFunctions(script: readonly ScriptLine[]): (ScriptLine | Shel
   return parts;
 }
 
-/** Splits `command; name() { … }` into two lines of the same number, because a function must begin its line. */
+/**
+ * Splits `command; name() { … }` into two lines with the same line number, because a function is recognized only at the
+ * start of a line.
+ */
 function splitBeforeFunctions(whole: ScriptLine): ScriptLine[] {
   const { text, line } = whole;
   if (!/\(\s*\)|\bfunction\s/.test(text)) return [whole];
@@ -106,7 +109,7 @@ export function withArguments(word: string, given: readonly string[]): string[] 
       /\$(\d)|\$\{(\d)(?:(:?)-((?:[^{}]|\{[^{}]*\})*)|:?\?[^{}]*)?\}/g,
       (_, bare?: string, braced?: string, colon?: string, usual: string = '') => {
         const argument = given[Number(bare ?? braced) - 1];
-        // Only with the colon does an empty argument take the default.
+        // An empty argument gets the default with `${1:-x}`, but not with `${1-x}`.
         return (colon ? argument || undefined : argument) ?? usual;
       },
     ),

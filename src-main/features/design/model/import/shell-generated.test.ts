@@ -6,7 +6,7 @@ import { importDesign } from './index.ts';
 import { commandsIn } from './shell-commands.ts';
 import { gapsOf, read } from './testing/read-import.ts';
 
-/** Stands for a command that adds a stream. Each gets a name of its own. */
+/** Stands for a command that adds a stream. Each occurrence gets a different stream name. */
 const ADD = '<add>';
 const separator = fc.constantFrom('; ', '\n');
 const condition = fc.constantFrom('[ -n "$UNSET" ]', '[ -z "$UNSET" ]', 'true', 'false', 'cd .', 'C=c');

@@ -21,7 +21,10 @@ const PRINTED =
 const ARRAY_FIRST =
   /^(\s*(?:(?:local|readonly|declare(?:\s+-\w+)*)\s+)?\w+=\((?:[^()'"]|'[^']*'|"[^"]*")*\))\s*(?:;|(?=#))([^]*)$/;
 
-/** Splits `A=(1 2); command` into two lines of the same number, because an array is read only from a line of its own. */
+/**
+ * Splits `A=(1 2); command` into two lines with the same line number, because an array is recognized only on a line of
+ * its own.
+ */
 export function splitAfterArray(whole: ScriptLine): ScriptLine[] {
   const { text, line } = whole;
   const [, array, rest = ''] = ARRAY_FIRST.exec(text) ?? [];

@@ -11,7 +11,9 @@ const CODE =
  * around the `=`.
  */
 const CONSTANT = /^[A-Z][A-Z\d_]*(?:: \w+)? = f?["']/m;
-/** Matches a function of Python. Beside it, a line that begins with `#` is a comment and no heading. */
+/**
+ * Matches a Python function. In a file that has one, a line that begins with `#` is a comment, not a Markdown heading.
+ */
 const PYTHON = /^\s*def \w+\(.*:\s*$/m;
 const OTHER = /^#!.*sh\b|^```|^\s*\||^\s*syntax\s*=/m;
 /** Matches identifiers of constants, types and functions that contain a word such as subject, topic or channel. */
@@ -28,22 +30,25 @@ const LOADS = /^\s*(?:import|from|package|using|use|require|#include|namespace)\
 const COMMENT = /^\s*(?:\/[/*]|\*\s|#\s|--\s)/;
 /** Matches a docstring or a block comment that begins its line. */
 const DOCUMENTATION = /^[ \t]*(?:[ru]?("""|''')(?![ \t]*[),;])[^]*?\1|\/\*[^]*?(?:\*\/|(?![^])))|("""|''')[^]*?\2/gm;
-/** Matches an identifier for something else that has a subject, or for the name of a setting. */
+/**
+ * Matches an identifier in which "subject" has another meaning, as for a mail or a certificate, or that names a
+ * setting.
+ */
 const OTHER_MEANING = /mail|jwt|cert|tls|slack|schema|claim|config|setting|propert|header|(?<![a-z])env(?![a-z])/i;
-/** Matches an identifier for what often stands among subjects, such as the name of their stream. */
+/** Matches an identifier for a name that is often defined among subjects but is not one, such as a stream name. */
 const OTHER_ASSET = /stream|queue|durable|consumer|group|bucket|exchange|version/i;
-/** Matches the text before the first argument of a call that sends or receives. A context can come first. */
+/** Matches the text before the first argument of a publish, subscribe or request call. A leading `ctx` is skipped. */
 const FIRST_ARGUMENT =
   /(?:(?:publish|subscribe)\w*|request(?:msg|async|many|with\w+)*|Pattern)\(\s*(?:ctx,\s*)?[f$]?$/i;
-/** Matches code that gives a value to an identifier that ends with subject or topic, or has such a word. */
+/** Matches code that assigns or passes a value to an identifier that contains `subj`, `topic` or `routing_key`. */
 const ASSIGNED = /(?:subj|topic|routing_?key)[^,()=]*(?:[=:](?!=)[^;]*|\(\s*[f$]?)$/i;
 /** Matches an identifier for a property of a topic, such as `TOPIC_PARTITIONS`. */
 const PROPERTY = /partition|replica|retention|compress|format|timeout|separator|delimiter|(?:type|count|arn|id)\b/i;
-/** Matches an identifier for the beginning of names, such as `subjectPrefix` or `BASE_TOPIC`, but not `database`. */
+/** Matches an identifier for a name prefix, such as `subjectPrefix` or `BASE_TOPIC`, but not `database`. */
 const PREFIX = /[Pp]refix|PREFIX|(?:Base|(?<![a-z])base)(?![a-z\d])|(?<![A-Z])BASE(?![A-Z\d])/;
-/** Matches an operator that adds a text to the one before, also as PHP, Lua and Elixir write it. */
+/** Matches a concatenation operator before a string, including the operators of PHP, Lua and Elixir. */
 const JOINS_BEFORE = /(?:(?<!\+)\+=?|\s(?:\.{1,2}=?|<>)|\$\w+\.)\s*[f$]?$/;
-/** Matches an operator or a method that makes another text of the one before. */
+/** Matches an operator or a method call after a string that extends or changes the string. */
 const JOINS_AFTER = /^\s*(?:\+(?!\+)|\.{1,2}\s|\.\$|<>|\.(?:concat|replace\w*|to_?(?:upper|lower)\w*|upper|lower)\()/i;
 /** Matches an identifier whose value begins a longer name: `ORDERS + ".paid"`, or `${ORDERS}.paid`. */
 const CONTINUED = /\b(\w+)\s*\+\s*["'`\w]|["'`]\$?\{(?:\w+\.)*(\w+)\}\./g;
@@ -58,14 +63,15 @@ export const importSourceCode: ImportFormat = (source) => {
   if (!isProgram || OTHER.test(source.text) || !(CODE.test(source.text) || CONSTANT.test(source.text))) return null;
   if (/^#{1,6}\s/m.test(source.text) && !PYTHON.test(source.text)) return null;
   const found = new Found();
-  // A string in triple quotes that begins later in its line is matched too, so that its end opens no docstring.
+  // `DOCUMENTATION` also matches a triple-quoted string that begins in the middle of a line, so that its closing quotes
+  // are not mistaken for the start of a docstring. Keep such a string.
   const code = source.text.replaceAll(DOCUMENTATION, (match, _, inLine?: string) =>
     inLine === undefined ? match.replaceAll(/.+/g, '') : match,
   );
   const constants = new Set(Array.from(code.matchAll(/\b(\w+)(?:: ?\w+)? *:?= *f?["'`]/g), ([, name]) => name));
   const continued = new Set(Array.from(code.matchAll(CONTINUED), ([, added, filled]) => added ?? filled));
   const around: { depth: number; isAbout: boolean }[] = [];
-  // A script that creates topics can have such a name too.
+  // Ignore the file name if the text has `--` options, because a script that creates topics can have such a name too.
   const isOfSubjects = ABOUT.test(source.name) && !/\s--\w/.test(code);
   const lines = code.split('\n').map(withJoinedStrings);
   for (const [at, line] of lines.entries()) {
@@ -78,7 +84,7 @@ export const importSourceCode: ImportFormat = (source) => {
     around.push({ depth, isAbout: isInside || ABOUT.test(DECLARED.exec(words)?.[1] ?? '') });
     if (LOG_LINE.test(words) || !(isAbout || USES.test(words) || isOfSubjects)) continue;
     const note = /(?:\/\/|\s#|--)\s*([^/].*)$/.exec(words)?.[1]?.trim() ?? '';
-    // A comment whose texts are cut out, or that is code, is no purpose.
+    // Do not use the comment as the purpose if quoted strings were cut out of it, or if it is commented-out code.
     const remark = line.includes(note) && !note.includes('=') ? note : '';
     const comment = line
       .replaceAll(/(["'`])(?:(?!\1)[^\\]|\\.)*\1/g, (text) => '_'.repeat(text.length))
@@ -93,7 +99,7 @@ export const importSourceCode: ImportFormat = (source) => {
       const name = withWildcards(text);
       const isWhole = subjectOf(name).includes('.') || ((isInside || ABOUT.test(label)) && LABEL.test(label));
       if (!isWhole || isFileOrHost(name) || !/^[^./:][^()=;,]*[^./:]$/.test(name)) {
-        // A text before a colon is a key.
+        // A string before a colon or `=>` is a key, so do not report it.
         if (text !== '' && !/^\s*(?::|=>)/.test(line.slice(end))) passed.push(text);
         continue;
       }

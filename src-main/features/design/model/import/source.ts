@@ -13,9 +13,9 @@ const HEAD = 50_000;
 
 /** What the other files of its folder add to a text. */
 export interface Surroundings {
-  /** The variables of Terraform that another file sets. Their defaults do not count. */
+  /** The Terraform variables that another file sets. Their defaults are ignored. */
   setVariables: ReadonlySet<string>;
-  /** The text of the file that a script names; `null` if the folder does not have it for certain. */
+  /** The text of a file that a script names; `null` if the file cannot be identified in the folder with certainty. */
   configFile(path: string): string | null;
 }
 

@@ -74,7 +74,10 @@ export async function importSpreadsheet(
 
 const MAX_NAMED = 12;
 
-/** Empties the cells that are struck through or have no value, and says where the sheet shows something else. */
+/**
+ * Empties the cells that are struck through or have no saved value. Returns remarks wherever the sheet displays
+ * something other than what Jetlab reads.
+ */
 function applyMarks(rows: readonly TableRow[], marks: SheetMarks | undefined): Remark[] {
   if (marks === undefined) return [];
   const remarks = marks.isHidden ? [assumed('The sheet is hidden. Jetlab reads it like the others.')] : [];
@@ -105,7 +108,10 @@ function numberAsWritten(saved: string): string {
   return /^-?\d+$/.test(saved) ? saved : String(Number(saved));
 }
 
-/** Reports the dates that the design has. A spreadsheet makes a date of a text such as `1-10`, and forgets the text. */
+/**
+ * Reports the date cells that ended up in the design. A spreadsheet converts a text such as `1-10` to a date, and the
+ * original text is lost.
+ */
 function takenDates(
   sheets: readonly { sheet: string; data: readonly (readonly unknown[])[] }[],
   design: Design,

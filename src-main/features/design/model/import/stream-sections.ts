@@ -10,7 +10,7 @@ export interface StreamSection {
   stream: PlannedStream;
   /** The line numbers of the heading and of the items that were read, starting at 1. */
   lines: number[];
-  /** What these items say and the stream lacks. */
+  /** Descriptions of the parts of these items that could not be imported into the stream. */
   problems: string[];
   /** What was assumed in reading them. */
   remarks: Remark[];
@@ -29,7 +29,7 @@ export function streamsIn(lines: readonly string[]): StreamSection[] {
     const known = new Set<string>();
     const read = [at + 1];
     for (const [i, line] of lines.slice(at + 1, end < 0 ? undefined : end).entries()) {
-      // A paragraph ends the list. A later list can be about something else, such as a consumer.
+      // Stop at a paragraph after the list, because a later list can be about something else, such as a consumer.
       if (/^(?![-*+]\s)\S/.test(line) && known.has('subjects')) break;
       const [, title = '', written = ''] = ITEM.exec(line) ?? [];
       const value = plainCell(written);
@@ -43,7 +43,8 @@ export function streamsIn(lines: readonly string[]): StreamSection[] {
     const { config, problems } = readWritten('stream', given, 'person');
     const name = (config['name'] as string | undefined) ?? nameIn(heading);
     const words = (config['subjects'] ?? []) as string[];
-    // Single words are subjects only if there is nothing else. Beside other names they are rather a remark.
+    // Accept a word without dots as a subject only if it is the only word. Beside other names it is more likely a
+    // remark.
     const subjects = words.filter((word) => isPlainSubject(word) && (words.length === 1 || word.includes('.')));
     if (subjects.length === 0 || name === null) return [];
     const others = words.filter((word) => !subjects.includes(word));

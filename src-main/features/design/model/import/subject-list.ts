@@ -104,7 +104,7 @@ function namesIn(text: string): ListedName[] {
       const [only] = long;
       if (only === undefined) return { long, short };
       const others = cells.filter((cell) => !long.some(({ name }) => cell.startsWith(name)));
-      // A single word after a comma is rather another name than a purpose.
+      // A single word after a comma is more likely another name than a purpose.
       const areNames = only.remark === '' && !line.includes('\t') && others.every((cell) => PLAIN.test(cell));
       if (long.length > 1 || areNames) only.beside = others;
       else

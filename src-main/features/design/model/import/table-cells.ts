@@ -19,8 +19,8 @@ export function isOwnTable({ heads }: TextTable): boolean {
 }
 
 /**
- * Empties the cells that say “ditto”, and names them and the empty cells under a filled one. Merged cells look like
- * that.
+ * Empties and reports the cells that say “ditto”. Also reports empty cells below a filled cell, because they may be
+ * merged cells.
  */
 export function withoutDittos(table: TextTable, uses: readonly ColumnUse[]): { table: TextTable; remarks: Remark[] } {
   const remarks: Remark[] = [];
@@ -52,7 +52,7 @@ export function withoutDittos(table: TextTable, uses: readonly ColumnUse[]): { t
 }
 
 /**
- * Returns a remark for each way in which a cell of services can be read otherwise.
+ * Returns a remark for each ambiguity in a cell that lists services.
  *
  * @param names the services that Jetlab has found in the cell, joined with commas
  * @param queues whether a slash in a name begins a queue group

@@ -57,7 +57,7 @@ export function readSubjects(
   const patterns = new Set(before === '' ? [] : found.subjects.map((subject) => toPattern(subject.subject)));
   const stored = new Map<string, string[]>();
   const firstLines = new Map<string, number>();
-  /** The doubts that are reported already. Each kind is reported once for a column. */
+  /** The ambiguities that are already reported. Each kind is reported only once per column. */
   const doubted = new Set<string>();
   const last = rows.findLast(({ cells }) => cells.some((cell) => cell !== ''))?.line;
   const areLong = rows.some(({ cells }) => cells.length > 1 && /\w[./]\w/.test(cells[uses.indexOf('subject')] ?? ''));
@@ -193,7 +193,7 @@ export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], fo
 
 /** Matches the words with which people say that a consumer gets all messages. */
 const NO_FILTER = /^(?:\(?(?:all|any|everything|no filter)\)?|\(none\))$/i;
-/** The fields that the columns for names and subjects give. */
+/** The configuration fields that are filled from the dedicated columns for names and subjects. */
 const OF_OWN_COLUMN = { stream: ['name', 'subjects'], consumer: ['durable_name'] };
 
 /** Reads a table in which each row is a stream or consumer with its settings. */

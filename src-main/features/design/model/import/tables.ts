@@ -168,7 +168,7 @@ export function importRows(
       found.remarks.push(...doubtsOfColumns(table, form.uses, chosen));
       readTable(table, form, reference, found);
     } else if (!isReference) others.push(table);
-    // Placeholders alone make no design, and have no lines.
+    // A table of placeholders adds no entry to `found.lines`, and is not enough for a design.
     hasTable ||= form !== null || found.lines.length > 0;
   }
   if (!hasTable) return null;

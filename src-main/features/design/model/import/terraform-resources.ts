@@ -44,7 +44,7 @@ export function isOfDesigns(type: string): boolean {
   return /^(?:jetstream_(?:stream|consumer|kv_bucket)|rabbitmq_binding)$|_topic$/.test(type);
 }
 
-/** Collects what the resources of a Terraform module give to a design. */
+/** Collects the parts of a design from the resources of a Terraform module. */
 export class ResourceReader {
   readonly found = new Found();
   readonly streams: PlannedStream[] = [];
@@ -88,7 +88,7 @@ export class ResourceReader {
       found.remarks.push(assumed(`Jetlab cannot work out how many of ${label} there are. The design has one.`, line));
   }
 
-  /** The exchanges of RabbitMQ. The provider puts one without a `vhost` in `/`. */
+  /** The RabbitMQ exchanges. As in the provider, `vhost` defaults to `/`. */
   exchanges(): Exchange[] {
     return this.#resources
       .filter(({ labels }) => labels[0] === 'rabbitmq_exchange')

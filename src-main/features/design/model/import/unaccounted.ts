@@ -6,18 +6,21 @@ import { isAboutFields } from './unused-fields.ts';
 interface Entry {
   line: number | null;
   text: string;
-  /** Whether the entry says that something was taken. It then has the name of that. */
+  /** Whether the entry is for an imported item. If so, `text` contains the item's name. */
   isTaken: boolean;
 }
 
-/** How many lines an entry can be from its command. YAML folds lines, and an alias repeats a command elsewhere. */
+/**
+ * The maximum distance in lines between a report entry and its command. They can be apart because YAML folds lines, and
+ * an alias repeats a command elsewhere.
+ */
 const MAX_DISTANCE = 100;
 const MAX_NAMED = 10;
 const COMMAND = /\bnats (?:stream|consumer|kv|object) (\w+)/;
 
 /**
- * Checks an import against a plain scan of its input. Each place that looks like a definition or a change needs an entry
- * of its own in the account. Returns a remark for each place that has none.
+ * Checks an import against a plain scan of its input. Everything that looks like a definition or a change must have its
+ * own entry in the import's report. Returns a remark for each one that has no entry.
  */
 export function unaccounted(text: string, { kind, lines = [], remarks = [], followed = [] }: PartialImport): Remark[] {
   const entries: Entry[] = [
@@ -53,7 +56,7 @@ export function unaccounted(text: string, { kind, lines = [], remarks = [], foll
     );
 }
 
-/** Whether an entry is about a command with the verb and the name of this place. */
+/** Whether a report entry is about a command with the same verb and name as this definition. */
 function isOfCommand({ text, isTaken }: Entry, { words, name }: Definition): boolean {
   const verb = words.replace(/^\w+ /, '').replace(/^(?:create|new)$/, 'add');
   return COMMAND.exec(text)?.[1] === verb && (!isTaken || text.includes(name));

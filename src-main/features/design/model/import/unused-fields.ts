@@ -60,12 +60,12 @@ export function fieldRemarks(fields: FieldLines): Remark[] {
   ];
 }
 
-/** Whether a remark is one of `fieldRemarks`. */
+/** Whether a remark was created by `fieldRemarks`. */
 export function isAboutFields({ text }: Pick<Remark, 'text'>): boolean {
   return text.startsWith(INTRODUCTION);
 }
 
-/** Joins the remarks about ignored fields into the first of them, for a list that shows no lines. */
+/** Merges all remarks about ignored fields into one, at the position of the first. For output without line numbers. */
 export function withFieldsJoined(remarks: readonly Remark[]): Remark[] {
   const about = remarks.filter(isAboutFields);
   const names = new Set(about.map(({ text }) => text.slice(INTRODUCTION.length, -1)));

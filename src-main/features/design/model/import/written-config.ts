@@ -140,7 +140,7 @@ export function fieldNamed(kind: Kind, name: string): string | null {
   return FIELDS[kind].get(plainName(name))?.name ?? null;
 }
 
-/** Says what a value in wire format should be, if the server cannot read it for its field; otherwise `null`. */
+/** If a value in wire format is invalid for its field, describes what is expected instead; otherwise returns `null`. */
 export function expectedInstead(kind: Kind, name: string, value: unknown): string | null {
   const all: readonly KnownField[] = kind === 'stream' ? streamFields : consumerFields;
   const field = all.find((one) => one.name === name);
@@ -168,8 +168,8 @@ export interface WrittenConfig {
  * Converts a configuration as people write it (`replicas: 3`, `maxAge: 7d`, `Max bytes: 10 GB`) to wire format. Fields
  * that no server knows stay as they are. An amount that can be read in two ways is left out, and listed in `problems`.
  *
- * @param reader who the text is for. For a program, `6m` is minutes and a size without a unit is bytes. What a
- * server has written has its durations in nanoseconds
+ * @param reader who the text is for. For `program`, `6m` is minutes and a size without a unit is bytes. For `server`,
+ *   which means that a server wrote the text, durations are in nanoseconds
  */
 export function readWritten(kind: Kind, values: Record<string, unknown>, reader: Reader): WrittenConfig {
   const config: Record<string, unknown> = {};
@@ -183,7 +183,7 @@ export function readWritten(kind: Kind, values: Record<string, unknown>, reader:
       config[key] = value;
       unknown.push(key);
     } else if (isSwitchForName(field, key, value)) {
-      // Each consumer of a design is durable.
+      // Accept `durable: true` without a remark, because every consumer of a design is durable.
       if (field.name !== 'durable_name' || !/^(?:true|yes)$/i.test(String(value)))
         problems.push(`${key} is ${String(value)}, which is no name`);
     } else if (value !== null && value !== undefined && value !== '') {
@@ -206,7 +206,7 @@ export function readWritten(kind: Kind, values: Record<string, unknown>, reader:
           config[name] = wire;
           setBy.set(name, key);
         } else if (!isEmptyList(wire) && JSON.stringify(wire) !== JSON.stringify(config[name])) {
-          // The server's own name of a field counts before another one.
+          // If a field is set under both its wire name and an alias, the wire name takes precedence.
           const loser = key === name ? (setBy.get(name) ?? key) : key;
           if (key === name) config[name] = wire;
           problems.push(`${loser} is ${JSON.stringify(values[loser])}, but ${name} is already set`);
@@ -228,16 +228,16 @@ export function isAnswer(value: unknown): boolean {
   return typeof value !== 'object' && /^(?:true|false|yes|no)$/i.test(String(value));
 }
 
-/** Whether a key such as `durable` or `queue`, which can give a name, only says yes or no. */
+/** Whether a key that normally holds a name, such as `durable` or `queue`, holds only yes or no. */
 function isSwitchForName({ name, unit }: KnownField, key: string, value: unknown): boolean {
   const isExact = plainName(key) === plainName(name) || plainName(key) === 'filtersubject';
   return !isExact && name !== 'description' && /^(?:text|subjects?)$/.test(unit) && isAnswer(value);
 }
 
-/** The other names of fields that can mean something else, as `age` can be how old a stream is. */
+/** Matches the field aliases that are ambiguous. For example, `age` can also mean how old a stream is. */
 const UNCERTAIN = /^(?:age|keep|ttl|r|replica|duplicates|maxsize|wait|target|maxpending)$/;
 
-/** Reports the keys and values that `readWritten` takes from a configuration, and that can mean something else. */
+/** Reports the ambiguous keys and values that `readWritten` accepts from a configuration. */
 export function assumedMeanings(
   kind: Kind,
   values: Record<string, unknown>,
@@ -260,7 +260,7 @@ export function assumedMeanings(
   });
 }
 
-/** Whether a text says more than the choice that it begins with, as `file, 10 GB` does. */
+/** Whether a text has further words after the choice that it begins with, such as `file, 10 GB`. */
 function hasMoreThan(text: string, { name }: KnownField, choice: string): boolean {
   const plain = (words: string): string => plainName(words).replaceAll(/policy|storage|based|default/g, '');
   return ![choice, formatChoice(name, choice)].some((word) => plain(word) === plain(text));
@@ -318,7 +318,7 @@ function innerDurations({ name }: KnownField, value: unknown): unknown[] {
   return name === 'consumer_limits' ? [(value as Record<string, unknown>)['inactive_threshold']] : [];
 }
 
-/** Converts the `innerDurations` that are texts, such as `5s`. Returns `undefined` if one is no duration. */
+/** Parses the `innerDurations` that are strings, such as `5s`. Returns `undefined` if any is not a valid duration. */
 function withParsedDurations(field: KnownField, value: unknown): unknown {
   const all = innerDurations(field, value).map((one) => (typeof one === 'string' ? parsed(parseDuration, one) : one));
   if (all.includes(undefined)) return undefined;
@@ -333,12 +333,12 @@ const AMOUNTS: Partial<Record<FieldUnit, AmountPlace['kind']>> = {
   'bits-per-second': 'count',
 };
 
-/** Like `wireOf`, with the doubts of an amount that is written as text under the title `key`. */
+/** Like `wireOf`, but also returns the ambiguities of an amount that is written as text under the title `key`. */
 function amountOf(field: KnownField, key: string, value: unknown, reader: Reader): Amount<unknown> {
   const kind = AMOUNTS[field.unit];
   if (reader === 'server' && /^(?:nanos|nanos-list|object)$/.test(field.unit) && typeof value !== 'string')
     return { value };
-  // No program of NATS has `max_size`, so its unit is unknown for every reader.
+  // No NATS tool has a field `max_size`, so its unit is unknown, whatever `reader` is.
   const isForeign = plainName(key) === 'maxsize';
   if (kind === undefined || (typeof value !== 'string' && !isForeign)) return { value: wireOf(field, value) };
   const text = String(value).trim();
@@ -385,7 +385,7 @@ function wireOf(field: KnownField, value: unknown): unknown {
     // The longest match counts, so that `Last Per Subject` is not read as `last`.
     const choices = starts.map(choiceOf);
     const last = choices.findLastIndex((choice) => choice !== undefined);
-    // `file or memory` is neither.
+    // Reject a text that names two different choices, such as `file or memory`.
     const hasOther = words
       .slice(last + 1)
       .some((word) => (choiceOf(plainName(word)) ?? choices[last]) !== choices[last]);

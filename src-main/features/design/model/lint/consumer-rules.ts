@@ -104,8 +104,8 @@ function checkConsumer(
 }
 
 /**
- * Returns a warning for a consumer that has a name but is not durable, and whose lifetime neither it nor its stream
- * sets; otherwise `null`.
+ * Returns a warning for a consumer that has a name but is not durable, unless it or its stream's `consumer_limits` sets
+ * `inactive_threshold`; otherwise `null`.
  */
 export function whyDeletedSoon(consumer: PlannedConsumer, stream: PlannedStream | undefined): string | null {
   const limits = stream?.['consumer_limits'] as { inactive_threshold?: unknown } | null | undefined;

@@ -14,7 +14,9 @@ export class PlannedIndex {
   readonly #patterns = new PatternIndex<string>();
   /** Maps each literal token to the subjects that contain it. Built on first use. */
   #byLiteral: Map<string, Set<string>> | null = null;
-  /** How often each subject occurs in the design, so that removing one of two duplicates keeps the subject indexed. */
+  /**
+   * How many times each subject occurs in the design, so that removing one of two duplicates keeps the subject indexed.
+   */
   readonly #subjects = new Map<string, number>();
 
   get size(): number {

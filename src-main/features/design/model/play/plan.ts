@@ -51,7 +51,7 @@ export interface PlanConsumer {
   filters: string[];
   /** Whether the consumer simulates a service's watch of a bucket. Such a consumer is not in the design. */
   isWatch: boolean;
-  /** After how long without a reader the server would delete the planned consumer; `null` for never. */
+  /** How long the planned consumer can be without a reader before the server would delete it; `null` for no limit. */
   inactiveMs: number | null;
   config: WireConfig;
 }

@@ -90,7 +90,7 @@ export const Rehearsal = z.discriminatedUnion('at', [
     lost: count.nullable(),
     /** Messages without an ack after all retries. */
     failed: count,
-    /** How often a publisher sent a message again, because it had no ack. Subscribers can get such a message twice. */
+    /** How many times a publisher resent a message because it got no ack. Subscribers can get such a message twice. */
     repeated: count,
     phases: z.array(z.object({ phase: RenamePhaseName, at: sinceEpoch, acked: count, tookMs: count })),
     receivers: z.array(Receiver),

@@ -1,10 +1,10 @@
-/** For each parsed map or list, how its numbers and booleans are spelled, where that is not how JavaScript prints them. */
+/** For each parsed map or list, the source text of each number or boolean that JavaScript would print differently. */
 export type Spellings = Map<object, Map<string, string>>;
 
 /**
- * Compares parsed values with a copy in which each number and boolean is its source text.
+ * Finds the spellings by comparing parsed values with a copy in which each number and boolean is its source text.
  *
- * @param written has the same maps and lists as `values`
+ * @param written the copy, which has the same maps and lists as `values`
  */
 export function spellingsOf(values: unknown, written: unknown): Spellings {
   const spellings: Spellings = new Map();

@@ -63,7 +63,7 @@ export interface TextDocuments {
   problems: TextProblem[];
   /** Where a key of a map or an item of a list begins in the text; `null` if it is unknown. */
   offsetOf(holder: unknown, key: string | number): number | null;
-  /** A number or a boolean of a map or a list as the text spells it, such as `007`; `null` for any other value. */
+  /** The source text of `holder[key]`, such as `007`, if it is a number or a boolean; otherwise `null`. */
   writtenOf(holder: unknown, key: string | number): string | null;
 }
 

@@ -21,7 +21,7 @@ export const StreamFlow = z.object({
 });
 export type StreamFlow = z.infer<typeof StreamFlow>;
 
-/** The counters of a stream's state, from which follows how many messages it has stored and removed. */
+/** The counters of a stream's state that show how many messages it has stored and removed. */
 export interface Sequences {
   first_seq: number;
   last_seq: number;
@@ -50,12 +50,12 @@ export function startOfFlow(flow: StreamFlow | undefined): number {
 export function withOriginStart(flow: StreamFlow, origins: ReadonlyMap<string, StreamConfig>): StreamFlow {
   const { mirror } = flow.config;
   const originStart = mirror && !mirror.external ? startOf(origins.get(mirror.name)) : 1;
-  // A mirror with lower sequences has copied them from an earlier origin.
+  // If the mirror has sequences below `originStart`, it copied them from an earlier origin, so ignore `originStart`.
   const hasEarlier = flow.second.messages > 0 && flow.second.first_seq < originStart;
   return originStart === 1 || hasEarlier ? flow : { ...flow, originStart };
 }
 
-/** The time before which the stream had no message; `null` if it has older ones, as after a restore. */
+/** The stream's creation time; `null` if the stream has older messages, as after a restore. */
 export function beganAt({ created, second }: Pick<StreamFlow, 'created' | 'second'>): number | null {
   const oldestAt = timeOf(second.messages > 0 ? second.first_ts : second.last_ts);
   return (oldestAt ?? Infinity) < (created ?? 0) ? null : created;
@@ -129,7 +129,8 @@ export function streamBalance(flow: StreamFlow, now: number, isDamaged = false):
   const { config, first, second, apartMs } = flow;
   const start = startOfFlow(flow);
   const [before, { came, gone, between }] = [countSequences(first, start), countSequences(second, start)];
-  // An empty mirror has the time at which it skipped sequences, not that of a message.
+  // Ignore `last_ts` of an empty mirror: it is the time at which the mirror skipped sequences, not the time of a
+  // message.
   const lastAt = came === 0 || (config.mirror != null && second.messages === 0) ? null : timeOf(second.last_ts);
   // If the stream has gaps, name only the first sequence, because the message at `last_seq` may be gone too.
   const sequences =

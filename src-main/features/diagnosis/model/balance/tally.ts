@@ -80,7 +80,8 @@ export function tallyOf(input: TallyInput): Tally {
   const mostPassed = mayHaveBegunEarlier(input) ? passedFrom(stream.start) : passed;
   const mostDistinct =
     takesAll || everMatching === null ? mostPassed : Math.min(mostPassed, everMatching - figures.num_pending);
-  // The deliveries of messages that the stream has lost with its storage would look like redeliveries.
+  // If the stream has lost its storage, do not derive redeliveries from the delivery count: the deliveries of the lost
+  // messages would look like redeliveries.
   const wasMovedBack = wasEmptied || isMovedBack(figures);
   const neverRepeats = config.ack_policy === 'none';
   const aboveFloor = repeatsAboveFloor(config, figures);
@@ -104,7 +105,8 @@ export function tallyOf(input: TallyInput): Tally {
   const mayStartLater = config.deliver_policy === 'by_start_sequence' || config.deliver_policy === 'by_start_time';
   const skipped = mayStartLater ? 0 : Math.min(between, newer - distinct - figures.num_pending);
   const passedBy = Math.max(overtaken, skipped);
-  // A consumer stays at its `opt_start_seq` until its first delivery, even if that message went before its creation.
+  // A consumer stays at its `opt_start_seq` until its first delivery, even if that message was removed before the
+  // consumer was created. So this position proves no loss.
   const isAtStart = config.deliver_policy === 'by_start_sequence' && deliveries === 0;
   const lost = isAtStart || stream.isMirror ? 0 : passedBy;
   const ahead = Math.min(overtaken + between, Math.max(0, stream.last_seq - position - figures.num_pending));
@@ -135,7 +137,7 @@ export function repeatsCaveat({ repeats, repeatsWithAnyFilter, reportedRepeats }
   return `, unless ${repeatsWithAnyFilter < repeats ? 'its filter was changed or ' : ''}the stream once lost its storage`;
 }
 
-/** Says in one sentence how many deliveries were repeated. `consumer` is for an answer about several consumers. */
+/** Says in one sentence how many deliveries were repeated. Pass `consumer` if the output covers several consumers. */
 export function describeRepeats(tally: Tally, deliveries: number, consumer?: string): string {
   const all = `${formatCountOf(deliveries, 'delivery', 'deliveries')}${consumer === undefined ? '' : ` of ${consumer}`}`;
   return `At least ${formatCount(tally.repeats)} of ${all} repeated a message${repeatsCaveat(tally)}.`;
@@ -143,8 +145,8 @@ export function describeRepeats(tally: Tally, deliveries: number, consumer?: str
 
 /**
  * Returns an ", unless …" clause for a finding about messages that were removed before delivery. The clause lists
- * harmless explanations. It always includes a consumer reset, because Jetlab cannot see a reset by another client.
- * A purge up to a sequence that the stream has not reached skips sequences that never had a message.
+ * harmless explanations. It always includes a consumer reset, because Jetlab cannot see a reset by another client. It
+ * can include a purge, because a purge beyond the stream's last sequence skips sequences that never had a message.
  */
 export function unreadCaveat({ lost, unread }: Tally, isMirror: boolean): string {
   const older = lost < unread ? ', was created later or once had a filter, or a purge skipped sequences' : '';
@@ -152,8 +154,8 @@ export function unreadCaveat({ lost, unread }: Tally, isMirror: boolean): string
 }
 
 /**
- * Whether a consumer may have begun before its `opt_start_seq`. Before 2.11, a server moves a start beyond the end of
- * the stream back to that end, and does not report it.
+ * Whether a consumer may have begun before its `opt_start_seq`. If that sequence is beyond the end of the stream, a
+ * server before 2.11 silently starts the consumer at the end instead.
  */
 function mayHaveBegunEarlier({ config, figures, serverVersion }: TallyInput): boolean {
   if (config.deliver_policy !== 'by_start_sequence') return false;

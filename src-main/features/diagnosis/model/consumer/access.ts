@@ -75,8 +75,8 @@ export const denied: Rule<ConsumerCase> = {
 const RECENT_MS = 600_000;
 
 /**
- * Finds a client that may not subscribe to its inbox, and so cannot receive pulled messages. This is a side finding and
- * never the main cause, because the log does not show whether the inbox was for this consumer.
+ * Finds a client that is not permitted to subscribe to its inbox, and so cannot receive pulled messages. This is a side
+ * finding and never the main cause, because the log does not show whether the inbox was for this consumer.
  */
 export const inboxDenied: Rule<ConsumerCase> = {
   code: 'consumer.no-inbox',

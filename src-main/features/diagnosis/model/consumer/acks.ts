@@ -247,7 +247,8 @@ const STUCK_MS = 60_000;
 function blockedForMs(context: ConsumerCase): number {
   const { second, next, of, created, now } = context;
   const storedAt = next?.at ?? of.lastAt ?? now;
-  // A server forgets both times in a restart. The messages of a mirror have the times of its origin.
+  // After a restart, the server reports neither the last delivery nor the last ack, so fall back to the consumer's
+  // creation time. For a mirror, use the current time, because its messages have the origin's timestamps.
   const deliveredAt = lastDelivery(context) ?? (of.mirror === null ? (created ?? now) : now);
   return now - Math.max(storedAt, deliveredAt, timeOf(second.ack_floor.last_active) ?? 0);
 }
@@ -262,7 +263,7 @@ function holdMore(context: ConsumerCase): Remedy {
   }
   const most = Math.min(ofStream > 0 ? ofStream : Infinity, limits?.values.max_ack_pending ?? Infinity);
   const raised = Math.min(second.num_ack_pending * 10, most);
-  // Only the lab's settings tell the limit of the servers.
+  // Add a caveat outside the lab, because Jetlab knows the servers' limit only from the lab's settings.
   const unknown = limits === undefined ? ' and the servers allow that many' : '';
   return edit(context, `Let clients hold more, if the work takes that long${unknown}`, `max_ack_pending=${raised}`);
 }
@@ -340,11 +341,11 @@ export const waitsForAcks: Rule<ConsumerCase> = {
 export const gaveUp: Rule<ConsumerCase> = {
   code: 'consumer.gave-up',
   isAside: true,
-  // Given-up messages stay so after max_deliver is raised or removed.
+  // Do not require max_deliver to be set: messages stay given up after it is raised or removed.
   isFor: ({ config }) => config.ack_policy !== 'none',
   judge(context) {
     const gone = givenUpOf(context);
-    // An empty work queue has nothing to deliver again, and has probably got the acks late.
+    // An empty work queue has nothing to deliver again. Its messages were probably acked late.
     const isEmptyQueue = context.of.retention === 'workqueue' && context.of.messages === 0;
     if ((gone.least === 0 || isEmptyQueue) && context.givenUp > 0) return gaveUpEarlier(context);
     if (gone.least === 0) {
@@ -400,7 +401,7 @@ function maxDeliver({ config: { max_deliver: most = -1 } }: ConsumerCase): Evide
   return { label: 'max_deliver', value: most > 0 ? String(most) : 'no limit now' };
 }
 
-/** Returns the way to the given-up messages. Outside the lab, only the advisories name their sequences. */
+/** Returns the remedy for finding the given-up messages. Outside the lab, only the advisories name their sequences. */
 function findGivenUp({ stream, consumer, givenUpSeqs: [first] = [] }: ConsumerCase): Remedy {
   if (first !== undefined)
     return command(`Read message ${first}`, 'messages', stream, '--from', String(first), '--to', String(first));

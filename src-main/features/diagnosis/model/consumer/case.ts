@@ -198,11 +198,17 @@ export function standsStill({ first, second }: ConsumerCase): boolean {
 
 export const isPush = ({ config }: ConsumerCase): boolean => (config.deliver_subject ?? '') !== '';
 
-/** The clients on the deliver subject itself. One with a wildcard only looks on: the server delivers nothing for it. */
+/**
+ * The clients that subscribe to exactly the deliver subject. A wildcard subscription is excluded, because it does not
+ * make the server deliver.
+ */
 export const subscribers = ({ listeners, config }: ConsumerCase): Listener[] =>
   (listeners ?? []).filter(({ subject }) => subject === config.deliver_subject);
 
-/** Whether the server can hold a message back for its pace. It then counts it as neither pending nor delivered. */
+/**
+ * Whether the consumer's replay policy or rate limit can delay a message. The server counts a delayed message as
+ * neither pending nor delivered.
+ */
 export const isPaced = ({ config }: ConsumerCase): boolean =>
   config.replay_policy === 'original' || (config.rate_limit_bps ?? 0) > 0;
 
@@ -320,7 +326,7 @@ export function tally(context: ConsumerCase): Tally {
     wasEmptied: wasEmptiedSince(context, context.created),
     serverVersion: context.serverVersion,
   });
-  // The second sample can fall into a moment in which all repeated messages are acked.
+  // Also count the redeliveries seen earlier, because all of them may already be acked in the second sample.
   const seen = Math.min(repeatsSeen(context), figures.delivered.consumer_seq);
   return {
     ...counted,

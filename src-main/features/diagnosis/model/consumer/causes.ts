@@ -197,7 +197,7 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
   });
 }
 
-/** Without a history, only its age can show that a consumer was created again. */
+/** Shows when the consumer was created if Jetlab has no history, because only its age can then reveal a recreation. */
 function creation({ created, background, now }: ConsumerCase): Figure[] {
   if (created === null || background?.changes) return [];
   const value = `${ago(created, now)}; the counters have nothing of an earlier consumer of this name`;

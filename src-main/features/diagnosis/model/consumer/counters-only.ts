@@ -13,7 +13,7 @@ import { verdictOf } from '../rule.ts';
 import { consumerSettings } from '../settings.ts';
 import { ConsumerCase } from './case.ts';
 
-/** The facts about a consumer whose stream the login may not ask about. */
+/** The facts about a consumer if the login is not permitted to read the state of its stream. */
 export const CountersCase = ConsumerCase.pick({
   stream: true,
   consumer: true,
@@ -29,7 +29,7 @@ export const CountersCase = ConsumerCase.pick({
 });
 export type CountersCase = z.infer<typeof CountersCase>;
 
-/** Shows the counters and settings of a consumer. The rules need its stream, so they do not run. */
+/** Shows the counters and settings of a consumer. Runs no rules, because they need the state of the stream. */
 export function diagnoseCounters(context: CountersCase): Verdict {
   const { stream, consumer, config, first, second, apartMs, now, deniedRequest } = context;
   const lately = second.delivered.consumer_seq - first.delivered.consumer_seq;
@@ -69,9 +69,9 @@ export function countersOf(name: string, figures: ConsumerFigures): Figure {
 }
 
 /**
- * The finding of an answer that lacks the state of its stream.
+ * The finding for a diagnosis that could not read the state of the stream.
  *
- * @param seen sentences about what the counters show without it
+ * @param seen sentences about what the counters alone show
  */
 export function streamUnread(
   stream: string,

@@ -39,8 +39,8 @@ export function repeatsMeanwhile(context: ConsumerCase): Figure {
   // compared.
   const counted = passed < 0 ? 0 : deliveries - passed;
   // With a filter, the counters can hide redeliveries, because the stream sequence also counts other subjects. So count
-  // the naks of redeliveries too: each advisory has the delivery count. Some can answer a delivery from before the first
-  // sample.
+  // the naks of redeliveries too: each advisory has the delivery count. Subtract the naks that may answer a delivery
+  // from before the first sample.
   const earlier = Math.min(first.num_redelivered, first.num_ack_pending);
   const refused = naks.filter((nak) => nak.deliveries > 1).length - earlier;
   const least = Math.max(counted, Math.min(deliveries, refused));

@@ -13,7 +13,8 @@ export const takenByOthers: Rule<ConsumerCase> = {
   code: 'consumer.taken-by-others',
   isFor: ({ of }) => of.retention === 'workqueue',
   judge(context) {
-    // The consumer of a mirror or a source may overlap the filters of the others, and takes nothing away by its filter.
+    // Say "by other filters" only if no filters overlap. Even on a work queue, the consumer of a mirror or a source may
+    // overlap the other consumers' filters, and its filter takes no messages away from them.
     const orAll = (subjects: readonly string[]) => (subjects.length > 0 ? subjects : ['>']);
     const overlaps = (theirs: readonly string[]): boolean =>
       orAll(theirs).some((filter) => orAll(filters(context)).some((own) => subjectsCollide(filter, own)));
@@ -52,8 +53,8 @@ export const takenByOthers: Rule<ConsumerCase> = {
 const isEmptied = (context: ConsumerCase): boolean => context.of.messages === 0 && mayMatch(context) !== false;
 
 /**
- * Names the consumers that show that similar filters divide the stream on purpose, as for tenants or regions. Their
- * filters do not overlap `own`, but resemble it or take one of the `nearest` subjects.
+ * Names the consumers whose filters do not overlap `own`, but resemble it or match one of the `nearest` subjects. Such
+ * consumers show that similar filters divide the stream on purpose, as for tenants or regions.
  */
 function siblingsOf({ background }: ConsumerCase, own: readonly string[], nearest: readonly string[]): string[] {
   return (background?.otherFilters ?? [])
@@ -124,11 +125,11 @@ export const matchesNothing: Rule<ConsumerCase> = {
   },
 };
 
-/** Finds a filter that no new message can match, or that seems to be wrong among several of which others work. */
+/** Finds a filter that no new message can match, or that seems to be wrong while the consumer's other filters work. */
 export const idleFilter: Rule<ConsumerCase> = {
   code: 'consumer.idle-filter',
   isAside: true,
-  // `matchesNothing` reports a consumer of which no filter works.
+  // Skip a consumer whose filters all match nothing, because `matchesNothing` reports it.
   isFor: (context) => context.isMatched !== false || matchesNothing.isFor?.(context) === false,
   judge(context) {
     const { idleFilters = [], stream, of } = context;
@@ -148,7 +149,8 @@ export const idleFilter: Rule<ConsumerCase> = {
     });
     const isDivided = suspects.every(({ filter, nearest }) => siblingsOf(context, [filter], nearest).length > 0);
     return {
-      // A correct filter matches nothing too once its messages are acked or gone.
+      // Report only `info` if the filter may be correct: a correct filter also matches nothing once its messages are
+      // acked or gone.
       severity:
         (of.messages === of.last_seq && !isDivided) || suspects.some(({ isDead }) => isDead) ? 'warning' : 'info',
       cause: sentences.join(' '),

@@ -130,7 +130,7 @@ export const stalled: Rule<ConsumerCase> = {
     if (!isHeldBack(context)) return null;
     return {
       severity: 'critical',
-      // Bytes that are not sent yet do not prove a slow reader: a heartbeat can be on its way at any moment.
+      // Do not infer a slow reader from pending bytes, because a heartbeat can be in transit at any moment.
       cause: 'A client subscribes and gets nothing, as happens when it does not read, or does not answer flow control.',
       since: null,
       evidence: [
@@ -172,7 +172,7 @@ export const shared: Rule<ConsumerCase> = {
     const members = subscribers(context).filter(({ queue }) => queue === context.config.deliver_group);
     const idle = members.filter((member) => member.messages === 0);
     const [first] = idle;
-    // The messages of a subscription include heartbeats.
+    // Also require a delivery by the consumer, because a subscription's message count includes heartbeats.
     if (first === undefined || idle.length === members.length || context.second.delivered.consumer_seq === 0)
       return null;
     return {

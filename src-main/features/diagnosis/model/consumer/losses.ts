@@ -18,9 +18,9 @@ import { unreadOf } from './unread.ts';
 /* The rules in this file find messages that no client got or finished, whether or not another rule knows the cause. */
 
 /**
- * The severity of messages that are gone without a delivery. It is a warning only if the counters prove that they were
- * removed while the consumer existed. A purge, a rollup or a limit is no such proof: it may have removed only messages
- * that the consumer had read, while the others went before its creation.
+ * The severity for messages that were removed without being delivered. It is a warning only if the counters prove that
+ * they were removed while the consumer existed. A purge, a rollup or a limit is not such a proof: it may have removed
+ * only messages that the consumer had read, and the unread ones may have been removed before the consumer was created.
  */
 export function severityOfUnread(
   { lost }: Tally,
@@ -34,8 +34,8 @@ export function severityOfUnread(
   if (isBucketStream(name) || (each === 1 && discard !== 'new')) return 'info';
   const changes = (background?.changes ?? []).filter(({ at }) => at > (created ?? Infinity));
   if (changes.some((change) => change.kind === 'reset' && (change.consumer ?? consumer) === consumer)) return 'info';
-  // Acks remove the messages of a work queue or an interest stream. After a reset that Jetlab did not see, those count
-  // as unread.
+  // For a work queue or an interest stream, warn only if something other than acks has removed messages. After a reset
+  // that Jetlab did not see, the messages that acks have removed count as unread.
   const hasOtherRemover = limitsAtWork(flow, now).length > 0 || changes.some(({ kind }) => kind === 'removal');
   return retention === 'limits' || hasOtherRemover ? 'warning' : 'info';
 }
@@ -148,7 +148,10 @@ export const deletedUnacked: Rule<ConsumerCase> = {
     (background?.changes ?? []).some(({ kind, at }) => kind === 'unacked' && at > (created ?? 0)),
 };
 
-/** Says that a limit may have removed messages that clients still held. Only the lab's history shows that. */
+/**
+ * Reports as "not checked" that a limit may have removed messages that clients still held. Only the lab's history could
+ * show such a removal.
+ */
 export const maybeDeletedUnacked: Rule<ConsumerCase> = {
   code: 'consumer.maybe-deleted-unacked',
   isAside: true,

@@ -104,7 +104,7 @@ export const passedOver: Rule<ConsumerCase> = {
   judge(context) {
     const { newest, first, second } = context;
     const isBusy = !standsStill(context) || owed(context) > 0 || first.num_ack_pending > 0;
-    // With max_deliver 1, no counter need show a message that was given up.
+    // With max_deliver 1, a message can be given up without any counter showing it.
     const mayBeGivenUp = context.config.max_deliver === 1 && second.delivered.consumer_seq > 0;
     if (newest === null || isBusy || (second.num_redelivered > 0 && !mayBeGivenUp)) return null;
     if (isPaced(context) && newest.seq > second.delivered.stream_seq) return null;
@@ -125,7 +125,10 @@ export const passedOver: Rule<ConsumerCase> = {
   },
 };
 
-/** Without a filter, `newest` is the stream's last sequence, whose message may be deleted. */
+/**
+ * Describes the newest matching message. Without a filter, `newest` is only the stream's last sequence, and that
+ * message may have been deleted.
+ */
 function describeNewest(context: ConsumerCase, { seq, at }: NonNullable<ConsumerCase['newest']>): string {
   const { of, now } = context;
   const mayBeGone = filters(context).length === 0 && of.messages !== of.last_seq - of.first_seq + 1;
@@ -195,7 +198,8 @@ export const busy: Rule<ConsumerCase> = {
     const perSecond = ((second.delivered.consumer_seq - first.delivered.consumer_seq) * 1_000) / apartMs;
     const pace = `${perSecond < 10 ? perSecond.toFixed(1) : Math.round(perSecond)} deliveries a second`;
     const needed = formatLength((pending / (first.num_pending - pending)) * apartMs);
-    // A message waits only since the consumer exists, and the messages of a mirror have the times of its origin.
+    // Measure the wait from the consumer's creation at the earliest. Skip a mirror, because its messages have the
+    // origin's timestamps.
     const storedAt = pending > 0 && context.of.mirror === null ? context.next?.at : null;
     const lateMs = storedAt ? context.now - Math.max(storedAt, context.created ?? 0) : 0;
     const isFallingBehind = pending > first.num_pending && lateMs > LATE_MS;

@@ -21,7 +21,7 @@ import { blocking, figures, pullers } from './facts.ts';
 
 /** A delivery within this time counts as a sign of a running client, which may pull only occasionally. */
 const RECENT_MS = 60_000;
-/** A server that has a message for a request delivers it within this time. */
+/** The time within which a server answers a pull request if it has a message to deliver. */
 const SERVED_MS = 500;
 /** The fewest bytes of a delivery's ack subject, without the names of the stream and the consumer. */
 const ACK_SUBJECT_BYTES = '$JS.ACK...1.1.1.1700000000000000000.0'.length;
@@ -98,7 +98,7 @@ function refusal(
   const { max_batch: batch = 0, max_expires: expires = 0, max_bytes: bytes = 0, priority_groups: groups } = config;
   const over = (asked: number | null, max: number) => max > 0 && (asked ?? 0) > max;
   const size = nextSize(context);
-  // The consumer's max_bytes limits only the requests that have one.
+  // The consumer's max_bytes limits only the pull requests that set max_bytes themselves.
   const beyondConsumer = over(size, bytes)
     ? `Leave max_bytes out of the request, or raise it in both the consumer and the request: the next message has at least ${size} bytes`
     : undefined;
@@ -122,8 +122,8 @@ function refusal(
 }
 
 /**
- * The fewest bytes of the next delivery. It is `null` where that explains nothing: if the payload is left out, if other
- * messages were delivered, or if the server does not try to deliver it.
+ * The minimum size of the next delivery in bytes. `null` if the size cannot explain anything: the consumer has
+ * `headers_only`, other messages were delivered, or the server is not trying to deliver.
  */
 function nextSize(context: ConsumerCase): number | null {
   const { config, next, stream, consumer, second } = context;
@@ -140,7 +140,8 @@ export const unserved: Rule<ConsumerCase> = {
     const { first, second, pulls, apartMs } = context;
     const wasThere = first.num_pending > 0 ? !isFull({ ...context, second: first }) : first.num_ack_pending > 0;
     if (!wasThere || second.num_waiting > 0 || nextOf(context).gets !== 'messages') return null;
-    // A redelivery may have become due only after the request.
+    // Report nothing if a redelivery became due after the first sample, because the pull request may have come before
+    // that.
     const dueAt = Math.min(...(context.held ?? []).map(({ due }) => due));
     if (first.num_pending === 0 && dueAt > context.now - apartMs) return null;
     const sizes = new Set((pulls ?? []).flatMap(({ maxBytes }) => maxBytes || []));
@@ -172,8 +173,8 @@ function onlyRepeats({ first, second }: ConsumerCase): boolean {
 
 /**
  * Finds deliveries that reach no subscriber. A server with leaf nodes or gateways delivers to an inbox before it knows
- * of a subscriber. Without one, it takes the delivery back and repeats it at the next request, and `num_redelivered`
- * stays 0 (`didNotDeliver` in server/consumer.go).
+ * of a subscriber. If there is no subscriber, the server takes the delivery back and repeats it at the next request,
+ * and `num_redelivered` stays 0 (`didNotDeliver` in server/consumer.go).
  */
 export const nobodyReceives: Rule<ConsumerCase> = {
   code: 'consumer.nobody-receives',
@@ -265,14 +266,15 @@ export const pullsExpire: Rule<ConsumerCase> = {
   isAside: true,
   isFor: (context) => !isPush(context) && (context.pulls ?? []).length > 0,
   judge(context) {
-    // For the server, an expiry of 0 is none.
+    // The server treats an expiry of 0 as no expiry.
     const isShort = (context.pulls ?? []).every(({ expires, noWait }) => (expires ? expires < SHORT_MS : noWait));
     // Tolerate one waiting pull request, because the client's latest one may not have expired yet.
     if (!isShort || context.second.num_waiting > 1 || context.second.paused || isFull(context) || !standsStill(context))
       return null;
     const [{ expires } = { expires: null }] = context.pulls ?? [];
     return {
-      // A message that arrived after the last request has not been missed.
+      // Critical only if messages were pending in both samples. A newer message may have arrived after the last
+      // request.
       severity: Math.min(context.first.num_pending, context.second.num_pending) > 0 ? 'critical' : 'info',
       cause: `Clients ask, but ${expires ? `wait only ${expires} ms for a message` : 'do not wait for a message'}.`,
       since: null,

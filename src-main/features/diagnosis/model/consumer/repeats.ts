@@ -21,8 +21,8 @@ const MANY = 0.1;
 const FEW = { repeats: 10, share: 0.4 };
 
 /**
- * Whether the server reports several repetitions at present: as messages in flight, or as more deliveries between the
- * samples than sequences passed. Neither a filter nor a limit of the stream can fake these.
+ * Whether several redeliveries are happening now: redelivered messages are in flight, or there were more deliveries
+ * between the samples than the stream sequence advanced. Neither a filter nor a stream limit can cause these signs.
  */
 function repeatsNow(first: ConsumerFigures | null, second: ConsumerFigures): boolean {
   if (second.paused) return false;
@@ -34,8 +34,8 @@ function repeatsNow(first: ConsumerFigures | null, second: ConsumerFigures): boo
 }
 
 /**
- * The severity of repeated deliveries. A few old redeliveries are normal. Present ones are a warning at any share,
- * because `tally` is only a lower bound, and can be far too low.
+ * The severity of repeated deliveries. A few old redeliveries are normal. Ongoing redeliveries are a warning however
+ * small their share is, because `tally` is only a lower bound, and can be far too low.
  */
 export function severityOfRepeats(
   tally: Tally,
@@ -95,7 +95,7 @@ export const repeated: Rule<ConsumerCase> = {
   },
 };
 
-/** Says that the counters of a consumer with a filter or an unknown start can hide any number of repetitions. */
+/** Reports the number of redeliveries as "not checked" if a filter or an unknown start sequence can hide them. */
 export const hiddenRepeats: Rule<ConsumerCase> = {
   code: 'consumer.hidden-repeats',
   isAside: true,
@@ -105,7 +105,7 @@ export const hiddenRepeats: Rule<ConsumerCase> = {
   },
 };
 
-/** Why the counters can hide any number of repetitions; `null` if they cannot. */
+/** Why the counters can hide any number of redeliveries; `null` if they cannot. */
 export function whyRepeatsHide(context: ConsumerCase): string | null {
   const { config, second, everMatching } = context;
   if (config.ack_policy === 'none' || config.max_deliver === 1 || second.delivered.consumer_seq <= 1) return null;
@@ -207,7 +207,7 @@ export const recreated: Rule<ConsumerCase> = {
     const deletion = changes.find(({ kind }) => kind === 'deletion');
     if (deletion === undefined) return null;
     const evidence = [{ label: 'deliver_policy', value: config.deliver_policy ?? 'all' }];
-    // Jetlab does not see it if another client restores the stream.
+    // The text allows for a backup, because Jetlab cannot see a restore of the stream by another client.
     if (changes.some(({ isStreamDeletion, at }) => isStreamDeletion && at > deletion.at - TOGETHER_MS))
       return {
         severity: 'info',

@@ -60,8 +60,8 @@ export const noQuorum: Rule<ConsumerCase> = {
 /** Counts the members of one Raft group. A leader does not list itself; without a leader, the list is complete. */
 function groupOf(reported: readonly Replica[], isLeaderless: boolean) {
   const size = Math.max(1, reported.length + Number(!isLeaderless));
-  // Without a leader, the server that answers lists itself as not heard. If stopped nodes explain the lost quorum, the
-  // running ones are not to blame.
+  // Without a leader, the responding server lists itself as not heard from. So if stopped nodes explain the lost
+  // quorum, treat the running nodes as current.
   const isExplained = isLeaderless && reported.filter(({ revive }) => revive !== null).length >= size / 2;
   const listed = reported.map((replica) =>
     isExplained && replica.isRunning && !replica.isDown ? { ...replica, current: true, silentMs: null } : replica,
@@ -159,7 +159,10 @@ export const copyTooLarge: Rule<ConsumerCase> = {
   judge: ({ flow, of }) => tooLargeToCopy.judge({ flow, copies: of.copies }),
 };
 
-/** Says that a consumer's counters cannot show messages that its stream has left out when it copied from a source. */
+/**
+ * Reports as "not checked" whether the stream has missed messages of its sources. A consumer's counters cannot show
+ * that.
+ */
 export const sourceGaps: Rule<ConsumerCase> = {
   code: 'stream.source-gaps',
   isAside: true,

@@ -1,7 +1,7 @@
 import { limitsAtWork, skipsSequences } from '../balance/stream-balance.ts';
 import { lastStartOver, tally, type ConsumerCase } from './case.ts';
 
-/** What the counters tell about messages that went without a delivery. */
+/** What the counters show about messages that were removed without being delivered. */
 type Unread =
   | {
       /** A lower bound. */
@@ -11,7 +11,10 @@ type Unread =
     }
   | { unknown: string };
 
-/** Counts the messages that went without a delivery, or says why that is unknown. The balance and the finding share it. */
+/**
+ * Counts the messages that were removed without being delivered, or says why that is unknown. Both the balance and the
+ * finding use this result.
+ */
 export function unreadOf(context: ConsumerCase): Unread {
   const { stream, flow, of, now } = context;
   const counted = tally(context);

@@ -30,7 +30,7 @@ const TakenStream = z.object({
   isWanted: z.boolean().nullable(),
   /** The names of the consumers of an interest stream; missing if not looked up. */
   consumerNames: z.array(z.string()).optional(),
-  /** The subject of a request about the stream that the login may not send. */
+  /** The subject of a request about the stream that the login is not permitted to send. */
   deniedRequest: z.string().optional(),
   /** The stored message with the same `Nats-Msg-Id`; `null` if none was found among the newest messages. */
   duplicate: z.object({ seq: z.number(), at: z.number() }).nullable(),
@@ -102,7 +102,10 @@ export const PublishCase = z.object({
    */
   mirror: z.object({ name: z.string(), origin: z.string() }).nullable(),
   denied: z.array(Denial).nullable(),
-  /** Set if the login that asks may not publish to the subject. The publisher can have another login. */
+  /**
+   * Set if the login used for the diagnosis is not permitted to publish to the subject. The publisher can have another
+   * login.
+   */
   isDeniedToLogin: z.literal(true).optional(),
   /** Limits of the account in bytes; `null` if they are not known. */
   account: z
@@ -113,7 +116,7 @@ export const PublishCase = z.object({
     .nullable(),
   /** The limits that the user has set in the lab. */
   limits: LabLimits.optional(),
-  /** Set if the login may not send the request that finds or reads the stream. `stream` is then `null`. */
+  /** Set if the login is not permitted to send the request that finds or reads the stream. `stream` is then `null`. */
   unread: z.object({ request: z.string(), stream: z.string().nullable() }).optional(),
   /** The error, if the servers did not say which stream captures the subject. `stream` is then `null`. */
   unanswered: z.string().optional(),

@@ -33,7 +33,7 @@ export function formatNeeded(takenCase: TakenCase): string {
   return `${formatBytes(neededFor(takenCase))}, ${takenCase.size === null ? 'the average of the stored ones' : 'with its subject'}`;
 }
 
-/** The changes that a server does not take back. */
+/** Matches the stream changes that the server does not allow to be reverted. */
 const ONE_WAY = /^(allow_msg_ttl|allow_msg_schedules|deny_delete|deny_purge|sealed)=true$/;
 
 /** A remedy that edits the stream: with its form in the window, or with `field=value` arguments in a terminal. */
@@ -63,7 +63,7 @@ export function replaceValueRemedies(stream: Pick<Taken, 'config'>): Remedy[] {
 
 /**
  * Returns the remedy that raises the limit of a full stream. For a mirror or a stream with sources it proposes no
- * number, because what waits at the origins can fill any.
+ * number, because the backlog at the origins could exceed any limit.
  *
  * @param changes the new value of each limit that is reached, such as `max_msgs=200`
  */

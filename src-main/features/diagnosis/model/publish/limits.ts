@@ -48,7 +48,7 @@ export const overMaxPayload: Rule<PublishCase> = {
 /** Room for the headers that clients add by themselves, such as a message id or the expected revision of a key. */
 const HEADER_ROOM_BYTES = 512;
 
-/** Returns the changes of other limits that the message needs as well. */
+/** Returns the changes that raise the stream's other limits, if those would keep the message from being stored too. */
 function roomFor(takenCase: TakenCase): string[] {
   const { config, state, onSubject } = takenCase.stream;
   const { max_bytes: bytes = -1, max_msgs: most = -1, max_msgs_per_subject: each = -1 } = config;
@@ -110,7 +110,7 @@ export const full: Rule<TakenCase> = {
     };
     const ofMessages = {
       words: messages(most),
-      // With discard new, a stream can keep more messages than a limit that was lowered.
+      // Double the larger number: with `discard: new`, a stream can hold more messages than a limit that was lowered.
       option: `max_msgs=${Math.max(most, state.messages) * 2}`,
       isReached: most > 0 && state.messages >= most,
     };
@@ -126,7 +126,7 @@ export const full: Rule<TakenCase> = {
       : refusal.text.includes('bytes')
         ? `A publish that adds more than the ${formatBytes(Math.max(0, bytes - state.bytes))} that are left`
         : 'A publish that adds a message';
-    // With room for smaller messages, the stream is not full.
+    // Do not call the stream full if it still has room for smaller messages.
     const hasRoom = limit === ofBytes && others.length === 0 && state.bytes * 2 < bytes;
     const markers = keyCounts?.markers && !isSubject ? ` ${describeMarkers(keyCounts, state.messages)}.` : '';
     return {

@@ -22,7 +22,7 @@ export const PublishOutcome = z.discriminatedUnion('at', [
     value: z.string().nullable(),
     /** The message's TTL in seconds, which the server may have raised; `null` without a TTL. */
     ttl: z.number().nullable(),
-    /** The stream's `max_age` in seconds, if it ends the message before its TTL does. */
+    /** The stream's `max_age` in seconds, if it expires the message earlier than the TTL does. */
     maxAge: z.number().optional(),
     /** The subject on which the stream publishes a copy. */
     republished: z.string().nullable(),

@@ -7,11 +7,16 @@ export interface Mutant {
   text: string;
   /** The lines of the change. */
   lines: number[];
-  /** The keys above the change, the innermost last. */
+  /** The keys on the path to the changed value, the innermost last. */
   keys: string[];
-  /** Texts of the change that a design must have, unless the account names the place. */
+  /**
+   * The strings from the mutation that the design must contain, unless the import's report mentions the mutated value.
+   */
   texts: string[];
-  /** A text that says the same in the usual spelling or letter case. The change may give the same design. */
+  /**
+   * An equivalent file in the usual spelling or letter case. The mutant is allowed to give the same design as that
+   * file.
+   */
   sameAs?: string;
 }
 
@@ -30,7 +35,7 @@ const IN_JSON = [
   '{"zqx": "zqy"}',
   '[{"zqx": "zqy"}]',
 ];
-/** Values that say nothing. They must only not break the import, or make it invent a text. */
+/** Empty values. They only have to be imported without breaking the import or making it invent a string. */
 const EMPTY = ['null', '[null]', '{}'];
 const IN_YAML = ['007', '1e3', '0x10', 'True', 'no', '2031-02-03', '[001, 1.10]', '{zqx: 1.10}'];
 
@@ -39,7 +44,7 @@ const isHolder = (value: unknown): value is Record<string | number, unknown> =>
 const print = (value: unknown, syntax: Syntax): string =>
   syntax === 'json' ? JSON.stringify(value, null, 2) : stringify(value, { aliasDuplicateObjects: false });
 
-/** Whether a number or a boolean replaces one. A number that is too long for a design does not count. */
+/** Whether `written` and `value` are both numbers or both booleans. A number too long for a design does not count. */
 function isSameType(value: unknown, written: string): boolean {
   return /^(?:number|boolean)$/.test(typeof value) && typeof parse(written) === typeof value && written.length < 16;
 }
@@ -52,7 +57,9 @@ function placesIn(value: unknown, path: Path = []): { path: Path; value: unknown
   });
 }
 
-/** Returns a copy of the sample in which `change` gives the entries that replace the one at `path`. */
+/**
+ * Returns a copy of the sample in which the entry at the given path is replaced by the entries that `change` returns.
+ */
 function changed(
   sample: unknown,
   [key, ...rest]: Path,
@@ -66,7 +73,7 @@ function changed(
 }
 
 /**
- * Changes each place of a sample in each of these ways: another type, another spelling, an unknown key beside it, its
+ * Mutates each value of a sample in each of these ways: another type, another spelling, an unknown key beside it, its
  * key twice, and its key in another letter case.
  */
 export function mutantsOf(sample: object, syntax: Syntax): Mutant[] {
@@ -125,7 +132,10 @@ export function mutantsOf(sample: object, syntax: Syntax): Mutant[] {
   });
 }
 
-/** Repeats each item of a list that is a map, with one of its texts changed, so that most twins have the same name. */
+/**
+ * Duplicates each list item that is a map, and changes one string in the copy (the twin). Most twins therefore have the
+ * same name as their original.
+ */
 export function twinsOf(sample: object, syntax: Syntax): Mutant[] {
   return placesIn(sample)
     .filter(({ path, value }) => typeof path.at(-1) === 'number' && isHolder(value))
