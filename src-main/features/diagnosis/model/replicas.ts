@@ -36,14 +36,14 @@ export const START_SERVERS = advice(
   'Start the servers that are down, if any, and check the routes between the others. With several replicas, an election then takes up to 9 s',
 );
 
-/** Every way out that restarts a server has to say this. */
+/** The warning that every remedy that restarts a server must include. */
 export const RESTART_LOSS =
   'A restart deletes what only this server has in memory: the messages of memory streams, and the state of consumers in memory';
 
-/** A server that does not answer Jetlab may only be cut off, so its own clients can fare better. */
+/** The caveat for a server that does not answer Jetlab: it may only be cut off, and still serve its own clients. */
 export const IF_CUT_OFF = 'A server that is only cut off can still serve its own clients from a single replica.';
 
-/** What the replicas on the other side of a cut can do. */
+/** The caveat that the replicas on the other side of a network partition may still have a quorum. */
 export const IF_MAJORITY_RUNS =
   'If the silent replicas run and reach each other, they have the quorum and serve their own clients.';
 
@@ -98,17 +98,17 @@ export function noLeaderFor(name: string, members: readonly Replica[]): string {
 }
 
 /**
- * Whether the replicas that are not heard could form a majority among themselves. The server that answers may be the one
- * that is cut off, so only the lab can rule that out, by their processes.
+ * Whether the unreachable replicas could form a majority among themselves. The server that answers may itself be the
+ * one that is cut off. Jetlab can rule that out only in the lab, where it knows which processes are running.
  *
- * @param size the number of members, if `listed` lacks the leader
+ * @param size the number of members; pass it if `listed` lacks the leader
  */
 export function mayHaveQuorumElsewhere(listed: readonly Replica[], size = listed.length): boolean {
   const mayRun = listed.filter((replica) => isAway(replica) && replica.revive === null && !replica.isRemoved);
   return size > 1 && mayRun.length > size / 2;
 }
 
-/** Says that a group lacks a quorum on the side of the server that answers. */
+/** Says that the group has no quorum from the viewpoint of the server that answers. */
 export function noQuorumHere(name: string, listed: readonly Replica[], size = listed.length): string {
   const away = listed.filter(isAway).map(({ node }) => node);
   return `The server that answers does not hear ${away.join(' and ')}, so it sees no quorum for ${name}: ${size - away.length} of ${size} replicas.`;
@@ -126,7 +126,7 @@ export function states(replicas: readonly Replica[]): Evidence {
   return replicas.map((replica) => ({ label: `replica ${replica.node}`, value: stateOf(replica) }));
 }
 
-/** A replica that has missed a heartbeat has figures from before its silence. */
+/** After this time without contact, a replica has missed a heartbeat, so its reported figures are out of date. */
 const STALE_MS = 1_500;
 
 function stateOf({ isDown, isRunning, revive, current, lag, silentMs }: Replica): string {

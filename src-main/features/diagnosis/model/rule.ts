@@ -59,7 +59,10 @@ function run<Case>({ code, isFor, judge }: Rule<Case>, context: Case, { findings
   return true;
 }
 
-/** Completes a verdict: adds `excluded` and the lists that it lacks, and withdraws a forecast that its findings put in doubt. */
+/**
+ * Completes a verdict: computes `excluded`, defaults missing lists to empty, and withdraws any forecast that the
+ * findings make uncertain.
+ */
 export function verdictOf(parts: Pick<Verdict, 'about' | 'at' | 'findings'> & Partial<Verdict>): Verdict {
   const { balance = [], facts = [], checks = [] } = parts;
   const excluded = checks.flatMap(({ result, text }) => (result === 'ruled-out' ? text : []));

@@ -21,7 +21,8 @@ export function streamSettings(config: StreamConfig): string {
     config.discard === 'new' && config.discard_new_per_subject !== true && !isBucketStream(config.name);
   const limits = [config.max_msgs, config.max_bytes, config.max_age, config.max_msgs_per_subject];
   const isUnlimited = limits.every((limit) => (limit ?? 0) <= 0);
-  // A stream with sources gets no default window from newer servers, and then stores every id again.
+  // Show `duplicate_window` only if there is one. Newer servers give a stream with sources no default window, so such a
+  // stream does not deduplicate.
   const hasWindow = !config.mirror && (config.duplicate_window ?? 0) > 0;
   const always = isBucketStream(config.name) ? [] : ['retention', ...(hasWindow ? ['duplicate_window'] : [])];
   const settings = formatSettings(streamFields, config, always, {

@@ -33,7 +33,10 @@ export const SilentCase = z.object({
   said: z.string(),
   /** All replicas of the consumer; empty if they are not known. */
   replicas: z.array(Replica),
-  /** Set if `replicas` are those of the stream, because the consumer's own are not known. It can have fewer. */
+  /**
+   * Set if `replicas` lists the stream's replicas, because the consumer's are not known. The consumer may have fewer
+   * replicas than its stream.
+   */
   areOfStream: z.literal(true).optional(),
   /** Existing names that are similar to the requested one. */
   nearest: z.array(z.string()),

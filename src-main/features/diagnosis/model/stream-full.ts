@@ -43,7 +43,7 @@ export const subjectsFull: Rule<StreamContext> = {
     if (full.count === 0) return null;
     const { name, max_msgs_per_subject: each = 0 } = flow.config;
     return {
-      // A limit of one message is the usual way to refuse a second job for the same subject.
+      // Only `info` for a limit of one message, which is the usual way to refuse a second job for the same subject.
       severity: each === 1 ? 'info' : 'warning',
       cause: `${formatCountOf(full.count, 'subject')} of ${name} ${full.count === 1 ? 'is' : 'are'} at max_msgs_per_subject ${formatCount(each)}: ${full.some.join(', ')}${full.count > full.some.length ? ' and more' : ''}.`,
       evidence: [{ label: 'discard_new_per_subject', value: 'true' }],
@@ -56,12 +56,18 @@ export const subjectsFull: Rule<StreamContext> = {
   },
 };
 
-/** Only a publisher gets the error, and a stream without subjects has none. */
+/**
+ * Formats the error code that publishers get from a full stream. Empty for a stream without subjects, which has no
+ * publishers.
+ */
 function errorCodeOf({ subjects }: StreamFlow['config']): string {
   return subjects?.length ? ' (10077)' : '';
 }
 
-/** Returns the sentence about messages that a full stream still takes, after a space. Empty if it takes none. */
+/**
+ * Returns a sentence, with a leading space, about the messages that a full stream still accepts. Empty if it accepts
+ * none.
+ */
 export function describeReplacing(config: Partial<StreamFlow['config']>): string {
   const mayReplace = (config.max_msgs_per_subject ?? 0) > 0 && config.discard_new_per_subject !== true;
   return mayReplace ? ' One that replaces an older message of its subject can still fit.' : '';

@@ -6,7 +6,7 @@ import type { Rule } from './rule.ts';
 
 /** A generous size for the header `Nats-Stream-Source`, which a source adds to each message. */
 const SOURCE_HEADER_BYTES = 512;
-/** A copy that takes a message does so within this time. */
+/** A mirror or source normally copies a message within this time. */
 const LATE_MS = 3_000;
 
 /** Finds a mirror or source that lacks a message that is over its `max_msg_size`. */

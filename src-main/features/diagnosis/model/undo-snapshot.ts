@@ -6,7 +6,7 @@ import { messages } from './format.ts';
 export const UndoSnapshot = z.object({ id: z.string(), messages: z.number(), takenAt: z.number() });
 export type UndoSnapshot = z.infer<typeof UndoSnapshot>;
 
-/** Says what an undo brings back. The command follows it. */
+/** Describes what an undo would restore. The caller appends the undo command. */
 export function describeUndo(snapshot: UndoSnapshot, now: number): string {
   return `Jetlab deleted it ${formatUptime(now - snapshot.takenAt)} ago. Bring it back with the ${messages(snapshot.messages)} of that time`;
 }

@@ -5,12 +5,15 @@ import type { Sequences } from './balance/stream-balance.ts';
 export const Unreadable = z.object({
   /** The sequences without a message. If the stream has gaps, some of them can be deleted messages. */
   seqs: z.array(z.number()),
-  /** At least this many of them are counted as stored. */
+  /** The minimum number of `seqs` that the stream counts as stored. */
   least: z.number(),
 });
 export type Unreadable = z.infer<typeof Unreadable>;
 
-/** Compares the sequences that have no message with the gaps that the counters show; `null` if those explain them. */
+/**
+ * Compares the sequences for which no message was found with the number of deleted messages that the stream's counters
+ * show. Returns `null` if deletions can explain all of them.
+ */
 export function unreadableAmong(missing: readonly number[], state: Sequences): Unreadable | null {
   const { first_seq: first, last_seq: last, messages } = state;
   const seqs = messages === 0 ? [] : missing.filter((seq) => seq >= first && seq <= last);

@@ -5,7 +5,7 @@ import type { Finding, Verdict } from './finding.ts';
 import { formatOutcome } from './publish/format-outcome.ts';
 import type { PublishOutcome } from './publish/outcome.ts';
 
-/** The findings that report servers which do not reach each other. */
+/** The codes of the findings that report that servers cannot reach each other. */
 export const UNREACHED = new Set([
   'consumer.no-leader',
   'consumer.no-quorum',
@@ -24,9 +24,9 @@ export const UNREACHED = new Set([
 /** The condition under which a publish fails although the stream would store it. */
 export const PUBLISHER_CUT_OFF = 'the publisher is cut off from the stream’s leader';
 
-/** The reasons for getting nothing that do not rest on working servers. */
+/** The reasons for a forecast of "nothing" that stay valid even if servers cannot reach each other. */
 const ABSENT = new Set(['no-stream', 'no-consumer', 'silent']);
-/** The sentences of `describeNext`, which end the effect of some findings. */
+/** Matches the forecast from `describeNext` at the end of a finding's `effect`. */
 const FORECAST = /A client that starts now gets .*$/;
 
 /**
@@ -63,7 +63,10 @@ function obstacleOf(findings: readonly Finding[], [fault]: readonly string[]): s
   return isTroubled ? 'not all of its servers are known to be reachable and up to date' : null;
 }
 
-/** A refusal stays: it promises nothing, and one that would ruin the stream has to be known. */
+/**
+ * Marks a predicted publish outcome as uncertain. A refusal is left unchanged: it promises nothing, and the user must
+ * still learn of a refusal that would break the stream.
+ */
 function unsureOutcome(outcome: PublishOutcome, because: string): PublishOutcome {
   if (outcome.at === 'duplicate' || outcome.at === 'staged') return { at: 'unknown', because };
   if (outcome.at !== 'stored') return outcome;

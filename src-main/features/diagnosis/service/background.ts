@@ -143,7 +143,7 @@ async function readMessages(
   if (state.messages === 0) return { newest: null };
   try {
     if (!isBucketStream(config.name)) return { newest: await readNewest(account, stream, filters) };
-    // Only the permission matters for a bucket, so ask for a message that does not exist.
+    // For a bucket, only check the read permission, by asking for a message that does not exist.
     await readFromLeader(account, config.name, { seq: Number.MAX_SAFE_INTEGER });
     return { newest: null };
   } catch (error) {

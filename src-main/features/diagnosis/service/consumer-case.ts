@@ -104,7 +104,8 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
   try {
     const mayBeProbed = earliest.detail.figures.num_ack_pending > 0;
     const first = mayBeProbed ? await withoutProbes(options, key, observed, earliest) : earliest;
-    // Naks and acks are shown with the time between the samples, so count only those.
+    // Discard the naks and acks seen before the first sample was retaken, because they are reported for the time
+    // between the two samples.
     if (first !== earliest) Object.assign(observed, { naks: [], acks: observed.acks && 0 });
     const [{ stream, origins, ...around }] = await Promise.all([
       surroundings(options, key, first.detail),
@@ -169,7 +170,10 @@ async function takeSample({ target }: Sources, { stream, consumer }: Key, timeou
   return { detail, info, at: performance.now() };
 }
 
-/** Takes a sample again while its `num_waiting` can count the probe of another diagnosis, which is no client. */
+/**
+ * Retakes a sample as long as its `num_waiting` may include another diagnosis's probe, which would be mistaken for a
+ * client.
+ */
 async function withoutProbes(options: Sources, key: Key, observed: Observed, taken: Sample): Promise<Sample> {
   let sample = taken;
   for (let tries = 0; tries < MAX_RETAKES; tries += 1) {
@@ -318,7 +322,8 @@ async function newestFor({ target }: Sources, { config, state }: StreamDetail, f
 async function nextOf(options: Sources, detail: ConsumerDetail) {
   const next = await firstAfter(options, detail, detail.figures.delivered.stream_seq);
   if (next === undefined) return null;
-  // Of the messages from before its creation, such a consumer delivers only some.
+  // A `last_per_subject` consumer skips some of the messages that were stored before its creation, so such a message
+  // may not be its next one.
   const isChosen = detail.config.deliver_policy === 'last_per_subject' && detail.figures.num_pending > 0;
   if (isChosen && Date.parse(next.time) < Date.parse(detail.created)) return null;
   const size = next.subject.length + next.headerBytes + next.data.length;
@@ -399,7 +404,7 @@ async function idleFiltersOf(options: Sources, detail: StreamDetail, filters: re
   const newest = await Promise.all(filters.map((filter) => newestFor(options, detail, [filter])));
   const idle = filters.filter((_, at) => newest[at] === null);
   const near = idle.length === 0 ? [] : await slipsOf(options, detail, idle);
-  // A subject that another filter takes is not what this one was meant for.
+  // Do not suggest a subject that another of the consumer's filters already matches.
   const untaken = near.filter((subject) => !filters.some((filter) => subjectsCollide(subject, filter)));
   return idle.map((filter) => ({
     filter,

@@ -57,7 +57,7 @@ async function compared(account: Servers, copy: StreamDetail, from: StreamSource
   const context = { request: `the state of ${from.name}`, stream: from.name, timeoutMs: ANSWER_MS };
   const info = await reaching(account, from).api.streamInfo(from.name, context);
   const reported = streamDetail(info);
-  // Without a leader, a replica answers, whose figures can be behind those of the copy.
+  // Treat the origin's state as unknown if it has no leader: the replica that answered may be behind the copy.
   if (reported.cluster.leader === null && reported.cluster.replicas.length > 0)
     return {
       origin: { at: 'unknown', because: `the replica of ${from.name} that answers knows no leader` },
@@ -146,9 +146,12 @@ async function differenceOf(
   return own && theirs && own.time !== theirs.time ? { differsAt: own.seq } : {};
 }
 
-/** Whether a mirror has a message that is older than its origin, or than an earlier sequence there. */
+/**
+ * Whether the mirror's first message may come from an earlier origin of the same name: it predates the origin's
+ * creation, or the origin's message at the same or a lower sequence.
+ */
 function mayBeOfEarlierOrigin({ state }: StreamDetail, origin: StreamDetail): boolean {
-  // An origin that loses its storage keeps the time of its creation.
+  // Compare the message times too, because an origin that loses its storage keeps its creation time.
   const hasEarlier = origin.state.messages > 0 && origin.state.first_seq <= state.first_seq;
   const beganAt = Math.max(Date.parse(origin.created), hasEarlier ? Date.parse(origin.state.first_ts) : 0);
   return state.messages > 0 && Date.parse(state.first_ts) < beganAt;
@@ -176,10 +179,11 @@ async function positionOf(
     if (seq === null) return null;
     const copiedAt = Date.parse(message.time);
     const { messages, first_ts: oldest, last_seq: last } = reported.state;
-    // A restored origin is newer than its messages, and has kept their sequences.
+    // The creation time alone does not prove a new origin: a restored origin is also newer than its messages, but keeps
+    // their sequences.
     const isCreatedLater = copiedAt < Date.parse(reported.created) && !(messages > 0 && Date.parse(oldest) <= copiedAt);
-    // An origin that loses its storage keeps the time of its creation. Only a message that the stream had before the
-    // origin was read can prove that its sequences went back.
+    // Detect an origin that lost its storage by its lower sequence, because its creation time stays the same. Only a
+    // message that was sourced before the origin's state was read can prove that the sequence went back.
     const isAhead = seq > last && message.seq <= state.last_seq;
     const isOther = newest !== undefined && seq >= newest.seq && copiedAt + SKEW_MS < Date.parse(newest.time);
     return isCreatedLater || isAhead || isOther ? { position: 0, earlierSeq: seq } : { position: seq };

@@ -12,7 +12,7 @@ export async function snapshotOfDeleted(past: Past | undefined, names: string[])
   return newest && { id: newest.id, messages: newest.messages, takenAt: newest.takenAt };
 }
 
-/** Adds to the error about a missing stream or bucket when it was deleted, and how to undo that. */
+/** Extends the error about a missing stream or bucket with the time of its deletion, and the command that undoes it. */
 export async function withDeletion(error: JetlabError, past: Past, asked: string): Promise<JetlabError> {
   const names = [asked, `KV_${asked}`, `OBJ_${asked}`];
   const [snapshot, changes] = await Promise.all([

@@ -34,7 +34,7 @@ export interface Observed {
   naks: { seq: number; deliveries: number }[];
   /** The number of observed acks; `null` if Jetlab did not subscribe to them. */
   acks: number | null;
-  /** When Jetlab last heard a probe, by `performance.now()`. At first it is when it began to listen. */
+  /** When Jetlab last observed a probe, by `performance.now()`. Initially the time at which Jetlab began to listen. */
   probedAt: number;
   stop(): void;
 }

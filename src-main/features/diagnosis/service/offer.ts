@@ -9,7 +9,7 @@ const ANSWER_MS = 500;
 /** The server counts a probe in `num_waiting` for at most this time. */
 export const PROBE_MS = 2.5 * WAIT_MS;
 
-/** Ends the reply subject of a probe, so that no diagnosis takes it for the request of a client. */
+/** The suffix of a probe's reply subject, so that no diagnosis mistakes the probe for a client's pull request. */
 export const PROBE_SUFFIX = '.jetlab-probe';
 
 /**

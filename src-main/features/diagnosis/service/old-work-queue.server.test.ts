@@ -16,7 +16,7 @@ test('on nats-server 2.10, a consumer with max_deliver 1 names the jobs that it 
   for (let sent = 0; sent < 3; sent += 1) await js.publish('jobs');
   const consumer = await js.consumers.get('JOBS', 'w');
   for await (const job of await consumer.fetch({ max_messages: 3 })) job.nak();
-  // The ack of a later job moves the ack floor past them, so that no counter shows them.
+  // Ack a later job. That moves the ack floor past the three given-up jobs, so that no counter shows them any more.
   await js.publish('jobs');
   await (await consumer.next())?.ackAck();
   await until('all are given up', async () => {

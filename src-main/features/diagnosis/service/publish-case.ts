@@ -112,7 +112,8 @@ async function takerOf(
   try {
     if (mapped === null) name = await capturingStream(here, subject);
     const stream = name === null ? null : await takenBy(here, { name, subject, until }, headers);
-    // A mirror or a stream with only sources is listed under its name, but takes no publish.
+    // Ignore a stream without subjects, such as a mirror: the server lists it if its name equals the subject, but it
+    // accepts no publishes.
     return { stream: stream?.isUp && !stream.config.subjects?.length ? null : stream };
   } catch (error) {
     if (!isJetlabError(error, 'not-permitted')) return unansweredBy(error, headers);
@@ -121,7 +122,10 @@ async function takerOf(
   }
 }
 
-/** Turns the error of a server that does not reach a meta leader into a fact, and throws any other. */
+/**
+ * Returns the result `unanswered` for an error that means that the server cannot reach a meta leader. Rethrows any
+ * other error, and every error for a message with `Nats-Expected-Last-Msg-Id`.
+ */
 function unansweredBy(error: unknown, headers: Record<string, string>): Taker {
   const isSilent =
     isJetlabError(error, 'jetstream-unavailable') ||

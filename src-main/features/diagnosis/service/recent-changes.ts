@@ -57,7 +57,7 @@ const KINDS: Readonly<Record<string, RecentChange['kind']>> = {
 
 /** The events that replace all data of the lab. */
 const LAB_RESTORES = new Set<string>(['labState.restore', 'labState.make']);
-/** After a restore, the counters need not show these changes any more. */
+/** The kinds of change that a later restore can undo, so that the counters may no longer reflect them. */
 const UNDONE = new Set<RecentChange['kind']>(['wipe', 'removal', 'reset', 'deletion', 'unacked', 'terminated']);
 
 /** The events after which a node has no process, and so nothing in memory. */
@@ -98,10 +98,10 @@ export async function recentChanges(
   if (report === null) return null;
   const nodes = detail ? [detail.cluster.leader, ...detail.cluster.replicas.map(({ node }) => node)] : [];
   const groups = [streamGroupId(stream), ...(consumer === undefined ? [] : [consumerGroupId(stream, consumer)])];
-  // A reset sets back the counters that the answer about a stream shows for that consumer.
+  // A stream's diagnosis also shows its consumers' counters, so include consumer resets, which set them back.
   const isResetInStream = (kind: string): boolean => consumer === undefined && kind === 'consumer.reset';
-  // Whether the history already lists this edit, with the changed values. It does so only after its next sample, and
-  // only if it has sampled the earlier values.
+  // Whether the history already lists this edit, with the changed values. The history lists an edit only after its next
+  // sample, and only if it had sampled the earlier values.
   const isInHistory = (edited: string, at: number): boolean =>
     report.changes.some(
       (change) => change.what === 'config' && change.thing === edited && Math.abs(change.at - at) < SAMPLED_MS,
@@ -114,12 +114,12 @@ export async function recentChanges(
     const earlier = events.filter(
       (event) => event.at < at && (event.facts['stream'] === stream || groups.includes(event.group ?? '')),
     );
-    // The nodes of an earlier stream of this name are unknown, so each wipe in its time may have hit it.
+    // The nodes of an earlier stream with this name are unknown, so any wipe while that stream existed may have hit it.
     const mayHaveHit = at > createdAt ? earlier.some((event) => event.node === node) : earlier.length > 0;
     return mayHaveHit ? 'other' : undefined;
   };
   const describeLoss = ({ kind, node, at, text }: TimelineEvent): string => {
-    // The text of a fault has its whole proof, which is too long here.
+    // Use a short text for a fault, because the event's own text includes the whole proof.
     const what = kind === 'fault.storage.wipe' ? `${node} was wiped of its stored data by a fault.` : text;
     return at < createdAt
       ? `${what} The present ${stream} was ${restoredAt > at ? 'created or restored' : 'created'} after that.`
@@ -156,9 +156,9 @@ export async function recentChanges(
       severity === 'info' && (LAB_RESTORES.has(kind) || (kind === 'stream.restore' && facts['stream'] === stream)),
   );
   const timeOfChange = (event: TimelineEvent, kind: RecentChange['kind']): number => {
-    // A node takes messages before Jetlab finds it ready, so the loss is dated to the node's start.
+    // Date the loss to the node's start, because a node accepts messages before Jetlab reports it as ready.
     if (kind === 'memory-lost') return event.at - Number(event.facts['tookMs'] ?? 0);
-    // A restore first deletes the stream that it replaces, so it is dated to its end.
+    // Date a restore to its end, because it begins by deleting the stream that it replaces.
     return restores.includes(event) ? (event.endedAt ?? event.at) : event.at;
   };
   const restoredAt = Math.max(0, ...restores.map((event) => timeOfChange(event, 'other')));

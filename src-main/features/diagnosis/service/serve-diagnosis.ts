@@ -2,7 +2,7 @@ import { serve, type Served } from '#platform/rpc/serve.ts';
 import { diagnosis } from '../contract.ts';
 import type { Sources } from './sources.ts';
 
-/** The rules are many, so they are loaded at the first question and not with every start. */
+/** Loads the rules on the first diagnosis. There are many, so loading them at start-up would slow every start. */
 const rules = () => import('./diagnose.ts');
 
 /** Serves the commands that diagnose why messages are stuck. */

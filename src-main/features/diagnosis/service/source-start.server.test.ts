@@ -40,7 +40,7 @@ test(
     await hasStored('COPY', 5);
 
     const skipped = await why('COPY');
-    // An origin that is only younger than the stream is no trouble.
+    // An origin that is newer than the stream, but was not recreated, must not be reported.
     await streams.update('COPY', { sources: [{ name: 'LATER' }] });
     await hasStored('COPY', 7);
     const whole = await why('COPY');
@@ -67,7 +67,8 @@ test('a source whose origin has lost its storage does not have the newest messag
   await streams.add({ name: 'COPY', subjects: ['copy'], sources: [{ name: 'ORIGIN' }] });
   await js.publish('origin');
   await until('it has copied', async () => (await streams.info('COPY')).state.messages === 1);
-  // What the copy has after an origin that was at sequence 9 has begun again under its old time of creation.
+  // Simulate an origin that reached sequence 9 and then started over with the same creation time: give the copy a
+  // message that was sourced at sequence 9.
   const earlier = headers();
   earlier.set('Nats-Stream-Source', 'ORIGIN 9 > >');
   await js.publish('copy', '', { headers: earlier });

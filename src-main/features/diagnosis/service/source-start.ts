@@ -19,9 +19,9 @@ export function originSeqOf({ headers }: StoredMessage, from: StreamSource): num
 
 /**
  * Finds out whether a stream that is older than its origin has sourced the origin's oldest message. If the origin was
- * created again, nats-server 2.10 continues at the sequence that it had reached in the earlier one.
+ * recreated, nats-server 2.10 continues at the sequence that the source had reached in the deleted origin.
  *
- * @param origin its oldest message that the source wants, and when it was created
+ * @param origin the origin's oldest message that the source should copy, and the origin's creation time
  */
 export async function checkSourceStart(
   account: Pick<AccountSession, 'api'>,
@@ -30,12 +30,15 @@ export async function checkSourceStart(
   { oldest, created }: { oldest: StoredMessage; created: string },
 ): Promise<'copied' | 'skipped' | 'unknown'> {
   const { config } = copy;
-  // A restored origin is newer than its messages.
+  // Take the earlier of the two times, because a restored origin has a creation time later than its messages.
   const since = await firstStoredSince(account, copy, Math.min(Date.parse(created), Date.parse(oldest.time)));
-  // A stream that had stored nothing by then has no position in an earlier origin.
+  // If the stream had stored nothing by then, it cannot have sourced from an earlier origin.
   if (since <= startOf(config)) return 'copied';
   if (originsIn(config).filter(({ name }) => name === from.name).length > 1) return 'unknown';
-  /** The origin's sequence of the nearest sourced message; `null` if a deleted message can have been nearer. */
+  /**
+   * Searches from `first` in the direction `step` for a message sourced from this origin, and returns its origin
+   * sequence. Returns `null` if the search reaches a deleted message or `MAX_READ` first.
+   */
   const nearest = async (first: number, step: 1 | -1): Promise<number | null> => {
     for (let seq = first; seq > 0 && Math.abs(seq - first) < MAX_READ; seq += step) {
       const message = await readFromLeader(account, config.name, { seq });
@@ -47,13 +50,16 @@ export async function checkSourceStart(
   const after = await nearest(since, 1);
   if (after === null) return 'unknown';
   if (after <= oldest.seq) return 'copied';
-  // A start time leaves a message out too, and so does an id that the stream already has.
+  // The message may be missing for another reason: the source's start time excludes it, or its id was a duplicate.
   if (from.opt_start_time || idOf(oldest.headers)) return 'unknown';
   const before = await nearest(since - 1, -1);
   return before !== null && before >= oldest.seq ? 'skipped' : 'unknown';
 }
 
-/** The sequence after the last stored message that is older than `time`. It bisects, because nats-server 2.10 cannot read by time. */
+/**
+ * Returns the sequence after the last stored message that is older than `time`. Uses a binary search, because
+ * nats-server 2.10 cannot read by time.
+ */
 async function firstStoredSince(account: Pick<AccountSession, 'api'>, { config, state }: StreamDetail, time: number) {
   if (Date.parse(state.first_ts) >= time) return state.first_seq;
   let [low, high] = [Math.max(1, state.first_seq), state.last_seq + 1];

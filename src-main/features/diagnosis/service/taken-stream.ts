@@ -157,8 +157,8 @@ export async function storeOf(
 }
 
 /**
- * Reads the names of the consumers, and whether the filter of one matches the subject. `isWanted` is `null` if none
- * does, but some consumers did not answer.
+ * Reads the names of the stream's consumers, and whether any consumer's filter matches the subject (`isWanted`).
+ * `isWanted` is `null` if no filter matches but some consumers did not answer.
  */
 async function interestIn(account: AccountSession, stream: string, subject: string) {
   const { infos, missing } = await findConsumers(account, stream);

@@ -17,7 +17,8 @@ export async function confirmUnreadable(
 ): Promise<Unreadable | null> {
   const suspected = unreadableAmong(missing, state)?.seqs;
   if (suspected === undefined) return null;
-  // A message can be stored or removed between two requests. So it must be counted both before and after a reading.
+  // Read the messages and then the stream's state again. A message can be stored or removed between two requests, so it
+  // is unreadable only if the stream counts it both before and after the read.
   const read = await Promise.all(suspected.map((seq) => readFromLeader(account, name, { seq })));
   const later = await readStream(account, name);
   const stillMissing = suspected.filter((_, at) => read[at] === null);

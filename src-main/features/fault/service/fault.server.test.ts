@@ -60,7 +60,7 @@ test('wipes a node only after its name was typed and the node was stopped', asyn
     code: 'confirmation-mismatch',
     details: { expected: 'n2' },
   });
-  // A replica may still be catching up after an earlier test, which is another reason to refuse.
+  // Retry on `second-replica`: the wipe is also refused while a replica is still catching up after an earlier test.
   const code = await until('the other replicas are whole', async () => {
     const refusal = await lab.call('fault.inject', { ...wipe, confirm: 'n2' }).then(
       () => 'none',

@@ -70,7 +70,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
   },
   {
     code: 'bucket.no-room',
-    // `stream.full` reports a store that has no room for a chunk.
+    // Skip a store that has no room even for one chunk, because `stream.full` reports that.
     isFor: ({ stream: { config, state } }) =>
       config.discard === 'new' && config.sealed !== true && !config.mirror && reachedLimits(config, state).length === 0,
     judge({ who, stream, unusedChunks: counted }) {
@@ -110,7 +110,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
         cause: `${who} is full or nearly full, and makes room by deleting its oldest messages.`,
         evidence: toFigures({ Messages: stream.state.messages, Bytes: stream.state.bytes, discard: 'old' }),
         effect: `${bucket === 'kv' ? 'Keys with a value' : 'Chunks of stored objects'} disappear, and nobody gets an error.`,
-        // A copy that refuses a message stops there.
+        // Do not suggest `discard: new` for a mirror or source, because it stops copying at the first refused message.
         ways: [
           copies.length > 0
             ? advice('Raise its limits')
@@ -206,7 +206,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
 
 function isNearLimit({ config, state }: StreamDetail): boolean {
   const { max_msgs: messages = -1, max_bytes: bytes = -1, sealed } = config;
-  // A sealed bucket takes no writes at any limit.
+  // Ignore the limits of a sealed bucket, which accepts no writes anyway.
   if (sealed === true) return false;
   return (messages > 0 && state.messages > messages * NEAR) || (bytes > 0 && state.bytes > bytes * NEAR);
 }

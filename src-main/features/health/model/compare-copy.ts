@@ -19,7 +19,7 @@ const MAX_LAG = 1_000;
 
 type Reported = Extract<CopyFacts['origin'], { at: 'told' }>;
 
-/** The stream that copies, as far as it is known. */
+/** What is known about the stream that has the mirror or source. */
 interface Copier {
   config?: Partial<StreamConfig> | undefined;
   leader?: string | null;

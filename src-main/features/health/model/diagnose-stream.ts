@@ -93,7 +93,8 @@ const RULES = [
 export function diagnoseStream(context: StreamCase): Judged & Pick<Verdict, 'balance' | 'facts'> {
   const { flow, background, keyCounts, unusedChunks: objects, bucket, now } = context;
   const { findings: all, checks } = judgeByAll(RULES, context);
-  // The finding about a copy explains the server's error about it. The error's own words are then among the facts.
+  // If `stream.copy-differs` explains the server's errors about the mirror or source, drop the finding for those
+  // errors. Their text is then listed among the facts.
   const isExplained = all.some(({ code }) => code === 'stream.copy-differs') && errorsOf(background).every(isOfContact);
   const findings = all.filter(({ code }) => !(isExplained && code === serverError.code));
   const keys =

@@ -118,8 +118,8 @@ type Case = Parameters<typeof diagnoseConsumer>[0];
 type Config = Case['config'];
 
 /**
- * The diagnosis of the consumer: with its state file as in the lab, and without it as on remote servers. Leaves out the
- * warning about repetitions while clients really work on repeated messages.
+ * Diagnoses the consumer twice: with its state file, as in the lab, and without it, as on remote servers. Leaves out
+ * the finding `consumer.repeats` while clients really are processing redelivered messages.
  */
 function diagnosed(config: Config, { at, first, second, held, waitsSince }: Moment) {
   const last = second.delivered.stream_seq + second.num_pending;
@@ -153,7 +153,8 @@ function diagnosed(config: Config, { at, first, second, held, waitsSince }: Mome
   const isOffered = second.num_pending > 0 || held.some(({ due }) => due <= at * 1_000);
   const ofLab = second.num_waiting === 0 && second.num_ack_pending > 0 ? { held, isOffered } : { held };
   const findings = [...diagnoseConsumer({ ...facts, ...ofLab }).findings, ...diagnoseConsumer(facts).findings];
-  // After a deployment, clients get the messages of those that ended. Whoever asks at that moment is told so.
+  // After a deployment, the messages of the stopped clients are redelivered. A diagnosis at that moment is right to
+  // report that.
   const isRepeating = first.num_redelivered + second.num_redelivered > 0;
   return findings.filter(({ code }) => !isRepeating || code !== 'consumer.repeats');
 }

@@ -69,8 +69,9 @@ export function remoteRemedies(node: string, peer: string, view: View): Remedy[]
 }
 
 /**
- * The streams and durable consumers of one replica that depend on this node. A client creates an ephemeral one again.
- * `only` have no other member. `moving` have one, but no other leader that would vouch for its copy.
+ * Returns the single-replica streams and durable consumers that depend on this node. Ephemeral consumers are left out,
+ * because their clients recreate them. Those in `only` have no other member. Those in `moving` have another member, but
+ * no leader on another node that could confirm that this member's copy is complete.
  */
 function singleReplicasOn(node: string, view: View): { only: string[]; moving: string[] } {
   const groups = groupsOn(view, node).filter(

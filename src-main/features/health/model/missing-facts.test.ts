@@ -61,7 +61,7 @@ function nodeOf(name: string, has: readonly string[]): NodeSnapshot {
   };
 }
 
-/** The results of two audits that are far enough apart for every condition to count. */
+/** Returns the check results of two audits that are far enough apart for every condition to become a finding. */
 function resultsOf(nodes: NodeSnapshot[]): Map<string, string> {
   const snapshot: ClusterSnapshot = {
     at: 0,

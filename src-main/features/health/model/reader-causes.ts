@@ -139,15 +139,16 @@ function stillForMs(
 }
 
 /**
- * Whether a consumer has stood still for longer than a client's pause or its work explains. A short standstill can be
- * the pause of a client that works in batches.
+ * Whether a consumer has made no progress for longer than a client's pause or processing time can explain. A short
+ * standstill is normal for a client that works in batches.
  */
 function isStalled(reader: StreamReader, context: StreamCase): boolean {
   const { figures, config } = reader;
   const stillMs = stillForMs(reader, context);
   const { max_ack_pending: most = 0 } = config;
   const isBlocked = most > 0 && figures.num_ack_pending >= most && figures.num_pending > 0;
-  // A client that holds messages may work on them for ack_wait. One that asks or subscribes is still there.
+  // A client with unacked messages may still be processing them: until ack_wait is over, or for as long as it has a
+  // pull request waiting or is subscribed.
   const mayWork =
     figures.num_ack_pending > 0 &&
     (stillMs <= ackWaitMs(config) || figures.num_waiting > 0 || figures.push_bound === true);
@@ -181,7 +182,7 @@ function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: Stre
   return `The backlog of ${name} grew ${growth} in ${formatLength(flow.apartMs)}, with ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`;
 }
 
-/** Whether the consumer's next message has waited for it longer than a burst explains. */
+/** Whether the consumer's next message has been waiting for longer than a burst of messages can explain. */
 function isLate({ nextAt, created }: StreamReader, { stream, now }: StreamCase): boolean {
   // The messages of a mirror keep the origin's timestamps, which do not show when they arrived.
   return stream.config.mirror == null && now - Math.max(nextAt ?? now, created ?? now) > ACTIVE_MS;
@@ -258,7 +259,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       const limits = limitsAtWork(flow, now);
       if (gone <= deliveries || consumers.length === 0 || limits.length === 0) return null;
       return {
-        // Only `info`, because these messages may have gone before its present consumers existed.
+        // Only `info`, because these messages may have been removed before the stream's current consumers were created.
         severity: 'info',
         cause: `At least ${formatCountOf(gone - deliveries, 'message')} of ${lower(who)} went without a delivery, unless a consumer was reset or deleted.`,
         evidence: limits.map((value) => ({ label: 'Limit', value })),
@@ -341,7 +342,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
         holding.length > 0
           ? holding.some((reader) => !isActive(reader) && isStalled(reader, context))
           : !consumers.some(isActive);
-      // The stream can also have messages for which no consumer waits.
+      // Count only the messages that consumers still have to ack. The stream can also hold others.
       const awaited = Math.min(
         held,
         holding.reduce((sum, reader) => sum + owed(reader), 0),

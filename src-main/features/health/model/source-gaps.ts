@@ -5,15 +5,15 @@ import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 
 /**
- * Finds sequences of its origins that a stream with sources has passed without storing a message. Unlike a mirror, it
- * numbers its messages itself, so its own sequences show no gap.
+ * Finds origin sequences that a source has advanced past without storing a message. Unlike a mirror, a stream with
+ * sources assigns its own sequences, so they show no gap.
  */
 export const sourceGaps: Rule<StreamCase> = {
   code: 'stream.source-gaps',
   isFor: ({ stream }) => (stream.config.sources ?? []).length > 0,
   judge({ who, stream: { config }, copies, origins: configs, cameAfterCopies: came }) {
     const sources = config.sources ?? [];
-    // Sources with the same name share one position, so they would count its sequences twice.
+    // Skip sources with the same name: they share one position, so the origin's sequences would be counted twice.
     const counted = copies.flatMap(({ name, filters, position, startSeq }) => {
       const [source, ...more] = sources.filter((item) => item.name === name);
       if (position === null || filters.length > 0 || source?.opt_start_time || more.length > 0) return [];

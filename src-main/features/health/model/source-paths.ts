@@ -6,7 +6,7 @@ import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';
 import type { StreamCase } from './stream-case.ts';
 
-/** Finds repeated messages in a stream of which two sources lead to the same origin. */
+/** Finds duplicate messages in a stream that copies the same origin through two of its sources. */
 export const sourcePaths: Rule<StreamCase> = {
   code: 'stream.source-paths',
   judge({ who, stream: { config }, origins, background: { newest } }) {
@@ -35,7 +35,10 @@ export const sourcePaths: Rule<StreamCase> = {
   },
 };
 
-/** The stream of a source, and all that this stream copies, as far as their configurations are known. */
+/**
+ * Returns the source's stream and all streams that it copies from, recursively, as far as their configurations are
+ * known.
+ */
 function streamsBehind(source: StreamSource, origins: StreamCase['origins'], found = new Set<string>()): Set<string> {
   if (source.external || found.has(source.name)) return found;
   found.add(source.name);

@@ -60,8 +60,8 @@ export interface StreamCase {
   };
   copies: readonly CopyFacts[];
   /**
-   * How many messages a stream with sources has ever stored. It is read after `copies`, so it includes each message up
-   * to their positions. `null` if not read.
+   * How many messages a stream with sources has ever stored; `null` if not read. It is read after `copies`, so it
+   * includes every message up to the source positions in `copies`.
    */
   cameAfterCopies: number | null;
   /** The configurations of the streams that this stream mirrors or sources, as far as they could be read. */

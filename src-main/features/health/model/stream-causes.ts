@@ -105,7 +105,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         severity: 'info',
         cause: `${who} has no contact with its replica on ${formatFew(down.map(({ node }) => node))}.`,
         evidence: states(members),
-        // During a move, the server lists the future members too, and they do not count for the quorum yet.
+        // State no quorum during a move: the server also lists the future members, which do not count for it yet.
         effect: move?.to.length
           ? 'It is being moved, and the move may wait for that node.'
           : `It needs ${Math.floor(members.length / 2) + 1} of its ${members.length} replicas to take messages.`,
@@ -148,7 +148,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
     judge({ who, stream: { config, state } }) {
       if (state.consumers > 0) return null;
       return {
-        // A new stream has had no message to lose.
+        // Only `info` if the stream has never stored a message, because nothing has been lost yet.
         severity: state.last_seq < startOf(config) ? 'info' : 'warning',
         cause: `${who} keeps messages only for its consumers, and it has none.`,
         evidence: toFigures({ retention: 'interest', Consumers: 0, 'Last sequence': state.last_seq }),
@@ -228,7 +228,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
     judge({ who, stream }) {
       if (stream.config.no_ack !== true || stream.config.sealed === true) return null;
       return {
-        // Only `info`, because a stream that records core messages has it on purpose.
+        // Only `info`, because `no_ack` is intended for a stream that records Core NATS messages.
         severity: 'info',
         cause: `${who} stores messages but sends no acks.`,
         evidence: toFigures({ no_ack: true }),
@@ -286,7 +286,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         effect:
           'It does so whether or not consumers have read them, and publishers get no error. No server records why a message went.',
         ways: [
-          // A copy that refuses a message stops there.
+          // Do not suggest refusing messages for a mirror or source, because it stops copying at the first refused one.
           isSurprise && copies.length === 0
             ? editStream(stream, 'Let it refuse the new message instead', 'discard_new_per_subject=true')
             : advice('Raise the limit if you need older messages'),
@@ -299,8 +299,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
     judge({ who, bucket, stream: { config, state }, flow, background, now }) {
       const { gone, between } = countSequences(state, startOfFlow(flow));
       const mayBeSkipped = gone > between && config.deny_purge !== true;
-      // A rollup is no limit, so report it here unless `stream.rolled-up` names one. Buckets and schedules use rollups
-      // by design.
+      // A rollup is not a limit, so name it here as a possible cause, unless `stream.rolled-up` already reports one.
+      // Buckets and schedules are exempt, because they use rollups by design.
       const mayHideRollup =
         config.allow_rollup_hdrs === true &&
         bucket === null &&
@@ -321,7 +321,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
     judge({ who, bucket, stream: { config, state }, flow, background, copies }) {
       const came = state.last_seq - flow.first.last_seq;
       if (came > 0) return ruledOut('New messages arrive.', { [`in ${formatLength(flow.apartMs)}`]: came });
-      // The balance has the time of the last write, and `stream.memory-lost` explains a stream that a restart emptied.
+      // Report only a stream that is still at its first sequence. For others, the balance shows the time of the last
+      // write. A stream that a restart emptied is reported by `stream.memory-lost`.
       if (state.last_seq >= startOfFlow(flow) || lastRestart({ flow, background })) return null;
       const isCopy = copies.length > 0;
       const subjects = (config.subjects ?? []).join(', ') || 'none';

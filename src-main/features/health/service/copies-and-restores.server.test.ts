@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { ackAll, commands, on, row, said, troubleLab, warnings } from './testing/trouble-lab.ts';
 
-/* The counters and times of copies and of restored streams do not mean what they mean for other streams. */
+/* Tests mirrors, sources and restored streams, whose counters and times mean something else than in other streams. */
 const { lab, make, whyStream, whyConsumer } = troubleLab();
 
 const hasStored = (stream: string, count: number) =>

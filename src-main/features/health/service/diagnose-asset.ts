@@ -71,7 +71,7 @@ export interface Examiner {
  */
 export async function diagnoseAsset(examiner: Examiner, asset: Asset): Promise<Verdict> {
   const judged = await judgeAsset(examiner, asset);
-  // The diagnosis of a consumer has taken these steps itself.
+  // A consumer's diagnosis has already applied `withFaults` and `fitToAccount`.
   if (asset.kind === 'consumer') return judged;
   return fitToAccount(examiner.target, withFaults(judged, examiner.past.faults?.()));
 }
@@ -194,7 +194,8 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
     const others = found
       .filter((item) => !isDuplicate(item))
       .map((item) => ({ ...item, ways: item.ways.filter(isKept) }));
-    // These health checks report a finding only after some seconds. Until then, the diagnosis rule's finding stays.
+    // Drop a rule's finding only once the health check that replaces it (`REPLACED_BY`) has a finding, which takes some
+    // seconds.
     const findings = causes.findings.filter(
       ({ code }) => !found.some((item) => REPLACED_BY[code]?.includes(item.code)),
     );
@@ -206,7 +207,7 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
   if (isJetlabError(error, 'not-permitted')) {
     const { subject } = error.details;
     const consumers = subject.includes('.STREAM.INFO.') ? await readConsumers(target.run.account, name) : null;
-    // Without a consumer, there is nothing to show.
+    // Without the stream's info, only its consumers can be shown. Rethrow the error if there are none.
     if (!consumers?.length) throw error;
     const balance = consumers.map(({ name: own, detail }) =>
       detail ? countersOf(own, detail.figures) : { label: `Consumer ${own}`, value: 'does not answer' },

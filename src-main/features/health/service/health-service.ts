@@ -42,7 +42,7 @@ const SERVERS_EVERY_MS = 30_000;
 const PER_GROUP_MS = 30;
 /** The time between two samples that show whether a counter grows. */
 const TREND_MS = 10_000;
-/** The findings of a consumer's diagnosis that a member which is gone can cause. */
+/** The codes of the consumer findings that a missing cluster member can cause. */
 const MISSING_REPLICA = new Set(['consumer.no-leader', 'consumer.no-quorum', 'stream.replica-behind']);
 
 /**
@@ -88,7 +88,7 @@ export class HealthService {
         return packed.toString('base64');
       },
       'doctor.thing': async ({ watchMs, ...asset }) => {
-        // The rules are many, so they are loaded at the first question and not with every start.
+        // Load the rules on the first diagnosis. There are many, so loading them at start-up would slow every start.
         const { diagnoseAsset } = await import('./diagnose-asset.ts');
         const diagnose = () => diagnoseAsset({ ...options, checksAbout, watchMs }, asset);
         if (!isOutside(target))
@@ -103,7 +103,10 @@ export class HealthService {
     });
   }
 
-  /** Adds to the diagnosis of a consumer the members of its stream that have been gone for long, with the way out. */
+  /**
+   * Extends a consumer's diagnosis with the findings, and their remedies, about members of its stream that have been
+   * gone for a long time.
+   */
   async withGoneMembers(verdict: Verdict, stream: string): Promise<Verdict> {
     // Reading the health findings costs requests, so it is done only if the diagnosis has found a replica missing.
     if (!verdict.findings.some(({ code }) => MISSING_REPLICA.has(code))) return verdict;

@@ -143,7 +143,10 @@ export async function readStreamCase(
   };
 }
 
-/** Reads when the next message was stored, for each consumer that has delivered none of its waiting ones meanwhile. */
+/**
+ * Reads when the next undelivered message was stored, for each consumer with pending messages that delivered nothing
+ * between the two samples, or whose backlog grew.
+ */
 async function nextMessageTimes(
   sources: Pick<Sources, 'target'>,
   consumers: readonly ConsumerDetail[],

@@ -285,7 +285,7 @@ test('a full stream still takes a message that replaces another', async () => {
 });
 
 test('the answer about a stream counts the messages that a consumer with max_deliver 1 gave up', async () => {
-  // The wait is long enough for the ack of the third message on a busy machine.
+  // `ack_wait` is long enough for the third message to be acked in time on a busy machine.
   const consumer = await make('ONCE', {}, { max_deliver: 1, ack_wait: nanos(3_000) }, 2);
   const advisories = lab.connection.subscribe('$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.ONCE.w');
   const worker = await consumer.consume({ callback: (message) => void (message.seq > 2 && message.ack()) });

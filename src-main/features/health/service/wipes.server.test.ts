@@ -14,7 +14,10 @@ async function makeOnN3(name: string, messages: number): Promise<void> {
   await make(name, { placement }, {}, messages);
 }
 
-/** Waits until the answers name the damage. Just after a restart, an answer can lack the stream or its history. */
+/**
+ * Waits until every diagnosis reports `stream.damaged`. Just after a restart, a diagnosis can lack the stream or its
+ * history.
+ */
 function untilDamaged(...questions: (() => Promise<Verdict>)[]): Promise<Verdict[]> {
   let verdicts: Verdict[] = [];
   const ask = async () => {

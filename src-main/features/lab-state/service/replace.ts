@@ -32,7 +32,8 @@ interface Replacement {
   from: string;
   after: LabSettings;
   /**
-   * Describes the saved state that the old data of this kind of storage becomes. Returns `null` to delete that data.
+   * Returns the metadata of the saved state in which to keep the old data of this kind of storage, or `null` to delete
+   * that data.
    */
   keepAs(persistence: Persistence): KeptState | null;
   /** Whether the new stores are empty, and get their data from `fill`. */

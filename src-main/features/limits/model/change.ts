@@ -13,7 +13,7 @@ export function restartsFor(before: Limits, after: Limits): boolean {
 
 /**
  * Returns the limits that are new or lower, and so must be checked against existing streams and consumers. Leaves out
- * `max_payload` and `sync_interval`, which those cannot violate.
+ * `max_payload` and `sync_interval`, which no stream or consumer can violate.
  */
 export function tightenedLimits(before: Limits, after: Limits): Limits {
   const isLower = (name: LimitName): boolean => Number(after[name]) < Number(before[name] ?? Infinity);

@@ -73,7 +73,8 @@ async function changeMembers(lab: Lab, cli: Cli, change: MemberChange, options: 
   if (options.dryRun) return out.answer(plan, (style) => formatPlan(plan, style));
 
   const earlier = await valueOf(lab, 'member.operation', null);
-  // The host would refuse too, but only after this command has printed a preview of a half-changed lab.
+  // Refuse at once if another change is running. The host would refuse too, but only after this command has printed a
+  // preview of a half-changed lab.
   if (earlier?.state === 'running')
     throw memberError('member-change-running', { running: `“${formatChange(earlier.plan.change)}”` });
 

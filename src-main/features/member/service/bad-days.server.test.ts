@@ -57,7 +57,7 @@ test('the preview warns that a consumer of one replica may be sent to a dead mem
 
   await lab.call('node.kill', { node: dead });
 
-  // While the kill's elections run, the preview has notes about them too.
+  // Filter the notes, because the preview also has notes about the elections that the kill has caused.
   const notesOf = async (node: string) =>
     (await on.preview({ kind: 'replace', node })).notes.filter((note) => note.includes('may send'));
   expect(await notesOf(node)).toEqual([expect.stringContaining(`may send a consumer of ORDERS to ${dead}`)]);
@@ -250,7 +250,7 @@ test('adding a node keeps the streams while a wiped node leaves the meta group w
   await lab.call('node.start', { node: wiped });
   await until('both nodes reach each other', async () => (await on.preview({ kind: 'add' })).refusal === null);
 
-  // The two nodes may still elect a leader. Then the node is added.
+  // Accept both outcomes: the two nodes may manage to elect a meta leader, and then the new node is added.
   const outcome = await on.change({ kind: 'add' }).then(
     ({ result }) => `members ${result?.meta.members.join(' ')}`,
     (error: Error) => error.message,

@@ -12,7 +12,8 @@ test('a stream whose last member never stands for election is named in the previ
   const { result } = await on.change({ kind: 'replace', node: first });
   const joined = result?.groups[0]?.members.find((node) => node !== second) ?? '';
 
-  // The last entry in the Raft log of `joined` is its own addition, and a kill forgets that it was committed.
+  // The last entry in the Raft log of `joined` is its own addition to the group. After a kill, the node no longer knows
+  // that this entry was committed.
   for (const node of [joined, second]) await lab.call('node.kill', { node });
   await on.change({ kind: 'replace', node: second }, second);
   await lab.call('node.start', { node: joined });
@@ -20,7 +21,8 @@ test('a stream whose last member never stands for election is named in the previ
     const { notes } = await on.preview({ kind: 'evacuate', node: joined });
     return notes.some((note) => note.startsWith('Without a leader now: TWO'));
   });
-  // The consumer has no leader for the same reason, and the server takes no snapshot without its state.
+  // Delete the consumer first: it has no leader either, and the server cannot snapshot the stream without the
+  // consumer's state.
   await lab.call('consumer.remove', { stream: 'TWO', name: 'c', confirm: 'c' });
   await lab.call('lab.resize', { size: 3 });
 

@@ -9,8 +9,8 @@ import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
 /** The time limit for reading the load's acked messages back after a change. The newest messages are read first. */
 const READ_MS = 15_000;
 /**
- * The size of the parts in which the stream is read. Only whole parts count. They are small, because a busy machine
- * reads only a few hundred messages a second from a stream without `allow_direct`.
+ * The size of the parts in which the stream is read. `READ_MS` is checked only between parts. They are small, because a
+ * busy machine reads only a few hundred messages a second from a stream without `allow_direct`.
  */
 const PART = { messages: 1_000, bytes: 16 * 1024 ** 2 };
 
@@ -23,7 +23,7 @@ export type JudgeLoad = (operation: MemberOperation) => Promise<LoadVerdict | nu
  */
 export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad {
   const before = load.status;
-  // Not awaited: a stream without a leader answers late or never, and must not delay the change.
+  // Do not await these requests: a stream without a leader answers late or never, which must not delay the change.
   const isRunning = before.at !== 'idle' && before.at !== 'ended';
   const infoBefore = isRunning ? infoOf(account, before.plan.stream).catch(() => null) : null;
   const acksBefore = isRunning ? load.acks().catch(() => null) : null;

@@ -244,7 +244,7 @@ test('a stream and a consumer that are deleted while their only node is dead are
   await using app = await on.client();
   const groups = lab.topic('raft.groups', null);
 
-  // The meta leader deletes them, but the response would have to come from the dead node.
+  // Do not await the deletions: the meta leader performs them, but the responses would have to come from the dead node.
   void app.manager.streams.delete('GONE').catch(() => null);
   void app.manager.consumers.delete('KEPT', 'c').catch(() => null);
   await until('both are forgotten', () => groups.value.length === 2);

@@ -64,7 +64,7 @@ test('nats-server 2.10 moves no replica to a node that has just died', async ({ 
   const streams = ['A', 'B', 'C', 'D'];
   for (const name of streams) await on.addStream(name, { num_replicas: 2 });
   const node = on.membersOf('stream/A')?.[0] ?? '';
-  // The servers prefer the node with the fewest streams.
+  // Add an empty node and kill it. The servers prefer the node with the fewest streams, so they would pick this one.
   await on.change({ kind: 'add' });
   await lab.call('node.kill', { node: 'n4' });
 

@@ -122,7 +122,7 @@ export async function exceededLimit(
   return isOver ? 'max_msgs_per_subject' : null;
 }
 
-/** The message counts of a stream for each filter; none if the stream is gone. */
+/** For each filter, returns the stream's message counts by subject. Empty if the stream no longer exists. */
 async function storedOn({ host }: Lab, name: string, filters: readonly string[]) {
   try {
     return await Promise.all(filters.map((filter) => host.call('stream.subjects', { name, filter, limit: 10_000 })));

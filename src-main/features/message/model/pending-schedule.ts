@@ -4,8 +4,8 @@ import { z } from 'zod';
 export const ScheduleLoss = z.object({
   cause: z.enum(['expires', 'acked', 'no-interest', 'overwritten']),
   /**
-   * `critical` if the schedule will certainly not fire, and `warning` if it may not. `info` if it may not, but the
-   * stream's consumers seem to be set up to keep it stored.
+   * `critical` if the schedule will certainly not fire, and `warning` if it is at risk. `info` if it is at risk, but
+   * the stream's consumers seem to be set up to keep it stored.
    */
   severity: z.enum(['critical', 'warning', 'info']),
   /** A sentence about the schedule: "It will not fire: …". */

@@ -43,7 +43,7 @@ export const PublishResult = z.discriminatedUnion('at', [
     others: z.number().int().optional(),
     /** How many of the further replies are acks of streams; missing if none is. */
     otherAcks: z.number().int().optional(),
-    /** How many replies have the form of an ack, although Jetlab cannot tell that a stream has sent them. */
+    /** The number of replies that look like an ack, but that Jetlab cannot confirm as coming from a stream. */
     possibleAcks: z.number().int().optional(),
     /** The headers of the first few replies that arrived after this one; missing if no more arrived. */
     otherHeaders: z.array(z.array(z.tuple([z.string(), z.string()]))).optional(),

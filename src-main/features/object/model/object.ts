@@ -93,7 +93,7 @@ export const Transfer = z.object({
   bytesPerSecond: z.number(),
   startedAt: z.number(),
   endedAt: z.number().nullable(),
-  /** How often the transfer resumed after a failed request. */
+  /** How many times the transfer resumed after a failed request. */
   resumed: z.number(),
   digest: z.string().nullable(),
   /** Path of the written file or folder. */

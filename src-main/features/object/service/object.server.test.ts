@@ -25,7 +25,8 @@ test('stores an object that Jetlab and the NATS client read unchanged', async ()
 
   expect(entry).toMatchObject({ size: 1_000_003, chunks: 8, metadata: { version: '7' }, isOddlyNamed: false });
   expect(await read('assets', 'maps/eu west.bin')).toEqual(bytes);
-  // The official client reads from any one replica, and reports a wrong digest if that replica still lacks chunks.
+  // Retry, because the official client reads from any replica, and reports a wrong digest if that replica still lacks
+  // chunks.
   const store = await new Objm(await lab.connect()).open('assets');
   const official = await until('the official client reads the object', () => store.getBlob('maps/eu west.bin'));
   expect(Buffer.from(official)).toEqual(bytes);

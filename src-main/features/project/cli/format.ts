@@ -38,7 +38,7 @@ export function outcomeLines({ file, outcome }: Sent, style: Style): string[] {
   ];
 }
 
-/** The result of some runs of one request in a word. It is "ok" only if every expectation was checked. */
+/** Summarizes the runs of one request in one word. It is "ok" only if every expectation was checked and met. */
 function wordFor(outcomes: readonly RequestOutcome[], style: Style): string {
   if (outcomes.some(({ isMet }) => !isMet)) return style.bad('failed');
   return outcomes.every((outcome) => verdictOf(outcome) === 'as expected')

@@ -34,7 +34,8 @@ export function mockCommand(mock: Command, cli: () => Cli): void {
       const mocks = new Map<string, MockText>();
       try {
         const files = mocksAt(paths, cli());
-        // The host reads the keychain itself, but it may have been started with other environment variables.
+        // Send the host the secrets from this process's environment to mask, because the host may have been started
+        // with other variables. The host reads the keychain itself.
         const own = { env: process.env, read: (name: string) => Promise.resolve(process.env[name] ?? null) };
         await lab.host.call('mock.hide', { secrets: await projectSecrets(cli().workspaceDir, own) });
         for (const file of files) {
@@ -74,7 +75,8 @@ export function mockCommand(mock: Command, cli: () => Cli): void {
 }
 
 /**
- * Resolves when the host ends in order, as at `jetlab down`. It then removes its run file before it closes connections.
+ * Resolves when the host shuts down cleanly, as with `jetlab down`. A clean shutdown is recognised by the missing run
+ * file, which the host removes before it closes its connections.
  *
  * @throws JetlabError `host-disconnected` if the host is lost in another way
  */
@@ -145,7 +147,11 @@ function mocksAt(paths: readonly string[], cli: Cli): MockText[] {
   });
 }
 
-/** The folder in which the window keeps mocks without a project. @throws JetlabError `project-missing` if it has none */
+/**
+ * Returns the workspace's folder of mocks, which the window uses if there is no project.
+ *
+ * @throws JetlabError `project-missing` if that folder has no mocks
+ */
 function mocksOfWorkspace({ workspaceDir }: Cli): string {
   const folder = folderOf(workspaceDir, 'mocks');
   if (filesOfKind('mock', folder).texts.length === 0) throw projectError('project-missing', { folder: process.cwd() });

@@ -77,7 +77,7 @@ test('an assistant gets nothing from outside a project; `jetlab up` and a case n
   expect(events).toContain('The assistant sends the requests in ask.yaml');
   expect(events).not.toContain('from-the-assistant');
   expect(await call('mocks', { stop: 'price.yaml' })).toMatchObject({ mocks: [{ isRunning: false }] });
-  // The command line names a file by another path, and another file by the same name.
+  // On the command line, name the same file by a different path, and a different file that has the same name.
   const byPath = computer.start([ENTRY, 'mock', './mocks/price.yaml', '../elsewhere'], {}, folder);
   await until('both mocks answer', () => byPath.output.out.includes('answers on weight'));
   const elsewhere = { path: expect.stringMatching(/elsewhere.price\.yaml$/), isRunning: true };

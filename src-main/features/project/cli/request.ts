@@ -92,7 +92,7 @@ export function requestCommand(request: Command, cli: () => Cli): void {
           : [...mocks.values()].flat().map(({ path, text }) => ({ path, read: parseMock(text) }));
       const found = pathsOr(paths, known)
         .filter((path) => !mocks.get(path)?.length)
-        // A project can have mocks and no requests.
+        // Allow the project's folder of requests to be empty, because a project can have only mocks.
         .map((path) => requestFilesAt(path, { mayBeEmpty: paths.length === 0 }));
       // Passes each request's folder, so that its `bodyFile` is checked too.
       const requests = requestsIn(found, ({ text }) => out.remark(text)).map(({ path, text }) => ({
@@ -112,7 +112,7 @@ export function requestCommand(request: Command, cli: () => Cli): void {
 /**
  * Sends the requests, and prints the result of each.
  *
- * @param report takes what only the JUnit report lacks
+ * @param report adds a note to the JUnit report without printing it
  */
 async function run(paths: readonly string[], options: Flags, cli: Cli, warn: Warn, report: Warn): Promise<Outcomes> {
   const { out, context, workspaceDir, project } = cli;
@@ -159,8 +159,8 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, warn: War
 }
 
 /**
- * Returns the given files and folders, or, if there are none, the project's folder of requests. The requests of the
- * workspace are no fallback: a run in the wrong folder would send them, and pass.
+ * Returns the given files and folders, or, if there are none, the project's folder of requests. Does not fall back to
+ * the workspace's requests, because a run in the wrong folder would then send those and pass.
  *
  * @throws JetlabError `project-missing`
  */

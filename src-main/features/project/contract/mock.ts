@@ -38,8 +38,8 @@ export const mock = {
     output: z.object({ id: z.string() }),
   }),
   /**
-   * Masks these values from now on in the calls of mocks and in the last errors of services. The host keeps them only in
-   * memory. It cannot read the environment variables of another process itself.
+   * Masks these values from now on in the calls of mocks and in the last errors of services. The host keeps them only
+   * in memory. The caller must send them, because the host cannot read another process's environment variables.
    */
   'mock.hide': command({ effect: 'local', input: z.object({ secrets: z.array(z.string()) }), output: z.null() }),
   'mock.stop': command({ effect: 'read', input: z.object({ id: z.string() }), output: z.null() }),

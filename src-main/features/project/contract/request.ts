@@ -81,8 +81,9 @@ export const request = {
     output: z.null(),
   }),
   /**
-   * Sends the request as it is in `text`, with the variables of the environment. With `callOf`, a body whose subject has
-   * no schema must fit the one that this endpoint reports, and the run is not kept, because it is that of no file.
+   * Sends the request as it is in `text`, with the variables of the environment. `callOf` marks a direct call of a
+   * service's endpoint. If the subject has no schema, the body must then match the schema that the endpoint reports.
+   * Such a run is not saved in the history, because it belongs to no file.
    */
   'request.run': command({
     effect: 'write',

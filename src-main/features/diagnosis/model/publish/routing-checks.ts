@@ -87,7 +87,7 @@ export const mapped: Rule<PublishCase> = {
 export const mirror: Rule<PublishCase> = {
   code: 'publish.mirror',
   judge({ mirror: found, subject, stream }) {
-    // A subject that a stream takes can have the name of a mirror by chance.
+    // Skip the rule if a stream captures the subject: the subject then equals the mirror's name only by coincidence.
     if (found === null || (found.name === subject && stream !== null && stream.config.name !== found.name)) return null;
     return {
       severity: 'critical',
@@ -141,7 +141,7 @@ export const noStream: Rule<PublishCase> = {
     if (taker !== undefined) return ruledOut('A stream takes the subject.', { stream: taker.name });
     const near = nearest.map((item) => `${item.stream} takes ${item.subject}`).join(', ');
     const [first] = nearest;
-    // Jetlab knows the edges and mappings only of the lab.
+    // Jetlab knows the edges and mappings only if the target is the lab.
     const isLab = targets !== null;
     const create = createFor(subject, isNameTaken);
     return {
@@ -176,7 +176,8 @@ const ELSEWHERE =
 function withoutStream(receivers: number | null): string {
   if (receivers)
     return `${formatCountOf(receivers, 'client')} may get it, but nothing is stored. A JetStream publish gets a timeout, or the answer of a client in place of an ack.`;
-  // A subscription of Jetlab itself is not counted, and turns “no responders” into a timeout.
+  // Mention both errors: Jetlab's own subscriptions are not counted in `receivers`, but they turn “no responders” into
+  // a timeout.
   return 'A JetStream publish fails, with “no responders” or a timeout. A core publish reports nothing and is lost if no client listens.';
 }
 

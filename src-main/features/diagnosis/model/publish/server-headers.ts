@@ -88,7 +88,7 @@ export function isReadableSchedule(headers: Record<string, string>, minor: numbe
   return isSchedule(pattern) && (pattern.startsWith('@at ') || minor === null || minor >= 14);
 }
 
-/** The level of the JetStream API that a minor version of the server has. */
+/** Maps each minor version of nats-server 2 to its JetStream API level. */
 const API_LEVEL: Readonly<Record<number, number>> = { 11: 1, 12: 2, 14: 4, 15: 5 };
 
 export function hasApiLevel(required: string | undefined, minor: number | null): boolean {

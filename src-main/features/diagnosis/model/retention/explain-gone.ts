@@ -13,7 +13,8 @@ export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'st
   const held =
     state.messages === 0 ? 'none' : `${formatCount(state.messages)}, from ${formatCount(state.first_seq)} on`;
   const isInterior = state.messages > 0 && seq > state.first_seq;
-  // A purge up to a sequence that the stream has not reached skips sequences that never had a message.
+  // The sequence may never have had a message: a purge up to a sequence beyond the stream's end skips the sequences in
+  // between.
   const mayBeSkipped = !isInterior && config.deny_purge !== true;
   const causes = automaticCauses({ config, state }, isInterior);
   const others = [config.deny_delete !== true && 'a delete', config.deny_purge !== true && 'a purge'].filter(Boolean);

@@ -40,7 +40,8 @@ export const consumerWindow: Check = {
       effect: `${formatCountOf(pending, 'message')} wait${pending === 1 ? 's' : ''}. ${describeNext(nextOf(consumer, view))}`,
       ways: [
         ['Check that the clients ack each message', 'why', `${stream}/${name}`],
-        // No number, because a snapshot lacks the limits that the account and the servers set for it.
+        // Suggest no specific value, because the snapshot lacks the account's and the servers' limits for
+        // max_ack_pending.
         action(
           'consumer.edit',
           { stream, consumer: name },

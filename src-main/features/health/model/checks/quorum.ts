@@ -86,7 +86,10 @@ function isHalted(node: string, { nodes }: View): boolean {
   return nodes.some(({ name, process }) => name === node && process !== null && process.at in REVIVE);
 }
 
-/** Whether the other replicas can be a majority. Outside the lab, the reporting servers may be the cut-off ones. */
+/**
+ * Whether the unreachable replicas could form a majority among themselves. Outside the lab, the servers that report may
+ * be the ones that are cut off.
+ */
 function mayWorkElsewhere({ replicas, quorum: { needed } }: Group, reached: number, { nodes }: View): boolean {
   return replicas > 1 && replicas - reached >= needed && nodes.every(({ process }) => process === null);
 }

@@ -35,8 +35,9 @@ const TIMEOUT_MS = 30_000;
 const RETRY_MS = [100, 250, 500, 1_000];
 const MAX_REPORTED = 500;
 /**
- * `#letGo` copies the unfinished items and drops the list only if at most 1 in this many items is unfinished. With
- * more, it would save no memory: a copied item takes roughly this many times as much as one in an import's list.
+ * `#letGo` copies the unfinished items and drops the full list only if at most 1/`LARGE_PART` of the items are
+ * unfinished. With more, it would save no memory: a copied item needs about `LARGE_PART` times as much memory as an
+ * item in an import's list.
  */
 const LARGE_PART = 8;
 

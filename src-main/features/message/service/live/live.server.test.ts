@@ -48,7 +48,7 @@ test('counts every one of 230,000 messages, and keeps the newest 200,000', async
   const tail = await open([core('flood.>')]);
   const sent = 230_000;
 
-  // Sends in parts and waits for each, so that the server does not drop the tail as a slow consumer on a busy machine.
+  // Send in parts and wait for each, so that on a busy machine the server does not drop the session as a slow consumer.
   const part = 10_000;
   for (let first = 0; first < sent; first += part) {
     await tail.when('the part before is received', ({ received }) => received >= first);

@@ -3,17 +3,17 @@ import type { Msg } from '@nats-io/transport-node';
 /** Whether a stream takes the subject of a message; `null` if Jetlab cannot tell. */
 export type Captures = (stream: string) => Promise<boolean | null>;
 
-/** Who has sent an answer. It is `unknown` if the answer has the form of an ack, and no stream is known to send it. */
+/** The sender of a reply. `unknown` if the reply looks like an ack, but Jetlab cannot confirm that a stream sent it. */
 export type Sender = { is: 'stream'; stream: string } | { is: 'service' } | { is: 'unknown' };
 
 const ACK_FIELDS = new Set(['stream', 'seq', 'domain', 'duplicate', 'val', 'batch', 'count', 'error']);
 const MAX_ACK_BYTES = 2_000;
 
 /**
- * Tells the acks of streams from the answers of services. The form alone proves nothing, because a service can pass on
- * the ack of its own publish.
+ * Distinguishes the acks of streams from the replies of services. The format alone proves nothing, because a service
+ * can forward the ack of its own publish as its reply.
  *
- * @param hasEdges whether several streams can have the same name. Otherwise a stream acks only once
+ * @param hasEdges whether several streams can have the same name. If not, only one ack per stream name is genuine
  */
 export async function sendersOf(answers: readonly Msg[], captures: Captures, hasEdges = false): Promise<Sender[]> {
   const named = answers.map(streamNamedBy);
@@ -26,7 +26,10 @@ export async function sendersOf(answers: readonly Msg[], captures: Captures, has
   });
 }
 
-/** The stream in an answer that has the fields of an ack, no other fields and no headers; otherwise `null`. */
+/**
+ * Returns the stream name in a reply that looks like an ack: it has only an ack's fields, and no headers. Returns
+ * `null` for any other reply.
+ */
 function streamNamedBy(answer: Msg): string | null {
   const sent = answer.data.length > MAX_ACK_BYTES || hasHeaders(answer) ? {} : objectOf(answer);
   const { stream, seq } = sent;

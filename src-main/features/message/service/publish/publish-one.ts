@@ -27,8 +27,8 @@ export interface PublishTo {
    */
   hasEdges?: boolean;
   /**
-   * Whether a stream takes a subject; `null` if Jetlab cannot tell. It can cost a request, so repeated publishes go
-   * without it, and believe each ack.
+   * Whether a stream captures a subject; `null` if Jetlab cannot tell. The check can cost a request, so repeated
+   * publishes omit it and trust every ack.
    */
   captures?(stream: string, subject: string): Promise<boolean | null>;
   /** The current leader of a stream. */
@@ -156,7 +156,7 @@ export function ackOf(
 
 interface Answer {
   answer: Msg;
-  /** When it came, by `performance.now()`. */
+  /** When the reply arrived, by `performance.now()`. */
   at: number;
   sender?: Sender | undefined;
 }
@@ -254,7 +254,7 @@ const MAX_ANSWERS = 1_000;
 const MAX_REPORTED_ANSWERS = 50;
 const NO_ACK =
   'No ack came in time. If a stream has this subject, the message may be stored: look at the stream. A second try is safe if both have the same message id. A plain subscriber sends no ack: publish to it with Core NATS.';
-/** The reason of a request that was sent and got no reply, in contrast to one whose connection was lost. */
+/** The failure reason for a request that was sent and timed out, as opposed to one whose connection was lost. */
 export const NO_REPLY =
   'No answer came in time. A subscriber may be slow or silent, or a server on the way may be down.';
 

@@ -104,7 +104,7 @@ export class PublishService {
     const takes = (patterns: readonly string[] = []): boolean =>
       [subject, ...mapped].some((one) => patterns.some((pattern) => subjectMatches(one, pattern)));
     if (takes(this.#streams().find(({ name }) => name === stream)?.subjects)) return true;
-    // The list can lack a new stream or subject, and has no stream of an edge.
+    // Ask the servers, because Jetlab's list of streams can lack a new stream or subject, and omits the edges' streams.
     const { account, edges = new Map<string, never>(), isSelfContained = false } = this.#target.run;
     const asked = [account, ...edges.values()].map(({ api }) =>
       api.streamInfo(stream, { request: `the subjects of ${stream}`, stream }).then(
@@ -117,7 +117,7 @@ export class PublishService {
     return isSelfContained && !answers.includes(null) ? false : null;
   }
 
-  /** Like `to`, for a single message, whose answer is checked against the streams. */
+  /** Like `to`, but for a single message: adds `captures`, which verifies that an ack really comes from a stream. */
   async #toChecked(draft: PublishDraft): Promise<PublishTo> {
     return { ...(await this.to(draft)), captures: (stream, subject) => this.#captures(stream, subject) };
   }

@@ -4,12 +4,13 @@ import { PermissionViolationError, type NatsConnection, type Status } from '@nat
 export type Denials = ReturnType<typeof watchDenials>;
 
 /**
- * Collects the errors with which a server denies a publish or a subscription, until it is disposed or the connection
- * closes. Core NATS confirms neither, so the client reports such an error only as a status of the connection. Ask after
- * a flush: the server sends the error before it confirms that.
+ * Collects the server's permission violations for publishes and subscriptions, until the watcher is disposed or the
+ * connection closes. Core NATS acks neither operation, so the client reports such an error only as a connection status.
+ * Flush before reading the results: the server sends the error before it confirms the flush.
  */
 export function watchDenials(connection: NatsConnection) {
-  // The client's type lacks `stop`, without which the iterator would stay until the connection closes.
+  // Cast to reach `stop`, which the client's type omits. Without calling it, the iterator would run until the
+  // connection closes.
   const statuses = connection.status() as AsyncIterable<Status> & { stop(): void };
   const publishes = new Map<string, PermissionViolationError[]>();
   const subscriptions = new Set<string>();

@@ -11,9 +11,9 @@ export interface AskedMock {
   subject: string;
   /** Each header with its value, or with all its values. */
   headers: Readonly<Record<string, string | string[]>>;
-  /** The payload as it came. */
+  /** The payload as received. */
   text: string;
-  /** The payload parsed as JSON, or its text if it is no JSON. */
+  /** The payload parsed as JSON, or its text if it is not JSON. */
   body: Json;
 }
 
@@ -21,7 +21,7 @@ export interface AskedMock {
  * Returns the index of the mock's first answer that matches the request and has not reached its `times` limit; -1 if
  * there is none.
  *
- * @param used how often each answer was used
+ * @param used how many times each answer was used
  */
 export function chooseAnswer(answers: readonly MockAnswer[], asked: AskedMock, used: readonly number[]): number {
   return answers.findIndex(
@@ -29,13 +29,15 @@ export function chooseAnswer(answers: readonly MockAnswer[], asked: AskedMock, u
   );
 }
 
-/** Whether an answer before the chosen one compares fields of the body, although the request has no JSON. */
+/**
+ * Whether the request body is not JSON, although the condition of an answer before the chosen one tests body fields.
+ */
 export function skipsFields(answers: readonly MockAnswer[], asked: AskedMock, chosen: number): boolean {
   const before = chosen < 0 ? answers : answers.slice(0, chosen);
   return asked.text !== '' && asked.body === asked.text && before.some(({ when }) => hasParts(when?.body));
 }
 
-/** Fills in the fields of a mock's variables once. A variable can use those before it. */
+/** Fills in the template fields in a mock's variables once. A variable can refer to the variables defined before it. */
 export function filledVariables(written: Variables, sources: TemplateSources) {
   const variables: Variables = {};
   const problems: { name: string; text: string }[] = [];
@@ -81,7 +83,7 @@ const MAX_FIELDS = 2_000;
 
 /**
  * Returns the variables that a mock's answer can use from a request: `request.id`, `subject`, `subject.2`,
- * `headers.Trace`. A header is also there in the letter case in which `answer` writes it, and an item of a list in
+ * `headers.Trace`. Also adds the spellings that `answer` uses: a header name in another letter case, and a list item in
  * the form `request.items[0]`.
  */
 export function variablesOf(asked: AskedMock, answer?: MockAnswer): Variables {

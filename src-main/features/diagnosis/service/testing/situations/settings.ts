@@ -2,7 +2,7 @@ import { until } from '#broker/testing/index.ts';
 import { seconds, type Situation } from '../situation-context.ts';
 import { large, later } from './values.ts';
 
-/** Situations in which the settings of a consumer or of its stream keep messages from it. */
+/** Situations in which the settings of a consumer or of its stream prevent deliveries. */
 export const SETTINGS: Record<string, Situation> = {
   'it is paused': { is: 'consumer.paused', severity: 'info', config: { pause_until: later(3_600_000) } },
   'it is paused, and nobody listens either': {

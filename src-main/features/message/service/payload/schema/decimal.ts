@@ -1,7 +1,7 @@
-/** Why a payload is not checked, if the verdict depends on digits that Jetlab does not have. */
+/** The reason given for an unchecked payload if the result would depend on digits that Jetlab does not know. */
 export const INEXACT = 'one of its numbers cannot be compared exactly with that of the schema';
 
-/** Ends the check of one payload. The schema is still of use for others. */
+/** Thrown if a number cannot be compared exactly. It aborts the validation of one payload; the schema stays usable. */
 export class InexactNumber extends Error {}
 
 /** A number as it is written: `digits` times ten to the `power`. The digits have no zero at either end. */
@@ -12,7 +12,7 @@ interface Decimal {
 }
 
 const DECIMAL = /^([-+]?)(\d*)(?:\.(\d*))?(?:e([-+]?\d{1,9}))?$/i;
-/** Calculating with more digits would block the host. */
+/** The maximum length of a number. Calculating with more digits would block the host. */
 const MAX_CHARACTERS = 1_000;
 
 /** @throws InexactNumber */
@@ -32,7 +32,11 @@ export function decimalKey(text: string): string {
   return `${sign}*${digits}e${power}`;
 }
 
-/** Returns a negative number if the first is smaller, and 0 if both are equal. @throws InexactNumber */
+/**
+ * Compares two numbers: negative if `first` is smaller, 0 if equal, otherwise positive.
+ *
+ * @throws InexactNumber
+ */
 export function compareDecimals(first: string, second: string): number {
   const [a, b] = [decimalOf(first), decimalOf(second)];
   if (a.sign !== b.sign) return a.sign - b.sign;
@@ -40,12 +44,13 @@ export function compareDecimals(first: string, second: string): number {
   return a.sign * (byLength || (a.digits < b.digits ? -1 : Number(a.digits > b.digits)));
 }
 
-/** Whether a number is a whole multiple of a positive one. @throws InexactNumber */
+/** Whether `value` is an integer multiple of `of`, which must be positive. @throws InexactNumber */
 export function isMultiple(value: string, of: string): boolean {
   const [a, b] = [decimalOf(value), decimalOf(of)];
   if (a.sign === 0) return true;
   if (a.power < b.power) return false;
-  // A divisor has fewer than four factors 2 or 5 for each digit, so further zeros change nothing.
+  // Cap the appended zeros. Each zero only adds the prime factors 2 and 5, and a divisor with n digits contains each of
+  // them fewer than 4n times, so further zeros cannot change the result.
   const zeros = Math.min(a.power - b.power, 4 * b.digits.length);
   return BigInt(a.digits + '0'.repeat(zeros)) % BigInt(b.digits) === 0n;
 }

@@ -5,15 +5,15 @@ import { WHOLE_NUMBER } from './exact-keywords.ts';
 
 type Part = Record<string, unknown>;
 
-/** The keywords whose fields are names, and not keywords. */
+/** The keywords whose value maps names to subschemas. Those names must not be treated as keywords. */
 const NAMED = new Set(['properties', 'patternProperties', 'definitions', '$defs', 'dependentSchemas', 'schemas']);
-/** The keywords that have no schema in them. */
+/** The keywords whose value is plain data, not a subschema. */
 const VALUES = new Set(['const', 'enum', 'dependentRequired']);
 const APPLIED = ['$ref', 'allOf', 'anyOf', 'oneOf', 'enum'];
 
 /**
- * Returns the validator for the draft that a schema names. Without one, the keywords of later drafts count too, because
- * to ignore them would let wrong payloads pass.
+ * Returns the validator for the draft that the schema's `$schema` names. If it names none, the keywords of newer drafts
+ * apply too, because ignoring them would let invalid payloads pass.
  */
 export function validatorFor(schema: unknown, files: readonly unknown[], options: Options) {
   const draft = String((schema as Part | null)?.['$schema']);
@@ -23,7 +23,7 @@ export function validatorFor(schema: unknown, files: readonly unknown[], options
   return isNewest ? new Ajv2020(options) : new Ajv2019(options);
 }
 
-/** Rewrites what only draft 4 and OpenAPI have, so that Ajv can read a file. */
+/** Rewrites the constructs that are specific to draft 4 and OpenAPI, so that Ajv can read the schema file. */
 export function readableByAjv(file: unknown): object {
   if (typeof file === 'boolean') return file ? {} : { not: {} };
   if (typeof file !== 'object' || file === null) throw new Error('it is not a JSON Schema');
@@ -51,7 +51,10 @@ function mapped(part: object, change: (value: unknown, key: string) => unknown):
   return Object.fromEntries(Object.entries(part).map(([key, value]) => [key, change(value, key)]));
 }
 
-/** In draft 4, `exclusiveMinimum: true` changes the sense of `minimum`. */
+/**
+ * Converts draft 4's `exclusiveMinimum: true`, which makes `minimum` exclusive, to the numeric form of later drafts.
+ * Also used for the maximum.
+ */
 function rewriteLimit(part: Part, exclusive: string, limit: string): void {
   const isExclusive = part[exclusive];
   if (typeof isExclusive !== 'boolean') return;
@@ -61,7 +64,10 @@ function rewriteLimit(part: Part, exclusive: string, limit: string): void {
   delete part[limit];
 }
 
-/** Ajv knows `nullable` only beside `type`. Generators also write it beside a reference, to allow null in its place. */
+/**
+ * Rewrites `nullable` where it has no `type` beside it, which Ajv does not support. Schema generators also write it
+ * beside a `$ref`, to allow `null` instead of the referenced type.
+ */
 function rewriteNullable(part: Part): void {
   const { nullable, type } = part;
   if (typeof nullable !== 'boolean' || (nullable && type !== undefined)) return;
@@ -72,12 +78,16 @@ function rewriteNullable(part: Part): void {
   part['allOf'] = [{ if: { type: 'null' }, else: applied }];
 }
 
-/** Matches what other languages have in patterns, and JavaScript without the flag `u` would take for plain letters. */
+/**
+ * Matches regular expression syntax of other languages, such as `\p{L}` or `\A`, that JavaScript would read as literal
+ * characters without the flag `u`.
+ */
 const MISREAD = /\\[pPAZzQ]|\\[ux]\{|\[:\w+:\]/;
 
-/** Compiles a pattern so that it counts characters, and not their UTF-16 halves. @throws SyntaxError */
+/** Compiles a pattern so that it matches by code point, not by UTF-16 code unit. @throws SyntaxError */
 export function patternOf(pattern: string): RegExp {
-  // Many schemas have needless escapes, such as `\-`, which the flag `u` refuses.
+  // Rewrite escaped punctuation as code points: many schemas have needless escapes, such as `\-`, which the flag `u`
+  // rejects.
   const strict = pattern.replaceAll(/\\(.)/gsu, (escape, sign: string) =>
     /[a-z\d]/i.test(sign) ? escape : `\\u{${sign.codePointAt(0)?.toString(16)}}`,
   );

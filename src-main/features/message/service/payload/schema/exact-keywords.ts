@@ -2,7 +2,10 @@ import type { FuncKeywordDefinition } from 'ajv';
 import { isExact, isExactNumber, parseExactJson } from '#domain/text/exact-json.ts';
 import { compareDecimals, decimalKey, InexactNumber, isMultiple } from './decimal.ts';
 
-/** A keyword that stands beside `type: integer`, because parsing can round a fraction away. */
+/**
+ * A custom keyword that Jetlab adds beside `type: integer`. It checks the original digits, because parsing can round a
+ * fraction to an integer.
+ */
 export const WHOLE_NUMBER = 'x-jetlab-whole-number';
 
 /** Matches JSON in which parsing may round a number. */
@@ -15,15 +18,18 @@ const LIMITS = [
   ['exclusiveMaximum', '<', (order: number) => order < 0],
 ] as const;
 
-/** Returns a part of the payload with the digits that were sent, given its parsed value and its JSON pointer. */
+/** Returns a value of the payload with its numbers' original digits, given the parsed value and its JSON pointer. */
 export type AsSent = (parsed: unknown, pointer: string) => unknown;
 
-/** Reads the digits of a payload. It is parsed a second time only if a keyword needs that. */
+/**
+ * Returns the `AsSent` function for a payload. It parses the payload a second time only if a keyword needs the original
+ * digits.
+ */
 export function asSentIn(json: string): AsSent {
   if (!MAY_ROUND.test(json)) return (parsed) => parsed;
   let whole: unknown;
   return (parsed, pointer) => {
-    // The name of a property has the pointer of its object.
+    // Return a string unchanged. It may be a property name, whose pointer refers to the enclosing object instead.
     if (typeof parsed === 'string') return parsed;
     whole ??= parseExactJson(json, 'digits');
     const steps = pointer.split('/').slice(1);
@@ -39,10 +45,10 @@ const hasParts = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !isExactNumber(value);
 
 /**
- * The keywords that compare numbers, in place of those of Ajv, which calculates with doubles. They throw
- * `InexactNumber` if the verdict depends on digits of the schema that are not known.
+ * Returns exact replacements for Ajv's keywords that compare numbers, because Ajv calculates with doubles. They throw
+ * `InexactNumber` if the result depends on unknown digits of a number in the schema.
  *
- * @param numbers the numbers of the schema's files as they are written
+ * @param numbers the numbers in the schema's files, as they are written there
  */
 export function exactKeywords(numbers: readonly string[], asSent: AsSent) {
   const spellings = Map.groupBy(numbers, Number);
@@ -60,7 +66,7 @@ export function exactKeywords(numbers: readonly string[], asSent: AsSent) {
     (typeof value === 'number' ? knownDigits(value) : null) ?? JSON.stringify(value);
   const compare = (sent: unknown, limit: number): number => {
     const text = JSON.stringify(sent);
-    // Rounding keeps the order, so only numbers that round to the same double need their digits.
+    // Compare the exact digits only if both numbers round to the same double. Otherwise rounding preserves their order.
     return Number(text) === limit ? compareDecimals(text, digitsOf(limit)) : Number(text) - limit;
   };
   const isEqual = (sent: unknown, wanted: unknown): boolean => {

@@ -12,7 +12,7 @@ export interface WholeSchema {
   /** The URI of the schema's file. `files` has the other files by their URIs. */
   uri: string;
   files: Record<string, unknown>;
-  /** The numbers of these files as they are written. Without them, the last digits of one above 2^53 are not known. */
+  /** The numbers in these files, as they are written. Parsing loses the last digits of a number above 2^53. */
   numbers?: readonly string[];
 }
 
@@ -80,7 +80,7 @@ function compiled(whole: WholeSchema): (value: unknown, asSent: AsSent) => strin
   return (value, asSent) => {
     present = asSent;
     if (fits(value)) return [];
-    // The error of `if` only repeats that those of its branch exist.
+    // Leave out the errors of `if`, which only say that its `then` or `else` branch has errors.
     const errors = validate.errors ?? [];
     const telling = errors.filter(({ keyword }) => keyword !== 'if');
     return [...new Set((telling.length > 0 ? telling : errors).map(formatProblem))];

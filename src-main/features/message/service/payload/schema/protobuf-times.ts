@@ -13,7 +13,7 @@ const TIMESTAMP_FORM: TextForm = {
   read(text) {
     const [, local, fraction = '', zone] = TIME.exec(text) ?? [];
     const millis = Date.parse(`${local}${zone}`);
-    // `Date` takes February 30 as a day in March.
+    // Reject dates that do not exist: `Date` would accept February 30 as a day in March.
     if (Number.isNaN(millis) || !new Date(`${local}Z`).toISOString().startsWith(`${local}`)) return null;
     return { seconds: String(millis / 1_000), nanos: Number(fraction.padEnd(9, '0')) };
   },
