@@ -17,7 +17,7 @@ function focusNextRegion(step: 1 | -1): void {
     .flatMap((name) => [...document.querySelectorAll<HTMLElement>(`[data-region="${name}"]`)])
     .filter((region) => !region.closest('[inert]') && firstFocusable(region));
   if (regions.length === 0) return;
-  // The inspector is inside the screen, so the innermost region with the focus counts.
+  // Use the innermost region that has the focus, because the inspector's region is nested in the screen's.
   const here = document.activeElement?.closest<HTMLElement>('[data-region]');
   const index = here ? regions.indexOf(here) : -1;
   const next = regions.at((index + step + regions.length) % regions.length);

@@ -29,7 +29,7 @@ export interface SessionOptions {
    * accounts.
    */
   about?: string;
-  /** Adds details to an error from the server that only the session's creator knows, such as where a limit was set. */
+  /** Adds details that only the session's creator knows, such as where a limit was set, to an error from the server. */
   explain?: (refusal: JetlabError) => JetlabError;
 }
 

@@ -155,7 +155,7 @@ const unknownNode: NodeView = {
   detail: 'The timeline has no state of this node for this moment.',
 };
 
-/** `role` is `undefined` for a node without a replica of the chosen group, which is no follower. */
+/** `role` is `undefined` if the node has no replica of the chosen group. Such a node is not shown as a follower. */
 function plateRole(view: NodeView, role: string | undefined): 'leader' | 'follower' | 'down' | undefined {
   if (view.presence === 'gone') return view.tone === 'plain' ? undefined : 'down';
   if (role === undefined) return undefined;

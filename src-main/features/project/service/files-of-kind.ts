@@ -54,7 +54,7 @@ export function filesOfKind(kind: keyof typeof SIGNS, folder: string): FilesOfKi
   };
 }
 
-/** Whether a text has this file name, and not only as the end of a longer one. */
+/** Whether a text contains this file name. A match at the end of a longer file name does not count. */
 function hasName(text: string, name: string): boolean {
   return text
     .split(name)
@@ -62,7 +62,10 @@ function hasName(text: string, name: string): boolean {
     .some((before) => !/[\w.-]$/.test(before));
 }
 
-/** Finds the requests or mocks in `.json` files. A folder gives only its YAML files, because JSON files are often bodies. */
+/**
+ * Finds the requests or mocks in `.json` files, to report them as unread. Only the YAML files of a folder are read,
+ * because JSON files are often message bodies.
+ */
 function inJsonFiles(kind: keyof typeof SIGNS, folder: string): Unread[] {
   const isSmall = (path: string): boolean =>
     (statSync(path, { throwIfNoEntry: false })?.size ?? Infinity) <= MAX_REQUEST_CHARACTERS;

@@ -45,7 +45,7 @@ export class FolderFiles {
     return { version: versionOf(text) };
   }
 
-  /** Writes a file whole or not at all. @throws JetlabError `file-unwritable` */
+  /** Writes a file atomically. @throws JetlabError `file-unwritable` */
   write(path: string, content: string | Uint8Array): void {
     const file = this.at(path);
     try {

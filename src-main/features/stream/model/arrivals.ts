@@ -18,7 +18,7 @@ export interface Entry {
   stream?: string;
 }
 
-/** How one stream can store a message: under which subjects, and how often. */
+/** How one stream can store a message: under which subjects, and how many times. */
 export interface Arrival {
   subjects: string[];
   /** The maximum number of times that the stream stores the message; `Infinity` in a loop. */

@@ -21,9 +21,12 @@ export const CopyFacts = z.object({
       messages: z.number(),
       first_seq: z.number(),
       last_seq: z.number(),
-      /** A sequence of the origin at which a mirror has another message, or that a source has skipped. */
+      /** A sequence at which a mirror's message differs from the origin's, or that a source has skipped. */
       differsAt: z.number().optional(),
-      /** Set if the last message that a source has copied is of an earlier origin: the sequence that it had there. */
+      /**
+       * Set if the last message that a source copied came from before the origin was recreated or lost its storage. The
+       * value is the sequence that this message had in the origin.
+       */
       earlierSeq: z.number().optional(),
       /** Set if the origin was created after the stream that copies it. */
       isYounger: z.literal(true).optional(),

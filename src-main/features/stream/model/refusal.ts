@@ -12,7 +12,7 @@ const REFUSALS = [
   'subject-overlap',
 ] as const;
 
-/** Whether the error proves that a change of a stream had no effect. After a timeout, for example, it may have had one. */
+/** Whether the error proves that a change to a stream was not applied. A timeout, for example, does not prove that. */
 export function isRefusal(error: unknown): boolean {
   return REFUSALS.some((code) => isJetlabError(error, code));
 }

@@ -15,7 +15,7 @@ const Info = z.object({
   api: z.object({ total: count, errors: count }).catch({ total: 0, errors: 0 }),
 });
 
-/** @throws JetlabError if the account has no JetStream, or the login may not ask */
+/** @throws JetlabError if the account has no JetStream, or the login is not permitted to read the account's info */
 export async function accountFacts(session: AccountSession): Promise<AccountFacts> {
   const answer = await session.api.accountInfo({ request: 'the account' });
   const info = Info.parse(answer);

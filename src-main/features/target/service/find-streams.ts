@@ -8,7 +8,7 @@ import { userInfo } from '#platform/nats/user-info.ts';
 /** The timeout for a list of streams. The servers wait 4 s for a stream whose node is down. */
 const TIMEOUT_MS = 10_000;
 
-/** The server's error code for an account that may not use JetStream. */
+/** The server's error code for an account that does not have JetStream enabled. */
 const NOT_FOR_ACCOUNT = 10_039;
 
 /** Whether the servers refused a request because the account of the login has no JetStream, such as the system account. */
@@ -30,21 +30,21 @@ export interface FoundStreams {
 }
 
 /**
- * Records that the login may not list the streams, so that the next poll does not try again: a server logs each denied
- * request.
+ * Records that the login is not permitted to list the streams, so that the next poll does not try again: a server logs
+ * each denied request.
  */
 export interface Denied {
   error: unknown;
-  /** The streams that the login may read by name, although it may not list streams. */
+  /** The streams that the login is permitted to read by name, although it is not permitted to list streams. */
   allowed: readonly string[];
 }
 
 /**
- * Lists every stream of the account, reading pages of 256. If the login may not list streams, returns the streams that
- * it may read by name.
+ * Lists every stream of the account, reading pages of 256. If the login is not permitted to list streams, returns the
+ * streams that it can read by name.
  *
  * @param denied set if an earlier poll on this connection was not allowed to list the streams
- * @throws JetlabError if the login may read none, or there is no response
+ * @throws JetlabError if the login is not permitted to read any stream, or there is no response
  */
 export async function findStreams(
   account: AccountSession,

@@ -17,8 +17,8 @@ export class GivenUpCounts {
   /**
    * The count for the consumer with this Raft group id.
    *
-   * @param created when the server created it. Only this tells it from an earlier consumer of its name, because a
-   * cluster sends the advisory of a creation after each update too
+   * @param created the consumer's creation time. Only that time distinguishes it from an earlier consumer of the same
+   *   name, because a cluster also sends the "created" advisory after each update
    */
   of(group: string, created: string): number {
     const since = Date.parse(created) || 0;

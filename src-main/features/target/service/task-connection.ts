@@ -48,13 +48,13 @@ export async function openTaskConnection(
 }
 
 /**
- * If the node of a task's connection has just ended, waits until the client has reached another one. The client drops
- * what is published before that.
+ * If the node of a task's connection has just stopped or crashed, waits until the client has reconnected to another
+ * node. The client drops messages that are published before then.
  */
 export async function untilReconnected(connection: NatsConnection, { status }: Target): Promise<void> {
   const runs = (node: NodeName): boolean => !['stopped', 'crashed'].includes(status.state(node).at);
   const isConnected = (): boolean => {
-    // The client forgets the server's name while it dials.
+    // `node` is `null` while the client is reconnecting.
     const node = nodeOfConnection(connection);
     return node !== null && runs(node);
   };

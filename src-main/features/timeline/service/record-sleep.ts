@@ -10,7 +10,7 @@ interface SleepClocks {
   now(): number;
   /** Milliseconds since the computer was started, its sleep included. */
   sinceBoot(): number;
-  /** Milliseconds in which this process could run. */
+  /** The milliseconds since this process started, on its monotonic clock. */
   awake(): number;
 }
 

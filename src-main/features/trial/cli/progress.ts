@@ -32,7 +32,7 @@ export class Progress {
   played({ id, outcome, tookMs }: SituationResult): void {
     this.#done++;
     if (this.#ticker !== null || this.#out.isJson) return;
-    // The check at the end of the trial can still find harm that this situation has caused.
+    // Do not print "pass" yet, because the final audit can still find harm that this situation has caused.
     const result = outcome === 'pass' ? 'no harm so far' : outcome;
     const took = outcome === 'skipped' ? '' : ` (${formatLength(tookMs)})`;
     this.#out.remark(`${this.#done}/${this.#total} ${id}: ${result}${took}`);

@@ -4,7 +4,7 @@ import { FeedPace } from './feed-pace.ts';
 /**
  * Feeds a worker for a minute, and returns when each message was sent.
  *
- * @param ackTimesOf when the acks of the messages sent so far are seen
+ * @param ackTimesOf maps the send times so far to the times at which the acks are observed
  */
 function feed(ackTimesOf: (sent: readonly number[]) => number[]): number[] {
   const pace = new FeedPace(0);

@@ -20,7 +20,7 @@ export class FeedPace {
   #sentAt: number | null = null;
   /** How long the program took for its first message. */
   #workMs: number | null = null;
-  /** The messages that the program has finished lately, each less than `SLOW_MS` after the one before. */
+  /** The current burst: recently finished messages, each less than `SLOW_MS` after the previous one. */
   #burst = { size: 0, endedAt: -Infinity };
   /** The size of the largest burst. A worker that batches must get that many messages before it finishes any. */
   #batch = 1;
@@ -30,7 +30,9 @@ export class FeedPace {
     this.#done = done;
   }
 
-  /** Takes in how many messages the program has finished so far. The acks of one batch can come in several calls. */
+  /**
+   * Records how many messages the program has finished so far. The acks of one batch can be spread over several calls.
+   */
   observe(done: number, now: number): void {
     const finished = Math.max(0, done - this.#done);
     this.#done = done;

@@ -1,8 +1,8 @@
 const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
 const ID_FIELD = /^(?:id|uuid|key)$|[_-]id$|[a-z]I[dD]$/;
 /**
- * A placeholder for a numeric template field. Such a field has no quotes and so is not valid JSON. It replaces the
- * placeholder after the payload is serialized.
+ * Stands in for the id while the payload is serialized, and is then replaced by the id's template field. A numeric
+ * template field has no quotes and is not valid JSON, so it cannot be serialized directly.
  */
 const NUMBER = '\u0000number';
 

@@ -33,7 +33,7 @@ export function provedBy(
     proved: sentences([
       [played.every(({ wentOn }) => wentOn), `It went on after ${formatCountOf(faults.length, 'fault')}.`],
       [isRuledOut('lost'), `It lost none of the ${formatCountOf(judged, 'message')} that Jetlab judged.`],
-      // A message that was handled twice can have its result stored twice.
+      // Claim this only if no message was handled twice, because that can also store its result twice.
       [isRuledOut('stored-twice') && !results('handled-twice').includes('found'), 'It stored none twice.'],
       [
         isRuledOut('handled-twice') && again > 0,

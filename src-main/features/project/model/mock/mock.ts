@@ -4,7 +4,7 @@ import { z } from 'zod';
 export const MockCall = z.object({
   at: z.number(),
   subject: z.string(),
-  /** The body with secrets masked. Of a long one only the beginning, which then ends with `…`. */
+  /** The body with secrets masked. A long body is truncated, and then ends with `…`. */
   body: z.string(),
   /** What the mock did, such as "answered", "refused with 503", "silent" or "no answer fits". */
   did: z.string(),

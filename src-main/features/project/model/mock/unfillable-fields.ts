@@ -20,7 +20,7 @@ export function unfillableFields({ body, headers, error, silent }: MockAnswer, v
   );
 }
 
-/** All keys and texts of a value. */
+/** Returns all keys and strings in a JSON value, at any depth. */
 function textsIn(value: Json | undefined): string[] {
   if (typeof value === 'string') return [value];
   return hasParts(value) ? Object.entries(value).flatMap(([key, inner]) => [key, ...textsIn(inner)]) : [];

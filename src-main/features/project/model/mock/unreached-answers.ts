@@ -17,7 +17,7 @@ export function unreachedAnswers(subject: string, answers: readonly MockAnswer[]
   });
 }
 
-/** Whether each request that fits `narrow` fits `wide` too. */
+/** Whether every request that matches the condition `narrow` also matches `wide`. */
 function covers(wide: MockAnswer['when'], narrow: MockAnswer['when'], subject: string): boolean {
   if (wide === undefined) return true;
   const hasHeader = ([wanted, value]: [string, string]): boolean =>

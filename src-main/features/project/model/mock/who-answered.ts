@@ -6,7 +6,8 @@ export const MOCK_HEADER = 'Jetlab-Mock';
 
 /**
  * Returns a sentence that says who answered a request. Returns `null` unless a mock answered or there were several
- * replies. It counts answers, because nothing tells whether two of them come from the same service.
+ * replies. It counts replies and not services, because Jetlab cannot tell whether two replies come from the same
+ * service.
  */
 export function whoAnswered(result: PublishResult | null): string | null {
   if (result?.at !== 'replied') return null;
@@ -14,7 +15,7 @@ export function whoAnswered(result: PublishResult | null): string | null {
   const first = mockIn(headers);
   if (others === 0) return first === null ? null : `The mock ${first} answered.`;
   const mocks = otherHeaders.flatMap((header) => mockIn(header) ?? []);
-  // The answer of a mock can look like an ack.
+  // Cap the count, because a mock's reply can look like an ack and must not be counted twice.
   const acks = Math.min(otherAcks, others - mocks.length);
   const real = Math.max(0, otherHeaders.length - mocks.length - acks);
   const untold = others - mocks.length - real - acks;

@@ -1,27 +1,27 @@
 /**
- * What is known of a consumer that had old messages to deliver, or to get acks for, when a step began. Its counter of
- * deliveries does not tell old messages from new ones.
+ * The facts about a consumer that still had pending or unacked messages when a step began. "Old" messages were stored
+ * before the step, and "new" ones since. The consumer's delivery counter does not distinguish them.
  */
 export interface Evidence {
-  /** The deliveries since the step began, of old and new messages, with redeliveries. */
+  /** The number of deliveries since the step began, of old and new messages, including redeliveries. */
   deliveries: number;
   /** The old messages that were waiting for their first delivery. */
   oldWaiting: number;
   /** The old messages that the stream has deleted since, on any subject. */
   oldDeleted: number;
-  /** Whether the consumer has come as far as the new messages. */
+  /** Whether the consumer's position has reached the new messages. */
   hasReachedNew: boolean;
-  /** The stored new messages that fit its filters, and that it has not come to yet. */
+  /** The stored new messages that match the consumer's filters and are not delivered yet. */
   waiting: number;
-  /** The stored new messages that fit its filters, and that it has passed. */
+  /** The stored new messages that match the consumer's filters and are already delivered. */
   delivered: number;
-  /** The deleted new messages that are known to fit its filters. */
+  /** The deleted new messages that are known to match the consumer's filters. */
   deletedOwn: number;
-  /** The deleted new messages whose subject nobody has seen. */
+  /** The deleted new messages whose subject is unknown. */
   deletedUnknown: number;
 }
 
-/** The least and the most that a count can be. They are equal if the count is known. */
+/** The lower and upper bound of a count. They are equal if the count is known exactly. */
 export type Bounds = readonly [least: number, most: number];
 
 /** How many new messages the consumer has got, delivered or waiting. A redelivery of a new message counts again. */

@@ -5,12 +5,15 @@ import type { Variables } from './request-file.ts';
 /** A placeholder for use in an expected value. It matches anything, as long as the value is not missing. */
 export const ANY = '{{any}}';
 
-/** Whether a value is `ANY`, or has it as a part. */
+/** Whether a value is `ANY`, or contains `ANY` at any depth. */
 export function hasAny(value: Json): boolean {
   return value === ANY || (hasParts(value) && Object.values(value).some(hasAny));
 }
 
-/** Says why an escaped `{{any}}` cannot be compared, if one is a whole value. Once filled in, it would match anything. */
+/**
+ * Returns an error message if an expected value, at any depth, is exactly an escaped `{{any}}`. Filling in removes the
+ * escape, so the value would match anything instead of that literal text.
+ */
 export function problemOfEscapedAny(expected: unknown): string | null {
   const hasOne = JSON.stringify(expected ?? null).includes(JSON.stringify(`\\${ANY}`));
   return hasOne ? `Jetlab cannot compare with the text ${ANY}, because that value matches anything` : null;
@@ -46,7 +49,7 @@ export class Filler {
     return this.#render(written, this.#texts);
   }
 
-  /** Fills in a field that must give the sequence of a message. */
+  /** Fills in a field whose value must be a sequence number. */
   sequence(written: number | string | null): number | null {
     if (typeof written !== 'string') return written;
     const text = this.text(written);

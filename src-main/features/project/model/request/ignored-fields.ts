@@ -18,7 +18,7 @@ export interface Section {
   fields: readonly string[];
   /** The names that other tools use for this section. */
   synonyms: readonly string[];
-  /** The field for a code such as `status: 500`, if it is not this section. */
+  /** The field to suggest for a misplaced code such as `status: 500`. By default, this section is suggested. */
   forCodes?: string;
   /** For a known field, the words that other tools use in its place. */
   otherWords?: Readonly<Record<string, readonly string[]>>;

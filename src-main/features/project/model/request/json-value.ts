@@ -54,7 +54,7 @@ export function partAt(value: Json, path: string): Json | undefined {
   let part: Json | undefined = value;
   for (const step of path.split('.')) {
     const [, name, indexes = ''] = /^(.+?)((?:\[\d+\])+)$/.exec(step) ?? [];
-    // A field can have brackets in its own name.
+    // Treat brackets as list indexes only if no field has them in its name.
     const isIndexed: boolean = name !== undefined && childOf(part, step) === undefined;
     for (const key of isIndexed ? [name ?? '', ...(indexes.match(/\d+/g) ?? [])] : [step]) part = childOf(part, key);
   }

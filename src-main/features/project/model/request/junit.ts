@@ -12,7 +12,7 @@ export interface FileWarning {
  * Returns a JUnit XML report for CI servers, with a suite for each request file and a test case for each step. If a
  * file was sent several times, its runs are numbered, because CI servers merge test cases with equal names.
  *
- * @param warnings each goes to the first suite of its file, or of the report if that file was not sent
+ * @param warnings each is added to its file's first suite, or to the report's first suite if the file was not sent
  */
 export function junitText(
   outcomes: readonly { file: string; outcome: RequestOutcome }[],

@@ -1,13 +1,13 @@
 import type { RequestOutcome } from './outcome.ts';
 
-/** What a press on Send would send now. */
+/** The request that the Send button would send now. */
 export interface PresentRequest {
   /** The version of the text; `null` while it is not known. */
   version: string | null;
   environment: string | null;
 }
 
-/** Returns a sentence that says why a run is no result of the present request; `null` if it is one. */
+/** Returns a sentence that says how a run differs from the current request; `null` if it does not differ. */
 export function whyOtherRun(run: RequestOutcome, present: PresentRequest): string | null {
   const { version, environment = null, typedVariables = [] } = run;
   if (version === undefined) return 'Jetlab does not know which text this run sent.';

@@ -60,9 +60,9 @@ export const RequestOutcome = z.object({
   isMet: z.boolean(),
   /** The name of the project's environment that the request used; missing if it used none. */
   environment: z.string().optional(),
-  /** In a kept run, the version of the text that was sent. Runs stored by older Jetlab versions lack it. */
+  /** In a stored run, the version of the text that was sent. Runs stored by older Jetlab versions lack it. */
   version: z.string().optional(),
-  /** In a kept run, the names of the variables that the request got from `--var`. */
+  /** In a stored run, the names of the variables that the request got from `--var`. */
   typedVariables: z.array(z.string()).optional(),
 });
 export type RequestOutcome = z.infer<typeof RequestOutcome>;

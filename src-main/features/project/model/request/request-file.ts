@@ -80,7 +80,7 @@ export const Expectation = z.object({
 });
 export type Expectation = z.infer<typeof Expectation>;
 
-/** A sequence, or a field that gives one. */
+/** A sequence number, or a `{{…}}` field whose value is a sequence number. */
 const Sequence = z.union([
   PublishDraft.shape.options.shape.expectedLastSequence,
   z.string().regex(/^\{\{[^{}]+\}\}$/, 'write a whole number, or one field such as {{seq}}'),

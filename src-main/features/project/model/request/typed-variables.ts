@@ -2,8 +2,8 @@ import { jsonOr } from './json-value.ts';
 import type { Variables } from './request-file.ts';
 
 /**
- * Returns the variables of an environment with those of `--var`. A typed value that replaces a plain text stays a text.
- * Any other one is read as JSON, if it is JSON.
+ * Merges the `--var` values into the variables of an environment. A `--var` value that overrides a plain string stays a
+ * string. Any other `--var` value is parsed as JSON if it is valid JSON.
  *
  * @param own the variables of the request file
  */

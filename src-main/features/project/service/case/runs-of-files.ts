@@ -6,8 +6,8 @@ import { readRequestText, versionOf } from '../request/request-files.ts';
 import { RequestHistory, type KeptRuns } from '../request/request-history.ts';
 
 /**
- * Returns the runs that belong to the request files as they are now, and a note for each file whose last run does not.
- * Runs of older Jetlab versions do not say what they sent, and are kept.
+ * Returns the runs that sent the current text of their request file, and a note for each file whose last run sent a
+ * different text. Runs from older Jetlab versions do not record what they sent, and are kept.
  */
 export function runsOfFiles(workspace: string): { runs: KeptRuns[]; notes: string[] } {
   const folder = folderOf(workspace, 'requests');

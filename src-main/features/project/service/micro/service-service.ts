@@ -180,7 +180,7 @@ export class ServiceService {
   }
 }
 
-/** The last error of an endpoint often quotes the request. */
+/** Masks secrets in each endpoint's last error, which often quotes the request. */
 function withMaskedErrors({ instance, ...found }: FoundInstance, mask: SecretMask): FoundInstance {
   const endpoints = instance.endpoints.map((own) => ({ ...own, lastError: own.lastError && mask.text(own.lastError) }));
   return { ...found, instance: { ...instance, endpoints } };

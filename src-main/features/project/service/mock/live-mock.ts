@@ -18,7 +18,7 @@ const RETRY_MS = 250;
 
 interface MockSource {
   id: string;
-  /** The path as the user gave it. It names a mock whose file has no `name`. */
+  /** The path as the user gave it. The mock is named after it if the file has no `name`. */
   path: string;
   /** The path that identifies the file. */
   file: string;
@@ -99,7 +99,7 @@ export class LiveMock {
     return this.#inTurn(() => this.#pause());
   }
 
-  /** @param known the other services that answer on the subject, if they need not be searched */
+  /** @param known the other services that answer on the subject, if already known. Skips the search for them */
   async #connect(known?: string[]): Promise<void> {
     if (this.#isEnded || this.#disconnect) return;
     const [file, path, { name }] = [this.#file, this.#path, this.state];

@@ -67,7 +67,7 @@ export class MockService {
         return { problems: read.problems, remarks: read.file === null ? [] : (read.remarks ?? []) };
       },
       'mock.start': async ({ name, text, from }, caller) => {
-        // The user's own programs send the project's secrets too.
+        // Mask the project's secrets, because requests from the user's own programs can contain them too.
         mask.add(await projectSecrets(workspace, new Secrets(workspace)));
         const id = await this.#start(name, text, from);
         endWithCaller(caller, () => this.#stop(id));
@@ -109,7 +109,7 @@ export class MockService {
     return id;
   }
 
-  /** Gives a file one name, however the user has spelt its path. */
+  /** Returns the canonical name of a file, however the user has spelt its path. */
   #listedAs(from: string): string {
     const real = realPathOf(from);
     const { folder, files } = this.#poll();

@@ -46,7 +46,7 @@ function fillerOf(written: Variables): Filler {
   return new Filler({ ...filledVariables(written, SOURCES).variables, any: ANY }, SOURCES);
 }
 
-/** Returns a sentence for each `{{…}}` with which an answer's condition never fits. */
+/** Returns a sentence for each `{{…}}` field that keeps an answer's condition from ever matching. */
 function wrongFields(answer: MockAnswer, variables: Variables): string[] {
   const filler = fillerOf(variables);
   const { when } = withFilledCondition(answer, filler);
@@ -76,7 +76,7 @@ function neverSent({ subject, variables, answers }: MockFile): Wrong[] {
   ];
 }
 
-/** Names the `{{…}}` with which an answer would always be the error 400. */
+/** Reports the `{{…}}` fields that can never be filled in, so that their answer always becomes the error 400. */
 function neverFilled(answers: readonly MockAnswer[], written: Variables): Wrong[] {
   const { variables } = filledVariables(written, SOURCES);
   return answers.flatMap((answer, at) =>

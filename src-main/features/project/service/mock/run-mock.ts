@@ -29,8 +29,8 @@ type NamedMock = MockFile & { name: string };
 /**
  * Answers requests as the mock's file describes, until the returned function is called.
  *
- * @param mask hides secrets in what the mock reports. Its answers stay as they are
- * @throws JetlabError `not-allowed` if the login may not subscribe
+ * @param mask hides secrets in what the mock reports. The mock's replies are not masked
+ * @throws JetlabError `not-allowed` if the login is not permitted to subscribe
  */
 export async function runMock(
   connection: NatsConnection,
@@ -133,7 +133,7 @@ const responses = new TurnQueue();
 
 /** Sends the mock's answer to one request. */
 async function answer(file: NamedMock, used: number[], message: Msg, body: string): Promise<Answered> {
-  // No answer can be given, so none is used up.
+  // Return before choosing an answer, so that a message without a reply subject does not use one up.
   if (!message.reply) return { did: 'nobody asked for an answer' };
   const headers = Object.fromEntries(message.headers ?? []);
   const asked: AskedMock = { subject: message.subject, headers, text: body, body: jsonOr(body) };

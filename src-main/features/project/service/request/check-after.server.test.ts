@@ -47,7 +47,7 @@ const gets = (stream: string, ...counts: number[]) => ({
   consumers: counts.map((count) => ({ stream, consumer: 'c', gets: count })),
 });
 
-/** A host that does something after its first read of a key, as a service that is a moment slower than Jetlab. */
+/** Returns a host that calls `act` after its first read of a key, to simulate a service slightly slower than Jetlab. */
 function afterFirstLook(act: () => Promise<unknown>): Host {
   const { host } = lab.core;
   let acted: Promise<unknown> | undefined;

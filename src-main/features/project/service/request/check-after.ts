@@ -8,7 +8,7 @@ import { checkStored, whetherStored } from './check-stored.ts';
 import { streamPosition, type StreamPosition } from './stream-since.ts';
 
 const POLL_MS = 50;
-/** How long something that is as expected must stay so, if it could still change. */
+/** How long an expectation must keep holding once it is met, if its result could still change. */
 const STEADY_MS = 500;
 
 /** The positions of streams, consumers and keys before a step, in the same order as in the step's expectation. */
@@ -29,8 +29,8 @@ export async function positionsOf(host: Host, { stored, keys, consumers }: Expec
 
 /**
  * Checks the contents of streams, buckets and consumers after the step. Polls for up to `expect.eventually`, because
- * the user's services may need time to process the message. Does not wait for an election to end: a run with `--during`
- * would then send nothing while there is no leader, and pass.
+ * the user's services may need time to process the message. Does not wait for an election to end: if it did, a run with
+ * `--during` would send nothing while there is no leader, and so would pass.
  */
 export function checksAfter(host: Host, expect: Expectation, before: Positions): Promise<RequestCheck[]> {
   const { stored, keys, consumers, eventually } = expect;
@@ -49,7 +49,7 @@ export function checksAfter(host: Host, expect: Expectation, before: Positions):
   ]);
 }
 
-/** Turns an error into the result of its own expectation, so that the others keep theirs. */
+/** Turns an error into a "cannot check" result for this expectation, so that the other results are not lost. */
 function orReason(whether: string, check: Promise<RequestCheck>): Promise<RequestCheck> {
   return check.catch((error: unknown) => {
     if (!isJetlabError(error)) throw error;

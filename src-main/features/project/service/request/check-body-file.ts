@@ -36,7 +36,7 @@ export function bodyFileRemarks(folder: string, { bodyFile }: RequestStep, path:
   }
 }
 
-/** Says so if the content of a `bodyFile` has a `{{…}}` field, because a file is sent as it is. */
+/** Returns a "not checked" result if a `bodyFile` contains a `{{…}}` field, because fields in it are not filled in. */
 export function unfilledFields(bodyFile: string, body: Buffer): RequestCheck[] {
   if (!body.includes('{{') || !isUtf8(body)) return [];
   const field = /\{\{ ?[A-Za-z][^{}\n]{0,80}\}\}/.exec(body.toString())?.[0];

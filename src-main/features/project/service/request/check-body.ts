@@ -37,7 +37,7 @@ export async function schemaChecks(
   if (verdict === null) return [];
   const schema = schemaName(verdict);
   const because = isLarge ? `it is larger than ${LARGE_BYTES / 1_000} kB` : verdict.unchecked;
-  // The user cannot mend the schema of a service, so one that cannot be used does not fail the call.
+  // An unusable schema that a service reports does not fail the call, because the user cannot fix that schema.
   if (because !== null && (isLarge || own === null || because === 'it is compressed' || because === INEXACT))
     return [unchecked(`Whether the body fits ${schema}`, because)];
   if (because !== null) return [failed(`Jetlab cannot check the body against ${schema}`, because)];
@@ -45,7 +45,7 @@ export async function schemaChecks(
   return [judged(verdict.problems.length === 0, texts, verdict.problems.join('; ') || 'no wrong field')];
 }
 
-/** Adds to a failed check of a body that the failure did not keep the message from being sent. */
+/** If a body check has failed, appends a note that Jetlab sent the message anyway. */
 export function sentAnyway(check: RequestCheck, { at }: PublishResult): RequestCheck {
   if (check.isMet) return check;
   const did = at === 'refused' || at === 'indeterminate' ? 'tried to send' : 'sent';

@@ -10,26 +10,26 @@ import type { Expectation } from '../../model/request/request-file.ts';
 import { deletedAfter, isOtherStream, sequencesIn, streamPosition, type StreamPosition } from './stream-since.ts';
 
 type Gets = Expectation['consumers'][number];
-/** The new messages of a consumer, or why they cannot be counted. */
+/** The number of new messages that a consumer has got, or the reason why they cannot be counted. */
 type Count = Bounds | string;
 
-/** How often Jetlab reads a consumer and its stream to get figures that belong to one moment. */
+/** The maximum number of times that a consumer and its stream are read to get consistent figures. */
 const READS = 3;
 
 /** The state of a consumer and its stream at one moment. */
 export interface ConsumerPosition {
   created: string;
   filters: string[];
-  /** A redelivery is another delivery. */
+  /** The number of deliveries, including redeliveries. */
   deliveries: number;
-  /** The sequence of the stream up to which it has delivered. */
+  /** The stream sequence up to which the consumer has delivered. */
   reached: number;
   pending: number;
   unacked: number;
   stream: StreamPosition;
 }
 
-/** The question of a `consumers` expectation, for a result that cannot answer it. */
+/** Describes a `consumers` expectation as a clause, for use in a "cannot check" result. */
 export const whetherGets = ({ consumer, gets }: Gets): string =>
   `${consumer} got ${formatCountOf(gets, 'new message')}`;
 
@@ -50,7 +50,8 @@ async function positionOf(host: Host, { stream, consumer: name }: Gets): Promise
 export async function consumerBefore(host: Host, wanted: Gets): Promise<ConsumerPosition> {
   const position = await positionOf(host, wanted);
   if (position.pending > 0) return position;
-  // A consumer learns of a message a moment after its ack, so it may not count that of the step before yet.
+  // Count the pending messages in the stream itself. A consumer learns of a message a moment after the publish is
+  // acked, so its own count may still lack the previous step's message.
   const range = { stream: wanted.stream, after: position.reached, last: position.stream.last };
   try {
     return { ...position, pending: (await sequencesIn(host, range, position.filters)).length };
@@ -75,7 +76,8 @@ export async function checkConsumer(
   const isTooMany = (count: Count): boolean => typeof count === 'string' || count[0] > wanted.gets;
   if (wanted.gets === 0) return verdict(wanted, await pollUntil(look, isTooMany, polling));
   const count = await pollUntil(look, (now) => typeof now === 'string' || verdict(wanted, now).isMet, polling);
-  // Only too many end the watch early. During a delivery, a message can be missing from both counters for a moment.
+  // End the watch early only if the count is too high. A low count can be temporary: during a delivery, a message can
+  // be missing from both counters.
   return verdict(wanted, verdict(wanted, count).isMet ? await pollUntil(look, isTooMany, steady) : count);
 }
 
@@ -92,7 +94,9 @@ function verdict(wanted: Gets, count: Count): RequestCheck {
   return judged(least === gets, [`${consumer} gets ${expected}`, `${consumer} did not get exactly ${expected}`], got);
 }
 
-/** @param seen the new messages for the consumer that earlier looks have found in the stream. This look adds its own */
+/**
+ * @param seen the sequences of the consumer's new messages that earlier polls found in the stream. This call adds to it
+ */
 async function countOf(host: Host, wanted: Gets, before: ConsumerPosition, seen: Set<number>): Promise<Count> {
   let now = await positionOf(host, wanted);
   for (let read = 1; ; read += 1) {
@@ -119,7 +123,10 @@ function changeOf(before: ConsumerPosition, now: ConsumerPosition): string | nul
   return now.deliveries < before.deliveries ? 'its count of deliveries went back meanwhile' : null;
 }
 
-/** Counts for a consumer whose counters also move for old messages. It needs the messages of the stream for that. */
+/**
+ * Counts the new messages of a consumer whose counters also include old messages. This requires reading the stream's
+ * messages.
+ */
 async function countBesideOld(
   host: Host,
   stream: string,

@@ -9,27 +9,27 @@ import { textIn } from './payload-text.ts';
 type Key = Expectation['keys'][number];
 type Entry = Awaited<ReturnType<typeof entryOf>>;
 
-/** The question of a `keys` expectation, for a result that cannot answer it. */
+/** Describes a `keys` expectation as a clause, for use in a "cannot check" result. */
 export const whetherKey = ({ bucket, key }: Key): string => `the key ${key} of ${bucket} is as expected`;
 
 /** The revision of a key before the step; `null` if it has no value. */
 export type KeyPosition = number | null | 'unknown';
 
 export async function revisionBefore(host: Host, wanted: Key): Promise<KeyPosition> {
-  // Such a key takes a value from the answer.
+  // A key that still has a `{{…}}` field depends on the reply, so it cannot be read before the step.
   if (wanted.key.includes('{{')) return 'unknown';
   try {
     return (await entryOf(host, wanted))?.revision ?? null;
   } catch (error) {
-    // The step can create the bucket. Any other error comes again in the check.
+    // Ignore the error: the step itself may create the bucket, and any other error recurs in `checkKey`.
     if (isJetlabError(error)) return 'unknown';
     throw error;
   }
 }
 
 /**
- * Waits until a key is as expected. If it was so before the step, a service may be about to change it: a value is then
- * watched for `steady`, and a missing key for the whole time.
+ * Waits until a key is as expected. If it already was before the step, a service may be about to change it. In that
+ * case, keeps watching an existing key for `steady`, and a missing key until `polling` times out.
  */
 export async function checkKey(
   host: Host,

@@ -112,7 +112,7 @@ function silenceCheck(result: PublishResult): RequestCheck {
     return hasOnlyAcks(result)
       ? held(silent, 'only a stream acked')
       : failed('A service answered, and none should', seen);
-  // After a lost connection, an answer could not have come.
+  // Only a timeout proves silence. If the connection was lost, a reply could not have arrived.
   if (result.at === 'indeterminate')
     return result.reason === NO_REPLY ? held(silent, seen) : cannotCheck('a service answered', seen);
   const isUnheard = result.at === 'refused' && result.error.code === 'no-responders';
@@ -122,7 +122,8 @@ function silenceCheck(result: PublishResult): RequestCheck {
 function replyCheck({ answer, error }: Expected, result: PublishResult): RequestCheck {
   const seen = describeResult(result);
   if (result.at !== 'replied') return failed('No service answered', seen);
-  // A stream's ack is no reply of a service. If the step expects a specific body, a separate check compares that.
+  // A stream's ack does not count as a service's reply. If the step expects a specific body, a separate check compares
+  // that.
   const takesAnyAnswer = answer === undefined || [ANY, '{}'].includes(textOf(answer));
   if (mayHaveOnlyAcks(result)) {
     return takesAnyAnswer
@@ -141,7 +142,7 @@ function hasOnlyAcks({ ackOf, others = 0, otherAcks = 0 }: Replied): boolean {
   return ackOf !== undefined && others === otherAcks;
 }
 
-/** Whether no answer is surely from a service, and at least one is not surely from a stream. */
+/** Whether all replies may be acks: each is an ack or looks like one, and at least one is not confirmed as an ack. */
 function mayHaveOnlyAcks({ ackOf, others = 0, otherAcks = 0, possibleAcks = 0 }: Replied): boolean {
   return possibleAcks > 0 && Number(ackOf !== undefined) + otherAcks + possibleAcks === 1 + others;
 }
@@ -150,11 +151,12 @@ const isCode = (text: string): boolean => /^\d+$/.test(text);
 
 /**
  * Whether a refusal has the expected reason. A numeric reason must equal the server's error code; any other must be
- * part of the server's own words, or else of the error message. The subject and other names in it are no reason.
+ * part of the server's own words, or else of the error message. A match within the subject or another name in that
+ * message does not count.
  */
 function isReason(expected: string, { message, details }: Extract<PublishResult, { at: 'refused' }>['error']): boolean {
   if (isCode(expected)) return message.includes(`(${expected})`) || String(details['serverCode']) === expected;
-  // An empty variable leaves an empty text, which would be a part of every message.
+  // Reject an empty text, as from an empty variable, because it would match every message.
   if (expected === '') return false;
   const { description, request, subject, to, stream } = details;
   if (typeof description === 'string')
@@ -168,9 +170,9 @@ function isReason(expected: string, { message, details }: Extract<PublishResult,
 /** Whether the expected error is a whole code, a part of the description, or a code followed by the description. */
 function isError(expected: string, codes: readonly string[], description: string): boolean {
   if (codes.includes(expected)) return true;
-  // An empty variable leaves an empty text, which would be a part of every description.
+  // An empty text, as from an empty variable, must not match every description.
   if (expected === '' || isCode(expected)) return false;
-  // For a service that sends only a code, the description is made from that code.
+  // Ignore the description if it was only generated from the code, because the service sent none.
   const own = description === `error ${codes[0]}` ? '' : description;
   return (
     own.includes(expected) || (expected.includes(' ') && ` ${codes.join(' ')} ${description}`.includes(` ${expected}`))
@@ -199,7 +201,8 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
   if (answers !== undefined && result.possibleAcks)
     checks.push(cannotCheck(`the request got ${formatCountOf(answers, 'answer')}`, LIKE_AN_ACK));
   else if (answers !== undefined) {
-    // Acks that are the only answers have come this far because the step expects them.
+    // Do not count stream acks as answers, unless all replies are acks: this code is then reached only if the step
+    // expects them.
     const acks = hasOnlyAcks(result) ? 0 : Number(result.ackOf !== undefined) + (result.otherAcks ?? 0);
     const [came, wanted] = [1 + (result.others ?? 0) - acks, formatCountOf(answers, 'answer')];
     const seen = `${came} came${acks === 0 ? '' : `, beside ${acks === 1 ? 'the ack of a stream' : `${acks} stream acks`}`}`;
@@ -210,7 +213,7 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
     const values = valuesOf(name);
     const isList = Array.isArray(expected) || values.length > 1;
     const wrong = differences(expected, isList ? values : values[0]);
-    // The clients of NATS tell header names apart by their letter case.
+    // Point out a header that differs only in letter case, because header names are case-sensitive in NATS clients.
     const [similar] = result.headers.find(([other]) => other.toLowerCase() === name.toLowerCase()) ?? [];
     if (values.length === 0 && similar !== undefined) wrong.push(`the answer has ${similar}`);
     const texts = [`The header ${name} is as expected`, `The header ${name} is not as expected`] as const;

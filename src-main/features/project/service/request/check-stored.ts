@@ -10,7 +10,7 @@ import { deletedAfter, isOtherStream, messagesIn, streamPosition, type StreamPos
 
 type Stored = Expectation['stored'][number];
 
-/** The question of a `stored` expectation, for a result that cannot answer it. */
+/** Describes a `stored` expectation as a clause, for use in a "cannot check" result. */
 export const whetherStored = ({ stream, subject, body }: Stored): string =>
   `${stream} got ${body === undefined ? 'a' : 'the expected'} message on ${subject}`;
 
@@ -34,7 +34,8 @@ export async function checkStored(
   if (check === null)
     return cannotCheck(whetherStored(wanted), 'the stream was created again, or has lost its last sequences');
   if (check?.isMet) return check;
-  // The expected message can be among those that the stream has deleted before Jetlab looked, as in a work queue.
+  // Check for deleted messages: the stream may have removed the expected one before Jetlab read it, as a work queue
+  // does.
   const now = await streamPosition(host, stream);
   const deleted = await deletedAfter(host, stream, newest?.seq ?? before.last, now);
   if (deleted === 0)
@@ -47,7 +48,7 @@ export async function checkStored(
   );
 }
 
-/** Whether the server itself wrote the message, to mark that a subject has lost its last one. */
+/** Whether the message is a subject delete marker, which the server writes when a subject loses its last message. */
 function isMarker({ headers }: WholeMessage): boolean {
   return headers.some(([name]) => name === 'Nats-Marker-Reason');
 }

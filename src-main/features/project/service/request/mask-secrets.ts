@@ -3,10 +3,13 @@ import { CUT, readingsOf } from './unescaped.ts';
 
 /** Shorter values are not masked: they are no real secrets, and masking them would hide common words. */
 const SHORTEST_SECRET = 4;
-/** So many characters in a row count as a part of a secret, wherever the rest of it is. */
+/** A substring of a secret is masked on its own if it has at least this many characters. */
 const SHORTEST_PART = 12;
 const MASK = '•••';
-/** The fields that hold one of Jetlab's own words, such as `sent`. A variable can have the same value. */
+/**
+ * The fields that hold Jetlab's own keywords, such as `sent`. They are never masked, even if a secret has the same
+ * value.
+ */
 const OWN_WORDS = new Set(['at', 'result', 'code']);
 
 type Range = [from: number, to: number];
@@ -14,7 +17,7 @@ type Range = [from: number, to: number];
 /** Hides secrets in texts: whole, in parts, escaped or encoded. */
 export class SecretMask {
   readonly #forms = new Set<string>();
-  /** Every run of `SHORTEST_PART` characters of a form. */
+  /** Every substring of length `SHORTEST_PART` of the texts in `#forms`. */
   readonly #parts = new Set<string>();
 
   constructor(secrets: Iterable<string> = []) {
@@ -73,7 +76,9 @@ export class SecretMask {
   }
 }
 
-/** A URL has `+` for a space, and a header has a space for a line break. */
+/**
+ * Normalizes `+` and whitespace to spaces, because URLs turn a space into `+`, and headers a line break into a space.
+ */
 function withPlainBlanks(text: string): string {
   return text.replaceAll(/[+\s]/g, ' ');
 }

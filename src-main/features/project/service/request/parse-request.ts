@@ -124,7 +124,8 @@ function wrongIn({ body, bodyFile, encoding, how, expect }: RequestStep, path: P
   if (body !== undefined && bodyFile !== undefined) addProblem('bodyFile', 'Write either body or bodyFile');
   if (encoding === 'base64' && bodyFile !== undefined)
     addProblem('encoding', 'Jetlab sends a bodyFile as it is, and does not decode it. Leave out encoding');
-  // These words would be looked for in the reason, and “no” is a part of many.
+  // Reject a yes or no written as a string. It would be searched for in the refusal's reason, and many reasons contain
+  // “no”.
   if (typeof expect?.refused === 'string' && YES_OR_NO.test(expect.refused))
     addProblem('expect.refused', 'Write true or false without quotes, or a code, or more of the reason');
   if (YES_OR_NO.test(expect?.error ?? ''))
@@ -136,7 +137,7 @@ function wrongIn({ body, bodyFile, encoding, how, expect }: RequestStep, path: P
   if (escapedAny !== null) addProblem('expect', escapedAny);
   if (expect?.answers === 0 && expect.eventually > TIMEOUT_MS.longest)
     addProblem('expect.eventually', 'Jetlab waits at most 2 min for an answer');
-  // Node's decoder skips what is not Base64, so other bytes would be sent.
+  // Reject invalid Base64: Node silently skips invalid characters, so the wrong payload would be sent.
   if (encoding === 'base64' && body !== undefined && !BASE64.test(textOf(body)))
     addProblem('body', 'With encoding: base64, the body must be Base64, without {{…}}');
   for (const field of ['answer', 'answers', 'error', 'headers'] as const) {

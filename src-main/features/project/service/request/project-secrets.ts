@@ -25,7 +25,7 @@ function textOrNothing(path: string): string {
   try {
     return readRequestText(path);
   } catch (error) {
-    // What cannot be read as a request is not sent either.
+    // Skip an unreadable file. It cannot be sent either, so its secrets need no masking.
     if (isJetlabError(error)) return '';
     throw error;
   }

@@ -11,7 +11,7 @@ export class KeptValues {
   readonly values: Variables = {};
   /** The secrets that earlier files have read, by their source. A kept value can contain one. */
   readonly hidden = new Map<string, string>();
-  /** For each value that was not kept, the name of the request that failed to. */
+  /** For each value that could not be kept, the name of the request that should have produced it. */
   readonly #missing = new Map<string, string>();
 
   /**
@@ -27,7 +27,7 @@ export class KeptValues {
     Object.assign(this.values, kept);
   }
 
-  /** Adds the cause to a problem of a `Filler`, if it is about a value that an earlier request should have kept. */
+  /** Appends the cause to a `Filler` problem, if the missing value is one that an earlier request failed to keep. */
   explain(problem: string): string {
     const [, name = ''] = /^There is no field ([\w-]+)/.exec(problem) ?? [];
     const request = this.#missing.get(name);
@@ -35,7 +35,7 @@ export class KeptValues {
   }
 }
 
-/** Where the variables of a request come from, beside its own file. */
+/** The sources of a request's variables, other than the request file itself. */
 export interface VariableSources {
   /** The variables of the environment and of the command line. They override those of the file. */
   variables: Variables;
@@ -70,8 +70,8 @@ export function unusedVariables(files: readonly RequestFile[], given: Variables)
 }
 
 /**
- * Finds the variables that a request uses, each after those that its own value uses. The returned `text` contains the
- * steps and the values of those variables.
+ * Finds the variables that a request uses, in dependency order. The returned `text` contains the steps and the values
+ * of those variables.
  */
 function usedVariablesOf(file: RequestFile, given: Variables) {
   const all = Object.entries({ ...file.variables, ...given });

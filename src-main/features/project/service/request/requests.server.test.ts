@@ -371,7 +371,7 @@ expect: { keys: [{ bucket: tracking, key: '{{id}}', exists: false }], eventually
 
   const { isMet, tookMs } = await run(text);
 
-  // The key p1 exists, and the other one never did. So it is watched for the whole time.
+  // The key p1 exists, but the key named by the reply never did, so that key is watched for all of `eventually`.
   expect(isMet).toBe(true);
   expect(tookMs).toBeGreaterThanOrEqual(300);
 });

@@ -186,7 +186,7 @@ function afterOf({ stored, keys, consumers }: Expectation) {
  * whose values come from the reply stay unfilled.
  */
 function filledEarly(expect: Expectation, variables: Variables, keep: RequestStep['keep'], sources: TemplateSources) {
-  // An earlier value of a name that the step keeps again would lead to another key.
+  // Leave out the variables that this step's `keep` overwrites, because their old values would name the wrong key.
   const lasting = Object.fromEntries(Object.entries(variables).filter(([name]) => !Object.hasOwn(keep, name)));
   return {
     ...filled(new Filler(variables, sources), afterOf(expect)),
@@ -217,7 +217,7 @@ function filled<T extends object>(filler: Filler, values: T): T {
  */
 function draftOf(step: RequestStep, subject: string, filler: Filler, { folder }: RunOptions): PublishDraft {
   const { how, timeout, expect, options, headers, bodyFile } = step;
-  // An answer that comes as late as the step allows must still be heard.
+  // Extend the default timeout to `expect.within`, so that a late reply that the step still allows is received.
   const forAnswer = timeout ?? Math.min(Math.max(TIMEOUT_MS.usual, Math.ceil(expect?.within ?? 0)), TIMEOUT_MS.longest);
   const forSilence = expect?.answers === 0 && expect.eventually !== EVENTUALLY_MS ? Math.ceil(expect.eventually) : 0;
   const timeoutMs = Math.max(forAnswer, forSilence);
@@ -234,7 +234,8 @@ function draftOf(step: RequestStep, subject: string, filler: Filler, { folder }:
     expectedLastSequence: filler.sequence(options.expectedLastSequence ?? null),
     expectedLastSubjectSequence: filler.sequence(options.expectedLastSubjectSequence ?? null),
   };
-  // The Publish form applies its options only to a JetStream publish. A file gets them however it sends.
+  // A draft's options apply only to a JetStream publish, as in the Publish form. In a request file they always apply,
+  // so for any other publish, send them as headers.
   const isJetStream = how === 'jetstream';
   return {
     ...EMPTY_DRAFT,

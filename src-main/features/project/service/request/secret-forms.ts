@@ -1,10 +1,13 @@
 import { Buffer } from 'node:buffer';
 import { hasParts, jsonOr, type Json } from '../../model/request/json-value.ts';
 
-/** A shorter value is not looked for in another letter case, because it is often a common word. */
+/** The minimum length for also masking a secret in upper and lower case. Shorter values are often common words. */
 const SHORTEST_IN_ANY_CASE = 8;
 
-/** Returns a secret and, if it is JSON such as a key file, each text in it. A difference can quote a single field. */
+/**
+ * Returns a secret and, if it is JSON such as a key file, each string in it, because the text of a failed comparison
+ * can quote a single field.
+ */
 export function withFields(secret: string): string[] {
   const textsIn = (value: Json): string[] =>
     hasParts(value) ? Object.values(value).flatMap(textsIn) : typeof value === 'string' ? [value] : [];
@@ -13,7 +16,7 @@ export function withFields(secret: string): string[] {
 
 /** Returns the texts in which a secret can come back: as it is, in another letter case, in Base64 and in hex. */
 export function formsOf(secret: string): string[] {
-  // Subjects and headers lose the blanks around a value.
+  // Also match the trimmed value, because subjects and headers drop the whitespace around it.
   const value = secret.trim();
   const bytes = [value, JSON.stringify(value).slice(1, -1)].map((text) => Buffer.from(text));
   const hex = bytes.map((one) => one.toString('hex')).flatMap((text) => [text, text.replaceAll(/..(?=.)/g, '$& ')]);
@@ -27,8 +30,8 @@ export function formsOf(secret: string): string[] {
 }
 
 /**
- * Returns the Base64 of some bytes for each of the three positions that they can have in a longer text. Leaves out the
- * characters at both ends that also depend on the neighbours.
+ * Returns the Base64 of some bytes for each of the three alignments that they can have within longer data. Leaves out
+ * the characters at both ends that also depend on the neighbouring bytes.
  */
 function inBase64(bytes: Buffer): string[] {
   return [0, 1, 2].flatMap((before) => {

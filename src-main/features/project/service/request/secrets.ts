@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { systemKeychain, type Keychain } from '#features/connection/service/keychain.ts';
 import { projectError } from '../../model/errors.ts';
 
-/** The secrets of the requests of one workspace. Each project has its own, so the requests of one cannot read another's. */
+/** The secrets for the requests of one workspace. A project's requests cannot read the secrets of another project. */
 export class Secrets {
   readonly env: Record<string, string | undefined>;
   readonly #prefix: string;

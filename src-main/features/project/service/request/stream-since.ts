@@ -8,7 +8,7 @@ export interface StreamPosition {
   last: number;
   /** How many of the sequences up to `last` have no message. */
   deleted: number;
-  /** A mirror also lacks the sequences that it has not copied. */
+  /** Whether the stream is a mirror. If so, `deleted` also counts the sequences that it has not copied. */
   isMirror: boolean;
 }
 
@@ -18,7 +18,9 @@ export async function streamPosition(host: Host, name: string): Promise<StreamPo
   return { created, first, last, deleted: last - messages, isMirror: mirror !== null };
 }
 
-/** Whether sequences from before mean nothing any more, because the stream was deleted and created again. */
+/**
+ * Whether the stream was deleted and recreated between the two positions, so that their sequences are not comparable.
+ */
 export function isOtherStream(before: StreamPosition, now: StreamPosition): boolean {
   return now.created !== before.created || now.last < before.last;
 }

@@ -42,7 +42,8 @@ function templateText(
     ...(body !== '' && { body }),
     ...(encoding === 'base64' && { encoding }),
     ...(timeoutMs !== 5_000 && { timeout: `${timeoutMs}ms` }),
-    // The form ignores its options unless it publishes to JetStream. A file would send them.
+    // Keep the options only for a JetStream publish. Otherwise the form ignores them, but a request file would send
+    // them.
     ...(how === 'jetstream' && changed.length > 0 && { options: Object.fromEntries(changed) }),
   });
 }

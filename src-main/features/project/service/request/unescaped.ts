@@ -9,7 +9,7 @@ export interface Reading {
 }
 
 interface Escapes {
-  /** Matches one escape, or the beginning of one at a cut. */
+  /** Matches one escape sequence, or an incomplete one that is truncated by `CUT`. */
   pattern: RegExp;
   decode(escape: string): string;
 }
@@ -31,7 +31,9 @@ const ESCAPES: readonly Escapes[] = [
   },
 ];
 
-/** Three, as for JSON in a field of an answer that a difference quotes. */
+/**
+ * The most layers of escaping to decode. Three occur if a failed comparison quotes JSON from a field of a JSON reply.
+ */
 const MAX_LAYERS = 3;
 
 /** Returns a text as it is, and with the escapes of JSON, URLs and XML decoded, layer by layer in every order. */
@@ -79,7 +81,7 @@ function plainOf(escape: string, { decode }: Escapes): string {
   try {
     return decode(escape);
   } catch {
-    // It only looks like an escape, as `%C0%80` does.
+    // Keep text that looks like an escape but cannot be decoded, such as `%C0%80`.
     return escape;
   }
 }

@@ -36,12 +36,12 @@ export class SetUpRun {
     return { ...this.#result, differs: [...changes.map(describeChange), ...remarks] };
   }
 
-  /** Makes every deletion need a confirmation. A deletion that has no question of its own gets this one. */
+  /** Requires confirmation for every deletion. `question` is asked for deletions that have no question of their own. */
   askBeforeDeleting(question: string): void {
     this.#deletionQuestion = question;
   }
 
-  /** Whether the change needs no confirmation, or has it. */
+  /** Whether the change is confirmed, or needs no confirmation. */
   isConfirmed(change: ProjectChange): boolean {
     return this.#questionOf(change) === null || this.#confirmed.includes(change.name);
   }

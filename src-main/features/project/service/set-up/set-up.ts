@@ -41,8 +41,8 @@ export async function setUp(context: SetUpContext): Promise<void> {
     if (revoke !== null) unconfirmed.push({ step, revoke });
   }
   await setUpContents(context, () => setUpUsers(context));
-  // If something was deleted, retry the steps that lacked a confirmation. A restart needs none once the memory streams
-  // that it would empty are gone.
+  // If something was deleted, retry the steps that lacked a confirmation. A restart needs no confirmation once the
+  // memory streams that it would empty are gone.
   if (run.result.applied.some(({ does }) => does === 'delete')) {
     for (const { step, revoke } of unconfirmed) {
       revoke();

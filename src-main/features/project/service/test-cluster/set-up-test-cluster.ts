@@ -44,8 +44,8 @@ export async function setUpTestCluster(
   using workspace = temporaryWorkspace();
   const { root } = workspace;
   linkProject(root, project.file);
-  // Files outside the project's folder may be read, because naming the project in a test counts like typing `jetlab
-  // up`.
+  // Files outside the project's folder may be read, because naming the project in a test grants the same permission as
+  // typing `jetlab up`.
   const access = new SetUpAccess(root, project.folder, { readsOutside: true });
   for (const name of allowNamedFiles(root, project)) access.read.add(name);
 

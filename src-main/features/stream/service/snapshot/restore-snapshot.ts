@@ -106,8 +106,8 @@ async function upload(
   const connection = account.pick(request);
   const own = as === null ? file.config.subjects : await freeSubjects(account, file.config);
   const subjects = own && renames ? renames.newNames(own) : own;
-  // In a restore, each node looks for an overlap only among its own streams. A cluster could end with two streams that
-  // store the same subject.
+  // Check for overlapping subjects here, because during a restore each node checks only its own streams. A cluster
+  // could otherwise end up with two streams that store the same subject.
   const other = await streamWithAnyOf(account, subjects ?? []);
   if (other !== null)
     throw natsError('subject-overlap', { stream: name, other, serverCode: 10065, description: 'subjects overlap' });

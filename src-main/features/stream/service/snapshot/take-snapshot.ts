@@ -26,7 +26,7 @@ export interface SnapshotProgress {
 export interface TakeOptions {
   into: NewBackup;
   consumers: boolean;
-  /** The subjects that a restore gives the stream, if not its present ones. */
+  /** The subjects that the stream gets when it is restored. Defaults to its current subjects. */
   subjects?: string[] | undefined;
   signal?: AbortSignal;
   onProgress?: (progress: SnapshotProgress) => void;

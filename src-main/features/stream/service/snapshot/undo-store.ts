@@ -109,7 +109,7 @@ export class UndoStore {
    * Takes a snapshot of a stream as it is now.
    *
    * @param before what is about to happen to the stream, such as "deleted" or "purged"
-   * @param subjects the subjects that an undo gives the stream, if not its present ones
+   * @param subjects the subjects that the stream gets after an undo. Defaults to its current subjects
    * @throws JetlabError like `takeSnapshot`; then the caller should not delete anything
    */
   async take(

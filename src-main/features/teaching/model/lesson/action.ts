@@ -193,8 +193,8 @@ export const LessonAction = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('replica.move'), stream, from: node, to: node.optional() }),
   /**
    * Moves an R1 stream to a node that the lesson can safely destroy: one where all of the user's data also has a
-   * replica elsewhere. With `before: evacuation`, any node will do to which no stream of the user is pinned. Refused if
-   * there is no such node.
+   * replica elsewhere. With `before: evacuation`, it is enough that none of the user's streams is pinned to the node.
+   * Refused if there is no such node.
    */
   z.strictObject({ do: z.literal('replica.setApart'), stream, before: z.literal('evacuation').optional() }),
   z.strictObject({ do: z.literal('leaders.balance') }),

@@ -52,7 +52,7 @@ export const READINGS = {
   leader: { of: ofGroup, unit: 'word' },
   term: { of: ofGroup, unit: '' },
   quorum: { of: ofGroup, unit: 'yes-no' },
-  /** How often a leader was elected since the step began. */
+  /** How many times a leader was elected since the step began. */
   elections: { of: ofGroup, unit: 'times' },
   /**
    * The time from the exit of the old leader's process until the new leader was elected. Uses the latest election since
@@ -65,7 +65,7 @@ export const READINGS = {
   member: { of: { ...ofGroup, ...ofNode }, unit: 'yes-no' },
   /** The number of streams and consumers of the lab that have a replica on this node. */
   'node.replicas': { of: ofNode, unit: 'replicas' },
-  /** Whether a change of the members of this kind, such as `evacuate`, began during the step and has finished. */
+  /** Whether a membership change of this kind, such as `evacuate`, began during the step and has finished. */
   'change.done': {
     of: { change: z.enum(['add', 'evacuate', 'remove', 'replace', 'move', 'balance']) },
     unit: 'yes-no',
@@ -119,7 +119,7 @@ export const READINGS = {
   'delivery.age': { of: ofConsumer, unit: 'ms' },
   /** Time between the last two deliveries of the same message to the user. */
   'delivery.again': { of: ofConsumer, unit: 'ms' },
-  /** How often the user gave this answer since the step began. */
+  /** How many times the user gave this reply (ack, nak, …) since the step began. */
   'delivery.answered': { of: { ...ofConsumer, answer: z.enum(['ack', 'nak', 'progress', 'term']) }, unit: 'times' },
   /** The time between the user's last nak and the redelivery of that message; `null` until the redelivery. */
   'delivery.afterNak': { of: ofConsumer, unit: 'ms' },

@@ -65,7 +65,8 @@ test('the lesson that evacuates a node takes one to which no stream of the user 
   const pin = (name: string, node: string) =>
     lab.call('stream.create', { name, subjects: [name], placement: { cluster: '', tags: [`node:${node}`] } });
   for (const node of ['n1', 'n3']) await pin(node, node);
-  // The servers place a new stream on the node with the fewest, so without this one they would choose n2 anyway.
+  // The servers place a new stream on the node with the fewest streams. Without FREE, they would put the lesson's
+  // stream on n2 anyway.
   await lab.call('stream.create', { name: 'FREE', subjects: ['free'] });
 
   await lab.call('lesson.start', { id: 'maintenance', from: 'beginning' });

@@ -34,7 +34,7 @@ export async function requireFree(file: LessonFile | LectureFile, host: Host): P
         what: file.lab === 'edge' ? 'an edge' : 'two regions',
       });
   }
-  // In a lab that has `upTo` nodes already, `node.add` does nothing, and its step would wait for ever.
+  // Refuse a lab that already has `upTo` nodes: `node.add` would do nothing, and its step would wait forever.
   const fullAt = (file.jetlab === 'lesson' ? actionsOf(file) : []).flatMap((action) =>
     action.do === 'node.add' ? (action.upTo ?? []) : [],
   );

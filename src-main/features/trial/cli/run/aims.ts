@@ -92,8 +92,8 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
 
 /**
  * Returns the streams on which faults hit the program's publishes, each with the stream's subject that matches those
- * publishes. Of the streams that the program publishes to, takes the first and all that are in `resultsIn`. A bucket is
- * first only if there is no plain stream.
+ * publishes. Of the streams that the program publishes to, takes the first and all that are in `resultsIn`. Plain
+ * streams take precedence over buckets as the first.
  */
 function targetsOf({ subjects }: WatchedProgram, view: LabView, resultsIn: readonly string[]) {
   const found = view.streams

@@ -8,7 +8,9 @@ const WATCH_LINE_AFTER_MS = 1_000;
 const GRACE_MS = 2_000;
 /** Matches a line that begins with the name of an error, but not a call such as `triggerUncaughtException(`. */
 const ERROR_LINE = /^[\w.]*(?:error|exception|panic|fatal)\b(?!\()/i;
-/** Matches how a runtime prints an error of any other name, such as `JetStreamNotEnabled: jetstream is not enabled`. */
+/**
+ * Matches an error whose name `ERROR_LINE` does not recognise, such as `JetStreamNotEnabled: jetstream is not enabled`.
+ */
 const NAMED_MESSAGE = /^[A-Z][a-z]+[A-Z]\w*: /;
 const isWindows = process.platform === 'win32';
 

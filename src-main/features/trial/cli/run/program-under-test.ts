@@ -78,7 +78,7 @@ function activitiesOf(
 export class ProgramUnderTest {
   /** Whether the command ends by itself when its work is done. It is then run once for each situation. */
   isJob = false;
-  /** When Jetlab killed an instance, and when it started the command again. */
+  /** `kills` has the times at which Jetlab killed an instance, and `starts` those at which it restarted the command. */
   readonly kills: number[] = [];
   readonly starts: number[] = [];
   /** The consumers and subscriptions that a running program had before the trial. */

@@ -13,8 +13,8 @@ const MAX_TRIPS = 8;
 /** Like `MAX_TRIPS`, for the kills of `crash`, which take longer. */
 const MAX_CRASHES = 3;
 /**
- * How many consecutive deliveries a repeated `program.lose-delivery` drops. A single one could always miss the inputs
- * that have a result, if only every third input has one.
+ * How many consecutive deliveries a repeated `program.lose-delivery` drops. If only every third input has a result,
+ * dropping a single delivery could miss those inputs every time.
  */
 const LOST_IN_A_ROW = 4;
 
@@ -29,8 +29,8 @@ export function maxHits({ process, faults }: Situation, aims: readonly Situation
 }
 
 /**
- * Whether the situation is inconclusive so far: the inputs that its fault hit have no result, but the worker may
- * publish none for them anyway.
+ * Whether the situation is inconclusive so far: the inputs that its fault hit have no result, but the worker might not
+ * publish a result for those inputs even without a fault.
  */
 export function hasShownNothing(id: SituationId, verdict: ProgramVerdict | null): boolean {
   if (verdict === null || verdict.lost > 0) return false;

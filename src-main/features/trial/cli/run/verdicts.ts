@@ -64,7 +64,8 @@ function isDecided(verdicts: readonly ProgramVerdict[], waitedMs: number, maxMs:
 
 /** Makes the consumers redeliver unacked messages now, so that the verdict need not wait for `ack_wait` to expire. */
 async function triggerRedeliveries({ from }: Period, { view, underTest, startedAt }: TrialContext): Promise<void> {
-  // Look back before the period too, because an ack that was lost in it can belong to a delivery of an earlier period.
+  // Also include the time before the period, because an ack that was lost during the period can belong to an earlier
+  // delivery.
   const since = Math.max(startedAt, from - AUDIT_SETTLES_MS);
   await view.host.call('program.redeliver', {
     programs: underTest.names,

@@ -60,8 +60,8 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       if (argument === 'careful' && ids.includes(id)) return true;
       return bucket.put('sold', JSON.stringify([...ids, id]), { previousSeq: entry?.revision ?? 0 });
     };
-    // Each value repeats the ids of all earlier messages. If a slow worker held several, Jetlab could not tell which
-    // one a write is for.
+    // Take one message at a time. Each value repeats the ids of all earlier messages, so if a slow worker held several
+    // messages, Jetlab could not tell which one a write is for.
     await work(
       async (message) => {
         if (await add(message.json<{ id: string }>().id).catch(() => false)) message.ack();
@@ -304,7 +304,8 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
   },
   /** A pipeline of two stages. The second stage crashes on any message that does not come from the first. */
   async 'strict-pipeline'() {
-    // The first stage waits for the second. Otherwise Jetlab may see it publish, and never feed the second stage.
+    // The first stage waits until the second has received a message. Otherwise Jetlab may see the first stage publish,
+    // and never feed the second.
     const isSecondFed = Promise.withResolvers<void>();
     await Promise.all([
       work(async (message) => {

@@ -77,9 +77,9 @@ function freeValueOf(value: number | boolean, source: string): unknown {
 }
 
 /**
- * Replaces each scalar by the interpretation that `tries` selects for it, such as a number or a string. Adds the paths
- * of scalars with interpretations left to `hasMore`. The last one is always the value as YAML read it, so that an error
- * names what the user wrote.
+ * Replaces each scalar by the interpretation that `tries` selects for it, such as a number or a string. If a scalar has
+ * further interpretations to try, adds its path to `hasMore`. The last interpretation is always the value as YAML read
+ * it, so that an error names what the user wrote.
  */
 function choose(
   value: unknown,

@@ -3,7 +3,7 @@ import { isScalar, visit, type Document } from 'yaml';
 /**
  * Finds unquoted text that YAML reads as syntax, so that part of the value is lost. A leading word with `!` becomes a
  * tag, one with `&` an anchor, and a comma inside `{ }` starts the next field. It also finds `<<` and `!!binary`, which
- * mean more to other readers of YAML.
+ * have a special meaning in other YAML parsers.
  */
 export function misreadText(document: Document.Parsed): { offset: number; text: string }[] {
   const found = document.warnings

@@ -3,7 +3,7 @@ import type { StreamConfig, StreamFieldName } from '#domain/stream/config/schema
 import { streamFields } from '../fields/all.ts';
 import { refused, type StreamCheckContext, type StreamProblem } from './context.ts';
 
-/** From this release on the server refuses unknown fields; older ones ignore them. */
+/** The first nats-server release that refuses unknown fields. Older releases ignore them. */
 const STRICT_SINCE = '2.12.0';
 
 /** Reports fields that this server does not know, because they are newer or do not exist. */

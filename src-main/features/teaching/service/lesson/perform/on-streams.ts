@@ -116,7 +116,7 @@ export const onStreams = {
 
 /**
  * Asks the servers whether a stream exists. The list from the last poll can miss a stream that was just created or
- * deleted, so it decides only if the servers do not answer.
+ * deleted, so that list is used only if the servers do not answer.
  */
 export async function hasStream(name: string, host: Host): Promise<boolean> {
   try {

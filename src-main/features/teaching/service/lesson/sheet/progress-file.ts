@@ -30,9 +30,9 @@ export function progressFile(
 }
 
 /**
- * The learners in collected progress files. Of two files of the same learner, the newer one counts.
+ * Reads the learners from collected progress files. If a learner has several files, the newest is used.
  *
- * @throws JetlabError `progress-unreadable` with the name of the first file that is no progress file
+ * @throws JetlabError `progress-unreadable` with the name of the first file that is not a progress file
  */
 export function learnersIn(files: readonly { name: string; text: string }[]): Learner[] {
   const newest = new Map<string, ProgressFile>();
