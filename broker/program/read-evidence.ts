@@ -73,7 +73,7 @@ export async function readEvidence(
     const isCovered = (subject: string) =>
       all.some(({ config }) => config.subjects.some((pattern) => subjectMatches(subject, pattern)));
     // The server lists a stream without a leader only by name, in `missing`. If no other stream covers a subject that
-    // the programs publish to, it may belong to such a stream.
+    // the programs publish to, that subject may belong to a leaderless stream.
     if (missing.length > 0 && !subjects.every(isCovered)) for (const name of missing) named.add(name);
     for (const info of all) {
       const { name, subjects: patterns } = info.config;

@@ -3,8 +3,8 @@ import type { ProgramStats } from './program-stats.ts';
 import { asksForConsumer, pushConsumerIn } from './wire.ts';
 
 /**
- * How many subscriptions, and how many open requests, are remembered per connection. A client has one inbox for all its
- * requests, but old clients have one for each request.
+ * How many subscriptions, and how many open requests, are remembered per connection. Current clients use one inbox
+ * subscription for all their requests, but old clients subscribe once per request.
  */
 const MAX_REMEMBERED = 1_000;
 
@@ -52,7 +52,7 @@ export class Subscriptions {
     if (reply !== null && asksForConsumer(subject)) remember(this.#asked, reply, true);
   }
 
-  /** Notes a message for the program that is neither a delivery nor the answer to a publish. */
+  /** Records an incoming message that is neither a JetStream delivery nor the response to a publish. */
   received(frame: Frame): void {
     const { reply, words, bytes, headersAt, payloadAt } = frame;
     const subject = words[1] ?? '';

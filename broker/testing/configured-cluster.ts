@@ -12,8 +12,8 @@ accounts {
 `;
 
 /**
- * Starts a cluster that Jetlab does not manage. Its users are `app`, `few` (who may make no requests) and `sys` (for
- * the system account). Does not wait for the election of a meta leader.
+ * Starts a cluster that Jetlab does not manage. Its users are `app`, `few` (who has no permission to send requests) and
+ * `sys` (for the system account). Does not wait for the election of a meta leader.
  *
  * @param names the names of the servers, up to nine
  * @param options.first more configuration for the first server

@@ -93,8 +93,8 @@ function timed(text: string): number {
 }
 
 /**
- * Summarises the import times: the median for each input size, and the ratio of each median to the one before. Each
- * size is ten times the one before.
+ * Summarises the import times: the median for each input size, and the ratio of each median to the median of the next
+ * smaller size. The sizes differ by a factor of ten.
  */
 function grown(took: readonly number[][]): object {
   const medians = took.map((item) => median(item));

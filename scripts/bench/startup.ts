@@ -44,6 +44,6 @@ async function labRound(): Promise<number> {
   const acked = firstReplicatedAck(lab.urls, performance.now());
   const before = performance.now();
   const [took] = await Promise.all([acked, started]);
-  // Starts the clock at the first spawn, as the bare script does, and not before the configs were written.
+  // Starts the clock at the first spawn, as the bare script does, so that writing the configs is not counted.
   return took - (spawnedAt - before);
 }

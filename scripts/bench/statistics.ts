@@ -1,4 +1,4 @@
-/** The middle value; the mean of the two middle ones for an even count. NaN for none. */
+/** The median. For an even count, it is the mean of the two middle values; for an empty list, NaN. */
 export function median(values: number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = Math.floor(sorted.length / 2);

@@ -74,8 +74,8 @@ export function withSubcommands(command: Command): Command[] {
 }
 
 /**
- * Makes Commander report an unknown option before a missing one, because the unknown option may be a misspelling of the
- * required one.
+ * Makes Commander report an unknown option before a missing required option, because the unknown option may be a
+ * misspelling of the required option.
  */
 function requireOptionsLast(command: Command): void {
   const required = command.options.filter((option) => option.mandatory);

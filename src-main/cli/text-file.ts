@@ -71,8 +71,8 @@ export function requireReplaceable(
 }
 
 /**
- * Refuses the path of a JUnit or HTML report if another kind of file is there. A forgotten file name makes the next
- * argument that path.
+ * Refuses to overwrite another kind of file with a JUnit or HTML report. If the user forgets the report's file name,
+ * the next argument is taken as the report's path.
  *
  * @throws JetlabError `not-allowed`
  */

@@ -30,7 +30,7 @@ test('starts a lab, elects a new leader after a kill, and shows both on the time
   expect(phase).toBe('degraded');
 
   const kill = await until('the kill on the timeline', () => events.items.findLast((e) => e.kind === 'node.kill'));
-  // The timeline can also have the election from the creation of ORDERS, so look for the one after the kill.
+  // Look for the election after the kill, because the timeline can also show the first election of ORDERS.
   const elected = await until('the election of ORDERS on the timeline, with its term', () =>
     events.items.findLast(
       (e) =>

@@ -37,8 +37,8 @@ export function showAlerts(options: { host: Host; open: Open }): void {
 
 /**
  * Returns a function that shows an alert in a dialog. It is the fallback for when the system refuses a notification, as
- * macOS does without a permission. The newest alert waits until a window has the focus, because on macOS a dialog
- * without a window would block this process until the user answers it.
+ * macOS does if the app lacks the permission to notify. The newest alert waits until a window has the focus, because on
+ * macOS a dialog without a window would block this process until the user answers it.
  */
 function createDialogFallback(open: Open): (alert: Alert) => void {
   let waiting: Alert | null = null;

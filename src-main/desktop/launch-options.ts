@@ -44,7 +44,7 @@ export function readLaunchOptions(argv: string[], env: NodeJS.ProcessEnv, entryU
   if (rendererDir === null) throw new Error('The pages are missing. Run `npm run build`.');
   const { dir: workspace, project } =
     wanted === undefined ? findWorkspace(env) : { dir: resolve(wanted), project: null };
-  // The value of `--workspace` is never a file to open, even if its name has such an extension.
+  // The value of `--workspace` is never a file to open, even if it has the extension of a file that Jetlab opens.
   const isOpened = (arg: string, i: number): boolean =>
     i > 0 && argv[i - 1] !== '--workspace' && openedArguments([arg], process.cwd()).length > 0;
   const windowTimeout = Number(env['JETLAB_WINDOW_TIMEOUT']);

@@ -149,7 +149,7 @@ function describeApp(host: Host): void {
   });
 }
 
-/** Shows an error of the start in a system dialog, because there is no window yet. */
+/** Shows a startup error in a system dialog, because there is no window yet. */
 function failed(error: unknown): void {
   const text = isJetlabError(error) ? `${error.message}\n\n${error.help}` : String(error);
   dialog.showErrorBox('Jetlab cannot start', text);

@@ -32,7 +32,7 @@ export function showTray(options: {
       .catch((error: unknown) =>
         dialog.showMessageBox({ type: 'warning', message: error instanceof Error ? error.message : String(error) }),
       );
-  // On macOS a click opens the menu, so only other systems open the window with it.
+  // A click on the icon opens the window, except on macOS, where a click opens the menu.
   if (process.platform !== 'darwin') tray.on('click', options.open);
   let summary: LabSummary | null = null;
   let reported: ValueOf<'alert.value'>['told'] = [];

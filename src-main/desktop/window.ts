@@ -3,7 +3,7 @@ import { denyNavigation } from './permissions.ts';
 import { readWindowState, writeWindowState } from './window-state.ts';
 
 const TOP_BAR_HEIGHT = 43;
-/** The most times per minute that a crashed page is reloaded. A further crash is not followed by a reload. */
+/** The maximum number of reloads of a crashed page per minute. After a further crash, the page is not reloaded. */
 const RELOADS_PER_MINUTE = 3;
 
 interface WindowOptions {

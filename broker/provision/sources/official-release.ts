@@ -72,7 +72,7 @@ export async function fetchRelease(wanted: {
 }
 
 /**
- * Finds this machine's archive in a SHA256SUMS file ("<digest> <name>" per line). Prefers the .tar.gz if there are two.
+ * Finds this machine's archive in a SHA256SUMS file ("<digest> <name>" per line). Prefers the .tar.gz to the .zip.
  *
  * @throws if there is none for this machine
  */

@@ -6,5 +6,7 @@ import { environment } from './environment.ts';
 import { officialRelease } from './official-release.ts';
 import { path } from './path.ts';
 
-/** Every source, in the order in which Jetlab tries them. A new one needs a file in this folder and a line here. */
+/**
+ * Every source, in the order in which Jetlab tries them. A new source needs a file in this folder and an entry here.
+ */
 export const SOURCES: readonly ProgramSource[] = [environment, bundled, cache, path, debianArchive, officialRelease()];

@@ -77,7 +77,8 @@ async function openBy({ page, palette }: App, { at, by }: DialogLocation): Promi
   const button = page.getByRole('button', { name: menu, exact: true }).first();
   await button.focus();
   await page.keyboard.press('Enter');
-  // An entry can be disabled until its screen has loaded. The focus then begins on a later one.
+  // Accepts the focus on any menu entry: the first can be disabled until its screen has loaded, and a later entry then
+  // gets the focus.
   await expect(page.getByRole('menuitem').and(page.locator(':focus'))).toBeVisible();
   await expect(page.getByRole('menuitem', { name: entry }).first()).toBeEnabled();
   // Selects the menu entry by typing its first letters, as a keyboard user would.

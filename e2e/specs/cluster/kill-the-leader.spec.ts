@@ -49,7 +49,8 @@ test('a user kills the leader of a stream under load and sees the election and t
   await steps.getByRole('button', { name: new RegExp(`${second} votes for itself`) }).click();
   await expect(app.page.getByRole('img', { name: new RegExp(`^${second} votes for itself`) })).toBeVisible();
   await meetsAA(app.page, 'election');
-  // Encoding takes seconds of processor time, and minutes beside other tests, so only the test's timeout limits it.
+  // Waits for the download without a timeout of its own: encoding the clip takes seconds of CPU time, which can be
+  // minutes while other tests run. The test's timeout still applies.
   const clip = app.page.waitForEvent('download', { timeout: 0 });
   await app.page.getByRole('button', { name: 'Save for a slide' }).click();
   await app.page.getByRole('menuitem', { name: /GIF/ }).click();

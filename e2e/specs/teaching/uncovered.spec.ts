@@ -129,7 +129,8 @@ for (const id of LECTURES) {
           ...(await whatIsUnreadable(audience, `main > *, ${scene}, [data-caption]`, BACK_ROW)),
         ]),
       ]);
-      // The measurements can keep a page so busy that it loses its connection, and with it the press.
+      // Retries the key press: the measurements can keep a page so busy that it disconnects, and the key press is then
+      // lost.
       await expect(async () => {
         const hasMoved = () => run?.beat !== beat || run.index !== index || run.at !== 'ready';
         if (!hasMoved()) await audience.keyboard.press('PageDown');

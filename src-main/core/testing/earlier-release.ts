@@ -80,7 +80,7 @@ export async function describeStreams<T>(
   const client = await lab.connect();
   const manager = await jetstreamManager(client);
   // Retries until the stream list is complete. Right after a start, the list leaves out streams whose leader does not
-  // respond yet, and has other streams twice.
+  // respond yet, and contains duplicates of other streams.
   const streams = await until('every stream answers', async () => {
     const listed = new Map<string, StreamInfo>();
     for await (const info of manager.streams.list()) listed.set(info.config.name, info);

@@ -6,7 +6,7 @@ import { shortened } from '../model/answer.ts';
 import { consentTo, type Request } from './consent.ts';
 import type { Session } from './session.ts';
 
-/** How often a running call reports progress. MCP clients abandon a call that sends none for a long time. */
+/** How often a running call reports progress. MCP clients abandon a call that reports no progress for a long time. */
 const ALIVE_EVERY_MS = 5_000;
 const RESOURCE_LINKS_SINCE = '2025-06-18';
 const LAB_STARTED =

@@ -22,8 +22,8 @@ const PLAIN: Partial<Record<Field['unit'], z.ZodType>> = {
 };
 
 /**
- * Converts the fields of a config schema to the assistant's form, with durations as text. All are optional, because a
- * change names only some.
+ * Converts the fields of a config schema to the assistant's form, with durations as text. Every field is optional,
+ * because an update gives only the fields that it changes.
  */
 export function plainShape(shape: Record<string, z.ZodType>, fields: readonly Field[]): Record<string, z.ZodOptional> {
   return Object.fromEntries(

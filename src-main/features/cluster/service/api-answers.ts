@@ -37,9 +37,9 @@ export async function untilApiAnswers(account: AccountSession, over: AbortSignal
 }
 
 /**
- * Makes the servers of one cluster tell each other their statistics. Until the meta leader has them from every node, it
- * refuses a stream with "peer offline": with 2.10, after about one start in eight. This was not seen with 2.15, which
- * is spared the wait of up to a second.
+ * Makes the servers of one cluster exchange their statistics. Until the meta leader has every node's statistics, it
+ * refuses to create a stream, with the error "peer offline". With 2.10, that happens after about one start in eight. It
+ * was not seen with 2.15, so from that version on the exchange, which takes up to a second, is skipped.
  *
  * @param version the oldest version among the nodes
  */
@@ -47,7 +47,7 @@ export async function announcePeers({ layout, logins }: Cluster, version: string
   const { nodes, sites, block } = layout;
   const [first] = nodes;
   if (first === undefined || nodes.length === 1 || sites.length > 1 || compareVersions(version, '2.15.0') >= 0) return;
-  // The servers also send their statistics every 10 s, so a failure is no reason to fail the start.
+  // Ignore a failed exchange, because the servers also send their statistics every 10 s.
   await exchangeStats(portsIn(block, first).directClient, logins.system, nodes.length).catch(() => false);
 }
 

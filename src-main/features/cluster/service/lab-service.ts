@@ -186,7 +186,7 @@ export class LabService {
     if (wasRunning) await this.start(by);
   }
 
-  /** Sets the kind of storage for the next start. Only while the lab is off. */
+  /** Sets the kind of storage for the next start. Call it only while the lab is off. */
   usePersistence(persistence: Persistence): void {
     this.#options.workspace.setup.write('persistence', persistence);
     this.status.persistence = persistence;

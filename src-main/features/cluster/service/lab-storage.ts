@@ -43,7 +43,7 @@ export class LabStorage {
     this.#listeners.emit();
   }
 
-  /** Deletes the data of these nodes, and of any other node that has a store. Only while the lab is off. */
+  /** Deletes the data of these nodes, and of any other node that has a store. Call it only while the lab is off. */
   async removeAll(nodes: readonly NodeName[]): Promise<void> {
     const { lab, ephemeral } = this.#workspace.files;
     const stores = [...new Set([...nodes, ...nodesWithStore(lab)])].flatMap((node) => [

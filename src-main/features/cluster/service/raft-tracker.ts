@@ -51,7 +51,7 @@ export class RaftTracker {
     this.#memory = { ...this.#memory, groups };
   }
 
-  /** Forgets groups that no node reports, because they have been deleted. */
+  /** Forgets these groups. Call it for deleted groups, which no node reports any more. */
   forget(groupIds: readonly string[]): void {
     this.#memory = { ...this.#memory, groups: this.#memory.groups.filter(({ id }) => !groupIds.includes(id)) };
   }

@@ -32,7 +32,7 @@ export class ServerVersions {
    * @param node `null` for all nodes
    * @returns the exact release
    * @throws JetlabError `server-program-missing`, `server-version-unsafe`; `server-version-refused` if a node does not
-   * start with it, after all have returned to their former version
+   * start with the version; all nodes are first returned to their former version
    */
   async use(version: ServerVersion, node: NodeName | null, by: Actor): Promise<string> {
     const { programs, status } = this.#lab;

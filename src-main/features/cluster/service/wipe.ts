@@ -18,7 +18,7 @@ export async function previewWipe(lab: LabService, node: NodeName, seen: readonl
   return { node, bytes, files, streams };
 }
 
-/** Deletes all stored data of the node. Only while it has no process. Returns what was lost. */
+/** Deletes all stored data of the node, and returns what was lost. Throws if the node still has a process. */
 export async function wipe(lab: LabService, node: NodeName, seen: readonly SeenStream[]): Promise<WipePreview> {
   requireAllowed(node, 'wipe', lab.status.state(node));
   const lost = await previewWipe(lab, node, seen);

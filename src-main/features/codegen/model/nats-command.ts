@@ -19,8 +19,9 @@ type Words = readonly string[];
  * @param words the arguments after `jetlab`
  */
 export function natsFor(words: Words): PlainNats | null {
-  // Offer no equivalent if an argument begins with @ or a dash, because the `nats` CLI would read it as a file of
-  // options or as an option.
+  // Offer no equivalent if an argument begins with @ or a dash: the `nats` CLI would read it as a file of options or as
+  // an option. Long options such as `--name` (two dashes and a lower-case letter) pass this check, because they are
+  // taken to be the Jetlab command's own options.
   if (words.some((word) => /^(@|-(?!-[a-z]))/.test(word))) return null;
   const commands = translate(words);
   return commands && (commands.map((command) => `nats ${command.map(shellWord).join(' ')}`) as unknown as PlainNats);
@@ -58,7 +59,7 @@ function optionsOf({ servers, login, context, domain, apiPrefix, inboxPrefix, tl
 /**
  * Returns the `--context` option for a `nats` command that needs the system account. If the destination has no separate
  * system context, uses its main context. That context must then be a system account login, because Jetlab suggests such
- * commands only if it has one.
+ * commands only if it has a system account login.
  */
 function systemOptions({ context, systemContext = context }: Destination): string | null {
   return systemContext ? `--context=${shellWord(systemContext)}` : null;

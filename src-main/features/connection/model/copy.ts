@@ -25,7 +25,9 @@ export const CopyPlan = z.object({
   masks: z.array(z.string().min(1).max(500)).max(50),
   /** Also copies the durable consumers. Each continues after the messages that its original has acked. */
   consumers: z.boolean(),
-  /** If true, the copied consumers begin with the first copied message, and not where their originals are. */
+  /**
+   * If true, the copied consumers begin with the first copied message, and not at the original consumers' positions.
+   */
   fromStart: z.boolean().optional(),
 });
 export type CopyPlan = z.infer<typeof CopyPlan>;

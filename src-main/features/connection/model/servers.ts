@@ -12,7 +12,7 @@ export const RemoteServer = z.object({
   /** The server's cluster; `null` if it is unknown, or if the server is not clustered. */
   cluster: z.string().nullable(),
   version: z.string().nullable(),
-  /** What the server reports about itself. `null` if no login may query it, or it does not respond. */
+  /** What the server reports about itself. `null` if no login is permitted to query it, or it does not respond. */
   facts: z
     .object({
       startedAt: z.number(),
@@ -31,7 +31,7 @@ export const RemoteServer = z.object({
 });
 export type RemoteServer = z.infer<typeof RemoteServer>;
 
-/** The servers of a connection, as far as its logins may see them. */
+/** The servers of a connection, limited to what the connection's logins are permitted to see. */
 export const TargetServers = z.object({
   at: z.number(),
   servers: z.array(RemoteServer),

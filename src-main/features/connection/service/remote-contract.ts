@@ -91,8 +91,8 @@ function afterFirstPoll(
         const source = entry.handler(params);
         const asked = params === null ? null : params.stream;
         const isOfConsumers = params !== null && (asked !== null || waitsForLists);
-        // For a window, do not wait for the complete stream list: there can be thousands of streams, so it shows them
-        // as they load.
+        // For a window, do not wait for the complete stream list: there can be thousands of streams, so the window
+        // shows them as they load.
         const wanted = isOfConsumers
           ? { consumersOf: asked }
           : name === 'stream.list' && !waitsForLists

@@ -110,7 +110,7 @@ export class SystemView implements Insight {
    * reports are about the target's account.
    *
    * Returns `null` unless the target has a separate system account login. The target's own login is of no use here:
-   * either it may not request the reports, or its account is the system account, which has no streams.
+   * either it is not permitted to request the reports, or its account is the system account, which has no streams.
    */
   monitorOf(node: NodeName): NodeMonitor | null {
     const system = this.#options.system();

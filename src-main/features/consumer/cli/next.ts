@@ -71,8 +71,8 @@ async function takeNext(lab: Lab, cli: Cli, id: string, config: ConsumerConfig, 
   const answer = needsAck ? answerOf(options) : null;
   const maxExpiresMs = limitOf(config.max_expires) / 1e6;
   // If the command acks or terminates the messages, pull them in batches of at most max_ack_pending: each answered
-  // batch makes room for the next. Do not split the pull otherwise. After a nak, the next batch would get the same
-  // messages again.
+  // batch makes room for the next. In all other cases, do not split the pull: after a nak, the next batch would get the
+  // same messages again.
   const window = answer === null || answer.how === 'nak' ? Infinity : limitOf(config.max_ack_pending);
   let taken = 0;
   let state: PlaygroundState;

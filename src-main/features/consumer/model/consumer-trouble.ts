@@ -40,7 +40,7 @@ export function consumerTrouble(consumerState: ConsumerState): { rank: number; t
     if (isPush || Number.isNaN(sinceMs)) return { rank: 2, text: isPush ? 'Nobody listens' : 'No pull request waits' };
     if (sinceMs > BETWEEN_PULLS_MS) return { rank: 2, text: 'No delivery for over a minute' };
   }
-  // A server can forget a given-up message once the stream has removed it.
+  // Show the count as a lower bound, because a server can forget a given-up message once the stream has removed it.
   const { least } = consumerState.givenUp;
   if (least > 0) return { rank: 3, text: `Gave up ${least} or more` };
   if (figures.num_redelivered > 0) return { rank: 3, text: 'Redelivers' };

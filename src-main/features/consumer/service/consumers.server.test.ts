@@ -88,7 +88,8 @@ describe('messages that a stream deletes because a consumer changes', () => {
     const { state } = await (await jetstreamManager(app)).streams.info(stream);
     const lost = `A change of its filter makes ${stream} delete 2 to 3 messages on ${stream}.b within minutes.`;
     const both = [lost, expect.stringContaining('has gone past them') as string];
-    // The server deletes the skipped messages at a time of its own, and the second finding ends with them.
+    // The server can delete the skipped messages at any moment, and the finding "has gone past them" then disappears.
+    // So require that finding only if the stream still has messages.
     expect(findings.map(({ cause }) => cause).toSorted()).toBeOneOf(state.messages > 0 ? [both] : [both, [lost]]);
   });
 
@@ -189,7 +190,7 @@ describe('a consumer', () => {
 
   test('gets a new leader on request, but not on a node that has no replica', async () => {
     const group = `consumer/${key.stream}/${key.name}`;
-    // Repeat the step-down until it reports a new leader, because a slow election leaves it without one.
+    // Repeat the step-down until it reports a new leader, because it reports none if the election is slow.
     const to = await until('another node leads', async () => (await lab.call('raft.stepDown', { group })).to);
 
     expect(['n1', 'n2', 'n3']).toContain(to);

@@ -51,7 +51,7 @@ test('checks designs against the rules of a team, reports them for services, and
   expect(unreadable.err).toContain('Line 1, column 1: the field colour does not exist here');
   expect(odd.code).toBe(2);
 
-  // The fields that the SARIF 2.1.0 schema and GitHub's code scanning require.
+  // Check the fields that the SARIF 2.1.0 schema and GitHub's code scanning require.
   const report = JSON.parse(sarif.out) as SarifReport;
   const [run, ...others] = report.runs;
   expect(report.version).toBe('2.1.0');

@@ -58,7 +58,7 @@ export function acceptsFix<Config extends object>(
 export async function serversOf(lab: Lab, { session }: Call): Promise<{ servers: number; version: string | null }> {
   const { version } = await lab.host.call('publish.place', { bytes: 0 });
   const reported = { version: version && `${version.join('.')}.0` };
-  // Remote servers may not report how many they are, so this assumes five, which is enough for any number of replicas.
+  // The size of a remote cluster can be unknown, so assume five servers, which is enough for any number of replicas.
   if (session.cli.context !== null) return { ...reported, servers: 5 };
   const { nodes, program } = await valueOf(lab, 'lab.snapshot', null);
   return { servers: nodes.length, version: program?.version ?? reported.version };

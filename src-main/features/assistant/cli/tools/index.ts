@@ -17,7 +17,8 @@ import { tryProgram } from './try-program.ts';
 import { why } from './why.ts';
 
 /**
- * Every tool. All are loaded before the server can answer, so a tool imports what only its run needs when it is called.
+ * Every tool. The MCP server must load all these modules before it can answer, so each tool lazily imports the code
+ * that only its `run` needs.
  */
 export const TOOLS: readonly Tool[] = [
   status,

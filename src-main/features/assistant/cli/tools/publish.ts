@@ -19,7 +19,7 @@ import { Millis, tool } from '../tool.ts';
 import { dataOf } from './read.ts';
 
 const RUN_MS = 24 * 3_600_000;
-/** The maximum length, in base64, of a reply that is decoded. */
+/** At most this many Base64 characters of a reply are decoded. */
 const REPLY_CHARS = 800_000;
 
 export const publish = tool({

@@ -55,7 +55,7 @@ export const runRequests = tool({
     const effect = 'They are sent as their files say. A request can change or delete data, as any message can.';
     call.agree({ kind: 'run', act: `send ${what}`, effect });
     await using _ = await trackWrites(call, Infinity, { hasProgram: true });
-    // A variable can hold a secret, and the timeline is stored and exported.
+    // Leave the variables out of the note: they can hold secrets, and the timeline is stored and exported.
     await call.note('run', 'request run', `The assistant sends ${which}.`);
     const errors: string[] = [];
     const remarks: string[] = [];
@@ -121,7 +121,7 @@ export const mocks = tool({
       firstValue<{ files: { path: string; subject: string | null; problem: string | null }[] }>(host, 'mock.files'),
       running(),
     ]);
-    // The command line can run a mock whose file is not in the folder.
+    // Also list the running mocks whose files are outside the folder, which the command line can start.
     const others = now.flatMap(({ file, subject }) =>
       files.some(({ path }) => path === file) ? [] : { path: file, subject, problem: null },
     );

@@ -76,8 +76,8 @@ export function isUnhealthy({ phase, notices }: LabSnapshot): boolean {
 }
 
 /**
- * Prints the progress of a lab that starts in another process, until the lab is ready. If a node does not become
- * ready, the lab keeps running and the command ends with 1.
+ * Prints the progress of a lab that starts in another process, until the lab is ready. If a node does not become ready,
+ * the lab keeps running and the command exits with code 1.
  *
  * @throws the error with which the start failed
  */

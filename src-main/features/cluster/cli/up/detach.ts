@@ -24,7 +24,8 @@ export async function upDetached(cli: Cli, options: UpOptions): Promise<void> {
   const child = spawnSelf(cli, options);
   const failed = endOf(child);
   failed.catch(() => undefined);
-  // The child holds the workspace's lock until it has exited, so a command that follows too early would be refused.
+  // Wait for the child to exit before failing: it holds the workspace's lock until then, so the user's next command
+  // could be refused.
   const failAfterExit = async (error: unknown): Promise<never> => {
     await Promise.race([failed.catch(() => undefined), sleep(EXIT_MS, undefined, { ref: false })]);
     throw error;

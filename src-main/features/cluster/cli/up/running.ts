@@ -29,7 +29,9 @@ export async function upRunning(cli: Cli, options: UpOptions): Promise<boolean> 
   }
 }
 
-/** Whether a host answers whose lab has failed. A lab that is off does not count: another `up` may be starting it. */
+/**
+ * Whether a host is running and its lab has failed. A lab that is off does not count: another `up` may be starting it.
+ */
 export async function hasFailedLab(cli: Cli): Promise<boolean> {
   const snapshot = await withLab(cli, (lab) => valueOf(lab, 'lab.snapshot', null)).catch(() => null);
   return snapshot?.phase === 'failed';

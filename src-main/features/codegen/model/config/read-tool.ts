@@ -101,7 +101,7 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
   }
   // Report surplus arguments, because one can be a shell variable that expands to more options.
   for (const word of names.slice(kind === 'stream' ? 1 : 2)) problems.push(`the argument ${word}`);
-  // This is the default of the option, which leaves the time to the server.
+  // Drop `--wait=-1s`: it is the option's default, and means that the server chooses the ack wait.
   if (values['wait'] === '-1s') delete values['wait'];
   const read = readTool(values, fields);
   const { defaults } = read;
@@ -128,7 +128,8 @@ function originsOf(option: string, values: readonly unknown[], problems: string[
 const MAX_BACKOFF_STEPS = 1_000;
 
 /**
- * Replaces the options of `--backoff` with their delays. They stay if one of them is not understood.
+ * Replaces `--backoff` and the `--backoff-…` options with the list of delays that they describe. If any of these
+ * options is not understood, returns the configuration unchanged.
  *
  * @param given the values of the options as they are written
  */
@@ -210,7 +211,7 @@ export function readTool(values: Values, fields: ToolFields): ToolConfig {
   return { config, problems, defaults };
 }
 
-/** Whether a value is a whole number, or a text that has one. */
+/** Whether a value is an integer, given as a number or as a string. */
 const isWhole = (value: unknown): boolean => typeof value !== 'object' && /^-?\d+$/.test(String(value));
 
 /** Converts one value to wire format; `undefined` if the value is not valid. */
@@ -236,7 +237,7 @@ function wireOf(name: string, value: unknown, field: ToolField, problems: string
     case 'seconds-list':
       return Array.isArray(value) && value.every(isWhole) ? value.map((item) => Number(item) * 1e9) : undefined;
     case 'duration':
-      // The tool's -1 means no limit, which is 0 in a duration of the wire format.
+      // Convert -1 to 0: for a duration, "no limit" is -1 in the tool and 0 in the wire format.
       return typeof value === 'string' ? (text === '-1' ? 0 : durationOfNats(text)) : undefined;
     case 'durations':
       return (value as unknown[]).map((item) => durationOfNats(String(item)));

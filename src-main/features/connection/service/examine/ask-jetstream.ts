@@ -74,8 +74,8 @@ export function checkJetStream({ info }: JetStreamAnswers, { address: { host }, 
 }
 
 /**
- * Returns the permission violation if the login may not request the account info or the stream names, and otherwise
- * `null`. Jetlab needs both requests to show anything.
+ * Returns the permission violation if the login is not permitted to request the account info or the stream names, and
+ * otherwise `null`. Jetlab needs both requests to show anything.
  */
 export function deniedIn({ info, names }: JetStreamAnswers): PermissionViolationError | null {
   return [info, names].flatMap((asked) => ('denied' in asked ? [asked.denied] : []))[0] ?? null;

@@ -155,8 +155,8 @@ function streamsBefore(design: Design, branch: string, needs: readonly Need[]): 
     else if (branch !== '' && !isInBranch(planned.subject, branch)) index.add(toPattern(planned.subject), false);
   }
   const own = design.streams.filter((stream) => {
-    // A proposal may not change a stream that copies others. The exception is a stream that has sources and keeps the
-    // last message per subject, because a proposal can create such a stream itself.
+    // A proposal must not change a stream that has a mirror or sources. The exception is a stream that has sources and
+    // keeps the last message per subject, because a proposal can create such a stream itself.
     const isCopy = stream['sources'] != null && stream['max_msgs_per_subject'] !== 1;
     if (stream['mirror'] != null || isCopy) return false;
     const subjects = allSubjects(stream);

@@ -32,7 +32,7 @@ export interface Offer {
   label: string;
   /** The effect in full, which completes "Release to …": "let billing read orders.paid from ORDERS". */
   effect: string;
-  /** Computes the edit. It is a function because a drag asks every box for its offers, and needs only one edit. */
+  /** Computes the edit. It is computed lazily, because a drag collects the offers of every box but applies only one. */
   edit(): Edit;
 }
 
