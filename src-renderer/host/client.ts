@@ -11,7 +11,7 @@ export interface HostClient extends Host {
   peek<K extends TopicName>(name: K, params: ParamsOf<K>): ValueOf<K> | undefined;
   connection(): Connection;
   onConnection(listener: () => void): () => void;
-  /** The time of the newest data from the host; `null` before the first. */
+  /** The time of the newest data from the host; `null` until any data has arrived. */
   newsAt(): number | null;
 }
 

@@ -1,7 +1,7 @@
 import type { Settings } from '#features/settings/model/settings.ts';
 import { currentPath, partsOf } from './route.ts';
 
-/** The screens that have the timeline expanded by default, because it is an important part of them. */
+/** The screens on which the timeline is expanded by default, because the timeline is an important part of them. */
 const BESIDE_TIMELINE = ['cluster', 'lab'];
 
 type Fold = 'timelineOpen' | 'timelineOpenElsewhere';

@@ -1,6 +1,6 @@
 import { useState, type SetStateAction } from 'react';
 
-/** The last unsent draft of each dialog, until the window closes. */
+/** The last unsent draft of each dialog. Drafts are kept until the window closes. */
 const kept = new Map<string, { about: string; value: unknown }>();
 
 /**

@@ -17,7 +17,7 @@ interface IconButtonProps extends Omit<AriaButtonProps, 'children' | 'className'
   className?: string | undefined;
 }
 
-/** A square button with an icon. Its name is the tooltip and the accessible name. */
+/** A square button with an icon. Its `label` is both the tooltip and the accessible name. */
 export function IconButton({
   icon,
   label,

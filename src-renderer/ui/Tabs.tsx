@@ -11,7 +11,7 @@ interface TabsProps<T extends string> {
   className?: string | undefined;
 }
 
-/** Tabs: one TabBar, one TabPanel for each of its tabs. */
+/** The container of a tab set. Its children are one `TabBar`, and one `TabPanel` for each tab. */
 export function Tabs<T extends string>({ selected, onSelect, children, className }: TabsProps<T>) {
   return (
     <AriaTabs

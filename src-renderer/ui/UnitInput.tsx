@@ -19,7 +19,7 @@ interface UnitInputProps {
   onChange: (value: number) => void;
   /** Called with an error for invalid input, and with `null` when the input is valid again. */
   onUnreadable?: (text: string | null) => void;
-  /** Reads a value with its unit in one text, such as `7d` or `20GiB`. Throws `invalid-config` with the reason. */
+  /** Parses a text that includes its unit, such as `7d` or `20GiB`. Throws `invalid-config` with the reason. */
   parse?: (text: string) => number;
   onBlur?: () => void;
   isDisabled?: boolean;

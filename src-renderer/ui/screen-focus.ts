@@ -52,7 +52,7 @@ export function useFocusBack(panel: RefObject<HTMLElement | null>): void {
       requestAnimationFrame(() => {
         if (document.activeElement !== document.body) return;
         last?.focus();
-        // If that failed because the control is gone or disabled, focus the title of the screen.
+        // If the previous control is gone or disabled and so did not take the focus, focus the screen's title.
         if (document.activeElement === document.body) document.querySelector<HTMLElement>('main h1')?.focus();
       });
     };

@@ -3,7 +3,7 @@ import { useSyncExternalStore } from 'react';
 /** The media query for a docked inspector. Must match the breakpoint in Inspector.module.css. */
 const DOCKED = '(min-width: 1280px)';
 
-/** Whether the inspector is beside the content. In a narrower window it covers the content. */
+/** Whether the window is wide enough to dock the inspector beside the content. Otherwise the inspector covers it. */
 export function useIsDocked(): boolean {
   return useSyncExternalStore(onDockedChange, () => matchMedia(DOCKED).matches);
 }

@@ -9,7 +9,7 @@ export function isExperimentText(text: string): boolean {
   return /^hypothesis:/m.test(text);
 }
 
-/** Copies an experiment file that the user has opened into the workspace, and shows it without running it. */
+/** Saves a copy of an opened experiment file in the workspace, and shows the copy without running it. */
 export async function openExperimentText(host: HostClient, name: string, text: string): Promise<void> {
   const file = freeFileName(name.replace(/\.ya?ml$/i, '.yaml'), await valueNow(host, 'experiment.files', null));
   await host.call('experiment.save', { file, text });

@@ -64,7 +64,10 @@ function stoppedTo(node: NodeName, links: readonly LinkSnapshot[], injections: r
     .toSorted();
 }
 
-/** When a paused node resumes automatically, in milliseconds since the epoch; `null` without a pause. */
+/**
+ * Returns the time at which a paused node resumes automatically, in milliseconds since the epoch; `null` if the node is
+ * not paused.
+ */
 export function goesOnAt(node: NodeName, injections: readonly Injection[]): number | null {
   const pause = injections.find(
     (injection) => isSetFault(injection) && injection.recipe.kind === 'node.pause' && injection.nodes.includes(node),

@@ -8,7 +8,7 @@ import { FindingRow } from './FindingRow.tsx';
 import { Fold } from './Fold.tsx';
 import { SEVERITIES, type FindingGroup } from './health-view.ts';
 
-/** How many more findings an open group shows at a time. */
+/** The page size of the list of findings in an expanded group. */
 const PAGE = 50;
 
 /** One row for many findings of the same check. It expands to list them. */

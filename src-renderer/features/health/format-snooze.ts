@@ -2,7 +2,7 @@ import { clock, dateAndClock } from '#renderer/ui/times.ts';
 
 const MORNING_HOUR = 8;
 
-/** Eight o'clock tomorrow, by the clock of this computer. */
+/** Returns the time of 08:00 tomorrow, in the local time zone. */
 export function nextMorning(now: number): number {
   const at = new Date(now);
   return new Date(at.getFullYear(), at.getMonth(), at.getDate() + 1, MORNING_HOUR).getTime();

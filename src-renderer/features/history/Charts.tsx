@@ -25,7 +25,7 @@ interface ChartsProps {
 
 /** The height of a chart's SVG `viewBox`. */
 const HEIGHT = 100;
-/** The horizontal pixels per data point, few enough that the curve looks smooth. */
+/** The horizontal distance between data points in pixels. It is small enough that the curve looks smooth. */
 const STEP = 3;
 
 /**

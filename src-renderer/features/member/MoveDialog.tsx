@@ -23,7 +23,7 @@ export function MoveDialog({ stream, spareActions, onClose }: MoveDialogProps) {
   const [chosen, setChosen] = useState<{ from?: string; to?: string }>({});
   const members = groups?.find(({ id }) => id === streamGroupId(stream))?.members ?? [];
   const free = nodes.filter(({ name }) => !members.some(({ node }) => node === name)).map(({ name }) => name);
-  // A follower is the default, because moving the leader costs an election.
+  // Move a follower by default, because moving the leader causes an election.
   const { from = (members.findLast(({ role }) => role !== 'leader') ?? members[0])?.node, to = ANY } = chosen;
   const title = `Move a replica of ${stream}`;
   if (groups === undefined) return null;

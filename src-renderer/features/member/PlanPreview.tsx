@@ -16,7 +16,7 @@ import { StepList } from './StepList.tsx';
 
 const MAX_ROWS = 100;
 
-/** The actions that the preview offers in place of a change for which the cluster lacks a node. */
+/** The alternative actions that the preview offers if the cluster has no spare node for the requested change. */
 export interface SpareActions {
   addNode: Action<null>;
   replaceNode: Action<{ node: string }>;

@@ -19,7 +19,7 @@ import { keepSettings, readSettings, type ViewSettings } from './view-settings.t
 
 interface MessagesProps {
   facts: StreamFacts;
-  /** The sequence that the URL names, to be selected. */
+  /** The sequence of the message to select, taken from the URL. */
   wanted: number | null;
 }
 

@@ -15,7 +15,7 @@ export interface QueuedFile {
   bucket: string;
   name: string;
   file: File;
-  /** Revision of the object that it replaces; 0 for a new object. */
+  /** The revision of the object that this upload replaces; 0 for a new object. */
   replaces: number;
   options: UploadOptions;
   transfer: string | null;
@@ -44,7 +44,7 @@ trackUnsaved('uploads', useUploadQueue, ({ files }) =>
 let nextId = 1;
 let running = 0;
 
-/** Adds files to the queue. Two uploads run at the same time. */
+/** Adds files to the queue. At most two uploads run at the same time. */
 export function enqueue(
   host: HostClient,
   bucket: string,

@@ -42,17 +42,19 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
   const [typed, setTyped] = useState<Typed>({});
   /** The payload as the user writes it by hand; `null` while the form is used instead. */
   const [written, setWritten] = useState<PayloadDraft | null>(null);
-  /** The payload that the user wrote before changing to the form, until a field of the form is changed. */
+  /**
+   * The hand-written payload from before the user switched to the form. It is discarded when a form field is edited.
+   */
   const [before, setBefore] = useState<PayloadDraft | null>(null);
   const { answer: form } = useAnswer('service.form', { service, endpoint: endpoint.name, subject });
-  /** The fields that the user last typed in. They stay if the subject changes to one without a form. */
+  /** The fields of the form that the user last filled in. They stay on screen if the new subject has no form. */
   const [filled, setFilled] = useState<readonly SchemaField[]>([]);
   const hasForm = form !== null && form.fields.length > 0;
   const fields = hasForm ? form.fields : filled;
   const draft = written ?? (form !== null && fields.length === 0 ? emptyDraft : null);
   const name = [service, endpoint.name].map((item) => item.replaceAll(/[^\w-]+/g, '-') || '-').join('/');
   const path = `${name}.yaml`;
-  /** The calls of this dialog, newest first. The whole text of each is its version. */
+  /** The results of this dialog's calls, newest first. The `version` of each result is the full text of its request. */
   const [outcomes, setOutcomes] = useState<RequestOutcome[]>([]);
   const files = useTopic('request.files', null)?.files ?? [];
   const send = useCall('request.run');

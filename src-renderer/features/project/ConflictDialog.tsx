@@ -8,7 +8,7 @@ interface ConflictDialogProps {
   mine: string;
   /** The file as it is now. */
   theirs: { text: string; version: string };
-  /** Called with the text to save, or with `null` if the user takes the file as it is. */
+  /** Called with the text to save, or with `null` if the user keeps the file's current text. */
   onSettle: (text: string | null) => void;
   onClose: () => void;
 }

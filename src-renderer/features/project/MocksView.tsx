@@ -87,7 +87,7 @@ export function MocksView({ tabs }: { tabs: ReactNode }) {
 interface MockProps {
   entry: MockEntry;
   running: RunningMock | undefined;
-  /** Whether it has an unsaved draft. */
+  /** Whether the mock has an unsaved draft. */
   isChanged: boolean;
   /** Opens the editor for the mock's file; `null` if the mock has no file in the mocks folder. */
   onEdit: (() => void) | null;
@@ -99,7 +99,7 @@ function Mock({ entry, running, isChanged, onEdit }: MockProps) {
   const stop = useCall('mock.stop');
   const error = start.error ?? stop.error;
   const turn = (isOn: boolean) => {
-    // The switch stays enabled meanwhile, because a disabled one loses the focus.
+    // Ignore presses while the mock is starting. Disabling the switch instead would make it lose the focus.
     if (start.isBusy) return;
     if (isOn) void start.call({ name: path });
     else if (running) void stop.call({ id: running.id });

@@ -138,7 +138,7 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
   );
 }
 
-/** Formats a reply: JSON with a line for each field, anything else unchanged. */
+/** Pretty-prints a reply if it is JSON. Returns any other reply unchanged. */
 function prettyAnswer(text: string): string {
   const read = formatJson(text);
   return read.isJson ? read.text : text;

@@ -8,7 +8,7 @@ const LOOKS = {
   'not as expected': { kind: 'down', icon: 'error' },
 } as const;
 
-/** The result of a run. It is green only if every expectation was checked and held. */
+/** The result of a run. It is green only if every expectation was checked and passed. */
 export function VerdictChip({ outcome }: { outcome: RequestOutcome }) {
   const verdict = verdictOf(outcome);
   return <Chip {...LOOKS[verdict]}>{verdict}</Chip>;

@@ -11,8 +11,8 @@ export function idOf({ path }: Pick<SchemaField, 'path'>): string {
 }
 
 /**
- * The request body for a form. Text in a number field that is not a number stays a string, so that the schema reports
- * it.
+ * Builds the request body from a form. Non-numeric text in a number field stays a string, so that schema validation
+ * reports it.
  */
 export function bodyOf(
   fields: readonly SchemaField[],

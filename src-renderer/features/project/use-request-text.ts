@@ -49,7 +49,7 @@ export function useRequestText(path: string, { files, change }: ValueOf<'request
     isSaving: saving.isBusy,
     problems: checked.answer?.problems ?? [],
     remarks: checked.answer?.remarks ?? [],
-    /** The version of `text`; `null` until the host has told it. */
+    /** The version of `text`; `null` until the host has reported it. */
     version: (isChanged ? (checked.isCurrent ? checked.answer : null) : saved)?.version ?? null,
     error: (isFile ? read.error : null) ?? saving.error ?? checked.error,
     /**
@@ -69,7 +69,7 @@ export function useRequestText(path: string, { files, change }: ValueOf<'request
         const now = { text: written, version };
         const typed = useDrafts.getState().drafts[path]?.text;
         setRead({ saved: now, error: null });
-        // Text typed during the save becomes a draft on top of the saved file.
+        // Keep text that was typed during the save as a new draft, based on the saved file.
         if (typed === undefined || typed === text) drop(path);
         else keep(path, { text: typed, base: now });
         announce(`Saved ${path}`);

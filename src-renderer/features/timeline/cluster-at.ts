@@ -9,7 +9,7 @@ import { endOf } from './plot.ts';
  */
 export interface PastNode {
   at: 'up' | 'starting' | 'paused' | 'lame-duck' | 'down' | 'unknown';
-  /** The time since which the node has this state. */
+  /** The time at which the node entered this state. */
   since: number | null;
   /** How the node went down, for the text on its card. */
   how: 'stopped' | 'killed' | 'crashed' | 'lame-duck' | null;

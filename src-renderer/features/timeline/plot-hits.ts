@@ -25,7 +25,10 @@ export interface Hit {
   bottom: number;
 }
 
-/** How far from a mark a press still hits it, in pixels. Marks are narrow, but click targets should be 24 px wide. */
+/**
+ * The maximum distance in pixels between a click and the mark that it selects. Marks are narrow, but click targets
+ * should be 24 px wide.
+ */
 const REACH = 12;
 
 export interface Drawn {

@@ -48,7 +48,8 @@ export function isSpan(event: TimelineEvent): boolean {
 }
 
 /**
- * Estimates the width of 11 px interface text from the widest usual letter. That is good enough to keep labels apart.
+ * Estimates the width of 11 px interface text, assuming that each character is as wide as the widest common letter.
+ * That is good enough to keep labels apart.
  */
 export function textWidth(text: string): number {
   return text.length * 6.3 + 4;

@@ -39,8 +39,8 @@ export function neighbour(events: readonly TimelineEvent[], id: number | null, b
 }
 
 /**
- * How long after an event its effect can be expected in the recording. An event's own time is too early, because it is
- * the time of the request or of the first observation.
+ * The delay after an event by which its effect should be visible in the recording. The event's timestamp is too early
+ * for that, because it is the time of the request or of the first observation.
  */
 const JUST_AFTER_MS = 500;
 

@@ -29,7 +29,7 @@ export function timeAt(w: TimeWindow, x: number, width: number): number {
   return w.from + (x / width) * spanOf(w);
 }
 
-/** Zooms by `factor` (2 shows twice as much) and keeps the moment `around` where it is. */
+/** Scales the time range by `factor` (2 doubles its length). The time `around` keeps its position on screen. */
 export function zoom(w: TimeWindow, factor: number, around: number): TimeWindow {
   const span = clampSpan(spanOf(w) * factor);
   const share = (around - w.from) / spanOf(w);

@@ -34,7 +34,10 @@ export function useEventDetail(event: TimelineEvent | null): EventDetail {
   };
 }
 
-/** Returns the longer list, which is the newer one, because effects keep arriving while the event is shown. */
+/**
+ * Returns the longer of two lists of effects. Effects keep arriving while the event is shown, so the longer list is the
+ * newer one.
+ */
 function longer<T>(a: readonly T[], b: readonly T[]): readonly T[] {
   return b.length > a.length ? b : a;
 }

@@ -12,7 +12,7 @@ export function useTimelineFeed(): void {
 /** A debounce delay: how long the visible time range must stay the same before its events are requested. */
 const REST_MS = 150;
 
-/** Loads the events since the time `from` that this window does not have yet. */
+/** Loads the events from the time `from` onwards, unless this window already has them. */
 export function useHistory(from: number): void {
   const host = useHost();
   const completeFrom = useTimeline((state) => state.log.completeFrom);

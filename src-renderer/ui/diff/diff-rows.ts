@@ -67,7 +67,7 @@ export function diffRows(before: string, after: string): { rows: DiffRow[]; exac
   return { rows, exact: parts !== undefined };
 }
 
-/** Replaces long equal parts by a row with their line count. */
+/** Replaces each long run of unchanged lines with a single row that holds the number of those lines. */
 export function foldSame(rows: readonly DiffRow[]): (DiffRow | { kind: 'folded'; count: number; at: number })[] {
   const near = rows.map(() => false);
   rows.forEach((row, at) => {

@@ -103,7 +103,7 @@ function processRow(node: ShownNode): readonly [string, string] | null {
   return ['Last process', `pid ${state.lastPid} · ${formatExit(state)}`];
 }
 
-/** The end of a path, which is enough to recognise the folder. */
+/** Shortens a long path to its last two segments, which are enough to recognise the folder. */
 function shortPath(path: string): string {
   const parts = path.split(/[\\/]/);
   return parts.length > 3 ? `…/${parts.slice(-2).join('/')}` : path;

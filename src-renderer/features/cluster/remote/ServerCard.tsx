@@ -10,7 +10,7 @@ import styles from './RemoteClusterScreen.module.css';
 
 interface ServerCardProps {
   server: RemoteServer;
-  /** Whether the login may query the servers' monitoring data. */
+  /** Whether the login is permitted to query the servers' monitoring data. */
   wasAsked: boolean;
   /** The group whose roles are shown. */
   group: RaftGroup | null;

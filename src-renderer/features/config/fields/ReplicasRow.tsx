@@ -7,11 +7,11 @@ import { FieldRow, type FieldRowDraft } from './FieldRow.tsx';
 interface ReplicasRowProps {
   field: AnyField;
   draft: FieldRowDraft;
-  /** How many servers can have a replica. */
+  /** The number of servers that are available to hold replicas. */
   servers: number;
 }
 
-/** The form row for a stream's number of replicas. Its hint says how many servers may be down. */
+/** The form row for a stream's number of replicas. Its hint says how many server failures the stream tolerates. */
 export function ReplicasRow({ field, draft, servers }: ReplicasRowProps) {
   const replicas = Number(draft.config[field.name] ?? 1) || 1;
   const choose = (count: number) => {

@@ -9,8 +9,8 @@ interface ConfigFactsProps {
   noun: 'Stream' | 'Consumer';
   config: Config;
   /**
-   * All fields that Jetlab knows, used to detect unknown ones. To display only those that apply to this stream or
-   * consumer, pass them as `shown`.
+   * All fields that Jetlab knows; used to detect unknown fields. To display only the fields that apply to this stream
+   * or consumer, pass that subset as `shown`.
    */
   fields: readonly AnyField[];
   shown?: readonly AnyField[];

@@ -26,7 +26,7 @@ interface DeliveryDetailProps {
   onAnswer: (answer: Answer) => Promise<unknown>;
 }
 
-/** One delivery and the possible answers: ack, nak, in progress, term. */
+/** Shows one delivery, with the buttons that answer it: ack, nak, in progress and term. */
 export function DeliveryDetail({ delivery, isNoAck, maxDeliver, onAnswer }: DeliveryDetailProps) {
   const now = useNow();
   const [delay, setDelay] = useState('5');

@@ -10,7 +10,7 @@ import type { DesignModel } from '../view/design-model.ts';
 import styles from './AuditView.module.css';
 
 /**
- * A printable page that lists which subjects may lose messages and which may not, and whether the streams store them
+ * A printable page that lists which subjects tolerate message loss and which do not, and whether the streams store them
  * accordingly.
  */
 export function AuditView({ model }: { model: DesignModel }) {

@@ -183,7 +183,7 @@ export function SystemCanvas({ routes, emphasis: given, drag, layOutWith, childr
   );
 }
 
-/** `DragHints` draws the line instead of React Flow. */
+/** Hides React Flow's own connection line, because `DragHints` draws the dragged line. */
 function NoLine(): null {
   return null;
 }

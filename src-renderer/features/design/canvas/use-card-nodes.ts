@@ -21,7 +21,7 @@ interface CardNodesOptions {
  */
 export function useCardNodes({ drawing, chosen, emphasis, layOutWith, onMove }: CardNodesOptions) {
   const [held, setHeld] = useState<{ card: Card; position: number[] } | null>(null);
-  /** The cards inside the selection rectangle; `null` while there is none. */
+  /** The cards inside the selection rectangle; `null` while no rectangle is being drawn. */
   const [framed, setFramed] = useState<ReadonlySet<string> | null>(null);
   const isFraming = useRef(false);
   const shown = useMemo(

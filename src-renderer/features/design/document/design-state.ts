@@ -60,7 +60,7 @@ interface DesignState {
   also: ReadonlySet<string>;
   folded: ReadonlySet<string>;
 
-  /** Opens a text. If it is not a valid design, the user can correct it in the Text view. */
+  /** Opens a design from its YAML text. If the text is invalid, the user can correct it in the Text view. */
   open(id: string, text: string): void;
   renamed(id: string): void;
   close(): void;

@@ -21,7 +21,7 @@ interface ExportDialogProps {
   onClose: () => void;
 }
 
-/** The export formats plus PNG, which only a window can draw. It is drawn from the SVG. */
+/** The export formats plus PNG. The PNG is rendered from the SVG export, which is possible only in a window. */
 const ALL = { ...EXPORTS, png: { ...EXPORTS.svg, title: 'System map as PNG', fileName: 'system.png' } };
 type Format = keyof typeof ALL;
 

@@ -50,7 +50,7 @@ export function givenIn(data: DataTransfer): Promise<Given> | null {
   return text.trim() === '' ? null : Promise.resolve(givenText(text));
 }
 
-/** A file that the user gave; `file` is `null` for a hidden entry of a folder. */
+/** A file that the user picked, dropped or pasted. `file` is `null` for a hidden entry of a folder. */
 interface Entry {
   path: string;
   file: File | null;

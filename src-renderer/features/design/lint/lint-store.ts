@@ -94,7 +94,10 @@ export async function applySafeFixes(): Promise<void> {
   await doAsked((ask) => ({ do: 'fix-all', ask, revision: useLint.getState().report?.revision ?? 0 }));
 }
 
-/** Serializes the design to YAML in the worker. `null` if the worker has a different design by now, or none. */
+/**
+ * Serializes the design to YAML in the worker. Resolves with `null` if the worker now holds a different design, or no
+ * design.
+ */
 export function printBeside(design: Design): Promise<string | null> {
   if (!worker || sent?.design !== design) return Promise.resolve(null);
   const ask = nextAsk++;
@@ -118,7 +121,7 @@ export function lintWithLimits(next: LabLimits | null): void {
   post({ do: 'limits', limits });
 }
 
-/** Sends the worker a query about the open design; `null` if the worker has a different design by now. */
+/** Sends the worker a query about the open design. Resolves with `null` if the worker now holds a different design. */
 export function askAbout<Q extends Question>(design: Design, question: Q): Promise<Answers[Q['about']] | null> {
   if (!worker || sent?.design !== design) return Promise.resolve(null);
   const ask = nextAsk++;

@@ -13,13 +13,13 @@ export interface MapMeasures {
   total: number;
 }
 
-/** The most characters of a stream's name that its column shows. */
+/** The maximum number of characters of a stream's name that its column shows. */
 export const MAX_LANE_NAME = 22;
 
 const MIN_HEAD = 44;
-/** How far the slanted name of a stream rises with each character. */
+/** The height in px that each character adds to the slanted name of a stream. */
 const RISE = 4.5;
-/** The space after the last stream's column, which its slanted name crosses. */
+/** The space after the last stream's column, into which that stream's slanted name extends. */
 const AFTER_LANES = 26;
 const DECLARED = 84;
 const CAPTURED = 100;

@@ -12,7 +12,7 @@ import { saver } from '../document/design-saver.ts';
 export const HISTORY_MS = 30_000;
 
 interface PlayState {
-  /** The status of the open design while it plays, and afterwards until the user closes its balance. */
+  /** The play status of the open design. It is kept after playing ends, until the user closes the balance table. */
   status: PlayStatus | null;
   /**
    * The path of the last message sent with `FollowMessage`, for the canvas to highlight. Steps that cannot be observed

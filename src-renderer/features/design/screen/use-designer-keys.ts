@@ -16,7 +16,7 @@ const VIEW_KEYS: readonly [keys: string, view: View][] = [
   ['Alt+5', 'compare'],
 ];
 
-/** The element that gets the focus when a key opens its view. */
+/** For each view, the CSS selector of the element to focus when a shortcut opens that view. */
 const TAB_STOPS: Partial<Record<View, string>> = {
   map: '[role="treegrid"] [role="row"][tabindex="0"]',
   table: '[data-grid="subjects"] [role="gridcell"][tabindex="0"]',

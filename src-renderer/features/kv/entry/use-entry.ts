@@ -12,7 +12,7 @@ import { afterRead, afterStored, isEdited, useEdits, type Base } from './edits.t
 
 export type Reading = { at: 'loading' } | { at: 'ready'; base: Base } | { at: 'failed'; error: ErrorData };
 
-/** One write as it was sent. Its id makes the server store it only once, even if it is sent again. */
+/** One write as it was sent. Its id lets the server deduplicate a retry, so that the value is stored only once. */
 interface Sent {
   bytes: Uint8Array;
   /** The expected revision: `null` for any, 0 for a key that must not exist. */

@@ -21,11 +21,11 @@ export interface MessageList {
   readFrom: ReadFrom | null;
   error: ErrorData | null;
   isFollowing: boolean;
-  /** Number of messages that arrived since the list last showed the newest one. */
+  /** The number of sequences that are newer than the top line of the view. Always 0 in oldest-first order. */
   newer: number;
   setHeight: (height: number) => void;
   scrollBy: (px: number) => void;
-  /** Scrolls to a sequence, in the upper third of the view. */
+  /** Scrolls so that a sequence is in the upper third of the view. */
   jump: (seq: number) => void;
   toFirst: () => void;
   toLast: () => void;

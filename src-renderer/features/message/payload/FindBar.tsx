@@ -16,7 +16,9 @@ interface FindBarProps {
   onClose: () => void;
 }
 
-/** Finds text in the payload. Enter goes to the next match, Shift Enter to the one before, Esc closes. */
+/**
+ * Finds text in the payload. Enter goes to the next match, Shift+Enter to the previous match, and Esc closes the bar.
+ */
 export function FindBar({ text, at, total, isPart, onText, onStep, onClose }: FindBarProps) {
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter') onStep(event.shiftKey ? -1 : 1);

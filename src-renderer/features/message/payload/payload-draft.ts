@@ -19,7 +19,7 @@ export interface DraftProblem {
 
 export const emptyDraft: PayloadDraft = { form: 'json', text: '' };
 
-/** Whether the text is meant as JSON. */
+/** Whether the text begins like a JSON object or array. */
 export function looksLikeJson(text: string): boolean {
   return /^\s*[{[]/.test(text);
 }

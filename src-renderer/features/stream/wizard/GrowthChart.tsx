@@ -10,7 +10,7 @@ const RIGHT = 352;
 const TOP = 28;
 const BOTTOM = 112;
 
-/** Charts how the size of one replica grows over time, until it reaches the first limit. */
+/** Charts how the size of one replica grows over time, until it reaches any of the stream's limits. */
 export function GrowthChart({ growth }: { growth: Growth }) {
   const span = shownSeconds(growth);
   const { ceiling, fullAfter, maxAge, by } = growth;

@@ -15,7 +15,7 @@ interface OnLesson {
   id: string;
   title: string;
   from: 'beginning' | 'where-left';
-  /** The step at which to continue, from 1; `null` starts at the first step. */
+  /** The 1-based number of the step at which to resume; `null` starts from the beginning. */
   step: number | null;
   problems: number;
   stops: NodeStops;

@@ -54,7 +54,8 @@ export function useLead(): { audience: number } {
           })
           .catch(() => {});
       },
-      // Throttle instead of debouncing, because a playing replay changes the moment faster than this delay.
+      // Throttle the updates. A debounce would never fire during playback, where the moment changes more often than
+      // `SEND_MS`.
       Math.max(0, sentAt.current + SEND_MS - performance.now()),
     );
     return () => clearTimeout(timer);

@@ -64,7 +64,7 @@ export function doneOf(lessons: readonly LessonSummary[]): { done: number; of: n
   return { done: usable.filter(({ progress }) => progress.at === 'done').length, of: usable.length };
 }
 
-/** The step at which a lesson continues, from 1; `null` if it starts at the first step. */
+/** Returns the 1-based number of the step at which a lesson resumes; `null` if it starts from the beginning. */
 export function goesOnAt({ progress }: Pick<LessonSummary, 'progress'>): number | null {
   if (progress.at === 'started') return progress.step + 1;
   return progress.at === 'done' && progress.step !== null ? progress.step + 1 : null;
