@@ -123,6 +123,12 @@ export function unusedPermissions(authorization: Fields, lineOf: LineOf): Remark
   return [leftOut(reason, lineOf(authorization, key))];
 }
 
+/** Returns a remark for each user who logs in with an NKey, because a role of a design has a password. */
+export function lostNKeys(authorization: Fields, lineOf: LineOf): Remark[] {
+  const reason = 'A design has no NKey logins. This user is a role, which an export gives a password.';
+  return usersOf(authorization).flatMap((user) => ('nkey' in user ? leftOut(reason, lineOf(user, 'nkey')) : []));
+}
+
 function subjectIn(shared: unknown): string {
   return text(shared) ?? text(fields(shared)['subject']) ?? '';
 }

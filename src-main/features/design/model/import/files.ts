@@ -10,7 +10,7 @@ import { conflictsOf } from './conflicts.ts';
 import { catalogPage, faultOfPage, importCatalog, type CatalogPage } from './event-catalog.ts';
 import { FolderLinks } from './folder-links.ts';
 import { MAX_BYTES, MAX_FILES, type GivenFile } from './given-file.ts';
-import { missingPart, type ImportedDesign, type ReadLine } from './imported-design.ts';
+import { lostAccountName, missingPart, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import { crossFileVariableRemarks, resolved, withoutIncluded, type IncludedText } from './includes.ts';
 import { importDesign, isDesignText, type ImportResult } from './index.ts';
 import { binaryKind, tooLarge } from './other-kinds.ts';
@@ -180,13 +180,17 @@ async function importFolder(
     parts.push(path);
     kinds.add(read.imported.kind);
     understood.push(...(read.imported.columns ?? []));
-    const said = [...read.imported.remarks, ...conflictsOf(design, read.imported.design, 'file')];
+    const said = [
+      ...read.imported.remarks,
+      ...lostAccountName(read.imported, name),
+      ...conflictsOf(design, read.imported.design, 'file'),
+    ];
     remarks.push(...said.map((remark) => ({ ...remark, part: remark.part || place })));
     lines.push(...read.imported.lines.map((line) => ({ ...line, part: line.part || place })));
     design = applyChange(design, mergeDesign(design, read.imported.design)).design;
   }
   if (kinds.size === 0 && only !== null)
-    return { imported: null, fault: lines[0] ? `${only} is left out. ${lines[0].why}` : missingPart(only, parts) };
+    return { imported: null, fault: lines[0] ? `${only} is left out. ${lines[0].why}` : missingFile(only, parts) };
   if (kinds.size === 0) {
     const reasons = lines.filter(({ why }) => why !== NOTHING).map(({ found, why }) => `${found}: ${why}`);
     const summary = `None of the ${files.length} files has anything for a design.`;
@@ -209,6 +213,10 @@ async function importFolder(
     columns: understood,
   };
   return { imported, fault: null };
+}
+
+function missingFile(only: string, files: readonly string[]): string {
+  return `Of a folder, Jetlab can take one file alone, and it has no file ${only}. Choose one of these: ${files.join(', ')}.`;
 }
 
 /**

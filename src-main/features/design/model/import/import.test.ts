@@ -183,6 +183,7 @@ include ./more.conf
   expect(design.accounts).toEqual([{ name: 'SHOP' }, { name: 'FLEET', exports: [{ stream: 'fleet.>' }] }]);
   expect(notes).toEqual([
     'Jetlab did not read the included file ./more.conf. Import a folder that has both files.',
+    'A design has no NKey logins. This user is a role, which an export gives a password.',
     'Jetlab left out these fields: port, accounts.*.users.password, accounts.*.jetstream, accounts.*.users.pass.',
   ]);
 });

@@ -34,6 +34,7 @@ test('reads a configuration of nats-server with the files that it includes', asy
     expect.stringContaining('The file uses $MORE for subjects'),
     'Jetlab left out these fields: port, http.',
     expect.stringContaining('conf/accounts.conf uses $ORDERS from the file that includes it.'),
+    expect.stringContaining('lacks the name of the account SHOP'),
   ]);
 });
 

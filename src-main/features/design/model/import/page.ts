@@ -4,7 +4,7 @@ import { mergeDesign } from '../edit/merge.ts';
 import { importCommands } from './commands.ts';
 import { importConfigs } from './configs.ts';
 import { conflictsOf, withoutTwins } from './conflicts.ts';
-import type { ImportFormat, PartialImport, ReadLine } from './imported-design.ts';
+import { lostAccountName, type ImportFormat, type PartialImport, type ReadLine } from './imported-design.ts';
 import { importNack } from './nack.ts';
 import { importPrintedInfo } from './printed-info.ts';
 import { importProjectStreams } from './project-streams.ts';
@@ -92,7 +92,7 @@ export const importPage: ImportFormat = (source) => {
   const conflicts: Remark[] = [];
   for (const part of parts) {
     const { design: own, twins } = withoutTwins(part.design, part.lines ?? []);
-    conflicts.push(...twins, ...conflictsOf(design, own, 'part of the page'));
+    conflicts.push(...twins, ...lostAccountName(part, design.name), ...conflictsOf(design, own, 'part of the page'));
     design = applyChange(design, mergeDesign(design, own)).design;
   }
   const read = parts.flatMap((part): readonly ReadLine[] => part.lines ?? []);

@@ -1,7 +1,7 @@
 import type { PlannedRole } from '#domain/access/roles.ts';
 import type { PlannedAccount } from '../document.ts';
 import { importCommands } from './commands.ts';
-import { readPart, unusedPermissions, USED, type Part } from './conf-account.ts';
+import { lostNKeys, readPart, unusedPermissions, USED, type Part } from './conf-account.ts';
 import { normalizeOptions } from './conf-keys.ts';
 import { besideOptions, hasConfText, hasInside, optionsIn, PLANNED } from './conf-options.ts';
 import { conform } from './conform.ts';
@@ -85,6 +85,7 @@ export const importServerConf: ImportFormat = (source) => {
     );
   const owners = [root['authorization'], ...taken.map(([, account]) => account)];
   remarks.push(...owners.flatMap((owner) => unusedPermissions(fields(owner), lineOf)));
+  remarks.push(...owners.flatMap((owner) => lostNKeys(fields(owner), lineOf)));
   const everyPart = [
     readPart('', root, fields(root['authorization']), lineOf),
     ...taken.map(([account, value]) => readPart(account, fields(value), fields(value), lineOf)),
@@ -138,7 +139,16 @@ export const importServerConf: ImportFormat = (source) => {
   );
   remarks.push(...unusedFields([root], [...USED, ...variables], lineOf, new Map(beside)));
   const choices = all.length > 1 ? all.map(([account]) => account) : [];
-  return { kind: 'nats-server configuration', design, remarks, lines, parts: choices, hasPart: taken.length > 0 };
+  const named = !areApart && only?.[0] === design.name ? { account: design.name } : {};
+  return {
+    kind: 'nats-server configuration',
+    design,
+    remarks,
+    lines,
+    parts: choices,
+    hasPart: taken.length > 0,
+    ...named,
+  };
 };
 
 /** Converts each user to a role with a unique name, and lists what became of each user and mapping. */

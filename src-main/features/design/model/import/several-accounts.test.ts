@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { importFiles } from './files.ts';
 import { importDesign } from './index.ts';
 import { gapsOf, read } from './testing/read-import.ts';
 
@@ -52,4 +53,23 @@ test('/jsz of some nodes of a cluster says that streams can be missing', () => {
   expect(gapsOf(JSON.stringify(page('n1')))).toContain('without a replica on that node are missing');
   expect(gapsOf(JSON.stringify(answers))).not.toContain('without a replica');
   expect(gapsOf(JSZ)).not.toContain('without a replica');
+});
+
+test('an NKey login is named as left out', () => {
+  expect(gapsOf('accounts { APP { users: [{ nkey: UABC }] } }')).toContain('no NKey logins');
+});
+
+test('the name of the only account is named as left out where the design has another', async () => {
+  const conf = 'accounts { APP { users: [{ user: a, permissions: { publish: a.b } }] } }';
+  const files = Object.entries({ 'nats.conf': 'include "auth.conf"', 'auth.conf': conf }).map(([path, text]) => ({
+    path,
+    bytes: new TextEncoder().encode(text),
+  }));
+
+  const { imported } = await importFiles(files, 'nats', null, TextDecoder);
+
+  expect(imported?.remarks.map(({ text }) => text).join(' ')).toContain('the name of the account APP');
+  expect(gapsOf(`# Plan\n\n| subject |\n|---|\n| x.y |\n\n\`\`\`conf\n${conf}\n\`\`\`\n`)).toContain(
+    'the name of the account APP',
+  );
 });
