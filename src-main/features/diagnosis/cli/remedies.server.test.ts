@@ -269,6 +269,17 @@ test('sequences that a purge has skipped are not said to be lost messages', asyn
   }
 });
 
+test('max_age is named for a gap behind a message with the TTL never', async () => {
+  await fill('GAPS', { max_age: 1e9, duplicate_window: 1e9, allow_msg_ttl: true });
+  await jetstream(connection).publish('GAPS.a', 'x', { ttl: 'never' });
+  await publish('GAPS.b');
+  await until('the second is gone', async () => (await manager.streams.info('GAPS')).state.messages === 1);
+
+  const { balance } = await ask<ShownVerdict>('why', 'GAPS');
+
+  expect(balance).toContainEqual({ label: 'Gone', value: expect.stringContaining('max_age') });
+});
+
 test('a TTL is not said to outlast max_age', async () => {
   await fill('BRIEF', { max_age: 1e9, duplicate_window: 1e9, allow_msg_ttl: true });
 

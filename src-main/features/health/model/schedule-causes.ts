@@ -6,7 +6,7 @@ import { scheduleRisks } from '#features/stream/model/schedule-risks.ts';
 import type { StreamCase } from './stream-case.ts';
 
 const MAX_SHOWN = 10;
-const EXEMPT = 'Only a schedule with the TTL never is exempt.';
+const EXEMPT = 'The TTL never exempts a schedule, but only until a server restarts.';
 
 const hasSchedules = ({ stream }: StreamCase): boolean => stream.config.allow_msg_schedules === true;
 

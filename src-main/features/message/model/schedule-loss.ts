@@ -52,19 +52,22 @@ export function scheduleLoss(
 }
 
 function byAge({ schedule, ttl, storedAt, nextAt }: ScheduleFacts, config: StreamConfig): ScheduleLoss | null {
-  // A TTL of `never` exempts a message from max_age. A longer TTL does not.
-  if (ttl < 0) return null;
-  const [ttlNanos, maxAge] = [ttl * 1e9 || Infinity, config.max_age || Infinity];
+  const [ttlNanos, maxAge] = [ttl > 0 ? ttl * 1e9 : Infinity, config.max_age || Infinity];
   const lifetime = Math.min(ttlNanos, maxAge);
   if (lifetime === Infinity) return null;
   const isOwn = ttlNanos < maxAge;
   const removes = `${isOwn ? 'its TTL' : 'max_age of the stream'} removes it ${formatDuration(nanosFromWire(lifetime))} after it was stored`;
   const remedy = isOwn
     ? 'Publish the schedule without a TTL. The header Nats-Schedule-TTL limits the messages that it publishes'
-    : `Raise max_age, or ${config.allow_msg_ttl ? '' : 'turn on allow_msg_ttl and '}publish the schedule with the TTL never`;
-  if (nextAt !== null && storedAt + lifetime / 1e6 < nextAt)
-    return { cause: 'expires', severity: 'critical', text: `It will not fire: ${removes}.`, remedy };
-  if (schedule.startsWith('@at ')) return null;
+    : 'Raise max_age, or keep the schedule in a stream without one';
+  const expiresFirst = nextAt !== null && storedAt + lifetime / 1e6 < nextAt;
+  if (!expiresFirst && schedule.startsWith('@at ')) return null;
+  // The TTL `never` exempts a message from max_age, but not when a server starts. A longer TTL does not exempt it.
+  if (ttl < 0) {
+    const text = 'A restart of its servers can remove it once it is older than max_age, in spite of its TTL never.';
+    return { cause: 'expires', severity: 'info', text, remedy };
+  }
+  if (expiresFirst) return { cause: 'expires', severity: 'critical', text: `It will not fire: ${removes}.`, remedy };
   return { cause: 'expires', severity: 'warning', text: `It will stop repeating: ${removes}.`, remedy };
 }
 

@@ -91,6 +91,8 @@ export function limitsAtWork(flow: StreamFlow, now: number): string[] {
   // With `max_age`, or a retention that deletes acked messages, a stream that is far below `max_bytes` now may have
   // been full before.
   const mayHaveShrunk = age > 0 || (config.retention ?? 'limits') !== 'limits';
+  // An older message with the TTL `never` stays, so then `max_age` can leave a gap too.
+  const mayHaveExpired = isOldestGone || (gone > 0 && config.allow_msg_ttl === true);
   const isCopy = config.mirror != null;
   return [
     discardsOld && count > 0 && came > count && `max_msgs ${formatCount(count)}`,
@@ -101,7 +103,7 @@ export function limitsAtWork(flow: StreamFlow, now: number): string[] {
         state.bytes > Math.min(bytes * NEARLY_FULL, bytes - MAX_MESSAGE_BYTES)) &&
       `max_bytes ${writeBytes(bytes)}`,
     each > 0 && came > each && config.discard_new_per_subject !== true && `max_msgs_per_subject ${formatCount(each)}`,
-    isOldestGone && age > 0 && (isCopy || now - (beganAt(flow) ?? 0) >= age / 1e6) && `max_age ${duration(age)}`,
+    mayHaveExpired && age > 0 && (isCopy || now - (beganAt(flow) ?? 0) >= age / 1e6) && `max_age ${duration(age)}`,
   ].filter((limit) => limit !== false);
 }
 

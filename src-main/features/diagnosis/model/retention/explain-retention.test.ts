@@ -32,3 +32,18 @@ test('a message that a consumer may have given up does not read like an acked on
 
   expect(keeps.join(' ')).toContain('Not checked: whether billing gave it up');
 });
+
+test('the TTL never is not said to protect a message from max_age for good', () => {
+  const { ends } = explainRetention({
+    config: { name: 'ORDERS', max_age: 2e9, allow_msg_ttl: true },
+    state: { messages: 1, bytes: 40 },
+    message: { seq: 1, subject: 'orders', at: 0, headers: { 'Nats-TTL': 'never' } },
+    older: 0,
+    onSubject: null,
+    readers: [],
+    unanswered: null,
+    now: 0,
+  });
+
+  expect(ends[0]).toMatchObject({ by: 'max-age', at: null, text: expect.stringContaining('A restart') });
+});

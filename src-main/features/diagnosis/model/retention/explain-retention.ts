@@ -125,6 +125,11 @@ function* byTime({ config, message, now }: RetentionCase): Generator<End> {
   const age = (config.max_age ?? 0) / 1e6;
   if (age > 0 && ttl >= 0)
     yield inTime('max-age', at + age, now, `it is older than max_age (${duration(config.max_age)})`);
+  // nats-server 2.15.1 ignores the TTL `never` when it applies max_age to its files at a start.
+  if (age > 0 && ttl < 0 && config.storage !== 'memory') {
+    const text = `A restart of its servers can, once it is older than max_age (${duration(config.max_age)}), in spite of its TTL never.`;
+    yield { by: 'max-age', at: null, after: null, text };
+  }
   const due = config.allow_msg_schedules === true ? /^@at (.+)$/.exec(headers['Nats-Schedule'] ?? '')?.[1] : undefined;
   if (due !== undefined) yield inTime('schedule', Date.parse(due), now, 'it is due, and the stream publishes it');
 }
