@@ -11,8 +11,8 @@ import type { ClusterTimings } from './timings.ts';
 
 export interface ClusterOptions {
   /**
-   * The initial nodes of all sites. A lab of one cluster has one, three or five, and their order decides which node
-   * opens a route to which (see `port-block.ts`).
+   * The initial nodes of all sites. A lab of one cluster has one, three or five nodes, and their order decides which
+   * node opens a route to which (see `port-block.ts`).
    */
   nodes: readonly NodeName[];
   /** The lab's sites. Needed only if it has several sites, or if nodes were added or removed. */

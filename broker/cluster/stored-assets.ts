@@ -6,7 +6,7 @@ export interface StoredAsset {
   account: string;
   stream: string;
   consumer: string | null;
-  /** The configured number of replicas; 0 for a consumer that has as many as its stream. */
+  /** The configured number of replicas; 0 for a consumer that inherits the number from its stream. */
   replicas: number;
   /** The tags that a stream's placement demands. */
   tags?: string[];

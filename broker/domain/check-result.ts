@@ -5,7 +5,8 @@ export const Figure = z.object({ label: z.string(), value: z.string() });
 export type Figure = z.infer<typeof Figure>;
 
 /**
- * The result of a check that has shown its problem to be absent. `evidence` has at least one figure that shows this.
+ * The result of a check that has ruled out the problem it looks for. `evidence` has at least one figure that shows
+ * this.
  */
 export const RuledOut = z.object({
   result: z.literal('ruled-out'),

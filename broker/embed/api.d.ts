@@ -243,9 +243,14 @@ export interface Members {
     replicas: number;
     members: string[];
     leader: string | null;
-    /** Whether its only copy was on the removed node, or its last sequence or ack floor went back. */
+    /**
+     * Whether the only copy of the stream or consumer was on the removed node, or its last sequence or ack floor went
+     * back.
+     */
     isLost: boolean;
-    /** Whether it may have lost data, which the servers' reports can neither show nor rule out. */
+    /**
+     * True if the stream or consumer may have lost data, and the servers' reports neither confirm nor rule out a loss.
+     */
     isUnchecked: boolean;
   }[];
 }

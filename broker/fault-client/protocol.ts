@@ -38,7 +38,7 @@ const Report = z.object({
   highest: sequence,
   /** When the client first received a message that it did not ack at once, in milliseconds since the epoch. */
   since: z.number().nullable(),
-  /** The sequence of the poison message, and how often it was delivered. */
+  /** The sequence of the poison message, and how many times it was delivered. */
   poison: z.object({ sequence: count, deliveries: count }).nullable(),
 });
 export type ClientReport = z.infer<typeof Report>;

@@ -18,7 +18,10 @@ export async function seeHealed(options: {
   areOthersSet(): boolean;
   isOver(): boolean;
   withinMs?: number | undefined;
-  /** Set if the fault has ended by itself. The recovery may then have been complete before, so its time is unknown. */
+  /**
+   * Set if the fault has ended by itself. The lab may then have recovered before the first check, in which case the
+   * duration of the recovery is unknown.
+   */
   hasEndedByItself?: boolean;
 }): Promise<FaultProof | null> {
   const begun = performance.now();

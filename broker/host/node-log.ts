@@ -7,7 +7,10 @@ import { LogRing } from '../server/log-ring.ts';
 /** Number of lines in memory for each node. */
 const HELD_LINES = 5_000;
 
-/** The log of one node, across its restarts: the newest lines in memory, all lines in `<dir>/nats.log`. */
+/**
+ * The log of one node, across its restarts. The newest lines are kept in memory. Lines are also written to
+ * `<dir>/nats.log`, which rotates at 5 MiB and keeps one older file, `nats.log.1`.
+ */
 export class NodeLog {
   readonly ring = new LogRing<LogLine>(HELD_LINES);
   readonly #node: string;

@@ -8,8 +8,9 @@ interface Asset {
 }
 
 /**
- * Returns those of the streams and consumers that the meta leader no longer lists. It also lists the ones whose members
- * are all down. A request that fails, or a list of several pages, proves no deletion.
+ * Returns the `assets` that were deleted, which are those that the meta leader no longer lists. The meta leader still
+ * lists an asset whose members are all down. An asset does not count as deleted if the request for its list fails, or
+ * if that list has several pages.
  */
 export async function findDeleted<T extends Asset>(
   api: JetStreamApi<RequestContext>,

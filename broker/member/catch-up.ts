@@ -72,7 +72,10 @@ function stallError(run: ChangeRun, move: ReplicaMove, { groups }: Survey): Jetl
   return run.failure(`${stalled} (${status})`, wayOut);
 }
 
-/** Throws if a group has no leader, and no node is left that the user could start to give it one. */
+/**
+ * Throws if a group has no leader although all its remaining members are connected, so that starting a node cannot
+ * help.
+ */
 function requireLeaders(run: ChangeRun, moves: readonly ReplicaMove[], { groups, connected }: Survey): void {
   const { nodes } = run.lab.cluster.layout;
   const [first, ...others] = moves.filter(({ id }) => {

@@ -31,7 +31,8 @@ export async function join(run: ChangeRun, node: NodeName): Promise<string> {
     connected.includes(node) && (meta.leader === node || meta.current.includes(node));
   const { meta, connected } = await run.watch(hasJoined, STUCK_MS);
   // On a busy machine, a new node of nats-server 2.10 sometimes has all its routes, but the meta leader never hears
-  // from it. A restart of the node ends this; a new meta leader does not. The node has no replicas yet.
+  // from it. Restarting the node fixes this, but a new meta leader does not. The restart is safe, because the node has
+  // no replicas yet.
   const isStuck = connected.includes(node) && meta.leader !== null && !meta.members.includes(node);
   if (isStuck) await cluster.restartNode(node, run.options.by);
   const survey = await run.watch(hasJoined, JOIN_MS - STUCK_MS);

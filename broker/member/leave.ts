@@ -45,9 +45,10 @@ export async function includeAgain({ lab, operation }: ChangeRun, node: NodeName
   const { cluster } = lab;
   const wasExcluded = operation.steps.some(({ kind, startedAt }) => kind === 'exclude' && startedAt !== null);
   if (!wasExcluded || !cluster.layout.nodes.includes(node)) return;
-  // The servers may have removed the node already. A reload would then turn its JetStream on again, without its data.
+  // Skip a node whose removal has begun, because the servers may have removed it already. A reload would then turn its
+  // JetStream on again, without its data.
   if (membersOf(lab.shape())?.leaving === node) return;
-  // A node that is down cannot reload. It starts without the tag.
+  // Ignore a failed reload: a node that is down cannot reload, but it starts without the `!jetstream` tag.
   await cluster.excludeFromPlacement(node, false).catch(() => undefined);
 }
 

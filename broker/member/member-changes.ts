@@ -155,7 +155,10 @@ export class MemberChanges {
     }
   }
 
-  /** Moves the streams that clients created on the node between the plan and the node's exclusion from placement. */
+  /**
+   * Moves the streams that clients created on the node after the plan was made and before the node was excluded from
+   * placement.
+   */
   async #moveLatecomers(run: ChangeRun): Promise<string | null> {
     let evidence: string | null = null;
     for (let round = 0; round < MAX_ROUNDS; round += 1) {
@@ -195,7 +198,8 @@ async function requestMove(run: ChangeRun, { request }: Pick<MemberStep, 'reques
   } catch (error) {
     if (!isJetlabError(error)) throw error;
     const code: unknown = Reflect.get(error.details, 'serverCode');
-    // An interrupted change has begun this move. The next step waits for it, and fails if it makes no progress.
+    // Not an error: an earlier, interrupted change has already begun this move. The next step waits for the move, and
+    // fails if the move makes no progress.
     if (code === MOVING && run.plan.change.kind !== 'move') return 'The servers are moving it already.';
     if (code === MOVING)
       throw run.failure('the servers are still moving the stream (10124)', 'Wait until that move has ended.');

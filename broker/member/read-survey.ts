@@ -16,7 +16,10 @@ import type { MemberLab } from './member-lab.ts';
 
 /** The timeout for a node's monitoring response. It is long, so that a slow node is not mistaken for a dead one. */
 const ANSWER_MS = 10_000;
-/** A node that has just started is ready before it has all its routes. The others dial it again once a second. */
+/**
+ * How long to wait for the routes of a node that has just started, and how often to check. Such a node is ready before
+ * it has all its routes, because the other nodes dial it only once a second.
+ */
 const ROUTES = { timeoutMs: 5_000, everyMs: 100 };
 
 /** A stream or consumer of one node. `account` is `null` for the lab's account for applications. */
@@ -38,7 +41,8 @@ export async function readSurvey(lab: MemberLab, starting = 0): Promise<Survey> 
   const last = membersOf(lab.shape())?.lastNumber ?? 0;
   const known = [...layout.nodes, ...Array.from({ length: last }, (_, i) => `n${i + 1}`)];
   const names = new Map(known.map((node) => [peerIdOf(node), node]));
-  // A node turns its JetStream off when the servers have removed it, and then no longer counts towards the majority.
+  // Do not count a node that the servers have already removed towards the majority. Such a node has turned its
+  // JetStream off.
   const leaving = membersOf(lab.shape())?.leaving;
   const isOut = reports.some(({ node, jsz }) => node === leaving && jsz.disabled);
   const size = regionNodes(layout.sites).length - Number(isOut);
@@ -127,9 +131,12 @@ async function groupsOnlyOn(
   });
 }
 
-/** Returns the streams and consumers that were deleted after their node went down. Its disk still has them. */
+/**
+ * Returns the streams and consumers that were deleted after their node went down, and so are still on that node's disk.
+ */
 async function deletedAmong(unreported: Asset[], { cluster }: MemberLab, { meta, groups }: Survey): Promise<Asset[]> {
-  // If a replicated consumer still existed, the other members of its stream would report it.
+  // An unreported replicated consumer counts as deleted: if it still existed, the other members of its stream would
+  // report it.
   const replicated = unreported.filter(
     ({ account, stream, consumer, replicas }) =>
       consumer !== null && replicas !== 1 && groups.has(groupName(account, stream, null).id),

@@ -78,8 +78,8 @@ export function credentialsOf(access: LabAccess, account: string, user: string, 
 }
 
 /**
- * A JWT of the user "lab" that logs in without a signature. An MQTT client can only send a password, and a web page
- * should not hold a seed.
+ * Returns a bearer JWT for the user "lab", with which a client logs in without a signature. This is needed because an
+ * MQTT client can only send a password, and a web page should not hold a seed.
  */
 export function bearerJwt(access: LabAccess): string {
   const nats = { ...UNLIMITED, bearer_token: true, type: 'user', version: 2 };

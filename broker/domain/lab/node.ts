@@ -77,8 +77,8 @@ export const NodeSnapshot = z.object({
   state: NodeState,
   ports: NodePorts,
   /**
-   * The member that this node was started to replace, until that member is removed. This node's client port is
-   * temporary for so long.
+   * The member that this node was started to replace, until that member is removed. Until then, this node has a
+   * temporary client port.
    */
   replacing: NodeName.optional(),
   /**

@@ -1,12 +1,12 @@
 import type { NodeName } from './node.ts';
 import type { GroupReport } from './raft-view.ts';
 
-/** A sample of how far a group's leader had got at one time. Followers are compared with these samples. */
+/** A sample of the position of a group's leader at one moment. Followers are compared with these samples. */
 export interface ProgressSample {
   /** Milliseconds since the epoch, by the server's clock. */
   time: number;
   /**
-   * How far the leader had got: the last sequence for a stream, and the committed Raft index for the meta group and for
+   * The leader's position: the last sequence for a stream, and the committed Raft index for the meta group and for
    * consumers.
    */
   reached: number;

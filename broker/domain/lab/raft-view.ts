@@ -5,7 +5,10 @@ import type { RaftGroup } from './raft.ts';
 /** What one node reports about its Raft groups: the fields of `/jsz`, `/raftz` and `/routez` that Jetlab uses. */
 export interface NodeView {
   node: NodeName;
-  /** The node's id in Raft groups. A server that has not met the node since its own start reports only this id. */
+  /**
+   * The node's id in Raft groups. A server reports only this id, and not the node's name, if it has not been connected
+   * to the node since the server started.
+   */
   peerId?: string;
   /**
    * `ready`: all of the node's streams and consumers are up to date. `joining`: the node answers, but is still

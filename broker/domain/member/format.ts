@@ -11,7 +11,7 @@ import type {
   ResultGroup,
 } from './member-change.ts';
 
-/** The way out for a stream that lacks a replica although a node has room for it. */
+/** Advice for a stream that lacks a replica although a node has room for it. */
 export const REFILL = 'To fill such a stream, lower its num_replicas to the members that it has, and raise it again.';
 
 /** Formats a change of nodes or replicas as an imperative: "Replace n3". */

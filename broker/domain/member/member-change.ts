@@ -148,7 +148,9 @@ export const ResultGroup = GroupName.extend({
   lastSequence: z.object({ before: z.number().nullable(), after: z.number().nullable() }).nullable(),
   /** Whether the only copy was on a removed node, or the stream's last sequence went back. */
   isLost: z.boolean(),
-  /** Set if the change may have lost data of the group, and the servers' reports cannot tell whether it has. */
+  /**
+   * Set if the change may have lost data of the group, and the servers' reports neither confirm nor rule out a loss.
+   */
   isUnchecked: z.literal(true).exactOptional(),
 });
 export type ResultGroup = z.infer<typeof ResultGroup>;

@@ -26,8 +26,9 @@ export function planBalance(survey: Survey): PlannedGroup[] {
 }
 
 /**
- * Finds handovers that take one leadership from a node and give one to a node that leads at least two groups fewer;
- * `null` if there are none. If the two nodes share no group, nodes in between each take one and pass one on.
+ * Finds leader changes that move one leadership from a node to another node that leads at least two fewer groups;
+ * `null` if there are none. If the two nodes share no group, the result is a chain in which each intermediate node
+ * gains one leadership and gives up another.
  */
 function nextHandovers(leaders: Leaders, nodes: readonly NodeName[]): Handover[] | null {
   const ledBy = Map.groupBy(leaders.keys(), (group) => leaders.get(group));

@@ -9,7 +9,10 @@ import type { MemberChange, PlannedGroup } from './member-change.ts';
 import { missingForMajority } from './plan-groups.ts';
 import type { PlanInput } from './plan-input.ts';
 
-/** The conditions of a member change. Each `require…` method throws `member-change-impossible` with the way out. */
+/**
+ * Checks the preconditions of a member change. If one is not met, its `require…` method throws
+ * `member-change-impossible` with advice on what to do.
+ */
 export class PlanChecks {
   readonly #change: MemberChange;
   readonly #input: PlanInput;
@@ -52,8 +55,9 @@ export class PlanChecks {
   }
 
   /**
-   * Refuses the change while a node reaches some of the others, but no majority. It may still lead streams, so the plan
-   * cannot say what happens to them. A node that leaves is killed first, and so does not count.
+   * Refuses the change while a node has routes to some other nodes, but not to a majority. Such a node may still lead
+   * streams, so the plan cannot predict what happens to those streams. The node that is being removed or replaced is
+   * ignored, because it is killed first.
    */
   requireClearSides(): void {
     const change = this.#change;
@@ -118,7 +122,10 @@ export class PlanChecks {
     return `Bring ${absent.join(' and ')} back, or first give up what is gone for good: ${this.#giveUp(absent[0] ?? '')}.`;
   }
 
-  /** The command for a node that is gone for good. A full lab has no ports for a replacement. */
+  /**
+   * Returns the command to suggest for a node that will not come back: `replace`, or `remove` if the lab already has
+   * `MAX_NODES` nodes and so no ports for a replacement.
+   */
   #giveUp(node: NodeName): string {
     return `\`jetlab node ${this.#nodes.length < MAX_NODES ? 'replace' : 'remove'} ${node}\``;
   }

@@ -54,7 +54,10 @@ export function isStranded({ kind, outcome, candidates }: PlannedGroup): boolean
   return kind === 'stream' && outcome === 'lost' && candidates.length === 0;
 }
 
-/** Returns the unreachable members of a group if the others are no majority once `from` has left; otherwise none. */
+/**
+ * Returns the unreachable members of a group if, once `from` has left, the reachable members are not a majority.
+ * Otherwise returns an empty list.
+ */
 export function missingForMajority({ members, from }: PlannedGroup, { connected }: Survey): NodeName[] {
   const remaining = members.filter((node) => node !== from);
   const absent = remaining.filter((node) => !connected.includes(node));
@@ -120,7 +123,8 @@ function outcomeOf(
     if (hasRecipient || others.length >= group.replicas) return 'moves';
     return how === 'move' || others.length === 0 ? 'stays' : 'too-few';
   }
-  // Of a replicated group that no running node has, Jetlab may know only the member whose disk it has read.
+  // A replicated group may have more members than are listed here: if no running node has the group, Jetlab may know
+  // only the member whose disk it has read. Such a group is only at risk, not certainly lost.
   if (others.length === 0) return group.replicas > 1 && !survey.answering.includes(node) ? 'at-risk' : 'lost';
   // The only replica was being moved when its node went down. Only that node knows whether the new replica is complete.
   if (group.replicas === 1 && group.leader === null) {
@@ -128,9 +132,11 @@ function outcomeOf(
     return others.some(hasCopy) ? 'at-risk' : 'lost';
   }
   const running = others.filter((member) => survey.connected.includes(member));
-  // A group still reports its leader for some seconds after it has lost its quorum.
+  // Trust the reported leader only if a quorum is reachable, because a group still reports its leader for some seconds
+  // after it has lost its quorum.
   const reachable = group.members.filter((member) => survey.connected.includes(member));
-  // The target of a move cannot be elected without the only other member, so that member's claim to lead holds.
+  // Also trust the reported leader if `node` is the target of a move and the group has only one other member: `node`
+  // cannot have been elected without that member's vote.
   const isOnlyOrigin = others.length === 1 && group.desired?.members.includes(node) === true;
   const leader = isOnlyOrigin || hasQuorum(reachable.length, group.members.length) ? group.leader : null;
   if (!haveAllAcked(running, { ...group, leader }) || (group.replicas === 1 && group.leader === node)) return 'at-risk';
@@ -160,7 +166,8 @@ function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departur
     const fitting = recipients.filter((recipient) => fits(group, recipient)).map((recipient) => recipient.node);
     const chosen = chosenWithout(node, group);
     if (chosen === null) {
-      // The servers place all missing replicas at once, or none. Only a node that joins gets one in any case.
+      // The servers place all missing replicas at once, or none. If there are too few free nodes for all of them, only
+      // a newly joining node still gets a replica.
       const free = fitting.filter(isFree);
       const isEnough = free.length >= group.replicas - kept.length;
       return isEnough ? free : free.filter((name) => !survey.connected.includes(name));
@@ -181,8 +188,9 @@ function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departur
 }
 
 /**
- * The members that a group keeps when `node` leaves. If the group is being moved to that node, the servers start from
- * its future members, so the origin of the move can become its target.
+ * The members that a group keeps when `node` leaves. If the group is being moved to that node, the servers base their
+ * choice on the group's future members. The node that the group is moving away from can then be chosen to get the
+ * replica.
  */
 function keptWithout(node: NodeName, { members, desired }: SurveyedGroup): NodeName[] {
   return (desired?.members.includes(node) ? desired.members : members).filter((member) => member !== node);
@@ -219,7 +227,8 @@ export function planned(
   candidates: NodeName[],
 ): PlannedGroup {
   const { replicas, members, copies, leader } = group;
-  // If the only replica was being moved, another node has a partial copy, which says nothing about the loss.
+  // For a group's only replica, take the size from `from`. If that replica was being moved, another node has a partial
+  // copy, which does not show how much data would be lost.
   const isOnlyReplica = outcome === 'lost' || (replicas === 1 && leader === null);
   const state = isOnlyReplica ? copies.get(from ?? '') : (copies.get(leader ?? '') ?? [...copies.values()][0]);
   const chosen = from === null ? null : chosenWithout(from, group);

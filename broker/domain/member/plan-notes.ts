@@ -13,8 +13,8 @@ const MAX_NAMED = 10;
 
 /**
  * Names the ephemeral consumers that the servers delete when `node` is removed. A client may rely on one that has a
- * name and a long `inactive_threshold`. Ordered consumers and watchers are ephemeral too, so this needs no
- * confirmation.
+ * name and a long `inactive_threshold`. The user need not confirm their deletion, because ordered consumers and
+ * watchers are ephemeral too.
  */
 export function describeEphemerals(survey: Survey, node: NodeName): string[] {
   const labels = inOrder(survey)
@@ -83,7 +83,7 @@ export function describeAbsentTargets(survey: Survey, groups: readonly PlannedGr
   return [...new Set(notes)];
 }
 
-/** Warns that the servers may choose an unreachable node for a stream that no reachable one can take. */
+/** Warns that the servers may choose an unreachable node for a stream's replica if no reachable node can take it. */
 export function describeAbsentSpares(groups: readonly PlannedGroup[], absent: readonly NodeName[]): string[] {
   const unplaced = groups.filter(({ kind, outcome }) => kind === 'stream' && outcome !== 'moves');
   return absent
@@ -94,7 +94,7 @@ export function describeAbsentSpares(groups: readonly PlannedGroup[], absent: re
     );
 }
 
-/** Says that an even number of nodes survives no more failures than one node less. */
+/** Warns that a cluster with an even number of nodes tolerates no more failures than a cluster with one node fewer. */
 export function describeEvenSize(size: number): string[] {
   if (size % 2 === 1) return [];
   const spare = tolerates(size) === 0 ? 'none may be down' : `${size} nodes survive no more failures than ${size - 1}`;

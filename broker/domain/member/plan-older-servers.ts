@@ -15,7 +15,7 @@ export const PREFERRED_LEADER_SINCE = '2.11.0';
 const COPIES_SEALED_SINCE = '2.12.0';
 
 /**
- * Adds to a draft what older servers put at risk.
+ * Adds to a draft plan the risks that come from servers older than `EVACUATE_SINCE`.
  *
  * @throws JetlabError `member-change-impossible` if these servers would damage a stream, or could not finish its move
  */
@@ -73,7 +73,7 @@ function describeFilling(survey: Survey, groups: readonly PlannedGroup[], versio
   ];
 }
 
-/** Refuses to move a stream that an interrupted move has left in a state from which older servers do not go on. */
+/** Refuses to move a stream that an interrupted move has left in a state from which older servers cannot recover. */
 function requireNoStuckMove(checks: PlanChecks, { groups, connected }: Survey, planned: readonly PlannedGroup[]): void {
   for (const { id, kind, label, from } of planned) {
     const group = groups.get(id);

@@ -90,7 +90,8 @@ export function resultOf(
         group?.emptyOn?.includes(group.leader ?? '') === true;
       const position = kind === 'consumer' ? comparePositions(before.groups.get(id), group) : 'unknown';
       const isLost = wentBack || isEmptied || position === 'reset' || (isRemoved && outcome === 'lost');
-      // A stream's sequences prove no safety: new messages can have taken the places of lost ones.
+      // An at-risk stream stays unchecked even if its last sequence did not go back, because new messages may have
+      // reused the sequences of lost messages.
       const isUnchecked = !isLost && isRemoved && outcome === 'at-risk' && position === 'unknown';
       return {
         ...groupName(account, stream, consumer),
@@ -110,7 +111,8 @@ export function resultOf(
 function comparePositions(before?: SurveyedGroup, after?: SurveyedGroup): 'kept' | 'reset' | 'unknown' {
   if (before?.ackFloor === undefined || after?.ackFloor === undefined) return 'unknown';
   if (after.ackFloor >= before.ackFloor) return 'kept';
-  // The new leader of a replicated consumer can lack the last few acks, which is no reset.
+  // A lower ack floor above 0 does not prove that a replicated consumer was reset: its new leader can lack the last few
+  // acks.
   return after.ackFloor === 0 || after.replicas === 1 ? 'reset' : 'unknown';
 }
 
@@ -125,7 +127,8 @@ function hasCaughtUp(node: NodeName, group: SurveyedGroup, before: Survey): bool
   // follower is rarely current at the moment of a poll.
   if (group.kind === 'consumer') return node === group.leader || group.current.includes(node);
   const earlier = before.groups.get(group.id) ?? group;
-  // The leader alone is no measure, because a server can elect a replica that has stored nothing.
+  // Use the highest sequence of all members, not only the leader's, because the group can elect a replica that has
+  // stored nothing.
   const sequences = group.members.map((member) => earlier.copies.get(member)?.last_seq ?? 0);
   const target = Math.max(lastSequenceOf(earlier) ?? 0, ...sequences);
   return (group.copies.get(node)?.last_seq ?? 0) >= target;

@@ -3,7 +3,8 @@ import type { Survey, SurveyedGroup } from './survey.ts';
 
 /**
  * Returns, for each of the streams, the nodes that cannot reserve its `max_bytes`. The servers place no replica there.
- * Each stream in turn is taken to go to the node with the most room, so that the next ones find less.
+ * Assumes that each stream in turn goes to the node with the most free storage, which leaves less storage for the
+ * following streams.
  *
  * @param takers the nodes that could otherwise take a replica of a stream
  */
@@ -18,7 +19,8 @@ export function nodesWithoutRoom(
     if (stream.reserves === undefined) continue;
     const { storage, bytes } = stream.reserves;
     const key = (node: NodeName): string => `${node} ${storage}`;
-    // A node that has not started yet reports nothing. It is empty, and gets the limits of the others.
+    // A node that has not started yet has reported nothing. Assume that it is empty and has the same limits as the
+    // other nodes.
     const left = (node: NodeName): number => (room.get(node) ?? limits)[storage] - (taken.get(key(node)) ?? 0);
     const nodes = takers(stream);
     full.set(

@@ -61,13 +61,16 @@ export interface Survey {
   connected: NodeName[];
   /** The nodes that answer and have JetStream enabled, including those that are cut off from the majority. */
   answering: NodeName[];
-  /** The nodes that have no routes to a majority, but one to a `connected` node. They can still lead a stream. */
+  /** The nodes that have a route to a `connected` node, but not to a majority. They can still lead a stream. */
   partlyConnected: NodeName[];
   meta: { leader: NodeName | null; members: NodeName[]; current: NodeName[] };
   groups: ReadonlyMap<string, SurveyedGroup>;
   /** The bytes that each answering node can still reserve. */
   room: ReadonlyMap<NodeName, Record<Reservation['storage'], number>>;
-  /** The highest storage limits among the answering nodes. A fault can lower those of one node. */
+  /**
+   * The highest storage limits among the answering nodes. The limits can differ, because a fault can lower them on one
+   * node.
+   */
   limits: Record<Reservation['storage'], number>;
 }
 
@@ -79,8 +82,8 @@ export interface SurveyOptions {
   /** The id of the lab's account for applications. */
   account: string;
   /**
-   * Returns the node that has this peer id. Servers report only the id, not the name, of a peer that they have not met
-   * since their start.
+   * Returns the node that has this peer id. Servers report only the id, not the name, of a peer that they have not been
+   * connected to since they started.
    */
   nameOf(peer: string): NodeName | undefined;
 }

@@ -14,7 +14,7 @@ export const Connz = z.object({
       ip: text,
       port: count,
       name: textOrNull,
-      /** The client id of an MQTT client, which has no name. */
+      /** The client id of an MQTT client. MQTT clients have no `name`. */
       mqtt_client: textOrNull,
       lang: textOrNull,
       version: textOrNull,

@@ -133,7 +133,7 @@ export const Jsz = z.object({
       replicas: listOf(Replica),
     }),
   ),
-  /** With an operator, the id of an account is its public key. */
+  /** In operator mode, the id of an account is its public key. */
   account_details: listOf(
     z.object({ name: text, id: z.string().optional().catch(undefined), stream_detail: listOf(StreamDetail) }),
   ),

@@ -21,7 +21,7 @@ interface Reuse {
   attempt: Sent;
   /** All attempts with the new message's subject and content, oldest first. */
   tries: Sent[];
-  /** An attempt of the message that had the id first, or that the stream stored under it. */
+  /** An attempt of the other message: the message that used the id first, or that the stream stored under that id. */
   other: Sent;
 }
 

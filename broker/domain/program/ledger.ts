@@ -47,14 +47,17 @@ export interface Sent extends Observed {
   answer: Answer | null;
   /** When the response reached the program. */
   answeredAt: number | null;
-  /** The connection broke right after the response. A client may drop the data that it has not parsed by then. */
+  /**
+   * Set if the connection broke right after the response. The program may have missed the response, because a client
+   * can drop data that it has not parsed yet.
+   */
   isAnswerUncertain?: true;
   /** The stream that the ack names. */
   stream: string | null;
   sequence: number | null;
   /** The reason of a refusal. */
   reason: string | null;
-  /** Whether the publish expects a last sequence, as the create and the update of a key do. */
+  /** Whether the publish states an expected last sequence, as a KV create or update does. */
   isConditional: boolean;
   batch: BatchPart | null;
 }

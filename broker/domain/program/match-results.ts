@@ -87,8 +87,8 @@ export function matchResults(
 }
 
 /**
- * Adds the writes of a key that repeats no id, such as a counter, in a bucket whose other keys are matched by content.
- * Such a key counts only if it is written about once for each input.
+ * For a bucket in which some keys were matched by content, adds matches by order for the other keys, whose writes
+ * contain no id of an input, such as a counter. Such a key is matched only if it is written about once for each input.
  */
 function withOtherKeys(
   matches: ResultMatch[],
@@ -143,8 +143,8 @@ function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => Resul
 /**
  * Decides which inputs a publish belongs to if it contains the ids of several inputs. Usually the publish is the result
  * of all of them, such as the sum of a batch. But a program may also mention inputs that already have their result, for
- * example in a list of the ids that it has seen. If it does, each publish is matched only to its likeliest input.
- * None is matched if such a list grows longer than Jetlab reads, because the newest id may then be missing.
+ * example in a list of the ids that it has seen. In that case each publish is matched only to its likeliest input. No
+ * publish is matched if such a list is too long for Jetlab to read in full, because the newest id may then be missing.
  *
  * @param named for each publish, oldest first, the inputs whose ids it contains
  */
@@ -189,8 +189,9 @@ function closestOf(byConsumer: ResultMatch[][]): ResultMatch[] {
 
 /**
  * Matches each publish to an input that the program had in progress: one that is not yet answered, or acked but still
- * without a result. A worker that is known to ack after its result has skipped such an acked input. Giving that input
- * the next result would hide the loss.
+ * without a result. If the worker is known to publish before it acks, such an acked input is passed over in favour of
+ * unanswered inputs. The worker has skipped the result of the acked input, and matching the next result to it would
+ * hide that loss.
  */
 function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[], evidence: Evidence): ResultMatch[] {
   const coming = inputs

@@ -93,7 +93,7 @@ export function messagesOf(evidence: Evidence): Message[] {
 
 /**
  * The programs that get their work from callers, not from a consumer. Nothing redelivers that work after a crash, so
- * they must persist it themselves.
+ * the programs must persist it themselves.
  */
 export function calledPublishersOf({ hasCallers, programs, ledger }: Evidence): Set<string> {
   const workers = new Set(ledger.taken.flatMap(({ program, reply }) => (reply === null ? [] : program)));

@@ -4,9 +4,9 @@ import { isKeyWrite, isObjectChunk, isObjectWrite, wasFine } from './ledger.ts';
 import type { ResultMatch } from './match-results.ts';
 
 /*
- * If a worker's inputs get different numbers of results, an input with few results proves nothing: it may need no
- * more, or the worker may have dropped the rest after a fault. Such an input is unsure, until another input that was
- * interrupted in the same way shows that the worker goes on.
+ * If a worker's inputs get different numbers of results, an input with few results proves nothing: it may need no more,
+ * or the worker may have dropped the rest after a fault. Such an input is unsure, until another input that was
+ * interrupted in the same way shows that the worker continues to publish results after such an interruption.
  */
 
 /** Jetlab checks a stream for lost results only if at least this fraction of the inputs has a result in it. */

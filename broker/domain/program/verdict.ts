@@ -84,7 +84,10 @@ export const Work = z.object({
   hasOptionalResults: z.boolean(),
   /** Whether an input can have several results on one subject pattern, such as the lines of an order. */
   hasSeveralResults: z.boolean(),
-  /** Acked inputs that a fault has interrupted, and of which Jetlab cannot tell whether they have all their results. */
+  /**
+   * Acked inputs that may lack results: a fault interrupted their processing, and Jetlab cannot tell whether the
+   * program finished it.
+   */
   unsure: z.number(),
   /** Whether one result can stand for several inputs, as the sum of a batch does. */
   combinesInputs: z.boolean(),

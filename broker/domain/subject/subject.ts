@@ -60,8 +60,8 @@ export function hasWildcard(subject: string): boolean {
 }
 
 /**
- * Finds a token that contains a wildcard character but is no wildcard, such as `orders*`, and so matches only itself.
- * `null` if there is none.
+ * Finds a token that contains a wildcard character but is not a wildcard, such as `orders*`, and so matches only
+ * itself. `null` if there is none.
  */
 export function halfWildcard(subject: string): string | null {
   return subject.split('.').find((token) => token.length > 1 && /[*>]/.test(token)) ?? null;

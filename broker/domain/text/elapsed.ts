@@ -59,7 +59,7 @@ export function formatDateAndClock(at: number): string {
   return `${[d.getFullYear(), d.getMonth() + 1, d.getDate()].map(two).join('-')} ${formatClock(at)}`;
 }
 
-/** The local time of day, with the date if that is not today's. */
+/** The local time of day, with the date unless `at` is today. */
 export function formatMoment(at: number, now: number): string {
   return new Date(at).toDateString() === new Date(now).toDateString() ? formatClock(at) : formatDateAndClock(at);
 }

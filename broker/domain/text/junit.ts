@@ -14,7 +14,7 @@ export interface JunitSuite {
   at: number;
   tookMs: number;
   cases: readonly JunitCase[];
-  /** Lines that fail nothing. CI servers show them as the error output of the suite. */
+  /** Warnings, which do not fail the suite. CI servers show them as the error output of the suite. */
   warnings?: readonly string[];
 }
 

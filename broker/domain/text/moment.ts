@@ -23,7 +23,10 @@ export function parseTime(text: string, now: number): number | null {
 
 const UNITS: Record<string, number> = { ms: 1, s: 1e3, sec: 1e3, m: 6e4, min: 6e4, h: 36e5, d: 864e5 };
 
-/** Returns the most recent moment with this time of day. If that time is still to come today, it means yesterday. */
+/**
+ * Returns the most recent moment with this time of day. If that time is later than `now`, the result is on the previous
+ * day.
+ */
 function atClock(clock: RegExpExecArray, now: number): number | null {
   const [hours, minutes, seconds] = [clock[1], clock[2], clock[3] ?? '0'].map(Number);
   if (hours === undefined || minutes === undefined || seconds === undefined) return null;

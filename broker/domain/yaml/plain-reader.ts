@@ -200,15 +200,18 @@ export abstract class PlainReader {
     const into: Record<string, unknown> = {};
     const seen = (this.#seenKeys[depth] ??= new SeenKeys());
     let keyIndex = 0;
-    /** Whether the map has a key that `seen` may still offer, such as one in quotes. */
+    /**
+     * Whether this map has a key that was not added to `seen`, such as a quoted key. `seen.find` may match the same key
+     * later in this map, and it would then be a duplicate.
+     */
     let hasOddKey = false;
     while (this.indent === indent && !this.isDash()) {
       this.beforeEntry();
       const { start } = this;
       const known = seen.find(this.text, start, keyIndex);
       if (known !== -1) {
-        // Only an odd key can be repeated here: `seen.keys` has each key once, and within one map it is only searched
-        // forwards.
+        // Check for a duplicate only if `hasOddKey` is set. No other key can repeat here: `seen.keys` has each key
+        // once, and within one map it is only searched forwards.
         const key = seen.keys[known] ?? '';
         if (hasOddKey && Object.hasOwn(into, key)) this.giveUp();
         keyIndex = known + 1;
@@ -413,8 +416,8 @@ export abstract class PlainReader {
   }
 
   /**
-   * Folds lines into one; an empty line between them becomes a line break. More deeply indented lines are not folded,
-   * which only the full parser supports.
+   * Folds lines into one; an empty line between them becomes a line break. Gives up (throws `NotPlain`) if a line is
+   * indented more deeply: YAML does not fold such lines, and only the full parser handles them.
    */
   #folded(text: string): string {
     if (/^[ \t]/m.test(text)) this.giveUp();

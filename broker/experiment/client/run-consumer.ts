@@ -21,7 +21,7 @@ export interface RunConsumerOptions {
 
 const BATCH = 50;
 const PULL_MS = 2_000;
-/** How long a crashed client needs to come back. */
+/** How long after a simulated crash the client reconnects. */
 const COMES_BACK_MS = 1_000;
 
 /**

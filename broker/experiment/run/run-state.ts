@@ -183,7 +183,10 @@ export class RunState {
     this.reportFaults();
   }
 
-  /** Clears every fault of the run. Never rejects: a fault that Jetlab cannot clear now ends after its set time. */
+  /**
+   * Clears every fault of the run. Never rejects: a fault that Jetlab cannot clear now ends when its time limit is
+   * reached.
+   */
   async healAll(): Promise<void> {
     const left = [...this.faults.set.map(({ id }) => id), ...this.faults.misbehaving];
     for (const id of left) await this.heal(id).catch(() => undefined);

@@ -12,7 +12,7 @@ interface Measurable {
   roundTrip(withinMs: number): Promise<number | null>;
 }
 
-/** The median of a few round trips in milliseconds. `null` if one did not come back. */
+/** The median of a few round trips in milliseconds. `null` if any of them timed out. */
 export async function measureRoundTrip(probe: Measurable, withinMs: number, samples = SAMPLES): Promise<number | null> {
   const trips: number[] = [];
   const startedAt = performance.now();

@@ -67,7 +67,7 @@ class LastSeen {
     this.#times = new Uint16Array(evidence.history.operations.length);
   }
 
-  /** Returns how often the message that the operation in `row` published has occurred so far. */
+  /** Returns how many times the message that the operation in `row` published has occurred so far. */
   timesOf(row: number): number {
     return this.#times[row]!;
   }
