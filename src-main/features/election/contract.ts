@@ -4,8 +4,8 @@ import { Election, GroupObservation } from './model/observed.ts';
 
 export const election = {
   /**
-   * The Raft messages that Jetlab observes in a group. Jetlab listens while this topic has a subscriber. The value is
-   * `null` while Jetlab cannot observe the group.
+   * The Raft messages that Jetlab observes in a group. Jetlab listens only while this topic has a subscriber. The value
+   * is `null` while Jetlab cannot observe the group.
    */
   'election.heard': topic({
     past: 'none',

@@ -32,7 +32,10 @@ export interface ApplierOptions {
   losses: LossLog | null;
   /** Records each apply, so that it can be undone later; `null` if that is not needed. */
   log: AppliedLog | null;
-  /** Lets the next start report an interrupted apply; `null` if the caller reports an interruption itself. */
+  /**
+   * Records running applies, so that Jetlab can report an interrupted one at its next start; `null` if the caller
+   * reports interruptions itself.
+   */
   journal: Journal | null;
 }
 
@@ -81,7 +84,7 @@ export class Applier {
     return steps.map((step) => (isRelay(step.name) ? relayStep(step) : step));
   }
 
-  /** @param notice the id and advice of the notice that the next start shows if this apply is interrupted */
+  /** @param notice the id and advice of the notice that Jetlab shows at its next start if this apply is interrupted */
   async apply(
     steps: readonly ApplyStep[],
     live: LiveAssets,

@@ -43,8 +43,8 @@ function losingStream({ request, loses }: ApplyStep): string | null {
 }
 
 /**
- * Marks the steps that cannot be undone, and moves them late, so that a failure of another step loses no data. The
- * order is: ordinary changes, updates with a permanent effect, reversible deletions, irreversible deletions.
+ * Marks the steps that cannot be undone, and moves them towards the end, so that no data is lost if an earlier step
+ * fails. The order is: ordinary changes, updates with a permanent effect, reversible deletions, irreversible deletions.
  */
 export async function withIrreversible(
   steps: readonly ApplyStep[],

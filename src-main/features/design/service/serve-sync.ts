@@ -146,7 +146,7 @@ async function plan(parts: SyncParts, source: SyncSource): Promise<SyncPlan> {
   };
 }
 
-/** Parses a design; `null` without a text, or if it is so large that parsing it here would block the host. */
+/** Parses a design. Returns `null` if `text` is undefined, or so large that parsing it here would block the host. */
 function parsedIfQuick(text: string | undefined): ParsedDesign | null {
   return text !== undefined && isQuickToParse(text) ? parseDesign(text) : null;
 }

@@ -4,7 +4,8 @@ import { isDelivery } from '#features/message/model/passing.ts';
 /** How many messages to examine per second. The others are only counted. */
 const MAX_EXAMINED = 20_000;
 /**
- * The maximum number of distinct subjects to remember. Messages on further subjects are counted, but not as examined.
+ * The maximum number of distinct subjects to remember. Messages on further subjects count towards the total, but not
+ * towards the number of examined messages.
  */
 const KEPT = 50_000;
 

@@ -6,7 +6,9 @@ import { command } from './format.ts';
 import { START_SERVERS } from './replicas.ts';
 import { UNREACHED, withoutUnsureForecast } from './unsure-forecast.ts';
 
-/** Puts the lab's active faults first among the facts of a verdict. A slow link, for example, shows in no counter. */
+/**
+ * Adds the lab's active faults at the top of a verdict's facts, because no counter shows a fault such as a slow link.
+ */
 export function withFaults(verdict: Verdict, faults: readonly Injection[] = []): Verdict {
   const active = faults
     .filter(({ endedAt }) => endedAt === null)

@@ -13,8 +13,8 @@ interface ConsumersOfStream {
 }
 
 /**
- * Returns the remedy that creates a consumer for some subjects, under a name that is free. It is only advice if the stream
- * allows no more consumers.
+ * Returns the remedy that creates a consumer for `subjects`, under an unused name. If the stream has reached
+ * `max_consumers`, the remedy is advice without a command.
  */
 export function addConsumer(
   { config, count, names }: ConsumersOfStream,

@@ -140,7 +140,10 @@ export function backgroundFacts(
   ];
 }
 
-/** The newest changes, each labelled with its age. Later changes do not displace a wipe or a reset of the lab. */
+/**
+ * Returns the newest changes, each labelled with its age. A storage loss, such as a wipe or a reset of the lab, is
+ * included even if it is older than those changes.
+ */
 export function changeFacts(changes: readonly RecentChange[], now: number): Figure[] {
   const losses = changes.filter(({ isStorageLoss }) => isStorageLoss).slice(0, MAX_STORAGE_LOSSES);
   return changes

@@ -12,7 +12,8 @@ export function lastEmptying(
 ): RecentChange | undefined {
   if (flow === undefined) return undefined;
   const { config, second } = flow;
-  // Nothing was lost if the stream has a message from before: it was refilled from a replica, a backup or a source.
+  // Ignore an event if the stream still has a message that is older than the event. The stream was then refilled from a
+  // replica, a backup or a source.
   const oldestAt = second.messages > 0 ? Date.parse(second.first_ts) : Infinity;
   return background?.changes?.find(
     ({ kind, at }) => kinds.includes(kind) && at <= oldestAt && (kind !== 'wipe' || (config.num_replicas ?? 1) <= 1),

@@ -40,8 +40,8 @@ function withWays(verdict: Verdict, fit: (remedy: Remedy, finding: Finding) => R
 }
 
 /**
- * Lowers each proposed `max_bytes` and `max_ack_pending` to what the account allows. If that would not help, or the
- * account allows no further consumer, the remedy becomes advice.
+ * Lowers each proposed `max_bytes` and `max_ack_pending` to what the account allows. If the lowered value would not
+ * help, or the account allows no further consumer, the remedy is replaced by advice without a command.
  *
  * @param details the streams of the account, each of which reserves its own `max_bytes`
  */
@@ -100,8 +100,8 @@ function addsStream(remedy: Remedy): boolean {
 }
 
 /**
- * Adapts a remedy that creates a stream to the account's limits. A proposed stream has one replica, file storage and no
- * `max_bytes`.
+ * Checks whether the account's limits allow the stream that `remedy` would create. If not, returns advice that names
+ * the limit instead of the command. The proposed stream always has one replica, file storage and no `max_bytes`.
  */
 function withinStreams(remedy: Remedy, account: AccountLimits, streams: readonly StreamConfig[]): Remedy {
   const tiers = Object.keys(account.tiers);

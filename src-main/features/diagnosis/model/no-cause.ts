@@ -3,8 +3,9 @@ import type { Finding } from './finding.ts';
 const NO_CAUSE = /^No (?:other )?cause found\. /;
 
 /**
- * Rewords and reorders a “No cause found” finding, so that it does not contradict other findings. With the severity
- * `info`, it moves to the end. With a higher severity, it keeps its position, and begins with what was observed.
+ * Rewords and reorders a “No cause found” finding, so that it does not contradict other findings. If its severity is
+ * `info`, the finding moves to the end. Otherwise it keeps its position, and its text is changed to begin with what was
+ * observed.
  */
 export function withNoCauseLast(findings: readonly Finding[]): Finding[] {
   if (findings.length < 2) return [...findings];

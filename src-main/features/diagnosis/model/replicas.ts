@@ -20,7 +20,10 @@ export const Replica = z.object({
 });
 export type Replica = z.infer<typeof Replica>;
 
-/** The command that brings a node of the lab back from each state. A node in any other state would refuse both. */
+/**
+ * For each node state, the command that brings a lab node back. In any other state, a node refuses both `start` and
+ * `resume`.
+ */
 export const REVIVE: Partial<Record<NodeState['at'], Replica['revive']>> = {
   stopped: 'start',
   crashed: 'start',

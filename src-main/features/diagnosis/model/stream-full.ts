@@ -73,7 +73,10 @@ export function describeReplacing(config: Partial<StreamFlow['config']>): string
   return mayReplace ? ' One that replaces an older message of its subject can still fit.' : '';
 }
 
-/** The limits of a stream that leave no room for another message of average size, each with a higher value. */
+/**
+ * Returns the limits of a stream that leave no room for another message of average size. Each comes with a proposed
+ * higher value.
+ */
 export function reachedLimits(
   { max_msgs: maxMessages = -1, max_bytes: maxBytes = -1 }: Partial<StreamFlow['config']>,
   { messages, bytes }: { messages: number; bytes: number },

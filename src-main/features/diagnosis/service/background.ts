@@ -165,7 +165,10 @@ function lastRollup(messages: readonly StoredMessage[], filters: readonly string
   );
 }
 
-/** Looks among the newest messages for a rollup, for unreadable ones, and for ones that a publisher has sent twice. */
+/**
+ * Inspects the stream's newest messages for rollups, unreadable messages, and duplicates that a publisher has sent
+ * twice.
+ */
 async function readNewest(
   account: AccountSession,
   stream: StreamDetail,

@@ -104,8 +104,8 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
   try {
     const mayBeProbed = earliest.detail.figures.num_ack_pending > 0;
     const first = mayBeProbed ? await withoutProbes(options, key, observed, earliest) : earliest;
-    // Discard the naks and acks seen before the first sample was retaken, because they are reported for the time
-    // between the two samples.
+    // If the first sample was retaken, discard the naks and acks seen so far. Only those between the two samples are
+    // reported.
     if (first !== earliest) Object.assign(observed, { naks: [], acks: observed.acks && 0 });
     const [{ stream, origins, ...around }] = await Promise.all([
       surroundings(options, key, first.detail),
@@ -211,7 +211,10 @@ async function offerTo(
   return isOfferUnclear(detail, context) ? askForOffer(options.target.run.account.pick('a request'), detail) : null;
 }
 
-/** Reads the facts about the consumer's stream and clients that, unlike its counters, are read only once. */
+/**
+ * Reads the facts about the consumer's stream and clients. These are read only once, whereas the consumer's counters
+ * are sampled twice.
+ */
 async function surroundings(options: Sources, key: Key, own: ConsumerDetail) {
   const { config, figures } = own;
   const { target } = options;

@@ -37,7 +37,8 @@ export function parseConsumerRecord(file: Uint8Array): ConsumerRecord | null {
   const [magic, version] = file;
   if (magic !== MAGIC || version !== VERSION) return null;
   let at = 2;
-  // Sequences are stored as their distance from the ack floor. For one below the floor, that wraps around at 64 bits.
+  // Sequences are stored as offsets from the ack floor. The offset of a sequence below the floor wraps around at 64
+  // bits, so read each value as a signed integer.
   const next = (): number => {
     let value = 0n;
     for (let shift = 0n; ; shift += 7n) {
@@ -100,9 +101,9 @@ export async function heldMessages(target: Target, consumer: ConsumerDetail): Pr
       : undefined;
     const wait = waitForAck(deliveries, config.ack_wait ?? 0, config.backoff ?? []) / 1e6;
     const held = { seq, deliveries, ...(message === null && { isGone: true }) };
-    // `at` may be the time when the message was stored, because the server keeps the time of a delivery only in memory.
-    // If so, and the consumer's last delivery was clearly later, compute `due` from the time of that delivery. Return
-    // `null` if `due` cannot be derived that way.
+    // The server keeps delivery times only in memory, so `at` in the state file may be the time when the message was
+    // stored. If that is possible and the consumer's last delivery was clearly later, compute `due` from the last
+    // delivery instead. Return `null` if that does not give a reliable time either.
     const mayBeOfMessage = !message || Math.abs(Date.parse(message.time) - at) < SECOND_MS;
     if (!mayBeOfMessage || lastDelivery < at + 2 * SECOND_MS) return { ...held, due: at + SECOND_MS + wait };
     const isKnown = lastDelivery + wait < Date.now() || (Boolean(message) && isLastDelivery(seq, deliveries, figures));
@@ -118,7 +119,10 @@ function isLastDelivery(seq: number, deliveries: number, figures: ConsumerDetail
 
 const MAX_NAMED = 5;
 
-/** Returns the first sequences that the consumer gave up and the stream still has. Empty without the state file. */
+/**
+ * Returns the lowest sequences that the consumer gave up after `max_deliver` and that the stream still has. Empty if
+ * the consumer's state file cannot be read.
+ */
 export async function storedGivenUp(target: Target, consumer: ConsumerDetail): Promise<number[]> {
   const { stream, config, figures } = consumer;
   if (givenUpBy(config, figures).most === 0) return [];

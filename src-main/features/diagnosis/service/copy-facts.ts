@@ -147,8 +147,9 @@ async function differenceOf(
 }
 
 /**
- * Whether the mirror's first message may come from an earlier origin of the same name: it predates the origin's
- * creation, or the origin's message at the same or a lower sequence.
+ * Whether the mirror's first message may have been copied from an earlier stream with the origin's name. That is so if
+ * the message is older than the origin's creation, or older than the origin's first message although its sequence is
+ * not lower.
  */
 function mayBeOfEarlierOrigin({ state }: StreamDetail, origin: StreamDetail): boolean {
   // Compare the message times too, because an origin that loses its storage keeps its creation time.
@@ -163,9 +164,10 @@ function reaching(account: Servers, { external }: StreamSource): Servers {
 }
 
 /**
- * Returns the origin's sequence of the last message that the stream has sourced from it, as recorded in the
- * `Nats-Stream-Source` header. The position is `null` if that is unknown, for example because the stream has deleted the
- * sourced messages, or has too many newer messages from elsewhere. It is 0 if that message is of an earlier origin.
+ * Finds the last message that the stream has sourced from the origin, and returns that message's sequence in the
+ * origin, as recorded in the `Nats-Stream-Source` header. The position is `null` if it is unknown, for example because
+ * the stream has deleted the sourced messages, or has too many newer messages from elsewhere. It is 0 if the message
+ * came from an earlier stream with the origin's name.
  */
 async function positionOf(
   account: Servers,
@@ -182,8 +184,8 @@ async function positionOf(
     // The creation time alone does not prove a new origin: a restored origin is also newer than its messages, but keeps
     // their sequences.
     const isCreatedLater = copiedAt < Date.parse(reported.created) && !(messages > 0 && Date.parse(oldest) <= copiedAt);
-    // Detect an origin that lost its storage by its lower sequence, because its creation time stays the same. Only a
-    // message that was sourced before the origin's state was read can prove that the sequence went back.
+    // An origin that lost its storage keeps its creation time, so detect the loss by its sequence having gone back.
+    // Only a message that was sourced before the origin's state was read can prove that.
     const isAhead = seq > last && message.seq <= state.last_seq;
     const isOther = newest !== undefined && seq >= newest.seq && copiedAt + SKEW_MS < Date.parse(newest.time);
     return isCreatedLater || isAhead || isOther ? { position: 0, earlierSeq: seq } : { position: seq };

@@ -92,8 +92,8 @@ export function listen(connection: NatsConnection, stream: string, consumer: str
 }
 
 /**
- * Whether JetStream at this API prefix is in another domain or account. The requests of its clients then do not pass
- * this connection, so hearing none proves nothing.
+ * Whether the JetStream behind this API prefix is in another domain or account. If so, this connection does not see the
+ * pull requests of its clients, so seeing none proves nothing.
  */
 export function isOutsideOf(connection: NatsConnection, apiPrefix: string | null): boolean {
   const { domain } = z.object({ domain: z.string().optional() }).parse(connection.info ?? {});

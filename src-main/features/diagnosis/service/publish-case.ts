@@ -98,10 +98,10 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
 type Taker = Pick<PublishCase, 'stream' | 'unread' | 'unanswered'>;
 
 /**
- * Finds and reads the stream that captures the subject, or says why that was not possible.
+ * Finds and reads the stream that captures the subject, or returns the reason why that failed.
  *
- * @throws JetlabError in that case for a message that expects a last id. A wrong one can ruin a stream, so Jetlab must
- * not send it unchecked
+ * @throws JetlabError instead of returning the reason, if the message has `Nats-Expected-Last-Msg-Id`. A wrong id can
+ *   break a stream permanently, so Jetlab must not send such a message unchecked
  */
 async function takerOf(
   here: StreamSources,
@@ -135,7 +135,10 @@ function unansweredBy(error: unknown, headers: Record<string, string>): Taker {
   return { stream: null, unanswered: error.message };
 }
 
-/** Counts the user's clients among the subscribers; `null` if there may be some only behind a leaf node. */
+/**
+ * Counts the subscribers that are the user's clients. Returns `null` if there are none but a leaf node subscribes,
+ * because clients may then be behind that leaf node.
+ */
 function countReceivers(listeners: readonly Listener[]): number | null {
   const own = listeners.filter(({ name, isLeaf }) => !isLeaf && !name?.startsWith('jetlab-'));
   const { size } = new Set(own.map(({ node, cid }) => `${node} ${cid}`));

@@ -114,7 +114,8 @@ export async function recentChanges(
     const earlier = events.filter(
       (event) => event.at < at && (event.facts['stream'] === stream || groups.includes(event.group ?? '')),
     );
-    // The nodes of an earlier stream with this name are unknown, so any wipe while that stream existed may have hit it.
+    // The nodes of an earlier stream with this name are unknown, so any wipe while that stream existed may have
+    // affected it.
     const mayHaveHit = at > createdAt ? earlier.some((event) => event.node === node) : earlier.length > 0;
     return mayHaveHit ? 'other' : undefined;
   };

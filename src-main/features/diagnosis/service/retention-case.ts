@@ -68,7 +68,8 @@ export async function retentionCase(
 }
 
 /**
- * Says what a login can learn about a message if it may not read the message, or the state of its stream.
+ * Returns the little that can be said about a message's retention if the login is not permitted to read the message or
+ * the state of its stream.
  *
  * @throws JetlabError `message-not-found`
  */

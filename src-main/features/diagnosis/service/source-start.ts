@@ -18,8 +18,9 @@ export function originSeqOf({ headers }: StoredMessage, from: StreamSource): num
 }
 
 /**
- * Finds out whether a stream that is older than its origin has sourced the origin's oldest message. If the origin was
- * recreated, nats-server 2.10 continues at the sequence that the source had reached in the deleted origin.
+ * For a stream that is older than its origin, checks whether it has sourced the origin's oldest message. It may have
+ * skipped that message: if the origin was recreated, nats-server 2.10 continues at the sequence that the source had
+ * reached in the deleted origin.
  *
  * @param origin the origin's oldest message that the source should copy, and the origin's creation time
  */

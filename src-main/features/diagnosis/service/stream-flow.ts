@@ -26,7 +26,10 @@ export function flowOf(first: StreamSample, second: StreamSample): StreamFlow {
   return { config, created, first: first.detail.state, second: second.detail.state, apartMs: second.at - first.at };
 }
 
-/** Reads the stream a second time, and counts how many of its messages can ever have matched the consumer's filter. */
+/**
+ * Reads the stream a second time, and computes an upper bound for the number of messages that have ever matched the
+ * consumer's filter.
+ */
 export async function readAgain(account: AccountSession, first: StreamSample, consumer: ConsumerDetail) {
   const { config, state } = first.detail;
   const filters = filtersOf(consumer.config);

@@ -141,7 +141,10 @@ function silentStream({ target, streams }: StreamSources, name: string, info: un
   };
 }
 
-/** The bytes that a server uses and may use; `null` without its monitoring port or the system account. */
+/**
+ * Returns a server's storage usage and limit in bytes; `null` if Jetlab has neither its monitoring port nor the system
+ * account.
+ */
 export async function storeOf(
   { target }: Pick<StreamSources, 'target'>,
   node: string | null,

@@ -80,7 +80,7 @@ type Once = (rule: string) => string | null;
 /**
  * Describes a message as a step of the replay.
  *
- * @param votes the number of votes that the sender has so far, used for the first message of a leader
+ * @param votes the number of votes that the sender has received so far; used to describe a new leader's first message
  */
 function describe(message: ObservedMessage, election: Election, votes: number, once: Once): Description {
   switch (message.kind) {

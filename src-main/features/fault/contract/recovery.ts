@@ -37,8 +37,8 @@ export const recovery = {
     }),
   }),
   /**
-   * After a failover, republishes the messages that the original stream stored but its mirror never copied. The former
-   * mirror, which now has the subjects, stores them.
+   * After a failover, republishes the messages that the original stream stored but its mirror never copied. They end up
+   * in the former mirror, which now captures the subjects.
    */
   'recovery.bringOver': command({
     effect: 'write',

@@ -6,7 +6,7 @@ import { foreignAccount } from './view.ts';
 
 /**
  * Selects the health findings that belong in the diagnosis of an asset: those about the asset itself. For a stream or a
- * consumer, it adds the findings that one of the stream's servers has been gone for a long time.
+ * consumer, it also selects findings about long-gone servers that hold a replica of the stream.
  */
 export function findingsAbout(asset: Asset, all: readonly HealthFinding[], snapshot: ClusterSnapshot): HealthFinding[] {
   const members = snapshot.groups

@@ -105,7 +105,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         severity: 'info',
         cause: `${who} has no contact with its replica on ${formatFew(down.map(({ node }) => node))}.`,
         evidence: states(members),
-        // State no quorum during a move: the server also lists the future members, which do not count for it yet.
+        // Do not state the quorum while the stream is being moved. The server then also lists the future members, which
+        // do not count towards the quorum yet.
         effect: move?.to.length
           ? 'It is being moved, and the move may wait for that node.'
           : `It needs ${Math.floor(members.length / 2) + 1} of its ${members.length} replicas to take messages.`,
@@ -321,8 +322,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
     judge({ who, bucket, stream: { config, state }, flow, background, copies }) {
       const came = state.last_seq - flow.first.last_seq;
       if (came > 0) return ruledOut('New messages arrive.', { [`in ${formatLength(flow.apartMs)}`]: came });
-      // Report only a stream that is still at its first sequence. For others, the balance shows the time of the last
-      // write. A stream that a restart emptied is reported by `stream.memory-lost`.
+      // Report only a stream whose sequence has never advanced or was reset. For other streams, the balance shows the
+      // time of the last write. Skip a stream that a restart emptied, because `stream.memory-lost` reports it.
       if (state.last_seq >= startOfFlow(flow) || lastRestart({ flow, background })) return null;
       const isCopy = copies.length > 0;
       const subjects = (config.subjects ?? []).join(', ') || 'none';

@@ -135,8 +135,9 @@ export function groupsOn({ groups }: View, node: string): Group[] {
 }
 
 /**
- * Returns the remote servers that reported nothing. The list is always empty for the lab, because Jetlab remembers the
- * assets of the lab's nodes. It is also empty for an ordinary account, which gets a list of all its streams.
+ * Returns the remote servers that reported nothing, so that their streams and consumers may be missing from the view.
+ * Returns none in two cases in which nothing can be missing. In the lab, Jetlab remembers the assets of a node that
+ * does not respond. And a login without the system account gets a list of all its account's streams.
  */
 function silentIn({ nodes, groups }: ClusterSnapshot): string[] {
   if (nodes.some(({ process, isOfLeaders }) => process !== null || isOfLeaders)) return [];
@@ -148,8 +149,8 @@ function silentIn({ nodes, groups }: ClusterSnapshot): string[] {
 const RUNS: ReadonlySet<string> = new Set(['ready', 'joining', 'lame-duck']);
 
 /**
- * Counts the consumers that were not reported. Outside the lab, listing them costs a request for each stream, so Jetlab
- * does not always do it.
+ * Counts the consumers that exist but were not reported. Outside the lab, Jetlab does not always list consumers,
+ * because that costs one request per stream.
  */
 function hiddenIn(streams: readonly StreamSnapshot[]): number {
   return streams.reduce(

@@ -68,7 +68,9 @@ export class AlertService {
   readonly #now: () => number;
   readonly #value: Cell<ValueOf<'alert.value'>>;
   readonly #snoozes: Cell<Snooze[]>;
-  /** All findings that the user was notified of, also on servers to which Jetlab is not connected now. */
+  /**
+   * All findings that the user was notified of, including those of servers to which Jetlab is currently not connected.
+   */
   #reported: readonly Reported[];
   readonly #followed = new Map<AlertCluster['site'], Followed>();
   #others: readonly ReportingTarget[] = [];

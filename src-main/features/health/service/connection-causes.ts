@@ -71,7 +71,8 @@ export const CONNECTION_RULES: readonly Rule<ConnectionCase>[] = [
       const pending = connection.pending_bytes ?? 0;
       if (pending === 0 || connection.stop !== null) return null;
       return {
-        // One sample cannot tell a client that is stuck from a busy one, for which some bytes always wait.
+        // Pending bytes are only `info` unless they exceed half of `max_pending`. One sample cannot tell a stuck client
+        // from a busy one, which always has some bytes pending.
         severity: maxPending > 0 && pending > maxPending / 2 ? 'critical' : 'info',
         cause: `The server has ${formatBytes(pending)} that it has not sent to ${who} yet.`,
         evidence: [

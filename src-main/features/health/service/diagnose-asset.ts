@@ -179,8 +179,8 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
   const short = name.replace(BUCKET, '');
   const who = bucket === null ? name : `The bucket ${short}`;
   const [found, looked] = await Promise.all([
-    // The checks' sentences name the stream, so replace that name with the one that the user knows, such as the
-    // bucket's.
+    // The health checks' texts use the stream's name. Replace it with the name that the user knows, such as the
+    // bucket's name.
     checksAbout(asset).then((all) => all.map((item) => ({ ...item, cause: item.cause.replace(name, () => who) }))),
     readStreamCase({ target, past }, name, watchMs).catch((error: unknown) => ({ error })),
   ]);

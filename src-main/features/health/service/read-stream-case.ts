@@ -169,8 +169,9 @@ async function nextMessageTimes(
 }
 
 /**
- * Reads the first sequence that the stream stored after each consumer was created. It shows which gaps between stored
- * messages arose while the consumer existed, and where one with `deliver_policy: new` began.
+ * For each consumer, reads the first sequence that the stream stored after the consumer was created. That sequence
+ * shows which gaps in the stream arose while the consumer existed, and where a consumer with `deliver_policy: new`
+ * began.
  */
 async function firstNewSequences(
   account: AccountSession,

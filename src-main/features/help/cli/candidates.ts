@@ -4,7 +4,10 @@ import { OPEN_USAGE } from '#cli/help/open-usage.ts';
 import { optionsOf, type Cursor } from './cursor.ts';
 import type { NameKind } from './names.ts';
 
-/** The possible completions at the cursor: fixed words, and kinds of names that the servers or the workspace know. */
+/**
+ * The possible completions at the cursor: fixed `words`, and the `kinds` of names to look up on the servers or in the
+ * workspace.
+ */
 export interface Candidates {
   words: readonly string[];
   kinds: readonly NameKind[];

@@ -31,7 +31,7 @@ export function completionCommand(completion: Command, cli: () => Cli): void {
     const line = process.env[LINE_VARIABLE];
     if (line === undefined) return cli().out.lines(SCRIPTS[shell]);
     const candidates = await complete(cli(), typedWords(line, shell === 'powershell' ? '`' : '\\').slice(1));
-    // Exits at once, because a connection to servers that do not answer would keep the process alive.
+    // Exit at once, because an open connection to unresponsive servers would keep the process alive.
     process.stdout.write(candidates.map((word) => `${word}\n`).join(''), () => process.exit());
   });
 }

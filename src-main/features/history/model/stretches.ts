@@ -18,9 +18,9 @@ export type Stretch = Span & { values: Values };
 /**
  * Converts stored values, which have only a start time, to periods with a start and an end, within `range`.
  *
- * @param held oldest first
- * @param sampled the periods in which samples were taken, oldest first. After each interruption, every existing asset
- * has new values
+ * @param held the stored values, oldest first
+ * @param sampled the periods in which samples were taken, oldest first. At the start of each period, new values were
+ *   stored for every existing asset
  */
 export function stretchesOf(held: readonly HeldValues[], sampled: readonly Span[], range: Span): Stretch[] {
   let index = 0;

@@ -72,8 +72,8 @@ export const KvJob = z.object({
   /** The number of keys that a quorum has stored. */
   stored: z.number(),
   /**
-   * How many of the `stored` keys were deleted and not given a value. Set for a job that can do both: an import, or one
-   * that applies the differences from a comparison.
+   * How many of the keys counted in `stored` were deletions rather than puts. Set only for a job that can do both: an
+   * import, or a job that applies the differences from a comparison.
    */
   deleted: z.number().optional(),
   /** The number of keys left unchanged on purpose: the value was the same, or the user wanted to keep it. */

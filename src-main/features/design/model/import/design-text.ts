@@ -77,8 +77,9 @@ function invalidFields({ streams, consumers }: Design, source: ImportSource): Re
 }
 
 /**
- * Reports two things that are valid in a design but probably mistakes: a duration without a unit, and a field name of
- * another tool. A file without a version can be a project's own, so the units of its sizes are reported too.
+ * Reports two things that are valid in a design but are probably mistakes: a duration without a unit, and a field name
+ * from another tool. A file without a version may be in a project's own format, so for such a file it also reports how
+ * the units of sizes were read.
  */
 function configRemarks(kind: 'stream' | 'consumer', source: ImportSource): Remark[] {
   const isOwn = isPlainlyDesign(source.text) || typeof fields(source.documents[0])['version'] === 'number';

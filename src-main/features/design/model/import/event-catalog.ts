@@ -32,7 +32,9 @@ export function catalogPage(path: string, page: string): CatalogPage | null {
   return read === null || read.fields['version'] === undefined || text(read.fields['id']) === undefined ? null : read;
 }
 
-/** Says why a file that looks like a page of an EventCatalog is none; `null` if it does not look like one. */
+/**
+ * Explains why a file that looks like an EventCatalog page is not a valid one; `null` if it does not look like a page.
+ */
 export function faultOfPage(path: string, page: string): string | null {
   const { fields: own = {}, problem } = pageIn(path, page) ?? {};
   if (problem !== undefined) return `It looks like a page of an EventCatalog, but has an error. ${problem}`;
@@ -71,8 +73,8 @@ const OF_PAGES = ['id', 'name', 'version'];
 const OF_FACTS = [...OF_PAGES, 'summary', 'owners[]?', 'owners[]?/id'];
 const OF_MESSAGES = [...OF_FACTS, ...links('channels[]?')];
 /**
- * For each kind of page, the fields that the import does not report as left out. These are the fields that it reads,
- * and the names and version numbers, which only serve to show and to link pages.
+ * For each kind of page, the fields that are not reported as left out: those that the import reads, plus names and
+ * version numbers, which EventCatalog uses only to display and link pages.
  */
 const USED = {
   channels: [...OF_FACTS, 'address', ...['enum[]', 'description', 'examples[]'].map((item) => `parameters/*/${item}`)],
@@ -252,8 +254,8 @@ function withValues(placeholder: Placeholder, channels: readonly CatalogPage[]):
 }
 
 /**
- * Reports the channel parameters that are lost: no placeholder has their name, or the placeholder follows the
- * definition in another channel.
+ * Reports each channel parameter that the design loses: either no placeholder has its name, or another channel defines
+ * the parameter differently and the placeholder uses that definition.
  */
 function lostParameters(placeholders: readonly Placeholder[], channels: readonly CatalogPage[]): Remark[] {
   return channels.flatMap((channel) =>

@@ -196,8 +196,8 @@ async function importFolder(
     const summary = `None of the ${files.length} files has anything for a design.`;
     return { imported: null, fault: [summary, ...reasons.slice(0, MAX_REASONS)].join('\n') };
   }
-  // One file can list the subjects, and another the permissions for them. Drop the wildcards that only cover listed
-  // subjects.
+  // One file may list subjects while another has wildcard permissions for them. Drop those wildcard subjects, which
+  // only cover subjects that are already listed.
   const others = coveringWildcards(design.subjects);
   const names = new Set([...others].map((other) => other.subject));
   const imported: ImportedDesign = {

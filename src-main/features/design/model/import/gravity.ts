@@ -1,12 +1,14 @@
 import type { Remark } from './remark.ts';
 import { isAboutFields } from './unused-fields.ts';
 
-/** Matches an entry about a command or a resource that would add a stream, a consumer or a bucket. */
+/** Matches a report entry about a command or a resource that would add a stream, a consumer or a bucket. */
 const OF_ASSET =
   /^(?:nats \w+ add\b|(?:Stream|Consumer|KeyValue|ObjectStore)[ .]|jetstream_\w+|consumers?(?: of \S+)?\. )/;
 /** Matches a remark that streams or consumers are missing. */
 const LACKS_ASSETS = /lacks what it adds|are missing\.|which the file lacks|that the design lacks\./;
-/** Matches the assumption that a command runs, which a script with conditions has for most of its commands. */
+/**
+ * Matches the remark that Jetlab assumes a command runs. In a script with conditions, most commands get this remark.
+ */
 const AS_RUN = /takes (?:it|every task|the text of \S+) as run\.$/;
 
 /**

@@ -3,7 +3,10 @@ export class HclError extends Error {}
 
 const IN_LINE = /(?:[ \t]+|(?:#|\/\/).*)*/y;
 const IN_LINES = /(?:\s+|(?:#|\/\/).*)*/y;
-/** How deep blocks and expressions may be nested. Reading and evaluating them takes stack for each level. */
+/**
+ * The maximum nesting depth of blocks and expressions. Parsing and evaluation are recursive, so deeper nesting could
+ * overflow the stack.
+ */
 const MAX_DEPTH = 200;
 
 export const NAME = /[\p{L}_][\p{L}\p{N}_-]*/uy;

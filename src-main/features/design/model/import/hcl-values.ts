@@ -17,7 +17,10 @@ export class Open {
   }
 }
 
-/** A reference to what a known list or map does not have. Terraform fails there, unless it is inside `try`. */
+/**
+ * A reference to an index or key that a known list or map does not have. In Terraform that is an error, except inside
+ * `try`.
+ */
 export class Missing extends Open {}
 
 /** Whether a value is a map, and not a list or an unresolved value. */
@@ -59,7 +62,10 @@ export function entriesOf(value: HclValue | undefined): [HclValue, HclValue][] |
   return isMap(value) ? Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)) : null;
 }
 
-/** Whether a list or a map certainly lacks a key. An unresolved key could equal any key, so it gives `false`. */
+/**
+ * Whether a list or a map certainly lacks `key`. Returns `false` if `key` or any key of `holder` is unresolved, because
+ * the two could then be equal.
+ */
 export function lacks(holder: HclValue[] | HclObject, key: string): boolean {
   return !Object.hasOwn(holder, key) && !isOpen(key) && !Object.keys(holder).some(isOpen);
 }

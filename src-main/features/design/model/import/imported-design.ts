@@ -64,7 +64,10 @@ export type ImportFormat = (source: ImportSource) => PartialImport | TextProblem
 export interface PartialImport extends Partial<ImportedDesign> {
   kind: string;
   design: Design;
-  /** The lines of commands whose entry has another line, such as that of the call of their function. */
+  /**
+   * Source lines that are already covered by a report entry on another line. For example, the entry for a command
+   * inside a shell function can be on the line that calls the function.
+   */
   followed?: number[];
   /** Whether the text has the one account that the user has asked for. */
   hasPart?: boolean;

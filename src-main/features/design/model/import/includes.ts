@@ -89,7 +89,9 @@ function includesOf(text: string): Include[] {
   return file === null || 'offset' in file ? [] : within(file);
 }
 
-/** Blanks the braces that can enclose a whole file, so that its options can stand among those of another. */
+/**
+ * Replaces the optional braces around a whole file with spaces, so that its options can be inserted into another file.
+ */
 function withoutOuterBraces(text: string): string {
   const file = parseConf(text);
   if ('offset' in file) return text;
@@ -99,8 +101,8 @@ function withoutOuterBraces(text: string): string {
 }
 
 /**
- * The path of an included file; `null` if it lies outside the folder. The server looks for it from the folder of the
- * including file, even if its name begins with a slash.
+ * Returns the path of an included file; `null` if it is outside the imported folder. The server resolves the name
+ * relative to the including file's folder, even if the name begins with a slash.
  */
 function includedPath(from: string, name: string): string | null {
   // No file has this name, so a path that leaves the folder cannot come back into it.

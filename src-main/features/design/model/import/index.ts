@@ -164,7 +164,10 @@ export function isDesignText(text: string): boolean {
   return FORMATS.find((format) => format(source) !== null) === importDesignText;
 }
 
-/** Reports the streams that have no subjects and copy nothing, because the server gives them their name as a subject. */
+/**
+ * Reports the streams that have no subjects, mirror or sources. The server uses the name of such a stream as its
+ * subject.
+ */
 function namesAsSubjects({ streams }: Design, source: ImportSource, lines: readonly ReadLine[]): Remark[] {
   // The subjects of a stream can be in the part that the import could not read.
   const partlyRead = new Set(

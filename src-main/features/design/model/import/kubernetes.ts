@@ -35,7 +35,10 @@ export const RENDER =
 export const KUSTOMIZE =
   'Jetlab does not apply the patches and names of kustomize. Import what kustomize build prints.';
 
-/** The lines of a Helm template that have only actions, such as `{{ if … }}`, and so decide what the file has. */
+/**
+ * Returns the lines of a Helm template that consist only of control actions, such as `{{ if … }}`. They decide which
+ * parts of the file are rendered.
+ */
 export function controlLines(source: ImportSource): { line: number; action: string }[] {
   return [...withoutElse(source.text).text.matchAll(CONTROL)]
     .map(({ 0: action, index }) => ({ line: source.lineAt(index), action: action.trim() }))
@@ -50,8 +53,8 @@ export function elseRemarks(source: ImportSource): Remark[] {
 }
 
 /**
- * Blanks each branch from an `{{ else }}` that begins its line up to its `{{ end }}`, because YAML refuses the keys that
- * both branches have. The offsets stay the same.
+ * Blanks out each `{{ else }}` branch up to its `{{ end }}`, if the `{{ else }}` starts a line. Otherwise a key that is
+ * in both branches would be a duplicate key, which YAML rejects. Text offsets stay the same.
  */
 function withoutElse(whole: string): { text: string; branches: { action: string; offset: number }[] } {
   const branches: { action: string; offset: number }[] = [];
@@ -86,15 +89,18 @@ export function isTemplate(source: ImportSource): boolean {
   return TEMPLATE.test(source.text);
 }
 
-/** The paths of the fields that are read of each resource, also in a `List`, given those of its `spec`. */
+/**
+ * Returns the paths of all fields that the importer reads in a resource, whether at the top level or inside a `List`.
+ * `ofSpec` has the fields that it reads under `spec`.
+ */
 export function resourceFields(ofSpec: readonly string[]): string[] {
   const own = ['apiVersion', 'kind', 'metadata/name', ...ofSpec.map((field) => `spec/${field}`)];
   return [...own, ...own.map((field) => `items[]/${field}`)];
 }
 
 /**
- * Returns the Kubernetes resources in a text, with remarks about their values of a wrong type; `null` if none belongs
- * to an API group that `groups` matches, or none has a kind that `kinds` matches.
+ * Returns the Kubernetes resources in a text, with a remark for each value that has the wrong type. Returns `null` if
+ * no resource's API group matches `groups`, or no resource's kind matches `kinds`.
  *
  * @param used the result of `resourceFields`
  */

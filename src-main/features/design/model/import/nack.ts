@@ -112,7 +112,7 @@ function missingIn({ open }: Resource): string | null {
 }
 
 /**
- * If a consumer's stream name belongs to a stream of another account, returns a sentence that says so; otherwise
+ * If a consumer refers to a stream that is defined in another account, returns a sentence that says so; otherwise
  * `null`.
  */
 function ofOtherAccount({ kind, spec }: Resource, resources: readonly Resource[]): string | null {

@@ -56,8 +56,8 @@ interface WrittenFile {
 }
 
 /**
- * Finds the files that a script writes with `cat` and a here-document, and those of its folder that it names. A file that is written several times has several
- * entries.
+ * Finds the files that a script writes with `cat` and a here-document, and the files in the imported folder that the
+ * script refers to. A file that is written several times has several entries.
  */
 export function filesIn(source: ImportSource, commands: readonly Command[]): WrittenFile[] {
   const sure = new Set(
@@ -134,8 +134,8 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
     const name = String(config['name'] ?? '');
     return { name, config: { ...withoutDefaults(is, config), name }, problems, defaults };
   }
-  // `nats` uses the ack policy `none` for a push consumer by default (natscli, consumer_command.go), and for a file
-  // without that field. Set that policy explicitly, because the default in a design is `explicit`.
+  // `nats` defaults to the ack policy `none` for a push consumer (natscli, consumer_command.go), and for a `--config`
+  // file without `ack_policy`. Write `none` into the design, because a design defaults to `explicit`.
   const hasNoAcks =
     at < 0
       ? 'deliver_subject' in config && !own.some((word) => /^--ack(?:=|$)/.test(word))
@@ -164,8 +164,8 @@ function asCreated({ config: given, problems, defaults }: ToolConfig, options: r
 }
 
 /**
- * Returns the JSON content that a file written by the script has when the command at `line` reads it. If the content is
- * unknown, returns the reason as a string.
+ * Returns the JSON content of a file that the script writes, as it is when the command at `line` reads the file. If the
+ * content is unknown, returns the reason as a string.
  */
 function contentOf(path: string, line: number, files: readonly WrittenFile[]): Content | string {
   if (/^(?:-$|\/dev\/|\/proc\/)/.test(path)) return 'its file is the standard input or the output of a command';

@@ -69,8 +69,8 @@ export const importPage: ImportFormat = (source) => {
       break;
     }
   }
-  // Read the blocks as one script, so that a variable of one block is known in the next.
-  // An `exit` at the end of a block does not keep the reader from running the next one.
+  // Read all code blocks as one script, so that a variable set in one block is known in the next. Drop an `exit` at the
+  // end of a block, because a person following the page would still run the next block.
   const isLastExit = (at: number): boolean => /^\W*exit\b/.test(lines[at] ?? '') && FENCE.test(lines[at + 1] ?? '');
   const script = lines
     .map((line, at) => (isInside.has(at) && !FENCE.test(line) && !isLastExit(at) ? line : ''))

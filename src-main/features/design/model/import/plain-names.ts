@@ -6,7 +6,8 @@ const TOKEN = /^(?:[*>]|\$?(?:[\p{L}\p{N}_-]|\{[^{}]+\})+)$/u;
 const TAG = /<\/\w+>|<br\s*\/?>/i;
 
 /**
- * Matches the name of a file or a host. Leaves out endings that are also common last tokens, such as `json` or `dev`.
+ * Matches a file name or host name by its ending. Endings that are also common last tokens of subjects, such as `json`
+ * or `dev`, do not match.
  */
 const FILE = /\.(?:md|go|tsx?|js|mjs|py|rs|java|cs|sh|ya?ml|toml|html|txt|com|exe)$/;
 
@@ -24,7 +25,10 @@ export function isPlainSubject(subject: string): boolean {
   return subject.split('.').every((token) => TOKEN.test(token));
 }
 
-/** Returns a remark if a name from free text may not be a single name: it may have extra words, or be several names. */
+/**
+ * Returns a remark if a name taken from free text is doubtful: it might contain extra words, be several names, or be a
+ * word such as "unknown" that is not a name.
+ */
 export function doubtOfName(name: string, of: string, line: number): Remark[] {
   // `core` in place of a stream name means that no stream stores the subject.
   const isWord = ANSWER.test(name) || (of === 'stream' && /^[Cc]ore$/.test(name));

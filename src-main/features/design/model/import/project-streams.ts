@@ -155,7 +155,7 @@ function addStream({ name, config, isByName }: Named, into: Assets): void {
     if (holdsConsumers(key)) addConsumers(key, inner, name, into.source.lineOf(config, key), into);
 }
 
-/** Like `withTexts`. It also puts back the text of a number such as `100.000`, which YAML has read as 100. */
+/** Like `withTexts`, but also restores the source text of a number such as `100.000`, which YAML has parsed as 100. */
 function asWritten(kind: 'stream' | 'consumer', config: Fields, source: ImportSource): Fields {
   const withPoints = Object.keys(config).flatMap((key) => {
     const written = typeof config[key] === 'number' ? (source.writtenOf(config, key) ?? '') : '';
@@ -220,8 +220,8 @@ function put(into: Assets, is: 'stream' | 'consumer', became: string, config: Fi
   addTaken(config, into);
   const line = source.lineOf(config, Object.keys(config)[0] ?? '');
   for (const key of bareDurations(is, config)) {
-    // A duration without a unit marks the file as not being a Jetlab design, so that this importer reads it and adds a
-    // remark. A Jetlab design can have unitless durations too, but it has a `version` and was skipped earlier.
+    // Treat a file with a unitless duration as not being a Jetlab design, so that this importer handles it and adds a
+    // remark. Real Jetlab designs can have unitless durations too, but they have a `version` and never get here.
     into.isForeign = true;
     if (left.some((problem) => problem.startsWith(`${key} is`))) continue;
     found.remarks.push(assumedNanoseconds(key, became, source.lineOf(config, key)));

@@ -20,7 +20,7 @@ interface Mention {
    */
   is: 'defined' | 'general' | 'example';
   remark: string;
-  /** Whether the name stands in a sentence, a script or an example, and not at the start of an item of a list. */
+  /** Whether the name occurs inside a sentence, a script or an example, rather than at the start of a list item. */
   isGuessed: boolean;
 }
 
@@ -119,7 +119,8 @@ function patternsIn(mentions: readonly Mention[]): Map<Mention, string> {
 }
 
 /**
- * Finds the names that can be subjects. `passed` lists the other names in the same positions, which cannot be subjects.
+ * Finds the names that can be subjects (`mentions`). `passed` lists the names that were considered but rejected, such
+ * as single words and file names.
  */
 function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>) {
   const mentions: Mention[] = [];

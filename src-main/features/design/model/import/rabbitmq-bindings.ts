@@ -86,7 +86,10 @@ export function addBindings(found: Found, bindings: readonly Binding[], exchange
     );
 }
 
-/** The types that an exchange can have in a virtual host. `named` has all exchanges with the same name. */
+/**
+ * Returns the possible types of an exchange in the virtual host `vhost`. `named` lists all exchanges with that
+ * exchange's name.
+ */
 function typesIn(vhost: string | undefined, named: readonly Exchange[]): string[] {
   const sure = named.filter((exchange) => vhost !== undefined && exchange.vhost === vhost);
   const possible = sure.length > 0 ? sure : named.filter((exchange) => mayBeSameHost(exchange.vhost, vhost));

@@ -29,7 +29,7 @@ export const assumedNanoseconds = (field: string, of: string, line: number | nul
 export const EPHEMERAL = 'It is ephemeral, so it exists only while its client does.';
 /** Creates a remark that the input has something that the design lacks. */
 export const leftOut = remarkOf('left out');
-/** Creates a remark that the design has a part of the input in another form or under another name. */
+/** Creates a remark that says a part of the input was imported in another form or under another name. */
 export const changed = remarkOf('changed');
 
 /** The remark for a consumer whose source names no ack policy, and implies none. */

@@ -11,7 +11,7 @@ export interface Respelled {
 const MAX_NAMED = 10;
 /** Matches a number that can have more digits than a design holds. `roundedNumbers` reports it. */
 const LONG = /^-?[1-9]\d{15,}$/;
-/** Matches a number that is valid in JSON. Any other, such as `007` or `0x10`, may be meant as a text. */
+/** Matches a number that is valid in JSON. Other spellings, such as `007` or `0x10`, may be meant as strings. */
 const OF_JSON = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 
 /** Finds the numbers in `holder[key]`, at any depth, whose spelling is changed by parsing. */

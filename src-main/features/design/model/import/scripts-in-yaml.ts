@@ -130,7 +130,10 @@ function doubtOfDocument({ version, tasks, scripts, metadata }: Fields): string 
   return hasTasks ? 'The command belongs to a task. Jetlab takes every task as run.' : undefined;
 }
 
-/** The `nats` command of a container whose `entrypoint`, `command` and `args` each have only a part of it. */
+/**
+ * Returns a container's `nats` command if the command is split across `entrypoint`, `command` and `args`; otherwise
+ * `null`.
+ */
 function splitCommandIn(container: Fields, source: ImportSource): { words: string[]; key: string } | null {
   const keys = ['entrypoint', 'command', 'args'].filter((key) => key in container);
   const [first = [], ...later] = keys.map((key) => commandIn(container[key], source));

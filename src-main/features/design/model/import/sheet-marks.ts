@@ -1,6 +1,6 @@
 import { strFromU8 } from 'fflate';
 
-/** What a spreadsheet says about a sheet beside the values of its cells. Cells are named as in `B3`. */
+/** A sheet's metadata apart from its cell values, such as hidden rows and formatting. Cells are named like `B3`. */
 export interface SheetMarks {
   isHidden: boolean;
   hiddenRows: number[];

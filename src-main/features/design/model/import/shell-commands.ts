@@ -43,7 +43,10 @@ export interface Command {
    * execution.
    */
   outerLine?: number | undefined;
-  /** The line of the command itself, if `line` points at a call of its function because the call supplies its values. */
+  /**
+   * The line of the command itself. Set if `line` points instead at the call of the enclosing function, which happens
+   * when the call supplies the command's values.
+   */
   ownLine?: number | undefined;
   /** Sentences that say why the shell may treat the command differently than Jetlab does. */
   doubts?: (string | undefined)[];
@@ -82,7 +85,10 @@ const SYSTEM_PREFIX = /(?<!\$)\$(?:JS|KV|O|SYS)\./;
 const PRINTS = /^@?(?:echo|printf|Write-Host|Write-Output)$/i;
 /** Matches a line with a pipe or a background job. An assignment there stays in a subshell. */
 const SUBSHELL = /(?<!\|)\|(?!\|)|\s&(?:\s|$)/;
-/** Matches a word before a command that is no part of it, such as a keyword or the prompt `$` in a manual. */
+/**
+ * Matches a word that can precede a command without being part of it, such as a shell keyword or the prompt `$` in
+ * documentation.
+ */
 const KEYWORD = /^(?:\$|do|then|else|\{|sudo|time|exec|!|if|elif|while|until)$/;
 /** Matches a command substitution or an arithmetic expansion, whose value is known only when the script runs. */
 const COMPUTED = /\$\(|`/;
@@ -368,8 +374,9 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
 }
 
 /**
- * Sets the variables of `A=1 call` for that call, and returns a function to run after the call. For bash, that function
- * restores the earlier values. A POSIX shell may keep the new values, so there they become unknown.
+ * Applies the assignments that prefix a function call, as in `A=1 call`, and returns a cleanup to run after the call.
+ * For bash, the cleanup restores the earlier values. A POSIX shell may keep the new values, so for other shells the
+ * cleanup marks the variables as unknown.
  */
 function assignForCall(assignments: readonly string[], { variables, isBash }: Scope): () => void {
   // An unknown value is stored as the text `${NAME}`. Unsetting the variable would make `${NAME:-x}` give `x`.
@@ -436,8 +443,8 @@ function commandsOfCall(
 }
 
 /**
- * Whether the call of a function tells the reader more about one of its commands than the command's own line: it does
- * for `add ORDERS`, but not for `main "$@"`.
+ * Whether a command in a shell function should be reported at the line of the call instead of its own line. That is so
+ * if the call's arguments appear in the command: true for `add ORDERS`, but not for `main "$@"`.
  */
 function isFromCall({ words, ownLine }: Command, given: readonly string[]): boolean {
   const tokensOf = (text: string): string => ` ${text.replaceAll(/[^A-Za-z0-9]/g, ' ')} `;

@@ -6,7 +6,8 @@ import type { ImportSource } from './source.ts';
 
 /**
  * Returns a remark for each `${NAME:-default}` in a script. The import assumes the default, although the environment
- * can override it. Skips variables that hold connection settings or credentials, unless the design has their value.
+ * can override it. Skips variables for credentials, and those for connection settings unless their value appears in the
+ * design.
  *
  * @param taken the arguments of the imported commands
  */
@@ -27,7 +28,8 @@ export function usedDefaults(source: ImportSource, taken: readonly string[]): Re
   const assigned = new Set(Array.from(source.text.matchAll(ASSIGNED), ([, name, ofLoop]) => name ?? ofLoop));
   const ofVariables = [...source.text.matchAll(WITH_DEFAULT)].flatMap(({ 1: name, 2: value = '', index }) => {
     if (name === undefined || ofContainers.has(name) || isSkipped(name, value)) return [];
-    // Do not report an empty default in a test or a message: it only keeps `set -u` from ending the script.
+    // Do not report an empty default in a `test`, `echo` or `printf`. There it only keeps `set -u` from aborting the
+    // script.
     if (value === '' && ONLY_READS.test(source.textOf(source.lineAt(index)))) return [];
     // The value of an inner variable can be a password.
     const shown = value === '' ? 'which is empty' : value.replaceAll(/(\$\{\w+):?-[^{}]*\}/g, '$1}');
@@ -41,7 +43,10 @@ export function usedDefaults(source: ImportSource, taken: readonly string[]): Re
 
 /** Matches a variable with a default. It also matches comments, so that the variables in them are skipped. */
 const WITH_DEFAULT = /(?<!\S)#.*|\$(?=\{([A-Za-z_]\w*):?-((?:[^{}\n]|\{[^{}\n]*\}){0,400})\})/g;
-/** Matches where a script sets a variable, other than to itself with a default. It also matches comments. */
+/**
+ * Matches a variable assignment or a `for` variable, except `A=${A:-default}`. Also matches comments, so that they can
+ * be skipped.
+ */
 const ASSIGNED = /(?<!\S)#.*|(?<![\w-])(\w+)=(?!"?\$\{\1:?-)|\bfor (\w+) in\b/g;
 const ONLY_READS = /^\s*(?:(?:if|elif|while)\s+)?(?:\[|(?:test|echo|printf)\s)/;
 /** Matches the name of a secret variable, whose value the import's report never shows. */

@@ -13,7 +13,7 @@ export function doubtOfRunner(before: readonly string[]): string | undefined {
   return `Jetlab does not know whether and when ${runner} runs the command. It takes it as run.`;
 }
 
-/** Says what a shell makes of a `>` that is in a word and outside quotes, such as that of `orders.>`. */
+/** Returns a warning if a word has an unquoted `>`, as in `orders.>`, because a shell reads that as a redirection. */
 export function doubtOfRedirection(written: readonly string[]): string | undefined {
   const word = written.find((one) => /[.=,]>/.test(one.replaceAll(/'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]/g, '_')));
   return word && `Jetlab takes ${word} as it is written. A shell reads its > as a redirection. Put it in quotes.`;

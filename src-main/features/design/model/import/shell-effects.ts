@@ -37,7 +37,10 @@ export function forgetUsersOf(name: string, variables: Map<string, string[]>): v
   for (const [other, values] of variables) if (values.some(uses)) variables.delete(other);
 }
 
-/** Deletes the variables whose name differs from `name` only in case. In PowerShell and cmd.exe, they are the same. */
+/**
+ * Deletes the variables whose name differs from `name` only in case, because variable names are case-insensitive in
+ * PowerShell and cmd.exe.
+ */
 export function forgetOtherCases(name: string, variables: Map<string, unknown>): void {
   for (const other of variables.keys())
     if (other !== name && other.toLowerCase() === name.toLowerCase()) variables.delete(other);
@@ -79,9 +82,10 @@ const PREPARES = /^(?:cd|echo|export|printf|set|sleep)$/;
 const TOOL = /(?:^|\/)(?:nats|rpk|kafka-topics(?:\.sh)?)$/;
 
 /**
- * Whether a command before `&&` or `||` may be a condition, such as `grep -q dev .env`. The import assumes that
- * commands of `nats`, `rpk` and `kafka-topics` succeed, and `nats stream info A || nats stream add A` ends with the
- * stream either way. So they are conditions only in `… add A || …` and `… info A && …`.
+ * Whether a command before `&&` or `||` may be a real condition, such as `grep -q dev .env`. Commands of `nats`, `rpk`
+ * and `kafka-topics` usually are not: the import assumes that they succeed, and after
+ * `nats stream info A || nats stream add A` the stream exists either way. They count as conditions only in the forms
+ * `… add A || …` and `… info A && …`.
  */
 export function mayBeCondition(words: readonly string[], operator = ''): boolean {
   const [name] = withoutAssignments(words);

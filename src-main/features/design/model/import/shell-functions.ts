@@ -80,7 +80,10 @@ export function scopeOf({ body }: ShellFunction): { locals: Set<string>; canRetu
 const IN_SUBSTITUTION = /(?:[$<]\(|`)\s*(?:\w+=\S*\s+)*([\w-]+)(?![\w=-])/g;
 const ADDS = /\b(?:add|create)\b/;
 
-/** Returns the functions that may add a stream or a topic, but that the script names only in their definition. */
+/**
+ * Returns the functions that may add a stream or a topic but are never called: their name occurs only in their
+ * definition.
+ */
 export function uncalledFunctions(lines: readonly ScriptLine[]): ShellFunction[] {
   const words = lines.flatMap(({ text }) => text.match(/[\w-]+(?:(?:::?|\.)[\w-]+)*/g) ?? []);
   return withFunctions(lines)
@@ -116,7 +119,10 @@ export function withArguments(word: string, given: readonly string[]): string[] 
   ];
 }
 
-/** Replaces each `${1:+text}` in a line: with its text if the function has got that argument, and else with nothing. */
+/**
+ * Expands each `${1:+text}` in a line: to `text` if the function received that argument, and otherwise to an empty
+ * string.
+ */
 export function withAlternatives(line: string, given: readonly string[]): string {
   return line.replaceAll(/'[^']*'|\$\{([1-9]):\+((?:[^{}]|\{\w+\})*)\}/g, (whole, at?: string, text: string = '') => {
     const argument = given[Number(at) - 1] ?? '';

@@ -90,7 +90,10 @@ const TOKEN =
   /(&&|\|\||[;|]|(?<=\s)&(?=\s|$))|(?<=^|\s)(#.*)|((?:(?<!<)<[\w-]+(?: [A-Za-z][\w-]*)+>(?![\w/&])|[<>]\((?:'[^']*'|"(?:[^"\\]|\\[^])*"|[^()'"]|\([^()]*\))*\)|\$\{\w+:?\+(?:[^{}]|\{\w+\})*\}|\{\{[^{}\n]{1,200}\}\}|[^\s'"\\;|]|'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]|['"\\])+)/g;
 /** Matches the operator of a redirection or a here-document. The `>` of `orders.>` counts as a part of its subject. */
 const REDIRECTION = /(?:^(?:\d+|[&*]))?(?:<<<|<<-?|<[&>]?|(?<![.=,])>[>&]?)/;
-/** Matches the parts of a word that have no redirection: what is quoted, `${…}`, and a placeholder such as `<id>`. */
+/**
+ * Matches the parts of a word in which `<` and `>` are not redirections: quoted text, `${…}`, and placeholders such as
+ * `<id>`.
+ */
 const SHIELDED = new RegExp(String.raw`${QUOTED.source}|\$\{[^{}]*\}|(?<!<)<[\w -]+>`, 'g');
 /** What bash passes in place of a process substitution, `<(…)`. */
 const PIPE_FILE = '/dev/fd/63';

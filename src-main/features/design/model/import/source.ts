@@ -80,7 +80,9 @@ export class ImportSource {
     return offset === null ? null : this.lineAt(offset);
   };
 
-  /** Returns a text, a number or a boolean in `documents` as the file spells it, such as `007`; otherwise `null`. */
+  /**
+   * Returns the source text of a string, number or boolean in `documents`, such as `007`; `null` for any other value.
+   */
   readonly writtenOf = (holder: object, key: string | number): string | null => {
     const value: unknown = Reflect.get(holder, key);
     return typeof value === 'string' ? value : this.#documents().writtenOf(holder, key);

@@ -103,7 +103,10 @@ function applyMarks(rows: readonly TableRow[], marks: SheetMarks | undefined): R
   return remarks;
 }
 
-/** A whole number keeps all its digits. Other numbers are saved with noise, such as 0.10000000000000001 for 0.1. */
+/**
+ * Formats a number from a cell. Integers keep all their digits. Other numbers lose the floating-point noise with which
+ * they are saved, such as 0.10000000000000001 for 0.1.
+ */
 function numberAsWritten(saved: string): string {
   return /^-?\d+$/.test(saved) ? saved : String(Number(saved));
 }

@@ -13,7 +13,10 @@ const MAX_LINES = 12;
 const OWN_TITLES =
   /^Subject,Declared,|,Durability,Retention,Stored in,|^Stream,Subjects,Retention,Storage,Replicas,Max age$|^Consumer,Stream,Filters$/;
 
-/** Whether Jetlab wrote the table. An empty cell then means nothing, and `a/b` is a service and its queue group. */
+/**
+ * Whether Jetlab wrote the table. If so, an empty cell is simply empty (not a merged cell), and `a/b` means the service
+ * `a` with the queue group `b`.
+ */
 export function isOwnTable({ heads }: TextTable): boolean {
   return OWN_TITLES.test(heads.join(','));
 }

@@ -111,8 +111,8 @@ function isTable(table: TextTable, chosen: ChosenColumns): boolean {
 }
 
 /**
- * Returns the line numbers of all tables on a Markdown page, including their title rows, of its introduction, and of
- * the headings that Jetlab wrote.
+ * Returns the line numbers of these parts of a Markdown page: all tables with their title rows, the page's
+ * introduction, and the headings that Jetlab wrote.
  */
 export function linesOfTables(text: string): number[] {
   const [, before = '', description] = INTRODUCTION.exec(text) ?? [];

@@ -2,7 +2,7 @@ import { fields, type ReadLine } from './imported-design.ts';
 import { assumed, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 
-/** Matches the head of a target of a Makefile or of a recipe of a justfile, and captures its name. */
+/** Matches the first line of a Makefile target or a justfile recipe, and captures its name. */
 const HEAD = /^@?([\w$.%][\w./$(){}%-]*)(?: +[+*$]?[\w./-]+(?:=\S+)?)* *::?(?!=)(?:\s.*)?$/;
 /** Matches a recipe whose first command is indented by blanks. */
 const RECIPE = /^([\w-]+):[\w -]*\n(?: *#.*\n)* +[\w./]+ /gm;

@@ -166,10 +166,10 @@ export interface WrittenConfig {
 
 /**
  * Converts a configuration as people write it (`replicas: 3`, `maxAge: 7d`, `Max bytes: 10 GB`) to wire format. Fields
- * that no server knows stay as they are. An amount that can be read in two ways is left out, and listed in `problems`.
+ * that no server knows stay as they are. An ambiguous amount is left out, and listed in `problems`.
  *
- * @param reader who the text is for. For `program`, `6m` is minutes and a size without a unit is bytes. For `server`,
- *   which means that a server wrote the text, durations are in nanoseconds
+ * @param reader which conventions the values follow. With `program`, `6m` is minutes and a size without a unit is
+ *   bytes. With `server` (a server wrote the text), durations are in nanoseconds
  */
 export function readWritten(kind: Kind, values: Record<string, unknown>, reader: Reader): WrittenConfig {
   const config: Record<string, unknown> = {};
@@ -333,7 +333,7 @@ const AMOUNTS: Partial<Record<FieldUnit, AmountPlace['kind']>> = {
   'bits-per-second': 'count',
 };
 
-/** Like `wireOf`, but also returns the ambiguities of an amount that is written as text under the title `key`. */
+/** Like `wireOf`, but also reports whether a text amount is ambiguous. `key` is the value's key or column title. */
 function amountOf(field: KnownField, key: string, value: unknown, reader: Reader): Amount<unknown> {
   const kind = AMOUNTS[field.unit];
   if (reader === 'server' && /^(?:nanos|nanos-list|object)$/.test(field.unit) && typeof value !== 'string')

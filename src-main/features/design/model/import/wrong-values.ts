@@ -5,8 +5,8 @@ import { leftOut, type Remark } from './remark.ts';
 import { expectedInstead } from './written-config.ts';
 
 /**
- * Removes the values of streams and consumers that have the wrong type, such as `three` for the replicas, whichever
- * importer has let them through. Returns a remark for each, and for each unknown field inside a known one.
+ * Removes any values of the wrong type that an importer has left in streams and consumers, such as `three` for the
+ * replicas. Returns a remark for each removed value, and for each unknown field nested in a known one.
  */
 export function withoutWrongValues(design: Design, lines: readonly ReadLine[]): { design: Design; wrong: Remark[] } {
   const wrong: Remark[] = [];

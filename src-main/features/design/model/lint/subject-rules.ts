@@ -91,7 +91,8 @@ function checkDurability(planned: PlannedSubject, context: SubjectContext, descr
   const captures = context.coverage.capturesOf(subject);
   if (durability === 'loss-critical') {
     const [part] = captures;
-    // Report only partly stored subjects here. `checkStorage` reports those without any stream, by branch.
+    // Report only subjects that are partly stored here. `checkStorage` reports the subjects that no stream stores,
+    // grouped by branch.
     if (part === undefined || context.coverage.isStored(subject)) return;
     describe('critical-not-stored', `${subject} is loss-critical, but ${part.stream} stores only some of its values.`, [
       widenStream(part.stream, subject),

@@ -40,8 +40,8 @@ export class Coverage {
   }
 
   /**
-   * Replaces the streams. `affected` lists the planned subjects that a changed stream stores or stored, whose cached
-   * results are dropped.
+   * Replaces the streams, and drops the cached results of `affected`: the planned subjects that a changed stream stores
+   * now or stored before.
    */
   update(streams: readonly PlannedStream[], affected: Iterable<string>): void {
     const kept = new Set(streams);

@@ -14,8 +14,8 @@ const MAX_VARIANTS = 1_024;
 const COMPUTED_TOKEN = /\{\{\s*(?!\s|wildcard)/i;
 
 /**
- * One token of a planned subject. `values` lists its values that stream subjects or consumer filters may treat
- * differently.
+ * One token of a planned subject. The field `values` has the values of this token that must be tested separately,
+ * because a stream subject or a consumer filter may match one value but not another.
  */
 interface Position {
   text: string;

@@ -57,7 +57,10 @@ export function verdictOf({
   return { verdict: 'held', criticalLost, text };
 }
 
-/** Returns a sentence for each consumer through which stored messages should have reached a reader, and did not. */
+/**
+ * Returns a sentence for each consumer that should have delivered stored messages to a reader, but whose messages were
+ * never handled.
+ */
 function unreadDoubts(balance: readonly BalanceRow[]): string[] {
   const rows = balance.filter(({ isRemoved }) => !isRemoved);
   const isAnyHandled = balance.some(({ handled }) => Boolean(handled));

@@ -67,8 +67,8 @@ export function schemaChanges(before: unknown, after: unknown, path = ''): Schem
 }
 
 /**
- * Compares the values that a schema allows before and after a change; `null` means any value. `more` is the risk level
- * to report if more values are allowed than before, which affects readers.
+ * Compares the values that a schema allows before and after a change; `null` means that any value is allowed. `more` is
+ * the risk level to report if the change allows additional values, which readers may not expect.
  */
 function setChanges(
   it: string,

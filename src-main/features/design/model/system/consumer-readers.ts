@@ -8,10 +8,11 @@ export function consumerPath(consumer: PlannedConsumer): string {
 /**
  * Returns a function that finds the service that reads a consumer, or `null`.
  *
- * A service with `reads` has exactly those consumers. For other services the names decide: `billing`, `billing-orders`
- * and `orders_billing` belong to the service billing, and so do the names under its `consumers`.
+ * If a service has the field `reads`, it reads exactly the consumers listed there. Other services are matched by name:
+ * the consumers `billing`, `billing-orders` and `orders_billing` belong to the service `billing`. So do the consumers
+ * named in that service's field `consumers`.
  *
- * @param names all services, including those that only the subjects name
+ * @param names all services, including those that appear only as a publisher or subscriber of a subject
  */
 export function consumerReaders(
   declared: readonly PlannedService[],

@@ -13,7 +13,7 @@ export interface Ends {
   stored(element: ElementId): string | undefined;
 }
 
-/** A segment of a line, before it is known to be drawable. An end is `undefined` if its element is not drawn. */
+/** A segment of a line that may or may not be drawable. `from` or `to` is `undefined` if that element is not drawn. */
 type Wanted = [from: string | undefined, to: string | undefined, line: Line];
 
 /** Returns the segments of all lines in the layout by domain. */

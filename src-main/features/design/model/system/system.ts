@@ -149,8 +149,8 @@ export function systemOf(design: Design, observed: Observed = {}): System {
 }
 
 /**
- * Reduces a system to the given elements, the routes and bucket uses that include them, and the other elements on those
- * routes and uses.
+ * Returns the part of a system around `elements`: the routes and bucket uses that include any of them, and all elements
+ * on those routes and uses.
  */
 export function partOf(system: System, elements: readonly ElementId[]): System {
   const wanted = new Set(elements);

@@ -57,8 +57,8 @@ const NEEDED: Record<DesignList, readonly string[]> = {
 };
 
 /**
- * Fields that newer versions of the format define, and that older files may use for other data. An invalid value in one
- * of them is therefore only a warning, and blocks nothing.
+ * Fields that were added to the format later, so older files may use these names for their own data. An invalid value
+ * in one of them is therefore only a warning, and blocks nothing.
  */
 const LATER_FIELDS: ReadonlySet<string> = new Set(['services', 'map', 'environments']);
 

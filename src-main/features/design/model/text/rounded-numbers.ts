@@ -7,8 +7,8 @@ const LONG_NUMBER = /(?<![\w."'])[1-9]\d{15,}(?![\w"']|\.\w)/g;
 const PADDED_NUMBER = /(?<=[\s[,])(?:0\d+|\d+\.\d*0)(?=[,\]}:]|[ \t]*(?:#|$))/gm;
 
 /**
- * Finds the integers in a text that were rounded when it was read into `design`. It compares the text with the design,
- * so it works for every format. Numbers that the design has as a string, or not at all, are skipped.
+ * Finds the integers in a text that lost precision when the text was parsed into `design`. It compares the text with
+ * the design, so it works for every format. Skips numbers that the design stores as strings or does not contain.
  */
 export function roundedNumbers(text: string, design: object): TextProblem[] {
   const tooLong = [...text.matchAll(LONG_NUMBER)].filter(([written]) => String(Number(written)) !== written);
@@ -22,7 +22,10 @@ export function roundedNumbers(text: string, design: object): TextProblem[] {
     }));
 }
 
-/** Finds the numbers in a YAML text that `design` has as a string without their zeros, such as `007` as "7". */
+/**
+ * Finds the unquoted numbers in a YAML text that became strings in `design` but lost their leading or trailing zeros,
+ * such as `007`, which became "7".
+ */
 export function unpaddedNumbers(text: string, design: Design): TextProblem[] {
   const padded = [...text.matchAll(PADDED_NUMBER)];
   if (padded.length === 0) return [];

@@ -62,8 +62,8 @@ const TEXT_FIELDS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Returns the path of each number or boolean in the text fields of a design's streams and consumers. The design's
- * schema leaves most fields of a configuration unchecked, and so does not find them.
+ * Returns the path of each number or boolean in a field of a stream or consumer that should hold a string. The design's
+ * schema does not find these values, because it leaves most configuration fields unchecked.
  */
 export function configTextPaths(design: unknown): Path[] {
   const pathsIn = (value: unknown, path: Path, isText: boolean): Path[] => {

@@ -120,8 +120,8 @@ export class Renamer {
   }
 
   /**
-   * Whether the history of applies has the `end` phase as the last one of this rename. The history is needed because a
-   * finished rename that affects no stream leaves no trace on the servers.
+   * Whether the last applied phase of this rename is `end`, according to the history of applies. The history is needed
+   * because a finished rename that affects no stream leaves no trace on the servers.
    */
   #hasEnded({ from, to }: Renaming): boolean {
     const begun = begunRenames(this.#options.applier.log?.now() ?? []);

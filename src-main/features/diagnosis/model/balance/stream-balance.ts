@@ -50,7 +50,8 @@ export function startOfFlow(flow: StreamFlow | undefined): number {
 export function withOriginStart(flow: StreamFlow, origins: ReadonlyMap<string, StreamConfig>): StreamFlow {
   const { mirror } = flow.config;
   const originStart = mirror && !mirror.external ? startOf(origins.get(mirror.name)) : 1;
-  // If the mirror has sequences below `originStart`, it copied them from an earlier origin, so ignore `originStart`.
+  // If the mirror has sequences below `originStart`, it copied them from an earlier stream with the origin's name, so
+  // ignore `originStart`.
   const hasEarlier = flow.second.messages > 0 && flow.second.first_seq < originStart;
   return originStart === 1 || hasEarlier ? flow : { ...flow, originStart };
 }
@@ -67,8 +68,8 @@ export function skipsSequences({ mirror }: Partial<StreamConfig> = {}): boolean 
 }
 
 /**
- * Counts a stream's sequences. `came`: all that it has used. `gone`: those that no longer have a message. `between`:
- * the part of `gone` that comes after the first stored message.
+ * Counts a stream's sequence numbers. `came`: how many the stream has assigned. `gone`: how many of those no longer
+ * have a message. `between`: how many of `gone` are after the first stored message (interior deletes).
  */
 export function countSequences({ first_seq: first, last_seq: last, messages }: Sequences, start: number) {
   const came = Math.max(messages, last - start + 1);

@@ -41,9 +41,9 @@ export interface TallyInput {
 }
 
 /**
- * The redeliveries and missed messages that follow from a consumer's counters, whatever their cause. The counts are
- * lower bounds: the server counts deliveries and not distinct messages, so a redelivery and a loss can cancel out. They
- * also rest on assumptions that no server confirms, so show them with `repeatsCaveat` and `unreadCaveat`.
+ * The numbers of redeliveries and missed messages that can be derived from a consumer's counters, whatever their cause.
+ * They are lower bounds: the server counts deliveries and not distinct messages, so a redelivery and a loss can cancel
+ * out. They also depend on assumptions that Jetlab cannot verify, so show them with `repeatsCaveat` and `unreadCaveat`.
  */
 export interface Tally {
   /** Whether every message of the stream matches the consumer's filter. */
@@ -59,8 +59,8 @@ export interface Tally {
   /** The part of `repeats` that needs no assumption: the server's `num_redelivered`. */
   reportedRepeats: number;
   /**
-   * The number of messages that are gone from the stream and were never delivered. They may have gone before the
-   * consumer was created.
+   * The number of messages that the stream has removed and that this consumer never delivered. They may have been
+   * removed before the consumer was created.
    */
   unread: number;
   /** The part of `unread` that the stream has provably removed while the consumer existed. */
@@ -105,8 +105,8 @@ export function tallyOf(input: TallyInput): Tally {
   const mayStartLater = config.deliver_policy === 'by_start_sequence' || config.deliver_policy === 'by_start_time';
   const skipped = mayStartLater ? 0 : Math.min(between, newer - distinct - figures.num_pending);
   const passedBy = Math.max(overtaken, skipped);
-  // A consumer stays at its `opt_start_seq` until its first delivery, even if that message was removed before the
-  // consumer was created. So this position proves no loss.
+  // Until its first delivery, a consumer reports the position given by `opt_start_seq`, even if that message was
+  // removed before the consumer was created. So that position is no proof of a loss.
   const isAtStart = config.deliver_policy === 'by_start_sequence' && deliveries === 0;
   const lost = isAtStart || stream.isMirror ? 0 : passedBy;
   const ahead = Math.min(overtaken + between, Math.max(0, stream.last_seq - position - figures.num_pending));
@@ -131,7 +131,10 @@ export function describeMovedBack(who: string, { delivered }: ConsumerFigures): 
 export const MOVED_BACK_EFFECT =
   'The server moves a consumer back like this when the stream has lost its storage. Look at the log and the disk of its server.';
 
-/** Returns the ", unless …" clause that `repeats` needs. It is empty if the server itself reports that many. */
+/**
+ * Returns the ", unless …" clause to show after the count `repeats`. Empty if the server's `num_redelivered` confirms
+ * that count.
+ */
 export function repeatsCaveat({ repeats, repeatsWithAnyFilter, reportedRepeats }: Tally): string {
   if (repeats === reportedRepeats) return '';
   return `, unless ${repeatsWithAnyFilter < repeats ? 'its filter was changed or ' : ''}the stream once lost its storage`;

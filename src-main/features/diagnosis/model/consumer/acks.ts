@@ -89,8 +89,8 @@ export const poison: Rule<ConsumerCase> = {
     const { first, second, naks } = context;
     const isNew = second.delivered.stream_seq > first.delivered.stream_seq;
     const failing = retried(context);
-    // One redelivery is a normal retry. So report only if there are at least two for each failing message, or if
-    // redeliveries went on between the two samples.
+    // A single redelivery is a normal retry. So report only if there are at least two redeliveries per failing message,
+    // or if redeliveries continued between the two samples.
     const isRepeated =
       repeats(context) >= 2 * failing ||
       second.delivered.consumer_seq - first.delivered.consumer_seq >
@@ -98,8 +98,8 @@ export const poison: Rule<ConsumerCase> = {
     const isBlocked = isFull(context) && second.num_pending > 0;
     if (isNew || failing === 0 || !isRepeated || !isAsked(context)) return null;
     if (isBlocked && second.num_ack_pending > failing) return null;
-    // If the clients ack more messages than are failing, they are only working through redeliveries. The rule
-    // `lateAcks` reports that case.
+    // If the ack floor has advanced by more than the number of failing messages, the clients are just catching up on
+    // redeliveries. The rule `lateAcks` reports that case.
     const acked = second.ack_floor.stream_seq - first.ack_floor.stream_seq;
     if (naks.length === 0 && acked > failing) return null;
     const [nak] = naks;
@@ -263,7 +263,8 @@ function holdMore(context: ConsumerCase): Remedy {
   }
   const most = Math.min(ofStream > 0 ? ofStream : Infinity, limits?.values.max_ack_pending ?? Infinity);
   const raised = Math.min(second.num_ack_pending * 10, most);
-  // Add a caveat outside the lab, because Jetlab knows the servers' limit only from the lab's settings.
+  // Outside the lab, add a caveat: the servers may limit `max_ack_pending`, and Jetlab knows that limit only for the
+  // lab.
   const unknown = limits === undefined ? ' and the servers allow that many' : '';
   return edit(context, `Let clients hold more, if the work takes that long${unknown}`, `max_ack_pending=${raised}`);
 }
@@ -401,7 +402,10 @@ function maxDeliver({ config: { max_deliver: most = -1 } }: ConsumerCase): Evide
   return { label: 'max_deliver', value: most > 0 ? String(most) : 'no limit now' };
 }
 
-/** Returns the remedy for finding the given-up messages. Outside the lab, only the advisories name their sequences. */
+/**
+ * Returns the remedy for finding the messages that reached `max_deliver`. Outside the lab, their sequences are
+ * available only from the advisories.
+ */
 function findGivenUp({ stream, consumer, givenUpSeqs: [first] = [] }: ConsumerCase): Remedy {
   if (first !== undefined)
     return command(`Read message ${first}`, 'messages', stream, '--from', String(first), '--to', String(first));

@@ -109,7 +109,10 @@ export const ConsumerCase = z.object({
    * The number of messages that have reached the consumer's `max_deliver` since Jetlab subscribed to its advisories.
    */
   givenUp: z.number(),
-  /** The first stored messages that the consumer's state file lists as given up; missing if it was not read. */
+  /**
+   * The lowest sequences that the consumer gave up after `max_deliver` and that the stream still has. They come from
+   * the consumer's state file; missing if that file was not read.
+   */
   givenUpSeqs: z.array(z.number()).optional(),
   /**
    * Messages that the stream deleted because this consumer was changed, newest first. Missing in case files from older
@@ -126,7 +129,7 @@ export const ConsumerCase = z.object({
   pulls: z.array(Pull).nullable(),
   /** Set if Jetlab reaches JetStream through a domain or an API prefix, on a server outside that domain. */
   isBehindPrefix: z.literal(true).optional(),
-  /** The time from the first of these pull requests to the second sample. Missing in case files from older versions. */
+  /** The time from the first request in `pulls` to the second sample. Missing in case files from older versions. */
   askedForMs: z.number().optional(),
   /** Messages that clients nakked between the two samples. */
   naks: z.array(z.object({ seq: z.number(), deliveries: z.number() })),

@@ -128,7 +128,10 @@ const MINOR = new Set(
     subjectsFull,
   ].map(({ code }) => code),
 );
-/** Findings that explain why deliveries repeat. Unless it is a note, each replaces the finding `repeated`. */
+/**
+ * The codes of findings that explain why deliveries repeat. Any of them replaces the generic finding `repeated`, unless
+ * its severity is only `info`.
+ */
 const EXPLAIN_REPEATS = new Set(
   [pulling.nobodyReceives, acks.poison, acks.lateAcks, acks.backoff, acks.gaveUp].map(({ code }) => code),
 );
@@ -197,7 +200,10 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
   });
 }
 
-/** Shows when the consumer was created if Jetlab has no history, because only its age can then reveal a recreation. */
+/**
+ * Returns the consumer's creation time as a fact if Jetlab has no history of changes. The consumer's age is then the
+ * only sign that it was recreated.
+ */
 function creation({ created, background, now }: ConsumerCase): Figure[] {
   if (created === null || background?.changes) return [];
   const value = `${ago(created, now)}; the counters have nothing of an earlier consumer of this name`;

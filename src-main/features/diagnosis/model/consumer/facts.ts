@@ -38,9 +38,9 @@ export function repeatsMeanwhile(context: ConsumerCase): Figure {
   // The consumer's stream sequence decreases only in a reset. Counters from before and after a reset cannot be
   // compared.
   const counted = passed < 0 ? 0 : deliveries - passed;
-  // With a filter, the counters can hide redeliveries, because the stream sequence also counts other subjects. So count
-  // the naks of redeliveries too: each advisory has the delivery count. Subtract the naks that may answer a delivery
-  // from before the first sample.
+  // With a filter, the counters can hide redeliveries, because the stream sequence also advances over other subjects.
+  // So also count the naks whose advisory shows a delivery count above 1. Subtract `earlier`, the naks that may be for
+  // a redelivery from before the first sample.
   const earlier = Math.min(first.num_redelivered, first.num_ack_pending);
   const refused = naks.filter((nak) => nak.deliveries > 1).length - earlier;
   const least = Math.max(counted, Math.min(deliveries, refused));

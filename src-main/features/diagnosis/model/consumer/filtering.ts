@@ -53,8 +53,9 @@ export const takenByOthers: Rule<ConsumerCase> = {
 const isEmptied = (context: ConsumerCase): boolean => context.of.messages === 0 && mayMatch(context) !== false;
 
 /**
- * Names the consumers whose filters do not overlap `own`, but resemble it or match one of the `nearest` subjects. Such
- * consumers show that similar filters divide the stream on purpose, as for tenants or regions.
+ * Returns the other consumers whose filter does not overlap `own`, but either resembles `own` or matches one of the
+ * `nearest` subjects. Such consumers suggest that the similar filters are intentional and split the stream, for example
+ * by tenant or region.
  */
 function siblingsOf({ background }: ConsumerCase, own: readonly string[], nearest: readonly string[]): string[] {
   return (background?.otherFilters ?? [])
@@ -109,7 +110,7 @@ export const matchesNothing: Rule<ConsumerCase> = {
         { label: 'Matching messages', value: '0' },
       ],
       effect: canMatch ? 'The consumer waits for such a message.' : 'With these settings, the consumer gets nothing.',
-      // Offer a command only to correct a typo in the filter. A filter that Jetlab guessed otherwise could give the
+      // Offer a command only if it corrects a typo in the filter. Any other filter that Jetlab guessed could give the
       // clients messages that are not meant for them.
       ways:
         corrected === undefined || alternatives.length > 0 || own.length > 1 || isDivided || !isFree(context, corrected)

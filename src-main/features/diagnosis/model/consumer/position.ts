@@ -45,8 +45,8 @@ export const futureStart: Rule<ConsumerCase> = {
 };
 
 /**
- * Finds a consumer to which the server no longer signals new messages, which happens after an update removed its
- * filter.
+ * Finds a consumer that the server no longer notifies of new messages. That happens after an update has removed the
+ * consumer's filter.
  */
 export const notSignalled: Rule<ConsumerCase> = {
   code: 'consumer.unheard',
@@ -145,7 +145,7 @@ function hasSkippedAll(context: ConsumerCase): boolean {
   return isUnused && deliversAll(context) && now - (newest?.at ?? now) > apartMs;
 }
 
-/** The longest delay before a work queue deletes the messages that its consumer has skipped because of a change. */
+/** After a change makes a consumer skip messages, the longest time until a work queue deletes those messages. */
 const WITHIN_MS = 180_000;
 
 export const lost: Rule<ConsumerCase> = {
@@ -198,8 +198,8 @@ export const busy: Rule<ConsumerCase> = {
     const perSecond = ((second.delivered.consumer_seq - first.delivered.consumer_seq) * 1_000) / apartMs;
     const pace = `${perSecond < 10 ? perSecond.toFixed(1) : Math.round(perSecond)} deliveries a second`;
     const needed = formatLength((pending / (first.num_pending - pending)) * apartMs);
-    // Measure the wait from the consumer's creation at the earliest. Skip a mirror, because its messages have the
-    // origin's timestamps.
+    // Compute how long the next message has waited, but count no time before the consumer was created. Skip a mirror,
+    // because its messages have the origin's timestamps.
     const storedAt = pending > 0 && context.of.mirror === null ? context.next?.at : null;
     const lateMs = storedAt ? context.now - Math.max(storedAt, context.created ?? 0) : 0;
     const isFallingBehind = pending > first.num_pending && lateMs > LATE_MS;

@@ -23,7 +23,7 @@ import { blocking, figures, pullers } from './facts.ts';
 const RECENT_MS = 60_000;
 /** The time within which a server answers a pull request if it has a message to deliver. */
 const SERVED_MS = 500;
-/** The fewest bytes of a delivery's ack subject, without the names of the stream and the consumer. */
+/** The minimum length of a delivery's ack subject in bytes, not counting the stream name and the consumer name. */
 const ACK_SUBJECT_BYTES = '$JS.ACK...1.1.1.1700000000000000000.0'.length;
 
 export const noPuller: Rule<ConsumerCase> = {
@@ -161,7 +161,7 @@ export const unserved: Rule<ConsumerCase> = {
   },
 };
 
-/** Whether there were deliveries between the two samples, but no new message and no ack that the counters show. */
+/** Whether all deliveries between the two samples were redeliveries, and the counters show no ack in that time. */
 function onlyRepeats({ first, second }: ConsumerCase): boolean {
   return (
     second.delivered.consumer_seq > first.delivered.consumer_seq &&
@@ -273,8 +273,8 @@ export const pullsExpire: Rule<ConsumerCase> = {
       return null;
     const [{ expires } = { expires: null }] = context.pulls ?? [];
     return {
-      // Critical only if messages were pending in both samples. A newer message may have arrived after the last
-      // request.
+      // The finding is critical only if messages were pending in both samples. Otherwise the pending message may simply
+      // have arrived after the last pull request.
       severity: Math.min(context.first.num_pending, context.second.num_pending) > 0 ? 'critical' : 'info',
       cause: `Clients ask, but ${expires ? `wait only ${expires} ms for a message` : 'do not wait for a message'}.`,
       since: null,

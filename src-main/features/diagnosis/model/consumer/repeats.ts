@@ -44,7 +44,8 @@ export function severityOfRepeats(
 ): Finding['severity'] {
   if (tally.repeats > 0 && repeatsNow(first, second)) return 'warning';
   const deliveries = second.delivered.consumer_seq;
-  // A changed filter is a harmless explanation only while the server reports no redelivered message.
+  // If the server reports no redelivered message, apparent repeats may just come from a filter change. In that case use
+  // the count that holds even if the filter was changed.
   const repeats = tally.reportedRepeats > 0 ? tally.repeats : tally.repeatsWithAnyFilter;
   return repeats > 1 && repeats >= deliveries * (repeats < FEW.repeats ? FEW.share : MANY) ? 'warning' : 'info';
 }
@@ -207,7 +208,7 @@ export const recreated: Rule<ConsumerCase> = {
     const deletion = changes.find(({ kind }) => kind === 'deletion');
     if (deletion === undefined) return null;
     const evidence = [{ label: 'deliver_policy', value: config.deliver_policy ?? 'all' }];
-    // The text allows for a backup, because Jetlab cannot see a restore of the stream by another client.
+    // The text says "unless it is from a backup", because Jetlab cannot see whether another client restored the stream.
     if (changes.some(({ isStreamDeletion, at }) => isStreamDeletion && at > deletion.at - TOGETHER_MS))
       return {
         severity: 'info',

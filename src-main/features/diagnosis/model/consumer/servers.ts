@@ -60,8 +60,8 @@ export const noQuorum: Rule<ConsumerCase> = {
 /** Counts the members of one Raft group. A leader does not list itself; without a leader, the list is complete. */
 function groupOf(reported: readonly Replica[], isLeaderless: boolean) {
   const size = Math.max(1, reported.length + Number(!isLeaderless));
-  // Without a leader, the responding server lists itself as not heard from. So if stopped nodes explain the lost
-  // quorum, treat the running nodes as current.
+  // Without a leader, the responding server reports even itself as out of contact. So if the stopped nodes are enough
+  // to explain the lost quorum, treat all running nodes as current.
   const isExplained = isLeaderless && reported.filter(({ revive }) => revive !== null).length >= size / 2;
   const listed = reported.map((replica) =>
     isExplained && replica.isRunning && !replica.isDown ? { ...replica, current: true, silentMs: null } : replica,

@@ -32,7 +32,10 @@ export function unreadOf(context: ConsumerCase): Unread {
   return { least, meanwhile };
 }
 
-/** The reason why the deliveries of a consumer cannot be compared with the sequences that it has passed. */
+/**
+ * Returns the explanation that the consumer's start sequence is unknown, so that its deliveries cannot be compared with
+ * its position.
+ */
 export function describeUnknownStart({ config }: ConsumerCase): string {
   return `no server reports the sequence at which a consumer with deliver_policy ${config.deliver_policy} began`;
 }

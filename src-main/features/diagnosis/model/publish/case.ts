@@ -122,7 +122,9 @@ export const PublishCase = z.object({
   unanswered: z.string().optional(),
   /** The stream that captures the subject; `null` if there is none. */
   stream: TakenStream.nullable(),
-  /** Streams of edges that also capture the subject, because a leaf connection carries messages to them. */
+  /**
+   * The streams on edge sites that also capture the subject. The message reaches them through a leaf node connection.
+   */
   edges: z.array(z.object({ edge: z.string(), stream: TakenStream })).default([]),
 });
 export type PublishCase = z.infer<typeof PublishCase>;

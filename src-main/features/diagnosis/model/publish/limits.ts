@@ -110,7 +110,8 @@ export const full: Rule<TakenCase> = {
     };
     const ofMessages = {
       words: messages(most),
-      // Double the larger number: with `discard: new`, a stream can hold more messages than a limit that was lowered.
+      // Propose twice the limit or twice the message count, whichever is larger. With `discard: new`, a stream can hold
+      // more messages than its limit if the limit was lowered.
       option: `max_msgs=${Math.max(most, state.messages) * 2}`,
       isReached: most > 0 && state.messages >= most,
     };
@@ -146,8 +147,8 @@ export const full: Rule<TakenCase> = {
         ...(ofSubject.isReached ? [] : compactRemedies(stream.config, keyCounts ?? null)),
         raiseLimit(stream, 'Raise the limit', ...[limit, ...others].map(({ option }) => option)),
         ...(isSubject && others.length === 0 ? replaceValueRemedies(stream) : []),
-        // Do not suggest deleting messages of a bucket: its oldest ones are keys and chunks that are still in use.
-        // No deletion makes room for a message that is larger than the whole stream.
+        // Suggest no deletion in two cases. In a bucket, the oldest messages are keys and chunks that are still in use.
+        // And if the message is larger than the stream's `max_bytes`, no deletion can make room for it.
         ...(isBucketStream(name) || (bytes > 0 && neededFor(takenCase) > bytes)
           ? []
           : isSubject && others.length === 0

@@ -177,7 +177,10 @@ export const unsure: Rule<TakenCase> = {
   },
 };
 
-/** Finds a publisher that cannot receive the ack of a stored message, because it may not subscribe to its inbox. */
+/**
+ * Finds a publisher that cannot receive the ack of a stored message, because it is not permitted to subscribe to its
+ * inbox.
+ */
 export const inboxDenied: Rule<TakenCase> = {
   code: 'publish.no-inbox',
   isAside: true,

@@ -28,7 +28,8 @@ export const consumerPending: Check = {
     if (at - Date.parse(created) < FRESH_MS) return inconclusive('the consumer is less than a minute old');
     const before = earlier?.pending[id];
     const grows = before !== undefined && pending > before;
-    // The counters do not show a client whose requests are refused, or one that is between two requests.
+    // This can miss clients: the counters show neither a client whose pull requests are refused nor one that is between
+    // two requests.
     const hasClients = num_waiting > 0 || num_ack_pending > 0 || push_bound;
     // Report a backlog only if it grows, or is large and has no client. Many pending messages are normal after a burst
     // and with long jobs.

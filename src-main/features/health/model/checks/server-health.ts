@@ -30,8 +30,8 @@ export const serverHealth: Check = {
 };
 
 /**
- * Returns the advice to run `why` on the stream or consumer that an unhealthy server names. Waiting would not help if
- * the cluster has refused that consumer.
+ * Returns the advice to run `jetlab why` on the stream or consumer named in a server's health error. Waiting alone
+ * would not help if the cluster has refused to create that consumer.
  */
 function askAboutNamed(reason: string, view: View): Trouble['ways'] {
   const { account, stream, consumer } = NAMED_ASSET.exec(reason)?.groups ?? {};

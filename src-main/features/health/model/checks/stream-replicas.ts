@@ -17,8 +17,8 @@ export const streamReplicas: Check = {
       return (group?.replicas ?? 1) > 1 ? unreported(view, 'its replica') : passes({ Replicas: 1 });
     const highest = Math.max(...copies.map(({ detail }) => detail.state.last_seq));
     const ahead = copies.filter(({ detail }) => detail.state.last_seq === highest);
-    // Find the time by which the newest message was stored. The nodes respond at different moments, and a replica that
-    // was polled before that time does not count as missing the message.
+    // Compute the latest time at which the newest message can have been stored. The nodes are polled at different
+    // moments, so a replica that was polled before that time does not count as missing the message.
     const thereAt = Math.min(
       ...ahead.map(({ detail, reportedAt }) =>
         Math.min(reportedAt, (Date.parse(detail.state.last_ts ?? '') || 0) + IN_TRANSIT_MS),

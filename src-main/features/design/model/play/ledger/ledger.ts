@@ -188,8 +188,8 @@ export class Ledger {
     if (through.kind === 'core' && through.queue !== null && !line.waiting.has(id)) {
       this.#due.withdrawFromQueue(id, subject, through.queue);
     }
-    // A delivery proves that the stream stored the message. The line may not know that yet, because the message can
-    // have been stored before the line's filter matched its subject.
+    // A delivery proves that the stream stored the message, so record that on the line. The line may not know it yet:
+    // if the consumer's filter was changed after the message was stored, the line did not expect the message then.
     if (through.kind !== 'core') line.stored.add(id);
     else if (line.causeOf(id) === 'disconnected' || now - (line.waiting.get(id)?.expectedAt ?? now) > LATE_MS) {
       this.#lateAt = now;

@@ -42,9 +42,10 @@ export interface Waiting {
 
 /**
  * Tracks the messages of one line by their ids. Each message is either waiting, handled or lost, so the balance always
- * adds up. A message starts as waiting. A lost message that arrives after all becomes waiting or handled again.
- * If an edit has removed this line, its message also counts as handled once the same reader handles it on another line.
- * Two lines that both still exist count separately, because the reader may do different work on each.
+ * adds up. A message starts as waiting. If a lost message arrives after all, it goes back to waiting or handled.
+ *
+ * If an edit has removed this line, a message on it also counts as handled when the same reader handles that message on
+ * another line. This does not apply while both lines exist, because the reader may do different work on each.
  */
 export class LineLedger {
   line: PlanLine;
@@ -206,8 +207,9 @@ export class LineLedger {
   }
 
   /**
-   * Counts a waiting message that the stream no longer has as lost, unless another stream has copied it. `copies` are
-   * the lines of the streams that mirror or source this stream. It must be empty if this line has a consumer.
+   * Call this for a waiting message that the stream no longer has. Counts the message as lost, unless another stream
+   * has copied it. `copies` are the lines of the streams that mirror or source this stream; pass none if this line has
+   * a consumer.
    */
   loseUnlessCopied(id: number, cause: LossCause, copies: readonly LineLedger[]): void {
     if (!copies.some((copy) => copy.knows(id) && !copy.#released.has(id))) return this.lose(id, cause);

@@ -56,9 +56,9 @@ function figuresOf(
       return { cause, count: ids.size, critical, text, cure: tracked.isRemoved ? null : cure };
     })
     .toSorted((a, b) => b.count - a.count);
-  // The counts for a line on which the user's program has replaced a stand-in. Keep the losses and repeats that were
-  // measured before. Report zero as unmeasured (`null`), because 0 would falsely suggest that there have been none
-  // since.
+  // The counts to show if the user's program has replaced a stand-in on this line. Losses and repeats that were
+  // measured before the replacement are kept. A count of zero becomes `null` (unmeasured), because 0 would wrongly
+  // suggest that none have occurred since.
   const partly = {
     ...UNMEASURED,
     lost: tracked.lostCount || null,

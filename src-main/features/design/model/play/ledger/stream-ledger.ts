@@ -48,7 +48,10 @@ export class StreamLedger {
    * Jetlab cannot tell whether such removals are losses.
    */
   hasUnfollowedRemovals = false;
-  /** The limits, such as `max_bytes`, that Jetlab has seen the stream reach, so that they made it remove messages. */
+  /**
+   * The limits, such as `max_bytes`, that Jetlab has seen the stream reach, and that therefore caused it to remove
+   * messages.
+   */
   readonly reachedLimits = new Set<string>();
   /** Maps each sequence to its message; the value is `null` if no stand-in has sent the message. */
   readonly #index = new Map<number, { id: number; subject: string; at: number } | null>();
@@ -158,7 +161,7 @@ export class StreamLedger {
     }
   }
 
-  /** Adds `max_msgs` or `max_bytes` to `reachedLimits` if a poll shows that the stream is full by that limit. */
+  /** Adds `max_msgs` or `max_bytes` to `reachedLimits` if a poll shows that the stream has reached that limit. */
   noteFill({ messages, bytes }: { messages: number; bytes: number }): void {
     const { discard, max_msgs: maxMsgs, max_bytes: maxBytes } = this.stream.config;
     if (discard === 'new' || messages === 0) return;
