@@ -10,8 +10,8 @@ import { ListenerName, ListenerProblems, ListenerState } from './model/state.ts'
 export const listener = {
   'listener.state': topic({ past: 'none', params: z.null(), value: ListenerState }),
   /**
-   * Changes the listeners that the input names. Opening or closing WebSocket or MQTT restarts the nodes one by one.
-   * `kept` means that the lab is off, and uses the change at its next start.
+   * Changes the listeners that the input names. Opening or closing WebSocket or MQTT restarts the nodes one by one. The
+   * result `kept` means that the lab is stopped, and applies the change at its next start.
    */
   'listener.write': command({
     effect: 'write',

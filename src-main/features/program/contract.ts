@@ -31,8 +31,8 @@ export const program = {
     output: z.array(ProgramVerdict.nullable()),
   }),
   /**
-   * Returns the delivered messages that the programs acked in a period. If there are none, returns the messages that
-   * the programs published and a stream acked.
+   * Returns the programs' inputs in a period: the delivered messages that they acked. If there are none, returns
+   * instead the messages that they published and that a stream acked.
    */
   'program.inputs': command({
     effect: 'read',

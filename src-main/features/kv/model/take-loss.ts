@@ -10,7 +10,8 @@ export function describeTakeLoss(bucket: string, found: KvComparison, take: KvTa
   const listed = [...states.keys()].filter((key) => states.get(key) === 'only-here');
   const chosen = take === 'all' ? listed : take.map(({ key }) => key);
   const names = chosen.filter((key) => states.get(key) === 'only-here');
-  // The comparison lists only its first differences. A chosen key that is not listed may be deleted too, so count it.
+  // The comparison lists only a limited number of differences. A chosen key that is not in that list may be deleted
+  // too, so count it.
   const unlisted = found.counts.onlyHere - listed.length;
   const more = take === 'all' ? unlisted : Math.min(unlisted, chosen.filter((key) => !states.has(key)).length);
   const count = names.length + more;

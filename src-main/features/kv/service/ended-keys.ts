@@ -23,7 +23,8 @@ export class EndedKeys {
   #isLooking = false;
 
   /**
-   * @param options.listener.before called with a revision; all keys whose newest revision is lower are gone
+   * @param options.listener.before called with a revision, to report that all keys with a lower newest revision are
+   *   gone
    * @param options.listener.ended called with the newest message of a key that is gone
    */
   constructor(options: {

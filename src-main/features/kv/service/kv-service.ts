@@ -67,8 +67,8 @@ export class KvService {
     this.#listener = options.listener ?? noListener;
     this.#buckets = new BucketTracker(options.target, kvBuckets);
     this.#tools = {
-      // Look up the account session on each use, because a job can be retried after a restart of the lab has replaced
-      // it.
+      // Look up the account session on each use, because a restart of the lab replaces the session, and a job can be
+      // retried after that restart.
       get account() {
         return options.target.run.account;
       },

@@ -27,8 +27,8 @@ export const Resized = z.object({
    */
   recopied: z.array(z.string()).optional(),
   /**
-   * The consumers that may deliver acked messages again, as `STREAM/NAME`. They had acks after an unacked message, and
-   * the snapshot of a cluster has only the ack floor.
+   * The consumers that may deliver acked messages again, as `STREAM/NAME`. They had acked messages above their ack
+   * floor, but a snapshot taken in a cluster stores only the ack floor.
    */
   rewound: z.array(z.string()).optional(),
   /** The streams that lost a `node:` tag of their placement, because the lab no longer has that node. */

@@ -179,7 +179,7 @@ export class StreamMove {
   }
 }
 
-/** The consumers of a stream that may have acked a message after an unacked one, as `STREAM/NAME`. */
+/** Returns the stream's consumers that may have acked messages above their ack floor, as `STREAM/NAME`. */
 async function withLaterAcks(account: AccountSession, stream: string, signal: AbortSignal): Promise<string[]> {
   const consumers = await retryDuringElection(signal, () => listConsumers(account, stream, 'LIST'));
   return consumers

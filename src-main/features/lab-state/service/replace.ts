@@ -93,7 +93,7 @@ export async function replaceStores(context: ReplaceContext, options: Replacemen
 }
 
 /**
- * What Jetlab did at its start about an interrupted replacement of the lab's data. `finished`: it completed the
+ * How Jetlab handled, at startup, an interrupted replacement of the lab's data. `finished`: it completed the
  * replacement. `unchanged`: there was none, or it was rolled back. `reported`: it was rolled back, and a notice tells
  * the user so.
  */
@@ -122,8 +122,8 @@ export async function finishSwap(context: ReplaceContext): Promise<SwapOutcome> 
 
 async function planSwap(context: ReplaceContext, options: Replacement, before: LabSettings): Promise<Swap> {
   const { stores, savedStates } = context;
-  // The kinds of storage whose data must be moved aside. The storage that gets the new data always counts. Ephemeral
-  // storage also counts if the lab uses it now, because its data is deleted when the lab stops.
+  // The kinds of storage whose data must be moved aside. They always include the storage that gets the new data. They
+  // also include ephemeral storage if the lab uses it now, because its data is deleted when the lab stops.
   const going = new Set<Persistence>([
     ...(before.persistence === 'ephemeral' ? (['ephemeral'] as const) : []),
     options.after.persistence,

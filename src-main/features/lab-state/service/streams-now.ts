@@ -3,8 +3,8 @@ import type { StreamSummary } from '#features/stream/model/stream.ts';
 import type { LabState } from '../model/lab-state.ts';
 
 /**
- * A saved state lists at most `MAX_STREAMS` streams. The leaders are asked for current counts only if there are at most
- * `MAX_ASKED` streams.
+ * A saved state lists at most `MAX_STREAMS` streams. Jetlab asks the streams' leaders for current counts only if the
+ * lab has at most `MAX_ASKED` streams.
  */
 const MAX_STREAMS = 2_000;
 const MAX_ASKED = 60;

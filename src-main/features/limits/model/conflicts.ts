@@ -20,8 +20,8 @@ export interface Conflict {
 /** Finds the streams and consumers that the servers would refuse if they were created under these limits. */
 export function findConflicts(streams: readonly HeldStream[], limits: Limits): Conflict[] {
   const earlier: LimitedStream[] = [];
-  // Check the streams without max_bytes first, because they would be refused once other streams have reserved all
-  // storage with their max_bytes.
+  // Check the streams without max_bytes first. If they came last, they would be refused whenever the other streams
+  // reserve all storage with their max_bytes.
   const isReserving = ({ config }: HeldStream): number => Number((config.max_bytes ?? 0) > 0);
   return streams
     .toSorted((a, b) => isReserving(a) - isReserving(b))

@@ -9,7 +9,7 @@ import { limitsError } from '../model/errors.ts';
 
 /**
  * The timeout of a request that lists streams or consumers. It must exceed 4 s, because the meta leader waits that long
- * for any of them that has no leader.
+ * for a stream or consumer that has no leader.
  */
 const LIST_TIMEOUT_MS = 8_000;
 

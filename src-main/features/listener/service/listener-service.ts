@@ -98,8 +98,8 @@ export class ListenerService {
     const password = before.password || (network === null ? '' : randomBytes(18).toString('base64url'));
     const next = { websocket, mqtt, network, password };
     const run = lab.runOrNull;
-    // Unchanged settings must still be applied if the running lab differs from them. The lab starts without its network
-    // listener if this computer lacks the configured address.
+    // Apply even unchanged settings if the running lab differs from them. That happens if this computer lacked the
+    // configured address, so that the lab started without its network listener.
     const isCurrent = run === null || change.network === undefined || isDeepStrictEqual(run.cluster.listeners, next);
     if (isDeepStrictEqual(before, next) && isCurrent) return { how: 'unchanged', state: this.#read() };
     this.#requirePossible(next, change.network);

@@ -2,8 +2,8 @@ import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { isMqttStream } from '#domain/stream/mqtt-streams.ts';
 
 /**
- * Whether Jetlab offers to run a load on this stream. It does not for buckets and MQTT streams, whose data a load would
- * damage.
+ * Whether Jetlab offers to run a load on this stream. Buckets and MQTT streams are excluded, because a load would
+ * damage their data.
  */
 export function takesLoad(stream: string): boolean {
   return !isBucketStream(stream) && !isMqttStream(stream);

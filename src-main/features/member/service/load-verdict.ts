@@ -59,7 +59,10 @@ export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad
   };
 }
 
-/** Returns the index of the first range after the stream's sequences last started over; 0 if they never did. */
+/**
+ * Returns the index of the first range of acks after the stream's sequence numbers were last reset; 0 if they were
+ * never reset.
+ */
 function lastRestartIn(ranges: readonly AckRange[]): number {
   const first = ranges[0]?.[1] ?? 0;
   return Math.max(

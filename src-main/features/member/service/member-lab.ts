@@ -30,7 +30,7 @@ export function memberLab(lab: LabService, lastSeen: () => readonly SeenStream[]
 
 /**
  * If Jetlab exited in the middle of removing a node, drops that node and its data from the lab, because the servers may
- * already have removed it. Call this before the lab starts.
+ * already have removed the node from the cluster. Call this before the lab starts.
  */
 export async function dropLeaving(lab: LabService): Promise<void> {
   const { shape, allNodes } = lab.status;

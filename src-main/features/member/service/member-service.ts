@@ -112,7 +112,8 @@ export class MemberService {
     this.#stopping = stopping;
     this.#changes = new MemberChanges(memberLab(lab, seenStreams));
     this.#operation.set(null);
-    // Dismiss the notice of the previous start, because after a resize another node can have the name that it mentions.
+    // Dismiss the removal notice from the lab's previous start: it names a node, and after a resize that name can
+    // belong to a different node.
     lab.status.notices.dismiss(REMOVAL_NOTICE);
     // Finish an interrupted node removal while the lab is still starting. Until the removal is finished, a Raft group
     // that still counts the removed node may have no majority.
@@ -127,8 +128,8 @@ export class MemberService {
   }
 
   /**
-   * Dismisses the notice that asks the user to repeat an interrupted change. That notice is outdated once the change is
-   * done, or its node has left the lab.
+   * Dismisses the notice that asks the user to repeat an interrupted change. The notice is outdated once that change is
+   * done, or once the node that it concerns has left the lab.
    */
   #dismissInterrupted(done: MemberChange): void {
     const { status } = this.#options.lab;

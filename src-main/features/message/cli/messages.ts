@@ -187,7 +187,7 @@ function printMessage({ out }: Cli, message: WholeMessage): void {
 
 /**
  * Prints a range and then new messages as they arrive, and continues after an election or a restart. It polls the
- * stream, because a consumer would take messages from a work queue.
+ * stream instead of creating a consumer, which would take messages from a work queue.
  *
  * @param lastTime when the stream stored its last message before the command began
  */

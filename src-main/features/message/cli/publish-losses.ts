@@ -60,8 +60,8 @@ export async function limitLosses(lab: Lab, cli: Cli, subjects: readonly string[
 }
 
 /**
- * Returns the non-empty streams that pass `isAtRisk` and would store messages from these subjects. Leaves out a stream
- * that does not respond, because the publish will then report the error.
+ * Returns the non-empty streams that pass `isAtRisk` and would store messages from these subjects. Skips a stream that
+ * does not respond, because the publish itself will then report the error.
  */
 async function reachedStreams(
   lab: Lab,

@@ -115,7 +115,8 @@ async function printNext(
 /** Prints the subject and the payload's first line on one line, then the rest of the payload and the headers. */
 function printMessage({ out }: Cli, { row, headers, payload }: OutputOf<'live.message'>): void {
   const text = textOf(payload);
-  // The field `headers` stays the number of headers, because scripts rely on that. The list is `headerList`.
+  // In the JSON output, `headers` must stay the number of headers, because scripts rely on that. The headers themselves
+  // are in `headerList`.
   out.item({ ...row, headerList: headers, payload, text }, (style) => {
     const [start = '  ', ...rest] =
       text === null ? [`  ${row.size} bytes`] : contentLines({ headers: [], payload }, style);

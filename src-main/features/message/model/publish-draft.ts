@@ -92,8 +92,8 @@ export function checkPublish(draft: PublishDraft, context: PublishCheckContext):
 }
 
 /**
- * Returns a warning if the draft was published several times as a schedule on one subject; otherwise `null`. A stream
- * keeps only one schedule per subject, so only the last one fires although all were acked.
+ * Returns a warning if the draft is a schedule and was published several times on the same subject; otherwise `null`. A
+ * stream keeps only one schedule per subject, so only the last schedule fires, although all were acked.
  */
 export function whyFewerCome(draft: PublishDraft, acked: number): string | null {
   const { subject, how } = draft;

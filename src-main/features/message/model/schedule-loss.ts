@@ -62,7 +62,8 @@ function byAge({ schedule, ttl, storedAt, nextAt }: ScheduleFacts, config: Strea
     : 'Raise max_age, or keep the schedule in a stream without one';
   const expiresFirst = nextAt !== null && storedAt + lifetime / 1e6 < nextAt;
   if (!expiresFirst && schedule.startsWith('@at ')) return null;
-  // The TTL `never` exempts a message from max_age, but not when a server starts. A longer TTL does not exempt it.
+  // The TTL `never` exempts a message from max_age, except during a server's startup. A TTL that is merely longer than
+  // max_age gives no exemption.
   if (ttl < 0) {
     const text = 'A restart of its servers can remove it once it is older than max_age, in spite of its TTL never.';
     return { cause: 'expires', severity: 'info', text, remedy };

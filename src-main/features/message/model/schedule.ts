@@ -99,8 +99,8 @@ function isCron(text: string): boolean {
   const fields = parts.map((part, at) => valuesOf(part, FIELDS[at] ?? { from: 0, to: 0 }));
   if (fields.some((values) => (values ?? []).length === 0)) return false;
   const [, , , days, months] = fields;
-  // Check that the day of the month exists in at least one of the months, unless the day of the week alone can make the
-  // schedule fire.
+  // Check that the day of the month exists in at least one of the schedule's months (February 30 does not). Skip the
+  // check if a matching day of the week is enough to make the schedule fire.
   return (
     !needsBothDays(parts) ||
     (months ?? []).some((month) => (days ?? []).some((day) => day <= (LONGEST[month - 1] ?? 0)))

@@ -14,7 +14,7 @@ import { isTransient } from '#platform/nats/retry-during-election.ts';
 import { readFromLeader } from './leader-get.ts';
 import type { DirectQuery, Servers, StoredMessage } from './stored-message.ts';
 
-/** A message as the answer to a direct read. The server adds its headers after those of the message. */
+/** The response to a direct read. The server appends its own headers to those of the stored message. */
 export type DirectAnswer = Pick<Msg, 'headers' | 'data'>;
 
 export interface DirectRead {
@@ -127,7 +127,8 @@ function ask(
       // a stored message, because a status response never has one.
       if (count > 0 && message.data.length > 0) return take(message);
       const { headers } = message;
-      // Recognise a message by its sequence header, because a stored message can have a status header of its own.
+      // Recognise a stored message by its `Nats-Sequence` header, not by the lack of a status, because a stored message
+      // can have a status header of its own.
       if (headers?.has('Nats-Sequence')) {
         if (count === 0 && headers.last('Nats-Stream') !== stream) return resolve({ at: 'mirror' });
         count += 1;

@@ -32,8 +32,8 @@ export function streamFacts(
     messages: state.messages,
     deleted: state.num_deleted,
     subjects: state.num_subjects,
-    // Ignore `mirror_direct`: it lets a mirror answer direct reads that are addressed to its origin, not direct reads
-    // of the mirror itself.
+    // Ignore `mirror_direct`. It lets a mirror answer direct reads that are addressed to its origin stream, but does
+    // not enable direct reads of the mirror itself.
     allowDirect: config?.['allow_direct'] === true,
     keeps: keptBy(config ?? {}),
     leader: group?.leader ?? null,

@@ -140,8 +140,8 @@ export class MessageService {
 
   /**
    * Reads the stream's current state from its leader, because the polled state (`#facts`) is seconds old, and on remote
-   * servers up to minutes. Falls back to the polled state if the stream has no leader, or if the login may list streams
-   * but not read their info.
+   * servers up to minutes. Falls back to the polled state if the stream has no leader, or if the login is permitted to
+   * list streams but not to read their info.
    *
    * @throws JetlabError `stream-not-found`
    */
@@ -153,8 +153,8 @@ export class MessageService {
     try {
       return withDetail(known, await readStream(this.#target.run.account, stream));
     } catch (error) {
-      // Fall back to the last polled state only if the stream has no leader, or the login may not read its info.
-      // Otherwise a stale state could make a search report "none found" for messages that it never read.
+      // Fall back to the last polled state only if the stream has no leader, or the login is not permitted to read its
+      // info. Otherwise a stale state could make a search report "none found" for messages that it never read.
       const last = this.#facts(stream);
       if (last === null || isJetlabError(error, 'stream-not-found')) throw error;
       if (last.isLive && !isJetlabError(error, 'not-permitted')) throw error;
@@ -203,8 +203,8 @@ export class MessageService {
         return { result: await read(reader), readFrom: reader.readFrom };
       } catch (error) {
         // Fall back to the leader in two cases. `no-leader` means no responders: direct reads may have been turned off,
-        // or the stream deleted. `not-permitted` means that the login may not use direct reads, but it may be allowed
-        // to ask the leader.
+        // or the stream deleted. `not-permitted` means that the login lacks the permission for direct reads, but might
+        // have the permission to ask the leader.
         const mayAskLeader = isJetlabError(error, 'no-leader') || isJetlabError(error, 'not-permitted');
         if (!mayAskLeader || facts?.isLive === false) throw error;
       }

@@ -38,8 +38,8 @@ async function readNewer(reader: StreamReader, request: PageRequest, bounds: Bou
 }
 
 /**
- * With a subject filter, a backward read first tries a range of this many times the page size, because only some
- * messages match.
+ * With a subject filter, a backward read begins by searching a range of `FILTERED_STEP` times the page size, because
+ * only some messages match.
  */
 const FILTERED_STEP = 8;
 const WIDER = 8;
@@ -68,8 +68,8 @@ async function readOlder(reader: StreamReader, request: PageRequest, bounds: Bou
     const isWhole = isEnd || inside.length < messages.length || (messages.at(-1)?.seq ?? 0) >= seq;
     if (inside.length > 0 && isWhole) {
       best = { from, to: seq, messages: inside };
-      // Return the page if it is at least a quarter full, reaches the start of the stream, or has already taken several
-      // reads. Otherwise try a larger range.
+      // Return the page if it is at least a quarter full, if it reaches the start of the stream, or if the search has
+      // already made several reads. Otherwise try a larger range.
       if (inside.length >= limit / 4 || from === first || tries > 2) return best;
       empty = from;
     } else if (inside.length === 0) {

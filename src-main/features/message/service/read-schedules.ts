@@ -67,7 +67,7 @@ export async function storedSchedule(
   if (message === null || headerOf(message, 'Nats-Schedule') === '') return null;
   const last = await readFromLeader(account, stream, { last_by_subj: subject });
   // A later ordinary message on the subject ends the schedule. A message that another schedule has published to this
-  // subject does not; it has the header `Nats-Scheduler`.
+  // subject, marked by the header `Nats-Scheduler`, does not end it.
   const isPlain = last !== null && headerOf(last, 'Nats-Schedule') + headerOf(last, 'Nats-Scheduler') === '';
   return { message, isOverwritten: isPlain };
 }

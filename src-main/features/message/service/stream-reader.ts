@@ -93,8 +93,8 @@ export class LeaderReader implements StreamReader {
 
   /**
    * Reads the messages with these sequences, leaving out deleted ones. The leader answers parallel requests in any
-   * order. So a sequence that was not found is requested again if a higher one was found: its message may have been
-   * stored between the two answers.
+   * order. So if a sequence was not found but a higher one was, the missing sequence is requested again: its message
+   * may have been stored between the two answers.
    */
   async #readEach(stream: string, seqs: readonly number[]): Promise<StoredMessage[]> {
     const read = (seq: number) => readFromLeader(this.#account, stream, { seq });

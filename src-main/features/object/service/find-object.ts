@@ -28,9 +28,9 @@ export async function findMeta(
 }
 
 /**
- * Returns the expected last sequence for a write that must succeed only if an object name is unused. If the name's last
- * meta message marks a deletion or an expiry, the result is that message's sequence. Otherwise it is 0, so the server
- * refuses the write if an object has the name.
+ * Returns the expected last subject sequence to send with a write that must succeed only if the object name is unused.
+ * If the name's last meta message marks a deletion or an expiry, the result is that message's sequence. Otherwise it is
+ * 0, so the server refuses the write if an object has the name.
  */
 export async function freeRevision(account: AccountSession, bucket: string, subject: string): Promise<number> {
   const message = await lastOf(account, bucket, subject, 'leader');

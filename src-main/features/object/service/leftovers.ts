@@ -30,8 +30,8 @@ async function chunkCounts(account: AccountSession, bucket: string): Promise<Map
  * Finds chunks that belong to no object of the bucket, because a client crashed during an upload or a deletion was not
  * finished.
  *
- * @param named nuids that are in use or may be needed: objects, running uploads, and objects whose deletion can be
- *   undone
+ * @param named the nuids (chunk ids) to exclude: those of existing objects, of running uploads, and of objects whose
+ *   deletion can still be undone
  */
 export async function findOrphans(
   account: AccountSession,

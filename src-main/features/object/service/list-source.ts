@@ -108,8 +108,8 @@ export function objectList(
             isListed = false;
             count = 0;
           }
-          // Also set `anew` if `scan` has already sent the objects of a replica, because some of those objects may no
-          // longer exist.
+          // Also set `anew`, which restarts the list, if `scan` has already sent a list that it read from a replica.
+          // Some objects in that list may no longer exist.
           if (how === 'resumed') describe({ kind: 'resumed' });
           else describe({ kind: 'begin', pending, anew: how === 'anew' || scanned === 'yes' });
           if (pending === 0) listed();

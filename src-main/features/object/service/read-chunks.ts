@@ -59,8 +59,8 @@ export async function* readChunks(options: ReadOptions): AsyncGenerator<Chunk> {
     if (batch instanceof JetlabError || batch.length === 0) {
       const isOver = performance.now() - progressAt > TIMEOUT_MS;
       if (batch instanceof JetlabError && (isOver || isJetlabError(batch, 'stream-not-found'))) throw batch;
-      // No chunk arrived although some are still missing. Ask the leader for its count of chunks, to distinguish a
-      // replica that is behind from chunks that were deleted.
+      // No chunk arrived, although the object has not been read completely. Ask the leader for its count of chunks, to
+      // distinguish a replica that is behind from chunks that were deleted.
       if (isOver || (!(batch instanceof JetlabError) && (await isComplete(account, bucket, entry, read)) === 'short')) {
         const reason = `${read} of ${entry.chunks} chunks are there`;
         throw objectError('object-damaged', { bucket, name: entry.name, reason });
@@ -120,8 +120,8 @@ export function isSameDigest(written: string, hash: Buffer): boolean {
 }
 
 /**
- * Asks the leader how many chunks of the object are stored. Returns `short` if chunks are missing and all stored ones
- * have been read, and `unknown` if the request fails.
+ * Asks the leader how many chunks of the object are stored. Returns `short` if the stream has fewer chunks than the
+ * object should have and all of them have been read, and `unknown` if the request fails.
  */
 async function isComplete(
   account: AccountSession,

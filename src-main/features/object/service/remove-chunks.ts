@@ -30,8 +30,8 @@ export interface OrphanedChunks {
 
 /**
  * Deletes chunks unless their object still uses them. It first reads the object's meta message from the leader, because
- * Jetlab may have written one without knowing: the ack was lost, or the host exited just after the write. Does nothing
- * if the bucket no longer exists.
+ * Jetlab's write of that message may have succeeded unnoticed: the ack was lost, or the host exited just after the
+ * write. Does nothing if the bucket no longer exists.
  *
  * @throws if the check or the deletion fails; the caller must then keep its record of the chunks
  */

@@ -92,7 +92,7 @@ async function subscriptionsOf(lab: LabService, name: string): Promise<string[]>
   const nodes = new Set(programs.find((item) => item.name === name)?.nodes);
   const clients = (await Promise.all([...nodes].map((node) => clientsOf(lab, node)))).flat();
   // Jetlab tells unnamed programs apart by their client library's language, but the entries in `clients` do not include
-  // it. So connections without a name can be assigned to a program only if there is a single unnamed program.
+  // the language. So connections without a name can be assigned to a program only if there is a single unnamed program.
   const unnamed = programs.filter((item) => item.name.startsWith('unnamed '));
   const isUnnamed = unnamed.length === 1 && unnamed[0]?.name === name;
   const own = clients.filter((client) => client.type === 'nats' && client.name === (isUnnamed ? null : name));

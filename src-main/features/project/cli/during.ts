@@ -31,7 +31,7 @@ interface Status {
 
 /**
  * Runs an experiment, and calls `round` repeatedly until it ends. First moves the leaders of the requests' streams and
- * of the experiment's stream to one node, so that a fault on "the leader" hits them all.
+ * of the experiment's stream to one node, so that a fault on "the leader" hits all those streams.
  */
 export async function duringExperiment(
   lab: Lab,

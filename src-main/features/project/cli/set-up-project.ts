@@ -23,8 +23,8 @@ export async function setUpProject(cli: Cli, host: Host, options: UpOptions): Pr
   // because it may have read some before the failure.
   const read = await host.call('project.outsideReads', null);
   const readLines = read.map(formatOutsideRead);
-  // Print the outside reads to stderr if the set-up has no result that would show them. Do the same with --json,
-  // because nobody sees the JSON output when `jetlab try` starts the lab.
+  // Print to stderr what was read from outside the project if there is no set-up result to show it in. Also do so with
+  // --json, because nobody sees the JSON output when `jetlab try` starts the lab.
   if (out.isJson || result === null) for (const line of readLines) out.remark(line);
   if (result === null) return;
   out.item({ project: { ...result, read } }, (style) => setUpLines(result, readLines, style));

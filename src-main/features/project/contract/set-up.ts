@@ -7,8 +7,9 @@ export const setUp = {
   /** Compares the lab with the project's files. It reads nothing outside the project's folder. */
   'project.plan': command({ effect: 'read', input: z.null(), output: SetUpPlan }),
   /**
-   * Creates what the lab lacks, and with `apply` makes the other changes too. Only a call from the command line may
-   * configure the servers, and read environment variables, secrets and files outside the project's folder.
+   * Creates whatever the project declares and the lab lacks. With `apply`, also makes the updates and deletions. Only a
+   * call from the command line is permitted to configure the servers, and to read environment variables, secrets and
+   * files outside the project's folder.
    */
   'project.setUp': command({ effect: 'write', input: SetUpOptions.nullable(), output: SetUp }),
   /** The names of the environment variables that the project's initial messages use. */

@@ -68,8 +68,8 @@ function arrayDelta(before: readonly unknown[], after: readonly unknown[]): Delt
 }
 
 /**
- * Returns how many items were dropped from the front of the array, as the number that leaves the fewest changed items.
- * Returns 0 without searching if at most two items, or a quarter of them, have changed in place.
+ * Estimates how many items were dropped from the front of the array, by choosing the number that leaves the fewest
+ * changed items. Returns 0 without searching if at most two items, or a quarter of them, have changed in place.
  */
 function bestDrop(before: readonly unknown[], after: readonly unknown[]): number {
   const changed = (drop: number, max: number): number => {

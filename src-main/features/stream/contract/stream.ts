@@ -82,8 +82,8 @@ export const stream = {
     output: Losses,
   }),
   /**
-   * Returns the number of messages on each subject, largest first. `truncated` is true if more subjects match than
-   * `limit`, or than the 300,000 that Jetlab reads.
+   * Returns the number of messages on each subject, largest first. `truncated` is true if the number of matching
+   * subjects exceeds `limit`, or the 300,000 that Jetlab reads at most.
    */
   'stream.subjects': command({
     effect: 'read',

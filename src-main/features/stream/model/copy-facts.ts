@@ -24,8 +24,8 @@ export const CopyFacts = z.object({
       /** A sequence at which a mirror's message differs from the origin's, or that a source has skipped. */
       differsAt: z.number().optional(),
       /**
-       * Set if the last message that a source copied came from before the origin was recreated or lost its storage. The
-       * value is the sequence that this message had in the origin.
+       * Set if the origin has been recreated, or has lost its storage, since it stored the last message that this
+       * source copied. The value is the sequence that this message had in the origin.
        */
       earlierSeq: z.number().optional(),
       /** Set if the origin was created after the stream that copies it. */

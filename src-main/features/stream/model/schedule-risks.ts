@@ -32,8 +32,8 @@ export function scheduleRisks(
   const covers = (filters: readonly string[], subject: string): boolean =>
     filters.length === 0 || filters.some((filter) => isSubset(subject, filter));
   const unfiltered = consumers.filter(({ filters }) => subjects.every((subject) => covers(filters, subject)));
-  // In an interest stream, report no risk if there is also a filtered consumer, which may exist to keep the schedules
-  // stored.
+  // In an interest stream, report no risk if there is also a filtered consumer, because its purpose may be to keep the
+  // schedules stored.
   if (unfiltered.length > 0 && (retention === 'workqueue' || unfiltered.length === consumers.length)) {
     const text = `Every subject of ${name} goes to ${formatFew(unfiltered.map((consumer) => consumer.name))}, so the schedules do too. The stream removes an acked schedule, which then never fires.`;
     risks.push({ cause: 'acked', text });

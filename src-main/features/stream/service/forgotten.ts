@@ -2,8 +2,8 @@ import type { TargetSession } from '#features/target/service/target.ts';
 import type { StreamDetail } from '../model/stream.ts';
 
 /**
- * For a memory stream whose last sequence is 0, returns when its server started, because any earlier messages were lost
- * then. Returns `null` for any other stream, and if the server does not report the time.
+ * For a memory stream whose last sequence is 0, returns the start time of its server, because any earlier messages were
+ * lost at that time. Returns `null` for any other stream, and if the server does not report the time.
  */
 export async function forgottenAt(
   run: Pick<TargetSession, 'monitorOf'>,

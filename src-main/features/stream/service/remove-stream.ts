@@ -19,8 +19,8 @@ const OFFLINE_TIMEOUT_MS = 1_000;
 
 /**
  * Deletes the stream, and returns how many messages and bytes it had. The counts are `null` if its leader does not
- * answer, because earlier counts lack the last messages. An R1 stream on a dead node is deleted without a response, so
- * this confirms such a deletion by checking the list of stream names.
+ * answer, because counts from an earlier poll would lack the latest messages. An R1 stream on a dead node is deleted
+ * without a response, so this confirms such a deletion by checking the list of stream names.
  *
  * @param meta the known state of the meta group, to refuse at once without a quorum
  * @param isOffline whether all servers with a replica are down

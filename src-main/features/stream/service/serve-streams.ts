@@ -72,7 +72,8 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
     // Only a deletion loses consumers. A purge and a seal keep them.
     const consumers = what.kind === 'remove' ? (detail?.state.consumers ?? known?.consumers ?? null) : 0;
     const unprocessed = what.kind === 'seal' ? null : maxUnprocessed(parts.consumersOf(name));
-    // The last reported counts are not used, because messages may have arrived between that report and the failure.
+    // Without a response from the leader, report the counts as unknown. The last polled counts would miss any messages
+    // that arrived between that poll and the failure.
     if (detail === null) return { messages: null, bytes: null, consumers, unprocessed, undo };
     const subject = what.kind === 'purge' ? (what.purge.subject ?? '') : '';
     const counted = subject === '' ? null : await subjectCounts(account, name, subject);

@@ -34,7 +34,7 @@ export function streamSummaries(
     if (reported !== null) {
       const summary = summaryOf(reported.detail, replication);
       // The stream's figures come from one node's monitor port, which counts only the consumers on that node. Use the
-      // full list of consumers too, because one with fewer replicas than the stream may be elsewhere.
+      // full list of consumers too, because a consumer with fewer replicas than its stream may be only on other nodes.
       return { ...summary, consumers: Math.max(summary.consumers, consumers.get(group.stream)?.length ?? 0) };
     }
     const last = known.get(group.stream);

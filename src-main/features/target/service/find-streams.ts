@@ -61,8 +61,8 @@ export async function findStreams(
       const reported = listIn(page['streams']);
       const names = new Set(reported.map((info) => (info as { config?: { name?: unknown } }).config?.name));
       infos.push(...reported);
-      // The servers list a stream as missing if all its servers are down, even if they also report it. Skip the streams
-      // that were reported.
+      // If all servers of a stream are down, the response names the stream as missing even if it also includes the
+      // stream's info. Count a stream as missing only if its info is not included.
       const absent = new Set([...listIn(page['missing']).map(String), ...Object.keys(page.offline ?? {})]);
       missing.push(...[...absent].filter((name) => !names.has(name)));
       const isLast = infos.length + missing.length === seen;

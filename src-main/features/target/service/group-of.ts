@@ -47,8 +47,8 @@ export function silentGroup(reported: Pick<Reported, 'stream' | 'consumer'>): Ra
 }
 
 /**
- * Builds a group from its followers' reports, when its leader has not responded. Followers name a leader only while
- * they have contact with it, so the group counts as working.
+ * Builds a group from its followers' reports, when its leader has not responded. The group counts as working, because
+ * followers name a leader only while they are in contact with it.
  */
 export function groupOfFollowers(
   reported: Pick<Reported, 'stream' | 'consumer'>,

@@ -8,8 +8,8 @@ export interface SubjectNames {
   /** Translates the subjects of a stream that is restored from an earlier time to their current names. */
   newNames(subjects: readonly string[]): string[];
   /**
-   * Returns both the old and the new names for the filters of a restored stream's consumers, which may still have to
-   * read messages with old names.
+   * Returns the filters of a restored stream's consumers with both their old and their new subject names, because those
+   * consumers may still have to read messages stored under the old names.
    */
   bothNames(filters: readonly string[]): string[];
   /** @throws JetlabError `subject-renamed` if the stream would listen on the old name of a renamed subject */

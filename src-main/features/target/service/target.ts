@@ -51,7 +51,10 @@ export interface TargetStatus {
   readonly nodes: readonly NodeName[];
   /** Whether a member of a Raft group has been removed from the cluster. Only the lab can tell. */
   isRemoved?(node: string): boolean;
-  /** The member that a node was started to replace, until that member is removed. Only the lab can tell. */
+  /**
+   * Returns the old member that this node was started to replace, as long as that member has not been removed. Only the
+   * lab can tell.
+   */
   replacing?(node: NodeName): NodeName | undefined;
   /** The servers' version; `null` before the first response. */
   readonly program: { version: string } | null;

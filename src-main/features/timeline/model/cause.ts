@@ -59,7 +59,7 @@ const RULES: Partial<Record<EventKind, Rule>> = {
 const ELECTION_WITHIN_MS = 15_000;
 /**
  * A gap in acks is measured from the last ack, so at a low message rate it can seem to start before the fault that
- * caused it. This is the largest such difference that is allowed.
+ * caused it. This is the maximum time by which a gap may start before its cause.
  */
 const GAP_LEAD_MS = 1_500;
 
@@ -127,7 +127,10 @@ function causeOfLostQuorum(effect: TimelineEvent, earlier: readonly TimelineEven
   return isBack ? null : took;
 }
 
-/** The last time at which the event could have caused an election at `at`; `null` if it was too long ago. */
+/**
+ * Returns the latest moment, up to `at`, at which the event could have triggered an election that happened at `at`;
+ * `null` if that moment is too long ago or the event came later.
+ */
 function freshMoment(event: TimelineEvent, at: number): number | null {
   if (event.at > at) return null;
   const moments = [...momentsOf(event), Math.min(lastsUntil(event), at)].filter((moment) => moment <= at);

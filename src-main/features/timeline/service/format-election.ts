@@ -38,7 +38,8 @@ function afterWhat(cause: TimelineEvent, electedAt: number): { words: string; at
   const did = operationOfEvent(kind)?.did ?? HAPPENED[kind];
   if (did !== undefined) return node === null ? null : { at, words: `${node} ${did}` };
   if (!kindInfo(kind).isFault) return null;
-  // If the fault ended before the election, name its end as the cause, because that can also trigger an election.
+  // If the fault ended before the election, name its end as the cause, because the end of a fault can also trigger an
+  // election.
   if (endedAt !== null && endedAt <= electedAt) return { at: endedAt, words: `“${title}” ended` };
   return { at, words: title };
 }

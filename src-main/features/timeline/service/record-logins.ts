@@ -4,7 +4,7 @@ import type { Recorder } from './recorder.ts';
 
 /**
  * The maximum number of refused logins whose timeline event is remembered, so that a repeated refusal can update that
- * event. It exceeds the number of logins for which the auth callout service counts repeats.
+ * event. The auth callout service counts repeats for fewer logins than this.
  */
 const MAX_REMEMBERED = 200;
 

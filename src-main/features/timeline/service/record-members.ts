@@ -26,7 +26,7 @@ export function recordMemberChange(
   const node = nodeOfChange(change);
   const facts = {
     // The node that gives up its leaderships or clients in this change. Empty if the node is already down, because it
-    // has then lost them before the change.
+    // then lost its leaderships and clients before the change.
     nodes: isGone ? '' : (node ?? ''),
     newNode,
     ...(change.kind === 'balance' && { groups: groups.map(({ id }) => id).join(' ') }),

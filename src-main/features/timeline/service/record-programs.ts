@@ -8,8 +8,8 @@ import type { Recorder } from './recorder.ts';
 const MIN_CONNECTED_MS = 2_000;
 
 /**
- * Adds the user's programs to the timeline: a span while one is connected and watched, and one for each of its gaps
- * (periods in which its publishes got no ack).
+ * Adds the user's programs to the timeline: a span for the time in which a program is connected and observed, and a
+ * span for each of its gaps (periods in which its publishes got no ack).
  */
 export class ProgramRecorder {
   readonly #recorder: Recorder;

@@ -5,8 +5,8 @@
 const AHEAD = 3;
 const SLOW_MS = 1_000;
 /**
- * If the program has not finished a message after this time (or twice its processing time, if that is longer), the next
- * one is sent anyway, because the message may be lost.
+ * If the program has not finished a message after this time (or twice its processing time, if that is longer), Jetlab
+ * sends the next message anyway, because the unfinished one may be lost.
  */
 const INPUT_TIMEOUT_MS = 2_000;
 /** Like `INPUT_TIMEOUT_MS`, until the program has finished its first message. */

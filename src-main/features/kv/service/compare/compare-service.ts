@@ -100,8 +100,8 @@ export class KvCompareService {
       const options = { delimiter, profile };
       const parts = this.#options.uploads.take(upload);
       const { keys, remarks } = await readKeyText(this.#options.importWorker, parts, { format, options });
-      // Map each key to its index in the `KeyTable`, not to its value, because a million values as objects would keep
-      // the garbage collector busy.
+      // Map each key to its index in the `KeyTable`, not to its value, because holding a million values as objects
+      // would put a heavy load on the garbage collector.
       const indexes = new Map<string, number>();
       const refused: string[] = [];
       let index = -1;

@@ -17,7 +17,10 @@ interface Present {
   hasTtl: boolean;
 }
 
-/** In a bucket larger than this, an import does not compare values, and so also writes those that are unchanged. */
+/**
+ * If a bucket is larger than this, an import does not compare the file with the stored values, and so also rewrites
+ * unchanged keys.
+ */
 const MAX_COMPARED_BYTES = 256_000_000;
 
 /**

@@ -179,8 +179,8 @@ export class BulkJob {
   }
 
   get #isGivenUp(): boolean {
-    // Give up only if a write is also known to be waiting for the servers. Elapsed time alone is not enough, because
-    // this process may have been suspended.
+    // Time out only if a write is known to be waiting for the servers. Elapsed time alone is not enough, because this
+    // process may have been suspended.
     const isSilent = this.#waitingFor !== null && performance.now() - this.#answeredAt > this.#timeoutMs;
     return this.#cancel.signal.aborted || isSilent;
   }

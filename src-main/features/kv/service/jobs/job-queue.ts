@@ -25,7 +25,10 @@ export class JobQueue {
     this.#timeoutMs = options.timeoutMs;
   }
 
-  /** Starts a job at once. `onEnd` is called before the job is reported as ended, also after each retry. */
+  /**
+   * Starts a job at once. `onEnd` is called at the end of the job and of each retry, before the job is reported as
+   * ended.
+   */
   start(
     items: BulkItems,
     { by, ...about }: Pick<KvJob, 'kind' | 'bucket' | 'title'> & { by: Actor },
@@ -41,7 +44,9 @@ export class JobQueue {
     this.#find(id).cancel();
   }
 
-  /** Retries the keys of a job that failed, got no ack or were not tried. @throws JetlabError `job-unknown` */
+  /**
+   * Retries a job's unfinished keys: those that failed, got no ack or were not tried. @throws JetlabError `job-unknown`
+   */
   retry(id: string, by: Actor): string {
     const before = this.#find(id);
     if (!before.isOver) return id;

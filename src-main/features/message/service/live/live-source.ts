@@ -59,8 +59,8 @@ function openCore(
     if (answer !== null && !isStopped)
       message.respond(answer.render({ index: answered++, now: Date.now(), random: Math.random }));
   };
-  // For a subscription to everything, leave out deliveries to consumers and protocol traffic, so that each published
-  // message is shown once.
+  // If the subject begins with a wildcard, such as `>`, leave out deliveries to consumers and protocol traffic, so that
+  // each published message is shown once.
   const isPlain = spec.kind === 'core' && isForEverything(spec.subject);
   const subscriptions: Subscription[] = [];
   for (let member = 0; member < (queue?.members ?? 1); member++) {

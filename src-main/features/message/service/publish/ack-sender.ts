@@ -13,7 +13,8 @@ const MAX_ACK_BYTES = 2_000;
  * Distinguishes the acks of streams from the replies of services. The format alone proves nothing, because a service
  * can forward the ack of its own publish as its reply.
  *
- * @param hasEdges whether several streams can have the same name. If not, only one ack per stream name is genuine
+ * @param hasEdges whether the lab has edge sites, so that several streams can have the same name. Without edges, only
+ *   one ack per stream name is genuine
  */
 export async function sendersOf(answers: readonly Msg[], captures: Captures, hasEdges = false): Promise<Sender[]> {
   const named = answers.map(streamNamedBy);

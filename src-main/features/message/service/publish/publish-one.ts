@@ -28,7 +28,7 @@ export interface PublishTo {
   hasEdges?: boolean;
   /**
    * Whether a stream captures a subject; `null` if Jetlab cannot tell. The check can cost a request, so repeated
-   * publishes omit it and trust every ack.
+   * publishing leaves this function out and trusts every ack.
    */
   captures?(stream: string, subject: string): Promise<boolean | null>;
   /** The current leader of a stream. */

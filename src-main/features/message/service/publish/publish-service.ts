@@ -194,8 +194,8 @@ export class PublishService {
   }
 
   /**
-   * Refuses a message whose `Nats-Expected-Last-Msg-Id` is wrong, because it would put a replicated stream into a
-   * permanent write error.
+   * Refuses a message whose `Nats-Expected-Last-Msg-Id` is wrong, if it would make a replicated stream reject all later
+   * writes, permanently.
    *
    * @throws JetlabError `invalid-config`
    */

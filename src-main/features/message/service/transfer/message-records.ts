@@ -51,7 +51,8 @@ class Objects {
     const found = whole.map((each) => ({ line: line.line, text: each }));
     if (whole.length > 0) this.#isSpread ??= false;
     if (rest === '') return found;
-    // If earlier objects had one line each, an incomplete line is an error. Pass it on, so that the parser reports it.
+    // If the earlier objects took one line each, an incomplete line is an error, not the start of a multi-line object.
+    // Pass the line on, so that the parser reports it.
     if (this.#isSpread === false) return [...found, { line: line.line, text: rest }];
     this.#isSpread = true;
     this.#open = { line: line.line, text: rest, depth: depthOf(rest) };

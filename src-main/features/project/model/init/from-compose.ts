@@ -23,8 +23,8 @@ export function hasServers(texts: ComposeTexts): boolean {
  * Converts the NATS servers of a Compose file to the settings of a project. Returns `null` if the file has no NATS
  * server, or is not valid YAML.
  *
- * @param readConfig reads the configuration file of the first server. It gets the path from which the Compose file
- * mounts that file
+ * @param readConfig reads the configuration file of the first server. Its argument is the file's path on this computer,
+ *   as the Compose file's mount gives it
  */
 export function fromCompose(
   file: string,

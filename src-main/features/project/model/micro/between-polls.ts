@@ -48,7 +48,7 @@ export function workOf(before: ServiceView | undefined, after: ServiceView, at: 
   for (const { id, endpoints } of running(after)) {
     for (const now of sumByKey(endpoints)) {
       const then = earlier.get(id)?.find((own) => endpointKey(own) === endpointKey(now));
-      // Skips an endpoint without earlier figures, or whose count has fallen because the service has reset its figures.
+      // Skip an endpoint without earlier figures, or whose count has fallen because the service has reset its figures.
       if (then === undefined || now.requests < then.requests) continue;
       const sum = sums.get(endpointKey(now)) ?? { requests: 0, errors: 0, spentMs: 0 };
       sums.set(endpointKey(now), {

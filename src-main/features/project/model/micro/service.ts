@@ -47,8 +47,8 @@ export type EndpointPoint = z.infer<typeof EndpointPoint>;
 /** The result of polling the services. Times are milliseconds since the epoch. */
 export const FoundServices = z.object({
   /**
-   * When the services were last polled successfully. `null` before the first poll; in the topic `service.list`, also
-   * while nobody subscribes.
+   * When the services were last polled successfully. `null` before the first poll. In the topic `service.list`, it is
+   * also `null` while the topic has no subscriber.
    */
   lookedAt: z.number().nullable(),
   /**

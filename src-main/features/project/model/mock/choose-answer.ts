@@ -30,7 +30,8 @@ export function chooseAnswer(answers: readonly MockAnswer[], asked: AskedMock, u
 }
 
 /**
- * Whether the request body is not JSON, although the condition of an answer before the chosen one tests body fields.
+ * Whether an answer that tests fields of the body was passed over because the request body is not JSON. Only the
+ * answers before `chosen` are considered, or all answers if none was chosen.
  */
 export function skipsFields(answers: readonly MockAnswer[], asked: AskedMock, chosen: number): boolean {
   const before = chosen < 0 ? answers : answers.slice(0, chosen);
@@ -83,8 +84,8 @@ const MAX_FIELDS = 2_000;
 
 /**
  * Returns the variables that a mock's answer can use from a request: `request.id`, `subject`, `subject.2`,
- * `headers.Trace`. Also adds the spellings that `answer` uses: a header name in another letter case, and a list item in
- * the form `request.items[0]`.
+ * `headers.Trace`. If `answer` refers to a header in another letter case, or to a list item in the form
+ * `request.items[0]`, the variable is also added under that name.
  */
 export function variablesOf(asked: AskedMock, answer?: MockAnswer): Variables {
   const { subject, headers, body } = asked;

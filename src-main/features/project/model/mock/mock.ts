@@ -27,7 +27,10 @@ export type MockEntry = z.infer<typeof MockEntry>;
 /** A mock that runs. */
 export const RunningMock = z.object({
   id: z.string(),
-  /** The path of the mock's file: as in the list of mocks if it is in their folder, and otherwise absolute. */
+  /**
+   * The path of the mock's file. For a file in the folder of mocks, it is the path that the list of mocks shows;
+   * otherwise it is absolute.
+   */
   file: z.string(),
   name: z.string(),
   subject: z.string(),

@@ -24,7 +24,10 @@ export interface Evidence {
 /** The lower and upper bound of a count. They are equal if the count is known exactly. */
 export type Bounds = readonly [least: number, most: number];
 
-/** How many new messages the consumer has got, delivered or waiting. A redelivery of a new message counts again. */
+/**
+ * Returns the minimum and maximum number of new messages for the consumer, whether delivered or still waiting. A
+ * redelivery of a new message counts again.
+ */
 export function countGets(evidence: Evidence): Bounds {
   const [least, most] = newDeliveries(evidence);
   return [least + evidence.waiting, most + evidence.waiting];

@@ -1,6 +1,9 @@
 /** Describes where the cursor is in a YAML text. The text is still being edited, so it may not be valid YAML. */
 export interface CursorContext {
-  /** The keys that lead to the cursor, without list indexes. For a value, its own key is the last one. */
+  /**
+   * The keys that lead to the cursor, without list indexes. If the cursor is in a value, the path ends with that
+   * value's key.
+   */
   path: string[];
   isValue: boolean;
   /** The word before the cursor. */

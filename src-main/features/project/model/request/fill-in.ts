@@ -11,8 +11,8 @@ export function hasAny(value: Json): boolean {
 }
 
 /**
- * Returns an error message if an expected value, at any depth, is exactly an escaped `{{any}}`. Filling in removes the
- * escape, so the value would match anything instead of that literal text.
+ * Returns an error message if an expected value, at any depth, is exactly an escaped `{{any}}`. Filling in the template
+ * fields removes the escape, so the value would match anything instead of that literal text.
  */
 export function problemOfEscapedAny(expected: unknown): string | null {
   const hasOne = JSON.stringify(expected ?? null).includes(JSON.stringify(`\\${ANY}`));

@@ -25,8 +25,8 @@ export interface Section {
 }
 
 /**
- * Returns the error for an unknown field if ignoring the field could skip a check or send a different message. Returns
- * `null` for a field that looks like the user's own note, such as `owner`.
+ * Returns an error message for an unknown field if ignoring it could cause a check to be skipped, or a different
+ * message to be sent. Returns `null` for a field that looks like the user's own note, such as `owner`.
  */
 export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, section: Section): string | null {
   const unknown = `Jetlab does not know the field ${name}`;

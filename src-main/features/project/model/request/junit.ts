@@ -39,7 +39,10 @@ export function junitText(
   return junitReport('jetlab request run', suites);
 }
 
-/** JUnit has no result for "not checked". Such a step is skipped, so that it does not count as passed. */
+/**
+ * JUnit has no result for "not checked". Report a step with unchecked expectations as skipped, so that it does not
+ * count as passed.
+ */
 function caseOf(step: StepOutcome): JunitCase {
   const [wrong, open] = [failures(step), uncheckedLines(step)];
   const head = { name: step.name, tookMs: step.result?.tookMs ?? 0 };

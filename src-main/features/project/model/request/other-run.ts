@@ -7,7 +7,10 @@ export interface PresentRequest {
   environment: string | null;
 }
 
-/** Returns a sentence that says how a run differs from the current request; `null` if it does not differ. */
+/**
+ * Returns a sentence that says how a stored run differs from the request as it is now, for example in its text or
+ * environment; `null` if it does not differ.
+ */
 export function whyOtherRun(run: RequestOutcome, present: PresentRequest): string | null {
   const { version, environment = null, typedVariables = [] } = run;
   if (version === undefined) return 'Jetlab does not know which text this run sent.';

@@ -13,8 +13,9 @@ export const RequestCheck = z.object({
   /** What Jetlab observed, or why it did not check the expectation. */
   found: z.string().nullable(),
   /**
-   * Whether a violation of the expectation was `found` (it failed) or `ruled-out` (it held). Runs stored by older
-   * Jetlab versions lack this field, and their `text` states the expectation instead of the outcome.
+   * The result of looking for a violation of the expectation: `found` means that the expectation failed, and
+   * `ruled-out` that it held. Runs stored by older Jetlab versions lack this field, and their `text` states the
+   * expectation instead of the outcome.
    */
   result: z.enum(['found', 'ruled-out', 'not-checked']).optional(),
 });

@@ -5,8 +5,8 @@ import { VALUE_MARK, type OutsideValue } from '../outside/outside-values.ts';
 
 /**
  * Returns the warnings to show before saving a case, about values that came from outside the project's folder
- * (environment variables, secrets, files) and were sent to the lab. A value that a stream in the case stores unmasked
- * is listed in `secrets`. Any other value is listed in `notes`, because a service may have stored a copy.
+ * (environment variables, secrets, files) and were sent to the lab. If a stream in the case stores the value unmasked,
+ * the warning is in `secrets`. For any other value it is in `notes`, because a service may still have stored a copy.
  *
  * @param streams the configurations of all streams in the case
  */
@@ -29,8 +29,8 @@ export function carriedValues(
 }
 
 /**
- * Describes where a value from outside the project was found. For a message it says only "contains", because the match
- * can be a coincidence: "prod" is also a part of "production-key".
+ * Describes where a value from outside the project was found. For a message, the text claims only that the message
+ * "contains" the value, because the match can be a coincidence: "prod" is also a part of "production-key".
  */
 function factOf({ source, usedBy }: OutsideValue): string {
   return usedBy === PROJECT_FILE

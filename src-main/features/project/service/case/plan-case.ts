@@ -188,7 +188,7 @@ async function secretsOf(
 
 /**
  * Applies the masks to the outcome of a request. A check's `found` text can quote received messages, and free text
- * cannot be masked. So `found` is kept only for a step whose publish was refused or got no response.
+ * cannot be masked. So `found` is dropped, unless the step's publish was refused or got no response.
  */
 function maskedOutcome(outcome: RequestOutcome, mask: Mask): RequestOutcome {
   const steps = outcome.steps.map(({ answer, result, checks, ...step }) => {

@@ -6,8 +6,9 @@ import { readRequestText, versionOf } from '../request/request-files.ts';
 import { RequestHistory, type KeptRuns } from '../request/request-history.ts';
 
 /**
- * Returns the runs that sent the current text of their request file, and a note for each file whose last run sent a
- * different text. Runs from older Jetlab versions do not record what they sent, and are kept.
+ * Returns the saved runs of the request files, but only runs that sent the file's current text. Also returns a note for
+ * each file whose last run sent a different text. Runs from older Jetlab versions do not record what they sent, and are
+ * kept.
  */
 export function runsOfFiles(workspace: string): { runs: KeptRuns[]; notes: string[] } {
   const folder = folderOf(workspace, 'requests');

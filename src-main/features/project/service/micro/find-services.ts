@@ -107,7 +107,8 @@ function isNoResponders(error: unknown): boolean {
 }
 
 function instanceOf(info: Reported, stats: Reported | undefined): ServiceInstance {
-  // Several endpoints can have the same name and subject, so each entry of the statistics is taken only once.
+  // Several endpoints can have the same name and subject. So `take` removes the statistics entry that it returns, and
+  // no entry is used for two endpoints.
   const figures = Map.groupBy(stats?.endpoints ?? [], endpointKey);
   const take = (key: string, queue: string) => {
     const left = figures.get(key) ?? [];

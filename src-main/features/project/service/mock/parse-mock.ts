@@ -76,7 +76,9 @@ function neverSent({ subject, variables, answers }: MockFile): Wrong[] {
   ];
 }
 
-/** Reports the `{{…}}` fields that can never be filled in, so that their answer always becomes the error 400. */
+/**
+ * Reports the `{{…}}` fields that can never be filled in. An answer with such a field always turns into the error 400.
+ */
 function neverFilled(answers: readonly MockAnswer[], written: Variables): Wrong[] {
   const { variables } = filledVariables(written, SOURCES);
   return answers.flatMap((answer, at) =>

@@ -133,7 +133,8 @@ const responses = new TurnQueue();
 
 /** Sends the mock's answer to one request. */
 async function answer(file: NamedMock, used: number[], message: Msg, body: string): Promise<Answered> {
-  // Return before choosing an answer, so that a message without a reply subject does not use one up.
+  // Return before choosing an answer, so that a message without a reply subject does not count towards an answer's
+  // `times` limit.
   if (!message.reply) return { did: 'nobody asked for an answer' };
   const headers = Object.fromEntries(message.headers ?? []);
   const asked: AskedMock = { subject: message.subject, headers, text: body, body: jsonOr(body) };

@@ -27,8 +27,8 @@ export class SetUpAccess {
    * Whether a step of the set-up may read a file or folder. Call it before anything touches the path.
    *
    * @param subjects the subjects that the content is published to; `null` if it can end up in any stream
-   * @param isOptional true if an earlier set-up has already done the step. If access is denied, the step is then not
-   *   listed in `skipped`
+   * @param isOptional true if an earlier set-up has already done the step, so that a denial need not be listed in
+   *   `skipped`
    */
   mayReadFile(path: string, subjects: OutsideValue['subjects'], { isOptional = false } = {}): boolean {
     if (this.#guard.allows(path)) return true;

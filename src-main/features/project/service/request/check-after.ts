@@ -29,8 +29,8 @@ export async function positionsOf(host: Host, { stored, keys, consumers }: Expec
 
 /**
  * Checks the contents of streams, buckets and consumers after the step. Polls for up to `expect.eventually`, because
- * the user's services may need time to process the message. Does not wait for an election to end: if it did, a run with
- * `--during` would send nothing while there is no leader, and so would pass.
+ * the user's services may need time to process the message. Does not wait for an election to end. Otherwise a run with
+ * `--during` would send nothing while there is no leader, and would wrongly pass.
  */
 export function checksAfter(host: Host, expect: Expectation, before: Positions): Promise<RequestCheck[]> {
   const { stored, keys, consumers, eventually } = expect;

@@ -28,7 +28,7 @@ export async function schemaChecks(
   byService?: CheckByService,
 ): Promise<RequestCheck[]> {
   const isLarge = Buffer.byteLength(base64, 'base64') > LARGE_BYTES;
-  // Sends an empty body in place of a large one, which still shows whether the subject has a schema.
+  // Send an empty body in place of a large one. The result still shows whether the subject has a schema.
   const own = await host.call('payload.check', {
     subject,
     source: { at: 'inline', base64: isLarge ? '' : base64 },

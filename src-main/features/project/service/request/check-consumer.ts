@@ -62,8 +62,9 @@ export async function consumerBefore(host: Host, wanted: Gets): Promise<Consumer
 }
 
 /**
- * Waits until a consumer has got the expected number of new messages, and then watches it for `steady`. Without that,
- * `gets: 1` would pass between the first and the second of two messages. `gets: 0` is watched for the whole time.
+ * Waits until a consumer has received the expected number of new messages, then keeps watching it for the time in
+ * `steady`. Otherwise `gets: 1` could pass just before a second message arrives. For `gets: 0`, it watches until
+ * `polling` times out.
  */
 export async function checkConsumer(
   host: Host,
@@ -77,7 +78,7 @@ export async function checkConsumer(
   if (wanted.gets === 0) return verdict(wanted, await pollUntil(look, isTooMany, polling));
   const count = await pollUntil(look, (now) => typeof now === 'string' || verdict(wanted, now).isMet, polling);
   // End the watch early only if the count is too high. A low count can be temporary: during a delivery, a message can
-  // be missing from both counters.
+  // be missing from both the pending count and the delivered count.
   return verdict(wanted, verdict(wanted, count).isMet ? await pollUntil(look, isTooMany, steady) : count);
 }
 
@@ -124,8 +125,8 @@ function changeOf(before: ConsumerPosition, now: ConsumerPosition): string | nul
 }
 
 /**
- * Counts the new messages of a consumer whose counters also include old messages. This requires reading the stream's
- * messages.
+ * Counts the messages stored for a consumer since the step began, when its counters also include older messages. This
+ * requires reading the stream's messages.
  */
 async function countBesideOld(
   host: Host,

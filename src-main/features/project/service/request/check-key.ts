@@ -28,8 +28,8 @@ export async function revisionBefore(host: Host, wanted: Key): Promise<KeyPositi
 }
 
 /**
- * Waits until a key is as expected. If it already was before the step, a service may be about to change it. In that
- * case, keeps watching an existing key for `steady`, and a missing key until `polling` times out.
+ * Waits until a key matches the expectation. If it already matched before the step, a service may be about to change
+ * it. So it keeps watching an existing key for the time in `steady`, and a missing key until `polling` times out.
  */
 export async function checkKey(
   host: Host,

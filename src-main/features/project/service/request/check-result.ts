@@ -142,7 +142,10 @@ function hasOnlyAcks({ ackOf, others = 0, otherAcks = 0 }: Replied): boolean {
   return ackOf !== undefined && others === otherAcks;
 }
 
-/** Whether all replies may be acks: each is an ack or looks like one, and at least one is not confirmed as an ack. */
+/**
+ * Whether the replies might all be stream acks: each reply is a confirmed ack or looks like one, and at least one of
+ * them is unconfirmed.
+ */
 function mayHaveOnlyAcks({ ackOf, others = 0, otherAcks = 0, possibleAcks = 0 }: Replied): boolean {
   return possibleAcks > 0 && Number(ackOf !== undefined) + otherAcks + possibleAcks === 1 + others;
 }
@@ -150,9 +153,9 @@ function mayHaveOnlyAcks({ ackOf, others = 0, otherAcks = 0, possibleAcks = 0 }:
 const isCode = (text: string): boolean => /^\d+$/.test(text);
 
 /**
- * Whether a refusal has the expected reason. A numeric reason must equal the server's error code; any other must be
- * part of the server's own words, or else of the error message. A match within the subject or another name in that
- * message does not count.
+ * Whether a refusal has the expected reason. A numeric reason must equal the server's error code; any other must occur
+ * in the server's error description or, if there is none, in Jetlab's error message. A match within the subject or
+ * another name in that message does not count.
  */
 function isReason(expected: string, { message, details }: Extract<PublishResult, { at: 'refused' }>['error']): boolean {
   if (isCode(expected)) return message.includes(`(${expected})`) || String(details['serverCode']) === expected;
@@ -201,8 +204,8 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
   if (answers !== undefined && result.possibleAcks)
     checks.push(cannotCheck(`the request got ${formatCountOf(answers, 'answer')}`, LIKE_AN_ACK));
   else if (answers !== undefined) {
-    // Do not count stream acks as answers, unless all replies are acks: this code is then reached only if the step
-    // expects them.
+    // Do not count stream acks as answers, unless all replies are acks. In that case, this code is reached only if the
+    // step expects acks.
     const acks = hasOnlyAcks(result) ? 0 : Number(result.ackOf !== undefined) + (result.otherAcks ?? 0);
     const [came, wanted] = [1 + (result.others ?? 0) - acks, formatCountOf(answers, 'answer')];
     const seen = `${came} came${acks === 0 ? '' : `, beside ${acks === 1 ? 'the ack of a stream' : `${acks} stream acks`}`}`;
@@ -225,7 +228,7 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
 
 /**
  * Checks the answers after the first. Only their headers are known, so Jetlab can only tell whether they are errors. A
- * client takes the first answer, so a later error fails only a step that expects several.
+ * client takes the first answer, so an error in a later answer fails the step only if the step sets `answers`.
  */
 function laterAnswerChecks(
   { answer, answers, error, headers }: Expected,

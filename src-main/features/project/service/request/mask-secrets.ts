@@ -1,7 +1,7 @@
 import { formsOf, withFields } from './secret-forms.ts';
 import { CUT, readingsOf } from './unescaped.ts';
 
-/** Shorter values are not masked: they are no real secrets, and masking them would hide common words. */
+/** Values shorter than this are not masked: they are not real secrets, and masking them would hide common words. */
 const SHORTEST_SECRET = 4;
 /** A substring of a secret is masked on its own if it has at least this many characters. */
 const SHORTEST_PART = 12;
@@ -37,7 +37,7 @@ export class SecretMask {
     return this.#forms.size === 0;
   }
 
-  /** Returns a copy of a JSON value with the secrets masked in all its texts. */
+  /** Returns a copy of a JSON value with the secrets masked in its strings, except in the `OWN_WORDS` fields. */
   inside<Value>(value: Value): Value {
     if (this.isEmpty) return value;
     return JSON.parse(JSON.stringify(value), (name, one: unknown) =>
@@ -77,7 +77,8 @@ export class SecretMask {
 }
 
 /**
- * Normalizes `+` and whitespace to spaces, because URLs turn a space into `+`, and headers a line break into a space.
+ * Normalizes `+` and whitespace to spaces, because a URL turns a space into `+`, and a header turns a line break into a
+ * space.
  */
 function withPlainBlanks(text: string): string {
   return text.replaceAll(/[+\s]/g, ' ');

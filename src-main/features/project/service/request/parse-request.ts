@@ -124,8 +124,8 @@ function wrongIn({ body, bodyFile, encoding, how, expect }: RequestStep, path: P
   if (body !== undefined && bodyFile !== undefined) addProblem('bodyFile', 'Write either body or bodyFile');
   if (encoding === 'base64' && bodyFile !== undefined)
     addProblem('encoding', 'Jetlab sends a bodyFile as it is, and does not decode it. Leave out encoding');
-  // Reject a yes or no written as a string. It would be searched for in the refusal's reason, and many reasons contain
-  // “no”.
+  // Reject a word such as "yes" or "no" given as a string. It would be matched as a substring of the refusal's reason,
+  // and many reasons contain "no".
   if (typeof expect?.refused === 'string' && YES_OR_NO.test(expect.refused))
     addProblem('expect.refused', 'Write true or false without quotes, or a code, or more of the reason');
   if (YES_OR_NO.test(expect?.error ?? ''))

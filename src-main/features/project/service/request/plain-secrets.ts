@@ -3,7 +3,7 @@ import type { Wrong } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 
 /**
  * The fields of a request or mock that are not searched for secrets. They hold only paths or expected values and are
- * never sent, even if a key inside them looks like the name of a secret.
+ * never sent, so it does not matter if a key inside them is named like a secret.
  */
 const NOT_SENT = new Set(['keep', 'expect', 'when']);
 

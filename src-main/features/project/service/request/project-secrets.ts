@@ -6,7 +6,7 @@ import { readRequestText, yamlFilesIn } from './request-files.ts';
 import type { Secrets } from './secrets.ts';
 
 /**
- * Reads the values of all `{{secret.NAME}}` and `{{env.NAME}}` in the requests, first messages and environments of a
+ * Reads the values of all `{{secret.NAME}}` and `{{env.NAME}}` in the requests, initial messages and environments of a
  * workspace, in order to mask them.
  */
 export async function projectSecrets(workspace: string, secrets: Pick<Secrets, 'env' | 'read'>): Promise<string[]> {

@@ -12,7 +12,10 @@ import { readBytes, readText, regularFileSize } from '../read-file.ts';
 
 /** The maximum number of files to list. A folder with more is probably not a folder of requests, but a whole disk. */
 const MAX_FILES = 20_000;
-/** The size limit of a request file in bytes. A character needs at most three bytes, and so does a byte order mark. */
+/**
+ * The size limit of a request file in bytes. It allows three bytes for each character, and three more for a byte order
+ * mark.
+ */
 const MAX_REQUEST_BYTES = 3 * (MAX_REQUEST_CHARACTERS + 1);
 const IS_YAML = /\.ya?ml$/i;
 

@@ -35,8 +35,8 @@ export interface RunOptions extends VariableSources {
   /** The folder of the request file. The body files of its messages are relative to it. */
   folder: string;
   /**
-   * Records where values from outside the project's folder were sent. Missing for remote servers, because a case can be
-   * saved only from the lab.
+   * Records where values from outside the project's folder were sent. Missing for remote servers: only saving a case
+   * uses this record, and a case can be saved only from the lab.
    */
   outsideValues?: OutsideValues | undefined;
   /** The name of the environment, for the outcome. */
@@ -182,11 +182,11 @@ function afterOf({ stored, keys, consumers }: Expectation) {
 }
 
 /**
- * Fills in the expectations before sending, when the positions of their streams, consumers and keys are read. Fields
- * whose values come from the reply stay unfilled.
+ * Fills in the template fields of the expectations before the message is sent, so that the positions of their streams,
+ * consumers and keys can be read. Fields whose values come from the reply stay unfilled.
  */
 function filledEarly(expect: Expectation, variables: Variables, keep: RequestStep['keep'], sources: TemplateSources) {
-  // Leave out the variables that this step's `keep` overwrites, because their old values would name the wrong key.
+  // Leave out the variables that this step's `keep` overwrites, because their old values would select the wrong KV key.
   const lasting = Object.fromEntries(Object.entries(variables).filter(([name]) => !Object.hasOwn(keep, name)));
   return {
     ...filled(new Filler(variables, sources), afterOf(expect)),

@@ -14,7 +14,9 @@ export function withFields(secret: string): string[] {
   return [...new Set([secret, ...textsIn(jsonOr(secret))])];
 }
 
-/** Returns the texts in which a secret can come back: as it is, in another letter case, in Base64 and in hex. */
+/**
+ * Returns the forms in which a secret can appear in a reply: as it is, in another letter case, in Base64 and in hex.
+ */
 export function formsOf(secret: string): string[] {
   // Also match the trimmed value, because subjects and headers drop the whitespace around it.
   const value = secret.trim();

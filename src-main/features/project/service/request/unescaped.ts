@@ -32,11 +32,15 @@ const ESCAPES: readonly Escapes[] = [
 ];
 
 /**
- * The most layers of escaping to decode. Three occur if a failed comparison quotes JSON from a field of a JSON reply.
+ * The maximum number of layers of escaping to decode. There are three layers if the text of a failed comparison quotes
+ * JSON that was itself a string field of a JSON reply.
  */
 const MAX_LAYERS = 3;
 
-/** Returns a text as it is, and with the escapes of JSON, URLs and XML decoded, layer by layer in every order. */
+/**
+ * Returns all variants of a text: the text itself, and the results of decoding JSON, URL and XML escapes in every
+ * order, up to `MAX_LAYERS` layers deep.
+ */
 export function readingsOf(text: string): Reading[] {
   const all = new Map<string, Reading>([[text, { text, originOf: (at) => at }]]);
   let last = [...all.values()];

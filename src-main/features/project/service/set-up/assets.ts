@@ -96,7 +96,7 @@ function ackPendingLimit({ project }: SetUpContext): number | undefined {
 }
 
 /**
- * Whether to postpone a change because it deletes a consumer without confirmation, while new consumers are still to be
+ * Whether to postpone a change. An unconfirmed deletion of a consumer is postponed while new consumers are still to be
  * created on the same stream. In an interest stream, the new consumers retain messages that would be lost if the old
  * consumer were deleted first.
  */

@@ -11,7 +11,7 @@ import type { SetUpContext } from './context.ts';
 import { plainChange } from './set-up-run.ts';
 
 /**
- * Sends the project's first messages that are not sent yet.
+ * Sends the project's initial messages that have not been sent yet.
  *
  * @param hasStreams whether the lab has the streams of the design. Without its stream, a core NATS publish would be
  * lost without an error

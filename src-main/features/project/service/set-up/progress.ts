@@ -7,8 +7,8 @@ const Pending = z.object({
   /** The buckets whose initial keys are not imported yet. */
   keys: z.array(z.string()),
   /**
-   * The files of initial messages that are already sent; `null` once all are sent. The sent files are listed, not the
-   * pending ones, because the user may still correct the paths of the pending ones.
+   * The files of initial messages that have been sent; `null` once all have been sent. It lists the sent files rather
+   * than the pending ones, because the user may still correct the path of a pending file.
    */
   messages: z.object({ sent: z.array(z.string()) }).nullable(),
 });

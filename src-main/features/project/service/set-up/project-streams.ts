@@ -6,7 +6,10 @@ import type { SetUpContext } from './context.ts';
 interface ProjectStream {
   stream: string;
   source: { file: string; line: number | null };
-  /** Whether the files decide its replica count. A stream of the design has one replica unless it names more. */
+  /**
+   * Whether the project's files decide the stream's replica count. A stream in the design has one replica unless the
+   * design specifies more.
+   */
   setsReplicas: boolean;
 }
 

@@ -8,8 +8,8 @@ const Stored = z.object({
   /** Everything that any version of the design has declared since the lab last matched the design. */
   design: Declared.default({}),
   /**
-   * The time of the newest undo in the designer whose restored assets have been added to `design`. `null` until the lab
-   * is first compared with a design.
+   * The time of the latest undo in the designer that this record accounts for: the assets that it restored have been
+   * added to `design`. `null` until the lab is first compared with a design.
    */
   undoneUntil: z.number().nullable().default(null),
   /**
@@ -56,16 +56,16 @@ export class SetUpRecord {
   }
 
   /**
-   * Adds the assets that an undo has restored to those that the design has declared. Each undo is recorded only once,
-   * because a program may later create its own assets with the same names.
+   * Adds the assets that an undo in the designer has restored to the assets recorded as declared by the design. Each
+   * undo is recorded only once, because a program may later create its own assets with the same names.
    */
   addUndone({ declared, until }: SyncPlan['undone']): void {
     this.#update({ design: mergeDeclared(this.#stored.design, declared), undoneUntil: until });
   }
 
   /**
-   * Replaces the recorded assets with those that the design declares now. Keeps the old entry of each asset in
-   * `differing`, where the lab does not match the design yet.
+   * Replaces the recorded assets with those that the design declares now. Keeps the old entries of the assets in
+   * `differing`, for which the lab does not match the design yet.
    */
   settleDesign(declared: Declared, differing: ReadonlySet<string>): void {
     const kept = Object.entries(this.#stored.design).filter(([id]) => differing.has(id));

@@ -89,8 +89,9 @@ export class SetUpRun {
   }
 
   /**
-   * Runs one step of the set-up. If the step needs a confirmation that it does not have, returns a function that
-   * removes the step's changes and failures from the result, so that it can run again.
+   * Runs one step of the set-up. If one of the step's changes lacks the user's confirmation, returns a function that
+   * removes the step's changes and failures from the result, so that the step can be run again. Otherwise returns
+   * `null`.
    */
   async revocable(part: () => Promise<void>): Promise<(() => void) | null> {
     const result = this.#result;

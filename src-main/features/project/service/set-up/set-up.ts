@@ -24,8 +24,8 @@ export async function setUp(context: SetUpContext): Promise<void> {
   if (project.unknownSections.length > 0)
     run.askBeforeDeleting(`jetlab.yaml may still have it, under ${project.unknownSections.join(' or ')}.`);
   let finishLimits = async (): Promise<void> => {};
-  // TLS and the network listener cannot be on together. So close that listener before the logins change, but open it
-  // only afterwards.
+  // TLS and the network listener cannot be on together, and `setUpLoginMode` switches TLS. So if the project has the
+  // listener off, close it before that step. If the project has it on, open it after that step.
   const isEarly = (name: ListenerName): boolean => name === 'network' && !project.lab.network;
   const early = ListenerName.options.filter(isEarly);
   const late = ListenerName.options.filter((name) => !isEarly(name));

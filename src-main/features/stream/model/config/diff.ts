@@ -42,7 +42,8 @@ export function diffStreamConfig(before: StreamConfig, after: StreamConfig, hold
 }
 
 /**
- * Describes the stored data that a change deletes; `null` if it deletes nothing, or only copies messages.
+ * Describes the stored data that a change deletes; `null` if the change deletes nothing, or only copies messages to
+ * other servers.
  *
  * @public for optional features
  */

@@ -26,8 +26,8 @@ export interface StreamEstimate {
   /** The limit that takes effect first. */
   limit: 'max_age' | 'max_bytes' | 'max_msgs' | null;
   /**
-   * Seconds until the free storage is full, if no limit takes effect before; `null` if this never happens or is
-   * unknown.
+   * Seconds until the stream has used up the free storage; `null` if a limit takes effect first, if the storage never
+   * fills up, or if the time is unknown.
    */
   storeFullAfter: number | null;
   /** What happens when the stream is full. */

@@ -56,8 +56,8 @@ export function permanentChanges(
 }
 
 /**
- * Describes the loss from switching to discard old. With discard new, a stream can be over its limits, and would then
- * delete its oldest messages.
+ * Describes the messages lost by switching to `discard: old`. Under `discard: new` a stream can be over its limits, and
+ * after the switch it deletes its oldest messages.
  */
 function lossByDiscard({ discard, max_msgs, max_bytes }: CompleteStreamConfig, content: StreamContent): string | null {
   const isOver = (max_msgs > 0 && content.messages > max_msgs) || (max_bytes > 0 && content.bytes > max_bytes);

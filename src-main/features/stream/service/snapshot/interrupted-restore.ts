@@ -32,8 +32,8 @@ export async function journalRestore<T>(
       entry.update({ notice: formatDoubt(restore), restore });
     });
   } catch (error) {
-    // If the lab was stopped during the restore, the restore could not delete its stream, so leave the entry in the
-    // journal.
+    // If the lab was stopped during the restore, the restore could not delete its stream, so keep the journal entry for
+    // a later cleanup.
     const mayBeLeft = isJetlabError(error, 'restore-incomplete') || isJetlabError(error, 'replacement-failed');
     if (mayBeLeft && over.signal.aborted) entry.abandon();
     throw error;
@@ -76,8 +76,8 @@ async function isUntouched(lab: Target, { stream, folder, upload }: Restore): Pr
     { timeoutMs: LEADER_WITHIN_MS, everyMs: POLL_MS },
   );
   if (info === null) return false;
-  // A stream that was created between the request and its acceptance must be the restored one, because the server
-  // accepts a restore only for an unused name.
+  // A stream that was created between the restore request and the server's acceptance of it must be the restored
+  // stream, because the server accepts a restore only for an unused name.
   const createdAt = Date.parse(info.created);
   if (!(createdAt >= upload.askedAt && createdAt <= upload.acceptedAt)) return false;
   if (!(await hasOnlyOldConsumers(account, stream, upload.askedAt).catch(() => false))) return false;
@@ -109,8 +109,8 @@ async function hasOnlyOldMessages({ run, status }: Target, stream: string, befor
 }
 
 /**
- * Whether all consumers of the stream were created before `before`. It lists them, because the count in the stream's
- * state includes restored consumers that the cluster has not assigned.
+ * Whether all consumers of the stream were created before `before`. It lists the consumers instead of using the count
+ * in the stream's state, because that count includes restored consumers that the cluster has not assigned.
  */
 async function hasOnlyOldConsumers(account: AccountSession, stream: string, before: number): Promise<boolean> {
   const names = await listConsumers(account, stream, 'NAMES');

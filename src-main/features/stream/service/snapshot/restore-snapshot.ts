@@ -114,8 +114,8 @@ async function upload(
   const body = { ...file, config: wireConfig(fit({ ...file.config, name, subjects })) };
   const askedAt = Date.now();
   const begun = await account.api.restoreStream(name, body, { ...context, timeoutMs: 15_000 });
-  // The servers create the stream at some time between accepting the restore and finishing it, so `finish` updates this
-  // time.
+  // The servers create the stream at some time between accepting the restore and finishing it. `createdBy` is an upper
+  // bound for that time, so `finish` updates it.
   let createdBy = performance.now();
   onUpload?.({ askedAt, acceptedAt: Date.now() });
   const to = begun.deliver_subject;

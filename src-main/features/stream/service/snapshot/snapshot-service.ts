@@ -83,7 +83,8 @@ export class SnapshotService {
 
   /**
    * Takes a snapshot of a stream before it loses messages. `null` if the stream is empty, or if an undo is not possible
-   * (too large, no leader, or in memory on an old server). Throws if a snapshot fails, so that no data is lost without one.
+   * (too large, no leader, or in memory on an old server). Throws if taking the snapshot fails, so that the caller does
+   * not go on to delete the messages.
    *
    * @param before the action that follows the snapshot, as the list of snapshots shows it: "purged"
    * @param subjects the subjects that an undo gives the stream, if the action has already changed them
@@ -188,7 +189,7 @@ export class SnapshotService {
     return restored;
   }
 
-  /** @throws JetlabError `not-allowed` if the stream has messages of which Jetlab cannot take a snapshot */
+  /** @throws JetlabError `not-allowed` if the stream has messages and Jetlab cannot take a snapshot of it */
   async #requireReplaceable(stream: string): Promise<void> {
     const detail = await this.#read(stream);
     if (detail === null || detail.state.messages === 0) return;

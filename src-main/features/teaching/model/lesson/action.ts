@@ -192,9 +192,9 @@ export const LessonAction = z.discriminatedUnion('do', [
   z.strictObject({ do: z.enum(['node.evacuate', 'node.remove', 'node.replace']), node }),
   z.strictObject({ do: z.literal('replica.move'), stream, from: node, to: node.optional() }),
   /**
-   * Moves an R1 stream to a node that the lesson can safely destroy: one where all of the user's data also has a
-   * replica elsewhere. With `before: evacuation`, it is enough that none of the user's streams is pinned to the node.
-   * Refused if there is no such node.
+   * Moves an R1 stream to a node that the lesson can safely destroy, because all of the user's data on that node also
+   * has a replica elsewhere. With `before: evacuation`, any node qualifies to which none of the user's streams is
+   * pinned. Refused if there is no such node.
    */
   z.strictObject({ do: z.literal('replica.setApart'), stream, before: z.literal('evacuation').optional() }),
   z.strictObject({ do: z.literal('leaders.balance') }),

@@ -192,7 +192,7 @@ export const LessonRun = z.object({
   /** Progress of preparing or restoring the lab; `null` if neither has begun. */
   work: LessonWork.nullable(),
   /**
-   * The current step can point at a screen element whose path or name has placeholders. These are their values: the
+   * The values for the placeholders in the path or name of the screen element that the current step points at: the
    * stream, consumer, bucket and key for a parameter such as `:stream`, and the node for a role such as `leader`.
    */
   places: z.object({

@@ -37,7 +37,7 @@ export const READINGS = {
   // Nodes and groups
   /** The node's state: `ready`, `paused` or `down`. It is `coming` while the node starts or stops. */
   'node.state': { of: ofNode, unit: 'word' },
-  /** How a node that is down has ended: `killed`, `stopped`, `lame-duck`, `crashed`; empty while it is running. */
+  /** Why a node is down: `killed`, `stopped`, `lame-duck`, `crashed`; empty while it is running. */
   'node.ended': { of: ofNode, unit: 'word' },
   'nodes.ready': { of: {}, unit: 'nodes' },
   /** Nodes that are ready and have been restarted since the step began. */
@@ -110,8 +110,8 @@ export const READINGS = {
   /** Since the lesson began: messages that a client terminated. */
   'consumer.termed': { of: ofConsumer, unit: 'messages' },
   /**
-   * `delivery.sequence` is the sequence of the last message that the user received, and `delivery.attempt` the number
-   * of that delivery.
+   * `delivery.sequence` is the sequence of the last message that the user received, and `delivery.attempt` the delivery
+   * count of that message.
    */
   'delivery.sequence': { of: ofConsumer, unit: 'sequence' },
   'delivery.attempt': { of: ofConsumer, unit: '' },
@@ -127,7 +127,10 @@ export const READINGS = {
   // Core NATS
   /** The number of Jetlab's subscriptions to exactly this subject that are in no queue group. */
   listeners: { of: ofSubject, unit: 'listeners' },
-  /** Messages that the subscriptions of `listeners` have received, counted once for each subscription. */
+  /**
+   * The number of messages received by the subscriptions that the reading `listeners` counts. A message counts once for
+   * each subscription.
+   */
   heard: { of: ofSubject, unit: 'messages' },
   'queue.members': { of: ofQueue, unit: 'members' },
   'queue.received': { of: ofQueue, unit: 'messages' },

@@ -94,8 +94,8 @@ export class ScenePlayer {
     if (!act) return;
     this.#since = Date.now();
     const before = measure.filter(({ at }) => at === 'begin');
-    // Waits longer if a leader or a node is measured: the scene's action targets that node, and an election may be
-    // running.
+    // Wait longer if the value to measure is a leader or a node: the scene's action targets that node, and an election
+    // may still be running.
     await this.#measure(before, before.some(({ see }) => see === 'leader' || see === 'node') ? UNTIL_MS : MEASURE_MS);
     this.#since = Date.now();
     for (const action of act.do) await this.#perform(action);

@@ -62,8 +62,8 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
     };
     if (!does[situation.needs]) return [];
     const node = { by: 'node', node: program.nodes[0] ?? nodes[0] ?? '' } as const;
-    // Name the consumer only if the program acks. A program that never acks may use an ordered consumer, which is
-    // recreated under a new name after each missed message.
+    // Aim the fault at a named consumer only if the program acks. A program that never acks may use an ordered
+    // consumer, which is recreated under a new name after each missed message.
     const aim = {
       program: name,
       subject: target?.subject,
@@ -92,8 +92,8 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
 
 /**
  * Returns the streams on which faults hit the program's publishes, each with the stream's subject that matches those
- * publishes. Of the streams that the program publishes to, takes the first and all that are in `resultsIn`. Plain
- * streams take precedence over buckets as the first.
+ * publishes. These are the first stream that the program publishes to, and all such streams in `resultsIn`. Buckets are
+ * sorted last, so a bucket is first only if there is no plain stream.
  */
 function targetsOf({ subjects }: WatchedProgram, view: LabView, resultsIn: readonly string[]) {
   const found = view.streams

@@ -9,8 +9,8 @@ import { RESUME_TIMEOUT_MS } from './program-under-test.ts';
 import { settle } from './verdicts.ts';
 
 /**
- * How long to wait for the running `--drive` call to end before the kill. A call that takes longer is stuck on the
- * publish that the trip dropped.
+ * How long to wait for the running `--drive` call to end before Jetlab kills the program. A call that takes longer is
+ * stuck on the publish that the trip dropped.
  */
 const CALL_ENDS_MS = 1_000;
 /** How long to wait for a result that follows the ack, before the worker gets another input. */
@@ -47,7 +47,7 @@ export function killableOf(aims: readonly SituationAim[], { drive, check }: Tria
  *
  *     input ──► ✕ ──► result ──► ✕ ──► further result ──► ✕ ──► ack ──► ✕
  *
- * The last kill is only for a worker that publishes no result, so that only `--check` can see its work.
+ * The last kill applies only to a worker that publishes no result, whose work therefore only `--check` can verify.
  */
 export async function crash(
   aims: readonly SituationAim[],
@@ -72,7 +72,7 @@ export async function crash(
   }
   if (check === null || underTest.isJob || aims.every(({ subject }) => subject !== undefined)) return;
   // Kill the program once more, right after an ack. The earlier kills dropped the ack, so the message was redelivered.
-  // They could not show the loss in a program that acks before it does the work.
+  // So those kills could not reveal that a program loses work by acking before it does the work.
   await recover();
   const acked = underTest.sum('acked');
   const isQuick = context.work.every(({ workMs }) => (workMs ?? 0) < QUICK_ACK_MS);
@@ -85,8 +85,9 @@ function isPublisher({ subject, consumer }: SituationAim): boolean {
 }
 
 /**
- * Returns the trips that mark the moments for a kill: one before the result is stored, and one after it is stored but
- * before the work is marked as done. A worker with several results on one subject is also killed after the first.
+ * Returns the trips (faults that hit one message) that trigger the kills: one before the result is stored, and one
+ * after it is stored but before the work is marked as done. A worker that publishes several results on one subject is
+ * also killed after its first result.
  */
 function tripsOf(aim: SituationAim, { underTest, work }: TrialContext): FaultRecipe[] {
   const { program, subject, consumer } = aim;
@@ -108,8 +109,8 @@ function tripsOf(aim: SituationAim, { underTest, work }: TrialContext): FaultRec
 }
 
 /**
- * Returns a trip for each result of a worker after its first, because the trips of `tripsOf` hit only the first result.
- * `isLate` is true if the worker stores that result after it has acked the input.
+ * Returns a trip for each further subject on which a worker publishes results, because the trips of `tripsOf` hit only
+ * the first subject. `isLate` is true if the worker stores that result after it has acked the input.
  */
 function furtherTripsOf(
   aims: readonly SituationAim[],

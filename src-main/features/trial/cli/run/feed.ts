@@ -28,8 +28,8 @@ export interface FeedPlan {
 }
 
 /**
- * Publishes messages for a program that has no other publisher, as fast as it processes them and at most seven a
- * second.
+ * Publishes test messages for a program that gets none from elsewhere. It sends them as fast as the program processes
+ * them, but at most seven per second.
  */
 export class Feed implements Disposable {
   subjects: readonly string[];
@@ -123,9 +123,9 @@ export class Feed implements Disposable {
   }
 
   /**
-   * Updates `subjects`. It follows consumers that move to a new stream, as some do at each start. It drops subjects on
-   * which the programs publish themselves, because a later stage of a pipeline gets its messages from the stage before
-   * it.
+   * Updates `subjects`. If a program now consumes from a new stream, as some do after each start, switches to that
+   * stream's subjects. Also drops subjects on which the programs publish themselves, because a later stage of a
+   * pipeline gets its messages from the stage before it.
    */
   #follow(): void {
     if (this.#plan.follows === null) return;

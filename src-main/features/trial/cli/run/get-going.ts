@@ -112,8 +112,8 @@ async function feedPlanOf(context: TrialContext, plan: TrialPlan): Promise<Omit<
     underTest.sum('received'),
   ];
   await letRun();
-  // Only a growing stream proves that there is a publisher. Messages that are already stored would run out during the
-  // trial.
+  // Only a growing stream proves that another client publishes to it. Stored messages are not enough, because they
+  // would run out during the trial.
   const after = await lastSequencesOf(follows(), view);
   const idle = follows().filter(({ stream }) => before.get(stream) === after.get(stream));
   const isBusy = underTest.sum('published') > published || underTest.sum('received') > received;

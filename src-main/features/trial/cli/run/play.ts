@@ -25,8 +25,8 @@ const MEANWHILE_MS = 25_000;
 const NO_SUCCESSOR_MS = 5_000;
 const SECOND_INSTANCE_MS = 1_000;
 /**
- * The delay per message that slows a job (a program that exits when its work is done) until a fault of the lab has
- * begun. Without it, a short job could end before the fault.
+ * The delay per message that slows down a job (a program that exits when its work is done) until a cluster fault
+ * has begun. Without the delay, a short job could end before the fault.
  */
 const JOB_PACE_MS = 200;
 
@@ -158,8 +158,8 @@ export class Play {
       return this.#cannotPlay('Only --drive or --check shows what a killed publisher must send again.');
     if (underTest.isJob && process === 'one-of-two-killed') return this.skip('The program is a job that ends.');
 
-    // Do not send one message at a time to a worker that combines several inputs into one result. It needs other
-    // messages beside the redelivered one, or no duplicate would show.
+    // Do not send one message at a time to a worker that combines several inputs into one result. Without other
+    // messages beside the redelivered one, the worker would produce no visible duplicate.
     const isAlone = this.#situation.isOneAtATime === true && !context.work.some((work) => work.combinesInputs);
     const isOneAtATime = isAlone && !underTest.isJob && (await this.#quiet());
     const period: Period = { from: this.period?.from ?? Date.now(), to: Infinity };
@@ -227,7 +227,7 @@ export class Play {
     await using faults = new Faults(view);
     const refused = underTest.sum('refused');
     if (underTest.isJob && !areTrips) await this.#startSlowJob(aims, pace);
-    // Faults that hit single messages (trips) are set for every aim, but a fault of the lab only for the first.
+    // Inject faults that hit single messages (trips) for every aim, but a cluster fault only for the first aim.
     await faults.inject(areTrips ? all.flat() : (all[0] ?? []));
     if (underTest.isJob && areTrips) await startJob(this.#context);
     if (isOneAtATime) await feed?.sendRound();

@@ -19,8 +19,8 @@ const CONNECTS_MS = 120_000;
 export const RESUME_TIMEOUT_MS = 45_000;
 
 /**
- * How long `learn` waits for each kind of activity to recur. An activity that recurs less often is not tested, unless
- * it is the programs' only activity.
+ * How long `learn` waits for each kind of activity to happen again. A rarer activity is not tested, unless it is the
+ * programs' only activity.
  */
 const SELDOM_MS = 10_000;
 
@@ -52,8 +52,8 @@ function countsOf({ total, other }: WatchedProgram): Record<Count, number> {
 }
 
 /**
- * Returns the counters in `ACTIVITY_COUNTERS` that show each program working. A counter must be above its value in
- * `since`, or above zero without `since`.
+ * Returns, for each program, the counters in `ACTIVITY_COUNTERS` that show it to be working: those above their value in
+ * `since`, or above zero if there is no `since`.
  */
 function activitiesOf(
   programs: readonly WatchedProgram[],

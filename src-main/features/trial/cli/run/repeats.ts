@@ -8,7 +8,7 @@ import type { ProgramVerdict } from '#domain/program/verdict.ts';
  * the worker, so Jetlab repeats the fault.
  */
 
-/** The maximum number of times that a trip is set, until it hits an input that has a result. */
+/** The maximum number of times that a trip is injected in order to hit an input that has a result. */
 const MAX_TRIPS = 8;
 /** Like `MAX_TRIPS`, for the kills of `crash`, which take longer. */
 const MAX_CRASHES = 3;
@@ -29,8 +29,8 @@ export function maxHits({ process, faults }: Situation, aims: readonly Situation
 }
 
 /**
- * Whether the situation is inconclusive so far: the inputs that its fault hit have no result, but the worker might not
- * publish a result for those inputs even without a fault.
+ * Whether the situation is inconclusive so far. That is so if the fault hit only inputs that have no result, and the
+ * worker might not have published a result for them even without the fault.
  */
 export function hasShownNothing(id: SituationId, verdict: ProgramVerdict | null): boolean {
   if (verdict === null || verdict.lost > 0) return false;

@@ -5,7 +5,10 @@ import type { TrialContext } from './plan.ts';
 const JUDGE_EVERY_MS = 300;
 /** The longest wait for a retry or a redelivery, whatever the ack_wait. */
 const SETTLES_MS = 120_000;
-/** Like `SETTLES_MS`, for the audit at the end of the trial, when each situation has already waited. */
+/**
+ * Like `SETTLES_MS`, but for the audit at the end of the trial. It is shorter because each situation has already
+ * waited.
+ */
 const AUDIT_SETTLES_MS = 20_000;
 /**
  * How far before a situation's start its verdict looks at the traffic, to learn how the program normally behaves. The

@@ -49,8 +49,8 @@ export function parseEnv(text: string): ParsedText {
       });
       continue;
     }
-    // If the value's last line ends in CRLF, the file was saved on Windows, so each line break in the value becomes LF.
-    // Otherwise the line breaks are kept as they are.
+    // If the value's last line ends in CRLF, the file was saved on Windows, so convert each line break in the value to
+    // LF. Otherwise keep the line breaks as they are.
     const endOf = (at: number): string => (ends[i] === '\n' ? (ends[number - 1 + at] ?? '') : '\n');
     const whole = written.map((item, at) => item + endOf(at)).join('');
     const inner = whole.slice(1, closingQuote(whole, quote));

@@ -144,7 +144,7 @@ function writeField(
 ): void {
   if (known === undefined) return writeGuess(field, out, level);
   if (field.kind !== kindOf(known, shapes)) {
-    // The wire type differs from that of the declared field, so write the value as if its type were unknown.
+    // The field's wire type does not match its declared type, so write the value as if its type were unknown.
     return writeGuess(field, out, level);
   }
   const message = known.of === null ? undefined : own(shapes.messages, known.of);

@@ -1,10 +1,13 @@
-/** The reason given for an unchecked payload if the result would depend on digits that Jetlab does not know. */
+/**
+ * The reason why a payload was not checked, for the case that the result would depend on digits of a number that Jetlab
+ * does not know exactly.
+ */
 export const INEXACT = 'one of its numbers cannot be compared exactly with that of the schema';
 
 /** Thrown if a number cannot be compared exactly. It aborts the validation of one payload; the schema stays usable. */
 export class InexactNumber extends Error {}
 
-/** A number as it is written: `digits` times ten to the `power`. The digits have no zero at either end. */
+/** A number as it is written: `digits` times ten to the `power`. `digits` has no leading or trailing zeros. */
 interface Decimal {
   sign: number;
   digits: string;

@@ -29,7 +29,8 @@ export function asSentIn(json: string): AsSent {
   if (!MAY_ROUND.test(json)) return (parsed) => parsed;
   let whole: unknown;
   return (parsed, pointer) => {
-    // Return a string unchanged. It may be a property name, whose pointer refers to the enclosing object instead.
+    // Return a string without looking it up. It may be a property name, and then `pointer` refers to the enclosing
+    // object, not to the string.
     if (typeof parsed === 'string') return parsed;
     whole ??= parseExactJson(json, 'digits');
     const steps = pointer.split('/').slice(1);

@@ -38,7 +38,7 @@ const TIMED = new Script('run()');
  * Returns a function that lists the problems of a payload. The list is empty if the payload matches any of the schemas.
  * Otherwise it has the problems for the closest schema, which is the one with the fewest.
  *
- * @throws Error if a schema cannot be used. The returned function can throw this too, and `InexactNumber`
+ * @throws Error if a schema cannot be used. The returned function can throw the same error, or `InexactNumber`
  */
 export function jsonChecker(schemas: readonly WholeSchema[]): (payload: Uint8Array) => string[] {
   const validators = schemas.map(compiled);

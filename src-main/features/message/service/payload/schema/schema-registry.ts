@@ -103,7 +103,10 @@ export class SchemaRegistry {
     }
   }
 
-  /** Returns the `misfit` field for a row of a list: the problem of a message that does not match its schema. */
+  /**
+   * Returns the `misfit` field for a row of a list: why the message does not match its schema. Returns an empty object
+   * if no mismatch is found.
+   */
   misfitOf(subject: string, payload: Uint8Array): { misfit?: string } {
     const problems = payload.length > MAX_BYTES_IN_LISTS ? [] : (this.check(subject, payload)?.problems ?? []);
     return problems.length === 0 ? {} : { misfit: problems.join('; ') };

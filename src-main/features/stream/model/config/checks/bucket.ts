@@ -5,8 +5,8 @@ import type { StreamProblem } from './context.ts';
 
 /**
  * Removes the suggestions that would harm a bucket's stream. Drops the advice about its reserved subjects, and all
- * advice with a remedy that deletes keys or objects, at once or when a limit is reached. An error with such a remedy
- * stays, and loses only that remedy.
+ * advice with a remedy that deletes keys or objects, at once or when a limit is reached. An error is always kept, but
+ * such a remedy is removed from it.
  */
 export function fitToBucket(config: StreamConfig, problems: StreamProblem[]): StreamProblem[] {
   if (!isBucketStream(config.name)) return problems;

@@ -3,7 +3,9 @@ import { utf8Length } from '#domain/text/text-size.ts';
 import type { CompleteStreamConfig } from '../defaults.ts';
 import { advised, keep, refused, type StreamCheckContext, type StreamProblem } from './context.ts';
 
-/** The characters that a name cannot have, because it is one token of a subject, and the name of a folder on disk. */
+/**
+ * The characters that a stream name must not contain, because the name is used as a subject token and as a folder name.
+ */
 const NAME_FORBIDDEN = /[ \t\r\n\f.*>]/;
 const NAME_PLAIN = /^[A-Za-z0-9_-]+$/;
 const NAME_BYTES = 255;

@@ -126,7 +126,7 @@ export function checkCapacity(config: CompleteStreamConfig, context: StreamCheck
     ];
     return [refused('max_bytes', code, text, remedies)];
   }
-  // Gives no advice to remove max_bytes, because an account with `max_bytes_required` would refuse that.
+  // Give no advice to remove max_bytes, because an account with `max_bytes_required` would refuse that.
   if (context.account?.limits.max_bytes_required) return [];
   const each = replicas === 1 ? 'on one server' : `on each of ${replicas} servers`;
   return [

@@ -5,8 +5,8 @@ import type { Facts } from '../../../model/lesson/facts.ts';
 import { SampleName } from '../../../model/lesson/samples.ts';
 
 /**
- * A message is judged only when it is this old. The sample programs wait 2 s for an ack, so by then they would have
- * sent it again.
+ * Jetlab judges the fate of a message only once the message is this old. The sample programs wait 2 s for an ack, so
+ * any retry has been sent by then.
  */
 const TIMEOUT_MS = 4_000;
 

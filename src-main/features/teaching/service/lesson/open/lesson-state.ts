@@ -105,8 +105,8 @@ export function isUnmeasured(state: LessonState, facts: Facts): boolean {
 }
 
 /**
- * Returns when a value is measured. Unless the lesson sets `at`, that is at the beginning of a results step, because
- * such a step shows the value, and at the end of any other step.
+ * Returns whether a value is measured at the beginning or at the end of its step. Unless the lesson sets `at`, a
+ * results step measures at its beginning, because it shows the value, and any other step at its end.
  */
 function whenOf({ at }: Measure, { kind }: LessonStep): 'begin' | 'end' {
   return at ?? (kind === 'results' ? 'begin' : 'end');

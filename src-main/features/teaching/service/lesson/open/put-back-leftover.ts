@@ -9,9 +9,9 @@ import { putBackSteps } from './put-back.ts';
  * Undoes the changes of a lesson that was still open when its host exited, as soon as the lab is ready. If something
  * fails, tries again at the next start of the lab.
  *
- * @param options.after the start time of the lab if the lab is stopping now, so that the undoing waits for its next
+ * @param options.after if the lab is stopping now, the time at which it started, so that the cleanup waits for a later
  *   start; otherwise `null`
- * @returns a function that cancels the undoing
+ * @returns a function that cancels the cleanup
  */
 export function putBackLeftover(
   open: OpenLesson,

@@ -27,7 +27,7 @@ export const onMessages = {
         options: { ...NO_OPTIONS, messageId: action.id ?? '' },
       };
       // Retry a publish that is refused because no stream listens yet: a server learns of a new stream shortly after
-      // its creation, possibly after the stream list shows it.
+      // its creation, possibly later than Jetlab's list of streams does.
       const isEarly = (sent: PublishResult): boolean =>
         sent.at === 'refused' && ['no-stream-listens', 'no-leader'].includes(sent.error.code) && !action.refused;
       const until = performance.now() + PROPAGATION_TIMEOUT_MS;
