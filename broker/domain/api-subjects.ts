@@ -65,8 +65,8 @@ export function isForMetaLeader(subject: string): boolean {
 }
 
 /**
- * Returns the stream that a user can read if allowed to publish to this API subject: ORDERS for
- * `$JS.API.STREAM.INFO.ORDERS`. Returns `undefined` for other subjects.
+ * Returns the name of the stream that a request on this API subject reads: ORDERS for `$JS.API.STREAM.INFO.ORDERS`. A
+ * user who may publish to the subject can read that stream. Returns `undefined` for other subjects.
  */
 export function streamReadBy(subject: string): string | undefined {
   return /^\$JS\.API\.(?:STREAM\.(?:INFO|\*)|DIRECT\.GET)\.([^.*>]+)(?:\.>)?$/.exec(subject)?.[1];

@@ -15,9 +15,9 @@ const REFUSED_BY_CLIENT = new Set(['InvalidNameError', 'InvalidSubjectError', 'I
 
 /**
  * Turns an error of the `@nats-io` client into a JetlabError. Recognises the error by its class name, because this
- * layer does not import the client. The client's message "jetstream is not enabled" is misleading. The client gives it
- * for every request without responders, so also when there is no leader, when no stream has the subject, or when the
- * only replica is down.
+ * layer does not import the client. The client's message "jetstream is not enabled" is misleading. The client uses that
+ * message for every request without responders, which also happens when there is no leader, when no stream has the
+ * subject, or when the only replica is down.
  */
 export function translateClientError(error: unknown, context: RequestContext): JetlabError {
   if (error instanceof JetlabError) return error;

@@ -197,8 +197,8 @@ export const FIELD_LABELS: [RegExp, string][] = [
 ];
 
 /**
- * What to do next when no server can take a stream (10005). The server gives its reasons only in the description
- * (`selectPeerError` in `server/jetstream_cluster.go`), and there may be several.
+ * Advice for the error that no server is suitable for a stream (10005). The server gives its reasons only in the
+ * error's description (`selectPeerError` in `server/jetstream_cluster.go`), and there may be several.
  */
 export const PLACEMENT_ADVICE: [RegExp, string][] = [
   [

@@ -85,8 +85,8 @@ export type ItemOf<K extends FeedName> = z.output<Contract[K]['item']>;
  * loopback socket.
  *
  * `call` runs a command, and rejects with a JetlabError. `watch` subscribes to a topic and `follow` to a feed, until
- * the returned function is called. After a reconnect, `watch` gets the complete value again, and `follow` the earlier
- * items.
+ * the returned function is called. After a reconnect, `watch` gets the complete value again, and `follow` gets the
+ * earlier items.
  *
  * If a host in the same process refuses a subscription, `watch` and `follow` throw. If the host is in another process,
  * they call `onRefused` and deliver nothing.

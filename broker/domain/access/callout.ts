@@ -29,7 +29,10 @@ export const CALLOUT_USER = 'jetlab@callout';
 export const SENTINEL_USER = 'jetlab@sentinel';
 export const CALLOUT_SUBJECT = '$SYS.REQ.USER.AUTH';
 
-/** Describes a callout in full, so that equal texts mean equal settings: "off", "on", "on, issuer AB…". */
+/**
+ * Formats all settings of an auth callout, so that two callouts can be compared by their text: "off", "on", "on, issuer
+ * AB…".
+ */
 export function formatCallout(callout: Callout | null | undefined): string {
   if (!callout) return 'off';
   const { issuer, xkey } = callout;

@@ -43,8 +43,8 @@ export interface ConfigField<Name extends string, Group extends string> {
 }
 
 /**
- * The properties that the definition of a config field gives besides its name, label, unit and group. `default`,
- * `since`, `editable` and the keys in `Common` are optional, because most fields have the same values for them.
+ * The properties in the definition of a config field, apart from its name, label, unit and group. `default`, `since`,
+ * `editable` and the keys in `Common` are optional, because most fields have the same values for them.
  */
 export type FieldFacts<F extends ConfigField<string, string>, Common extends keyof F = never> = Omit<
   F,

@@ -35,8 +35,8 @@ const StreamSpec = z.strictObject({
   region: SiteName.optional(),
   duplicate_window: Duration.default(120_000),
   /**
-   * When `max_msgs` or `max_bytes` is reached, the stream refuses new messages (`discard: new`). It never deletes acked
-   * ones.
+   * When `max_msgs` or `max_bytes` is reached, the stream refuses new messages (`discard: new`). So these limits never
+   * delete acked messages.
    */
   max_msgs: z.number().int().min(1).optional(),
   max_bytes: z.number().int().min(1_000).optional(),
@@ -133,7 +133,7 @@ export type LoginChange = z.infer<typeof LoginChange>;
  * - `publishing`: every publisher has had an ack for a message since the step began.
  * - `silent`: no publisher has had an ack for 2 s.
  * - `leader`, `no-leader`: the stream's nodes report a leader, or none.
- * - `new-leader`: the stream's leader is no longer the one from when the load became steady.
+ * - `new-leader`: the stream's leader has changed since the load became steady.
  * - `whole`: every replica has the messages that the leader had a moment ago, according to the replica's own node.
  */
 export const Condition = z.union(
@@ -194,8 +194,8 @@ export const ExperimentStep = z.discriminatedUnion('do', [
   /** `id` names this fault for later steps. */
   z.strictObject({ do: z.literal('inject'), id: Name, fault: StepFault, bound: bound.optional() }),
   /**
-   * Puts a publisher or consumer through one of the situations of `jetlab try`. Only situations that consist of a
-   * single fault are possible. A situation with a duration ends by itself.
+   * Puts a publisher or consumer through one of the situations of `jetlab try`. The situation must consist of a single
+   * fault. A situation with a duration ends by itself.
    */
   z.strictObject({
     do: z.literal('situation'),
@@ -246,7 +246,7 @@ export const ExperimentFile = z.strictObject({
   consumers: z.array(ConsumerSpec).max(8).default([]),
   steps: z.array(ExperimentStep).min(1).max(60),
   /**
-   * The longest acceptable durations, such as the time without an ack. If a limit is left out, that duration does not
+   * The longest acceptable durations, such as the time without an ack. A duration that has no limit here does not
    * affect the verdict.
    */
   limits: z

@@ -137,7 +137,10 @@ export const LabFault = z.discriminatedUnion('kind', [
     how: z.enum(['flip', 'truncate', 'delete']),
     seed: seed.default(1),
   }),
-  /** Copies the disks of several nodes at one moment, for a roll-back. Pauses running nodes during the copy. */
+  /**
+   * Copies the disks of several nodes at the same moment, for a later `storage.roll-back`. Pauses running nodes during
+   * the copy.
+   */
   z.object({ kind: z.literal('storage.copy'), aims }),
   /**
    * Restores the copy that `storage.copy` made, to simulate a power loss. Everything written after the copy is lost.
@@ -240,8 +243,8 @@ export const Injection = z.object({
   endedBy: z.enum(['you', 'bound', 'clear-all', 'replaced', 'lab']).nullable(),
   /**
    * The proof that the lab has recovered from the fault, based on what servers and links report. `null` while the fault
-   * is active, or if there is nothing to recover from. Jetlab keeps checking while other faults are active, because
-   * they can delay the recovery.
+   * is active, or if there is nothing to recover from. Jetlab keeps checking for the recovery while other faults are
+   * active, because those faults can delay it.
    */
   healed: FaultProof.nullable().default(null),
   /**

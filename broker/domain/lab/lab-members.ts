@@ -21,8 +21,8 @@ export const LabMember = z.strictObject({
    */
   clientSlots: z.array(z.number().int().min(0).max(8)).min(1),
   /**
-   * The nodes that this node replaces or has replaced, oldest first. This node also gets their server tags, so that
-   * stream placements that name them keep working.
+   * The nodes that this node replaces or has replaced, oldest first. This node also gets their server tags, so that a
+   * stream whose placement names one of the replaced nodes can be placed on this node.
    */
   replaces: z.array(NodeName),
 });
@@ -84,7 +84,7 @@ export function predecessorOf({ members }: LabMembers, node: NodeName): LabMembe
 
 /**
  * Returns the members with one new node added. If some member holds a client port inherited from a removed node, the
- * new node takes that port over. A replacement node does not: it gets a free port.
+ * new node takes that port over. But a node that is added as a replacement gets a free port.
  *
  * @param replacing the member that the new node will replace. When this member is removed, its client ports pass to the
  *   new node. The member must not already be part of another replacement.

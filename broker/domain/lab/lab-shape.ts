@@ -132,8 +132,8 @@ export function maxReplicas(shape: LabShape): number {
 /**
  * Returns the placement and replica count that a stream gets when the lab changes to another topology. The stream moves
  * to the new region that has the name of its old region, else to the region at the same position in the list, else to
- * the first region. The placement names that region unless it is the first one. The first region is named only if the
- * new lab has several regions and the old placement named a cluster.
+ * the first region. `placement.cluster` is set to the chosen region. For the first region, it is set only if the new
+ * lab has several regions and the old placement named a cluster.
  *
  * @param holders the nodes that have a replica now
  */

@@ -46,8 +46,8 @@ export type LinkSnapshot = z.infer<typeof LinkSnapshot>;
 
 /**
  * The state of all connections between a site and the first region: gateways or a leaf connection. Like routes, they
- * pass through Jetlab's proxies. `mode` is also `shape` while a fault affects only some of these connections. `route`
- * is `half` while one of the servers has no such connection.
+ * pass through Jetlab's proxies. If a fault affects only some of these connections, `mode` is `shape`. `route` is
+ * `half` while one of the servers lacks its gateway or leaf connection.
  */
 export const JoinSnapshot = LinkSnapshot.omit({ proxyPort: true, targetPort: true }).extend({
   kind: z.enum(['gateway', 'leaf']),
@@ -105,7 +105,10 @@ export const LabSnapshot = z.object({
   phase: LabPhase,
   failure: ErrorValue.nullable(),
   persistence: Persistence,
-  /** The nats-server binary of the node with the oldest version. That version limits which features the cluster has. */
+  /**
+   * The nats-server binary of the node with the oldest version. That version determines which features the cluster
+   * supports.
+   */
   program: ServerProgram.nullable(),
   boot: z.array(BootStep),
   nodes: z.array(NodeSnapshot),

@@ -135,8 +135,9 @@ export function routeLinksOf(sites: readonly LabSite[]): RingLink[] {
 
 /**
  * Returns the ports of the link proxies that the node in `slot` dials, in a lab where nodes were added or removed. The
- * list includes the links to empty port slots, so it never changes. Running nodes therefore need no new configuration when a
- * node joins or leaves. A node that keeps dialing an old route still goes through the link for that pair of slots.
+ * list includes the links to empty port slots, so it never changes. Running nodes therefore need no new configuration
+ * when a node joins or leaves. If a node keeps dialing the route of a removed node, that connection still goes through
+ * the link between the two slots.
  */
 export function dialsOfSlot(base: number, founded: number, slot: number): number[] {
   return slotLinks(founded).flatMap(({ from, offset }) => (from === slot ? [base + offset] : []));

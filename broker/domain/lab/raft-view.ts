@@ -6,8 +6,8 @@ import type { RaftGroup } from './raft.ts';
 export interface NodeView {
   node: NodeName;
   /**
-   * The node's id in Raft groups. A server reports only this id, and not the node's name, if it has not been connected
-   * to the node since the server started.
+   * The node's peer id in Raft groups. Another server reports this node by the id alone, without its name, if that
+   * server has not been connected to the node since it started.
    */
   peerId?: string;
   /**
@@ -91,8 +91,8 @@ export interface GroupReport {
   /** The names of all known members, including this node. */
   members: NodeName[];
   /**
-   * Whether this node does not know the name of some member. A server knows only the id of a peer that it has not been
-   * connected to since its start.
+   * Whether this node does not know the name of some member. A server that has not been connected to a peer since the
+   * server started knows only that peer's id.
    */
   hasUnnamed: boolean;
   replicas: readonly ReplicaView[];

@@ -6,7 +6,7 @@ import type { LabSnapshot } from './lab.ts';
  * of its members are running (`server/raft.go`, quorum = size/2 + 1).
  */
 
-/** How many members must be running, so that a group of `replicas` can elect a leader and accept writes. */
+/** How many of the `replicas` members of a Raft group must be running for it to elect a leader and accept writes. */
 export function quorumOf(replicas: number): number {
   return Math.floor(replicas / 2) + 1;
 }

@@ -7,8 +7,8 @@ export const AccountLimits = z.object({
   limits: Limits,
   /**
    * The limits of each tier, such as `R3`; empty unless the account has tiers. The server reports a tier's storage
-   * limits per replica, whereas those in `limits` cover all replicas together. To make them comparable, a tier's
-   * storage limits are multiplied by its number of replicas here.
+   * limits per replica. Here they are multiplied by the tier's number of replicas, so that they cover all replicas
+   * together, like the storage limits in `limits`.
    */
   tiers: z.record(z.string(), Limits),
 });

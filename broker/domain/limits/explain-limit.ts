@@ -15,8 +15,8 @@ const CAUSES: Record<number, readonly LimitName[]> = {
 };
 
 /**
- * If a limit of the lab can have caused this server error, returns the error extended with that limit and where it was
- * set. Returns other errors unchanged, and also an error that already names the limit.
+ * If one of the lab's limits may have caused this server error, returns the error with an added explanation of that
+ * limit and where it was set. Otherwise, or if the error already names the limit, returns the error unchanged.
  */
 export function explainLimit(error: JetlabError, limits: LabLimits | undefined): JetlabError {
   if (limits === undefined) return error;

@@ -81,7 +81,10 @@ export function formatAbsent(absent: readonly string[] = []): string {
   return absent.length === 0 ? '' : `; ${absent.join(' and ')} ${absent.length === 1 ? 'is' : 'are'} not reachable`;
 }
 
-/** Tells the user to delete a stream or consumer, with the command if it is in the lab's account for applications. */
+/**
+ * Returns the instruction to delete a stream or consumer. It includes the command if the stream or consumer is in the
+ * lab's account for applications.
+ */
 export function formatDeletion({ account, stream, consumer }: GroupName): string {
   if (account !== null) return 'delete it';
   const what = consumer === null ? ['stream', 'rm', stream] : ['consumer', 'rm', stream, consumer];
@@ -133,8 +136,8 @@ export function formatResult({ meta, groups }: MemberResult): string {
 }
 
 /**
- * Says whether the stream lost messages that the load generator published, and how long the generator went without an
- * ack at most.
+ * Describes whether the stream lost messages that the load generator published, and the longest time that the generator
+ * went without an ack.
  */
 export function formatLoadVerdict(verdict: LoadVerdict): string {
   const { stream, acked, missing, unchecked } = verdict;

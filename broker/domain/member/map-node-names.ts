@@ -3,7 +3,8 @@ import type { LabSnapshot } from '#domain/lab/lab.ts';
 /**
  * Adapts the node names in a lesson or an experiment to a lab whose nodes were added or removed. Such a file assumes
  * the names n1, n2 and so on. The name of a removed node is mapped to a node that joined later. If the file itself adds
- * a node, its name for that node (n4 in a lab of three) is mapped to the name that the node will really get.
+ * a node, the name that the file uses for that node (n4 in a lab of three) is mapped to the name that the node will
+ * really get.
  */
 export function mapNodeNames<T>(file: T, lab: Pick<LabSnapshot, 'nodes' | 'changed'>): T {
   if (lab.changed === undefined) return file;

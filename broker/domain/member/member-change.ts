@@ -167,8 +167,8 @@ export type MemberResult = z.infer<typeof MemberResult>;
 export const LoadVerdict = z.object({
   stream: z.string(),
   /**
-   * How many acked messages the verdict covers: all that were acked to the load generator, except those counted in
-   * `unchecked`.
+   * How many acked messages the verdict covers: all messages for which the load generator got an ack, except those
+   * counted in `unchecked`.
    */
   acked: z.number().int(),
   /** How many of the `acked` messages are not in the stream at their sequence; `null` if Jetlab could not check. */
@@ -180,8 +180,8 @@ export const LoadVerdict = z.object({
    */
   unchecked: z.number().int().exactOptional(),
   /**
-   * The longest period without an ack among those that overlap the change, in milliseconds. A period counts in full
-   * even if it began before the change. 0 if none was longer than 250 ms.
+   * The length, in milliseconds, of the longest period without an ack that overlaps the change. A period counts in full
+   * even if it began before the change. 0 if no period was longer than 250 ms.
    */
   longestGapMs: z.number(),
   /**

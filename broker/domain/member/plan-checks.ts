@@ -31,7 +31,7 @@ export class PlanChecks {
     return this.#nodes.filter((node) => !this.#connected.includes(node));
   }
 
-  /** Returns the members of the lab. Refuses unless it is one cluster whose meta group has a majority. */
+  /** Returns the members of the lab. Throws unless the lab is a single cluster whose meta group has a majority. */
   requireChangeable(): LabMembers {
     const { shape } = this.#input;
     const lab = membersOf(shape);

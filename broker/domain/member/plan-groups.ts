@@ -4,9 +4,7 @@ import type { GroupOutcome, PlannedGroup } from './member-change.ts';
 import { nodesWithoutRoom } from './room.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
 
-/**
- * A node that can take replicas. `names` are the node names in its server tags: it has the tag `node:<name>` for each.
- */
+/** A node that can take replicas. The node has a server tag `node:<name>` for each entry of `names`. */
 export interface Recipient {
   node: NodeName;
   names: readonly NodeName[];
@@ -72,8 +70,9 @@ export function sealedWithNewReplica(survey: Survey, groups: readonly PlannedGro
 }
 
 /**
- * Adds the durable consumers that have no replica on the removed `node`, although their stream has one. An older server
- * spreads such a consumer over all members of the stream, and may then keep a replica that lacks its position.
+ * Adds, as `at-risk`, the durable consumers that have no replica on the removed `node` although their stream has one
+ * there. After the removal, an older server gives such a consumer a replica on every member of the stream. When it then
+ * drops the extra replicas, it may keep a replica that lacks the consumer's position.
  */
 export function withSmallConsumers(survey: Survey, groups: readonly PlannedGroup[], node: NodeName): PlannedGroup[] {
   const byId = new Map(groups.map((group) => [group.id, group]));
@@ -94,8 +93,10 @@ export function planFilling(survey: Survey, recipient: Recipient): PlannedGroup[
 }
 
 /**
- * Chooses one candidate for each stream, in turn, and narrows the candidates of its consumers to match. A move must
- * name its target while a node is down, because older servers can choose that node for minutes after it has died.
+ * Chooses one destination node for each stream, round-robin from the stream's `candidates`. The nodes that were not
+ * chosen are also removed from the `candidates` of the stream's consumers. While a node is down, a move request must
+ * name its destination. Otherwise older servers may choose the dead node, which they still do for minutes after it has
+ * died.
  */
 export function withNamedTargets(groups: readonly PlannedGroup[]): PlannedGroup[] {
   const streams = groups.filter(({ kind }) => kind === 'stream');
@@ -135,8 +136,8 @@ function outcomeOf(
   // Trust the reported leader only if a quorum is reachable, because a group still reports its leader for some seconds
   // after it has lost its quorum.
   const reachable = group.members.filter((member) => survey.connected.includes(member));
-  // Also trust the reported leader if `node` is the target of a move and the group has only one other member: `node`
-  // cannot have been elected without that member's vote.
+  // Also trust the reported leader if the replica is being moved to `node` and the group has only one other member:
+  // `node` cannot have been elected without that member's vote.
   const isOnlyOrigin = others.length === 1 && group.desired?.members.includes(node) === true;
   const leader = isOnlyOrigin || hasQuorum(reachable.length, group.members.length) ? group.leader : null;
   if (!haveAllAcked(running, { ...group, leader }) || (group.replicas === 1 && group.leader === node)) return 'at-risk';
@@ -146,15 +147,15 @@ function outcomeOf(
 /** Whether every acked message of a group is certain to be on one of these members. */
 function haveAllAcked(nodes: readonly NodeName[], group: SurveyedGroup): boolean {
   const { members, leader, desired, copies, emptyOn = [], silentCopy } = group;
-  // A member that is new, was wiped or has lost its memory has no copy, or an empty one, until it has caught up.
+  // A member that is new, was wiped, or has lost its in-memory data has a missing or empty copy until it has caught up.
   const mayHaveData =
     silentCopy === 'filled' || (silentCopy === 'unknown' && leader === null) || copies.size > emptyOn.length;
   const holders = nodes.filter((node) => copies.has(node) && !(mayHaveData && emptyOn.includes(node)));
   if (leader !== null && holders.includes(leader)) return true;
   // In the middle of a change of members, only a leader can tell which of them have caught up.
   if (leader === null && desired !== null) return false;
-  // An acked message is on some majority of the members. It is certain to be on one of these nodes only if the other
-  // members are too few to form a majority.
+  // Each acked message is stored on a majority of the members. So `holders` is certain to have every acked message only
+  // if the remaining members are too few to form a majority.
   return holders.length > members.length - quorumOf(members.length);
 }
 
@@ -172,13 +173,15 @@ function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departur
       const isEnough = free.length >= group.replicas - kept.length;
       return isEnough ? free : free.filter((name) => !survey.connected.includes(name));
     }
-    // The servers are already moving the stream. Among their chosen members, one that is not current is either
-    // receiving the replica or is an old member that is down. Prefer the receiving ones.
+    // The servers are already moving the stream, so find the destination among the members that they have chosen. A
+    // chosen member that is not current is either receiving the replica or is an old member that is down. Prefer the
+    // members that can be receiving it.
     const behind = chosen.filter((name) => name !== group.leader && !group.current.includes(name));
     const arriving = behind.filter((name) => fitting.includes(name));
     return arriving.length > 0 ? arriving : behind;
   }
-  // A consumer's candidates are the present and future members of its stream, because it can live only on those.
+  // The possible destinations of a consumer are the present and future members of its stream, because a consumer's
+  // replicas must be on its stream's nodes.
   const stream = survey.groups.get(streamIdOf(group));
   if (stream === undefined) return [];
   const added = candidatesFor(stream, survey, departure);
@@ -188,9 +191,9 @@ function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departur
 }
 
 /**
- * The members that a group keeps when `node` leaves. If the group is being moved to that node, the servers base their
- * choice on the group's future members. The node that the group is moving away from can then be chosen to get the
- * replica.
+ * Returns the members that a group keeps when `node` leaves. If a replica is being moved to `node`, the servers start
+ * from the members that the group would have after that move. The node that the replica was leaving is not among them,
+ * so the servers can choose it as the new destination.
  */
 function keptWithout(node: NodeName, { members, desired }: SurveyedGroup): NodeName[] {
   return (desired?.members.includes(node) ? desired.members : members).filter((member) => member !== node);
@@ -204,7 +207,10 @@ function chosenWithout(node: NodeName, { desired }: SurveyedGroup): NodeName[] |
   return desired === null || desired.members.includes(node) ? null : desired.members;
 }
 
-/** Whether the node has the tags that the stream's placement demands. The lab gives its nodes only tags `node:…`. */
+/**
+ * Whether the node has every `node:…` tag that the stream's placement requires. Other tags are ignored, because the lab
+ * gives its nodes only `node:…` tags.
+ */
 function fits({ tags }: SurveyedGroup, { names }: Recipient): boolean {
   return tags.every((tag) => !tag.startsWith('node:') || names.includes(tag.slice('node:'.length)));
 }

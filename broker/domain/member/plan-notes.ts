@@ -83,7 +83,7 @@ export function describeAbsentTargets(survey: Survey, groups: readonly PlannedGr
   return [...new Set(notes)];
 }
 
-/** Warns that the servers may choose an unreachable node for a stream's replica if no reachable node can take it. */
+/** Warns that, if no reachable node can take a stream's replica, the servers may assign it to an unreachable node. */
 export function describeAbsentSpares(groups: readonly PlannedGroup[], absent: readonly NodeName[]): string[] {
   const unplaced = groups.filter(({ kind, outcome }) => kind === 'stream' && outcome !== 'moves');
   return absent

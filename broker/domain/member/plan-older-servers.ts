@@ -56,8 +56,9 @@ export function forOlderServers(draft: Draft, change: MemberChange, input: PlanI
 }
 
 /**
- * Warns of what an older server does when a node joins. It tries only once to give the node the missing replicas, and it
- * spreads each durable consumer of such a stream over all its members.
+ * Returns warnings about how older servers add missing replicas when a node joins. They try only once to place the
+ * replicas on the new node, so they can skip a stream. And when a stream does get a new replica, they give each of its
+ * durable consumers a replica on every member of the stream, which can reset the consumer's position.
  */
 function describeFilling(survey: Survey, groups: readonly PlannedGroup[], version: string): string[] {
   if (groups.length === 0) return [];

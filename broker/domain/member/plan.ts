@@ -288,7 +288,8 @@ class Planner {
     // If the node's process has exited, its memory streams are already lost.
     const hasEnded = ['stopped', 'crashed'].includes(this.#input.states[node]?.at ?? '');
     const isStored = ({ id }: PlannedGroup): boolean => this.#input.survey.groups.get(id)?.silentCopy === 'filled';
-    // Do not advise bringing the node back if it was wiped or had everything in memory, because that restores no data.
+    // Do not advise bringing the node back if it was wiped or kept all the affected data in memory, because its return
+    // would restore nothing.
     if (hasEnded && !groups.filter(losesData).some(isStored)) return [];
     const kept = hasEnded ? 'its files. What it alone had in memory is lost already' : 'the data';
     return [`If ${node} can come back, let it, and replace it then: that keeps ${kept}.`];

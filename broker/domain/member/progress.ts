@@ -19,9 +19,9 @@ export function movesOf(groups: readonly PlannedGroup[]): ReplicaMove[] {
 }
 
 /**
- * Updates the state of a replica move from the newest survey of the nodes. The move is done when all of this holds: the
- * group has a leader and its new members; the servers no longer report a move; and the new member has everything that
- * any member had at the previous survey.
+ * Updates the state of a replica move from the newest survey of the nodes. The move is done when all of these are true:
+ * the group has a leader; its new members have joined it; the servers no longer report a move; and the new member has
+ * everything that any member had at the previous survey.
  */
 export function advance(
   move: ReplicaMove,
@@ -50,7 +50,7 @@ export function advance(
   const hasLeft = planned.from === null || !group.members.includes(planned.from);
   const size = planned.candidates.length > 0 ? Math.min(planned.members.length + 1, planned.replicas) : 0;
   const isPlaced = hasLeft && group.desired === null && group.members.length >= Math.min(size, wantedSize(planned));
-  // An older server first spreads a consumer over all members of its stream, and drops the extra replicas later.
+  // An older server first gives a consumer a replica on every member of its stream, and drops the extra replicas later.
   const isSpread = group.kind === 'consumer' && losesData(planned) && group.members.length > planned.replicas;
   const isDone = isPlaced && !isSpread && group.leader !== null && (to === null || hasCaughtUp(to, group, before));
   return {
@@ -111,8 +111,8 @@ export function resultOf(
 function comparePositions(before?: SurveyedGroup, after?: SurveyedGroup): 'kept' | 'reset' | 'unknown' {
   if (before?.ackFloor === undefined || after?.ackFloor === undefined) return 'unknown';
   if (after.ackFloor >= before.ackFloor) return 'kept';
-  // A lower ack floor above 0 does not prove that a replicated consumer was reset: its new leader can lack the last few
-  // acks.
+  // If the ack floor went down but is still above 0, that does not prove that a replicated consumer was reset: its new
+  // leader may only lack the last few acks.
   return after.ackFloor === 0 || after.replicas === 1 ? 'reset' : 'unknown';
 }
 

@@ -2,9 +2,9 @@ import type { NodeName } from '#domain/lab/node.ts';
 import type { Survey, SurveyedGroup } from './survey.ts';
 
 /**
- * Returns, for each of the streams, the nodes that cannot reserve its `max_bytes`. The servers place no replica there.
- * Assumes that each stream in turn goes to the node with the most free storage, which leaves less storage for the
- * following streams.
+ * Returns, for each stream, the nodes that lack the free storage to reserve its `max_bytes`. The servers place no
+ * replica on those nodes. Assumes that the streams are placed one after the other, each on the node with the most free
+ * storage, which leaves less storage for the following streams.
  *
  * @param takers the nodes that could otherwise take a replica of a stream
  */

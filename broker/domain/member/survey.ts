@@ -82,8 +82,8 @@ export interface SurveyOptions {
   /** The id of the lab's account for applications. */
   account: string;
   /**
-   * Returns the node that has this peer id. Servers report only the id, not the name, of a peer that they have not been
-   * connected to since they started.
+   * Returns the node that has this peer id. A server that has not been connected to a peer since the server started
+   * reports only that peer's id, not its name.
    */
   nameOf(peer: string): NodeName | undefined;
 }

@@ -3,20 +3,21 @@ import type { Message } from './messages.ts';
 import type { PublishPattern } from './verdict.ts';
 
 /**
- * How many times a program must switch to a subject from another one before Jetlab counts it among the subjects that
- * the program alternates between. This excludes subjects that are used only at startup, which a later fault cannot hit.
+ * Jetlab counts a subject among those that a program alternates between only if the program has switched to it from
+ * another subject at least this many times. This excludes subjects that are used only at startup, which a later fault
+ * cannot hit.
  */
 const MIN_TURNS = 3;
 /**
- * The smallest share of a program's messages that a subject must have to count among the subjects that the program
- * alternates between. On a rarer subject, a fault would wait too long for a message to hit.
+ * Jetlab counts a subject among those that a program alternates between only if it carries at least this share of the
+ * program's messages. On a rarer subject, a fault would wait too long for a message to hit.
  */
 const MIN_SHARE = 1 / 8;
 
 /**
  * Finds the subject patterns that a program alternates between, as when it publishes an email and a text message for
  * each order. Each pattern needs its own test: the program uses different code for each, but a fault on "the next
- * publish" would always hit the first one.
+ * publish" would always hit the first pattern.
  */
 export function alternatingOf(messages: readonly Message[]): PublishPattern[] {
   const single = messages.filter(({ first }) => first.batch === null);

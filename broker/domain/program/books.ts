@@ -20,8 +20,8 @@ const MIN_RESULT_WAIT_MS = 2_000;
  */
 const MIN_REGULAR_SHARE = 0.9;
 /**
- * The fewest inputs from which the usual number of results per subject is learned. With fewer, equal numbers may be
- * chance.
+ * The minimum number of inputs needed to learn the usual number of results per subject. With fewer inputs, their result
+ * counts could be equal by chance.
  */
 const MIN_SAMPLES = 5;
 

@@ -7,9 +7,9 @@ export const MAY_BE_RETRIED =
 
 /**
  * Returns a function that says whether a message may have been retried with a changed payload, for example with a new
- * event id in each attempt. That is suspected if the program got no ack for the message, and a later message with the
- * same subject pattern shares an id with it, such as an order number. This does not prove a retry: the later message
- * can also be a new one about the same order.
+ * event id in each attempt. A retry is suspected if the program got no ack for the message, and a later message with
+ * the same subject pattern contains the same id, such as an order number. This does not prove a retry: the later
+ * message can also be a new message about the same order.
  */
 export function changedRetryFinder(sent: readonly Sent[]): (message: Message) => boolean {
   let byMark: Map<number, Sent[]> | undefined;
@@ -43,8 +43,8 @@ function otherUsesOf(first: Sent, uses: readonly Sent[]): Sent[] {
 }
 
 /**
- * Groups the publishes by each of their positive marks, which are the hashes of long words. Short words can be equal by
- * chance.
+ * Groups the publishes by each of their positive marks, which are the hashes of long words. Marks of short words are
+ * ignored, because short words can be equal by chance.
  */
 function indexByMark(sent: readonly Sent[]): Map<number, Sent[]> {
   const index = new Map<number, Sent[]>();

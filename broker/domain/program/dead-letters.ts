@@ -3,9 +3,9 @@ import type { Tally } from './tally.ts';
 
 /**
  * For an input whose result is missing from `stream`, returns whether the worker has set the input aside. "Set aside"
- * means that the worker stored a message for the input in a stream that it does not use when the work succeeds. A copy
- * of the input is a dead letter, so nothing is lost. Any other message may only report the failure, so `tally` counts
- * the input as impossible to judge.
+ * means that the worker stored a message for the input in a stream that it does not use when the work succeeds. If that
+ * message is a copy of the input, it is a dead letter, so nothing is lost. Otherwise it might be just an error report,
+ * so `tally` counts the input as impossible to judge.
  */
 export function judgeSetAside({ matches, last }: Entry, stream: string, { entries }: Book, tally: Tally): boolean {
   const others = matches.filter(

@@ -47,15 +47,15 @@ export const Question = z.object({
   /** How long a program may take to retry a message. After that, the program is taken to have given up on it. */
   patienceMs: z.number().min(0),
   /**
-   * When Jetlab killed a process of the programs. Messages sent just before that could not be retried, so they are
-   * judged differently.
+   * When Jetlab killed a process of the programs. Messages sent just before the kill are judged differently, because
+   * the process had no chance to retry them.
    */
   killedAt: z.number().optional(),
   /** The times of all kills, including those before and after `killedAt`. */
   kills: z.array(z.number()).max(1_000).optional(),
   /**
-   * The times at which the programs were restarted. A message that equals one from before a restart does not count as
-   * its retry.
+   * The times at which the programs were restarted. A publish after a restart does not count as a retry of an equal
+   * publish before the restart.
    */
   starts: z.array(z.number()).max(1_000).optional(),
   /**

@@ -44,8 +44,8 @@ export function judgeDeliveries(all: Deliveries[], evidence: Evidence, tally: Ta
 
 /**
  * Returns a placeholder for each consumer that no longer exists and never got an ack, so that its deliveries are still
- * judged. Such a consumer is an ordered consumer. Its client replaces it after missing a message, and the new consumer
- * must then deliver that message.
+ * judged. Such a consumer is taken to be an ordered consumer. When a client misses a message, it replaces its ordered
+ * consumer, and the new consumer must then deliver the missed message.
  */
 function replacedConsumers(all: Deliveries[], { consumers, unread }: Evidence): ConsumerReading[] {
   if (unread.length > 0) return [];
@@ -59,7 +59,7 @@ function replacedConsumers(all: Deliveries[], { consumers, unread }: Evidence): 
 }
 
 /**
- * Returns two look-up keys for a delivery: one for this message from this consumer, and one for this message to this
+ * Returns two lookup keys for a delivery: one combines the message with the consumer, the other combines it with the
  * program. A missed message still counts as delivered if a delivery that did arrive has either key.
  */
 function keysOf({ stream, consumer, program, sequence }: Delivery): string[] {
@@ -83,8 +83,8 @@ function judgeAck(deliveries: Deliveries, e: Evidence & { consumer: ConsumerRead
     const did = `It got this message ${formatCountOf(got.length, 'time')}, and has acked no message of ${last.consumer}.`;
     return tally.add('never-acks', last, did);
   }
-  // A message that the program acked can still be above the ack floor, because an older message holds the floor back.
-  // That older message is judged on its own.
+  // A message that the program acked can still be above the ack floor, because an older message is still unacked. That
+  // older message is judged on its own.
   const isDone = (last.reply === 'ack' || last.reply === 'term') && last.trip === null;
   const waited = e.now - Math.max(deliveries[0].at, e.to);
   if (waited < (isDone ? 0 : e.consumer.ackWaitMs) + e.patienceMs) tally.open++;

@@ -82,8 +82,9 @@ function reusesIn({ attempts, copies }: Message, context: Context): Reuse[] {
     const input = inputOf(attempt, context);
     const tries = byVariant.get(variantOf(attempt)) ?? [];
     const print = `${attempt.subject} ${attempt.print}`;
-    // Compare each attempt with the previous one. Compare the first attempt with the one that was stored: if the first
-    // attempt failed, another message may have taken its id before the retry.
+    // Compare each attempt with the previous attempt. The first attempt has none, so compare it with the attempt that
+    // was stored: if the first attempt failed, a different message with the same id may have been stored before the
+    // retry.
     const other = attempts[i - 1] ?? stored;
     if (other !== undefined && tries[0] === attempt && !earlierPrints.has(print)) {
       // A different payload alone does not make a message new: a retry, or the result of a redelivery, can contain a
@@ -132,8 +133,8 @@ function inputOf(attempt: Sent, { results }: Context): number | null {
 }
 
 /**
- * Whether `stored` is a different message that took the id of `first`, and not a retry of `first`. `first` is the first
- * attempt with this id.
+ * Whether `stored` is a different message that reuses the Nats-Msg-Id of `first`, and not a retry of `first`. `first`
+ * is the first attempt with this id.
  */
 function isOvertaken(first: Sent, stored: Sent, context: Context): boolean {
   if (contentOf(first) === contentOf(stored)) return false;
@@ -180,8 +181,8 @@ function mayHideReuse({ attempts }: Message, context: Context): boolean {
 }
 
 /**
- * Whether one Nats-Msg-Id was used with more different payloads than `reusesIn` can account for. One of them may be a
- * lost result, because after a fault a further result of an input looks like a retry.
+ * Whether one Nats-Msg-Id was used with more distinct payloads than `reusesIn` can account for. One of those payloads
+ * may be a lost result: after a fault, an additional result of the same input looks like a retry.
  */
 function mayHideResult(message: Message, context: Context): boolean {
   const variants = [...Map.groupBy(message.attempts, variantOf).values()].flatMap((tries) => tries.slice(0, 1));

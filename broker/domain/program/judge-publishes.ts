@@ -21,7 +21,10 @@ import type { Tally } from './tally.ts';
 
 /** The longest time that a message published without a reply subject takes to reach its stream. */
 const IN_TRANSIT_MS = 2_000;
-/** A program counts as having no back-off if it retries `retries` times, each within `withinMs` of a refusal. */
+/**
+ * A program counts as having no backoff if it retries at least `retries` times, each time within `withinMs` of a
+ * refusal.
+ */
 const NO_BACKOFF = { retries: 10, withinMs: 15 };
 
 /**
@@ -61,8 +64,8 @@ export function judgePublishes(
 
 /**
  * Returns the acked messages that are no longer in their stream, including those from before the judged period. Such a
- * message is reported as a mistake only if its stream began to reuse old sequences within that period or, if no such
- * time is known, the message was published in it.
+ * message is reported as a mistake only if the loss falls within the judged period. The time of the loss is when the
+ * stream began to reuse old sequences or, if that is unknown, when the message was published.
  */
 function judgeGone(all: readonly Message[], stored: Map<string, Stored>, e: Evidence, tally: Tally): Set<Message> {
   const gone = new Set<Message>();
@@ -178,8 +181,8 @@ function judgeUnsettled(
   // Skip the result of an unfinished input: the input will be redelivered, and `judgeWork` judges what happens then.
   if (work && !work.entry.isFinished) return;
   if (work && !isStored && judgeSetAside(work.entry, message.stream, work.book, tally)) return;
-  // Do not wait for a retry of a KV write that is stored, if the worker has answered the input without getting the
-  // write's ack.
+  // If a KV write is stored, and the worker has acked or rejected its input without getting the write's ack, do not
+  // wait for a retry of the write.
   if (isStored && isKeyWrite(last) && (work?.entry.last.repliedAt ?? 0) > last.at + TIMELY_MS) return;
   const killedAt = killAfter(last.at, e);
   const wasKilled = killedAt !== null && killedAt - last.at < e.patienceMs;
@@ -188,8 +191,8 @@ function judgeUnsettled(
   const mustSurviveKill = wasKilled && result === undefined && e.called.has(last.program);
   if (wasKilled && !mustSurviveKill && (isStored || result === undefined)) return;
   // A publish that failed during a failed call is not a mistake, because the caller knows of the failure. After a kill,
-  // the time of the first attempt decides which call the message belongs to. A retry for an earlier, successful call
-  // could fall into the failed call by chance.
+  // use the time of the message's first attempt to find its call. The last attempt would mislead: a retry for an
+  // earlier, successful call could happen during the failed call by chance.
   const calledAt = mustSurviveKill ? message.first.at : last.at;
   if (e.failedCalls?.some((call) => isInPeriod(calledAt, call)) && result === undefined) return;
   if (mustSurviveKill && mayBeSentAgain(message, killedAt, e))
@@ -209,8 +212,8 @@ function judgeUnsettled(
   if (!neverArrived && !e.isWhole) {
     return tally.cannotTell(`whether ${message.stream} stored it: Jetlab could not read all messages of that time`);
   }
-  // Blame a kill only if the publish asked for an ack. A publish without a reply subject is lost with or without the
-  // kill.
+  // Blame the loss on a kill only if the publish asked for an ack. A publish without a reply subject would have been
+  // lost even without the kill.
   if (work && ((wasKilled && last.reply !== null) || work.entry.last !== work.match.delivery))
     return addLost(work.entry, `on ${last.subject}`, wasKilled && work.entry.last === work.match.delivery, tally);
   if (mustSurviveKill) {
@@ -258,7 +261,7 @@ function isDoneAgain(delivery: Delivery, { at }: Sent, taken: readonly Delivery[
 
 /**
  * Whether the message may have been sent again after the kill. That is suspected if a later publish with the same
- * subject pattern contains an id, such as an order number, that only this message had before.
+ * subject pattern contains an id, such as an order number, that occurred only in this message before the kill.
  */
 function mayBeSentAgain({ first, attempts }: Message, killedAt: number, { ledger }: Evidence): boolean {
   const own = new Set(first.marks?.filter((mark) => mark > 0));

@@ -65,8 +65,8 @@ export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set
 }
 
 /**
- * Whether one of `results` may belong to this input: it was published while the program was handling a delivery of the
- * input, and that delivery has no known result.
+ * Whether one of `results` may belong to this input. That is so if the result was published while the program was
+ * handling a delivery of the input, and no result has been matched to that delivery.
  */
 function mayBeIn(results: readonly Sent[], { arrived, matches }: Entry): boolean {
   return arrived.some(
@@ -95,7 +95,7 @@ function isUnfinishedPut(matches: readonly ResultMatch[]): boolean {
 /**
  * Finds a subject pattern on which an input has fewer results than inputs usually get. Returns `undefined` if one of
  * the input's results is not stored, because `judgePublishes` judges that. Also returns `undefined` if the input has a
- * result on an unusual subject, which may replace the missing one.
+ * result on an unusual subject, because the worker may have published that result instead of the missing one.
  */
 function skippedSubject(matches: readonly ResultMatch[], { min, perSubject }: Output): string | undefined {
   const messages = new Set(matches.map(({ message }) => message));
@@ -106,8 +106,8 @@ function skippedSubject(matches: readonly ResultMatch[], { min, perSubject }: Ou
 }
 
 /**
- * Whether the worker terminated an input only because a fault caused its redelivery. That is assumed only of a worker
- * that never terminates a first delivery. Any other worker may have rejected the input for its content.
+ * Whether the worker terminated an input only because a fault caused its redelivery. This is assumed only if the worker
+ * never terminates a message on its first delivery. Any other worker may have rejected the input for its content.
  */
 function isDropped({ last, input }: Entry, { entries }: Book): boolean {
   if (last.reply !== 'term' || input.every(({ trip }) => trip === null)) return false;
@@ -163,7 +163,7 @@ function surplusOf(
 ): [ResultMatch, ...ResultMatch[]] | null {
   // Writes of the same KV key count as one result, because the second replaces the first. If other inputs write that
   // key too, as with a counter, the writes count as one only if their values are equal. An object counts once for its
-  // name, however often its chunks were sent.
+  // name, no matter how many times its chunks were sent.
   const identity = (match: ResultMatch) => {
     const { attempt } = match;
     if (isObjectWrite(attempt)) return attempt.subject;
@@ -189,8 +189,8 @@ function surplusOf(
 
 function addRepeat(copies: [ResultMatch, ...ResultMatch[]], evidence: Evidence, tally: Tally): void {
   const [{ delivery, attempt, message }] = copies;
-  // Report repeated work only if its cause lies in the judged period. The cause is a crash that led to a new consumer,
-  // or else a lost ack.
+  // Report repeated work only if its cause lies in the judged period. If a new consumer delivered the input again, the
+  // cause is the crash that led to that consumer. Otherwise it is a lost ack.
   const replay = copies[1]?.delivery.isFromNewConsumer ? copies[1].delivery : null;
   const causedAt = replay?.at ?? Math.max(attempt.at, wasFine(attempt) ? (delivery.repliedAt ?? 0) : 0);
   if (!isInPeriod(causedAt, evidence)) return;

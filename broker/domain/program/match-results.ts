@@ -13,8 +13,8 @@ import {
 import type { Message } from './messages.ts';
 
 /**
- * The most comparisons that matching results to inputs by order may take. If a busy program with many inputs in
- * progress needs more, none of its results is matched by order.
+ * Limits the number of comparisons made when results are matched to inputs by their order. A busy program with many
+ * inputs in progress can exceed the limit. None of its results is then matched by order.
  */
 const MAX_COMPARISONS = 500_000;
 /**
@@ -22,11 +22,13 @@ const MAX_COMPARISONS = 500_000;
  * in progress. With more inputs, such words are likely to be equal by chance.
  */
 const MAX_INPUTS_FOR_SHORT_WORDS = 32;
-/** How long after an input was acked a publish can still be matched to it, if it has no result yet. */
+/**
+ * For this long after an input was acked, a publish can still be matched to the input if the input has no result yet.
+ */
 const RESULT_AFTER_ACK_MS = 30_000;
 /**
- * The number of results that must be seen before their input's ack, to conclude that the worker publishes first and
- * acks afterwards.
+ * Jetlab concludes that a worker publishes first and acks afterwards only once it has seen this many results published
+ * before the ack of their input.
  */
 const MIN_ORDER_SAMPLES = 5;
 
@@ -87,8 +89,9 @@ export function matchResults(
 }
 
 /**
- * For a bucket in which some keys were matched by content, adds matches by order for the other keys, whose writes
- * contain no id of an input, such as a counter. Such a key is matched only if it is written about once for each input.
+ * In a bucket where some keys were matched to inputs by content, matches the remaining keys by order. The writes of
+ * those keys, such as a counter, contain no id of an input. Such a key is matched only if it is written about once for
+ * each input.
  */
 function withOtherKeys(
   matches: ResultMatch[],
@@ -143,8 +146,9 @@ function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => Resul
 /**
  * Decides which inputs a publish belongs to if it contains the ids of several inputs. Usually the publish is the result
  * of all of them, such as the sum of a batch. But a program may also mention inputs that already have their result, for
- * example in a list of the ids that it has seen. In that case each publish is matched only to its likeliest input. No
- * publish is matched if such a list is too long for Jetlab to read in full, because the newest id may then be missing.
+ * example in a list of the ids that it has seen. In that case each publish is matched only to its likeliest input. If
+ * such a list is too long for Jetlab to read in full, no publish is matched at all, because the part that was read may
+ * lack the newest id.
  *
  * @param named for each publish, oldest first, the inputs whose ids it contains
  */
@@ -188,10 +192,10 @@ function closestOf(byConsumer: ResultMatch[][]): ResultMatch[] {
 }
 
 /**
- * Matches each publish to an input that the program had in progress: one that is not yet answered, or acked but still
- * without a result. If the worker is known to publish before it acks, such an acked input is passed over in favour of
- * unanswered inputs. The worker has skipped the result of the acked input, and matching the next result to it would
- * hide that loss.
+ * Matches each publish to an input that the program had in progress: an input that is not yet answered, or that is
+ * acked but still has no result. If the worker is known to publish before it acks, unanswered inputs take precedence.
+ * An acked input without a result then means that the worker skipped its result, and matching the next result to that
+ * input would hide the loss.
  */
 function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[], evidence: Evidence): ResultMatch[] {
   const coming = inputs
@@ -249,8 +253,8 @@ function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[]
     else {
       match = { ...publish, input: next.input, delivery: next.delivery, by: isCertain ? 'order' : 'guess' };
       if (isCertain) certain[unanswered.includes(next) ? 'beforeAck' : 'afterAck']++;
-      // A failed KV write does not count as a result, because its input is still waiting for the retry, which is
-      // recorded as a separate message.
+      // A failed KV write does not count as a result: its input is still waiting for the retry of the write, and that
+      // retry is recorded as a separate message.
       if (before?.delivery !== next.delivery && !isFailedWrite(attempt)) next.results++;
     }
     served.add(match.input);
@@ -266,8 +270,9 @@ function isFailedWrite(sent: Sent): boolean {
 
 /**
  * Whether a KV write is the retry of the failed write just before it. Comparing the values would not work, because a
- * program that updates a counter reads it again before it retries. So the write counts as a retry if the program first
- * waited for the response to the failed write, and then finishes the same input before it does anything else.
+ * program that updates a counter reads the counter again and may retry with another value. So the write counts as a
+ * retry if the program first waited for the response to the failed write, and then finishes the same input before it
+ * does anything else.
  */
 function isRewrite(
   { attempt: failed, delivery }: ResultMatch,

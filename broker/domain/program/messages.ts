@@ -11,7 +11,10 @@ import {
   type Delivery,
 } from './ledger.ts';
 
-/** How long after a publish a later one can count as its retry if their payloads differ only in time stamps. */
+/**
+ * Two publishes whose payloads differ only in time stamps can count as a publish and its retry only if they are at most
+ * this far apart.
+ */
 const STAMPED_RETRY_MS = 30_000;
 
 /** One message that a program publishes to a stream, with all its attempts: the first publish and any retries. */
@@ -36,7 +39,8 @@ export interface Message {
 /**
  * Groups the recorded publishes into messages, so that a message and its retries count once. Two publishes are one
  * message if they have the same Nats-Msg-Id. They are also one message if they have the same subject and payload apart
- * from time stamps, unless the program repeats that content even after a successful publish. Such repeats are intended.
+ * from time stamps. The exception is content that the program repeats even after a successful publish: those repeats
+ * are deliberate, so each is a new message.
  */
 export function messagesOf(evidence: Evidence): Message[] {
   const { ledger, streams, programs, starts = [] } = evidence;
@@ -51,7 +55,7 @@ export function messagesOf(evidence: Evidence): Message[] {
   const equals = new Set(repeatsIn(forStreams, again, contentOf).map(contentOf));
   const stamped = forStreams.filter((attempt) => attempt.gist !== null && attempt.gist !== attempt.print);
   // Find the streams whose messages normally differ only in their time stamps, such as sensor readings. In those
-  // streams, such a message does not count as a retry.
+  // streams, a message that differs from an earlier message only in its time stamps does not count as a retry.
   const withReadings = new Set(repeatsIn(stamped, again, gistOf).map(streamOf));
   const isStamped = new Set(stamped.filter((attempt) => !isKeyWrite(attempt) && !withReadings.has(streamOf(attempt))));
   const messages: Message[] = [];
@@ -119,8 +123,8 @@ export function storedIn(streams: readonly StreamReading[], taken: readonly Deli
 }
 
 /**
- * Returns a function that finds the stream that a publish went to. It prefers the stream that an ack on the same
- * subject named, which is right even if a subject mapping changed the subject.
+ * Returns a function that finds the stream that a publish went to. It prefers the stream named in the ack of a publish
+ * on the same subject. That gives the correct stream even if a subject mapping changed the subject.
  */
 function streamFinder(sent: readonly Sent[], streams: readonly StreamReading[]): (sent: Sent) => string | null {
   const known = new Map<string, string | null>();
@@ -174,7 +178,7 @@ function repeatsIn(sent: readonly Sent[], again: readonly Delivery[], contentOf:
 export function between(again: readonly Delivery[], earlier: Sent, later: Sent): Delivery | null {
   const found = again.filter(({ at }) => at > earlier.at && at < later.at);
   // Prefer the oldest redelivery that was still unacked at the second publish, because the worker was processing that
-  // one. A worker that acks before it works has no unacked delivery, so fall back to the last one.
+  // one. A worker that acks before processing has no unacked delivery, so fall back to the last redelivery.
   return found.find(({ repliedAt }) => (repliedAt ?? Infinity) > later.at) ?? found.at(-1) ?? null;
 }
 

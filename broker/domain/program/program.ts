@@ -3,7 +3,10 @@ import { z } from 'zod';
 /** A period in which publishes of a program got no ack, or its connection was broken. */
 export const ProgramGap = z.object({
   startedAt: z.number(),
-  /** When the program again received an ack or a message, or reconnected. `null` while the interruption lasts. */
+  /**
+   * When the interruption ended: the program received an ack or a message again, or reconnected. `null` while the
+   * interruption lasts.
+   */
   endedAt: z.number().nullable(),
   /** Publishes that had no answer within a second, or were refused. */
   publishes: z.number(),

@@ -7,9 +7,10 @@ import type { Message } from './messages.ts';
 const MAX_KEYS = 20;
 
 /**
- * Returns the KV keys that may have been changed twice for one piece of work. An update of the key was stored, the
- * program got no ack for it, and its next update has another value. That can be new work, or a retry that read the
- * changed value. Results of a consumer's inputs are left out, because `judgeWork` can tell the two apart.
+ * Returns the KV keys that may have been changed twice for one piece of work: an update of the key was stored, the
+ * program got no ack for it, and the program's next update has another value. That next update can be new work, or a
+ * retry that read the already changed value. Updates that are results of a consumer's inputs are left out, because for
+ * those `judgeWork` can tell new work from a retry.
  */
 export function keysChangedAgain(messages: readonly Message[], { results }: Books, evidence: Evidence): string[] {
   const updates = messages

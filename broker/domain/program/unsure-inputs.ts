@@ -5,8 +5,8 @@ import type { ResultMatch } from './match-results.ts';
 
 /*
  * If a worker's inputs get different numbers of results, an input with few results proves nothing: it may need no more,
- * or the worker may have dropped the rest after a fault. Such an input is unsure, until another input that was
- * interrupted in the same way shows that the worker continues to publish results after such an interruption.
+ * or the worker may have dropped the rest after a fault. Such an input is called unsure. It stops being unsure if
+ * another input was interrupted in the same way and the worker went on to publish results for that input.
  */
 
 /** Jetlab checks a stream for lost results only if at least this fraction of the inputs has a result in it. */
@@ -54,14 +54,15 @@ function interruptedAt({ input, matches, last }: Entry): number {
 }
 
 /**
- * Describes how an input was interrupted before it had a result in `output`, a stream in which only some inputs get
- * one. Returns `null` if it was not interrupted then.
+ * Describes how the handling of an input was interrupted before the input had a result in `output`, a stream in which
+ * only some inputs get a result. Returns `null` if there was no interruption at that stage.
  */
 function beforeResults({ matches, arrived, last }: Entry, output: Output, all: readonly Output[]): Interruption | null {
   if (output.isDue || output.share < MIN_SHARE) return null;
   const own = matches.filter(({ message }) => message.stream === output.stream);
   const others = matches.filter((match) => !own.includes(match));
-  // A result in another optional stream means that the worker has chosen that stream for this input.
+  // A stream is optional if only some inputs get a result in it. If this input has a result in another optional stream,
+  // the worker chose that stream instead of `output`.
   const isOptional = ({ message }: ResultMatch) => all.some(({ stream, isDue }) => stream === message.stream && !isDue);
   const failed = others.filter(({ attempt }) => !wasFine(attempt));
   if (others.some(isOptional) || (last.attempt === 1 && failed.length === 0)) return null;
@@ -78,7 +79,7 @@ function beforeResults({ matches, arrived, last }: Entry, output: Output, all: r
 
 /**
  * Describes how an input was interrupted between two of its results, in a stream where the number of results per input
- * varies. Returns `null` if it was not interrupted then.
+ * varies. Returns `null` if there was no interruption at that stage.
  */
 function betweenResults({ matches, last }: Entry, { stream, min, max }: Output): Interruption | null {
   if (max <= Math.max(1, min)) return null;

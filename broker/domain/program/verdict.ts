@@ -170,7 +170,7 @@ export const ProgramVerdict = z.object({
   unknown: z.array(z.string()),
   /** The sentences in `unknown` that are about a stream or consumer that Jetlab could not read. */
   unread: z.array(z.string()),
-  /** Subjects that no stream takes and on which no service answered. Publishes on them are not judged. */
+  /** Subjects that no stream captures and on which no service answered. Publishes on them are not judged. */
   unanswered: z.array(z.string()),
   work: z.array(Work),
   leases: z.array(Lease),

@@ -14,7 +14,8 @@ export function workOf(book: Book, evidence: Evidence): Work {
       last.repliedAt === null ? [] : Math.max(last.repliedAt, matches[0]?.attempt.at ?? 0) - last.at,
     )
     .toSorted((a, b) => a - b);
-  // Count redeliveries after the judged period too, because an ack that was lost in the period causes one later.
+  // Count redeliveries after the judged period too, because an ack that was lost within the period causes a redelivery
+  // later.
   const isCaused = ({ at, isFromNewConsumer }: Delivery) =>
     isFromNewConsumer ? isInPeriod(at, evidence) : at >= evidence.from;
   const countAgain = (some: Entry[]) =>

@@ -2,7 +2,7 @@ import { UNKNOWN } from './bytes.ts';
 
 /**
  * Formats a count: 1_204 -> "1,204". An unknown figure is a dash, never 0. Avoids Intl, because the command line uses
- * this function and loading Intl takes half as long as starting Node.
+ * this function, and loading Intl would add about 50% to the startup time of Node.
  */
 export function formatCount(value: number | null): string {
   return value === null || !Number.isFinite(value) ? UNKNOWN : value.toFixed(0).replace(/\B(?=(\d{3})+$)/g, ',');

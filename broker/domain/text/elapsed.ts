@@ -41,7 +41,10 @@ export function formatUptime(ms: number): string {
   return `${Math.floor(passed / DAY)} d ${Math.floor((passed % DAY) / HOUR)} h`;
 }
 
-/** "9 s ago" under a minute, the local time of day after that. A moment in the future is "0 s ago". */
+/**
+ * Formats a moment as "9 s ago" if it is less than a minute old, and otherwise as the local time of day. A moment in
+ * the future is "0 s ago".
+ */
 export function formatWhen(at: number, now: number): string {
   const ms = Math.max(0, now - at);
   return ms < MINUTE ? `${Math.floor(ms / SECOND)} s ago` : formatClock(at);

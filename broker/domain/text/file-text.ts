@@ -48,8 +48,8 @@ export function savedText(name: string, bytes: Uint8Array, Text: Decoder): { tex
 }
 
 /**
- * Detects the encoding from the byte order mark. Without a mark, a zero in exactly one of the first two bytes means
- * UTF-16.
+ * Detects the encoding from the byte order mark. Without a mark, a zero byte in exactly one of the first two bytes
+ * means UTF-16.
  */
 export function encodingOf([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';

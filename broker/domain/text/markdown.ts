@@ -42,8 +42,8 @@ export function markdownParagraphs(text: string): string {
 }
 
 /**
- * Formats a text as a code span for a table cell. Backticks cannot be escaped there, only `|` can. So the delimiter is
- * longer than any run of backticks in the text.
+ * Formats a text as a code span for a table cell. Backticks cannot be escaped there, only `|` can. So the span's
+ * delimiter is made longer than any run of backticks in the text.
  *
  * @public for optional features
  */

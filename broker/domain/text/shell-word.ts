@@ -1,13 +1,13 @@
 const PLAIN = /^[\w./:=%-]+$/;
 /**
- * Matches text that sh, PowerShell or cmd.exe would change between double quotes. A single backslash before a letter is
- * safe in all three.
+ * Matches text that sh, PowerShell or cmd.exe would interpret even inside double quotes. A single backslash before a
+ * letter is safe in all three.
  */
 const SPECIAL_IN_DOUBLE_QUOTES = /["“”„$`!\r\n]|%.*%|\\\\|\\$/;
 
 let isForWindows = false;
 
-/** Sets the operating system for whose shells `shellWord` quotes. The window and each host call this at startup. */
+/** Sets the operating system whose quoting rules `shellWord` follows. The window and each host call this at startup. */
 export function quoteFor(system: 'windows' | 'posix'): void {
   isForWindows = system === 'windows';
 }

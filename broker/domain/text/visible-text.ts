@@ -1,4 +1,7 @@
-/** A part of a text that is safe to show, or one character that would hide, reorder or control the text around it. */
+/**
+ * A part of a text: either ordinary text that is safe to show, or a single character that would hide, reorder or
+ * control the text around it.
+ */
 export type TextPart = { kind: 'text'; text: string } | { kind: 'hidden'; text: string; label: string; name: string };
 
 /**

@@ -138,7 +138,7 @@ class DataReader extends PlainReader {
     return this.#make(value, source ?? '', rest + (range?.[0] ?? head.length) - head.length);
   }
 
-  /** Returns where a value of several lines ends: at the last line that is indented more than the value's key. */
+  /** Returns where a multi-line value ends: at the last line that is indented more than the value's key. */
   #endOfValue(parent: number): number {
     const { text } = this;
     let { end } = this;

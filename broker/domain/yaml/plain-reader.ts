@@ -158,7 +158,7 @@ export abstract class PlainReader {
         at = end + 1;
         continue;
       }
-      // A tab, a directive, a document marker, or a line that ends with CR: needs the full YAML parser.
+      // Leave these cases to the full YAML parser: a tab, a directive, a document marker, or a line that ends with CR.
       if (code === 9 || code === 37 || text.charCodeAt(end - 1) === 13 || (start === at && isMarker(text, at))) {
         this.start = start;
         this.giveUp();
@@ -201,8 +201,8 @@ export abstract class PlainReader {
     const seen = (this.#seenKeys[depth] ??= new SeenKeys());
     let keyIndex = 0;
     /**
-     * Whether this map has a key that was not added to `seen`, such as a quoted key. `seen.find` may match the same key
-     * later in this map, and it would then be a duplicate.
+     * Whether this map has a key that was not added to `seen`, such as a quoted key. If so, a key that `seen.find`
+     * matches later in this map could be a duplicate of that key.
      */
     let hasOddKey = false;
     while (this.indent === indent && !this.isDash()) {

@@ -98,8 +98,8 @@ function memberOf({ node, reaches, groups }: NodeGroups, group: string): Member[
 /** Whether a member can still win, or has just won, the election of the newest term. */
 function canWin({ id, state, term }: Member, members: readonly Member[], quorum: number): boolean {
   const newest = newestTerm(members);
-  // A member that is in the newest term but is not a candidate cannot win: it has already lost, or the votes for it
-  // date from before a restart.
+  // A member in the newest term that is not a candidate cannot win the election: either it has already lost, or it got
+  // its votes before it restarted.
   if (term === newest && state !== 'CANDIDATE') return false;
   const votes = members.filter(
     (member) => member.term < newest || member.voted_for === null || member.voted_for === id,

@@ -32,7 +32,7 @@ const ID_LENGTH = 8;
 const LENGTH = { append: 42, answer: 25, request: 32, vote: 17 };
 
 /**
- * Parses a Raft message; `null` if it has an unknown layout. Reads only the head of an append entry, never its data.
+ * Parses a Raft message; `null` if it has an unknown layout. Reads only the header of an append entry, never its data.
  */
 export function readRaftMessage(subject: string, bytes: Uint8Array): RaftMessage | null {
   const read = new Reader(bytes);

@@ -30,8 +30,8 @@ export const StreamSource = z.looseObject({
   subject_transforms: z.array(SubjectTransform).nullish(),
   external: z.looseObject({ api: z.string(), deliver: z.string().optional() }).nullish(),
   /**
-   * An existing consumer on the origin stream through which the messages are copied. With it, work queue and interest
-   * streams can be sources. Since nats-server 2.14.
+   * An existing consumer on the origin stream through which the messages are copied. Such a consumer allows work queue
+   * and interest streams to be used as sources. Since nats-server 2.14.
    */
   consumer: z.looseObject({ name: z.string().optional(), deliver_subject: z.string().optional() }).nullish(),
 });

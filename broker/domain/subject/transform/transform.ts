@@ -57,8 +57,8 @@ export function parseTransform(from: string, destination: string): ParsedTransfo
     else {
       const isLiteralSource = wildcards.length === 0 && sourceTokens.at(-1) !== '>';
       const needsWildcards = read.fn !== 'literal' && read.fn !== 'partition' && read.fn !== 'random';
-      // If the source has no wildcards, the server's `partition()` hashes the whole subject, even if it names
-      // wildcards.
+      // If the source has no wildcards, the server's `partition()` hashes the whole subject, even if its arguments list
+      // wildcard indexes.
       const used = isLiteralSource && read.fn === 'partition' ? { ...read, wildcards: [] } : read;
       functions.push(used);
       const isOut = indexesOf(used).some((index) => index > wildcards.length);

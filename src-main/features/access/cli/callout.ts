@@ -76,7 +76,8 @@ export function addCalloutCommand(access: Command, cli: () => Cli): void {
 }
 
 /**
- * Validates the public keys. The error does not repeat the value, which could be a seed.
+ * Validates the public keys. The error does not quote the value, because the user may have entered a secret seed by
+ * mistake.
  *
  * @throws JetlabError `invalid-config`
  */

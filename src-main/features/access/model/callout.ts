@@ -8,7 +8,10 @@ export const CalloutHelp = z.object({
   /** How the service logs in. Outside operator mode, its password is in `passwordFile`. */
   login: LoginHelp,
   passwordFile: z.string().nullable(),
-  /** The public key of the issuer. The servers accept only answers of the service that this issuer has signed. */
+  /**
+   * The public key of the issuer. The servers accept an answer of the callout service only if this issuer has signed
+   * it.
+   */
   issuer: z.string(),
   /** The path of the file with the issuer's seed; `null` if the user has supplied their own issuer key. */
   issuerFile: z.string().nullable(),

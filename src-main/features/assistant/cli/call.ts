@@ -89,7 +89,7 @@ export class Call implements AsyncDisposable {
     await host.call('assistant.note', { kind, title: shortened(title, 100), text: shortened(text, 1_000) });
   }
 
-  /** Reports progress, if the client has asked for it. The protocol requires that the number grows each time. */
+  /** Reports progress, if the client has asked for it. MCP requires the progress value to increase with each report. */
   progress(message: string, steps?: { done: number; total: number }): void {
     const progress = Number(Math.max(this.#last.progress + 0.001, steps?.done ?? 0).toFixed(3));
     this.#last = { ...this.#last, progress, message, ...(steps && { total: steps.total }) };

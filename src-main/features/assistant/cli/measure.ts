@@ -17,8 +17,8 @@ export async function loadSubjectOf(lab: Lab, stream: string): Promise<string> {
 }
 
 /**
- * Starts the load generator on a stream, to measure how a fault affects a publisher. Resolves after the first
- * `STEADY_ACKS` acks.
+ * Starts the load generator on a stream, to measure how a fault affects a publisher. Resolves once the generator has
+ * received `STEADY_ACKS` acks.
  */
 export async function startLoad(lab: Lab, stream: string) {
   const subject = await loadSubjectOf(lab, stream);

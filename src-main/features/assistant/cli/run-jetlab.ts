@@ -29,8 +29,8 @@ interface RunOptions {
 
 /**
  * Runs a `jetlab` command with --json in a child process, on behalf of the assistant, and returns its output. The tools
- * use other features this way. If this process was started through Jetlab's launcher, so is the child, because the
- * launcher knows the Node version that a lab needs.
+ * use other features this way. If this process was started through Jetlab's launcher, the child is started through it
+ * too, because the launcher knows the Node version that a lab needs.
  *
  * @throws JetlabError that the command reports
  */

@@ -21,7 +21,7 @@ export class Session implements AsyncDisposable {
   readonly allowed: Set<string>;
   /**
    * The assets that the assistant has created, as `STREAM` or `STREAM/CONSUMER`, with their creation time from the
-   * server. If the name is created again by another client, the time differs, and the asset is no longer the
+   * server. If another client recreates an asset with the same name, the time differs, and the asset is no longer the
    * assistant's.
    */
   readonly made = new Map<string, string>();
@@ -85,7 +85,7 @@ export class Session implements AsyncDisposable {
           this.hasStartedLab = true;
           return [...formatSetUpFailures(failures), ...noticesIn(printed), ...differencesIn(printed)];
         },
-        // A failed start is no error if the lab runs anyway: another assistant may have started it first.
+        // Ignore a failed start if the lab is running anyway: another assistant may have started it first.
         (error: unknown) => withLab(this.cli, async () => []).catch(() => Promise.reject(error)),
       )
       .finally(() => (this.#starting = null));

@@ -1,8 +1,8 @@
 /**
  * Returns the instructions of the MCP server, which the client gives to the model before the conversation starts.
  *
- * @param withheld the tools that this session does not offer. Lines that mention such a tool are left out. Only names
- * with an underscore are searched for, because the other names, such as `why`, are also ordinary words
+ * @param withheld the tools that this session does not offer. Lines that mention such a tool are left out. Only tool
+ *   names with an underscore are detected, because the other names, such as `why`, are also ordinary words
  */
 export function instructionsWithout(withheld: readonly string[]): string {
   const lines = INSTRUCTIONS.split('\n');

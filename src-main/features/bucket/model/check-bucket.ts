@@ -31,8 +31,8 @@ export function checkBucket<Draft extends BucketDraft>(
   // too.
   const named = wrongName === null ? draft : { ...draft, bucket: 'NAME' };
   const stream = kind.streamOf(named);
-  // Turn 0 replicas into the invalid value -1, so that the check reports it. The server would silently treat 0 as 1,
-  // which is not what the user entered.
+  // Replace a replica count of 0 with the invalid value -1, so that the check reports it. The server would silently
+  // treat 0 as 1, which is not what the user entered.
   if (stream.num_replicas === 0) stream.num_replicas = -1;
   const ofStream = checkStreamConfig(stream, {
     servers: context.servers,

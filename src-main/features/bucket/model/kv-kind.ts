@@ -83,8 +83,8 @@ function* checkLimits({ history, ttl, markerTtl, maxValueSize, maxBytes, replica
     yield error('history', `Choose at most ${MAX_HISTORY} revisions. Clients do not support more.`);
   if (history === 1)
     yield advice('history', 'The bucket keeps only the last revision, so you cannot see a value after it was deleted.');
-  // Check for a negative `markerTtl` here. The stream checks would miss it, because the stream's configuration gets
-  // this value only if delete markers are on.
+  // Check for a negative `markerTtl` here. The stream checks would miss it, because the value is copied to the stream's
+  // configuration only if delete markers are on.
   if (markerTtl < 0) yield error('markerTtl', 'The TTL of delete markers cannot be negative.');
   if (markerTtl > 0 && history > 1)
     yield advice(

@@ -14,8 +14,8 @@ type ListOf<T> = (groups: readonly RaftGroup[], answers: readonly NodeAnswer[], 
 const LISTED_WITHIN_MS = 2_000;
 
 /**
- * Tracks the buckets of one kind, as the nodes report them. Subscribers get a change of a bucket's configuration,
- * leader or nodes at once. They get new counts and sizes a few times per second.
+ * Tracks the buckets of one kind, as the nodes report them. Subscribers are notified immediately when a bucket's
+ * configuration, leader or nodes change. Counts and sizes are sent a few times per second.
  */
 export class BucketTracker<T extends Summary> {
   readonly cell: Cell<T[]>;

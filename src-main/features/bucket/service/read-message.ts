@@ -47,7 +47,8 @@ export interface AnsweredBy {
  * does not name the replica, so this also traces the request (2.11 and later): the connected server reports whether it
  * forwarded the request, and to which server.
  *
- * @throws JetlabError `no-leader` if nothing answers direct reads of the stream: they are off, or no replica is running
+ * @throws JetlabError `no-leader` if nothing answers direct reads of the stream: `allow_direct` is off, or no replica
+ *   is running
  */
 export async function readDirect(
   account: AccountSession,
@@ -121,7 +122,7 @@ function ofBucket(stored: Stored | null): StoredMessage | null {
   return { subject, seq, time: Date.parse(time), headers, data };
 }
 
-/** The connection kind by which a message trace marks a hop over a route to another server (`server/client.go`). */
+/** In a message trace, the connection kind that marks a hop over a route to another server (`server/client.go`). */
 const ROUTER = 1;
 
 /** Traces one request with NATS message tracing (ADR-41), to find out which server handled it. */

@@ -63,7 +63,10 @@ function remarkOnUnusedProject({ project, out }: Cli): void {
   if (file !== null) out.remark(`${file} is not used, because --workspace or JETLAB_WORKSPACE names the lab.`);
 }
 
-/** Starts a lab. Refuses if a host runs already, unless its lab has failed, as after a crash of all servers. */
+/**
+ * Starts a lab. Refuses if a host is already running, unless that host's lab has failed, for example because all
+ * servers crashed.
+ */
 async function upWithoutProject(cli: Cli, options: UpOptions): Promise<void> {
   try {
     await upAnew(cli, options);

@@ -6,7 +6,8 @@ import { invalidLines } from '../model/invalid-lines.ts';
 
 /**
  * Replaces the user's configuration lines while the lab is not running, because the current lines may be what keeps it
- * from starting. If no host runs, it writes them to the workspace, and nats-server checks them only at the next start.
+ * from starting. If no host runs, the new lines are written directly to the workspace, and nats-server checks them only
+ * at the next start.
  *
  * @returns whether the lines have changed
  * @throws JetlabError `invalid-config`

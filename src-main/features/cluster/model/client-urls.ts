@@ -2,9 +2,9 @@ import type { LabSite } from '#domain/lab/lab-shape.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 
 /**
- * Returns the URLs at which applications connect to a site, sorted by port. They stay valid when members change, so
- * they include the ports of removed nodes, and not the temporary port of a replacement. `site` defaults to the first
- * region.
+ * Returns the URLs at which applications connect to a site, sorted by port. The URLs must stay valid when members
+ * change. So they include the ports inherited from removed nodes, but not the temporary port of a replacement node.
+ * `site` defaults to the first region.
  */
 export function clientUrls(lab: LabSnapshot, site: LabSite | undefined = lab.sites?.[0]): string[] {
   const nodes = lab.nodes.filter(({ name }) => site === undefined || site.nodes.includes(name));

@@ -6,8 +6,8 @@ import { compareVersions } from '#domain/config/config-field.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 
 /**
- * The time between two requests. A server never answers a request that it has ignored, so the next request does not
- * wait for the previous one to time out.
+ * The time between two requests. A server that has ignored a request never answers it later, so the next request is
+ * sent without waiting for the previous request to time out.
  */
 const ASK_EVERY_MS = 100;
 const REQUEST_TIMEOUT_MS = 2_000;
@@ -38,8 +38,8 @@ export async function untilApiAnswers(account: AccountSession, over: AbortSignal
 
 /**
  * Makes the servers of one cluster exchange their statistics. Until the meta leader has every node's statistics, it
- * refuses to create a stream, with the error "peer offline". With 2.10, that happens after about one start in eight. It
- * was not seen with 2.15, so from that version on the exchange, which takes up to a second, is skipped.
+ * refuses to create a stream, with the error "peer offline". With 2.10, that happens after about one start in eight.
+ * The problem was not seen with 2.15, so the exchange is skipped for 2.15 and later, which saves up to a second.
  *
  * @param version the oldest version among the nodes
  */

@@ -30,8 +30,8 @@ export function withFailure(steps: readonly BootStep[], evidence: string, now: n
 }
 
 /**
- * Turns the finished boot step `jetstream` back to running, for the time in which Jetlab waits for a response from the
- * JetStream API. Returns any other step unchanged.
+ * Sets the finished boot step `jetstream` back to `running` while Jetlab waits for a response from the JetStream API.
+ * Returns any other step unchanged.
  */
 export function beforeAnswer(step: BootStep): BootStep {
   if (step.id !== 'jetstream' || step.state !== 'done') return step;

@@ -27,7 +27,9 @@ export class ClientBlock {
     this.#before.push(step);
   }
 
-  /** Disconnects all clients and refuses new ones until `work` has finished or failed, also if it restarts the lab. */
+  /**
+   * Disconnects all clients and refuses new ones until `work` has finished or failed, even if `work` restarts the lab.
+   */
   async during<T>(work: () => Promise<T>): Promise<T> {
     this.#isOn = true;
     try {

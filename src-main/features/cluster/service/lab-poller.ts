@@ -256,8 +256,8 @@ export class LabPoller {
       this.#listener.onAdvisory(advisory);
     }
     this.givenUp.handleAdvisory(advisory);
-    // During a start every group holds an election, so do not poll after each. One poll at the end of the start covers
-    // them all.
+    // During a start every group holds an election, so do not poll after each election. One poll at the end of the
+    // start covers them all.
     if (this.#status.intent !== 'starting') this.#run?.pollNow();
   }
 
@@ -323,8 +323,8 @@ export class LabPoller {
   }
 
   /**
-   * Publishes the list of groups once for a burst of advisories. After a start or a kill, hundreds arrive in one socket
-   * read.
+   * Publishes the list of groups once for a burst of advisories. After a start or a kill, hundreds of advisories arrive
+   * in one socket read.
    */
   #publishGroupsSoon(): void {
     if (this.#isPublishDue) return;
@@ -344,9 +344,9 @@ export class LabPoller {
     const { leader, term, since } = this.#status.meta;
     const next = { leader: meta?.leader ?? null, term: meta?.term ?? null };
     if (next.leader !== leader || next.term !== term) {
-      // Keep the time at which the leader took over (`since`) if the leader is the same, and the old or new term is
-      // unknown. A node reports a new term a moment later than the new leader, which must not count as a second
-      // election.
+      // Keep `since`, the time at which the leader took over, if the leader is unchanged and either the old or the new
+      // term is unknown. A node reports the new leader first and the new term a moment later. That second report must
+      // not count as another election.
       const isSameReign = next.leader === leader && (term === null || next.term === null);
       this.#status.meta = { ...next, since: isSameReign ? since : next.leader === null ? null : at };
       this.#status.publish();

@@ -60,8 +60,8 @@ export class LabService {
   /** The promise of the stop that is in progress. Set only if that stop cancelled a start. */
   #stopping: Promise<void> | null = null;
   /**
-   * Whether a restart must reuse the current ports, so that clients can reconnect. Set from a start until the user
-   * stops the lab.
+   * Whether a restart must reuse the current ports, so that clients can reconnect. True from the start of the lab until
+   * the user stops it.
    */
   #keepsPorts = false;
   #last: Promise<unknown> = Promise.resolve();
@@ -195,9 +195,9 @@ export class LabService {
   }
 
   /**
-   * Stops the lab and calls `work`, which may change the stored data and can start and stop the lab. An ephemeral lab
-   * keeps its data meanwhile. Other requests to start, stop or reset the lab wait until `work` has finished.
-   * With `isStrict`, a start fails unless every node becomes ready.
+   * Stops the lab and calls `work`, which is permitted to change the stored data and to start and stop the lab. An
+   * ephemeral lab keeps its data meanwhile. Other requests to start, stop or reset the lab wait until `work` has
+   * finished. With `isStrict`, a start fails unless every node becomes ready.
    */
   async atRest<T>(
     by: Actor,

@@ -11,8 +11,8 @@ export class RaftLogs {
   readonly #lab: LabService;
   readonly #cells = new Map<string, Cell<RaftLog | null>>();
   /**
-   * The Raft logs that are saved in recordings of the lab. Unlike the cells in `#cells`, this one does not make the lab
-   * poll faster: the recorder is always subscribed to it, so polling would never slow down.
+   * The Raft logs that are saved in recordings of the lab. Unlike the cells in `#cells`, subscribing to this cell does
+   * not make the lab poll faster. The recorder is always subscribed to it, so polling would otherwise never slow down.
    */
   readonly #all = new Cell<RaftLog[]>([], { measureEveryMs: 1_000 });
 

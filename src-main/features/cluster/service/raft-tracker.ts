@@ -165,8 +165,8 @@ function observedOf(state: NodeState): NodeView['state'] {
   switch (state.at) {
     case 'ready':
       return 'ready';
-    // Treat a node that shuts down like one that joins, because its report is incomplete: it closes its streams one by
-    // one while it still responds. Streams missing from its report still exist.
+    // Treat a node that is shutting down like a joining node, because its report is incomplete: it closes its streams
+    // one by one while it still responds. Streams missing from its report still exist.
     case 'lame-duck':
     case 'stopping':
     case 'joining':

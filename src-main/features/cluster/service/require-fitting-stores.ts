@@ -10,7 +10,7 @@ const ACCOUNT_KEY = /^A[A-Z2-7]{55}$/;
 
 /**
  * Refuses to start the lab if the nodes' persistent data was written by a different kind of lab: one with other nodes
- * or sites, or with operator mode set the other way. The meta group would not know the streams in that data, and a
+ * or sites, or with a different operator mode setting. The meta group would not know the streams in that data, and a
  * cluster deletes such streams 30 s after the start.
  *
  * @throws JetlabError `lab-stores-mismatch`

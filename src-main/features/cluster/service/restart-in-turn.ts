@@ -26,7 +26,7 @@ export async function restartInTurn(lab: LabService, change: ConfigChange, befor
       continue;
     }
     await cluster.rewrite(before);
-    // Restart the node, and do not just start it: Jetlab may already be starting it again after its crash.
+    // Use a restart and not a plain start, because Jetlab may already be starting the crashed node again.
     await cluster.restartNode(node, by);
     for (const item of changed) {
       await cluster.restartNode(item, by);
@@ -36,7 +36,7 @@ export async function restartInTurn(lab: LabService, change: ConfigChange, befor
     const advice = 'The servers have their former configuration again.';
     throw natsError('invalid-config', { field: null, reason, advice });
   }
-  // If every node has restarted, wait for the API: Jetlab's own connection may not be back yet when the last node is
-  // ready, as with a single server.
+  // If every node has restarted, wait until the JetStream API answers. Jetlab's own connection may not have reconnected
+  // yet when the last node is ready, for example in a lab with a single server.
   if (changed.length === lab.status.allNodes.length) await untilApiAnswers(lab.run.account, lab.run.over.signal);
 }

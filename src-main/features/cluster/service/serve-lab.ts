@@ -86,8 +86,8 @@ export function serveLab({
   }
 
   /**
-   * Stops a node, usually by injecting a fault. It stops the node directly in two cases: if the node has no process, so
-   * that the stop only cancels its next restart, and on Windows, where a node cannot be stopped gracefully.
+   * Stops a node, usually by injecting a fault. It stops the node directly in two cases: if the node has no process
+   * (the stop then only cancels its pending restart), and on Windows (where a node cannot be stopped gracefully).
    */
   function stop(input: { node: NodeName }, by: Actor): Promise<null> {
     const isFault = 'pid' in lab.status.state(input.node) && process.platform !== 'win32';

@@ -8,8 +8,8 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 
 /**
  * Finds the streams whose last replica was on a removed node. No monitor port reports such a stream, but the meta
- * leader still has it. To keep the JetStream API quiet, the meta leader is asked only at the start, after a stream has
- * vanished from the nodes' reports, and while a stream is stranded.
+ * leader still has it. To avoid needless JetStream API requests, the meta leader is asked only at the start, after a
+ * stream has vanished from the nodes' reports, and while a stream is stranded.
  */
 export class StrandedStreams {
   readonly #account: AccountSession;
@@ -32,8 +32,8 @@ export class StrandedStreams {
   }
 
   /**
-   * Updates the stranded streams from the Raft groups of the latest poll. Asks the meta leader for its streams if one
-   * may be stranded. Never rejects.
+   * Updates the stranded streams from the Raft groups of the latest poll. Asks the meta leader for its streams if a
+   * stream may be stranded. Never rejects.
    */
   async update(groups: readonly RaftGroup[], nodes: readonly NodeName[]): Promise<void> {
     const before = this.#reported;
@@ -92,7 +92,7 @@ function hasNoNodeLeft(
   if (cluster === null || cluster.leader !== null) return false;
   if (cluster.replicas.some(({ name }) => nodes.includes(name))) return false;
   // The meta leader omits the name of a server that has not contacted it since the leader started. So a missing name
-  // proves a removal only while all of the lab's nodes are running.
+  // proves that the server was removed only while all of the lab's nodes are running.
   const running = meta.members.filter(({ role }) => role === 'leader' || role === 'follower');
   return running.length === nodes.length;
 }

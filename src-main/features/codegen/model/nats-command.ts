@@ -58,8 +58,8 @@ function optionsOf({ servers, login, context, domain, apiPrefix, inboxPrefix, tl
 
 /**
  * Returns the `--context` option for a `nats` command that needs the system account. If the destination has no separate
- * system context, uses its main context. That context must then be a system account login, because Jetlab suggests such
- * commands only if it has a system account login.
+ * system context, uses its main context. That is safe: Jetlab suggests such commands only if it has a system account
+ * login, so the main context must be that login.
  */
 function systemOptions({ context, systemContext = context }: Destination): string | null {
   return systemContext ? `--context=${shellWord(systemContext)}` : null;

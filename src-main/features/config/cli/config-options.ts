@@ -51,8 +51,8 @@ export function fieldValues(command: Command, fields: readonly Field[], preset: 
   const chosen = optionsOf(fields, preset).flatMap(({ name, unit, option }) => {
     const key = option.attributeName();
     if (command.getOptionValueSource(key) !== 'cli') return [];
-    // Do not read a switch's value from Commander, which treats `--no-ack` as the opposite of "ack". A switch that
-    // appears on the command line sets its field to the opposite of the preset.
+    // Do not read a switch's value from Commander, which treats `--no-ack` as the negation of an option `--ack`. A
+    // switch that appears on the command line sets its field to the opposite of the preset.
     return [[name, unit === 'switch' ? preset[name] !== true : command.getOptionValue(key)] as const];
   });
   return { ...preset, ...Object.fromEntries(chosen) };

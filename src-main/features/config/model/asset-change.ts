@@ -73,7 +73,10 @@ export function streamOf(id: string): string {
 export const SyncSource = z.object({
   /** The design file; `null` to sync only `streams`. */
   file: z.object({ name: z.string(), text: z.string() }).nullable(),
-  /** The whole configurations of further streams, such as those of buckets. The design's own streams come first. */
+  /**
+   * The complete configurations of additional streams, such as those of buckets. If the design has a stream with the
+   * same name, the design's stream takes precedence.
+   */
   streams: z.array(z.looseObject({ name: z.string() })),
   /** The assets and fields that earlier versions of the design declared. */
   earlier: Declared,

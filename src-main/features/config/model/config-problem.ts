@@ -17,8 +17,8 @@ export interface ConfigProblem<Field extends string, Config> {
   rule?: string;
   text: string;
   /**
-   * The solutions to offer. Advice has at least two: one changes the configuration, and another keeps the value or does
-   * something else.
+   * The solutions to offer. A problem of severity `advice` has at least two: one changes the configuration, and another
+   * keeps the value or does something else.
    */
   ways?: readonly Remedy<Config>[];
 }

@@ -23,7 +23,7 @@ export const CopyPlan = z.object({
    * the name of a header.
    */
   masks: z.array(z.string().min(1).max(500)).max(50),
-  /** Also copies the durable consumers. Each continues after the messages that its original has acked. */
+  /** Also copies the durable consumers. Each copy resumes after the messages that the original consumer has acked. */
   consumers: z.boolean(),
   /**
    * If true, the copied consumers begin with the first copied message, and not at the original consumers' positions.

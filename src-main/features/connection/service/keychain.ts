@@ -16,6 +16,6 @@ export const systemKeychain: Keychain = {
 async function entry(name: string) {
   // Import the package only here, because it is optional: npm does not install it on unsupported platforms.
   const { AsyncEntry } = await import('@napi-rs/keyring');
-  // Without this option, the package silently falls back to the kernel keyring if there is no secret service.
+  // Without this option, the package silently falls back to the kernel keyring if Linux has no Secret Service running.
   return new AsyncEntry('Jetlab', name, { linux: { store: 'secret-service' } });
 }

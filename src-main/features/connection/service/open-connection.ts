@@ -12,8 +12,8 @@ import { RemoteTargets } from './remote-targets.ts';
  * Creates a host that serves only the servers of one connection. It starts no lab and opens no database.
  *
  * In the result, `refused` rejects if the servers refuse to list their streams or consumers. A subscriber to such a
- * list then never gets a value. `notices` describe the operations on these servers that killed commands left
- * unfinished.
+ * list then never gets a value. `notices` describe operations on these servers that were left unfinished because a
+ * command was killed.
  */
 export async function openConnection(options: {
   id: ConnectionId;

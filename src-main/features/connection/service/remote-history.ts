@@ -23,8 +23,8 @@ interface RemoteHistoryOptions {
 
 /**
  * Records the history of a remote cluster's streams and their changes, while a window is open on the cluster or the
- * user has marked it as watched. Jetlab then polls the list of streams every 30 s, and more often only while a screen
- * shows the list.
+ * user has marked it as watched. Jetlab then polls the list of streams every 30 s, or more often while a screen shows
+ * the list.
  */
 export class RemoteHistory implements Disposable {
   readonly served: Served<typeof historyPart>;

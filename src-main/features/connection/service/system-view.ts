@@ -50,8 +50,8 @@ export class SystemView implements Insight {
   readonly #options: SystemViewOptions;
   #second: { id: ConnectionId; session: Promise<SystemSession> } | null = null;
   /**
-   * The session whose login was found to have no access to the system account. It is remembered so that the system
-   * requests are not sent on it again.
+   * The session whose login was found to have no access to the system account. Jetlab sends no further system requests
+   * on this session.
    */
   #refused: TargetSession | null = null;
   /** Caches the server ids and the target's account between requests. */

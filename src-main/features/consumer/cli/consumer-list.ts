@@ -8,7 +8,9 @@ import { formatCount } from '#domain/text/count.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
 import type { ConsumerSummary } from '../model/consumer.ts';
 
-/** The number of streams above which listing their consumers is slow, because not all can be queried in parallel. */
+/**
+ * With more streams than this, listing their consumers is slow, because the streams cannot all be queried in parallel.
+ */
 const MANY = 40;
 const PER_STREAM_MS = 700;
 

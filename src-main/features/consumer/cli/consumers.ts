@@ -209,8 +209,9 @@ async function confirmExpiry(
   const before = (await lab.host.call('consumer.get', { stream, name })).config.inactive_threshold ?? 0;
   if (before > 0 && threshold >= before) return;
   const effect = `The server deletes the consumer ${name} of ${stream} when no client uses it for ${formatDuration(nanosFromWire(threshold))}.`;
-  // At this point `--confirm` is missing or names another consumer. Treat both as missing instead of reporting a wrong
-  // name, because a script may pass the same `--confirm` while it applies the files of many consumers.
+  // At this point `--confirm` is missing or names another consumer. Treat both cases as a missing confirmation instead
+  // of reporting a wrong name, because a script may pass the same `--confirm` while it applies the files of many
+  // consumers.
   await confirmLoss(cli, { name, effect }, undefined);
 }
 

@@ -37,8 +37,8 @@ export const consumer = {
       config: ConsumerConfig,
       revision: z.string().nullable(),
       /**
-       * For a work queue: also resets the consumer to the first message, so that it gets the waiting messages that its
-       * new filter matches and its old filter did not. Messages in flight are delivered again. Since 2.14.
+       * For a work queue: also resets the consumer to the first message, so that it gets the waiting messages that
+       * match its new filter but did not match its old filter. Messages in flight are delivered again. Since 2.14.
        */
       keepsMessages: z.boolean().optional(),
     }),

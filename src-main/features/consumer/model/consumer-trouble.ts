@@ -19,8 +19,8 @@ export interface ConsumerState {
 }
 
 /**
- * A pull consumer counts as unattended only after this long without a delivery, because a client that pulls in batches
- * has no request waiting between two batches.
+ * A pull consumer counts as having no client only after this long without a delivery. The delay is needed because a
+ * client that pulls in batches has no pull request waiting between two batches.
  */
 const BETWEEN_PULLS_MS = 60_000;
 
@@ -40,7 +40,8 @@ export function consumerTrouble(consumerState: ConsumerState): { rank: number; t
     if (isPush || Number.isNaN(sinceMs)) return { rank: 2, text: isPush ? 'Nobody listens' : 'No pull request waits' };
     if (sinceMs > BETWEEN_PULLS_MS) return { rank: 2, text: 'No delivery for over a minute' };
   }
-  // Show the count as a lower bound, because a server can forget a given-up message once the stream has removed it.
+  // Show the count as a lower bound, because a server may stop counting a message that reached `max_deliver` once the
+  // stream has removed it.
   const { least } = consumerState.givenUp;
   if (least > 0) return { rank: 3, text: `Gave up ${least} or more` };
   if (figures.num_redelivered > 0) return { rank: 3, text: 'Redelivers' };

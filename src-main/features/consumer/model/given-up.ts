@@ -62,7 +62,10 @@ export function givenUp(
   return { least: min, most: redelivered, unknown };
 }
 
-/** Formats the count as a lower bound, because a server can forget a given-up message once the stream has removed it. */
+/**
+ * Formats the count as a lower bound, because a server may stop counting a message that reached `max_deliver` once the
+ * stream has removed it.
+ */
 export function describeGivenUp({ least }: GivenUp): string {
   return `at least ${formatCountOf(least, 'message')}`;
 }

@@ -51,7 +51,8 @@ export const NextDelivery = z.discriminatedUnion('gets', [
     gets: z.literal('nothing'),
     because: z.enum(REASONS),
     /**
-     * When the reason for getting nothing ends by itself, in milliseconds since the epoch; `null` if never or unknown.
+     * When the condition that blocks delivery ends by itself, in milliseconds since the epoch; `null` if never or
+     * unknown.
      */
     until: z.number().nullable(),
     /** Why `until` is unknown; `null` if it is known, or if the state does not end by itself. */
@@ -88,7 +89,7 @@ export interface AskFacts {
 
 /**
  * Like `nextDelivery`, but from the counters alone, for lists and checks that have no other facts. It therefore returns
- * `unknown` more often.
+ * `unknown` in more cases.
  *
  * @param stream the stream's state; `null` if it was not read
  */
@@ -147,8 +148,8 @@ function unpaused(facts: AskFacts): NextDelivery {
   const isOver = ({ deliveries, isGone }: HeldMessage): boolean =>
     isGone === true || isLastDelivery(deliveries, config.max_deliver);
   const held = facts.held ?? [];
-  // If the probe request found no message, count no redelivery as due, even if the consumer's state file lists some. A
-  // purge drops the pending redeliveries.
+  // If the probe request found no message, assume that no redelivery is due, even if the consumer's state file lists
+  // some. The file can be outdated, because a purge drops the pending redeliveries.
   const due = isOffered === false ? [] : held.filter((item) => item.due <= now);
   const again = due.filter((item) => !isOver(item)).length;
   const window = config.ack_policy === 'none' || config.max_ack_pending <= 0 ? Infinity : config.max_ack_pending;
@@ -167,7 +168,8 @@ function unpaused(facts: AskFacts): NextDelivery {
   const behind = last === null ? null : Math.min(last - delivered.stream_seq, facts.stored ?? Infinity);
   const unseen = isLast || isOpen ? behind : pending;
   const max = unseen === null ? null : Math.max(pending, unseen) + inFlight;
-  // The next sequence can be computed only without a filter. With one, only the server knows the consumer's position.
+  // The next sequence can be computed only if the consumer has no filter. With a filter, only the server knows the
+  // consumer's position.
   const isExact = facts.isWhole && last !== null && inFlight === 0 && isOpen && !isLast && behind === pending;
   // Detect a possible stall. A `last_per_subject` consumer gets a fixed list of its initial messages when it is
   // created. If two of them have been deleted since, the server delivers nothing until the next pull request.

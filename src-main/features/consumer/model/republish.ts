@@ -18,7 +18,7 @@ export const RepublishPlan = z.object({
       moreAdvisories: z.array(z.number()),
       /**
        * Whether the old message is deleted after republishing. True only in a work queue, where no other consumer needs
-       * it.
+       * that message.
        */
       removeMessage: z.boolean(),
     }),

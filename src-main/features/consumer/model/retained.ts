@@ -7,9 +7,9 @@ import { formatCount, formatCountOf } from '#domain/text/count.ts';
  * its consumer has acked it, and an interest stream until all matching consumers have.
  *
  * The rules are from nats-server, `server/consumer.go`: needAck, cleanupNoInterestMessages,
- * checkStateForInterestStream. The last of these deletes the messages that a consumer has moved past, even if the
- * consumer's filter did not match them at that time. The server runs it at its start, after an election, and otherwise
- * within three minutes.
+ * checkStateForInterestStream. checkStateForInterestStream deletes the messages that a consumer has moved past, even
+ * those that it skipped because they did not match the filter that it had then. The server runs this check at startup,
+ * after an election, and otherwise within three minutes.
  */
 
 /** The fields of a consumer that decide which messages its stream keeps. */
@@ -81,7 +81,10 @@ export const KeptLoss = InterestLosses.extend({
   change: z.enum(['filter', 'reset', 'remove']),
   /** Milliseconds since the epoch. */
   at: z.number(),
-  /** Set if another tool made the change. The counts then lack the messages that were gone before Jetlab noticed it. */
+  /**
+   * Set if another tool made the change. The counts then omit the messages that were already deleted when Jetlab
+   * noticed the change.
+   */
   isCountedLater: z.literal(true).optional(),
 });
 export type KeptLoss = z.infer<typeof KeptLoss>;
@@ -129,8 +132,8 @@ export function fateAfter(stream: KeepingStream, change: InterestChange): (messa
   if (changed === undefined || stream.retention === 'limits') return () => 'kept';
   const fate =
     stream.retention === 'workqueue' ? fateInQueue(changed, change) : fateOfInterest(stream, changed, change);
-  // The server deletes nothing for a consumer that is positioned past the end of its stream, until the stream reaches
-  // that sequence.
+  // If a consumer is reset to a sequence past the end of its stream, the server deletes nothing for that consumer until
+  // the stream reaches that sequence.
   const isBehindEnd = change.kind === 'reset' && change.to > stream.lastSeq + 1;
   return isBehindEnd ? (message) => (fate(message) === 'kept' ? 'kept' : 'unknown') : fate;
 }
@@ -199,8 +202,8 @@ function isNeeded(interested: InterestedConsumer, message: StoredMessage): Answe
 }
 
 /**
- * Whether the consumer may have given up on the message. The server keeps such a message at first; the time of its
- * deletion depends on state that exists only in the server's memory.
+ * Whether the consumer may have given up on the message. The server does not delete such a message immediately; the
+ * time of its deletion depends on state that exists only in the server's memory.
  */
 function mayBeGivenUp(
   { filters, delivered, redelivered }: InterestedConsumer,

@@ -34,7 +34,8 @@ export class LossLog {
 
   /**
    * Records the messages that are lost because another tool has changed a consumer's filter. A work queue keeps such
-   * messages for some minutes, so they can still be counted. An interest stream does not keep them.
+   * messages for some minutes, so they can still be counted. An interest stream deletes them, so they cannot be counted
+   * there.
    *
    * @param had the previous filters
    */

@@ -11,8 +11,8 @@ import { OF_COPY } from '../model/consumer.ts';
 
 /**
  * Refuses a work queue consumer whose filters overlap with another consumer's, before the request reaches the server. A
- * nats-server 2.15 cluster refuses it too, but keeps a broken assignment and then reports bad health. Skips the check
- * if the other consumers cannot be read.
+ * nats-server 2.15 cluster would refuse the consumer too, but would keep a broken assignment for it and then report bad
+ * health. Skips the check if the other consumers cannot be read.
  *
  * @throws JetlabError `invalid-config`
  */

@@ -47,7 +47,8 @@ async function listen({ out, interrupt }: Cli, lab: Lab, only: JsonSchemas | nul
       );
     else if (state === 'failed')
       refuse(`Jetlab cannot listen: ${problem}`, 'Check the servers and the rights of the user.');
-    // Once the listening time is over, resolve with the next update, because it covers all messages up to then.
+    // Once the listening time is over, resolve with the next update from the host, because that update covers all
+    // messages up to the end of that time.
     else if (at === 'over') done.resolve(subjects);
     else if (at === 'connecting' && state === 'listening') {
       at = 'listening';

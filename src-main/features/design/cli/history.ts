@@ -10,7 +10,9 @@ import { designError } from '../model/errors.ts';
 import { confirmOption, requireConfirmed } from './confirm-steps.ts';
 import { reportLines, stepLines } from './format/design.ts';
 
-/** How many trailing characters of an id are enough to identify an entry in the history of applied designs. */
+/**
+ * The number of trailing characters of an id that are enough to identify an entry in the history of applied designs.
+ */
 const SHORT = 8;
 
 export function addDesignHistoryCommands(design: Command, cli: () => Cli): void {

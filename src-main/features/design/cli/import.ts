@@ -22,7 +22,7 @@ interface ImportOptions {
   strict?: boolean;
 }
 
-/** The most remarks about individual input lines that the command prints. `--explain` prints all of them. */
+/** The maximum number of remarks about individual input lines to print. `--explain` prints all of them. */
 const MAX_REMARKS = 20;
 
 const moreRemarks = (count: number): string =>

@@ -89,8 +89,8 @@ export const design = {
     }),
   }),
   /**
-   * Applies everything or nothing. If the server would refuse a step, nothing begins. If a step fails, the host undoes
-   * the earlier ones.
+   * Applies a design completely or not at all. If the server would refuse a step, no step is run. If a step fails, the
+   * host undoes the earlier steps.
    */
   'design.apply': command({
     effect: 'write',

@@ -5,7 +5,10 @@ import { TrafficReport, TrafficWatch } from '../model/traffic/traffic.ts';
 
 const WEEK_S = 7 * 86_400;
 
-/** Listens to a cluster for a minute or for days: which subjects are used, how often, by whom, with which payloads. */
+/**
+ * The contract for watching a cluster's traffic, for a minute or for days: which subjects are used, how often, by whom,
+ * with which payloads.
+ */
 export const traffic = {
   /** Starts watching the traffic. Only one watch runs at a time, and it continues while no window is open. */
   'traffic.start': command({

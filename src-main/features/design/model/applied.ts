@@ -46,8 +46,8 @@ export const AppliedRecord = Applied.extend({
   text: z.string().nullable(),
   touched: z.object({ before: Assets, after: Assets, created: z.array(z.string()) }),
   /**
-   * What the design had declared for the changed assets before this apply. Present only if the apply was the set-up of
-   * a project.
+   * What the design had declared for the changed assets before this apply. Present only if the apply was part of
+   * setting up a project.
    */
   declared: Declared.optional(),
   /** Snapshots of streams that lost messages, by stream. */

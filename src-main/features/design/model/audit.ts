@@ -11,7 +11,7 @@ export interface AuditRow {
   stored: { stream: string; extent: 'all' | 'part'; storage: 'file' | 'memory'; replicas: number }[];
   /** Whether the streams match the declared durability. */
   fits: boolean;
-  /** How the streams differ from the declared durability, as part of a sentence; empty if they do not. */
+  /** How the subject's streams differ from its declared durability, as part of a sentence; empty if they match it. */
   says: string;
   perSecond: number | null;
   /** Bytes written per day by all replicas. `null` if rate or size is unknown, 0 if nothing is stored. */

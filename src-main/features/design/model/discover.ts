@@ -34,9 +34,9 @@ const SHAPES = ['uuid', 'date', 'integer'] as const;
 const GENERATED = /^(?=.*\d)[A-Za-z0-9_-]{6,}$/;
 
 /**
- * Creates a design from the subjects of the cluster. If a level of the tree has many different tokens, or tokens that
- * look generated (numbers, ids, dates), it becomes a placeholder, and the branches below are merged. Everything else
- * stays as it is.
+ * Creates a design from the subjects of the cluster. A level of the subject tree becomes a placeholder if it has many
+ * different tokens, or tokens that look generated (numbers, ids, dates). The branches below that level are then merged.
+ * All other tokens stay literal.
  *
  * @param withBuckets whether the design also gets the streams of KV buckets and object stores
  */

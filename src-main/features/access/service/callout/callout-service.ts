@@ -80,8 +80,8 @@ export class CalloutService {
   }
 
   /**
-   * Turns the callout off if the servers are too old for it. Otherwise they would not start, and the user could not
-   * turn it off from the command line, which needs a running lab.
+   * Turns the callout off if the servers are too old for it. Otherwise the servers would not start, and the user could
+   * not turn the callout off with a command, because that command needs a running lab.
    */
   #turnOffIfTooOld(): void {
     const { lab, workspace } = this.#options;

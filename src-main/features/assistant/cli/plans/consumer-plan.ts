@@ -63,7 +63,8 @@ export async function consumerPlan({ stream, name, pause_for: pauseMs, ...fields
     if (retention !== 'limits')
       harm.push(`${stream} has ${retention} retention, and can delete the messages that ${name} pushes.`);
   }
-  // Checks the deliver subject for losses too, because a stream that listens on it stores what the consumer pushes.
+  // Also check whether the pushed messages would displace stored messages: a stream that captures the deliver subject
+  // stores everything that the consumer pushes.
   const entries = config.deliver_subject && changes?.length !== 0 ? [{ subject: config.deliver_subject }] : [];
   const displaced = await lossesByLimits(call, { entries, ...UNLIMITED });
   harm.push(...displaced);
@@ -75,7 +76,8 @@ export async function consumerPlan({ stream, name, pause_for: pauseMs, ...fields
     });
   const until = pauseMs ? new Date(Date.now() + pauseMs).toISOString() : undefined;
   return {
-    // Include the stream in the name, so that `configure` can check whether others have added to that stream.
+    // Include the stream in the name, so that `configure` can check whether other clients have added messages or
+    // consumers to that stream.
     name: `${stream}/${name}`,
     isNew: now === null,
     isOwn,
@@ -108,7 +110,7 @@ export async function consumerPlan({ stream, name, pause_for: pauseMs, ...fields
 
 /**
  * Merges the given fields into the current configuration. A consumer has either one filter or a list of them, so a
- * given filter replaces both fields.
+ * filter in `given` replaces both `filter_subject` and `filter_subjects`.
  */
 function merged(now: ConsumerConfig, given: ConsumerConfig): ConsumerConfig {
   const { filter_subject: _, filter_subjects: __, ...unfiltered } = now;

@@ -24,8 +24,8 @@ import { unless } from '../unless.ts';
 import { acceptsFix, reviewOf, serversOf, type Plan } from './plan.ts';
 
 /**
- * Changing one of these fields of a bucket's stream lets in other messages, which can replace the bucket's keys and
- * objects.
+ * Changing one of these fields makes a bucket's stream store additional messages, which can overwrite the bucket's keys
+ * and objects.
  */
 const INTAKE_FIELDS = ['subjects', 'subject_transform', 'sources'];
 

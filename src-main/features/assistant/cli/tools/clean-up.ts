@@ -71,8 +71,8 @@ function streamOf(name: string): string {
 }
 
 /**
- * Deletes an asset that the assistant has created. Returns `null` if it no longer exists, or another client has created
- * it again.
+ * Deletes an asset that the assistant has created. Returns `null` if the asset no longer exists, or if another client
+ * has recreated it.
  */
 async function removeOwn(call: Call, name: string) {
   const { session } = call;

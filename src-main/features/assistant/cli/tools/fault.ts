@@ -91,8 +91,8 @@ export const fault = tool({
     const when = (fits: (now: Injection) => boolean) => stateOf(lab, set, fits);
     try {
       call.progress(`Set: ${set.title}`);
-      // Wait for the proof, except for a background fault that targets a program. Its proof needs the program's next
-      // message, which the assistant may cause only after this call returns.
+      // Wait for the proof, except for a background fault that targets a program. The proof of such a fault needs the
+      // program's next message, and the assistant might not trigger that message until this call has returned.
       const { proof, endedAt } = await when(
         (now) => now.proof.state !== 'pending' || (input.background && 'program' in recipe),
       );
@@ -158,8 +158,8 @@ async function agreeTo(recipe: FaultRecipe, { kind, target, measure, for: forMs 
   const { host } = lab;
   const memory = await lossByRestart(recipe, lab, call);
   const isTheirs = async (name: string) => !call.session.owns(name, (await host.call('stream.get', { name })).created);
-  // Estimate how many messages the measuring load will publish. It runs during the fault, and also while Jetlab waits
-  // for the proof and the recovery.
+  // Estimate how many messages the load generator will publish for the measurement. It runs during the fault, and also
+  // while Jetlab waits for the proof and the recovery.
   const count = Math.ceil((LOAD.rate * (forMs + 2 * TIMEOUT_MS)) / 1_000);
   const entries = measure === undefined ? [] : [{ stream: measure, subject: await loadSubjectOf(lab, measure) }];
   const displaced = await lossesByLimits(call, { entries, count, bytes: count * LOAD.size });

@@ -121,7 +121,7 @@ export const mocks = tool({
       firstValue<{ files: { path: string; subject: string | null; problem: string | null }[] }>(host, 'mock.files'),
       running(),
     ]);
-    // Also list the running mocks whose files are outside the folder, which the command line can start.
+    // Also list the running mocks whose files are outside the folder. Such mocks can be started from the command line.
     const others = now.flatMap(({ file, subject }) =>
       files.some(({ path }) => path === file) ? [] : { path: file, subject, problem: null },
     );

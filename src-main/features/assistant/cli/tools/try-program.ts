@@ -60,7 +60,7 @@ export const tryProgram = tool({
     if ((command === undefined) === (client === undefined)) throw badInput('try_program', 'give "command" or "client"');
     const { cli } = call.session;
     const folder = resolve(given ?? '.');
-    // Confine the program's folder to the project, if there is a project. Without one, any folder is accepted, and the
+    // If there is a project, the program's folder must be inside it. Without a project, any folder is accepted, and the
     // consent question shows it to the user.
     if (given !== undefined && cli.project !== null) assistantGuard(cli).require(folder);
     if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)

@@ -35,7 +35,8 @@ export class BootProgress {
 }
 
 /**
- * Prints that the lab is ready, or runs with an unhealthy node, with its addresses and the notices of its start.
+ * Prints that the lab is ready, or that it is running with an unhealthy node. Also prints the lab's addresses and the
+ * notices from its start.
  *
  * @param isRepeated whether the lab was already running. The notices about moved ports, interrupted operations and
  * ended processes are then left out

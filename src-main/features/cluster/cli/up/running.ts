@@ -59,7 +59,8 @@ async function start(cli: Cli, lab: Lab, options: UpOptions): Promise<void> {
 }
 
 /**
- * Refuses port and storage options that differ from the running lab, because they take effect only when the lab starts.
+ * Refuses port and storage options that differ from those of the running lab, because such options take effect only
+ * when the lab starts.
  */
 function requireSame({ ports, persistence }: LabSnapshot, { portBase, ephemeral, persistent }: UpOptions): void {
   const differs =

@@ -26,7 +26,8 @@ export async function upTemporary(cli: Cli, options: UpOptions): Promise<void> {
 
 /**
  * Watches stdin to detect that the parent process has exited: `closed` resolves when the pipe closes. If stdin is not a
- * pipe, `closed` never resolves, because a shell gives a background process `/dev/null`, which ends at once.
+ * pipe, it is not watched and `closed` never resolves. The reason is that a shell gives a background process
+ * `/dev/null` as stdin, which ends at once.
  */
 function watchInput(): { closed: Promise<void>; stop(): void } {
   const kind = fstatSync(0);

@@ -58,8 +58,8 @@ function addFile(input: CodeInput, file: string, connectOptions: readonly string
 }
 
 /**
- * Returns the `nats` options for a configuration; `null` if a value has no option, or if the option would mean
- * something else.
+ * Returns the `nats` options for a configuration; `null` if the CLI has no option for one of the values, or would
+ * interpret an option differently than intended.
  */
 function optionsOf(input: CodeInput): Option[] | null {
   const names = input.kind === 'stream' ? [input.name] : [input.stream, input.config.durable_name ?? ''];

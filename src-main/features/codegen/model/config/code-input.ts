@@ -85,8 +85,8 @@ function completeConsumer(config: ConsumerConfig, limits: ConsumerLimits): Recor
   const isPinned = config.priority_policy === 'pinned_client';
   return {
     ...complete,
-    // With ack policy none, the server refuses an explicit `max_ack_pending`, although it may set one itself. So do not
-    // fill in the default.
+    // With ack policy `none`, do not fill in the default `max_ack_pending`: the server refuses an explicit value,
+    // although it may set a value itself.
     ...(complete.ack_policy === 'none' ? { max_ack_pending: config.max_ack_pending ?? 0 } : {}),
     ...((config.durable_name ?? '') === '' ? { name } : {}),
     ...(isPinned ? { priority_timeout: config.priority_timeout || PINNED_TTL } : {}),

@@ -39,8 +39,8 @@ export interface Dialect {
    */
   types?: Readonly<Record<string, string>>;
   /**
-   * Combines the object literals of a field, for example into one list. The generated code has one assignment to the
-   * field for each returned expression.
+   * Combines the object literals of a field, for example into one list. The generated code assigns each returned
+   * expression to the field in a separate assignment.
    */
   objects?(field: string, items: string[]): string[];
   /** Converts a wire name to the language's usual spelling. */
@@ -54,9 +54,10 @@ export interface Dialect {
 }
 
 /**
- * The fields that a tool or library names or writes in an unusual way. Each entry is another name, a function that
- * writes the value, both, or `null` if the tool lacks the field. The keys are wire names, prefixed with the owner if
- * only that owner's field is meant (`source.name`). A function returns `null` for a value that the tool cannot write.
+ * Describes the fields for which a tool or library uses an unusual name or value format. Each entry is another name, a
+ * function that writes the value, both, or `null` if the tool lacks the field. The keys are wire names, prefixed with
+ * the owner if only that owner's field is meant (`source.name`). A function returns `null` for a value that the tool
+ * cannot write.
  */
 export type Names = Readonly<Record<string, string | null | Write | readonly [name: string, how: Write]>>;
 type Write = (value: never) => string | null;

@@ -69,8 +69,8 @@ export const nack: Language = (inputs, code) => {
   for (const input of inputs) {
     const isStream = input.kind === 'stream';
     if (!isStream && input.config['ack_policy'] === 'flow_control') {
-      // Write a comment instead of the resource. A resource without the ack policy would make the controller create a
-      // consumer that needs no acks.
+      // Write a comment instead of the resource. NACK does not support this ack policy, and if the resource omitted the
+      // policy, the controller would create a consumer that needs no acks.
       code.add(
         `# NACK does not know the ack policy flow_control. Create ${input.name} of ${input.stream} in another way.`,
       );

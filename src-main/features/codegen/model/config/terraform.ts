@@ -69,8 +69,9 @@ const dialect: Dialect = {
 };
 
 /**
- * The provider's default values. `deliver_policy` has none, so the generated code always sets it. `allow_rollup_hdrs`
- * is listed as `false`, so that the generated code sets it explicitly even where the server would turn it on by itself.
+ * The provider's default values. `deliver_policy` has no default, so the generated code always sets it.
+ * `allow_rollup_hdrs` is listed as `false`, so that the generated code sets it explicitly even where the server would
+ * turn it on by itself.
  */
 const DEFAULTS = {
   stream: { allow_direct: true, duplicate_window: 120e9, allow_rollup_hdrs: false, allow_msg_ttl: false },

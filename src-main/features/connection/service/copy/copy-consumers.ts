@@ -46,7 +46,10 @@ export async function copyConsumers(
   return copied;
 }
 
-/** Moves each consumer past the messages that its original has acked. Records a problem where it cannot. */
+/**
+ * Moves each copied consumer past the messages that the original consumer has acked. Records a problem for each
+ * consumer that cannot be moved.
+ */
 export async function restorePositions(
   { config: stream, state }: Copying,
   consumers: readonly CopiedConsumer[],
@@ -68,7 +71,8 @@ export async function restorePositions(
       await lab.api.resetConsumer(stream.name, name, { seq }, context);
     } catch (error) {
       // The reset fails on old servers, and for a consumer that delivers only new or last messages. Create the consumer
-      // again with a start sequence instead, except on an interest stream, where deleting it could drop messages.
+      // again with a start sequence instead, except on an interest stream, where deleting the consumer could delete
+      // messages.
       if (stream.retention === 'interest') {
         report(`begins at the first message. ${toErrorData(error, 'copy.start').message}`);
         continue;

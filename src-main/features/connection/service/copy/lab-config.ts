@@ -36,7 +36,7 @@ export function labConfig(config: StreamConfig, nodes: number, copied: ReadonlyS
  *
  * The copied messages already have transformed subjects. With its normal configuration, the stream would not capture
  * them, or would transform them again. So they are published under `prefix`, and the temporary transform only strips
- * that prefix. The stream's sources are added later, because their messages need the normal transform.
+ * that prefix. The stream's `sources` are added after the copy, because the sourced messages need the normal transform.
  */
 export function whileCopied(config: StreamConfig): { config: StreamConfig; prefix: string } | null {
   const { sources: _sources, subjects, ...rest } = config;

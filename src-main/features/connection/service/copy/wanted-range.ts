@@ -44,8 +44,8 @@ async function newestFrom(account: AccountSession, range: Range, max: number): P
 }
 
 /**
- * The fallback of `newestFrom` for servers before 2.11 and streams without direct reads, which return no message count.
- * Reads backwards, in growing steps.
+ * The fallback of `newestFrom` for when the server returns no message count: before 2.11, and for streams without
+ * direct reads. Reads backwards, in growing steps.
  */
 async function readNewestFrom(account: AccountSession, range: Range, max: number): Promise<number> {
   let { to } = range;
@@ -64,8 +64,8 @@ async function readNewestFrom(account: AccountSession, range: Range, max: number
 }
 
 /**
- * Returns the first sequence from `from` on for which `isThere` is true, by binary search. `after` is the exclusive end
- * of the search, and is returned if there is no such sequence.
+ * Uses binary search to find the first sequence, at or after `from`, for which `isThere` is true. `after` is the
+ * exclusive end of the search, and is returned if there is no such sequence.
  */
 async function firstSequence(from: number, after: number, isThere: (seq: number) => Promise<boolean>): Promise<number> {
   let [low, high] = [from, after];

@@ -7,9 +7,9 @@ import type { ConsumerConfig, ConsumerFieldName } from './schema.ts';
 export type ConsumerChange = FieldChange<ConsumerFieldName | (string & {})>;
 
 /**
- * Returns the changes that an update makes, in the order of the form, with the reason for each that the server refuses.
- * Rules: `server/consumer.go`, checkNewConsumerConfig. Not checked: whether a client subscribes to the deliver subject,
- * which only the server knows.
+ * Returns the changes that an update makes, in the order of the form. A change that the server would refuse includes
+ * the reason. Rules: `server/consumer.go`, checkNewConsumerConfig. Not checked: whether a client subscribes to the
+ * deliver subject, which only the server knows.
  */
 export function diffConsumerConfig(before: ConsumerConfig, after: ConsumerConfig): ConsumerChange[] {
   const [from, to] = [withConsumerDefaults(before), withConsumerDefaults(after)];

@@ -28,8 +28,8 @@ import { noticesOf, republishFacts } from './republish-facts.ts';
 
 const POLL_MS = 2_000;
 /**
- * Matches the headers that must be dropped when a message is republished. With them, the server would refuse or ignore
- * the second publish, or delete newer messages.
+ * Matches the headers that must be dropped when a message is republished. If they were kept, the server would refuse or
+ * ignore the republished message, or delete newer messages.
  */
 const ONCE = /^Nats-(Msg-Id|Expected-.*|Batch-.*|Stream-Source|Rollup|Counter-Sources|Scheduler|Schedule-Next)$/i;
 

@@ -30,8 +30,8 @@ export async function republishFacts(
     ...Advisory[],
   ][];
   const letters: Letter[] = [];
-  // Count only the messages that still exist towards the limit. Otherwise advisories about deleted messages could fill
-  // every plan.
+  // Count only the messages that still exist towards the limit. Otherwise advisories about deleted messages could use
+  // up the limit every time, leaving nothing to republish.
   for (let there = 0; waiting.length > 0 && there < MAX_MESSAGES;) {
     const some = waiting.splice(0, Math.min(AT_ONCE, MAX_MESSAGES - there));
     const read = await Promise.all(some.map((notices) => letterOf(account, notices, subject)));

@@ -22,8 +22,8 @@ export interface AckFacts {
 export function parseAckSubject(subject: string): AckFacts | null {
   const tokens = subject.split('.');
   if (tokens[0] !== '$JS' || tokens[1] !== 'ACK' || tokens.length < 9) return null;
-  // The old form has nine tokens. The new one has domain and account hash after ACK, and can have a random token at the
-  // end.
+  // The old form of the ack subject has nine tokens. The new form also has a domain and an account hash after `ACK`,
+  // and can have a random token at the end.
   const from = tokens.length >= 11 ? 6 : 4;
   const [attempt, streamSeq, consumerSeq, nanos, pending] = tokens.slice(from, from + 5).map(Number);
   if (![attempt, streamSeq, consumerSeq, nanos, pending].every((item) => Number.isFinite(item))) return null;

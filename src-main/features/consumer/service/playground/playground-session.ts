@@ -108,8 +108,8 @@ export class PlaygroundSession {
       );
     } else {
       connection.publish(reply, body);
-      // The server confirms only a double ack. For the other answers, a flush at least shows that the answer reached
-      // the server.
+      // The server confirms only a double ack. For any other kind of ack, a flush at least shows that it reached the
+      // server.
       await connection.flush();
       this.#sent(delivery, answer);
     }

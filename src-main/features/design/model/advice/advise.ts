@@ -156,7 +156,7 @@ function streamsBefore(design: Design, branch: string, needs: readonly Need[]): 
   }
   const own = design.streams.filter((stream) => {
     // A proposal must not change a stream that has a mirror or sources. The exception is a stream that has sources and
-    // keeps the last message per subject, because a proposal can create such a stream itself.
+    // keeps only the last message per subject, because proposals themselves create streams of that kind.
     const isCopy = stream['sources'] != null && stream['max_msgs_per_subject'] !== 1;
     if (stream['mirror'] != null || isCopy) return false;
     const subjects = allSubjects(stream);
@@ -238,7 +238,7 @@ function reusedStreams(
       if (retentionOf(group.retention) !== (stream['retention'] ?? 'limits')) return [];
       if (stream === same) return [{ at, stream, common: Infinity }];
       // A group of more than two domains reuses a stream only if the stream stores at least half of the group's
-      // subjects. Otherwise the group could get a stream that is named after just one of its domains.
+      // subjects. Without this rule, the group could get a stream that is named after just one of its domains.
       const isAlike = group.domains.length <= 2 || needs.length * 2 >= group.needs.length;
       return isAlike ? [{ at, stream, common: needs.length }] : [];
     });

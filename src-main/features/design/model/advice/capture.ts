@@ -19,10 +19,10 @@ export const MANY_SUBJECTS = 12;
 
 /**
  * Chooses the `subjects` and sources of each group's stream. The chosen wildcards match neither the subjects that need
- * no stream nor the subjects of other streams.
- * A domain can mix events with states (subjects that keep only their last message). Excluding the states can give the
- * event stream a long list of subjects. In that case the event stream stores the whole branch, and the state stream
- * sources the states from the event stream. A subject that is added to the branch later is then stored too.
+ * no stream nor the subjects of other streams. A domain can mix events with states (subjects that keep only their last
+ * message). If excluding the states would give the event stream a long list of subjects, the event stream stores the
+ * whole branch instead, and the state stream sources the states from the event stream. A subject that is added to the
+ * branch later is then stored too.
  */
 export function captureOf(
   groups: readonly Group[],

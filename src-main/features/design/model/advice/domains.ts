@@ -18,8 +18,8 @@ interface Group {
 
 /**
  * Assigns each subject to a domain: a business area, named by the subject's first literal tokens, such as `orders` or
- * `fleet.engine`. A large domain is split at its next tokens, but never into single events, nor into the values of one
- * token, such as regions.
+ * `fleet.engine`. A large domain is split by its next token, unless that token only names single events or holds values
+ * such as regions.
  *
  * @param max stops splitting at about this number of domains
  */
@@ -46,8 +46,8 @@ export function domainsOf(subjects: readonly PlannedSubject[], max: number): str
     if (group === null) break;
     const { members, depth } = group;
     const parts = Map.groupBy(members, (at) => words[at]?.[depth] ?? '');
-    // Count the subjects that have more words after the word at which the domain would be split. The last word of a
-    // subject names an event, so a split there would only separate single events.
+    // Count the subjects in which the word at the split is not the last word. The last word of a subject names an
+    // event, so splitting by it would only separate single events.
     const deep = members.filter((at) => (words[at]?.length ?? 0) > depth + 1).length;
     const isWhole = deep < members.length * 0.8 || members.length < parts.size * PER_PART;
     if (isWhole || inAlikeParts(parts, subjects, words, depth) * 2 > members.length) group.isWhole = true;

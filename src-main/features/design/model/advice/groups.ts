@@ -102,8 +102,8 @@ function joined(
     () => true,
     (a, b) => {
       const more = extra(a, b);
-      // Also merge across domains if the groups have one replica, or keep only the last message and are in the same
-      // branch. Such subjects need no limits of their own.
+      // Groups of different domains can be merged too, in two cases: they have one replica, or they keep only the last
+      // message per subject and are in the same branch. Such subjects need no limits of their own.
       const isOne = a.domains[0] === b.domains[0] || a.replicas === 1 || (a.retention === 'last' && isBeside(a, b));
       return isOne && more <= LITTLE_DISK ? more : Infinity;
     },
@@ -156,8 +156,8 @@ function unitsOf(needs: readonly Need[], max: number): Group[] {
 }
 
 /**
- * Finds the sets of subjects that must share a stream: those with the same declared order, and those that match the
- * same messages, because a message can be in only one stream.
+ * Finds the sets of subjects that must share a stream: subjects with the same `order` field, and subjects that overlap,
+ * because only one stream can capture a message.
  */
 function together(needs: readonly Need[]): number[][] {
   const leader = needs.map((_, at) => at);
@@ -299,8 +299,8 @@ function fit(a: Group, b: Group): boolean {
   const keepsTime = (group: Group): boolean =>
     group.maxAge === longest([a.maxAge, b.maxAge]) || group.needs.every((need) => need.planned.keep === undefined);
   const isAlike = a.retention === b.retention && a.replicas === b.replicas && a.rate + b.rate <= MAX_PER_SECOND;
-  // Do not merge logs if that changes a declared age limit, even at little cost: the limit can be a promise to delete
-  // the data.
+  // Do not merge `log` groups if that changes a declared age limit, even if the merge costs little: the limit can be a
+  // promise to delete the data.
   return isAlike && (a.retention !== 'log' || (keepsTime(a) && keepsTime(b)));
 }
 

@@ -27,11 +27,11 @@ export interface Need {
   retention: RetentionKind;
   /**
    * The age limit for the retention `log`: the age that the subject declares, or else the default. 0 means no limit.
-   * The limit of the stream that stores the subject now is ignored, so that a proposal does not depend on an earlier
+   * The age limit of the subject's current stream is ignored, so that a proposal does not depend on an earlier
    * proposal.
    */
   maxAge: Nanos;
-  /** Like `maxAge`, but if the subject declares no age, uses the age limit of the stream that stores it now. */
+  /** Like `maxAge`, but if the subject declares no age, uses the age limit of the subject's current stream. */
   stays: Nanos;
   replicas: 1 | 3;
   /** The services that read the subject. */
@@ -55,8 +55,8 @@ const MAX_VALUES = 50;
 const RESERVED = /^(?:\$|_INBOX(?:\.|$)|_R_(?:\.|$))/;
 
 /**
- * Determines what the subjects of a branch need of a stream. Uses the subject's declared needs first, then the settings
- * of the stream that stores it now, then the defaults for its kind.
+ * Determines which stream settings each subject of a branch needs. Uses the subject's declared needs first, then the
+ * settings of its current stream, then the defaults for its kind.
  *
  * @param branch the path of the branch; empty for the whole design
  */

@@ -201,9 +201,9 @@ class Copies {
     );
     const filters = consumerFilters(consumer.config);
     const copied = this.#stores.get(store);
-    // If the stream was duplicated too, the new consumer goes on the duplicate stream in two cases. Either the consumer
-    // has no filter, or it reads a duplicated subject and the duplicate stream stores at least one duplicated subject.
-    // Otherwise the new consumer goes on the original stream.
+    // If the stream was duplicated too, the new consumer goes on the duplicate stream in two cases: (1) the consumer
+    // has no filter; (2) the consumer reads a duplicated subject, and the duplicate stream stores at least one
+    // duplicated subject. Otherwise the new consumer goes on the original stream.
     const stream =
       copied !== undefined && (filters.length === 0 || (read.length > 0 && this.#copiedInto(store).length > 0))
         ? copied

@@ -30,7 +30,9 @@ export interface Edit {
 export interface Offer {
   /** A short text shown on the box under the pointer: "Add to the filter of billing". */
   label: string;
-  /** The effect in full, which completes "Release to …": "let billing read orders.paid from ORDERS". */
+  /**
+   * The full description of the effect, worded to follow "Release to …": "let billing read orders.paid from ORDERS".
+   */
   effect: string;
   /** Computes the edit. It is computed lazily, because a drag collects the offers of every box but applies only one. */
   edit(): Edit;

@@ -38,7 +38,8 @@ export function mapSubject(canvas: Canvas, from: Subject, to: Subject): Outcome 
 
 /**
  * Returns the destination for a mapping between two planned subjects. Each placeholder of `to` is filled from the
- * placeholder of `from` with the same name, or else from the next unused one. `null` if `from` has too few.
+ * placeholder of `from` with the same name, or else from the next unused placeholder of `from`. `null` if `from` has
+ * too few placeholders.
  */
 export function destinationOf(from: string, to: string): string | null {
   const isWild = ({ is }: { is: string }): boolean => is === 'placeholder' || is === 'any';

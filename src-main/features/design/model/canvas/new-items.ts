@@ -89,8 +89,8 @@ export function newBucket({ streams }: Design, kind: 'bucket' | 'object-store'):
 }
 
 /**
- * The consumer that the wizard proposes for workers, but without `max_deliver`. That limit would drop messages unnoticed
- * while the design has no stream for dead letters.
+ * The consumer that the wizard proposes for workers, but without `max_deliver`. With that limit, messages would be
+ * dropped unnoticed unless the design had a stream for dead letters.
  */
 export function newConsumer(design: Design, stream: string, wanted: string): PlannedConsumer {
   const { max_deliver: _limit, ...config } = newConsumerConfig('workers');

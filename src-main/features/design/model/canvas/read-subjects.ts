@@ -32,8 +32,8 @@ export function filterConsumer(canvas: Canvas, from: SubjectsBox, { store, consu
     if (store.kind !== 'stream') return refuse(`${store.label} takes keys, not subjects.`);
     const ways = storings(canvas, from.subjects, store.config);
     if ('refusal' in ways) return refuse(ways.refusal.reason, ways.refusal.instead);
-    // Store the exact subjects and not a wildcard, because a consumer without a filter would also get everything else
-    // that the wildcard matches.
+    // Make the stream capture the exact subjects and not a wildcard, because a consumer without a filter would also get
+    // everything else that the wildcard matches.
     const way = ways.at(-1) ?? ways[0];
     design = withStream(design, way.stream);
     subjects = way.subjects.filter((subject) => from.subjects.includes(subject));
@@ -130,7 +130,7 @@ export function subscribe(canvas: Canvas, from: SubjectsBox, service: string, is
 
 /**
  * Lets a service read subjects through consumers. It extends a consumer that the service has on the stream, or else
- * adds one. A subject that no stream stores gets a stream.
+ * adds one. A subject that no stream stores yet is also added to a stream.
  */
 export function readDurably(canvas: Canvas, subjects: readonly Subject[], service: string, isNew: boolean): Outcome {
   const boxes = boxesOf(canvas);

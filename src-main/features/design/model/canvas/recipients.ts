@@ -32,7 +32,8 @@ export interface ChangedRecipient {
 
 /**
  * Sends sample messages of every planned subject through a design before and after a rename, in each environment.
- * Returns one difference, preferably a loss; `null` if all recipients get the same messages.
+ * Returns one recipient whose messages differ, preferably a recipient that loses messages; `null` if all recipients get
+ * the same messages.
  */
 export function findChangedRecipient(
   before: Design,

@@ -141,8 +141,8 @@ export class Removal {
       .filter(([subject]) => this.#boxes.routesOf(subject).some(({ stores }) => stores[0] === store))
       .flatMap(([subject, storedAs]) => {
         const group = subjects.includes(subject) ? -1 : 0;
-        // A mapped subject reaches the stream as the mapping's destination. If that destination is a planned subject
-        // too, skip it here: its own entry in this list decides whether the stream keeps it.
+        // The stream stores a mapped subject under the mapping's destination. If that destination is a planned subject
+        // too, skip it here: the destination's own entry in this list decides whether the stream keeps capturing it.
         if (isDirect(subject)) return [{ pattern: toPattern(subject.name), group }];
         return group === 0 && !this.#boxes.subjects.hasColliding(toPattern(storedAs))
           ? [{ pattern: toPattern(storedAs), group }]

@@ -236,8 +236,8 @@ function withSameLines(canvas: Canvas, design: Design, renames: Renames, isNew: 
 }
 
 /**
- * Returns the new name, with each placeholder replaced by the value that `pattern` fixes for it in the old name. For
- * example, the pattern `orders.eu.>` fixes `{region}` to `eu`.
+ * Returns the new name, with a placeholder filled in wherever `pattern` has a literal token at that placeholder's
+ * position in the old name. For example, the pattern `orders.eu.>` sets `{region}` to `eu`.
  */
 function partOf(before: string, after: string, pattern: string): string {
   const old = before.split('.');

@@ -44,9 +44,9 @@ export function streamFor({ design }: Canvas, subjects: readonly Subject[]): Pla
 }
 
 /**
- * Returns up to two ways to make a stream store the `wanted` subjects. One adds the widest wildcard that captures no
- * subject that belongs elsewhere. The other adds the exact subjects. Subjects that some stream already stores are
- * skipped.
+ * Returns up to two ways to make a stream store the `wanted` subjects. The first way adds the widest wildcard that does
+ * not capture subjects that belong elsewhere. The second adds the exact subjects. Subjects that some stream already
+ * stores are skipped.
  */
 export function storings(
   canvas: Canvas,

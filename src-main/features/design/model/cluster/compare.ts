@@ -35,7 +35,7 @@ export interface Difference {
 
 /**
  * Compares a design with the cluster. Only the configuration fields that the design sets are compared, because an apply
- * leaves the other fields unchanged, or at the server's default in a new stream or consumer.
+ * leaves the other fields unchanged. In a new stream or consumer, they get the server's defaults.
  */
 export function compareWithLive(design: Design, live: LiveAssets): Difference[] {
   const own = firstAccountOnly(design);

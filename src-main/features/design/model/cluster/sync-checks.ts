@@ -12,7 +12,7 @@ const REFUSALS: ReadonlySet<LintRuleId> = new Set(['config-refused', 'name-refus
 
 /**
  * Marks a step as refused if lint predicts that the server will refuse it. The apply then does not begin, so no earlier
- * step has to be rolled back. A design can lower the severity of such a rule to let the server decide.
+ * step has to be rolled back. To let the server decide instead, a design can lower the severity of the lint rule.
  */
 export function withLintRefusals(steps: readonly ApplyStep[], { streams, consumers, lint }: Design): ApplyStep[] {
   if (steps.length === 0) return [];

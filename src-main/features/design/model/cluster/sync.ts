@@ -33,7 +33,7 @@ export function declaredBy({ streams, consumers, mappings, roles }: Design): Dec
 }
 
 /**
- * For each field that the user has removed from the design since `earlier`, sets the default that a new stream or
+ * Resets each field that the user has removed from the design since `earlier` to the default that a new stream or
  * consumer would have.
  *
  * @param maxAckPending the account's limit, which caps the default of `max_ack_pending`
@@ -146,7 +146,8 @@ export function changeOf({ kind, name, state, fields }: Difference, step: ApplyS
     refused,
     ...(step?.isInvalid && { isInvalid: true }),
     loses,
-    // Ask for confirmation even if a snapshot is taken, because merely switching the git branch should not delete data.
+    // Ask for confirmation even if a snapshot is taken. Merely switching the git branch can change the design, and that
+    // should not delete data.
     question: isHarmless ? null : (irreversible ?? question),
     line: null,
   };

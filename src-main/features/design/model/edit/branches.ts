@@ -107,7 +107,7 @@ export function mergeBranches(design: Design, paths: readonly string[], token: s
   };
 }
 
-/** Adds a token before the last one of the path: `orders.created` with `{region}` -> `orders.{region}.created`. */
+/** Inserts a token before the path's last token: `orders.created` with `{region}` -> `orders.{region}.created`. */
 export function insertToken(design: Design, path: string, token: string): Change {
   const target = join(join(parentOf(path), token), lastOf(path));
   const steps = moveSubjects(design, (subject) =>

@@ -60,8 +60,8 @@ export function replaceItems<L extends DesignList>(
 }
 
 /**
- * The smallest change between two versions of a design, for example after an edit of the text. Only different items
- * change.
+ * The smallest change between two versions of a design, for example after an edit of the text. It replaces only the
+ * items that differ.
  */
 export function changeBetween(before: Design, after: Design, title: string): Change {
   const steps: EditStep[] = [];

@@ -6,8 +6,8 @@ import { replaceItems, type Change, type EditStep } from './change.ts';
 import { followUses } from './service-uses.ts';
 
 /**
- * Adds subjects as one block, next to the existing subject that shares the most leading tokens with the first of them.
- * Skips subjects that the design already has, and creates missing placeholders.
+ * Adds subjects as one block. The block goes next to the existing subject that shares the most leading tokens with the
+ * first new subject. Skips subjects that the design already has, and creates missing placeholders.
  */
 export function addSubjects(design: Design, subjects: readonly PlannedSubject[]): Change {
   const taken = new Set(design.subjects.map((subject) => subject.subject));

@@ -28,7 +28,7 @@ export function followUses({ services = [] }: Design, follow: (use: string) => s
 
 /**
  * Sets a service's `reads`, `puts` or `watches`. An empty list removes `puts` or `watches`. An empty `reads` is kept,
- * because a service without that field is matched to consumers by name.
+ * because without that field the service would be assigned consumers by name.
  */
 export function withUses(
   service: PlannedService,

@@ -4,8 +4,8 @@ export interface AmountPlace {
   /** Whether the title of the column or item gives the unit. */
   hasUnit: boolean;
   /**
-   * Whether the amount is a limit, so that a wrong value would delete or refuse messages. An ambiguous separator in a
-   * limit stays doubtful, whatever the `others` suggest.
+   * Whether the amount is a limit, so that a wrong value would delete or refuse messages. In a limit, an ambiguous
+   * separator is always reported as a doubt, even if the amounts in `others` suggest its meaning.
    */
   isLimit: boolean;
   /** Whether `6m` can mean months here. */
@@ -31,9 +31,15 @@ export const COUNT =
   /^(?:[~≈<>]|[a-z. ]+ )?\s*[\d.,\s]+(?:e[+-]?\d+)?\s*[km]?\s*\+?\s*(?:msgs?|messages?|events?|records?|requests?)?$/i;
 /** Matches a number without a unit. */
 export const BARE = /^[\d.,\s]+$/;
-/** Matches a number whose only separator, which it captures, can be a decimal mark or separate thousands. */
+/**
+ * Matches a number with a single separator that could be either a decimal mark or a thousands separator. Captures that
+ * separator.
+ */
 const ONE_SEPARATOR = /(?<![\d.,])[1-9]\d{0,2}([.,])\d{3}(?![\d.,])/;
-/** Matches a number that shows what a point means: `5.400.000`, `1.250,5`, `1,250.5`, `0.125` or `2.5`. */
+/**
+ * Matches a number in which the point is unambiguously a decimal mark or a thousands separator: `5.400.000`, `1.250,5`,
+ * `1,250.5`, `0.125` or `2.5`.
+ */
 const SETTLED_POINT = /\d\.\d{3}[.,]\d|,\d{3}\.\d|(?<![\d.])0\.\d|\d\.\d{1,2}(?!\d)/;
 
 /**

@@ -1,7 +1,10 @@
 import { resolve } from './asyncapi-references.ts';
 import { fields, text, type Fields } from './imported-design.ts';
 
-/** The queue group from the NATS binding. It is a field of operations, but FastStream writes it into the channel. */
+/**
+ * Returns the queue group from the NATS binding. AsyncAPI defines that field for operations, but the FastStream
+ * framework writes it into the channel.
+ */
 export function queueOf(owner: Fields, root: Fields): string | undefined {
   return text(natsBinding(owner, root)['queue']);
 }

@@ -3,7 +3,10 @@ import { queueOf } from './asyncapi-bindings.ts';
 import { keyIn, resolve } from './asyncapi-references.ts';
 import { fields, items, text, type Fields } from './imported-design.ts';
 
-/** The remark for a send operation that names a queue group, which the import leaves out. It follows the subject. */
+/**
+ * The remark for a send operation that names a queue group, which the import leaves out. The report puts the subject's
+ * name before this text.
+ */
 export const QUEUE_OF_SENDER = 'has a queue group in an operation that sends, and only a subscriber can have one.';
 
 /** Counts the messages of a channel. */

@@ -66,7 +66,10 @@ export function unfollowedReferences(root: Fields, lineOf: LineOf): Remark[] {
   return remarksIn(root, '');
 }
 
-/** The components that nothing refers to, such as `['messages', 'Paid']`. The design has all schemas anyway. */
+/**
+ * Returns the components that nothing refers to, such as `['messages', 'Paid']`. Schemas are not listed, because all of
+ * them are imported, even unused ones.
+ */
 export function unusedComponents(root: Fields): [part: string, name: string][] {
   const used = new Set<string>();
   const walk = (value: unknown): void => {

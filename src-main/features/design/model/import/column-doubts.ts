@@ -6,7 +6,7 @@ import { assumed, type Remark } from './remark.ts';
 import { isOwnTable } from './table-cells.ts';
 import type { TextTable } from './table-text.ts';
 
-/** For each column use, the words with which a remark says how Jetlab has read a column with an ambiguous title. */
+/** For each column use, the words that a remark uses to say how Jetlab interpreted a column with an ambiguous title. */
 const READINGS: Partial<Record<ColumnUse, string>> = {
   subject: 'subjects',
   publishes: 'the subjects that the service publishes',

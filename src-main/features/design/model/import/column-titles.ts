@@ -53,7 +53,10 @@ const TITLES: readonly (readonly [ColumnId, certain: RegExp, likely?: RegExp])[]
   ['purpose', /^(?:purpose|description|comments?|remarks?|notes?|meaning|summary|details)$/],
 ];
 
-/** Matches a title with something after its words: `Retention (days)`, `Messages per day`, `retention.ms`. */
+/**
+ * Matches a column title that ends with a unit or another qualifier: `Retention (days)`, `Messages per day`,
+ * `retention.ms`.
+ */
 const QUALIFIED = /^(.*?)\s*(?:[([]([^()[\]]*)[)\]]|((?:\/\s*|\bper )\w+)|\bin (\w+)|[._](ms))$/;
 const LEADING = new RegExp(`^(?:${USUAL}|(${HIGHEST}))(?:[, ]+|$)`);
 const PERIOD = whole(String.raw`(?:${MESSAGES}|1|#)?\s*(?:/\s*|per )(\w+)`);
@@ -71,8 +74,9 @@ function partsOf(title: string): { words: string; rest: string; isHighest: boole
 }
 
 /**
- * The unit that a title gives the amounts of its column, in lower case; empty if it gives none that Jetlab converts.
- * The unit of a rate is its period. `Rate (ms)` has none, because it can be the time between two messages.
+ * Returns the unit that a column's title specifies for its amounts, in lower case; empty if the title has no unit that
+ * Jetlab can convert. For a rate, this is the time unit, such as `day` in `Messages per day`. `Rate (ms)` gives no
+ * unit, because it could mean the time between two messages.
  */
 export function unitOfTitle(id: ColumnId, title: string): string {
   const { words, rest } = partsOf(title);

@@ -109,8 +109,8 @@ export function formOf(table: TextTable, chosen: ChosenColumns): TableForm | nul
     put(sides[1], 'subscribes');
     return { is: 'services', uses: filled(() => 'ignore') };
   }
-  // Require names in both columns, because a column titled "Consumers" may hold only their number.
-  // Among other names, a consumer can be called `x`.
+  // Require names in both columns, because a column titled "Consumers" may hold only a count. Ignore `x`, `y` and `n`
+  // in this test: they are usually yes/no marks, but can be consumer names if the column has other names too.
   const consumers = named(consumer).filter((name) => !/^[xyn]$/i.test(name));
   if (consumer >= 0 && stream >= 0 && !isExact && areNames(consumers) && areNames(named(stream))) {
     put(stream, 'stream');

@@ -2,8 +2,8 @@ import type { NatsCommand } from './nats-command.ts';
 import { assumed, type Remark } from './remark.ts';
 
 /**
- * The options that the import reads as lists, each with the two nouns for its remark: what the `nats` command treats
- * the whole value as, and what each item is.
+ * The options that the import reads as lists. Each maps to two nouns for its remark: the first names the whole value as
+ * the `nats` command reads it, and the second names one item of the list.
  */
 const LISTS = new Map([
   ['--filter', ['filter', 'subject']],

@@ -214,7 +214,10 @@ const COMPUTED_COMMAND = /^(?:eval$|\$\{?[@*]\}?$|\$\{?\w+(?:\[[@*]\])?\}?$|(?:\
 const NOT_WORKED_OUT =
   'Jetlab cannot work out a command that the script puts together as it runs. Streams and consumers that it adds are missing.';
 
-/** Matches a command that adds something inside a command substitution. Also matches comments, to skip them. */
+/**
+ * Matches a command that adds a stream, consumer or the like from inside a command substitution. Also matches shell
+ * comments, so that they can be skipped.
+ */
 const SUBSTITUTED =
   /(?<!\S)#.*|(?:\$\(|="?`)(?:[^()`\n]|(?<=\\)\n|(?<=\(\s{0,80})\n){0,400}?(?:\b(?:stream|str|consumer|con|kv|object|obj|topic) (?:add|create)\b|--create\b)/g;
 
@@ -226,7 +229,10 @@ function substitutedCommands(source: ImportSource): Remark[] {
     .map(({ index }) => leftOut(text, source.lineAt(index)));
 }
 
-/** The line that has the verb of a command such as `nats stream edit`, among the continued lines from `first` on. */
+/**
+ * Returns the line that contains the verb of a command such as `nats stream edit`. Searches the line `first` and its
+ * continuation lines.
+ */
 function lineOfChange(source: ImportSource, first: number, change: string): number {
   const verb = new RegExp(String.raw`\s${change.replace(/.* /, '')}\s`);
   for (let line = first; ; line += 1) {
@@ -235,7 +241,10 @@ function lineOfChange(source: ImportSource, first: number, change: string): numb
   }
 }
 
-/** Reports the options that follow a backslash with blanks after it. A shell ends the command at that line. */
+/**
+ * Reports each line that ends with a backslash and trailing blanks, if the next line starts with an option. A shell
+ * does not treat that backslash as a line continuation.
+ */
 function blanksAfterBackslash(source: ImportSource): Remark[] {
   const text = 'Jetlab takes the line as continued. A shell does not, because there is a blank after the backslash.';
   return Array.from(source.text.matchAll(/\\[ \t]+\n[ \t]*-/g), ({ index }) => assumed(text, source.lineAt(index)));
@@ -277,7 +286,10 @@ function addTopic(found: Found, topic: string, line: number, settings: Fields): 
   found.subject(topic, line, facts, why);
 }
 
-/** The name of a command, such as `nats pub` or `sleep`; empty for control statements, and for what adds nothing. */
+/**
+ * Returns the name of a command, such as `nats pub`. Empty for control statements, and for harmless commands such as
+ * `echo` and `sleep`.
+ */
 function nameOf(words: readonly string[]): string {
   const [first = '', ...rest] = words;
   // Ignore a `trap` that only runs `rm` on a variable: it just removes temporary files.

@@ -21,7 +21,8 @@ const OF_PERMISSIONS = /^(?:publish|pub|import|subscribe|sub|export)$/;
 
 /**
  * Converts the option names of a parsed nats-server.conf to lower case, in place, because the server ignores their
- * case. Returns a remark for each option that a map has under two names, or with a value that the server refuses.
+ * case. Returns a remark for each option that occurs under two names in one map, or that has a value that the server
+ * refuses.
  *
  * @param variables the keys that define variables, and so are not options
  */

@@ -152,7 +152,10 @@ function isOfServer(item: Fields): boolean {
   return 'config' in item && hasState;
 }
 
-/** Returns a remark if the documents are /jsz of only some nodes of a cluster. A node lists only its own replicas. */
+/**
+ * Returns a remark if the documents are /jsz responses that cover only some nodes of a cluster. Streams may then be
+ * missing, because a node lists only its own replicas.
+ */
 function missingNodes(documents: readonly unknown[]): Remark[] {
   const pages = documents
     .flat()

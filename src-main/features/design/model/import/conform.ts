@@ -13,8 +13,8 @@ interface Options {
   /** Whether a string is a template for a value that is filled in later. Such a string is accepted for any type. */
   isOpen?: (text: string) => boolean;
   /**
-   * Whether numbers are copied into the design unchecked, as in a schema. If so, the numbers whose spelling changes,
-   * such as `007`, are reported.
+   * Whether the importer copies numbers into the design unchecked, as it does in a schema. If so, each number whose
+   * spelling changes when it is parsed, such as `007`, is reported.
    */
   takesNumbers?: boolean;
 }

@@ -13,7 +13,10 @@ export interface Definition {
   isReadable: boolean;
 }
 
-/** What is between two words of a command: blanks, a continued line, or the punctuation of a list in YAML or JSON. */
+/**
+ * Matches the gap between two words of a command: blanks, a line continuation, or the punctuation of a list in YAML or
+ * JSON.
+ */
 const GAP = String.raw`["']?(?:[ \t]{1,80}|[ \t]{0,80}(?:[\\\x60^]\n|,\n?|\n[ \t]{0,80}- )[ \t]{0,80})["']?`;
 const CHANGES = 'add|create|new|edit|update|copy|cp|rm|del|delete|seal|restore';
 const COMMAND = new RegExp(
@@ -21,7 +24,10 @@ const COMMAND = new RegExp(
     String.raw`(?![\w./-])(?=${GAP}(\w[\w-]*)(?![^\s"',;\]])|)`,
   'g',
 );
-/** Matches a request to the JetStream API. The same subjects in a list of permissions change nothing. */
+/**
+ * Matches a command that sends a request to the JetStream API. The subject alone is not enough, because it can also
+ * occur in a list of permissions, where it changes nothing.
+ */
 const API_REQUEST =
   /\b(?:req|request|pub|publish)\b[^\n:=[{]{1,80}?(JS\.API\.(?:STREAM|CONSUMER)\.(?:DURABLE\.)?(?:CREATE|UPDATE|DELETE|RESTORE))/gi;
 /** Matches the calls and types with which the client libraries create, change and delete. */
@@ -32,11 +38,14 @@ const NACK_KIND = /\bkind"?:[ \t]*["']?(?:Stream|Consumer|KeyValue|ObjectStore)\
 
 /** Matches the start of a line if a definition that follows it is inside a comment. */
 const IN_COMMENT = /^\s*(?:#|\/\/|\*\s|::|rem\s)|^[^"']*\s(?:#|\/\/)\s/i;
-/** Matches the start of a line if a definition that follows it is inside the title of a step or task. */
+/**
+ * Matches the text before a definition on the same line, if that text shows that the definition is part of the title of
+ * a step or task.
+ */
 const IN_TITLE = /^[\s-]*(?:name|desc|description|summary|title|displayName):/;
 /**
- * Matches the start of a line if a definition that follows it is an argument of `echo` or the like. Such a definition
- * is only printed, unless the output goes to a pipe or a file.
+ * Matches the text before a definition on the same line, if that text shows that the definition is an argument of
+ * `echo` or a similar command. Such a definition is only printed, unless the output goes to a pipe or a file.
  */
 const IN_PRINT =
   /\b(?:echo|printf|Write-Host|Write-Output)\s(?:[^;&|"'`(]|"[^"]*"|'[^']*')*(?:"(?:[^"$]|\$(?!\())*|'[^']*)?$/i;

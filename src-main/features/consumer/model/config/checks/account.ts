@@ -9,7 +9,8 @@ export function checkAccount(
 ): ConsumerProblem[] {
   if (account === undefined) return [];
   const limits = account.tiers[`R${config.num_replicas || stream.num_replicas || 1}`] ?? account.limits;
-  // A consumer without its own max_ack_pending inherits that of its stream, even above the limit of the account.
+  // A consumer without its own max_ack_pending inherits the value from its stream's `consumer_limits`, even if that
+  // value exceeds the account's limit.
   const pending = config.max_ack_pending || stream.consumer_limits?.max_ack_pending;
   return checkConsumerLimits({ max_ack_pending: pending }, now === undefined ? existing.length : 0, limits).map(
     ({ field, code, text, max }) =>
