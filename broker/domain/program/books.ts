@@ -55,7 +55,7 @@ export interface Output {
    */
   perSubject: ReadonlyMap<string, number>;
   /**
-   * For a bucket: by key pattern, the highest number of writes for one input. Inputs that a fault has hit are not
+   * Maps each KV key pattern to the most writes that a single input caused. Inputs that a fault has hit are not
    * counted.
    */
   maxPerKey: ReadonlyMap<string, number>;

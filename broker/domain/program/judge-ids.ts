@@ -82,9 +82,8 @@ function reusesIn({ attempts, copies }: Message, context: Context): Reuse[] {
     const input = inputOf(attempt, context);
     const tries = byVariant.get(variantOf(attempt)) ?? [];
     const print = `${attempt.subject} ${attempt.print}`;
-    // Compare each attempt with the previous attempt. The first attempt has none, so compare it with the attempt that
-    // was stored: if the first attempt failed, a different message with the same id may have been stored before the
-    // retry.
+    // Compare each publish with the previous one that has this id. Compare the first with the one that was stored: the
+    // first may have failed, and a different message may then have taken its id.
     const other = attempts[i - 1] ?? stored;
     if (other !== undefined && tries[0] === attempt && !earlierPrints.has(print)) {
       // A different payload alone does not make a message new: a retry, or the result of a redelivery, can contain a

@@ -115,7 +115,7 @@ export const Losses = z.object({
   /** Size of the whole stream, even if only a part is deleted, because the server does not report sizes by subject. */
   bytes: z.number().nullable(),
   consumers: z.number().int().nullable(),
-  /** The consumer with the most unacked messages, and their number. */
+  /** The consumer with the most unprocessed messages (`num_pending + num_ack_pending`), and that count. */
   unprocessed: z.object({ consumer: z.string(), messages: z.number() }).nullable(),
   undo: Undo,
 });

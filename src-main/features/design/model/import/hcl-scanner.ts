@@ -60,7 +60,10 @@ export class HclScanner {
     throw new HclError();
   }
 
-  /** Reads something one level deeper. */
+  /**
+   * Calls `read` with the nesting depth raised by one, and fails beyond `MAX_DEPTH`. `joinsLines` says whether line
+   * breaks count as blanks during the call.
+   */
   nested<T>(read: () => T, joinsLines = this.#joinsLines): T {
     const outer = this.#joinsLines;
     if (this.#depth >= MAX_DEPTH) this.fail();

@@ -60,8 +60,8 @@ export function findRenames(before: PlayPlan, next: PlayPlan): Rename[] {
 }
 
 /**
- * Returns `next`, with each bucket watch keeping the balance row and the consumer that it has in `before`, even if its
- * service was renamed. A new consumer would deliver the bucket's values again.
+ * Carries existing bucket watches over from `before` to `next`. Each keeps its consumer and its row in the balance,
+ * even if its service was renamed. A new consumer would deliver the bucket's values again.
  */
 export function keepWatches(before: PlayPlan, next: PlayPlan, renames: readonly Rename[]): PlayPlan {
   const oldNames = new Map(renames.map(([from, to]) => [to, from]));

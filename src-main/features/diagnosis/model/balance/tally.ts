@@ -54,7 +54,7 @@ export interface Tally {
   gone: number;
   /** The number of redeliveries, assuming that the filter was never changed and the stream never lost its storage. */
   repeats: number;
-  /** The part of `repeats` that remains if the consumer's filter was changed. */
+  /** A lower bound for the redeliveries that holds even if the consumer's filter was changed. At most `repeats`. */
   repeatsWithAnyFilter: number;
   /** The part of `repeats` that needs no assumption: the server's `num_redelivered`. */
   reportedRepeats: number;

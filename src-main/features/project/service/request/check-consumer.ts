@@ -125,8 +125,8 @@ function changeOf(before: ConsumerPosition, now: ConsumerPosition): string | nul
 }
 
 /**
- * Counts the messages stored for a consumer since the step began, when its counters also include older messages. This
- * requires reading the stream's messages.
+ * Counts the new messages of a consumer that had pending or unacked messages before the step. Its counters then mix
+ * old and new messages, so this reads the stream.
  */
 async function countBesideOld(
   host: Host,

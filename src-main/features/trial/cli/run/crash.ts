@@ -35,8 +35,9 @@ interface RunningSituation {
 }
 
 /**
- * Returns the aims whose program can be judged after a kill. A worker can always be judged, because its consumer shows
- * which messages must be processed again. A publisher can be judged only with `--drive` or `--check`.
+ * Keeps the entries of `aims` (each a program with its stream or consumer) whose program can be judged after a kill. A
+ * worker can always be judged, because its consumer shows which messages must be processed again. A publisher can be
+ * judged only with `--drive` or `--check`.
  */
 export function killableOf(aims: readonly SituationAim[], { drive, check }: TrialContext): SituationAim[] {
   return aims.filter((aim) => !isPublisher(aim) || drive !== null || check !== null);

@@ -41,7 +41,10 @@ export class Feed implements Disposable {
   isPaused = false;
   /** Why the latest message was refused. Set only as long as no message has been accepted. */
   refusal: string | null = null;
-  /** Where the payload for a subject is from, unless it is the user's or the default. */
+  /**
+   * Maps each subject to the source of its payload, for the report, such as `ORDERS #12`. Subjects that use the user's
+   * payload or the default payload have no entry.
+   */
   readonly origins = new Map<string, string>();
   /**
    * The payloads of Jetlab's acked messages, in Base64, by stream and sequence. They are kept here because a work-queue

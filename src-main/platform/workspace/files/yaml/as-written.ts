@@ -77,9 +77,9 @@ function freeValueOf(value: number | boolean, source: string): unknown {
 }
 
 /**
- * Replaces each scalar by the interpretation that `tries` selects for it, such as a number or a string. If a scalar has
- * further interpretations to try, adds its path to `hasMore`. The last interpretation is always the value as YAML read
- * it, so that an error names what the user wrote.
+ * Builds the value for one attempt at validation. A scalar can have several interpretations, such as a number or a
+ * string, and `tries` maps its path to the index of the one to use. Adds the path to `hasMore` if others remain. The
+ * last one is YAML's own value, so if none fits, the error is about that value.
  */
 function choose(
   value: unknown,
