@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { LectureRun } from '../../model/lecture/lecture.ts';
 import { Allowance } from './allowance.ts';
 import { ClassApi } from './class-api.ts';
@@ -82,7 +82,10 @@ test('a learner with the code can look and guess, and nobody else', async () => 
   expect(api.guesses).toEqual([4]);
 });
 
-test('who tries many codes is not let in, with the right one either', async () => {
+test('who tries many codes is not let in, with the right one either', async ({ onTestFinished }) => {
+  // Stop the clock, because the allowance would otherwise fill up again on a slow machine.
+  vi.useFakeTimers({ toFake: ['Date', 'performance'] });
+  onTestFinished(() => void vi.useRealTimers());
   const tries = Array.from({ length: 200 }, () => ask('POST', '/join', { code: 'WRONG' }));
   await Promise.all(tries);
 
