@@ -5,7 +5,7 @@ import { Found } from './found.ts';
 import { fields, type Fields, type ImportFormat } from './imported-design.ts';
 import { assumed, assumedAckPolicy, assumedNanoseconds, EPHEMERAL } from './remark.ts';
 import type { ImportSource } from './source.ts';
-import { fieldRemarks, type FieldLines } from './unused-fields.ts';
+import { fieldRemarks } from './unused-fields.ts';
 import { assumedMeanings, assumedSizes, bareDurations, fieldNamed, isAnswer, readWritten } from './written-config.ts';
 
 const STREAMS = /(?:^|[._-]|(?<=[a-z]))streams?$/i;
@@ -22,7 +22,7 @@ interface Assets {
   /** Whether the file differs from a Jetlab design, for example in the name or the position of a field. */
   isForeign: boolean;
   /** The keys of scalar values outside the streams and consumers. The import reports them as left out. */
-  others: { key: string; offset: number | null }[];
+  others: { key: string; parent: string; offset: number | null }[];
   /** The offsets of the keys of the streams and consumers. A key merged with `<<` has its offset under the anchor. */
   taken: Set<number | null>;
   /** The line of each list of streams. */
@@ -51,23 +51,37 @@ export const importProjectStreams: ImportFormat = (source) => {
     walk(document, into, 0);
   }
   if (into.streams.length === 0 || !into.isForeign) return null;
-  const others: FieldLines = new Map();
-  for (const { key, offset } of into.others)
-    if (offset === null || !into.taken.has(offset))
-      others.set(key, others.get(key) ?? (offset === null ? null : source.lineAt(offset)));
-  into.found.remarks.push(...fieldRemarks(others));
+  into.found.remarks.push(...fieldRemarks(otherFields(into)));
   for (const line of into.lists.slice(1))
     into.found.remarks.push(assumed('This is a further list of streams. The design has all in one cluster.', line));
   return into.found.withConfigs('Streams of a project', source.name, into.streams, into.consumers);
 };
 
-function walk(value: unknown, into: Assets, depth: number): void {
+/**
+ * Returns the fields outside the streams and consumers, each with its line. A key that occurs again gets the key above
+ * it, as in `consumers.name`. Of the items of one list, each `name` is listed, and the other keys once.
+ */
+function otherFields({ others, taken, source }: Assets): [string, number | null][] {
+  const [keys, places] = [new Set<string>(), new Set<string>()];
+  return others.flatMap(({ key, parent, offset }): [string, number | null][] => {
+    const path = parent === '' ? key : `${parent}.${key}`;
+    const place = key === 'name' ? `${path} ${offset}` : path;
+    if ((offset !== null && taken.has(offset)) || places.has(place)) return [];
+    const shown = keys.has(key) ? path : key;
+    keys.add(key);
+    places.add(place);
+    return [[shown, offset === null ? null : source.lineAt(offset)]];
+  });
+}
+
+function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
   if (value === null || typeof value !== 'object') return;
   for (const [key, inner] of Object.entries(value)) {
     const assets = STREAMS.test(key) && depth <= MAX_LEVELS ? assetsIn('stream', inner, into.source) : [];
     const hasScalar = [inner].flat(Infinity).some((item) => typeof item !== 'object');
-    if (hasScalar && !Array.isArray(value)) into.others.push({ key, offset: into.source.offsetOf(value, key) });
-    if (assets.length === 0 && !(depth === 0 && key === 'consumers')) walk(inner, into, depth + 1);
+    if (hasScalar && !Array.isArray(value)) into.others.push({ key, parent, offset: into.source.offsetOf(value, key) });
+    if (assets.length === 0 && !(depth === 0 && key === 'consumers'))
+      walk(inner, into, depth + 1, Array.isArray(value) ? parent : key);
     if (depth > 0 && assets.length > 0) into.isForeign = true;
     if (assets.length > 0 && (Array.isArray(inner) || assets[0]?.isByName))
       into.lists.push(into.source.lineOf(value, key));
@@ -96,7 +110,11 @@ function walk(value: unknown, into: Assets, depth: number): void {
     into,
   )) {
     const stream = OF_STREAM.map((key) => into.source.writtenOf(item.config, key)).find(Boolean);
-    if (!stream) into.found.leftOut(item.name, into.source.lineWith(item.name), 'The consumer has no stream.');
+    const line = into.source.lineOf(
+      fields(value)['consumers'],
+      item.isByName || item.key === 'name' ? item.key : Number(item.key),
+    );
+    if (!stream) into.found.leftOut(item.name, line, 'The consumer has no stream.');
     else addConsumer(item, stream, into);
   }
 }

@@ -46,7 +46,7 @@ export function unusedFieldLines(
  * Returns remarks that name the ignored fields, up to a limit. Fields on adjacent lines share one remark, which has the
  * first of these lines.
  */
-export function fieldRemarks(fields: FieldLines): Remark[] {
+export function fieldRemarks(fields: Iterable<[string, number | null]>): Remark[] {
   const all = [...fields];
   const runs: { line: number | null; paths: string[] }[] = [];
   for (const [at, [path, line]] of all.slice(0, MAX_NAMED).entries()) {
