@@ -173,7 +173,8 @@ function consumerOf(read: Values, names: readonly string[], problems: string[]):
   return {
     ...config,
     durable_name: names[1],
-    ...(filters.length === 1 ? { filter_subject: filters[0] } : { filter_subjects: filters }),
+    ...(filters.length === 1 && { filter_subject: filters[0] }),
+    ...(filters.length > 1 && { filter_subjects: filters }),
     ...(isKnown &&
       (/^\d/.test(policy)
         ? { deliver_policy: 'by_start_sequence', opt_start_seq: Number(policy) }

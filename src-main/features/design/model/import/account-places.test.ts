@@ -24,7 +24,7 @@ test.each([
     `${ASYNCAPI}operations:\n  o: { action: send, channel: { $ref: '#/channels/c' }, bindings: { nats: { queue: q } } }`,
     'line 7: a.b has a queue group',
   ],
-  ['Subject;Retention (days)\na.b;3.650', 'line 2: subject a.b: Retention (days): left out 3.650'],
+  ['Subject;Retention (days)\na.b;3.650', 'line 2: a detail of subject a.b: Retention (days): left out 3.650'],
   ['Subject;Messages per day;Retention (days)\na.b;20.000;3.650', 'left out 3.650, whose number can be 3.65 or 3650'],
   ['Subject;Messages per second\na.b;1,250\na.c;0,5', 'line 2: Messages per second: Jetlab reads 1,250 as 1250,'],
   [

@@ -29,7 +29,9 @@ function entriesOf({ part, line, found, is, became, why, whyIs = 'left out' }: R
   if (is === 'left out') return [{ kind: is, ...place, text: `${found}. ${why}` }];
   const taken = { kind: 'taken', ...place, text: `${is} ${became}` } as const;
   if (why === '') return [taken];
-  return [taken, { kind: whyIs, ...place, text: `${taken.text}: ${why.replace(/^Left out: /, '')}` }];
+  // "Left out: subject a.b" would say that the subject is missing.
+  const about = is === 'subject' && whyIs === 'left out' ? `a detail of ${taken.text}` : taken.text;
+  return [taken, { kind: whyIs, ...place, text: `${about}: ${why.replace(/^Left out: /, '')}` }];
 }
 
 /** Whether the import had to assume something or leave something out. */

@@ -17,9 +17,10 @@ import { ignoredFields, usedFields } from './asyncapi-fields.ts';
 import { addParameter, lostLists, lostType, placeholderOf } from './asyncapi-parameters.ts';
 import { keyIn, openReferences, resolve, unfollowedReferences, unusedComponents } from './asyncapi-references.ts';
 import { conform } from './conform.ts';
+import { droppedSlashes } from './dropped-slashes.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, text, type Fields, type ImportedDesign, type ImportFormat, type ReadLine } from './imported-design.ts';
-import { isOnlyDescribed, readName } from './read-name.ts';
+import { isOnlyDescribed, readName, subjectOf } from './read-name.ts';
 import { assumed, changed, leftOut, type Remark } from './remark.ts';
 import type { LineOf } from './unused-fields.ts';
 
@@ -80,6 +81,7 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
   const parameters = new Map<string, Placeholder>();
   const proposed: string[] = [];
   let hasSlashes = false;
+  const spellings: Pick<ReadLine, 'part' | 'line' | 'found' | 'became'>[] = [];
   const byChannel = new Map<string, { channel: Fields; planned: PlannedSubject[] }>();
   for (const [id, raw] of Object.entries(fields(root['channels']))) {
     const channel = resolve(root, raw);
@@ -107,6 +109,7 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
       leaveOut('Its address names no subject.');
       continue;
     }
+    spellings.push(...named.map((found) => ({ part: '', line: lineOf(id), found, became: subjectOf(found) })));
     if (!hasSlashes && named.some((name) => name.includes('/'))) {
       hasSlashes = true;
       remarks.push(changed('The slashes in addresses became dots.', lineOf(id)));
@@ -234,6 +237,10 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     remarks.push(
       leftOut(`Nothing refers to components.${part}.${name}.`, lineIn(fields(root['components'])[part], name)),
     );
-  remarks.push(...unfollowedReferences(root, lineIn), ...ignoredFields(root, isVersion2, lineIn));
+  remarks.push(
+    ...droppedSlashes(spellings),
+    ...unfollowedReferences(root, lineIn),
+    ...ignoredFields(root, isVersion2, lineIn),
+  );
   return { kind: `AsyncAPI ${version}`.trim(), design, remarks, lines, parts: [] };
 }

@@ -10,6 +10,7 @@ import {
   type Subscriber,
 } from '../document.ts';
 import { placeholderNames } from '../tokens.ts';
+import { droppedSlashes } from './dropped-slashes.ts';
 import { designOf, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import { doubtOfSubject, isPurpose } from './plain-names.ts';
 import { readName } from './read-name.ts';
@@ -96,6 +97,7 @@ export class Found {
 
   /** Like `subject`, for a name from free text. A name that does not look like a subject is reported as assumed. */
   written(name: string, line: number, facts: Partial<PlannedSubject> = {}, why = ''): void {
+    if (/^https?:\/\//i.test(name)) return this.leftOut(name, line, 'It is an address on the web.');
     this.subject(name, line, facts, why);
     const added = this.lines.at(-1);
     if (added?.is !== 'subject') return;
@@ -106,7 +108,8 @@ export class Found {
   /** Records that a name was rewritten to form `subject`. Does nothing if the spelling is unchanged. */
   rewrote(name: string, subject: string, line: number | null): void {
     // Skip a name that loses a part, because it gets a separate remark.
-    if (name.trim() !== subject && readName(name).lost === '')
+    const { lost, hasEmptyToken } = readName(name);
+    if (name.trim() !== subject && lost === '' && !hasEmptyToken)
       this.#add(this.#rewritten, `${name} as ${subject}`, line);
   }
 
@@ -143,6 +146,7 @@ export class Found {
         ...changed(`The design has ${listed(group)}.`, group.line),
         part: group.part,
       })),
+      ...droppedSlashes(this.lines.filter(({ is }) => is === 'subject')),
     ];
   }
 

@@ -37,6 +37,8 @@ const LISTS = /^(?:|text|txt|plaintext|plain|bash|sh|shell|console|nginx|nats)$/
 /** Imports a Markdown page that describes subjects in its text: in inline code, and in code blocks that list them. */
 export const importProse: ImportFormat = (source) => {
   if (!/^#{1,6}\s|^```|^[-*] .*`/m.test(source.text) || typeof source.documents[0] === 'object') return null;
+  // The comments of a script look like headings.
+  if (source.text.startsWith('#!')) return null;
   const lines = source.text.split('\n');
   const streams = streamsIn(lines);
   const { mentions, passed } = mentionsIn(lines, new Set(streams.flatMap((stream) => stream.lines)));

@@ -6,6 +6,8 @@ export interface ReadName {
   placeholders: Placeholder[];
   /** Sentences about the part of the name that a subject cannot express; empty if there is none. */
   lost: string;
+  /** Whether the name has a slash at its start or its end, or two in a row. The subject has no token for that. */
+  hasEmptyToken: boolean;
 }
 
 /** Placeholders as people and tools write them: `{id}`, `${id}`, `{{ id }}`, `<id>`, `[id]`, `%id%`. */
@@ -36,9 +38,9 @@ export function readName(name: string): ReadName {
   return {
     subject: (isCut ? tokens.slice(0, rest + 1) : tokens).join('.'),
     placeholders: [...placeholders.values()],
+    hasEmptyToken: /^\/|\/\/|\/$/.test(plain),
     lost: [
       isCut && 'NATS has a wildcard for several tokens only at the end, so the subject covers more.',
-      /^\/|\/\/|\/$/.test(plain) && 'A subject has no empty tokens.',
       hasSlashes && /[^/]\.[^/]/.test(plain) && 'In NATS a dot separates tokens too.',
       levels.some((level) => /\S\s+\S/.test(level.replace(PLACEHOLDER, 'x'))) && 'A subject cannot have spaces.',
     ]
@@ -53,7 +55,7 @@ export function subjectOf(name: string): string {
 }
 
 const FILE_OR_HOST =
-  /\.(?:md|go|ts|tsx|js|mjs|py|rs|java|cs|sh|json|ya?ml|toml|conf|proto|html|css|txt|csv|sql|env|com|org|io|net|dev|local|internal|exe)$|^(?:www|https?|nats|github)\./i;
+  /\.(?:md|go|ts|tsx|js|mjs|py|rs|java|cs|sh|json|ya?ml|toml|conf|proto|html|css|txt|csv|sql|env|com|org|io|net|dev|local|internal|exe)$|^(?:www|https?|nats|github)\.|^https?:\/\//i;
 
 /** Whether a name with dots belongs to a file, a program or a host, and so is not a subject. */
 export function isFileOrHost(name: string): boolean {

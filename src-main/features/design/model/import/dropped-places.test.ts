@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { accountOf } from './account.ts';
+import { importDesign } from './index.ts';
+import { gapsOf, read } from './testing/read-import.ts';
+
+const STREAM = '  streams: [{ name: A, subjects: [a] }]\n';
+
+test('each name outside the streams of a project is left out by its line', () => {
+  const gaps = gapsOf(`app:\n  name: shop\n${STREAM}  readers:\n    - name: one\n\n    - name: two\n`);
+  expect(gaps).toContain('line 5: Jetlab left out these fields: readers.name.');
+  expect(gaps).toContain('line 7: Jetlab left out these fields: readers.name.');
+});
+
+test('a consumer without a stream is left out by its own line', () => {
+  expect(gapsOf(`app:\n${STREAM}consumers:\n  - { name: A, filter: a }\n`)).toContain('line 4: A. The consumer has no');
+});
+
+test('of several streams with one name, those that differ from the first are left out, with their subjects', () => {
+  const text = ['a', 'b', 'c', 'a'].map((subject) => `nats stream add A --subjects ${subject}`).join('\n');
+  expect(gapsOf(text).match(/line \d(?=: The file has A more)/g)).toEqual(['line 2', 'line 3']);
+  expect(read(text).design.subjects).toEqual([{ subject: 'a' }]);
+});
+
+test('one remark says which slashes are dropped', () => {
+  const account = accountOf(read('asyncapi: 2.6.0\ninfo: { title: a }\nchannels:\n  /a/b: {}\n  /a/c: {}\n'));
+  expect(account.filter(({ text }) => text.includes('empty tokens'))).toMatchObject([
+    { line: 4, text: expect.stringContaining('/a/b as a.b, /a/c as a.c') },
+  ]);
+});
+
+test('a consumer without a filter gets no empty list', () => {
+  expect(read('nats consumer add A c --pull').design.consumers).toEqual([{ stream: 'A', durable_name: 'c' }]);
+});
+
+test('an address on the web is no subject, and the comments of a script are no page', () => {
+  expect(read('# Subjects\n- http://www.example.org/LICENSE-2.0\n- a.b\n').design.subjects).toEqual([
+    { subject: 'a.b' },
+  ]);
+  expect(importDesign('#!/bin/sh\n# orders.paid\nrpk cluster health\n', 'file').imported).toBeNull();
+});
