@@ -1,6 +1,7 @@
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { commaFilters } from './comma-filters.ts';
 import { unset, withKnownValues } from './command-values.ts';
+import { definitionsIn } from './definitions.ts';
 import { lineInChain } from './folded-lines.ts';
 import { Found } from './found.ts';
 import type { Fields, ImportFormat } from './imported-design.ts';
@@ -12,15 +13,16 @@ import {
   natsChangeIn,
   natsCommandIn,
   ONLY_LOOKS,
+  withoutGlobalOptions,
   type Connection,
 } from './nats-command.ts';
 import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
 import { repeatedKey } from './repeated-keys.ts';
 import { containerVariables, scriptsIn, TOOLS } from './scripts-in-yaml.ts';
-import { commandsIn, fileNameOf } from './shell-commands.ts';
+import { commandsIn, fileNameOf, type Command } from './shell-commands.ts';
 import { usedDefaults } from './shell-defaults.ts';
 import { doubtOfRunner } from './shell-doubts.ts';
-import { uncalledFunctions, withFunctions } from './shell-functions.ts';
+import { uncalledFunctions, withFunctions, type ShellFunction } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 import { isJustfile, takenTasks } from './tasks.ts';
@@ -42,8 +44,8 @@ export const importCommands: ImportFormat = (source) => {
   const commands = isYaml ? scriptsIn(source, found.remarks) : commandsIn(source.text);
   const files = filesIn(source, commands);
   const quoted = source.text.match(QUOTED_HERE_DOCUMENT) ?? [];
-  /** Maps each command that adds nothing to a design to the first line where it occurs. */
-  const others = new Map<string, number>();
+  /** Maps each command that adds nothing to a design to the lines where it is written. */
+  const others = new Map<string, Set<number>>();
   /** The lines whose command is computed at run time, such as `eval …`, and so cannot be imported. */
   const computed = new Set<number>();
   /** Maps each topic setting that a design has no field for to the first line where it occurs. */
@@ -104,7 +106,8 @@ export const importCommands: ImportFormat = (source) => {
       if (isHidden || COMPUTED_COMMAND.test(words[0] ?? '')) computed.add(line);
       else if (/^--\w/.test(words[0] ?? '')) found.remarks.push(leftOut(STRAY_OPTIONS, line));
       else if (words[0] === '?') found.remarks.push(leftOut('Jetlab does not read the answers to prompts.', line));
-      else if (name !== '' && !ONLY_LOOKS.test(name) && !others.has(name)) others.set(name, line);
+      else if (name !== '' && !ONLY_LOOKS.test(name))
+        others.set(name, (others.get(name) ?? new Set<number>()).add(ownLine ?? line));
       continue;
     }
     const { name, stream, config, problems, refusal, defaults = [] } = assetOf(command, outerLine, files);
@@ -172,7 +175,7 @@ export const importCommands: ImportFormat = (source) => {
   }
   if (found.lines.length === 0) return null;
   const names = [...streams.map(({ name }) => name), ...consumers.map(consumerName)];
-  found.remarks.push(...substitutedCommands(source), ...unusedConfigs(source, commands, names));
+  found.remarks.push(...substitutedCommands(source, commands), ...unusedConfigs(source, commands, names));
   found.remarks.push(
     ...(isYaml ? [] : takenTasks(source, found.lines)),
     ...usedDefaults(source, taken),
@@ -180,7 +183,7 @@ export const importCommands: ImportFormat = (source) => {
     ...blanksAfterBackslash(source),
     ...ofTool.remarks(),
   );
-  for (const { name, body } of uncalledFunctions(scriptLines(source.text))) {
+  for (const { name, body } of neverCalled(source, commands)) {
     found.remarks.push(leftOut(`The script never calls ${name}. The design lacks what it adds.`, body[0]?.line));
     followed.push(...body.map(({ line }) => line));
   }
@@ -192,11 +195,45 @@ export const importCommands: ImportFormat = (source) => {
         [...ofTopics.values()][0],
       ),
     );
-  const named = [...others].slice(0, MAX_NAMED).map(([name, line]) => `${name} (line ${line})`);
+  const named = [...others].slice(0, MAX_NAMED).map(([name, at]) => `${name} (${formatLines(at)})`);
   const more = others.size > MAX_NAMED ? ` and ${others.size - MAX_NAMED} more` : '';
   if (named.length > 0) found.remarks.push(leftOut(`Jetlab left out the other commands: ${named.join(', ')}${more}.`));
   return { ...found.withConfigs('Commands', source.name, streams, consumers), followed };
 };
+
+/** Returns the functions that may add something and are not called, not even by a name that a loop puts together. */
+function neverCalled(source: ImportSource, commands: readonly Command[]): ShellFunction[] {
+  const run = new Set(commands.map(({ words }) => words[0]));
+  return uncalledFunctions(scriptLines(source.text)).filter(({ name }) => !run.has(name));
+}
+
+/**
+ * Says why a script adds nothing, if all its definitions are in functions that it never calls. Otherwise returns
+ * `null`.
+ */
+export function onlyUncalled(source: ImportSource): string | null {
+  if (!TOOLS.test(source.text)) return null;
+  const places = definitionsIn(source.text, false);
+  const has = ({ body }: ShellFunction, line: number): boolean =>
+    line >= (body[0]?.line ?? 0) && line <= (body.at(-1)?.line ?? 0);
+  const functions = neverCalled(source, commandsIn(source.text)).filter(
+    (one) =>
+      places.some(({ line }) => has(one, line)) || one.body.some(({ text }) => topicsIn(text.split(/\s+/)).length > 0),
+  );
+  if (functions.length === 0 || !places.every(({ line }) => functions.some((one) => has(one, line)))) return null;
+  const named = functions.slice(0, MAX_NAMED).map(({ name, body }) => `${name} (line ${body[0]?.line})`);
+  return `The script never calls ${named.join(', ')}, and adds nothing elsewhere. Add a call at its end, and import it again.`;
+}
+
+/** Formats line numbers: "line 3", or "lines 3, 7-9". */
+function formatLines(lines: ReadonlySet<number>): string {
+  const sorted = [...lines].toSorted((a, b) => a - b);
+  const ends = sorted.filter((line) => !lines.has(line + 1));
+  const runs = sorted
+    .filter((line) => !lines.has(line - 1))
+    .map((line, at) => (line === ends[at] ? line : `${line}-${ends[at]}`));
+  return `${lines.size === 1 ? 'line' : 'lines'} ${runs.slice(0, MAX_NAMED).join(', ')}${runs.length > MAX_NAMED ? ', …' : ''}`;
+}
 
 const MAX_NAMED = 20;
 /** Matches a here-document with a quoted delimiter, in which the shell fills in nothing. */
@@ -222,12 +259,15 @@ const NOT_WORKED_OUT =
 const SUBSTITUTED =
   /(?<!\S)#.*|(?:\$\(|="?`)(?:[^()`\n]|(?<=\\)\n|(?<=\(\s{0,80})\n){0,400}?(?:\b(?:stream|str|consumer|con|kv|object|obj|topic) (?:add|create)\b|--create\b)/g;
 
-/** Reports the commands in `$(…)` that add something, because the import does not follow a command substitution. */
-function substitutedCommands(source: ImportSource): Remark[] {
+/** Reports the commands in `$(…)` that add something. The import follows only the form `NAME=$(nats …)`. */
+function substitutedCommands(source: ImportSource, commands: readonly Command[]): Remark[] {
+  const read = new Set(commands.filter(({ isCaptured }) => isCaptured).map(({ line, ownLine = line }) => ownLine));
   const text = 'Jetlab does not follow a command inside $(…) or backticks. The design lacks what it adds.';
   return [...source.text.matchAll(SUBSTITUTED)]
     .filter(([match]) => !match.startsWith('#'))
-    .map(({ index }) => leftOut(text, source.lineAt(index)));
+    .map(({ index }) => source.lineAt(index))
+    .filter((line) => !read.delete(line))
+    .map((line) => leftOut(text, line));
 }
 
 /**
@@ -303,8 +343,14 @@ function nameOf(words: readonly string[]): string {
     )
   )
     return '';
-  const own = rest.filter((word) => /^[a-z][\w-]*$/.test(word)).slice(0, /(?:^|\/)nats$/.test(first) ? 2 : 0);
-  return [fileNameOf(first), ...own].join(' ');
+  if (fileNameOf(first) !== 'nats') return fileNameOf(first);
+  const own = withoutGlobalOptions(rest);
+  const [verb, next] = own.filter((word) => /^[a-z][\w-]*$/.test(word));
+  if (!/^(?:pub|publish|req|request|sub|subscribe|reply)$/.test(verb ?? ''))
+    return ['nats', verb, next].filter(Boolean).join(' ');
+  // After an option, a word can be its value, the subject or the body.
+  const subject = own[own.indexOf(verb ?? '') + 1] ?? '';
+  return `nats ${verb} ${subject.startsWith('-') ? '' : subject}`.trim();
 }
 
 /** Imports the commands in the strings of a YAML file, such as a Compose file. */

@@ -3,7 +3,7 @@ import { lintDesign } from '../lint/lint-session.ts';
 import { roundedNumbers, unpaddedNumbers } from '../text/rounded-numbers.ts';
 import { importAsyncApiText } from './asyncapi.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
-import { importCommands, importCommandsInYaml, importScript } from './commands.ts';
+import { importCommands, importCommandsInYaml, importScript, onlyUncalled } from './commands.ts';
 import { importConfigs } from './configs.ts';
 import { withoutTwins } from './conflicts.ts';
 import { importDesignText, isLabFile, isPlainlyDesign } from './design-text.ts';
@@ -114,7 +114,7 @@ export function importDesign(
     if (only !== null && !hasPart) return fault(missingPart(only, parts));
     const isForeign = format !== importDesignText;
     const { design: checked, wrong } = isForeign ? withoutWrongValues(read.design, lines) : { ...read, wrong: [] };
-    const { design, twins } = withoutTwins(checked, lines);
+    const { design, twins } = withoutTwins(checked, lines, isForeign);
     const unpadded = unpaddedNumbers(source.text, design).filter(() => typeof source.documents[0] === 'object');
     const reported = [
       ...(read.kind === 'Commands' && isMakefile(source) ? [assumed(AS_SCRIPT)] : []),
@@ -137,6 +137,8 @@ export function importDesign(
     };
   }
   if (isMakefile(source)) return fault(MAKEFILE);
+  const uncalled = onlyUncalled(source);
+  if (uncalled !== null) return fault(uncalled);
   const [other, unread] = [otherKind(source), unreadDefinitions(source.text)];
   if (other !== null) return fault(other === KUSTOMIZE ? other : (unread ?? other));
   const [problem] = source.problems;

@@ -93,14 +93,19 @@ function candidatesIn(words: readonly string[]): Candidate[] {
   );
 }
 
-function commandOf(words: readonly string[], before: string[]): Candidate | null {
+/** Returns the arguments of `nats` without the options for connecting and logging in. */
+export function withoutGlobalOptions(words: readonly string[]): string[] {
   const own: string[] = [];
   const rest = [...words];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     if (word === '-s' || WITH_VALUE.test(word)) rest.shift();
     else if (!ALONE.test(word) && !WITH_VALUE.test(/^(--[\w-]+)=/.exec(word)?.[1] ?? '')) own.push(word);
   }
-  const [kind = '', verb = '', ...options] = own;
+  return own;
+}
+
+function commandOf(words: readonly string[], before: string[]): Candidate | null {
+  const [kind = '', verb = '', ...options] = withoutGlobalOptions(words);
   const is = KINDS.find(([, pattern]) => pattern.test(kind))?.[0];
   return is === undefined ? null : { is, verb, before, options: options.filter((word) => word !== '--') };
 }

@@ -40,7 +40,7 @@ test('an indented heredoc of Terraform loses the indentation that its lines shar
 });
 
 test.each([
-  ['OUT=$(nats stream add B --subjects b.a 2>&1)', /line 2: .*inside \$\(…\)/],
+  ['echo $(nats stream add B --subjects b.a 2>&1)', /line 2: .*inside \$\(…\)/],
   ['later() {\n  nats stream add B --subjects b.a\n}\n"$@"', /line 5: .*puts together/],
 ])('a command that is not followed is named: %s', (script, said) => {
   expect(gapsOf(`nats stream add A --subjects a.a\n${script}\n`)).toMatch(said);

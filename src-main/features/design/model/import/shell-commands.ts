@@ -1,4 +1,4 @@
-import { doubtOfRedirection, doubtOfRunner } from './shell-doubts.ts';
+import { doubtOfOtherShell, doubtOfRedirection, doubtOfRunner } from './shell-doubts.ts';
 import {
   declaredBy,
   endOfUncertainBlock,
@@ -6,6 +6,7 @@ import {
   forgetChanged,
   forgetOtherCases,
   forgetUsersOf,
+  hereScriptOf,
   mayBeCondition,
   templateBlocksIn,
   withoutAssignments,
@@ -13,21 +14,23 @@ import {
 } from './shell-effects.ts';
 import {
   CALLERS_DOLLAR,
+  handedOnCallsIn,
   hiddenCallsIn,
   scopeOf,
+  setsVariable,
   withAlternatives,
   withArguments,
   withFunctions,
   type ShellFunction,
 } from './shell-functions.ts';
 import {
-  commandsOf,
   operatorsIn,
   quotedCommandsOf,
   scriptLines,
   splitAfterArray,
   splittingOf,
   withDollars,
+  withoutCapture,
   withoutQuotes,
   withoutSubshells,
   type ScriptLine,
@@ -63,6 +66,8 @@ export interface Command {
    * `$(…)`.
    */
   isUnfollowed?: boolean;
+  /** Whether the command is written as `NAME=$(nats …)`. */
+  isCaptured?: boolean;
 }
 
 /** The last part of a path. */
@@ -106,6 +111,8 @@ interface Loop {
   from: number;
   /** Whether the loop's body might not run once per value: the values are unknown, or it has `break` or `continue`. */
   isUncertain: boolean;
+  /** The index of the first command after the call of a function that sets the loop's variable. */
+  changedFrom?: number;
 }
 
 /** The variables, functions and arguments that are known at one line of a script. */
@@ -169,11 +176,15 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
   const outerVariables: Scope['variables'][] = [];
   /** For each open `{ … }` group and subshell, whether it follows `&&` or `||`. */
   const groups: boolean[] = [];
+  /** For each open loop and `{ … }` group, the variables as they were before it began. */
+  const beforeBlocks: Scope['variables'][] = [];
   let mayHaveEnded = false;
   /** The index of the first command that is never reached. */
   let unreachedFrom = Infinity;
   /** Whether a here-document has gone to another shell. An `exit` may then end only that one. */
   let hasOtherShell = false;
+  /** The open here-document for another shell, with the script's variables before it. */
+  let hereScript: { end: string; isQuoted: boolean; outer: Scope['variables'] } | undefined;
   /** Whether the command follows `&&` or `||`, which can be at the end of the line before. */
   let isChained = false;
   /** Whether a command before it in its chain is a condition. */
@@ -189,7 +200,10 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
     else for (const command of commands.slice(loops[0]?.from ?? commands.length)) command.isConditional = true;
     if (isExit && !isInSubshell && scope.exited !== 'yes') scope.exited = ending;
   };
-  const endLoop = ({ name, values, from }: Loop): void => {
+  const endLoop = ({ name, values, from, changedFrom = Infinity }: Loop): void => {
+    for (const command of commands.slice(changedFrom))
+      if (command.words.some((word) => withVariable(word, name, '') !== word))
+        addDoubt(command, `A function before this command sets ${name}. Jetlab takes the value from the loop.`);
     const body = commands.splice(from);
     for (const value of values)
       for (const command of body)
@@ -213,11 +227,15 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
           ...command,
           ...(isFromCall(command, given) && { line, ownLine: command.ownLine ?? command.line }),
           outerLine: line,
-          isConditional: isConditional || command.isConditional === true,
+          isConditional: isConditional || called.isConditional === true || command.isConditional === true,
         });
+      for (const loop of loops) if (setsVariable(called, loop.name)) loop.changedFrom ??= commands.length;
       end(call.exited === 'yes' && (isConditional || !runsOnce) ? 'maybe' : call.exited, true);
       return;
     }
+    if (!PRINTS.test(name))
+      for (const hidden of handedOnCallsIn(words, functions))
+        commands.push({ line, words: [hidden], isUnfollowed: true });
     const inner = PRINTS.test(name) ? undefined : words.find((word, at) => at > 0 && INNER.test(word));
     if (inner === undefined) commands.push({ line, words: [...words], isConditional });
     else
@@ -232,16 +250,26 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
           ...command,
           line: line + (command.outerLine ?? command.line) - 1,
           outerLine: undefined,
-          doubts: [...(command.doubts ?? []), doubtOfRunner(words.slice(0, words.indexOf(inner)))],
+          doubts: [
+            ...(command.doubts ?? []),
+            doubtOfRunner(words.slice(0, words.indexOf(inner))),
+            name === 'eval' || name === 'trap' ? undefined : doubtOfOtherShell(withDollars(inner), variables),
+          ],
           isConditional: isConditional || command.isConditional === true,
         });
   };
   for (const part of withFunctions(lines.flatMap(splitAfterArray))) {
     if ('body' in part) {
-      functions.set(part.name, part);
+      functions.set(part.name, { ...part, isConditional: isUncertain() });
       continue;
     }
     const { line } = part;
+    if (part.text.trim() === hereScript?.end) {
+      variables.clear();
+      for (const [name, values] of hereScript.outer) variables.set(name, values);
+      hereScript = undefined;
+      continue;
+    }
     conditions = Math.max(0, conditions + templateBlocksIn(part.text));
     const whole =
       scope.given === null || /\bshift\b/.test(part.text) ? part.text : withAlternatives(part.text, scope.given);
@@ -251,7 +279,14 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
     const list = /^\(([^]*)\)\s*$/.exec(value ?? '')?.[1];
     if (list !== undefined) {
       if (isUncertain() || isChained || COMPUTED.test(list)) variables.delete(variable);
-      else variables.set(variable, filledIn(commandsOf(list).flat()));
+      else
+        variables.set(
+          variable,
+          quotedCommandsOf(list)
+            .flat()
+            .flatMap(wordsOf)
+            .flatMap((word) => expanded(word, variables)),
+        );
       [isChained, isAfterTest] = [false, false];
       continue;
     }
@@ -271,7 +306,12 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       leaveSubshell();
       if (quoted.length === 0) continue;
       const before = loops.length > 0 ? new Map(variables) : [];
-      const { words: written, begins, ends } = withoutSubshells(quoted, outerVariables.length);
+      const { words: uncaptured, captured } = withoutCapture(quoted);
+      if (captured !== undefined) {
+        variables.delete(captured);
+        forgetUsersOf(captured, variables);
+      }
+      const { words: written, begins, ends } = withoutSubshells(uncaptured, outerVariables.length);
       if (begins > 0) {
         outerVariables.push(new Map(variables));
         groups.push(isAfterTest);
@@ -293,6 +333,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
         if (!KEYWORD.test(words[0] ?? '')) break;
         if (words[0] === 'while' || words[0] === 'until') loops.push({ ...UNKNOWN_LOOP, from: commands.length });
         if (words[0] === 'if') conditions += 1;
+        if (/^(?:\{|do)$/.test(words[0] ?? '')) beforeBlocks.push(new Map(variables));
         if (words[0] === '{') groups.push(isAfterTest);
         mayHaveEnded ||= words[0] === 'exec' && /^[\w./$-]+$/.test(words[1] ?? '');
       }
@@ -301,6 +342,8 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       if (!isUncertain() && !isChained && outerVariables.length === 0)
         for (const name of declaredBy(words)) if (!scope.locals.has(name)) scope.locals.set(name, variables.get(name));
       forgetChanged(words, variables);
+      if (first === 'unset' && second === '-f' && !isConditional)
+        for (const name of words.slice(2)) functions.delete(name);
       end(endingOf(words, !isConditional && !isChained && !hasOtherShell && staysInShell(whole)), first === 'exit');
       const assignments = assignmentsIn(words);
       const runsOnce = !isUncertain() && loops.length === 0 && !isChained && staysInShell(whole);
@@ -332,7 +375,8 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
         // Trust only plain assignments: `A=1 command` sets A for that command alone, and `declare -i` evaluates the
         // value.
         const isPlain = first.includes('=') ? withoutAssignments(words).length === 0 : !/^-\w*[ilun]/.test(second);
-        for (const { name, given } of assignments) {
+        // The script fills in an unquoted here-document before the other shell assigns anything.
+        for (const { name, given } of hereScript?.isQuoted === false ? [] : assignments) {
           const growsInLoop = loops.length > 0 && new RegExp(`\\$\\{?${name}\\b`).test(given);
           const isArray = whole.includes(`${name}=(`);
           const isSure = isPlain && !isArray && staysInShell(whole) && !isUncertain() && !isChained && !growsInLoop;
@@ -353,6 +397,8 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
         );
         for (const command of commands.slice(known)) {
           addDoubt(command, doubtOfRedirection(written));
+          if (hereScript?.isQuoted) addDoubt(command, doubtOfOtherShell(words.join(' '), hereScript.outer));
+          if (captured !== undefined) command.isCaptured = true;
           if (command.outerLine === undefined && command.line > line) command.line += part.joined ?? 0;
         }
       }
@@ -362,10 +408,16 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
             if (command.words.some((word) => word.includes(earlier)))
               addDoubt(command, `The loop changes ${name}. Jetlab takes its first value for each turn.`);
       if (words.includes('}')) groups.pop();
+      const beforeBlock = first === 'done' || first === '}' ? beforeBlocks.pop() : undefined;
+      // A block before a pipe or in the background runs in a subshell, so its assignments may end with it.
+      if (beforeBlock !== undefined && (operators[at] === '|' || operators[at] === '&'))
+        for (const [name, values] of variables) if (beforeBlock.get(name) !== values) variables.delete(name);
       isChained = operators[at] === '&&' || operators[at] === '||';
       isAfterTest = (isChained || operators[at] === '|') && (isAfterTest || mayBeCondition(words, operators[at]));
     }
     leaveSubshell();
+    const opened = hereScript === undefined ? hereScriptOf(whole) : undefined;
+    if (opened !== undefined) hereScript = { ...opened, outer: new Map(variables) };
     const blockEnd = endOfUncertainBlock(whole);
     if (blockEnd !== undefined) blockEnds.push(blockEnd);
   }

@@ -13,6 +13,18 @@ export function doubtOfRunner(before: readonly string[]): string | undefined {
   return `Jetlab does not know whether and when ${runner} runs the command. It takes it as run.`;
 }
 
+/**
+ * Returns a warning if the text for another shell uses a variable of the script. That shell has the variable only if it
+ * is passed on.
+ */
+export function doubtOfOtherShell(text: string, variables: ReadonlyMap<string, unknown>): string | undefined {
+  const name = Array.from(text.matchAll(/\$\{?(\w+)/g), ([, used = '']) => used).find((used) => variables.has(used));
+  return (
+    name &&
+    `Jetlab takes the script's value for $${name}. The command runs in another shell, which has it only if it is passed on.`
+  );
+}
+
 /** Returns a warning if a word has an unquoted `>`, as in `orders.>`, because a shell reads that as a redirection. */
 export function doubtOfRedirection(written: readonly string[]): string | undefined {
   const word = written.find((one) => /[.=,]>/.test(one.replaceAll(/'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]/g, '_')));

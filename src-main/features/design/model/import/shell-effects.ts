@@ -113,6 +113,13 @@ export function endOfUncertainBlock(line: string): string | undefined {
   return /^[^#]*?(?<!<)<<-?\s*['"]?([A-Za-z_]\w*)/.exec(line)?.[1];
 }
 
+/** If a line passes a here-document to another shell, returns its delimiter, and whether that is in quotes. */
+export function hereScriptOf(line: string): { end: string; isQuoted: boolean } | undefined {
+  const [, quote, end] =
+    /^[^#\n]*?(?<![\w.-])(?:ba|da|a|z|s)?sh\s(?:[^#|;\n]*?(?<!<))?<<-?\s*(['"\\]?)([A-Za-z_]\w*)/.exec(line) ?? [];
+  return end === undefined ? undefined : { end, isQuoted: quote !== '' };
+}
+
 /** How many blocks of a template, such as `{{ if … }}` or `{% for … %}`, a line opens. Negative if it closes them. */
 export function templateBlocksIn(line: string): number {
   const words = Array.from(

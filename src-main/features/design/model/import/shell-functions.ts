@@ -4,6 +4,8 @@ import { commandsOf, startsAfterSemicolon, type ScriptLine } from './shell-words
 export interface ShellFunction {
   name: string;
   body: ScriptLine[];
+  /** Whether the definition may not run, as in a branch of an `if`. */
+  isConditional?: boolean;
 }
 
 /**
@@ -85,6 +87,13 @@ export function scopeOf({ body }: ShellFunction): { locals: Set<string>; canRetu
   };
 }
 
+/** Whether a function sets a variable of its caller, by an assignment, a loop or `read`. */
+export function setsVariable(called: ShellFunction, name: string): boolean {
+  if (!/^\w+$/.test(name) || scopeOf(called).locals.has(name)) return false;
+  const sets = new RegExp(String.raw`(?:^|[\s;])(?:${name}=|(?:for|read(?: -\w+)*) ${name}\b)`);
+  return called.body.some(({ text }) => sets.test(text));
+}
+
 /** Matches the name of a command at the start of a command substitution or a process substitution. */
 const IN_SUBSTITUTION = /(?:[$<]\(|`)\s*(?:\w+=\S*\s+)*([\w-]+)(?![\w=-])/g;
 const ADDS = /\b(?:add|create)\b/;
@@ -111,6 +120,12 @@ export function hiddenCallsIn(line: string, functions: ReadonlyMap<string, Shell
     return ADDS.test(body) || (body.match(/[\w-]+/g) ?? []).some((word) => adds(word, seen));
   };
   return [...line.matchAll(IN_SUBSTITUTION)].flatMap(([, name = '']) => (adds(name, new Set()) ? name : []));
+}
+
+/** Returns the functions that may add something, and that a command such as `xargs bash -c 'add …'` starts. */
+export function handedOnCallsIn(words: readonly string[], functions: ReadonlyMap<string, ShellFunction>): string[] {
+  if (!words.some((word) => /^(?:xargs|parallel|(?:\S*\/)?(?:ba)?sh)$/.test(word))) return [];
+  return words.slice(1).flatMap((word) => hiddenCallsIn(`$(${word}`, functions));
 }
 
 /** Substitutes a function's arguments for `$1`, `$@` and the like in a word. */

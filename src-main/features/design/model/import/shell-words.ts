@@ -95,6 +95,7 @@ const REDIRECTION = /(?:^(?:\d+|[&*]))?(?:<<<|<<-?|<[&>]?|(?<![.=,])>[>&]?)/;
  * `<id>`.
  */
 const SHIELDED = new RegExp(String.raw`${QUOTED.source}|\$\{[^{}]*\}|(?<!<)<[\w -]+>`, 'g');
+const BEFORE_COMMAND = /^(?:if|elif|then|else|do|while|until|time|!)$/;
 /** What bash passes in place of a process substitution, `<(…)`. */
 const PIPE_FILE = '/dev/fd/63';
 
@@ -147,13 +148,29 @@ function withoutRedirections(words: readonly string[]): string[] {
  */
 export function withoutSubshells(written: readonly string[], open: number) {
   const words = [...written];
-  const at = words.findIndex((word) => !/^(?:if|elif|then|else|do|while|until|time|!)$/.test(word));
+  const at = words.findIndex((word) => !BEFORE_COMMAND.test(word));
   const begins = Number(/^\((?!\()/.test(words[at] ?? ''));
   if (begins > 0) words[at] = words[at]?.slice(1) ?? '';
   const code = words.join(' ').replaceAll(QUOTED, '');
   const ends = Number(open + begins > 0 && code.endsWith(')') && code.split(')').length > code.split('(').length);
   if (ends > 0) words.push(words.pop()?.slice(0, -1) ?? '');
   return { words: words.filter((word) => word !== ''), begins, ends };
+}
+
+/** Matches the first word of `NAME=$(nats …)`, and `NAME=$(` at the end of a line. */
+const CAPTURE = /^(\w+)=\$(\((?:(?:[\w./-]*\/)?(?:nats|rpk|kafka-topics(?:\.sh)?))?)$/;
+
+/**
+ * Rewrites the quoted words of `NAME=$(nats …)` as the subshell `(nats …)`, which runs the same command. `captured` is
+ * the variable that gets its output.
+ */
+export function withoutCapture(written: readonly string[]): { words: readonly string[]; captured?: string } {
+  const at = written.findIndex((word) => !BEFORE_COMMAND.test(word));
+  const [, captured, start = ''] = CAPTURE.exec(written[at] ?? '') ?? [];
+  if (captured === undefined || (start === '(' && at < written.length - 1)) return { words: written };
+  // In `A=$(nats …) command`, the subshell ends before the last word.
+  if (written.slice(0, -1).some((word) => word.replaceAll(QUOTED, '').includes(')'))) return { words: written };
+  return { words: written.with(at, start), captured };
 }
 
 /** For each command that `commandsOf` finds in a line, the operator that follows it, such as `&&`. */
