@@ -119,7 +119,7 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
           className={result?.at === 'replied' && result.others ? 'text-late fs-12' : 'text-2 fs-12'}
         />
       )}
-      {result?.at === 'acked' && (
+      {result?.at === 'acked' && !result.ack.isUnconfirmed && (
         <p className="text-2 fs-12">
           {result.ack.stream} {result.ack.duplicate ? 'has its message id already, in' : 'stored it as'} message{' '}
           {result.ack.seq}.

@@ -1,4 +1,5 @@
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { UNCONFIRMED_ACK } from '../model/ack-remark.ts';
 import { whyFewerCome } from '../model/publish-draft.ts';
 import type { PublishRunStatus } from '../model/publish.ts';
 
@@ -14,6 +15,7 @@ export function runLines(run: Exclude<PublishRunStatus, { at: 'idle' }>): string
   return [
     `${formatCountOf(run.sent, 'message')}: ${parts.join(', ')}.`,
     ...run.errors.map(({ text, count }) => `${formatCount(count)} × ${text}`),
+    ...(run.unconfirmed ? [`${formatCount(run.unconfirmed)} × Not checked: ${UNCONFIRMED_ACK}`] : []),
     ...[whyFewerCome(run.plan.draft, run.acked)].filter((words) => words !== null),
   ];
 }

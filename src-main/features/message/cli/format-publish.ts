@@ -7,6 +7,10 @@ export function resultLines(result: PublishResult): string[] {
   switch (result.at) {
     case 'acked': {
       const { node, seq, stream, duplicate, value } = result.ack;
+      if (result.ack.isUnconfirmed)
+        return [
+          `Acked as ${duplicate ? 'a duplicate of ' : ''}seq ${formatCount(seq)} of ${stream}.${ackRemark(result.ack)}`,
+        ];
       if (duplicate) return [`Not stored again: a duplicate of seq ${formatCount(seq)} of ${stream}.`];
       const counter = value === null ? '' : ` The counter is now ${value}.`;
       return [

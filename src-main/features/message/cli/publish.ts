@@ -10,9 +10,9 @@ import { isJetlabError, JetlabError, type ErrorData } from '#domain/errors.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { describeAckAsReply } from '../model/ack-remark.ts';
 import { EMPTY_DRAFT, NO_OPTIONS } from '../model/empty-draft.ts';
 import { messageError } from '../model/errors.ts';
+import { judgeReply } from '../model/judge-reply.ts';
 import { PAYLOAD_FILE } from '../model/payload-limit.ts';
 import type { PublishDraft, PublishOptions } from '../model/publish-draft.ts';
 import type { PublishPlan } from '../model/publish.ts';
@@ -175,14 +175,13 @@ async function sendOne(lab: Lab, cli: Cli, draft: PublishDraft): Promise<void> {
     // Add a newline only in a terminal, where a remark or the prompt would otherwise look like a part of the answer. A
     // pipe gets the exact bytes.
     if (process.stdout.isTTY && answer.length > 0 && answer.at(-1) !== 0x0a) process.stdout.write('\n');
-    if (result.error !== null) cli.out.remark(`The service answered with an error: ${result.error}`);
-    if (result.status !== undefined) cli.out.remark(`The answer has the status ${result.status}.`);
-    if (result.ackOf !== undefined) cli.out.remark(describeAckAsReply(result.ackOf));
+    const verdict = judgeReply(result);
+    if (verdict.is !== 'answer') cli.out.remark(verdict.text);
     if (result.others) cli.out.remark(`${formatCountOf(result.others, 'more answer')} came. This is the first one.`);
     if (result.others || result.ackOf !== undefined)
       cli.out.remark('To see every answer, send the request with --all.');
   } else cli.out.answer(result, () => resultLines(result));
-  const isError = result.at === 'replied' && result.error !== null;
+  const isError = result.at === 'replied' && judgeReply(result).is === 'refusal';
   if (isError || result.at === 'refused' || result.at === 'indeterminate') process.exitCode = EXIT.refused;
 }
 
@@ -201,7 +200,7 @@ async function gather(lab: Lab, cli: Cli, draft: PublishDraft): Promise<void> {
     failure === null ? [`${formatCountOf(replies.length + leftOut, 'answer')} came.`] : resultLines(failure);
   for (const line of summary) cli.out.remark(line);
   if (leftOut > 0) cli.out.remark(`Jetlab shows and checks only the first ${formatCountOf(replies.length, 'answer')}.`);
-  if (failure !== null || replies.some(({ error }) => error !== null)) process.exitCode = EXIT.refused;
+  if (failure !== null || replies.some((reply) => judgeReply(reply).is === 'refusal')) process.exitCode = EXIT.refused;
 }
 
 async function sendMany(lab: Lab, cli: Cli, plan: PublishPlan): Promise<void> {
@@ -216,7 +215,10 @@ async function sendMany(lab: Lab, cli: Cli, plan: PublishPlan): Promise<void> {
   if (run.at === 'idle') return;
   const { runLines } = await import('./format-publish-run.ts');
   cli.out.answer(run, () => runLines(run));
-  if (run.refused + run.indeterminate > 0) process.exitCode ??= EXIT.refused;
+  const isCutShort = plan.count !== null && run.sent < plan.count;
+  if (isCutShort)
+    cli.out.remark(`The run was stopped with ${formatCountOf((plan.count ?? 0) - run.sent, 'message')} unsent.`);
+  if (isCutShort || run.refused + run.indeterminate > 0) process.exitCode ??= EXIT.refused;
 }
 
 /**

@@ -1,11 +1,16 @@
 import { ttlText } from '#features/kv/model/kv-ttl.ts';
 import type { StoredAck } from './publish.ts';
 
+/** Why an ack with `isUnconfirmed` does not prove that the message is stored. */
+export const UNCONFIRMED_ACK =
+  'Jetlab cannot confirm that the stream takes this subject, so a service may have sent the ack.';
+
 /**
- * Returns a sentence to show after a publish ack if the stream has already deleted the message, or has raised its TTL.
- * Otherwise returns an empty string.
+ * Returns a sentence to show after a publish ack if it is unconfirmed, or if the stream has already deleted the message
+ * or has raised its TTL. Otherwise returns an empty string.
  */
-export function ackRemark({ isGone, ttl }: StoredAck): string {
+export function ackRemark({ isGone, ttl, isUnconfirmed }: StoredAck): string {
+  if (isUnconfirmed) return ` Not checked: ${UNCONFIRMED_ACK}`;
   if (isGone) return ' It is no longer in the stream: no consumer wants it, or one has already acked it.';
   return ttl === undefined ? '' : ` The stream keeps it for ${ttlText(ttl)}, as its delete markers need.`;
 }

@@ -20,6 +20,8 @@ const StoredAck = z.object({
   isGone: z.literal(true).optional(),
   /** The TTL that the server applied, if it differs from the publisher's. */
   ttl: z.string().optional(),
+  /** Set if Jetlab cannot confirm that this stream takes the subject, so that a service may have sent the ack. */
+  isUnconfirmed: z.literal(true).optional(),
 });
 export type StoredAck = z.infer<typeof StoredAck>;
 
@@ -41,6 +43,8 @@ export const PublishResult = z.discriminatedUnion('at', [
     status: z.string().optional(),
     /** If the reply is a JetStream ack, the name of the stream that sent it. */
     ackOf: z.string().optional(),
+    /** Set if the reply looks like an ack, and Jetlab cannot tell whether a stream or a service has sent it. */
+    mayBeAck: z.literal(true).optional(),
     /** The number of further replies that arrived soon after this one; missing if Jetlab did not wait for them. */
     others: z.number().int().optional(),
     /** How many of the further replies are acks of streams; missing if none is. */
@@ -67,6 +71,8 @@ export const Reply = z.object({
   status: z.string().optional(),
   /** If the reply is a JetStream ack, the name of the stream that sent it. */
   ackOf: z.string().optional(),
+  /** Set if the reply looks like an ack, and Jetlab cannot tell whether a stream or a service has sent it. */
+  mayBeAck: z.literal(true).optional(),
 });
 export type Reply = z.infer<typeof Reply>;
 
@@ -82,7 +88,7 @@ export type PublishPlan = z.infer<typeof PublishPlan>;
 /**
  * The progress of publishing a draft repeatedly. Each message counts once: `sent` = `acked` + `refused` +
  * `indeterminate` + `inFlight`. Core NATS has no acks, so there a message counts as acked once the server has received
- * it. A request counts as refused if the service answers with an error.
+ * it. A request counts as refused if its reply has an error or a status, and as indeterminate if only acks came.
  */
 export const PublishRunStatus = z.discriminatedUnion('at', [
   z.object({ at: z.literal('idle') }),
@@ -94,6 +100,8 @@ export const PublishRunStatus = z.discriminatedUnion('at', [
     sent: z.number(),
     acked: z.number(),
     duplicates: z.number(),
+    /** How many of `acked` have `isUnconfirmed`; missing if none has. */
+    unconfirmed: z.number().optional(),
     refused: z.number(),
     indeterminate: z.number(),
     inFlight: z.number(),

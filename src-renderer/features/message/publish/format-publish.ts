@@ -1,5 +1,6 @@
 import { hasWildcard, subjectMatches } from '#domain/subject/subject.ts';
-import { ackRemark, describeAckAsReply } from '#features/message/model/ack-remark.ts';
+import { ackRemark } from '#features/message/model/ack-remark.ts';
+import { judgeReply } from '#features/message/model/judge-reply.ts';
 import { parseTemplate } from '#features/message/model/message-template.ts';
 import type { PublishDraft } from '#features/message/model/publish-draft.ts';
 import { PublishPlan, type PublishResult, type PublishRunStatus } from '#features/message/model/publish.ts';
@@ -29,6 +30,12 @@ export function resultNote(result: PublishResult): {
       const { stream, seq, duplicate, node, value, batchCount } = result.ack;
       const by = node === null ? '' : ` by ${node}`;
       const what = batchCount === null ? `as seq ${count(seq)}` : `${batchCount} messages, up to seq ${count(seq)}`;
+      if (result.ack.isUnconfirmed)
+        return {
+          kind: 'late',
+          title: `Acked in ${took}`,
+          text: `The ack names ${duplicate ? 'a duplicate of ' : ''}seq ${count(seq)} of ${stream}.${ackRemark(result.ack)}`,
+        };
       if (duplicate) {
         return {
           kind: 'late',
@@ -49,16 +56,16 @@ export function resultNote(result: PublishResult): {
         title: `Sent to ${result.node ?? 'a server'} in ${took}`,
         text: 'Core NATS does not report who received the message.',
       };
-    case 'replied':
-      if (result.ackOf !== undefined)
-        return { kind: 'late', title: `A stream replied in ${took}`, text: describeAckAsReply(result.ackOf) };
-      return result.error === null
-        ? {
-            kind: 'ok',
-            title: `Reply received in ${took}`,
-            text: result.others ? `${counted(result.others, 'more reply', 'more replies')} came after this one.` : '',
-          }
-        : { kind: 'down', title: `Error reply received in ${took}`, text: result.error };
+    case 'replied': {
+      const verdict = judgeReply(result);
+      if (verdict.is === 'refusal')
+        return { kind: 'down', title: `Error reply received in ${took}`, text: result.error ?? verdict.text };
+      if (verdict.is === 'ack') return { kind: 'late', title: `A stream replied in ${took}`, text: verdict.text };
+      const title = `Reply received in ${took}`;
+      if (verdict.is === 'possible-ack') return { kind: 'late', title, text: verdict.text };
+      const text = result.others ? `${counted(result.others, 'more reply', 'more replies')} came after this one.` : '';
+      return { kind: 'ok', title, text };
+    }
     case 'refused':
       return { kind: 'down', title: result.error.message, text: result.error.help };
     case 'indeterminate':

@@ -5,8 +5,9 @@ import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { KvKey, KvRevisionNumber } from '#features/kv/model/kv-entry.ts';
 import { kvStreamName } from '#features/kv/model/kv-key.ts';
-import { describeAckAsReply } from '#features/message/model/ack-remark.ts';
+import { UNCONFIRMED_ACK } from '#features/message/model/ack-remark.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
+import { judgeReply } from '#features/message/model/judge-reply.ts';
 import { filterOf } from '#features/message/model/message-template.ts';
 import { firstMessageOf, PublishDraft } from '#features/message/model/publish-draft.ts';
 import { PublishPlan } from '#features/message/model/publish.ts';
@@ -67,17 +68,19 @@ export const publish = tool({
           seq: result.ack.seq,
           duplicate: result.ack.duplicate,
           alreadyDeleted: result.ack.isGone,
+          notChecked: result.ack.isUnconfirmed && UNCONFIRMED_ACK,
         };
       case 'replied': {
         const { payload, tookMs, error, headers: replyHeaders } = result;
         const { form, data, cut } = await dataOf(lab, { at: 'inline', base64: payload.slice(0, REPLY_CHARS) });
+        const verdict = judgeReply(result);
         const reply = {
           size: Buffer.byteLength(payload, 'base64'),
           form,
           data,
           cut: cut && true,
           headers: replyHeaders,
-          meaning: result.ackOf && describeAckAsReply(result.ackOf),
+          meaning: verdict.is === 'answer' ? undefined : verdict.text,
           moreReplies: result.others || undefined,
         };
         return { notice: DATA_NOTICE, result: 'replied', tookMs, serviceError: error ?? undefined, ...reply };
@@ -116,6 +119,7 @@ async function sendMany(lab: Lab, plan: PublishPlan, call: Call, note: (end: str
       refused,
       unknown: indeterminate,
       errors,
+      notChecked: run.unconfirmed && `${formatCountOf(run.unconfirmed, 'ack')}: ${UNCONFIRMED_ACK}`,
       stream: lastAck?.stream,
       lastSeq: lastAck?.seq,
       tookMs,

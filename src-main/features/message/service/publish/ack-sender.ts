@@ -27,17 +27,30 @@ export async function sendersOf(answers: readonly Msg[], captures: Captures, has
   });
 }
 
+/** The subjects that Jetlab has found for the streams of a name. `isComplete` if no other message can reach them. */
+export interface FoundSubjects {
+  subjects: string[];
+  isComplete: boolean;
+}
+
 /**
- * Caches a check per stream, because it can cost a request and a run gets many acks. A result of `false` is not cached,
- * because the stream may get the subject later.
+ * Returns a check of whether a stream takes a subject; `null` if Jetlab cannot tell. It reads the subjects once per
+ * stream, because that costs a request and a run gets many acks. After a result of `false` it reads them again, because
+ * the stream may get the subject later.
  */
-export function oncePerStream(check: (stream: string, subject: string) => Promise<boolean | null>): typeof check {
-  const results = new Map<string, Promise<boolean | null>>();
+export function capturesBy(
+  read: (stream: string) => Promise<FoundSubjects>,
+  takes: (patterns: readonly string[], subject: string) => boolean,
+): (stream: string, subject: string) => Promise<boolean | null> {
+  const cache = new Map<string, Promise<FoundSubjects>>();
   return async (stream, subject) => {
-    const result = results.get(stream) ?? check(stream, subject);
-    results.set(stream, result);
-    if ((await result) === false) results.delete(stream);
-    return result;
+    const found = cache.get(stream) ?? read(stream);
+    cache.set(stream, found);
+    const { subjects, isComplete } = await found;
+    if (takes(subjects, subject)) return true;
+    if (!isComplete) return null;
+    cache.delete(stream);
+    return false;
   };
 }
 

@@ -10,6 +10,8 @@ export async function checkAfterAck(
   { headers }: Outgoing,
 ): Promise<PublishResult> {
   if (result.at !== 'acked' || result.ack.duplicate || result.ack.batchCount !== null) return result;
+  // The stream of that name here may be another one than the ack means.
+  if (result.ack.isUnconfirmed) return result;
   const { stream, seq } = result.ack;
   try {
     const stored = await readFromLeader(account, stream, { seq });

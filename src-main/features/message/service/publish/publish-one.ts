@@ -9,7 +9,7 @@ import type { PublishResult, Reply } from '../../model/publish.ts';
 import { serviceErrorOf } from '../service-error.ts';
 import { hasHeaders, objectOf, sendersOf, type Sender } from './ack-sender.ts';
 import type { Outgoing } from './outgoing.ts';
-import { watchDenials } from './watch-denials.ts';
+import { watchDenials, type Denials } from './watch-denials.ts';
 
 export interface PublishTo {
   connection: NatsConnection;
@@ -47,15 +47,13 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
   const startedAt = performance.now();
   const took = () => performance.now() - startedAt;
   const { connection, how, timeoutMs } = to;
-  const { subject, payload, headers, reply } = message;
+  const { subject, payload, headers } = message;
   const options = headers ? { headers } : {};
   try {
     if (how === 'core') {
       using denials = watchDenials(connection);
-      connection.publish(subject, payload, { ...options, ...(reply === '' ? {} : { reply }) });
-      const sent = await confirmSent(to, subject);
-      const error = await denials.takePublish(subject);
-      return error === null ? sent : failure(error, { ...to, subject, tookMs: took() });
+      const { sent, denied } = await publishCore([message], to, denials);
+      return denied[0] ?? sent;
     }
     if (how === 'request' && to.waitsForMoreReplies) {
       const [heard, confirmation] = [answersOf(message, to), confirmSent(to, subject)];
@@ -78,12 +76,14 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
         ...(others.length > 0 && { otherHeaders }),
       };
     }
-    const answer =
-      how === 'jetstream' && to.hasEdges
-        ? await bestAck(message, to)
-        : await connection.request(subject, payload, { ...options, timeout: timeoutMs });
+    if (how === 'request') {
+      const reply = await serviceReply(message, to);
+      return reply === null ? { at: 'indeterminate', tookMs: took(), reason: NO_REPLY } : replied(reply, startedAt);
+    }
+    const answer = to.hasEdges
+      ? await bestAck(message, to)
+      : await connection.request(subject, payload, { ...options, timeout: timeoutMs });
     if (answer === null) return { at: 'indeterminate', tookMs: took(), reason: NO_ACK };
-    if (how === 'request') return replied({ answer, at: performance.now() }, startedAt);
     return await ackOf(answer, { subject, tookMs: took() }, to);
   } catch (error) {
     return failure(error, { ...to, subject, tookMs: took() });
@@ -115,6 +115,22 @@ export async function gatherReplies({ subject, payload, headers }: Outgoing, to:
   return { replies, leftOut, failure: failed };
 }
 
+/**
+ * Sends messages with Core NATS, then waits for one confirmation that the server has received them all.
+ *
+ * @returns a refusal for each message that the login may not publish, and in `sent` the result of all others
+ */
+export async function publishCore(messages: readonly Outgoing[], to: PublishTo, denials: Denials) {
+  for (const { subject, payload, headers, reply } of messages)
+    to.connection.publish(subject, payload, { ...(headers ? { headers } : {}), ...(reply === '' ? {} : { reply }) });
+  const subjects = messages.map(({ subject }) => subject);
+  const sent = await confirmSent(to, subjects[0] ?? '');
+  const denied = (await denials.takePublishes(subjects)).flatMap((error) =>
+    error === null ? [] : failure(error, { ...to, subject: error.subject, tookMs: sent.tookMs }),
+  );
+  return { sent, denied };
+}
+
 /** Waits until the server confirms that it has received all earlier messages. */
 export async function confirmSent(to: PublishTo, subject: string): Promise<PublishResult> {
   const startedAt = performance.now();
@@ -144,7 +160,8 @@ export async function ackOf(
     const reason = 'The answer is not an ack of a stream. Probably a service subscribes to this subject.';
     return { at: 'indeterminate', tookMs, reason };
   }
-  if (!to.hasEdges && (await to.captures?.(stream, subject)) === false) {
+  const isCaptured = await to.captures?.(stream, subject);
+  if (isCaptured === false) {
     const reason = `The answer has the form of an ack of ${stream}, but no stream of that name takes this subject. Probably a service has sent it.`;
     return { at: 'indeterminate', tookMs, reason };
   }
@@ -156,6 +173,7 @@ export async function ackOf(
     node,
     value: typeof val === 'string' ? val : null,
     batchCount: typeof count === 'number' ? count : null,
+    ...(isCaptured === null && { isUnconfirmed: true as const }),
   };
   return { at: 'acked', tookMs, ack };
 }
@@ -189,16 +207,36 @@ async function answersOf(message: Outgoing, to: PublishTo) {
 }
 
 /**
- * Publishes a message that several streams may answer. Returns the first ack, or the first refusal if no stream stored
- * the message; `null` if there was no response.
+ * Sends a request, and returns the first reply of a service. A stream often acks before a service answers, so an ack is
+ * returned only if nothing else comes within the timeout. Returns `null` if there was no reply.
+ */
+async function serviceReply(message: Outgoing, to: PublishTo): Promise<Answer | null> {
+  let ack: Answer | null = null;
+  for await (const answer of await askAll(message, { ...to, moreRepliesMs: to.timeoutMs })) {
+    const [reply = null] = await withSenders([{ answer, at: performance.now() }], message.subject, to);
+    if (reply?.sender?.is === 'service') return reply;
+    ack ??= reply;
+  }
+  return ack;
+}
+
+/**
+ * Publishes a message that several streams and services may answer. Returns the first ack of a stream that takes the
+ * subject, or else the first other answer, or else the first refusal; `null` if there was no response.
  */
 async function bestAck(message: Outgoing, to: PublishTo): Promise<Msg | null> {
   let refusal: Msg | null = null;
+  let other: Msg | null = null;
   for await (const answer of await askAll(message, to)) {
-    if (!isServerError(objectOf(answer)['error'])) return answer;
-    refusal ??= answer;
+    if (isServerError(objectOf(answer)['error'])) {
+      refusal ??= answer;
+      continue;
+    }
+    const result = await ackOf(answer, { subject: message.subject, tookMs: 0 }, to);
+    if (result.at === 'acked' && !result.ack.isUnconfirmed) return answer;
+    other ??= answer;
   }
-  return refusal;
+  return other ?? refusal;
 }
 
 function askAll({ subject, payload, headers }: Outgoing, { connection, timeoutMs, moreRepliesMs }: PublishTo) {
@@ -221,6 +259,7 @@ function replied({ answer, at, sender }: Answer, startedAt: number) {
     error: serviceErrorOf(answer.headers),
     ...(answer.headers?.hasError && { status: answer.headers.status }),
     ...(sender?.is === 'stream' && { ackOf: sender.stream }),
+    ...(sender?.is === 'unknown' && { mayBeAck: true as const }),
   };
 }
 

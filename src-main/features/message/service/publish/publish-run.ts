@@ -1,10 +1,13 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Pacer, sliceOf } from '#broker/load/index.ts';
+import { toErrorData } from '#domain/to-error-data.ts';
 import type { Cell } from '#platform/rpc/cell.ts';
 import { Turns } from '#platform/rpc/turns.ts';
+import { judgeReply } from '../../model/judge-reply.ts';
 import type { PublishPlan, PublishResult, PublishRunStatus } from '../../model/publish.ts';
 import { outgoingOf, type Outgoing } from './outgoing.ts';
-import { confirmSent, publishOne, type PublishTo } from './publish-one.ts';
+import { publishCore, publishOne, type PublishTo } from './publish-one.ts';
+import { watchDenials } from './watch-denials.ts';
 
 /** Maximum number of messages that wait for their ack. */
 const WINDOW = 256;
@@ -25,6 +28,13 @@ const MAX_ERRORS = 20;
  * left out.
  */
 const MAX_SHOWN_CHARACTERS = 1_000_000;
+
+const COUNTED_AS = {
+  answer: 'acked',
+  refusal: 'refused',
+  ack: 'indeterminate',
+  'possible-ack': 'indeterminate',
+} as const;
 
 type Running = Exclude<PublishRunStatus, { at: 'idle' }>;
 
@@ -91,14 +101,23 @@ export class PublishRun {
     const fits = Math.max(1, Math.floor(MAX_BYTES_IN_FLIGHT / Math.max(1, payload.length)));
     const window = Math.min(to.how === 'core' ? CORE_WINDOW : WINDOW, fits);
     const open = new Set<Promise<void>>();
-    const follow = (work: Promise<PublishResult>, messages: number): void => {
+    using denials = watchDenials(to.connection);
+    const follow = (work: Promise<void>, messages: number): void => {
       this.#state.sent += messages;
       this.#state.inFlight += messages;
-      const counted: Promise<void> = work.then((result) => {
-        open.delete(counted);
-        this.#count(result, messages);
-      });
+      const counted: Promise<void> = work.then(() => void open.delete(counted));
       open.add(counted);
+    };
+    const sendOne = async (one: Outgoing) => this.#count(await publishOne(one, to), 1);
+    const sendCore = async (all: readonly Outgoing[]) => {
+      try {
+        const { sent, denied } = await publishCore(all, to, denials);
+        for (const refusal of denied) this.#count(refusal, 1);
+        if (denied.length < all.length) this.#count(sent, all.length - denied.length);
+      } catch (error) {
+        // The client has refused one message, but may have sent those before it.
+        this.#count({ at: 'indeterminate', tookMs: 0, reason: toErrorData(error, 'publish').message }, all.length);
+      }
     };
     const turns = new Turns();
     let index = 0;
@@ -109,10 +128,10 @@ export class PublishRun {
       for (let i = 0; i < due && !signal.aborted; i++) {
         const next = message({ index: index++, now: Date.now(), random: Math.random });
         if (to.how === 'core') unsent.push(next);
-        else follow(publishOne(next, to), 1);
+        else follow(sendOne(next), 1);
         if (turns.isDue) await turns.give();
       }
-      if (unsent.length > 0) follow(sendAll(unsent, to), unsent.length);
+      if (unsent.length > 0) follow(sendCore(unsent), unsent.length);
       this.#set({});
       if (pacer !== null && due < freeSlots)
         await delay(sliceOf(rate ?? 1), undefined, { signal }).catch(() => undefined);
@@ -128,9 +147,10 @@ export class PublishRun {
     if (result.at === 'refused') {
       state.refused += messages;
       this.#note(result.error.message, messages);
-    } else if (result.at === 'replied' && result.error !== null) {
-      state.refused += messages;
-      this.#note(`The service answered with an error: ${result.error}`, messages);
+    } else if (result.at === 'replied') {
+      const verdict = judgeReply(result);
+      state[COUNTED_AS[verdict.is]] += messages;
+      if (verdict.is !== 'answer') this.#note(verdict.text, messages);
     } else if (result.at === 'indeterminate') {
       state.indeterminate += messages;
       this.#note(result.reason, messages);
@@ -139,15 +159,16 @@ export class PublishRun {
       if (result.at !== 'acked') return;
       state.lastAck = result.ack;
       if (result.ack.duplicate) state.duplicates++;
+      if (result.ack.isUnconfirmed) state.unconfirmed = (state.unconfirmed ?? 0) + 1;
     }
   }
 
   /**
    * Counts an error by its text. Sequences and other numbers in the text are masked, so that errors of one kind are
-   * counted together. Error codes are not masked.
+   * counted together. Error codes and statuses are not masked.
    */
   #note(text: string, messages: number): void {
-    const masked = text.replaceAll(/(?<![(\w])\d+/g, '…');
+    const masked = text.replaceAll(/(?<![(\w]|the status )\d+/g, '…');
     const key = this.#errors.has(masked) || this.#errors.size < MAX_ERRORS ? masked : 'Other reasons';
     this.#errors.set(key, (this.#errors.get(key) ?? 0) + messages);
   }
@@ -164,12 +185,4 @@ export class PublishRun {
     this.#state = Object.assign(this.#state, change, { errors });
     this.status.set({ ...this.#state }, change.at === undefined ? 'measure' : 'now');
   }
-}
-
-/** Sends several messages with Core NATS, then waits for one confirmation that the server has received them all. */
-function sendAll(messages: readonly Outgoing[], to: PublishTo): Promise<PublishResult> {
-  for (const { subject, payload, headers, reply } of messages) {
-    to.connection.publish(subject, payload, { ...(headers ? { headers } : {}), ...(reply === '' ? {} : { reply }) });
-  }
-  return confirmSent(to, messages[0]?.subject ?? '');
 }

@@ -23,7 +23,7 @@ import {
   type PublishCheckContext,
 } from '../../model/publish-draft.ts';
 import { type PublishPlan, type PublishRunStatus } from '../../model/publish.ts';
-import { oncePerStream } from './ack-sender.ts';
+import { capturesBy, type FoundSubjects } from './ack-sender.ts';
 import { checkAfterAck } from './after-ack.ts';
 import { outgoingOf } from './outgoing.ts';
 import { publishBatch } from './publish-batch.ts';
@@ -99,28 +99,34 @@ export class PublishService {
     return whyDown(this.#target.status.groups.value, owner.name) ?? natsError('no-leader', { asset: owner.name });
   }
 
-  /** Whether a stream takes a subject; `null` if Jetlab cannot tell. */
-  async #captures(stream: string, subject: string): Promise<boolean | null> {
+  /** Whether a message on a subject matches one of the patterns, itself or after a mapping. */
+  #takes(patterns: readonly string[], subject: string): boolean {
     const mapped = mapSubject(this.#extras?.present.mappings ?? [], subject).flatMap(({ subject: to }) => to ?? []);
-    const takes = (patterns: readonly string[] = []): boolean =>
-      [subject, ...mapped].some((one) => patterns.some((pattern) => subjectMatches(one, pattern)));
-    if (takes(this.#streams().find(({ name }) => name === stream)?.subjects)) return true;
-    // Ask the servers, because Jetlab's list of streams can lack a new stream or subject, and omits the edges' streams.
+    return [subject, ...mapped].some((one) => patterns.some((pattern) => subjectMatches(one, pattern)));
+  }
+
+  /** Asks the servers, because Jetlab's list of streams can lack a new stream or subject, and omits those of edges. */
+  async #subjectsOf(stream: string): Promise<FoundSubjects> {
     const { account, edges = new Map<string, never>(), isSelfContained = false } = this.#target.run;
     const asked = [account, ...edges.values()].map(({ api }) =>
       api.streamInfo(stream, { request: `the subjects of ${stream}`, stream }).then(
-        ({ config }) => takes(config.subjects),
-        (error: unknown) => (isJetlabError(error, 'stream-not-found') ? false : null),
+        ({ config }) => config.subjects ?? [],
+        (error: unknown) => (isJetlabError(error, 'stream-not-found') ? [] : null),
       ),
     );
     const answers = await Promise.all(asked);
-    if (answers.includes(true)) return true;
-    return isSelfContained && !answers.includes(null) ? false : null;
+    return { subjects: answers.flatMap((one) => one ?? []), isComplete: isSelfContained && !answers.includes(null) };
   }
 
   /** Like `to`, but adds `captures`, which verifies that an ack really comes from a stream. */
   async #toChecked(draft: Pick<PublishDraft, 'how' | 'timeoutMs'>): Promise<PublishTo> {
-    const captures = oncePerStream((stream, subject) => this.#captures(stream, subject));
+    const askServers = capturesBy(
+      (stream) => this.#subjectsOf(stream),
+      (patterns, subject) => this.#takes(patterns, subject),
+    );
+    const captures = async (stream: string, subject: string) =>
+      this.#takes(this.#streams().find(({ name }) => name === stream)?.subjects ?? [], subject) ||
+      askServers(stream, subject);
     return { ...(await this.to(draft)), captures };
   }
 

@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
+import { Access } from '#domain/access/access.ts';
 import { newStreamConfig } from '#features/stream/model/config/index.ts';
 import { ackRemark } from '../../model/ack-remark.ts';
 import { EMPTY_DRAFT, NO_OPTIONS } from '../../model/empty-draft.ts';
@@ -214,6 +215,54 @@ test('a run counts the errors of a service as refused', async () => {
   service.unsubscribe();
 });
 
+/** Publishes a draft several times, and returns the status at the end. */
+async function repeat(change: Change, count: number) {
+  const run = lab.topic('publish.run', null);
+  await lab.call('publish.start', { draft: draft(change), count, rate: null });
+  await until('the run ends', () => run.value.at === 'ended' && run.value.plan.draft.subject === change.subject);
+  return run.value;
+}
+
+test('a run of requests counts neither the ack of a stream nor a status as an answer', async () => {
+  await (await jetstreamManager(app)).streams.add({ name: 'ASKED', subjects: ['asked.*'], allow_direct: true });
+  const late = app.subscribe('asked.late', { callback: (_, asked) => void setTimeout(() => asked.respond('ok'), 300) });
+  const missing = { subject: '$JS.API.DIRECT.GET.ASKED', how: 'request', body: '{"seq":999}' } as const;
+  await until('the stream answers', async () => (await send(missing)).at === 'replied');
+  await until('the service answers', async () => {
+    const result = await lab.call('publish.send', {
+      ...draft({ subject: 'asked.late', how: 'request' }),
+      moreRepliesMs: 1_000,
+    });
+    return result.at === 'replied' && result.others === 1;
+  });
+
+  expect(await repeat({ subject: 'asked.nobody', how: 'request', timeoutMs: 1_000 }, 3)).toMatchObject({
+    acked: 0,
+    indeterminate: 3,
+    errors: [{ text: expect.stringContaining('the ack of the stream ASKED') }],
+  });
+  expect(await repeat({ subject: 'asked.late', how: 'request' }, 3)).toMatchObject({ acked: 3, errors: [] });
+  expect(await repeat(missing, 3)).toMatchObject({
+    acked: 0,
+    refused: 3,
+    errors: [{ text: 'The answer has the status 404 Message Not Found.' }],
+  });
+  expect(await repeat({ subject: 'nobody.b', how: 'request' }, 3)).toMatchObject({ acked: 0, refused: 3 });
+  late.unsubscribe();
+});
+
+test('a run checks the ack of each subject, also after a real ack of the same stream', async () => {
+  const relay = app.subscribe('relay', { callback: (_, asked) => void asked.respond('{"stream":"PUB","seq":1}') });
+  await until('it answers', async () => (await send({ subject: 'relay' })).at === 'indeterminate');
+  const run = lab.topic('publish.run', null);
+
+  await lab.call('publish.start', { draft: draft({ subject: '{{cycle pub.a relay}}' }), count: 6, rate: 20 });
+  await until('the run ends', () => run.value.at === 'ended' && run.value.plan.count === 6);
+
+  expect(run.value).toMatchObject({ acked: 3, indeterminate: 3 });
+  relay.unsubscribe();
+});
+
 test('an atomic batch is stored whole, or not at all', async () => {
   const manager = await jetstreamManager(app);
   const messages = [1, 2, 3].map((i) => draft({ subject: `pub.batch.${i}` }));
@@ -340,4 +389,37 @@ test('a message is not dropped if the node of the connection was killed a moment
 
     expect(await sendCore()).toMatchObject({ at: 'sent', node: expect.not.stringMatching(node) as string });
   }
+});
+
+test('with a share, an ack that Jetlab cannot confirm is marked, and a real one is not', async () => {
+  await using own = await TestCore.ready({ elections: 'quick' });
+  await own.call(
+    'access.write',
+    Access.parse({
+      mode: 'open',
+      encryption: 'none',
+      accounts: [
+        { name: 'LAB', users: [] },
+        { name: 'SHOP', users: [{ name: 'eve' }] },
+      ],
+      shares: [{ kind: 'stream', subject: 'orders.*', from: 'LAB', to: 'SHOP' }],
+    }),
+  );
+  const connection = await own.connect();
+  await (await jetstreamManager(connection)).streams.add({ name: 'PUB', subjects: ['pub.>'] });
+  connection.subscribe('gateway', { callback: (_, asked) => void asked.respond('{"stream":"PUB","seq":1}') });
+  const ackOn = (subject: string) =>
+    until(`an ack comes on ${subject}`, async () => {
+      const result = await own.call('publish.send', draft({ subject }));
+      return result.at === 'acked' && result.ack;
+    });
+
+  expect(await ackOn('pub.a')).not.toHaveProperty('isUnconfirmed');
+  expect(ackRemark(await ackOn('gateway'))).toContain('Not checked');
+
+  const run = own.topic('publish.run', null);
+  await own.call('publish.start', { draft: draft({ subject: '{{cycle pub.a gateway}}' }), count: 4, rate: null });
+  await until('the run ends', () => run.value.at === 'ended');
+  expect(run.value).toMatchObject({ acked: 4, unconfirmed: 2 });
+  await connection.close();
 });

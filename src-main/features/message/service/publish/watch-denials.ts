@@ -23,14 +23,16 @@ export function watchDenials(connection: NatsConnection) {
       else publishes.set(error.subject, [error]);
     }
   })();
+  const take = (subject: string): PermissionViolationError | null => {
+    const errors = publishes.get(subject);
+    if (errors?.length === 1) publishes.delete(subject);
+    return errors?.pop() ?? null;
+  };
   return {
     /** Returns the denial of a publish to this subject, if there was one. Each is returned once. */
-    async takePublish(subject: string): Promise<PermissionViolationError | null> {
-      await nextTurn();
-      const errors = publishes.get(subject) ?? [];
-      if (errors.length === 1) publishes.delete(subject);
-      return errors.pop() ?? null;
-    },
+    takePublish: (subject: string) => nextTurn().then(() => take(subject)),
+    /** Like `takePublish`, for several messages. */
+    takePublishes: (subjects: readonly string[]) => nextTurn().then(() => subjects.map(take)),
     /** The subjects of the denied subscriptions. */
     subscriptions: (): Promise<string[]> => nextTurn().then(() => [...subscriptions]),
     [Symbol.dispose]: () => statuses.stop(),

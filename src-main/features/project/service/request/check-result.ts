@@ -1,6 +1,6 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { describeAckAsReply } from '#features/message/model/ack-remark.ts';
+import { describeAckAsReply, UNCONFIRMED_ACK } from '#features/message/model/ack-remark.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { NO_REPLY } from '#features/message/service/publish/publish-one.ts';
 import { compareBody, differences } from '../../model/request/differences.ts';
@@ -92,6 +92,7 @@ function arrivalCheck(how: Asked['how'], expect: Expected, result: PublishResult
   }
   if (result.at !== 'acked' || (stream !== undefined && result.ack.stream !== stream))
     return failed(`${stream === undefined ? 'No stream acked' : `${stream} did not ack`} the message`, seen);
+  if (result.ack.isUnconfirmed) return unchecked(`Whether ${result.ack.stream} stores the message`, UNCONFIRMED_ACK);
   const isStored = !result.ack.duplicate && !result.ack.isGone;
   return held(`${stream ?? 'A stream'} ${isStored ? 'stores' : 'acks'} the message`, seen);
 }

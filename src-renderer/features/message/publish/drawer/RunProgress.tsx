@@ -1,7 +1,8 @@
+import { UNCONFIRMED_ACK } from '#features/message/model/ack-remark.ts';
 import { whyFewerCome } from '#features/message/model/publish-draft.ts';
 import type { PublishRunStatus } from '#features/message/model/publish.ts';
 import { Button } from '#renderer/ui/Button.tsx';
-import { count } from '#renderer/ui/figures.ts';
+import { count, counted } from '#renderer/ui/figures.ts';
 import { Section } from '#renderer/ui/Inspector.tsx';
 import { Meter } from '#renderer/ui/Meter.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
@@ -18,6 +19,7 @@ export function RunProgress({ run, onStop }: RunProgressProps) {
   const all = run.plan.count;
   const text = all === null ? `${count(run.sent)} sent` : `${count(run.sent)} of ${count(all)}`;
   const isOver = run.at === 'ended';
+  const isClean = run.refused + run.indeterminate === 0 && !run.unconfirmed;
   const fewer = whyFewerCome(run.plan.draft, run.acked);
   return (
     <Section
@@ -31,12 +33,22 @@ export function RunProgress({ run, onStop }: RunProgressProps) {
       }
     >
       {all !== null && (
-        <Meter label="Messages published" share={run.sent / all} text={text} tone={isOver ? 'ok' : 'accent'} />
+        <Meter
+          label="Messages published"
+          share={run.sent / all}
+          text={text}
+          tone={isOver ? (isClean ? 'ok' : 'late') : 'accent'}
+        />
       )}
       <p className={styles.note} role={isOver ? 'status' : undefined}>
         {text}: {describeRun(run)}
       </p>
       {fewer !== null && <Note kind="late">{fewer}</Note>}
+      {run.unconfirmed !== undefined && (
+        <Note kind="late" title={`${counted(run.unconfirmed, 'ack')} not checked`}>
+          {UNCONFIRMED_ACK}
+        </Note>
+      )}
       {run.errors.length > 0 && (
         <ul className={styles.reasons} aria-label="Reasons">
           {run.errors.map((error) => (
