@@ -37,6 +37,8 @@ export class Session implements AsyncDisposable {
   readonly revisions = new Set<string>();
   /** The periods in which the assistant ran a program, in milliseconds since the epoch. */
   readonly programRuns: { from: number; to: number }[] = [];
+  /** The ids of the mocks that the assistant has started. */
+  readonly mocks = new Set<string>();
   hasStartedLab = false;
   readonly #faults = new Map<Injection, { timer: NodeJS.Timeout; disconnect(): void }>();
   readonly #calls = new Set<Promise<unknown>>();

@@ -1,6 +1,8 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { Client } from '@modelcontextprotocol/client';
+import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
+import { expect, onTestFinished, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { cloneShop, ENTRY } from './testing/shop.ts';
 
@@ -39,4 +41,35 @@ test('without a project, jetlab mock runs the mocks of the workspace, and masks 
   expect((await jetlab('request', 'run', 'plain/requests')).out).toContain('The mock door');
   for (const path of ['plain/mocks/door.yaml', 'plain/mocks'])
     expect(await jetlab('request', 'check', path)).toMatchObject({ code: 0, out: expect.stringContaining('1 file') });
+});
+
+test('an assistant needs consent to stop the mock of the user, and jetlab mock ends with its last mock', async () => {
+  await using shop = await cloneShop();
+  await writeFile(join(shop.shop, 'core.yaml'), 'jetlab: request\nsubject: bell\nhow: core');
+  expect(await shop.jetlab('up', '--detach')).toMatchObject({ code: 0 });
+  const assistant = async (...flags: string[]) => {
+    const client = new Client({ name: 'test', version: '1' });
+    const [args, env] = [[ENTRY, 'mcp', ...flags], shop.env as Record<string, string>];
+    await client.connect(new StdioClientTransport({ command: process.execPath, args, env, cwd: shop.shop }));
+    onTestFinished(() => client.close());
+    return async (name: string, input = {}) => (await client.callTool({ name, arguments: input })).structuredContent;
+  };
+  const [unasked, allowed] = [await assistant(), await assistant('--allow', 'delete', '--allow', 'run')];
+  const stop = { stop: 'payments.yaml' };
+  await unasked('mocks', { start: 'payments.yaml' });
+  expect(await unasked('mocks', stop)).toMatchObject({ mocks: [{ isRunning: false }] });
+  const mock = shop.start([ENTRY, 'mock']);
+  await until('the mock answers', () => mock.output.out.includes('Payments answers'));
+
+  expect(JSON.stringify(await unasked('mocks', stop))).toContain('--allow delete');
+  expect(await unasked('mocks')).toMatchObject({ mocks: [{ isRunning: true }] });
+  expect(await allowed('mocks', stop)).toMatchObject({ mocks: [{ isRunning: false }] });
+  expect(await mock.ended).toMatchObject({ code: 1, err: expect.stringContaining('Payments has stopped') });
+
+  expect(JSON.stringify(await unasked('run_requests', { paths: ['none'] }))).toContain('no file or folder none');
+  expect(await allowed('run_requests', { paths: ['core.yaml'], variables: { unused: '1' } })).toMatchObject({
+    asExpected: null,
+    remarks: [expect.stringContaining('No request uses the variable unused.')],
+    requests: [{ asExpected: null, held: 0, notChecked: [expect.any(String)] }],
+  });
 });

@@ -48,26 +48,29 @@ export function mockCommand(mock: Command, cli: () => Cli): void {
           mocks.set(id, file);
         }
         const printed = new Map<string, RunningMock>();
+        const allStopped = Promise.withResolvers<'stopped'>();
         const stopPrinting = lab.host.watch('mock.running', null, (running) => {
           for (const item of running.filter(({ id }) => mocks.has(id))) {
             print(cli(), item, printed.get(item.id));
             printed.set(item.id, item);
           }
-          for (const [id, { name }] of printed) {
+          for (const [id, file] of mocks) {
             if (running.some((item) => item.id === id)) continue;
+            out.remark(`${printed.get(id)?.name ?? file.name} has stopped.`);
             printed.delete(id);
             mocks.delete(id);
-            out.remark(`${name} has stopped.`);
           }
+          if (mocks.size === 0) allStopped.resolve('stopped');
         });
         const folders = () => [...mocks.values()].map(({ path }) => dirname(resolve(path)));
         const stopWatching = watchFolders(folders, () => void reload(lab, mocks, cli()));
         out.remark('Press Ctrl C to stop.');
-        const end = await Promise.race([interrupted, untilDown(lab, cli())])
+        const end = await Promise.race([interrupted, allStopped.promise, untilDown(lab, cli())])
           .finally(stopPrinting)
           .finally(stopWatching);
         if (end === 'down') out.remark('The lab is stopping, so the mocks have ended.');
-        process.exitCode = end === 'down' ? EXIT.lostContact : EXIT.interrupted;
+        if (end === 'stopped') out.remark('No mock is left: a window or an assistant has stopped the last one.');
+        process.exitCode = end === 'down' ? EXIT.lostContact : end === 'stopped' ? EXIT.refused : EXIT.interrupted;
       } finally {
         for (const id of mocks.keys()) await lab.host.call('mock.stop', { id }).catch(() => undefined);
       }

@@ -82,9 +82,8 @@ test('an assistant gets nothing from outside a project; `jetlab up` and a case n
   await until('both mocks answer', () => byPath.output.out.includes('answers on weight'));
   const elsewhere = { path: expect.stringMatching(/elsewhere.price\.yaml$/), isRunning: true };
   expect(await call('mocks')).toMatchObject({ mocks: [{ path: 'price.yaml', isRunning: true }, elsewhere] });
-  expect(await call('mocks', { stop: 'price.yaml' })).toMatchObject({ mocks: [{ isRunning: false }, elsewhere] });
-  await until('the command says so', () => byPath.output.err.includes('./mocks/price.yaml has stopped'));
-  expect((await jetlab('request', 'run', 'ask.yaml')).out).toContain('failed');
+  expect(await call('mocks', { stop: 'price.yaml' })).toMatchObject({ error: expect.any(String) });
+  expect(await call('mocks')).toMatchObject({ mocks: [{ isRunning: true }, elsewhere] });
   expect(await call('mocks', { stop: 'prize.yaml' })).toMatchObject({ error: expect.any(String) });
   expect(await call('check_design', { file: 'design.yaml' })).toMatchObject({
     rulesNotRead: expect.stringContaining('jetlab.rules.yaml'),

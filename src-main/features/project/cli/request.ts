@@ -138,7 +138,7 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, warn: War
     variables: { ...file.variables, ...sends.variablesFor(file) },
   }));
   for (const name of unusedVariables(files, options.var))
-    warn({ file: '', text: `No request uses the variable ${name} of --var.` });
+    warn({ file: '', text: `No request uses the variable ${name}${isAssistant ? '' : ' of --var'}.` });
   const outcomes = await withOwnedWork(targetCli, async (lab) => {
     const print = (sent: Outcomes[number]) => out.item(sent, (style) => outcomeLines(sent, style));
     if (options.during === undefined) return sendAll(lab, requests, sends, print);

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { z } from 'zod';
 import { assistantGuard } from '#cli/assistant-guard.ts';
@@ -25,7 +26,8 @@ interface Sent {
  * work without that feature.
  */
 interface MockHost {
-  call(name: 'mock.start' | 'mock.stop', input: object): Promise<unknown>;
+  call(name: 'mock.start', input: { name: string }): Promise<{ id: string }>;
+  call(name: 'mock.stop', input: { id: string }): Promise<unknown>;
   watch<Value>(name: 'mock.files' | 'mock.running', params: null, onValue: (value: Value) => void): () => void;
 }
 
@@ -41,7 +43,7 @@ export const runRequests = tool({
     "Sends the project's request files (YAML with `jetlab: request`), and checks what they expect. Returns for each file whether it is as expected (null if it was not fully checked), and each expectation that failed. The user is asked first. Files that need secrets or environment variables fail.",
   input: z.strictObject({
     paths: z.array(z.string()).default([]).describe('files or folders; by default all requests of the project'),
-    variables: z.record(z.string(), z.string()).default({}).describe('values for {{name}}, as with --var'),
+    variables: z.record(z.string(), z.string()).default({}).describe('values for {{name}}'),
   }),
   does: 'changes',
   reachesPrograms: true,
@@ -50,6 +52,8 @@ export const runRequests = tool({
   async run({ paths, variables }, call) {
     const { cli, workspaceFlags } = call.session;
     const allowed = paths.map((path) => assistantGuard(cli).require(resolve(path)));
+    const missing = paths.find((path) => !existsSync(resolve(path)));
+    if (missing !== undefined) throw badInput('run_requests', `there is no file or folder ${missing}`);
     const which = paths.length === 0 ? 'all requests of the project' : `the requests in ${paths.join(', ')}`;
     const what = Object.keys(variables).length === 0 ? which : `${which} with ${JSON.stringify(variables)}`;
     const effect = 'They are sent as their files say. A request can change or delete data, as any message can.';
@@ -101,7 +105,7 @@ export const mocks = tool({
   name: 'mocks',
   title: 'List, start or stop mocks',
   description:
-    "Lists the project's mocks, which answer in place of services that are not running, and starts or stops one. A mock that you start runs until you stop it, or until this session ends.",
+    "Lists the project's mocks, which answer in place of services that are not running, and starts or stops one. A mock that you start runs until you stop it, or until this session ends. Stopping another one asks the user.",
   input: z.strictObject({
     start: z.string().optional().describe('the path of a mock, as the list has it'),
     stop: z.string().optional(),
@@ -114,9 +118,18 @@ export const mocks = tool({
     const running = () =>
       firstValue<{ id: string; file: string; subject: string; calls: number }[]>(host, 'mock.running');
     const before = await running();
-    for (const { id } of before.filter(({ file }) => file === stop)) await host.call('mock.stop', { id });
+    const stopped = before.filter(({ file }) => file === stop);
+    if (stopped.some(({ id }) => !call.session.mocks.has(id))) {
+      const effect = 'The assistant has not started it. Programs that rely on it get no more answers.';
+      call.agree({ kind: 'delete', act: `stop the mock ${stop}`, effect });
+    }
+    for (const { id } of stopped) await host.call('mock.stop', { id });
+    if (stopped.length > 0) await call.note('run', `mock ${stop}`, `The assistant has stopped the mock ${stop}.`);
     if (start !== undefined && !before.some(({ file }) => file === start)) {
-      await call.session.keep((own) => (own as unknown as MockHost).call('mock.start', { name: start }));
+      await call.session.keep(async (own) => {
+        const { id } = await (own as unknown as MockHost).call('mock.start', { name: start });
+        call.session.mocks.add(id);
+      });
       await call.note('run', `mock ${start}`, `The assistant has started the mock ${start}.`);
     }
     const [{ files }, now] = await Promise.all([
