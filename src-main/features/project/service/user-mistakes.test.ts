@@ -60,3 +60,10 @@ test.each([
 ])('a problem names its field: %#', (parse, given, text) => {
   expect(parse(given).problems).toMatchObject([{ text }]);
 });
+
+test('a bodyFile in a mock is a mistake', () => {
+  const { file, problems } = parseMock('jetlab: mock\nsubject: a\nanswers:\n  - bodyFile: keys.json');
+
+  expect(file).toBeNull();
+  expect(problems).toMatchObject([{ line: 4, text: expect.stringContaining('bodyFile') }]);
+});

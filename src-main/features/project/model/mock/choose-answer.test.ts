@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ANY, Filler } from '../request/fill-in.ts';
 import { jsonOr } from '../request/json-value.ts';
-import { chooseAnswer, variablesOf, withFilledCondition } from './choose-answer.ts';
+import { chooseAnswer, skipsFields, variablesOf, withFilledCondition } from './choose-answer.ts';
 import { MockFile } from './mock-file.ts';
 
 const { answers } = MockFile.parse({
@@ -63,4 +63,15 @@ test('an answer can name an item of a list with brackets', () => {
   const variables = variablesOf(asked('pay', { items: [{ sku: 'a' }, { sku: 'b' }] }), file.answers[0]);
 
   expect(variables['request.items[1].sku']).toBe('b');
+});
+
+test('a body that is no JSON is worth a remark only if no condition expects its text', () => {
+  const written = [{ when: { body: { id: 1 } } }, { when: { body: 'ping' } }, {}];
+  const file = MockFile.parse({ jetlab: 'mock', subject: 'pay', answers: written });
+  const isRemarked = (text: string) => {
+    const request = { subject: 'pay', headers: {}, text, body: text };
+    return skipsFields(file.answers, request, chooseAnswer(file.answers, request, []));
+  };
+
+  expect([isRemarked('ping'), isRemarked('other')]).toEqual([false, true]);
 });

@@ -31,9 +31,11 @@ export function chooseAnswer(answers: readonly MockAnswer[], asked: AskedMock, u
 
 /**
  * Whether an answer that tests fields of the body was passed over because the request body is not JSON. Only the
- * answers before `chosen` are considered, or all answers if none was chosen.
+ * answers before `chosen` are considered, or all answers if none was chosen. If the chosen answer tests the body
+ * itself, the mock expects such a body, and the result is `false`.
  */
 export function skipsFields(answers: readonly MockAnswer[], asked: AskedMock, chosen: number): boolean {
+  if (answers[chosen]?.when?.body !== undefined) return false;
   const before = chosen < 0 ? answers : answers.slice(0, chosen);
   return asked.text !== '' && asked.body === asked.text && before.some(({ when }) => hasParts(when?.body));
 }

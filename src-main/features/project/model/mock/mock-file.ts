@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { JsonValue } from '../request/json-value.ts';
-import { Variables } from '../request/request-file.ts';
+import { Headers, Variables } from '../request/request-file.ts';
 import { WrittenDuration, WrittenText } from '../request/written.ts';
 
 export const MockCondition = z.object({
@@ -16,7 +16,7 @@ const MockAnswer = z.object({
   body: JsonValue.optional().describe(
     'a text, or values that are sent as JSON. {{request.id}} is a field of the request',
   ),
-  headers: z.record(z.string(), WrittenText).default({}),
+  headers: Headers.default({}),
   error: z
     .object({
       code: WrittenText.regex(/^0*[1-9]\d*$/, 'write a code of digits, such as 404'),

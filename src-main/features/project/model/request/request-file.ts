@@ -16,7 +16,8 @@ export type Variables = z.infer<typeof Variables>;
 
 const Subject = z.string().trim().min(1).max(4_096);
 const Name = z.string().min(1).max(255);
-const Headers = z.record(z.string(), z.union([WrittenText, z.array(WrittenText)]));
+/** Headers as they are written: each with a value, or with a list of values. */
+export const Headers = z.record(z.string(), z.union([WrittenText, z.array(WrittenText)]));
 
 /**
  * The expectations that are checked after a request: what a stream or a bucket must contain, and what a consumer must

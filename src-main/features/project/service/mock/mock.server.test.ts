@@ -76,6 +76,19 @@ test('a mock fills in its variables, and says why fields do not fit a body that 
   expect(bytes.headers?.get('Nats-Service-Error')).toContain('not those of Protobuf');
 });
 
+test('a list gives a header of an answer several values', async () => {
+  const { id } = await lab.call('mock.start', {
+    name: 'f.yaml',
+    text: mock("headers: { Via: [1.10, '{{subject}}'] }"),
+  });
+  const connection = await lab.connect(['n1']);
+
+  const reply = await connection.request('depot', '', { timeout: 5_000 });
+
+  await Promise.all([connection.close(), lab.call('mock.stop', { id })]);
+  expect(reply.headers?.values('Via')).toEqual(['1.10', 'depot']);
+});
+
 test('a mock sends its error code as it is written', async () => {
   const text = mock('error: { code: 007, description: secret }');
   const { id } = await lab.call('mock.start', { name: 'c.yaml', text });

@@ -159,7 +159,9 @@ async function answer(file: NamedMock, used: number[], message: Msg, body: strin
 }
 
 function respond(message: Msg, { body, headers, error }: MockAnswer, filler: Filler, name: string): Answered {
-  const pairs = Object.entries(headers).map(([header, value]): Pair => [filler.text(header), filler.text(value)]);
+  const pairs = Object.entries(headers).flatMap(([header, values]) =>
+    [values].flat().map((value): Pair => [filler.text(header), filler.text(value)]),
+  );
   const isEcho = body === '{{request}}';
   const payload = isEcho ? message.data : body === undefined ? '' : filler.body(body);
   const refusal = error === undefined ? [] : errorHeaders(error.code, filler.text(error.description));
