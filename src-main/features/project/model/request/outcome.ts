@@ -41,6 +41,8 @@ export function judged(isMet: boolean, [yes, no]: readonly [held: string, failed
 export const StepOutcome = z.object({
   name: z.string(),
   subject: z.string(),
+  /** For a step without a name whose subject has `{{…}}` fields: that subject before they were filled in. */
+  writtenSubject: z.string().optional(),
   /** The result of publishing the step's message; `null` if it was not sent. */
   result: PublishResult.nullable(),
   /** The answer as text; `null` if there is none, or if it is not text. */

@@ -1,6 +1,7 @@
 import { headers } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
+import { junitText } from '../../model/request/junit.ts';
 import { verdictOf } from '../../model/request/outcome.ts';
 import { parseRequest, requireValid } from './parse-request.ts';
 import { runRequest } from './run-request.ts';
@@ -177,6 +178,21 @@ test('an answer is awaited as long as within allows', async () => {
     await runRequest(requireValid('a', `jetlab: request\nsubject: prices\nhow: request\n${more}`), options);
 
   expect(timeouts).toEqual([5_000, 20_000, 4_000]);
+});
+
+test('the JUnit name of a step without a name is the same in each run', async () => {
+  const outcome = await lab.run("jetlab: request\nsubject: 'parcels.{{uuid}}'");
+
+  expect(junitText([{ file: 'a.yaml', outcome }])).toContain('name="parcels.{{uuid}}"');
+});
+
+test.for([
+  ["{ a: '{{b}}', b: '{{a}}' }", 'The variables a and b need each other, so neither has a value.'],
+  ["{ a: 'x{{a}}' }", 'The variable a uses itself.'],
+])('the variables %s are named as a circle', async ([variables, text]) => {
+  expect(await reasons(`jetlab: request\nvariables: ${variables}\nsubject: parcels.a\nbody: '{{a}}'`)).toEqual([
+    `Jetlab cannot fill in a field: ${text}`,
+  ]);
 });
 
 // This test is the last, because the streams elect new leaders after it.

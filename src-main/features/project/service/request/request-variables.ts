@@ -4,6 +4,7 @@ import type { RequestFile, Variables } from '../../model/request/request-file.ts
 import { fieldNamesIn } from '../../model/request/secret-fields.ts';
 import type { Secrets } from './secrets.ts';
 
+const MISSING_FIELD = /^There is no field ([\w-]+)/;
 const SOURCES = { env: 'the environment variable ', secret: 'the secret ' };
 
 /** The values that the request files of one run save with `keep`, for use in later files. */
@@ -29,7 +30,7 @@ export class KeptValues {
 
   /** Appends the cause to a `Filler` problem, if the missing value is one that an earlier request failed to keep. */
   explain(problem: string): string {
-    const [, name = ''] = /^There is no field ([\w-]+)/.exec(problem) ?? [];
+    const [, name = ''] = MISSING_FIELD.exec(problem) ?? [];
     const request = this.#missing.get(name);
     return request === undefined ? problem : `${problem} The request ${request} should have kept ${name}, but failed.`;
   }
@@ -120,7 +121,20 @@ export async function variablesOf(
   for (const [name, value] of problems.length > 0 ? [] : used) {
     const filler = new Filler(variables, { index: 0, now: Date.now(), random: Math.random });
     variables[name] = filler.value(value);
-    problems.push(...filler.problems);
+    problems.push(...filler.problems.map((problem) => namingCircle(problem, name, used)));
   }
   return { variables, hidden, problems };
+}
+
+/**
+ * Explains a `Filler` problem of the variable `name` if the missing field is another variable in use. Variables are
+ * filled in in dependency order, so that one can be missing only if it depends on `name`.
+ */
+function namingCircle(problem: string, name: string, used: readonly (readonly [string, unknown])[]): string {
+  const [, missing] = MISSING_FIELD.exec(problem) ?? [];
+  const names = used.map(([one]) => one);
+  if (missing === undefined || !names.slice(names.indexOf(name)).includes(missing)) return problem;
+  return missing === name
+    ? `The variable ${name} uses itself.`
+    : `The variables ${missing} and ${name} need each other, so neither has a value.`;
 }

@@ -259,7 +259,12 @@ test('a body of fields is sent as the Protobuf type of its subject', async () =>
     'The body does not fit its Protobuf type: parts.a.share must be of the type float',
   ]);
   expect(await reasons('jetlab: request\nsubject: scans\nbody: { parcel_id: a, parcelId: b }')).toEqual([
-    'The body does not fit its Protobuf type: parcelId is a second value of parcel_id',
+    'The body does not fit its Protobuf type: parcelId and parcel_id are the same field, so write only one of them',
+  ]);
+  expect(
+    await reasons('jetlab: request\nsubject: stops\nbody: { docks: { one: a }, open: { yes: b, true: c } }'),
+  ).toEqual([
+    'The body does not fit its Protobuf type: the key one of docks must be of the type int32; the key yes of open must be of the type bool',
   ]);
 });
 

@@ -71,8 +71,9 @@ export async function runRequest(file: RequestFile, options: RunOptions): Promis
   return { name: file.name ?? name, at, tookMs, steps, isMet, ...more };
 }
 
-function unsent({ name }: RequestStep, subject: string): StepOutcome {
-  return { name: name ?? subject, subject, result: null, answer: null, checks: [] };
+function unsent({ name, subject: writtenSubject }: RequestStep, subject: string): StepOutcome {
+  const written = name === undefined && writtenSubject !== subject && { writtenSubject };
+  return { name: name ?? subject, subject, ...written, result: null, answer: null, checks: [] };
 }
 
 async function runStep(

@@ -23,7 +23,7 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
     if (!isRecord(fields)) return void problems.push(`${path || 'it'} must be an object`);
     const known = Object.entries(shape.fields);
     const setOneofs = new Set<string>();
-    const setFields = new Set<FieldShape>();
+    const namesUsed = new Map<FieldShape, string>();
     for (const [name, item] of Object.entries(fields)) {
       const at = path === '' ? name : `${path}.${name}`;
       const [number, field] = known.find(([, own]) => camelCase(own.name) === camelCase(name)) ?? [];
@@ -32,8 +32,9 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
         setOneofs.add(field.oneof);
       }
       if (field !== undefined) {
-        if (setFields.has(field)) problems.push(`${at} is a second value of ${field.name}`);
-        setFields.add(field);
+        const earlier = namesUsed.get(field);
+        if (earlier !== undefined) problems.push(`${at} and ${earlier} are the same field, so write only one of them`);
+        namesUsed.set(field, name);
         writeField(Number(number), field, item, at);
       } else {
         const nearest = nearestName(
@@ -51,7 +52,7 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
       if (!isRecord(item)) return void problems.push(`${path} must be an object`);
       for (const [key, entry] of Object.entries(item)) {
         writer.uint32(number * 8 + WIRE_TYPES.bytes).fork();
-        writeValue(1, { ...field, type: field.mapKey, of: null }, field.mapKey === 'bool' ? key === 'true' : key, path);
+        writeValue(1, { ...field, type: field.mapKey, of: null }, key, `the key ${key} of ${path}`);
         writeValue(2, field, entry, `${path}.${key}`);
         writer.ldelim();
       }

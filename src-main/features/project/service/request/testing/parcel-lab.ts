@@ -12,7 +12,8 @@ import "google/protobuf/timestamp.proto";
 import "google/protobuf/duration.proto";
 import "google/protobuf/wrappers.proto";
 message Stop { google.protobuf.Timestamp at = 1; google.protobuf.Duration took = 2;
-  google.protobuf.StringValue note = 3; google.protobuf.Int64Value id = 4; }
+  google.protobuf.StringValue note = 3; google.protobuf.Int64Value id = 4;
+  map<int32, string> docks = 5; map<bool, string> open = 6; }
 message Scan { string parcel_id = 1; uint64 seq = 2; Kind kind = 3; repeated sint32 steps = 4; map<string, Part> parts = 5; }
 message Part { double kg = 1; bytes code = 2; bool is_wet = 3; oneof size { int32 cm = 4; int32 inch = 5; } float share = 6; }
 enum Kind { IN = 0; OUT = 1; }`;
