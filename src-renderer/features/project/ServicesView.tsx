@@ -1,15 +1,13 @@
 import { useState, type ReactNode } from 'react';
-import { spentMsOf } from '#features/project/model/micro/between-polls.ts';
+import { formatMean, formatSum, unreportedBy, unreportedOf } from '#domain/text/unreported.ts';
 import {
   endpointKey,
-  lacksEndpoints,
   totalsOf,
   versionsOf,
   type FoundServices,
   type ServiceInstance,
   type ServiceView,
 } from '#features/project/model/micro/service.ts';
-import { formatMean, formatSum, unreportedBy, unreportedOf } from '#features/project/model/micro/unreported.ts';
 import { useAnswer, useTopic } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -25,6 +23,7 @@ import { ScreenBar } from '#renderer/ui/ScreenBar.tsx';
 import { clock } from '#renderer/ui/times.ts';
 import { CallDialog } from './CallDialog.tsx';
 import shared from './project.module.css';
+import { figuresOf, meanOf, sum } from './service-figures.ts';
 import { TimesChart } from './TimesChart.tsx';
 
 const PREVIEW = [
@@ -34,16 +33,7 @@ const PREVIEW = [
 ];
 
 const text = (of: (row: ServiceView) => string) => (a: ServiceView, b: ServiceView) => of(a).localeCompare(of(b));
-const sum = (service: ServiceView, of: 'requests' | 'errors'): number =>
-  totalsOf(service).reduce((total, item) => total + item[of], 0);
 const runningOf = ({ instances }: ServiceView): number => instances.filter(({ isGone }) => !isGone).length;
-const isIncomplete = (service: ServiceView): boolean => unreportedOf(service) !== null;
-
-/** The mean processing time over all endpoints of a service; `null` before the first request. */
-function meanOf(service: ServiceView): number | null {
-  const requests = sum(service, 'requests');
-  return requests === 0 ? null : totalsOf(service).reduce((total, item) => total + spentMsOf(item), 0) / requests;
-}
 
 const columns: readonly Column<ServiceView>[] = [
   {
@@ -68,19 +58,19 @@ const columns: readonly Column<ServiceView>[] = [
   figureColumn('instances', 'Instances', '88px', runningOf),
   {
     ...figureColumn('endpoints', 'Endpoints', '88px', (service: ServiceView) => totalsOf(service).length),
-    cell: (service) => formatSum(totalsOf(service).length, lacksEndpoints(service)),
+    cell: (service) => figuresOf(service).endpoints,
   },
   {
     ...figureColumn('requests', 'Requests', '96px', (service: ServiceView) => sum(service, 'requests')),
-    cell: (service) => formatSum(sum(service, 'requests'), isIncomplete(service)),
+    cell: (service) => figuresOf(service).requests,
   },
   {
     ...figureColumn('errors', 'Errors', '80px', (service: ServiceView) => sum(service, 'errors')),
-    cell: (service) => formatSum(sum(service, 'errors'), isIncomplete(service)),
+    cell: (service) => figuresOf(service).errors,
   },
   {
     ...figureColumn('time', 'Mean time', '96px', (service: ServiceView) => meanOf(service) ?? 0),
-    cell: (service) => formatMean(meanOf(service), isIncomplete(service)),
+    cell: (service) => figuresOf(service).meanTime,
   },
 ];
 

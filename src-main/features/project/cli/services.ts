@@ -6,10 +6,10 @@ import { withLab } from '#cli/lab.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { formatClock } from '#domain/text/elapsed.ts';
+import { formatMean, formatSum, lacksEndpoints, unreportedOf } from '#domain/text/unreported.ts';
 import { writeSamples } from '#features/metrics/model/sample.ts';
 import { serviceSamples } from '../model/micro/service-samples.ts';
-import { lacksEndpoints, totalsOf, versionsOf, type FoundServices, type ServiceView } from '../model/micro/service.ts';
-import { formatMean, formatSum, unreportedOf } from '../model/micro/unreported.ts';
+import { totalsOf, versionsOf, type FoundServices, type ServiceView } from '../model/micro/service.ts';
 
 export function servicesCommand(services: Command, cli: () => Cli): void {
   services

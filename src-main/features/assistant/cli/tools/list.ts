@@ -3,6 +3,7 @@ import { problemHandler, followUntil } from '#cli/follow-until.ts';
 import { refreshLists, valueOf, type Lab } from '#cli/lab.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { formatCount } from '#domain/text/count.ts';
+import { unreportedOf, type ReportingService } from '#domain/text/unreported.ts';
 import { DATA_NOTICE, pageOf } from '../../model/answer.ts';
 import { valueOfOther } from '../other-features.ts';
 import { badInput, tool } from '../tool.ts';
@@ -99,15 +100,14 @@ const LISTS = {
     return byName(objects);
   },
   async services(lab) {
-    type Instance = { hasUnknownEndpoints?: true; endpoints: { hasUnknownFigures?: true }[] };
-    type Found = { lookedAt: number | null; services: (Row & { instances: Instance[] })[] };
+    type Found = { lookedAt: number | null; services: (Row & ReportingService)[] };
     const { services } = await valueOfOther<Found>(lab, 'service.list', ({ lookedAt }) => lookedAt !== null);
-    const isIncomplete = services
-      .flatMap(({ instances }) => instances)
-      .some((one) => one.hasUnknownEndpoints || one.endpoints.some(({ hasUnknownFigures }) => hasUnknownFigures));
-    const why =
-      'Not every instance has reported in time. Beside hasUnknownFigures or hasUnknownEndpoints, 0 and [] mean unknown.';
-    return { rows: services, partOnly: isIncomplete ? why : undefined };
+    const gaps = services.flatMap((service) => {
+      const unreported = unreportedOf(service);
+      return unreported === null ? [] : `${service.name}: ${unreported}.`;
+    });
+    const howToRead = 'Beside hasUnknownFigures or hasUnknownEndpoints, 0 and [] mean unknown.';
+    return { rows: services, partOnly: gaps.length > 0 ? [...gaps, howToRead].join(' ') : undefined };
   },
   async programs(lab) {
     const programs = await valueOf(lab, 'program.list', null);

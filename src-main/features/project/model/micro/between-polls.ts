@@ -1,7 +1,7 @@
 import { formatCountOf } from '#domain/text/count.ts';
+import { lacksEndpoints } from '#domain/text/unreported.ts';
 import {
   endpointKey,
-  lacksEndpoints,
   sumByKey,
   totalsOf,
   versionsOf,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { lacksEndpoints } from '#domain/text/unreported.ts';
 
 const Endpoint = z.object({
   name: z.string(),
@@ -88,11 +89,6 @@ export function endpointKey({ name, subject }: { name: string; subject: string }
 export function totalsOf(service: ServiceView): ServiceInstance['endpoints'] {
   const totals = sumByKey(service.instances.filter(({ isGone }) => !isGone).flatMap(({ endpoints }) => endpoints));
   return lacksEndpoints(service) ? totals.map((total) => ({ ...total, hasUnknownFigures: true })) : totals;
-}
-
-/** Whether a running instance has not reported its endpoints. */
-export function lacksEndpoints({ instances }: ServiceView): boolean {
-  return instances.some(({ isGone, hasUnknownEndpoints }) => !isGone && hasUnknownEndpoints);
 }
 
 /**

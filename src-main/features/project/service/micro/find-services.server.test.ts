@@ -2,10 +2,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Svcm } from '@nats-io/services';
 import { expect, test } from 'vitest';
 import { ConfiguredServer } from '#broker/testing/index.ts';
+import { unreportedOf } from '#domain/text/unreported.ts';
 import { changesOf, workOf } from '../../model/micro/between-polls.ts';
 import { serviceSamples } from '../../model/micro/service-samples.ts';
 import { totalsOf } from '../../model/micro/service.ts';
-import { unreportedOf } from '../../model/micro/unreported.ts';
 import { findServices } from './find-services.ts';
 
 test('endpoints that differ only in their queue group are each counted once', async () => {

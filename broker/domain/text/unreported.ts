@@ -1,16 +1,31 @@
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
-import { lacksEndpoints, type ServiceInstance, type ServiceView } from './service.ts';
+import { formatCount, formatCountOf } from './count.ts';
+import { formatLength } from './elapsed.ts';
+
+/** The marks of an instance of a NATS service that has not reported everything in time. */
+interface ReportingInstance {
+  isGone: boolean;
+  hasUnknownEndpoints?: true | undefined;
+  endpoints: readonly { hasUnknownFigures?: true | undefined }[];
+}
+
+export interface ReportingService {
+  instances: readonly ReportingInstance[];
+}
+
+/** Whether a running instance has not reported its endpoints. */
+export function lacksEndpoints({ instances }: ReportingService): boolean {
+  return instances.some(({ isGone, hasUnknownEndpoints }) => !isGone && hasUnknownEndpoints);
+}
 
 /** Says what a running instance has not reported; `null` if nothing is missing. */
-export function unreportedBy({ isGone, hasUnknownEndpoints, endpoints }: ServiceInstance): string | null {
+export function unreportedBy({ isGone, hasUnknownEndpoints, endpoints }: ReportingInstance): string | null {
   if (isGone) return null;
   if (hasUnknownEndpoints) return 'endpoints';
   return endpoints.some(({ hasUnknownFigures }) => hasUnknownFigures) ? 'figures' : null;
 }
 
 /** Says how many instances have not reported their figures or endpoints; `null` if all have. */
-export function unreportedOf(service: ServiceView): string | null {
+export function unreportedOf(service: ReportingService): string | null {
   const count = service.instances.filter((instance) => unreportedBy(instance) !== null).length;
   if (count === 0) return null;
   return `no ${lacksEndpoints(service) ? 'endpoints' : 'figures'} from ${formatCountOf(count, 'instance')}`;
