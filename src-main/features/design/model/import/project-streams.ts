@@ -13,6 +13,7 @@ const CONSUMERS = /(?:^|[._-]|(?<=[a-z]))(?:consumers?|durables?)$/i;
 /** The keys with which a consumer names its stream. */
 const OF_STREAM = ['stream', 'stream_name', 'streamName'];
 const MAX_LEVELS = 8;
+const MISPLACED = 'Jetlab reads consumers only inside a stream, or at the top level of the file.';
 
 interface Assets {
   found: Found;
@@ -82,11 +83,14 @@ function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
     if (hasScalar && !Array.isArray(value)) into.others.push({ key, parent, offset: into.source.offsetOf(value, key) });
     if (assets.length === 0 && !(depth === 0 && key === 'consumers'))
       walk(inner, into, depth + 1, Array.isArray(value) ? parent : key);
+    if (depth > 0 && holdsConsumers(key))
+      for (const item of assetsIn('consumer', inner, into.source))
+        into.found.leftOut(`consumer ${item.name}`, lineOfItem(inner, item, into.source), MISPLACED);
     if (depth > 0 && assets.length > 0) into.isForeign = true;
     if (assets.length > 0 && (Array.isArray(inner) || assets[0]?.isByName))
       into.lists.push(into.source.lineOf(value, key));
     for (const asset of assets) {
-      const line = into.source.lineOf(inner, Array.isArray(inner) ? Number(asset.key) : asset.key);
+      const line = lineOfItem(inner, asset, into.source);
       if (asset.name === '' || (asset.isByName && Object.keys(asset.config).length === 0)) {
         into.found.leftOut(
           asset.isByName ? asset.key : `item ${Number(asset.key) + 1} of ${key}`,
@@ -110,13 +114,14 @@ function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
     into,
   )) {
     const stream = OF_STREAM.map((key) => into.source.writtenOf(item.config, key)).find(Boolean);
-    const line = into.source.lineOf(
-      fields(value)['consumers'],
-      item.isByName || item.key === 'name' ? item.key : Number(item.key),
-    );
+    const line = lineOfItem(fields(value)['consumers'], item, into.source);
     if (!stream) into.found.leftOut(item.name, line, 'The consumer has no stream.');
     else addConsumer(item, stream, into);
   }
+}
+
+function lineOfItem(holder: unknown, { key }: Named, source: ImportSource): number | null {
+  return source.lineOf(holder, Array.isArray(holder) ? Number(key) : key);
 }
 
 interface Named {
