@@ -30,12 +30,15 @@ export function foreignMessages(operation: Fields, channel: Fields, root: Fields
 /** Reports a detail of a subject that the import cannot keep. The report puts the subject's name before `sentence`. */
 export type OnLoss = (sentence: string) => void;
 
-/** Adds the description, the `x-` properties and the first message of a channel to its subject. */
+/**
+ * Adds the description, the `x-` properties and the first message of a channel to its subject. What an earlier channel
+ * has set stays, because a loss is reported at the line of this channel.
+ */
 export function addFacts(planned: PlannedSubject, channel: Fields, root: Fields, onLoss: OnLoss): void {
   const purpose = text(channel['description']) ?? text(channel['summary']) ?? text(channel['title']);
   if (purpose !== undefined && purpose !== (planned.purpose ?? purpose))
-    onLoss('has several descriptions, and the design has the last one.');
-  if (purpose !== undefined) planned.purpose = purpose;
+    onLoss('has several descriptions, and the design has the first one.');
+  if (purpose !== undefined) planned.purpose ??= purpose;
   for (const field of ['summary', 'title'])
     if ((text(channel[field]) ?? purpose) !== purpose) onLoss(`has a ${field} beside the text that the design has.`);
   const kind = SUBJECT_KINDS.find((kind) => kind === channel['x-kind']);
@@ -51,8 +54,10 @@ export function addFacts(planned: PlannedSubject, channel: Fields, root: Fields,
     const given = channel[`x-${fact}`];
     if (given !== undefined && String(given) !== String(planned[fact]))
       onLoss(`has x-${fact} ${JSON.stringify(given)}, which a design does not take.`);
-    else if ((earlier[fact] ?? planned[fact]) !== planned[fact])
-      onLoss(`has x-${fact} ${earlier[fact]} in an earlier channel, and the design has the last one.`);
+    else if ((earlier[fact] ?? planned[fact]) !== planned[fact]) {
+      onLoss(`has x-${fact} ${planned[fact]} here, but the design has ${earlier[fact]} from an earlier channel.`);
+      Object.assign(planned, { [fact]: earlier[fact] });
+    }
   }
   const [message] = Object.values(fields(channel['messages']));
   if (message !== undefined) addMessage(planned, resolve(root, message), root, onLoss);
@@ -86,7 +91,7 @@ function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss
   const rivals = [planned.example, fields(resolve(root, example))['payload']];
   if (rivals.some((rival) => rival !== undefined && JSON.stringify(rival) !== JSON.stringify(shown)))
     onLoss('has several examples, and the design has only one.');
-  planned.example = shown;
+  if (planned.example === undefined) planned.example = shown;
 }
 
 /** Returns a message's payload schema, unless it has a format such as Avro. */

@@ -38,3 +38,16 @@ test('an address on the web is no subject, and the comments of a script are no p
   ]);
   expect(importDesign('#!/bin/sh\n# orders.paid\nrpk cluster health\n', 'file').imported).toBeNull();
 });
+
+test('each consumer that stands beside the streams of a project is left out by its line', () => {
+  const gaps = gapsOf(`app:\n${STREAM}  consumers:\n    - { name: c, filter: a }\n    - { name: d, filter: a }\n`);
+  expect(gaps).toMatch(/line 4: consumer c\. [^]*line 5: consumer d\. /);
+});
+
+test('of two AsyncAPI channels with one address, the one that is named as left out is the one that is dropped', () => {
+  const channel = (n: number): string =>
+    `  c${n}: { address: a.b, description: d${n}, x-rate: ${n}, messages: { m: { examples: [{ payload: e${n} }] } } }\n`;
+  const text = `asyncapi: 3.0.0\ninfo: { title: a }\nchannels:\n${channel(1)}${channel(2)}`;
+  expect(read(text).design.subjects).toEqual([{ subject: 'a.b', purpose: 'd1', rate: 1, example: 'e1' }]);
+  expect(gapsOf(text).match(/line \d/g)).toEqual(['line 5', 'line 5', 'line 5']);
+});

@@ -108,7 +108,7 @@ describe('YAML', () => {
       `${API}  a: { address: a, messages: { m: { $ref: '#/channels/b' } } }`,
       'line 3: Jetlab cannot follow the reference',
     ],
-    [`${API}  a: { address: a, x-owner: x }\n  b: { address: a, x-owner: y }`, 'x-owner x in an earlier channel'],
+    [`${API}  a: { address: a, x-owner: x }\n  b: { address: a, x-owner: y }`, 'x-owner y here'],
     [
       `${API}  a: { address: a, description: [x] }`,
       'line 3: channels.a.description is a list, but Jetlab reads only a text',
