@@ -1,7 +1,5 @@
 import { notChecked, toFigures, type Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
-import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
-import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
 import { addConsumer } from '#features/diagnosis/model/add-consumer.ts';
 import {
@@ -20,17 +18,15 @@ import {
 import { severityOfUnread } from '#features/diagnosis/model/consumer/losses.ts';
 import { severityOfRepeats } from '#features/diagnosis/model/consumer/repeats.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
-import { advice, command, duration, timeOf } from '#features/diagnosis/model/format.ts';
+import { advice, timeOf } from '#features/diagnosis/model/format.ts';
 import { countGivenUp, describeGivingUp } from '#features/diagnosis/model/given-up-remedies.ts';
 import { IF_CUT_OFF } from '#features/diagnosis/model/replicas.ts';
 import { describeUnacked } from '#features/diagnosis/model/retention/explain-retention.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
+import { ACTIVE_MS, isStalled, PROGRESS_RULES } from './reader-progress.ts';
+import { askWhy, MAX_ASKED, ofReaders } from './reader-rule.ts';
 import { lower, type StreamCase, type StreamReader } from './stream-case.ts';
 
-/** A consumer counts as active if it got an ack within this time. */
-const ACTIVE_MS = 60_000;
-/** The maximum number of consumers that a remedy suggests diagnosing. */
-const MAX_ASKED = 3;
 const MAX_ROWS = 5;
 const MAX_ORPHANS = 10;
 const UNKNOWN_AFTER_RESET = notChecked(
@@ -38,7 +34,6 @@ const UNKNOWN_AFTER_RESET = notChecked(
   'after a reset, its counters no longer show the acks that removed messages',
 );
 
-const askWhy = (stream: string, consumer: string) => command(`Diagnose ${consumer}`, 'why', `${stream}/${consumer}`);
 const owed = ({ figures }: StreamReader): number => figures.num_pending + figures.num_ack_pending;
 const givenUpBy = ({ config, figures, advisories }: StreamReader) => givenUp(config, figures, advisories);
 
@@ -86,56 +81,6 @@ export function readerBalance(context: StreamCase): Figure[] {
 }
 
 /**
- * Whether an ephemeral consumer shows no sign of a client in either sample. Clients leave such consumers behind, for
- * example after they list the keys of a bucket, and the server deletes them by itself.
- */
-function isLeftBehind({ config, earlier, figures }: StreamReader): boolean {
-  if (config.durable_name || !config.inactive_threshold || earlier === null) return false;
-  return (
-    [earlier, figures].every((sample) => sample.num_waiting === 0 && sample.push_bound !== true) &&
-    earlier.delivered.consumer_seq === figures.delivered.consumer_seq &&
-    earlier.num_ack_pending === figures.num_ack_pending
-  );
-}
-
-/**
- * Creates a rule that reports each consumer for which `describe` returns a sentence. If all of them are left behind,
- * the finding is only a note.
- */
-function ofReaders(
-  code: string,
-  effect: string,
-  describe: (reader: StreamReader, context: StreamCase) => string | null,
-  severity: Finding['severity'] = 'warning',
-): Rule<StreamCase> {
-  return {
-    code,
-    judge(context) {
-      const found = context.consumers
-        .flatMap((reader) => {
-          const text = describe(reader, context);
-          if (text === null) return [];
-          const isLeft = isLeftBehind(reader);
-          const expiry = ` It is ephemeral, and no client is subscribed or asks. The server deletes it after ${duration(reader.config.inactive_threshold)} without one.`;
-          return { name: reader.name, text: isLeft ? text + expiry : text, isLeft };
-        })
-        .toSorted((a, b) => Number(a.isLeft) - Number(b.isLeft));
-      const [first, ...others] = found;
-      if (first === undefined) return null;
-      const shown = found.slice(0, MAX_ASKED);
-      const more = others.length === 0 ? '' : ` Also concerned: ${formatFew(others.map(({ name }) => name))}.`;
-      return {
-        severity: first.isLeft ? 'info' : severity,
-        cause: `${first.text}${more}`,
-        evidence: shown.slice(1).map(({ name, text }) => ({ label: name, value: text })),
-        effect,
-        ways: shown.map(({ name }) => askWhy(context.stream.config.name, name)),
-      };
-    },
-  };
-}
-
-/**
  * Creates a rule that reports, at the given severity, the consumers that missed messages. Buckets are exempt, because
  * they are meant to replace values.
  */
@@ -148,84 +93,6 @@ function unread(code: string, severity: Finding['severity']): Rule<StreamCase> {
     return `At least ${formatCountOf(tally.unread, 'message')} went without a delivery to ${name}${doubt}.`;
   };
   return ofReaders(code, 'The stream does not have them now.', describe, severity);
-}
-
-/** Whether messages waited for the consumer at both samples, and it neither delivered one nor got an ack in between. */
-function standsStill({ earlier, figures }: StreamReader): boolean {
-  return (
-    earlier !== null &&
-    Math.min(earlier.num_pending, figures.num_pending) > 0 &&
-    earlier.delivered.consumer_seq === figures.delivered.consumer_seq &&
-    earlier.num_ack_pending === figures.num_ack_pending
-  );
-}
-
-/**
- * Returns a lower bound for how long the consumer has delivered nothing although messages were waiting, in
- * milliseconds.
- */
-function stillForMs(
-  { figures, tally, created, nextAt }: StreamReader,
-  { stream: { config, state }, now }: StreamCase,
-): number {
-  // Return 0 for a mirror: its messages keep the origin's timestamps, which do not show when they arrived.
-  if (config.mirror != null) return 0;
-  const awaitsFirst = tally.takesAll && figures.delivered.stream_seq < state.first_seq;
-  const storedAt = nextAt ?? timeOf(awaitsFirst ? state.first_ts : state.last_ts);
-  const activeAt = figures.delivered.consumer_seq === 0 ? created : timeOf(figures.delivered.last_active);
-  return now - Math.max(storedAt ?? now, activeAt ?? now);
-}
-
-/**
- * Whether a consumer has made no progress for longer than a client's pause or processing time can explain. A short
- * standstill is normal for a client that works in batches.
- */
-function isStalled(reader: StreamReader, context: StreamCase): boolean {
-  // In a work queue no other consumer can take these messages, so the work stays undone.
-  if (isLeftBehind(reader) && context.stream.config.retention !== 'workqueue') return false;
-  const { figures, config } = reader;
-  const stillMs = stillForMs(reader, context);
-  const { max_ack_pending: most = 0 } = config;
-  const isBlocked = most > 0 && figures.num_ack_pending >= most && figures.num_pending > 0;
-  // A client with unacked messages may still be processing them: until ack_wait is over, or for as long as it has a
-  // pull request waiting or is subscribed.
-  const mayWork =
-    figures.num_ack_pending > 0 &&
-    (stillMs <= ackWaitMs(config) || figures.num_waiting > 0 || figures.push_bound === true);
-  return stillMs > ACTIVE_MS && !figures.paused && (isBlocked || !mayWork);
-}
-
-/** Creates a rule that reports the consumers that deliver nothing although messages wait. */
-function standstill(code: string, severity: Finding['severity']): Rule<StreamCase> {
-  const describe = (reader: StreamReader, context: StreamCase): string | null => {
-    if (!standsStill(reader)) return null;
-    const { name, figures } = reader;
-    const stillMs = stillForMs(reader, context);
-    const isLong = isStalled(reader, context);
-    if (isLong !== (severity === 'warning')) return null;
-    const before = isLong ? ` Its counters show no delivery for ${formatUptime(stillMs)} or longer.` : '';
-    return `${name}${figures.paused ? ' is paused, and' : ''} has delivered none of its ${formatCountOf(figures.num_pending, 'waiting message')} in ${formatLength(context.flow.apartMs)}.${before}`;
-  };
-  return {
-    ...ofReaders(code, 'The diagnosis of the consumer looks for the cause.', describe, severity),
-    // The rule applies only to limits retention. With work queue or interest retention, the rule `stream.held` reports
-    // these consumers.
-    isFor: ({ stream }) => (stream.config.retention ?? 'limits') === 'limits',
-  };
-}
-
-function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: StreamCase): string | null {
-  const deliveries = figures.delivered.consumer_seq - (earlier?.delivered.consumer_seq ?? Infinity);
-  if (earlier === null || deliveries <= 0 || earlier.num_pending === 0 || figures.num_pending <= earlier.num_pending)
-    return null;
-  const growth = `from ${formatCount(earlier.num_pending)} to ${formatCount(figures.num_pending)}`;
-  return `The backlog of ${name} grew ${growth} in ${formatLength(flow.apartMs)}, with ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`;
-}
-
-/** Whether the consumer's next message has been waiting for longer than a burst of messages can explain. */
-function isLate({ nextAt, created }: StreamReader, { stream, now }: StreamCase): boolean {
-  // The messages of a mirror keep the origin's timestamps, which do not show when they arrived.
-  return stream.config.mirror == null && now - Math.max(nextAt ?? now, created ?? now) > ACTIVE_MS;
 }
 
 /**
@@ -322,17 +189,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       };
     },
   },
-  standstill('stream.consumer-stalled', 'warning'),
-  standstill('stream.consumer-idle', 'info'),
-  ofReaders('stream.falls-behind', 'Its next message has waited for over a minute.', (reader, context) =>
-    isLate(reader, context) ? describeGrowth(reader, context) : null,
-  ),
-  ofReaders(
-    'stream.backlog-grows',
-    'If this is more than a burst, its messages come later and later.',
-    (reader, context) => (isLate(reader, context) ? null : describeGrowth(reader, context)),
-    'info',
-  ),
+  ...PROGRESS_RULES,
   ofReaders(
     'stream.given-up',
     'That consumer does not try them again by itself. Its diagnosis says what becomes of them.',

@@ -1,0 +1,104 @@
+import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import { ackWaitMs } from '#features/consumer/model/at-work.ts';
+import type { Finding } from '#features/diagnosis/model/finding.ts';
+import { timeOf } from '#features/diagnosis/model/format.ts';
+import type { Rule } from '#features/diagnosis/model/rule.ts';
+import { isLeftBehind, ofReaders } from './reader-rule.ts';
+import type { StreamCase, StreamReader } from './stream-case.ts';
+
+/** A consumer counts as active if it got an ack within this time. */
+export const ACTIVE_MS = 60_000;
+
+/** The diagnosis rules that find the consumers of a stream that stand still or fall behind. */
+export const PROGRESS_RULES: readonly Rule<StreamCase>[] = [
+  standstill('stream.consumer-stalled', 'warning'),
+  standstill('stream.consumer-idle', 'info'),
+  ofReaders('stream.falls-behind', 'Its next message has waited for over a minute.', (reader, context) =>
+    isLate(reader, context) ? describeGrowth(reader, context) : null,
+  ),
+  ofReaders(
+    'stream.backlog-grows',
+    'If this is more than a burst, its messages come later and later.',
+    (reader, context) => (isLate(reader, context) ? null : describeGrowth(reader, context)),
+    'info',
+  ),
+];
+
+/** Whether messages waited for the consumer at both samples, and it neither delivered one nor got an ack in between. */
+function standsStill({ earlier, figures }: StreamReader): boolean {
+  return (
+    earlier !== null &&
+    Math.min(earlier.num_pending, figures.num_pending) > 0 &&
+    earlier.delivered.consumer_seq === figures.delivered.consumer_seq &&
+    earlier.num_ack_pending === figures.num_ack_pending
+  );
+}
+
+/**
+ * Returns a lower bound for how long the consumer has delivered nothing although messages were waiting, in
+ * milliseconds.
+ */
+function stillForMs(
+  { figures, tally, created, nextAt }: StreamReader,
+  { stream: { config, state }, now }: StreamCase,
+): number {
+  // Return 0 for a mirror: its messages keep the origin's timestamps, which do not show when they arrived.
+  if (config.mirror != null) return 0;
+  const awaitsFirst = tally.takesAll && figures.delivered.stream_seq < state.first_seq;
+  const storedAt = nextAt ?? timeOf(awaitsFirst ? state.first_ts : state.last_ts);
+  const activeAt = figures.delivered.consumer_seq === 0 ? created : timeOf(figures.delivered.last_active);
+  return now - Math.max(storedAt ?? now, activeAt ?? now);
+}
+
+/**
+ * Whether a consumer has made no progress for longer than a client's pause or processing time can explain. A short
+ * standstill is normal for a client that works in batches.
+ */
+export function isStalled(reader: StreamReader, context: StreamCase): boolean {
+  // In a work queue no other consumer can take these messages, so the work stays undone.
+  if (isLeftBehind(reader) && context.stream.config.retention !== 'workqueue') return false;
+  const { figures, config } = reader;
+  const stillMs = stillForMs(reader, context);
+  const { max_ack_pending: most = 0 } = config;
+  const isBlocked = most > 0 && figures.num_ack_pending >= most && figures.num_pending > 0;
+  // A client with unacked messages may still be processing them: until ack_wait is over, or for as long as it has a
+  // pull request waiting or is subscribed.
+  const mayWork =
+    figures.num_ack_pending > 0 &&
+    (stillMs <= ackWaitMs(config) || figures.num_waiting > 0 || figures.push_bound === true);
+  return stillMs > ACTIVE_MS && !figures.paused && (isBlocked || !mayWork);
+}
+
+/** Creates a rule that reports the consumers that deliver nothing although messages wait. */
+function standstill(code: string, severity: Finding['severity']): Rule<StreamCase> {
+  const describe = (reader: StreamReader, context: StreamCase): string | null => {
+    if (!standsStill(reader)) return null;
+    const { name, figures } = reader;
+    const stillMs = stillForMs(reader, context);
+    const isLong = isStalled(reader, context);
+    if (isLong !== (severity === 'warning')) return null;
+    const before = isLong ? ` Its counters show no delivery for ${formatUptime(stillMs)} or longer.` : '';
+    return `${name}${figures.paused ? ' is paused, and' : ''} has delivered none of its ${formatCountOf(figures.num_pending, 'waiting message')} in ${formatLength(context.flow.apartMs)}.${before}`;
+  };
+  return {
+    ...ofReaders(code, 'The diagnosis of the consumer looks for the cause.', describe, severity),
+    // The rule applies only to limits retention. With work queue or interest retention, the rule `stream.held` reports
+    // these consumers.
+    isFor: ({ stream }) => (stream.config.retention ?? 'limits') === 'limits',
+  };
+}
+
+function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: StreamCase): string | null {
+  const deliveries = figures.delivered.consumer_seq - (earlier?.delivered.consumer_seq ?? Infinity);
+  if (earlier === null || deliveries <= 0 || earlier.num_pending === 0 || figures.num_pending <= earlier.num_pending)
+    return null;
+  const growth = `from ${formatCount(earlier.num_pending)} to ${formatCount(figures.num_pending)}`;
+  return `The backlog of ${name} grew ${growth} in ${formatLength(flow.apartMs)}, with ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`;
+}
+
+/** Whether the consumer's next message has been waiting for longer than a burst of messages can explain. */
+function isLate({ nextAt, created }: StreamReader, { stream, now }: StreamCase): boolean {
+  // The messages of a mirror keep the origin's timestamps, which do not show when they arrived.
+  return stream.config.mirror == null && now - Math.max(nextAt ?? now, created ?? now) > ACTIVE_MS;
+}
