@@ -124,3 +124,23 @@ test.each([
 
   expect(said({ name: 'S' }, {}, [reader])).toContain(code);
 });
+
+test('a push consumer without a subscriber is a warning also if a restart has erased the time of its last delivery', () => {
+  const still = { ...figures, num_pending: 1, delivered: at(1, 1), ack_floor: at(1, 1), push_bound: false };
+  const reader: StreamReader = {
+    name: 'w',
+    config: { durable_name: 'w', deliver_subject: 'push.w' },
+    figures: still,
+    earlier: still,
+    filters: [],
+    created: Date.parse(STORED),
+    tally: { takesAll: true, gone: 0, repeats: 0, repeatsWithAnyFilter: 0, reportedRepeats: 0, unread: 0, lost: 0 },
+    advisories: 0,
+  };
+
+  const text = said({ name: 'S' }, {}, [reader]);
+
+  expect(text).toMatch(/stream\.consumer-stalled.*no time of its last delivery.*no subscriber .* on push\.w/);
+  expect(text).not.toContain('show no delivery');
+  expect(said({ name: 'S', retention: 'workqueue' }, {}, [reader])).toMatch(/no subscriber .* on push\.w/);
+});

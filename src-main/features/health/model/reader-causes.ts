@@ -23,7 +23,7 @@ import { countGivenUp, describeGivingUp } from '#features/diagnosis/model/given-
 import { IF_CUT_OFF } from '#features/diagnosis/model/replicas.ts';
 import { describeUnacked } from '#features/diagnosis/model/retention/explain-retention.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
-import { ACTIVE_MS, isStalled, PROGRESS_RULES } from './reader-progress.ts';
+import { ACTIVE_MS, isStalled, missingSubscriber, PROGRESS_RULES } from './reader-progress.ts';
 import { askWhy, MAX_ASKED, ofReaders } from './reader-rule.ts';
 import { lower, type StreamCase, type StreamReader } from './stream-case.ts';
 
@@ -105,6 +105,11 @@ function unclaimedOf(held: number, { flow: { first, second }, consumers }: Strea
   const stayed = Math.max(held - (second.last_seq - first.last_seq), isOldestAmong ? 1 : 0);
   const owedEarlier = consumers.map(({ earlier }) => (earlier ? earlier.num_pending + earlier.num_ack_pending : held));
   return stayed - owedEarlier.reduce((sum, count) => sum + count, 0);
+}
+
+function describeOwed(reader: StreamReader): string {
+  const { num_pending: pending, num_ack_pending: open } = reader.figures;
+  return [`${pending} not delivered`, `${open} without an ack`, missingSubscriber(reader)].filter(Boolean).join(', ');
 }
 
 /** The diagnosis rules that look for problems in a stream's consumers. */
@@ -266,16 +271,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
           holding.length === 0
             ? `${who} has ${unclaimed < held ? 'at least ' : ''}${formatCountOf(unclaimed + given, 'message')} that no consumer counts as waiting or in flight.`
             : `${who} has ${kept} for an ack of ${formatFew(holding.map(({ name }) => name))}.`,
-        evidence: toFigures(
-          Object.fromEntries(
-            holding
-              .slice(0, MAX_ROWS)
-              .map(({ name, figures }) => [
-                name,
-                `${figures.num_pending} not delivered, ${figures.num_ack_pending} without an ack`,
-              ]),
-          ),
-        ),
+        evidence: holding.slice(0, MAX_ROWS).map((reader) => ({ label: reader.name, value: describeOwed(reader) })),
         effect: describeUnacked(config),
         ways: asked.map(({ name }) => askWhy(config.name, name)),
       };

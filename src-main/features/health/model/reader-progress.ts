@@ -37,7 +37,8 @@ function standsStill({ earlier, figures }: StreamReader): boolean {
 
 /**
  * Returns a lower bound for how long the consumer has delivered nothing although messages were waiting, in
- * milliseconds.
+ * milliseconds. If a restart has made the server forget the time of the last delivery, returns how long the next message
+ * has waited.
  */
 function stillForMs(
   { figures, tally, created, nextAt }: StreamReader,
@@ -47,7 +48,7 @@ function stillForMs(
   if (config.mirror != null) return 0;
   const awaitsFirst = tally.takesAll && figures.delivered.stream_seq < state.first_seq;
   const storedAt = nextAt ?? timeOf(awaitsFirst ? state.first_ts : state.last_ts);
-  const activeAt = figures.delivered.consumer_seq === 0 ? created : timeOf(figures.delivered.last_active);
+  const activeAt = (figures.delivered.consumer_seq === 0 ? null : timeOf(figures.delivered.last_active)) ?? created;
   return now - Math.max(storedAt ?? now, activeAt ?? now);
 }
 
@@ -75,11 +76,11 @@ function standstill(code: string, severity: Finding['severity']): Rule<StreamCas
   const describe = (reader: StreamReader, context: StreamCase): string | null => {
     if (!standsStill(reader)) return null;
     const { name, figures } = reader;
-    const stillMs = stillForMs(reader, context);
     const isLong = isStalled(reader, context);
     if (isLong !== (severity === 'warning')) return null;
-    const before = isLong ? ` Its counters show no delivery for ${formatUptime(stillMs)} or longer.` : '';
-    return `${name}${figures.paused ? ' is paused, and' : ''} has delivered none of its ${formatCountOf(figures.num_pending, 'waiting message')} in ${formatLength(context.flow.apartMs)}.${before}`;
+    const before = isLong ? ` ${describeWait(reader, context)}` : '';
+    const missing = isLeftBehind(reader) ? null : missingSubscriber(reader);
+    return `${name}${figures.paused ? ' is paused, and' : ''} has delivered none of its ${formatCountOf(figures.num_pending, 'waiting message')} in ${formatLength(context.flow.apartMs)}.${before}${missing === null ? '' : ` It has ${missing}.`}`;
   };
   return {
     ...ofReaders(code, 'The diagnosis of the consumer looks for the cause.', describe, severity),
@@ -87,6 +88,21 @@ function standstill(code: string, severity: Finding['severity']): Rule<StreamCas
     // these consumers.
     isFor: ({ stream }) => (stream.config.retention ?? 'limits') === 'limits',
   };
+}
+
+function describeWait(reader: StreamReader, context: StreamCase): string {
+  const { consumer_seq: deliveries, last_active: lastActive } = reader.figures.delivered;
+  const time = formatUptime(stillForMs(reader, context));
+  return deliveries > 0 && timeOf(lastActive) === null
+    ? `Its next message has waited for ${time} or longer. The server reports no time of its last delivery, as after a restart.`
+    : `Its counters show no delivery for ${time} or longer.`;
+}
+
+/** Names the subscriber that a push consumer lacks; `null` if it has one, or is a pull consumer. */
+export function missingSubscriber({ config, figures }: StreamReader): string | null {
+  if (!config.deliver_subject || figures.push_bound !== false) return null;
+  const group = config.deliver_group ? ` in the queue group ${config.deliver_group}` : '';
+  return `no subscriber that the server counts on ${config.deliver_subject}${group}`;
 }
 
 function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: StreamCase): string | null {
