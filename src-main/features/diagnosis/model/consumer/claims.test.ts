@@ -419,3 +419,13 @@ test.each([
   expect(text).toContain('does not deliver sequence 1 again');
   expect(text).not.toMatch(/delivered again|ack_wait=|backoff=/);
 });
+
+test('each limit for which the server refuses requests is named', () => {
+  const config = { ack_policy: 'explicit', max_batch: 5, max_expires: 1e9 } as const;
+  const pulls = [
+    { ...plainPull, batch: 10, expires: 500 },
+    { ...plainPull, batch: 1, expires: 30_000 },
+  ];
+
+  expect(said({ ...unused, num_pending: 10 }, { config, pulls })).toMatch(/max_batch is 5.*max_expires is 1\ss/);
+});

@@ -109,7 +109,14 @@ export function editFilter(context: ConsumerCase, text: string, filter: string):
       ),
     ];
   if (context.of.retention === 'limits')
-    return [edit(context, text, change), restart(context, 'Then let it go back to the stored messages')];
+    return [
+      edit(
+        context,
+        isResettable(context) ? text : `${text}. It does not go back to messages that it has passed`,
+        change,
+      ),
+      restart(context, 'Then let it go back to the stored messages'),
+    ];
   if (isResettable(context)) return [edit(context, text, change, '--keep-messages')];
   return [createAgain(context, `${text}: create the consumer again with the filter ${filter}`)];
 }

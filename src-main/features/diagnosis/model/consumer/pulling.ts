@@ -198,6 +198,9 @@ export const nobodyReceives: Rule<ConsumerCase> = {
   },
 };
 
+const KEEP_WITHIN_LIMITS =
+  'Change the request in the client, so that it keeps within the limits of the consumer, or raise those';
+
 export const pullRefused: Rule<ConsumerCase> = {
   code: 'consumer.pull-refused',
   isFor: (context) => !isPush(context) && context.pulls?.length !== 0,
@@ -215,9 +218,11 @@ export const pullRefused: Rule<ConsumerCase> = {
       return ruledOut('The requests that were heard keep within the limits in its settings.', {
         requests: context.pulls.length,
       });
+    const kinds = [...Map.groupBy(refused, ({ because }) => because).values()].flatMap((same) => same.slice(0, 1));
+    const others = kinds.slice(1).map(({ asked, because }) => ` Other requests have ${asked}, but ${because}.`);
     return {
       severity: refused.length === context.pulls.length ? 'critical' : 'warning',
-      cause: `Clients ask with ${first.asked}, but ${first.because}, so the server refuses.`,
+      cause: `Clients ask with ${first.asked}, but ${first.because}, so the server refuses.${others.join('')}`,
       since: null,
       evidence: [
         {
@@ -228,12 +233,7 @@ export const pullRefused: Rule<ConsumerCase> = {
         ...figures(context),
       ],
       effect: `They get an error (409 or 400) instead of messages. ${waiting(context.second.num_pending)}.`,
-      ways: [
-        advice(
-          first.way ??
-            'Change the request in the client, so that it keeps within the limits of the consumer, or raise those',
-        ),
-      ],
+      ways: [...new Set(kinds.map(({ way }) => way ?? KEEP_WITHIN_LIMITS))].map((way) => advice(way)),
     };
   },
 };
