@@ -82,3 +82,16 @@ test('a restart ends a message with the TTL never that is older than max_age, as
   );
   expect(answer).toMatch(/It is gone.*max_age 1\ss/s);
 });
+
+test('the answer about a message names the purge that Jetlab made, and the dead node of its stream', async () => {
+  await lab.manager.streams.add({ name: 'SOLO', subjects: ['solo'], placement: { cluster: '', tags: ['node:n2'] } });
+  await lab.js.publish('solo');
+  await lab.cli.run('stream', 'purge', 'SOLO', '--confirm', 'SOLO');
+  await lab.js.publish('solo');
+
+  expect(await why('message', 'SOLO', '1')).toMatch(/Jetlab saw this .* ago: Stream SOLO was purged/);
+
+  await lab.cli.run('kill', 'n2');
+
+  expect(await why('message', 'SOLO', '2')).toContain('n2 does not answer');
+});

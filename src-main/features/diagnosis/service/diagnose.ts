@@ -1,9 +1,10 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { cuttingOff, withFaults } from '../model/active-faults.ts';
 import { judgeCase } from '../model/case-file.ts';
 import type { DiagnosisCase } from '../model/diagnosis-case.ts';
 import type { Verdict } from '../model/finding.ts';
+import { isAway, noLeaderFor } from '../model/replicas.ts';
 import { explainRetention } from '../model/retention/explain-retention.ts';
 import type { Retention } from '../model/retention/retention.ts';
 import { consumerCase } from './consumer-case.ts';
@@ -12,6 +13,7 @@ import { fitToAccount } from './fit-to-account.ts';
 import { fitToLogin } from './fit-to-login.ts';
 import { publishCase } from './publish-case.ts';
 import { retentionCase, uncheckedRetention } from './retention-case.ts';
+import { membersOfSilentStream } from './servers.ts';
 import type { Sources } from './sources.ts';
 
 type Question = Parameters<typeof consumerCase>[1] | Parameters<typeof publishCase>[1];
@@ -40,7 +42,15 @@ export async function explainMessage(sources: Sources, message: InputOf<'doctor.
     return explainRetention(await retentionCase(sources, message));
   } catch (error) {
     if (isJetlabError(error, 'stream-not-found')) throw await withDeletion(error, sources.past, message.stream);
-    if (!isJetlabError(error, 'not-permitted')) throw error;
-    return uncheckedRetention(sources, message, error.details.subject);
+    if (isJetlabError(error, 'not-permitted')) return uncheckedRetention(sources, message, error.details.subject);
+    if (!isJetlabError(error) || isJetlabError(error, 'message-not-found')) throw error;
+    throw await withSilentReplicas(error, sources, message.stream);
   }
+}
+
+/** Extends the error of a request to a stream with the names of the replicas that do not answer. */
+async function withSilentReplicas(error: JetlabError, { target }: Sources, stream: string): Promise<JetlabError> {
+  const members = await membersOfSilentStream(target, stream);
+  if (!members.some(isAway)) return error;
+  return JetlabError.fromData({ ...error.toData(), message: `${error.message} ${noLeaderFor(stream, members)}` });
 }

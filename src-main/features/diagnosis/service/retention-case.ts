@@ -11,11 +11,12 @@ import { subjectCounts } from '#features/stream/service/read-stream.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { serverHeaders } from '../model/publish/server-headers.ts';
-import { explainGone, explainUnreadable } from '../model/retention/explain-gone.ts';
+import { describeLastRemoval, explainGone, explainUnreadable } from '../model/retention/explain-gone.ts';
 import type { RetentionCase } from '../model/retention/explain-retention.ts';
 import type { Reader } from '../model/retention/readers.ts';
 import type { Retention } from '../model/retention/retention.ts';
 import { readRecord } from './consumer-record.ts';
+import { recentChanges } from './recent-changes.ts';
 import { optional } from './servers.ts';
 import type { Sources } from './sources.ts';
 import { confirmUnreadable } from './unreadable.ts';
@@ -29,7 +30,7 @@ const MAX_COUNTED = 64;
  * @throws JetlabError `message-not-found`
  */
 export async function retentionCase(
-  { target }: Pick<Sources, 'target'>,
+  { target, past }: Pick<Sources, 'target' | 'past'>,
   { stream, seq }: { stream: string; seq: number },
 ): Promise<RetentionCase> {
   const { account } = target.run;
@@ -40,7 +41,9 @@ export async function retentionCase(
   ]);
   if (message === null) {
     const isUnreadable = (await confirmUnreadable(account, info, [seq])) !== null;
-    const explanation = isUnreadable ? explainUnreadable(info) : explainGone(info, seq);
+    const reason = isUnreadable ? explainUnreadable(info) : explainGone(info, seq);
+    const changes = await optional(recentChanges(past, { stream, detail: info }), null);
+    const explanation = [reason, describeLastRemoval(changes ?? [], Date.now())].filter(Boolean).join(' ');
     throw messageError('message-not-found', { stream, seq, explanation });
   }
   const { config, state } = info;

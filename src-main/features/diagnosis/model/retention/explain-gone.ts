@@ -1,7 +1,11 @@
 import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { formatUptime } from '#domain/text/elapsed.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
+import type { RecentChange } from '../background.ts';
 import { duration, messages } from '../format.ts';
+
+const REMOVALS = new Set<RecentChange['kind']>(['removal', 'wipe', 'memory-lost', 'damage']);
 
 /** Explains why a stream has no message at this sequence, as far as its counters and settings show. */
 export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'state'>, seq: number): string {
@@ -33,6 +37,12 @@ export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'st
     .join(' ');
 }
 
+/** Names the newest purge, deletion or loss of storage that Jetlab saw; `null` if it saw none. */
+export function describeLastRemoval(changes: readonly RecentChange[], now: number): string | null {
+  const last = changes.find(({ kind }) => REMOVALS.has(kind));
+  return last === undefined ? null : `Jetlab saw this ${formatUptime(now - last.at)} ago: ${last.text}`;
+}
+
 /** Explains that the leader does not find a message which the counters of the stream include. */
 export function explainUnreadable({ config: { name }, state }: Pick<StreamDetail, 'config' | 'state'>): string {
   return `Its leader does not find it, but counts it as stored: ${messages(state.messages)}, sequences ${formatCount(state.first_seq)} to ${formatCount(state.last_seq)}. A damaged file leaves these figures. The diagnosis of ${name} shows what Jetlab saw.`;
@@ -55,8 +65,9 @@ function automaticCauses({ config, state }: Pick<StreamDetail, 'config' | 'state
     // With message TTLs, `max_age` can also explain a gap, because an older message whose TTL is `never` stays.
     age > 0 && (!isInterior || config.allow_msg_ttl === true) && `max_age ${duration(age)}`,
     config.allow_msg_ttl === true && 'a TTL of its own (allow_msg_ttl)',
-    config.retention === 'workqueue' && 'retention workqueue, at its ack',
-    config.retention === 'interest' && 'retention interest, at its last ack, or at once if no consumer wants it',
+    config.retention === 'workqueue' && 'retention workqueue, at its ack or term',
+    config.retention === 'interest' &&
+      'retention interest, at its last ack or term, or at once if no consumer wants it',
     config.allow_rollup_hdrs === true && 'a later rollup (allow_rollup_hdrs)',
     config.allow_msg_schedules === true && 'the end of a schedule (allow_msg_schedules)',
   ].filter((cause) => cause !== false);
