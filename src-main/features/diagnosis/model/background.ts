@@ -188,6 +188,13 @@ export function backgroundGaps(background: Background): Verdict['checks'] {
           'the streams could not be listed with this login, or not in time',
         )
       : []),
+    ...(copying?.length
+      ? gap(
+          'background.copies',
+          `Whether copying to ${formatFew(namesOfCopying(copying))} works`,
+          'only the diagnosis of a copy compares it with its origin',
+        )
+      : []),
     ...(subscribers ? [] : gap('background.subscribers', 'Clients', whyNoClients(background))),
   ];
 }

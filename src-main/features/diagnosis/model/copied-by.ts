@@ -1,11 +1,22 @@
 import { z } from 'zod';
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { formatFew } from '#domain/text/count.ts';
+import { filtersOfCopy, originsIn } from '#features/stream/model/copy-facts.ts';
 import type { Cause } from './rule.ts';
 
 /** A stream that mirrors or sources another one. Without filters, it copies all subjects. */
 export const CopyingStream = z.object({ name: z.string(), filters: z.array(z.string()) });
 export type CopyingStream = z.infer<typeof CopyingStream>;
+
+/** Returns those of an account's streams that mirror or source its stream `origin`. */
+export function copiesOf(origin: string, streams: readonly StreamConfig[]): CopyingStream[] {
+  return streams.flatMap((config) =>
+    originsIn(config)
+      .filter((from) => from.name === origin && !from.external?.api)
+      .map((from) => ({ name: config.name, filters: filtersOfCopy(from) })),
+  );
+}
 
 /** Returns the names of the streams that copy the subject, or that copy anything if no subject is given. */
 export function namesOfCopying(streams: readonly CopyingStream[], subject?: string): string[] {

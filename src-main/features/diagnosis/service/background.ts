@@ -93,7 +93,7 @@ export async function readBackground(
   const inMemory = consumer?.config.mem_storage
     ? { node: consumer.cluster.leader, since: Date.parse(consumer.created) }
     : undefined;
-  const needsReaders = consumer === undefined && (stream.config.retention ?? 'limits') !== 'limits';
+  const needsReaders = (stream.config.retention ?? 'limits') !== 'limits';
   const [listed, copying, subscribers, messages, leaderStartedAt, fullSubjects, changes] = await Promise.all([
     consumers,
     needsReaders ? optional(copyingStreams(target.run.account, stream.config.name), null) : undefined,

@@ -8,7 +8,7 @@ import {
   rolledUp,
   storedTwice,
 } from '#features/diagnosis/model/background.ts';
-import { streamBalance } from '#features/diagnosis/model/balance/stream-balance.ts';
+import { hasChanged, streamBalance } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { damaged, isDamaged, unreadable } from '#features/diagnosis/model/damaged.ts';
 import { memoryLost, wiped } from '#features/diagnosis/model/emptied.ts';
 import type { Finding, Verdict } from '#features/diagnosis/model/finding.ts';
@@ -102,13 +102,14 @@ export function diagnoseStream(context: StreamCase): Judged & Pick<Verdict, 'bal
   const stored =
     objects &&
     `${formatCount(objects.objects)} with ${formatBytes(objects.objectBytes)}, ${formatCount(objects.markers ?? 0)} marked as deleted`;
+  const later = hasChanged(flow) ? '; counted a moment later' : '';
   const uncounted = notChecked('How many keys have a value', 'reading them was refused or took too long');
   const isReported = findings.some(({ code }) => code === serverError.code);
   return {
     balance: [
       ...streamBalance(flow, now, isDamaged(context)),
-      ...(keys ? [{ label: 'Keys', value: keys }] : []),
-      ...(stored ? [{ label: 'Objects', value: stored }] : []),
+      ...(keys ? [{ label: 'Keys', value: keys + later }] : []),
+      ...(stored ? [{ label: 'Objects', value: stored + later }] : []),
       ...originBalance(context),
       ...readerBalance(context),
     ],

@@ -70,6 +70,34 @@ test('the findings of health checks have the forecast of the diagnosis, and do n
   expect(commands(verdict)).not.toContain('jetlab why HELD/w');
 });
 
+test('the keys of a bucket are counted again if it changes while Jetlab watches', async () => {
+  const kv = await new Kvm(lab.js).create('changing');
+  await kv.put('a', '1');
+  const counted = lab.connection.subscribe('$JS.API.CONSUMER.DELETE.KV_changing.*', {
+    max: 1,
+    callback: () => undefined,
+  });
+  await lab.connection.flush();
+
+  const asking = lab.core.call('doctor.thing', { kind: 'stream', stream: 'changing', watchMs: 3_000 });
+  await counted.closed;
+  await kv.put('b', '2');
+  const verdict = await asking;
+
+  expect(row(verdict, 'Stored')).toMatch(/^2,/);
+  expect(row(verdict, 'Keys')).toMatch(/^2 with a value/);
+});
+
+test('a work queue and its consumer name the stream that copies from it, and do not vouch for that copy', async () => {
+  await make('QUEUE', { retention: 'workqueue' }, { filter_subject: 'QUEUE.a' }, 0);
+  await lab.manager.streams.add({ name: 'ARCHIVE', sources: [{ name: 'QUEUE', filter_subject: 'QUEUE.b' }] });
+
+  for (const { facts, checks } of [await whyStream('QUEUE'), await whyConsumer('QUEUE')]) {
+    expect(facts).toContainEqual({ label: 'Copied by', value: 'ARCHIVE' });
+    expect(JSON.stringify(checks)).toContain('Whether copying to ARCHIVE works');
+  }
+});
+
 test('a stream that a wipe has emptied is not said to have perhaps stored nothing', async () => {
   await make('WIPED', { placement: on('n3') }, {}, 1);
   await lab.core.call('node.kill', { node: 'n3' });

@@ -8,6 +8,7 @@ import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import {
   beganAt,
   countSequences,
+  hasChanged,
   skipsSequences,
   startOf,
   startOfFlow,
@@ -66,7 +67,7 @@ export async function readStreamCase(
     return { detail: streamDetail(info), remarks: remarksIn(info), followers, at: performance.now() };
   };
   const first = await sample();
-  const { config, state } = first.detail;
+  const { config } = first.detail;
   const serverVersion = run.account.pick('the version of the server').info?.version;
   const firstReading = readConsumers(run.account, name);
   const sampling = Promise.all([firstReading, delay(watchMs)]).then(sample);
@@ -74,21 +75,21 @@ export async function readStreamCase(
   const reading = sampling.then(() =>
     readConsumers(run.account, name, (subject) => (denial.deniedConsumers = subject)),
   );
-  const [second, listed, background, origins, keyCounts, unusedChunks, schedules] = await Promise.all([
+  const [second, listed, background, origins, counts, schedules] = await Promise.all([
     sampling,
     reading,
     readBackground(sources, { stream: first.detail }, reading),
     optional(originsOf(run.account, config), new Map<string, StreamDetail['config']>()),
-    countKeysOfStream(run.account, config),
-    name.startsWith('OBJ_') && state.subjects <= MAX_SUBJECTS
-      ? optional(countUnusedChunks(run.account, name.slice('OBJ_'.length)), null)
-      : null,
+    countEntries(run.account, first.detail),
     listSchedules(run.account, config),
   ]);
   const details = (listed ?? []).flatMap(({ detail }) => detail ?? []);
   const earlier = ((await firstReading) ?? []).flatMap(({ detail }) => detail ?? []);
   const kind = config.storage ?? 'file';
-  const [nextAt, firstNew, everMatching, quotas, server, copies, orphans] = await Promise.all([
+  const flow = withOriginStart(flowOf(first, second), origins);
+  const [entries, nextAt, firstNew, everMatching, quotas, server, copies, orphans] = await Promise.all([
+    // The balance shows the second sample, so a count from before a change would contradict it.
+    hasChanged(flow) ? countEntries(run.account, second.detail) : counts,
     nextMessageTimes(sources, details, earlier),
     firstNewSequences(run.account, second.detail, details),
     matchingCounts(run.account, second, details),
@@ -98,7 +99,6 @@ export async function readStreamCase(
     optional(orphansOf(run, second.detail, details), null),
   ]);
   const afterCopies = config.sources?.length ? await optional(readStream(run.account, name), null) : null;
-  const flow = withOriginStart(flowOf(first, second), origins);
   const counted = {
     ...second.detail.state,
     start: startOfFlow(flow),
@@ -146,10 +146,21 @@ export async function readStreamCase(
           !schedules.schedules.some((own) => own.subject === subject) &&
           namesOfCopying(background.copying ?? [], subject).length === 0,
       ) ?? null,
-    keyCounts,
-    unusedChunks,
+    ...entries,
     schedules,
     now: Date.now(),
+  };
+}
+
+/** Counts the keys of a key-value bucket, or the objects and chunks of an object store. */
+async function countEntries(
+  account: AccountSession,
+  { config, state }: StreamDetail,
+): Promise<Pick<StreamCase, 'keyCounts' | 'unusedChunks'>> {
+  const hasChunks = config.name.startsWith('OBJ_') && state.subjects <= MAX_SUBJECTS;
+  return {
+    keyCounts: await countKeysOfStream(account, config),
+    unusedChunks: hasChunks ? await optional(countUnusedChunks(account, config.name.slice('OBJ_'.length)), null) : null,
   };
 }
 

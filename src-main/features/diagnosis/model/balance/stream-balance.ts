@@ -56,6 +56,11 @@ export function withOriginStart(flow: StreamFlow, origins: ReadonlyMap<string, S
   return originStart === 1 || hasEarlier ? flow : { ...flow, originStart };
 }
 
+/** Whether the stream stored or removed a message between the two samples. */
+export function hasChanged({ first, second }: StreamFlow): boolean {
+  return first.last_seq !== second.last_seq || first.messages !== second.messages;
+}
+
 /** The stream's creation time; `null` if the stream has older messages, as after a restore. */
 export function beganAt({ created, second }: Pick<StreamFlow, 'created' | 'second'>): number | null {
   const oldestAt = timeOf(second.messages > 0 ? second.first_ts : second.last_ts);
