@@ -18,8 +18,9 @@ import {
 } from './nats-command.ts';
 import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
 import { repeatedKey } from './repeated-keys.ts';
+import { fileNameOf, type Command } from './script-command.ts';
 import { containerVariables, scriptsIn, TOOLS } from './scripts-in-yaml.ts';
-import { commandsIn, fileNameOf, type Command } from './shell-commands.ts';
+import { commandsIn } from './shell-commands.ts';
 import { usedDefaults } from './shell-defaults.ts';
 import { doubtOfRunner } from './shell-doubts.ts';
 import { uncalledFunctions, withFunctions, type ShellFunction } from './shell-functions.ts';

@@ -1,5 +1,5 @@
 import { natsCommandIn } from './nats-command.ts';
-import type { Command } from './shell-commands.ts';
+import type { Command } from './script-command.ts';
 
 /**
  * Finds the line numbers of the `nats … add` commands in a text whose line breaks YAML has folded into blanks. A

@@ -12,7 +12,7 @@ import { fields, items, text, type Fields } from './imported-design.ts';
 import { natsCommandIn, type NatsCommand } from './nats-command.ts';
 import { EPHEMERAL } from './remark.ts';
 import { keysAgainIn } from './repeated-keys.ts';
-import { fileNameOf, type Command } from './shell-commands.ts';
+import { fileNameOf, type Command } from './script-command.ts';
 import type { ImportSource } from './source.ts';
 import { withoutDefaults } from './without-defaults.ts';
 import { bareDurations, fieldNamed, readWritten } from './written-config.ts';

@@ -1,5 +1,5 @@
 import { leftOut, type Remark } from './remark.ts';
-import { fileNameOf, type Command } from './shell-commands.ts';
+import { fileNameOf, type Command } from './script-command.ts';
 import type { ImportSource } from './source.ts';
 
 /** Matches a field that only the configuration of a stream or consumer has, in JSON or YAML. */

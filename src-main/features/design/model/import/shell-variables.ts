@@ -1,0 +1,59 @@
+/** The known variables of a script. An array has several values. */
+export type Variables = Map<string, string[]>;
+
+const MAX_TURNS = 1_000;
+/** Matches an assignment, and captures its name and value. */
+export const ASSIGNED =
+  /^\s*(?:export\s+|local\s+|readonly\s+|set\s+|declare\s+(?:-\w+\s+)*)?\$?(?:env:)?(\w+)\s?=\s?([^]*)$/;
+/** Matches a command substitution or an arithmetic expansion, whose value is known only when the script runs. */
+export const COMPUTED = /\$\(|`/;
+
+/** The variables that a command sets: `A=1`, `local a=$1 b=$2`, or `$A = 1` in PowerShell. */
+export function assignmentsIn(words: readonly string[]): { name: string; given: string }[] {
+  const [first = '', second] = words;
+  if (!/^(?:\$?(?:env:)?\w+=|export$|local$|readonly$|set$|declare$)/.test(first) && second !== '=') return [];
+  const plain = words.filter((word) => /^\w+=/.test(word));
+  return (plain.length > 1 ? plain : [words.slice(0, 4).join(' ')]).flatMap((text) => {
+    const [, name = '', given] = ASSIGNED.exec(text) ?? [];
+    return given === undefined ? [] : { name, given };
+  });
+}
+
+/** The values of a `for` loop; `null` if only running the script would show them. */
+export function loopValues(words: readonly string[], variables: ReadonlyMap<string, string[]>): string[] | null {
+  const values = words.flatMap((word) => expanded(word, variables));
+  const [, from = '1', to] =
+    /^(?:\$\(|`)seq (?:(\d+) )?(\d+)[)`]$/.exec(values.join(' ')) ??
+    /^\{(0|[1-9]\d*)\.\.(\d+)\}$/.exec(values.join(' ')) ??
+    [];
+  const length = Number(to) - Number(from) + 1;
+  if (length <= MAX_TURNS) return Array.from({ length }, (_, at) => String(Number(from) + at));
+  const isOpen = values.some((value) => /[$`]|\{.*(?:\.\.|,).*\}|^[^.]*\*\.\w+$|\/\*/.test(value));
+  return isOpen || values.length > MAX_TURNS ? null : values;
+}
+
+/** Fills in the known variables of a word. An array gives several words. */
+export function expanded(word: string, variables: ReadonlyMap<string, string[]>): string[] {
+  const name = /^\$\{?(\w+)(?:\[[@*]\]\})?\}?$/.exec(word)?.[1];
+  const values = variables.get(name ?? '');
+  // Without `[@]`, bash takes the first item of an array, and zsh takes all.
+  if (values !== undefined) return values.length > 1 && !word.includes('[') ? [word] : values;
+  let text = word;
+  if (/[$%]/.test(word)) for (const [one, [value = '']] of variables) text = withVariable(text, one, value);
+  // Use the default value of each `${NAME:-default}`.
+  return [text.replaceAll(/\$\{\w+:?-([^{}$]*)\}/g, '$1')];
+}
+
+/** Fills in one variable, in the notations of sh, PowerShell and batch files. */
+export function withVariable(word: string, name: string, value: string): string {
+  if (name === '' || !/[$%]/.test(word)) return word;
+  const uses = new RegExp(`\\$(?:env:)?(?:${name}\\b|\\{${name}(?::-([^{}]*)|-[^{}]*)?\\})|%${name}%`, 'g');
+  // `${NAME:-default}` takes its default for an empty value too.
+  return word.replaceAll(uses, (_, usual: string = '') => value || usual);
+}
+
+/** Sets the variables back to an earlier copy, as at the end of a subshell. */
+export function restoreVariables(variables: Variables, earlier: Variables): void {
+  variables.clear();
+  for (const [name, values] of earlier) variables.set(name, values);
+}
