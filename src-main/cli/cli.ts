@@ -65,6 +65,7 @@ export function requireNodeForLabs({ node } = process.versions): void {
  */
 export class Interrupt {
   #end: (() => void) | null = null;
+  #endsWithReader = false;
   readonly #exit: () => void;
 
   constructor(exit: () => void) {
@@ -76,6 +77,18 @@ export class Interrupt {
     return new Promise((resolve) => {
       this.#end = resolve;
     });
+  }
+
+  /**
+   * Lets the process exit with 0 once nobody reads its output, as in `jetlab events --follow | head`. Call it in a
+   * command that prints without an end. Any other command finishes its work, so that its exit code is its real result.
+   */
+  endWithReader(): void {
+    this.#endsWithReader = true;
+  }
+
+  get endsWithReader(): boolean {
+    return this.#endsWithReader;
   }
 
   signalled(): void {

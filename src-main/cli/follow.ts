@@ -25,6 +25,7 @@ export interface Following<K extends FeedName> {
 
 /** Prints the existing items of a feed. With `goesOn`, then prints new items until Ctrl C. */
 export async function follow<K extends FeedName>(lab: Lab, cli: Cli, options: Following<K>): Promise<void> {
+  cli.interrupt.endWithReader();
   const interrupted = options.goesOn ? cli.interrupt.requested() : null;
   const begun = Promise.withResolvers<void>();
   const stop = lab.host.follow(options.feed, options.params, (batch, restarted) => {

@@ -38,7 +38,11 @@ export async function runCli(args: readonly string[], entryUrl: string): Promise
   const program = await buildProgram(version, args, made);
   let command = program;
   onStdoutError({
-    noReader: () => process.exit(EXIT.ok),
+    noReader() {
+      if (interrupt.endsWithReader) process.exit(EXIT.ok);
+      // With `2>&1`, standard error has lost its reader too.
+      if (process.stderr.listenerCount('error') === 0) process.stderr.on('error', () => undefined);
+    },
     failed(error) {
       made().out.error(error, command.name());
       process.exit(EXIT.refused);

@@ -30,6 +30,7 @@ export function mcpCommand(command: Command, cli: () => Cli): void {
       await using session = new Session(cli(), { isReadOnly: options.readOnly === true, allowed: options.allow ?? [] });
       const served = serveStdio(() => makeServer(session));
       if (process.stdin.isTTY) cli().out.remark('This command waits for an assistant. Press Ctrl C to end it.');
+      cli().interrupt.endWithReader();
       await Promise.race([once(process.stdin, 'end'), cli().interrupt.requested()]);
       // Cancels the calls that are open. The session waits until they have cleaned up.
       await served.close();

@@ -210,6 +210,7 @@ async function listKeys(
 }
 
 async function watch(lab: Lab, cli: Cli, bucket: string, pattern: string, all: boolean): Promise<void> {
+  cli.interrupt.endWithReader();
   const interrupted = cli.interrupt.requested();
   const failed = Promise.withResolvers<never>();
   // Loaded here, so that `kv get` starts quickly.

@@ -48,6 +48,7 @@ async function runLoad(lab: Lab, cli: Cli, stream: string, options: LoadOptions)
   const effect = (await limitLosses(lab, cli, plan.subjects, { count, bytes: count * plan.size })).join(' ');
   if (effect !== '') await confirmLoss(cli, { name: stream, effect }, options.confirm);
   // Take over Ctrl C only after the confirmation prompt, so that Ctrl C at the prompt still exits the command.
+  cli.interrupt.endWithReader();
   const interrupted = cli.interrupt.requested();
   const { runId } = await lab.host.call('load.start', plan);
   const stopTelling = print(lab, cli, runId);

@@ -73,6 +73,7 @@ export function messagesCommand(command: Command, cli: () => Cli): void {
     )
     .action((stream: string, options: Options) =>
       withLab(cli(), async (lab) => {
+        cli().interrupt.endWithReader();
         remarkTimes(cli(), options);
         if (options.search !== undefined) return search(lab, cli(), stream, options.search, options);
         const isWhole = options.export !== undefined || ranges.some((name) => name in options);

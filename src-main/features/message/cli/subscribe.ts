@@ -23,6 +23,7 @@ export function subscribeCommand(command: Command, cli: () => Cli): void {
     .option('--queue <group>', 'join this queue group, which gives each message to one of its members');
   command.action((subject: string, { count = Infinity, queue }: { count?: number; queue?: string }) =>
     withLab(cli(), async (lab) => {
+      cli().interrupt.endWithReader();
       const source = {
         kind: 'core' as const,
         subject,

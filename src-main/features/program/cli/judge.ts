@@ -37,6 +37,7 @@ export function judgeCommand(command: Command, cli: () => Cli): void {
         const stop = lab.host.watch('program.list', null, () => undefined);
         await valueOf(lab, 'program.list', null);
         const watch = { program, from: Date.now(), patienceMs: patience };
+        interrupt.endWithReader();
         out.item({ watching: program }, () => `Watching ${visibleText(program)}. Press Enter for the verdict.`);
         const lines = createInterface(process.stdin);
         const serve = async () => {

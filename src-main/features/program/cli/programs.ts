@@ -13,6 +13,7 @@ export function programsCommand(command: Command, cli: () => Cli): void {
     .option('-f, --follow', 'keep watching, and say what each gap did to the messages of a program')
     .action((options: { follow?: boolean }) =>
       withLab(cli(), async (lab) => {
+        cli().interrupt.endWithReader();
         const stop = options.follow ? follow(lab, cli()) : null;
         const isMeasured = (all: WatchedProgram[]) =>
           all.every(({ perSecond, nodes }) => perSecond !== null || nodes.length === 0);

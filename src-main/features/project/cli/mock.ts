@@ -31,6 +31,7 @@ export function mockCommand(mock: Command, cli: () => Cli): void {
   explainArguments(mock, 'files or folders; all mocks of the project, unless given').action((paths: string[]) =>
     withOwnedWork(cli(), async (lab) => {
       const { out, interrupt } = cli();
+      interrupt.endWithReader();
       const interrupted = interrupt.requested();
       const mocks = new Map<string, MockText>();
       try {

@@ -19,6 +19,7 @@ export async function upInForeground(
   options: UpOptions,
   temporary: { firstPort: number | null; inputClosed: Promise<void> } | null = null,
 ): Promise<void> {
+  cli.interrupt.endWithReader();
   const interrupted = Promise.race([cli.interrupt.requested(), ...(temporary ? [temporary.inputClosed] : [])]);
   // Only `up --detach` starts this process with an IPC channel. A detached process prints no events, because nothing
   // reads its output after the start.
