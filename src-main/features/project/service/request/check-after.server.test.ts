@@ -39,8 +39,8 @@ async function streamWith(name: string, config: Partial<StreamConfig>, consumer:
 async function begin(written: object) {
   const expected = Expectation.parse({ eventually: '1ms', ...written });
   const before = await positionsOf(lab.core.host, expected);
-  return async (host: Host = lab.core.host) =>
-    (await checksAfter(host, expected, before)).map((check) => check.isMet || describeCheck(check));
+  return async (host: Host = lab.core.host, ack?: { stream: string; seq: number }) =>
+    (await checksAfter(host, expected, before, ack)).map((check) => check.isMet || describeCheck(check));
 }
 
 const gets = (stream: string, ...counts: number[]) => ({
@@ -185,4 +185,21 @@ test('a key whose name comes from the answer may be deleted a moment later', asy
   );
 
   expect(checks).toMatchObject([{ isMet: true }]);
+});
+
+// A former leader answers only for some milliseconds after it resumes, so this test repeats an earlier answer instead.
+test.for([
+  ['STALE_STATE', 1, 'stream.get', { name: 'STALE_STATE' }],
+  ['STALE_READ', 1, 'message.read', { stream: 'STALE_READ', seq: 2, filter: null, limit: 1 }],
+  ['STALE_CONSUMER', 0, 'consumer.get', { stream: 'STALE_CONSUMER', name: 'c' }],
+] as const)('gets: 0 does not pass on an outdated answer: %s', async ([stream, backlog, request, asked]) => {
+  const { host } = lab.core;
+  const { publish } = await streamWith(stream, {});
+  if (backlog > 0) await publish();
+  const outdated = await host.call(request, asked);
+  const call = ((name, input) =>
+    name === request ? Promise.resolve(outdated) : host.call(name, input)) as Host['call'];
+  const end = await begin(gets(stream, 0));
+
+  expect(await end({ ...host, call }, await publish())).toEqual([CANNOT]);
 });

@@ -1,5 +1,6 @@
 import { isJetlabError } from '#domain/errors.ts';
 import type { Host } from '#features/contracts.ts';
+import type { StoredAck } from '#features/message/model/publish.ts';
 import { cannotCheck, type RequestCheck } from '../../model/request/outcome.ts';
 import type { Expectation } from '../../model/request/request-file.ts';
 import { checkConsumer, consumerBefore, whetherGets, type ConsumerPosition } from './check-consumer.ts';
@@ -32,7 +33,12 @@ export async function positionsOf(host: Host, { stored, keys, consumers }: Expec
  * the user's services may need time to process the message. Does not wait for an election to end. Otherwise a run with
  * `--during` would send nothing while there is no leader, and would wrongly pass.
  */
-export function checksAfter(host: Host, expect: Expectation, before: Positions): Promise<RequestCheck[]> {
+export function checksAfter(
+  host: Host,
+  expect: Expectation,
+  before: Positions,
+  ack?: Pick<StoredAck, 'stream' | 'seq'>,
+): Promise<RequestCheck[]> {
   const { stored, keys, consumers, eventually } = expect;
   const polling = { timeoutMs: eventually, everyMs: POLL_MS };
   const waits = { polling, steady: { timeoutMs: Math.min(eventually, STEADY_MS), everyMs: POLL_MS } };
@@ -44,7 +50,10 @@ export function checksAfter(host: Host, expect: Expectation, before: Positions):
       orReason(whetherKey(key), checkKey(host, key, revision, waits)),
     ),
     ...paired(consumers, before.consumers).map(([item, position]) =>
-      orReason(whetherGets(item), checkConsumer(host, item, position, waits)),
+      orReason(
+        whetherGets(item),
+        checkConsumer(host, item, position, waits, ack?.stream === item.stream ? ack.seq : 0),
+      ),
     ),
   ]);
 }

@@ -1,20 +1,31 @@
 import { isDeepStrictEqual } from 'node:util';
 import { pollUntil, type Polling } from '#broker/wait/index.ts';
 import { isJetlabError } from '#domain/errors.ts';
+import { subjectMatches } from '#domain/subject/subject.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import type { Host } from '#features/contracts.ts';
 import { countGets, type Bounds } from '../../model/request/count-gets.ts';
 import { cannotCheck, judged, type RequestCheck } from '../../model/request/outcome.ts';
 import type { Expectation } from '../../model/request/request-file.ts';
-import { deletedAfter, isOtherStream, sequencesIn, streamPosition, type StreamPosition } from './stream-since.ts';
+import {
+  deletedAfter,
+  isOtherStream,
+  messagesIn,
+  sequencesIn,
+  streamPosition,
+  type StreamPosition,
+} from './stream-since.ts';
 
 type Gets = Expectation['consumers'][number];
 /** The number of new messages that a consumer has got, or the reason why they cannot be counted. */
 type Count = Bounds | string;
+type Waits = Record<'polling' | 'steady', Polling>;
 
 /** The maximum number of times that a consumer and its stream are read to get consistent figures. */
 const READS = 3;
+/** The maximum number of new messages that are read to confirm a count. */
+const MAX_COMPARED = 1_000;
 
 /** The state of a consumer and its stream at one moment. */
 export interface ConsumerPosition {
@@ -65,13 +76,52 @@ export async function consumerBefore(host: Host, wanted: Gets): Promise<Consumer
  * Waits until a consumer has received the expected number of new messages, then keeps watching it for the time in
  * `steady`. Otherwise `gets: 1` could pass just before a second message arrives. For `gets: 0`, it watches until
  * `polling` times out.
+ *
+ * @param ackedSeq the sequence of the step's own message, if the consumer's stream has acked it
  */
 export async function checkConsumer(
   host: Host,
   wanted: Gets,
   before: ConsumerPosition,
-  { polling, steady }: Record<'polling' | 'steady', Polling>,
+  waits: Waits,
+  ackedSeq = 0,
 ): Promise<RequestCheck> {
+  const check = await watchCount(host, wanted, before, waits);
+  const doubt = check.isMet ? await contradiction(host, wanted, before, ackedSeq) : null;
+  return doubt === null ? check : cannotCheck(whetherGets(wanted), doubt);
+}
+
+/**
+ * Says why a count may be too low; `null` if the stream's new messages agree with it. In a failover, a former leader
+ * or a replica that is behind can answer with outdated figures.
+ */
+async function contradiction(
+  host: Host,
+  { stream, gets }: Gets,
+  before: ConsumerPosition,
+  ackedSeq: number,
+): Promise<string | null> {
+  const { last } = await streamPosition(host, stream);
+  if (last < ackedSeq) return `the server that answers for ${stream} does not know the acked message ${ackedSeq}`;
+  const after = Math.max(before.stream.last, before.reached);
+  if (last <= after || last - after > MAX_COMPARED) return null;
+  const subjects: string[] = [];
+  try {
+    for await (const { subject } of messagesIn(host, { stream, after, last }, null)) subjects.push(subject);
+  } catch (error) {
+    if (isJetlabError(error, 'not-permitted')) return null;
+    throw error;
+  }
+  const deleted = (await streamPosition(host, stream)).deleted - before.stream.deleted;
+  if (subjects.length + deleted < last - after) return `the server that answers for ${stream} lacks new messages`;
+  const { filters } = before;
+  const own = subjects.filter(
+    (subject) => filters.length === 0 || filters.some((filter) => subjectMatches(subject, filter)),
+  );
+  return own.length > gets ? `it counts ${gets}, but ${stream} has ${formatCount(own.length)} for it` : null;
+}
+
+async function watchCount(host: Host, wanted: Gets, before: ConsumerPosition, { polling, steady }: Waits) {
   const seen = new Set<number>();
   const look = () => countOf(host, wanted, before, seen);
   const isTooMany = (count: Count): boolean => typeof count === 'string' || count[0] > wanted.gets;

@@ -131,7 +131,8 @@ async function runStep(
       const later = new Filler({ ...variables, ...kept }, sources);
       const after = { ...expect, ...filled(later, afterOf(expect)) };
       if (later.problems.length > 0) return unfilled(outcome, later.problems, options);
-      outcome.checks.push(...(await checksAfter(options.host, after, before)));
+      const ack = result.at === 'acked' && !result.ack.isUnconfirmed ? result.ack : undefined;
+      outcome.checks.push(...(await checksAfter(options.host, after, before, ack)));
     }
     return outcome;
   } catch (error) {
