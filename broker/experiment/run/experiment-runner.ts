@@ -49,7 +49,10 @@ export class ExperimentRunner {
       const nodes = await setUp(context, file, runId);
       await this.#awaitLeader();
       const { leader } = this.#options;
-      if (leader !== undefined && nodes.includes(leader)) await this.#moveLeader(leader);
+      if (leader !== undefined && nodes.includes(leader)) {
+        await this.#moveLeader(leader);
+        await Promise.all(file.consumers.map(({ name }) => this.#moveLeader(leader, name)));
+      }
       run.clients = this.#launch();
       tracker.turn('running');
       await playSteps(run);
@@ -119,13 +122,14 @@ export class ExperimentRunner {
       );
   }
 
-  /** Asks the stream to elect this node as its leader. If another node is elected, the run continues with that one. */
-  async #moveLeader(node: NodeName): Promise<void> {
+  /** Asks the stream or a consumer to elect this node. If another node is elected, the run continues with that one. */
+  async #moveLeader(node: NodeName, consumer?: string): Promise<void> {
     const { context, file } = this.#options;
-    const leader = { by: 'leader', group: `stream/${file.stream.name}` } as const;
+    const group = consumer === undefined ? `stream/${file.stream.name}` : `consumer/${file.stream.name}/${consumer}`;
+    const leader = { by: 'leader', group } as const;
     const leads = () => nodeOf(leader, this.#run.watch.replicaReports, file.stream.num_replicas) === node;
     if (leads()) return;
-    await preferLeader(context, file.stream.name, node).catch(() => undefined);
+    await preferLeader(context, node, file.stream.name, consumer).catch(() => undefined);
     await this.#run.until(() => ({ holds: leads(), evidence: '' }), MOVE_MS);
     await this.#awaitLeader();
   }

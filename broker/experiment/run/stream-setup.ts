@@ -32,9 +32,16 @@ export async function setUp(context: ExperimentContext, file: ExperimentFile, ru
   return replicasOf(context, name);
 }
 
-/** Asks the leader of a stream to step down in favour of this node. */
-export async function preferLeader(context: ExperimentContext, name: string, node: NodeName): Promise<void> {
-  await apiOf(context).streamStepDown(name, `move the leader of ${name}`, { placement: { preferred: node } });
+/** Asks the leader of a stream, or of one of its consumers, to step down in favour of this node. */
+export async function preferLeader(
+  context: ExperimentContext,
+  node: NodeName,
+  stream: string,
+  consumer?: string,
+): Promise<void> {
+  const [what, options] = [`move the leader of ${consumer ?? stream}`, { placement: { preferred: node } }];
+  if (consumer === undefined) await apiOf(context).streamStepDown(stream, what, options);
+  else await apiOf(context).consumerStepDown(stream, consumer, what, options);
 }
 
 /**

@@ -50,7 +50,9 @@ export const experiment = {
       text,
       seed: z.number().int().min(0).max(0xffff_ffff).optional(),
       confirm: z.string().optional(),
-      leader: NodeName.optional().describe('the node that should lead its stream, if that has a replica there'),
+      leader: NodeName.optional().describe(
+        'the node that should lead its stream and consumers, if they have a replica there',
+      ),
     }),
     output: z.object({ runId: RunId }),
   }),

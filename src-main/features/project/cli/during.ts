@@ -18,8 +18,9 @@ export interface ExperimentEnd {
   faults: string[];
   /**
    * The streams that the requests use. `isHit` is true if a fault hit the node that led the stream when the run began.
+   * `isOnlyLinks` is set if the faults hit only links of that node.
    */
-  streams: { name: string; leader: NodeName | null; isHit: boolean }[];
+  streams: { name: string; leader: NodeName | null; isHit: boolean; isOnlyLinks?: true }[];
   /** The leaders of the consumers that the requests' expectations name. A name has the form `STREAM/CONSUMER`. */
   consumers: ExperimentEnd['streams'];
 }
@@ -31,7 +32,7 @@ interface Status {
 
 /**
  * Runs an experiment, and calls `round` repeatedly until it ends. First moves the leaders of the requests' streams and
- * of the experiment's stream to one node, so that a fault on "the leader" hits all those streams.
+ * those of the experiment to one node, so that a fault on "the leader" hits them all.
  */
 export async function duringExperiment(
   lab: Lab,
@@ -44,8 +45,9 @@ export async function duringExperiment(
     ? { text: readTextFile(file) }
     : await callOther<{ text: string }>(lab.host, 'experiment.read', { file, from: 'catalogue' });
   const used = (await valueOf(lab, 'stream.list', null)).filter((stream) => isUsed(stream, requests));
-  const { leader, streams } = await gatherLeaders(lab, used);
   const consumers = await consumerLeaders(lab, requests);
+  const leader = commonNode(used, consumers);
+  const streams = await moveLeaders(lab, used, leader);
   const startedAt = Date.now();
   const faults = new Map<string, Injection>();
   const stop = lab.host.watch('fault.injections', null, (all) => {
@@ -62,7 +64,11 @@ export async function duringExperiment(
   while (!isOver);
   const { name, verdict } = (await Promise.race([over, lab.lost]).finally(stop)).run;
   const nodes = new Set([...faults.values()].flatMap((fault) => fault.nodes));
-  const withHit = (own: (typeof streams)[number]) => ({ ...own, isHit: nodes.has(own.leader ?? '') });
+  const targets = new Set([...faults.values()].flatMap((fault) => fault.resolved));
+  const withHit = (own: (typeof streams)[number]) => {
+    const isHit = nodes.has(own.leader ?? '');
+    return { ...own, isHit, ...(isHit && !targets.has(own.leader ?? '') && { isOnlyLinks: true as const }) };
+  };
   return {
     name,
     verdict,
@@ -73,19 +79,22 @@ export async function duringExperiment(
 }
 
 /**
- * Moves the leaders of the streams to one common node. A stream without a replica on that node keeps its leader.
- * Returns the resulting leaders.
+ * Chooses the node for the leaders. It prefers the leader of a consumer, because moving that would drop the waiting
+ * pulls of the user's workers. Otherwise it takes the leader of the stream that has the fewest nodes to choose from.
  */
-async function gatherLeaders({ host }: Lab, used: readonly StreamSummary[]) {
-  // As the common node, take the leader of the stream with the fewest replicas, because that stream has the fewest
-  // nodes to choose from.
-  const leader = used.toSorted((a, b) => a.num_replicas - b.num_replicas)[0]?.leader ?? undefined;
+function commonNode(used: readonly StreamSummary[], consumers: readonly { leader: NodeName | null }[]) {
+  const fitting = consumers.find(({ leader }) => used.every(({ replicas }) => replicas.includes(leader ?? '')));
+  return (fitting ?? used.toSorted((a, b) => a.num_replicas - b.num_replicas)[0])?.leader ?? undefined;
+}
+
+/** Moves the leaders of the streams to a node, and returns them. A stream without a replica there keeps its leader. */
+function moveLeaders({ host }: Lab, used: readonly StreamSummary[], leader: NodeName | undefined) {
   const moved = used.map(async ({ name, replicas, leader: own }) => {
     if (leader === undefined || own === leader || !replicas.includes(leader)) return { name, leader: own };
     const { to } = await host.call('raft.stepDown', { group: streamGroupId(name), preferred: leader });
     return { name, leader: to };
   });
-  return { leader, streams: await Promise.all(moved) };
+  return Promise.all(moved);
 }
 
 /** Returns the leaders of the consumers that the requests name. Skips those that do not exist yet. */

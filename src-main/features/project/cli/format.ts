@@ -68,9 +68,9 @@ export function duringLines(run: ExperimentEnd, all: readonly Sent[], style: Sty
   return [
     '',
     ...describeExperiment(run),
-    ...[...run.streams, ...run.consumers].map(({ name, leader, isHit }) =>
+    ...[...run.streams, ...run.consumers].map(({ name, leader, isHit, isOnlyLinks }) =>
       isHit
-        ? `They hit ${leader}, the leader of ${name}.`
+        ? `They hit ${isOnlyLinks ? 'one or more links of ' : ''}${leader}, the leader of ${name}.`
         : style.late(
             leader === null
               ? `${name} had no known leader at the start.`

@@ -81,7 +81,7 @@ test('somebody who gets the folder of a project has its lab, its requests and it
   expect(during.code).toBe(1);
   expect(verdict).not.toBeNull();
   expect(streams).toContainEqual(expect.objectContaining({ name: 'ORDERS', isHit: true }));
-  expect(consumers).toMatchObject([{ name: 'ORDERS/worker', leader: expect.stringMatching(/^n\d/) }]);
+  expect(consumers).toMatchObject([{ name: 'ORDERS/worker', isHit: true }]);
   expect(
     new Set(requests.filter(({ file }) => file !== 'worker.yaml').map((request) => request.outcome.isMet)),
   ).toEqual(new Set([true, false]));
