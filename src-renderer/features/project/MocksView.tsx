@@ -134,6 +134,11 @@ function Mock({ entry, running, isChanged, onEdit }: MockProps) {
         />
       )}
       {running?.problem && <p className="text-late fs-12">{running.problem}</p>}
+      {running?.remarks.map((remark) => (
+        <p key={remark} className="text-late fs-12">
+          {remark}
+        </p>
+      ))}
       {running && running.others.length > 0 && (
         <p className="text-late fs-12">
           At its start, {running.others.join(' and ')} had an endpoint on this subject too.

@@ -67,3 +67,12 @@ test('a bodyFile in a mock is a mistake', () => {
   expect(file).toBeNull();
   expect(problems).toMatchObject([{ line: 4, text: expect.stringContaining('bodyFile') }]);
 });
+
+test('a colon without a space, and {{any}} inside a text, are explained', () => {
+  const head = 'jetlab: request\nsubject: a\nhow: request\n';
+
+  expect(JSON.stringify(parseRequest(`${head}body: {id:1}`))).toContain('Put a space after the colon');
+  expect(parseRequest(`${head}expect: { answer: 'ord-{{any}}' }`).problems[0]?.text).toContain(
+    'only for a whole value',
+  );
+});

@@ -36,6 +36,15 @@ const MOCK_HEADER = 'Jetlab-Mock';
 const MAX_ANSWER = 300;
 const MAX_REMARKS = 20;
 
+interface RunningMock {
+  id: string;
+  file: string;
+  subject: string;
+  calls: number;
+  problem: string | null;
+  remarks: string[];
+}
+
 export const runRequests = tool({
   name: 'run_requests',
   title: 'Run the request files of the project',
@@ -115,8 +124,7 @@ export const mocks = tool({
   needs: 'mock',
   async run({ start, stop }, call) {
     const host = (await call.lab()).host as unknown as MockHost;
-    const running = () =>
-      firstValue<{ id: string; file: string; subject: string; calls: number }[]>(host, 'mock.running');
+    const running = () => firstValue<RunningMock[]>(host, 'mock.running');
     const before = await running();
     const stopped = before.filter(({ file }) => file === stop);
     if (stopped.some(({ id }) => !call.session.mocks.has(id))) {
@@ -144,8 +152,15 @@ export const mocks = tool({
       throw badInput('mocks', `no mock has the path ${stop}`);
     return {
       mocks: [...files, ...others].map(({ path, subject, problem }) => {
-        const calls = now.find(({ file }) => file === path)?.calls;
-        return { path, subject, isRunning: calls !== undefined, requests: calls, problem: problem ?? undefined };
+        const live = now.find(({ file }) => file === path);
+        return {
+          path,
+          subject,
+          isRunning: live !== undefined,
+          requests: live?.calls,
+          problem: problem ?? live?.problem ?? undefined,
+          remarks: live?.remarks.length ? live.remarks : undefined,
+        };
       }),
     };
   },

@@ -19,6 +19,14 @@ export function problemOfEscapedAny(expected: unknown): string | null {
   return hasOne ? `Jetlab cannot compare with the text ${ANY}, because that value matches anything` : null;
 }
 
+/** Whether an expected value has `{{any}}` as a part of a text, at any depth. */
+export function hasPartialAny(expected: unknown): boolean {
+  return JSON.stringify(expected ?? null)
+    .replaceAll(`"${ANY}"`, '')
+    .replaceAll(`\\${ANY}`, '')
+    .includes(ANY);
+}
+
 const JSON_STRING = /"(?:[^"\\]|\\.)*"/gs;
 const ONE_FIELD = /^\{\{([^{}]*)\}\}$/;
 /** Matches a field that can name a part of a variable, such as `{{order.items[0].id}}`. */

@@ -3,7 +3,7 @@ import { filledVariables, withFilledCondition } from '../../model/mock/choose-an
 import { MockCondition, MockFile, type MockAnswer } from '../../model/mock/mock-file.ts';
 import { unfillableFields } from '../../model/mock/unfillable-fields.ts';
 import { unreachedAnswers } from '../../model/mock/unreached-answers.ts';
-import { ANY, Filler, problemOfEscapedAny } from '../../model/request/fill-in.ts';
+import { ANY, Filler, hasPartialAny, problemOfEscapedAny } from '../../model/request/fill-in.ts';
 import { errorOfUnknown } from '../../model/request/ignored-fields.ts';
 import { bodyUnderOtherName, indentedSection, nullBody } from '../../model/request/misplaced-fields.ts';
 import type { Variables } from '../../model/request/request-file.ts';
@@ -50,11 +50,7 @@ function fillerOf(written: Variables): Filler {
 function wrongFields(answer: MockAnswer, variables: Variables): string[] {
   const filler = fillerOf(variables);
   const { when } = withFilledCondition(answer, filler);
-  const hasHalfAny =
-    when?.subject?.includes(ANY) === true ||
-    JSON.stringify(when ?? '')
-      .replaceAll(`"${ANY}"`, '')
-      .includes(ANY);
+  const hasHalfAny = when?.subject?.includes(ANY) === true || hasPartialAny(when);
   return [
     ...filler.problems.map((problem) => problem.replace(/\.$/, '')),
     ...[problemOfEscapedAny(when) ?? []].flat(),

@@ -1,7 +1,7 @@
 import { fileError } from '#domain/text/file-errors.ts';
 import { readYamlFile, type ReadYaml, type Wrong } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 import type { UnknownField } from '#platform/workspace/files/yaml/unknown-fields.ts';
-import { problemOfEscapedAny } from '../../model/request/fill-in.ts';
+import { ANY, hasPartialAny, problemOfEscapedAny } from '../../model/request/fill-in.ts';
 import { errorOfUnknown } from '../../model/request/ignored-fields.ts';
 import { textOf } from '../../model/request/json-value.ts';
 import { bodyUnderOtherName, indentedSection, nullBody } from '../../model/request/misplaced-fields.ts';
@@ -137,6 +137,7 @@ function wrongIn({ body, bodyFile, encoding, how, expect }: RequestStep, path: P
     );
   const escapedAny = problemOfEscapedAny(expect);
   if (escapedAny !== null) addProblem('expect', escapedAny);
+  if (hasPartialAny(expect)) addProblem('expect', `${ANY} stands only for a whole value, not for a part of a text`);
   if (expect?.answers === 0 && expect.eventually > TIMEOUT_MS.longest)
     addProblem('expect.eventually', 'Jetlab waits at most 2 min for an answer');
   // Reject invalid Base64: Node silently skips invalid characters, so the wrong payload would be sent.

@@ -21,12 +21,13 @@ export function misreadText(document: Document.Parsed): { offset: number; text: 
     },
     Map(_, { flow, items }) {
       // A field without a colon has no value node. One with a colon and no value has an empty scalar.
-      for (const { key, value } of flow ? items.slice(1) : [])
-        if (value === null && isScalar(key))
-          found.push({
-            offset: key.range?.[0] ?? 0,
-            text: `The comma ends the value, so ${key.source} is read as a field of its own. ${QUOTE}`,
-          });
+      for (const [at, { key, value }] of flow ? items.entries() : []) {
+        if (value !== null || !isScalar(key)) continue;
+        const add = (text: string): void => void found.push({ offset: key.range?.[0] ?? 0, text });
+        if (/^[A-Za-z_][\w-]*:[^/]/.test(key.source ?? ''))
+          add(`YAML reads ${key.source} as the name of a field. Put a space after the colon`);
+        else if (at > 0) add(`The comma ends the value, so ${key.source} is read as a field of its own. ${QUOTE}`);
+      }
     },
   });
   return found;
