@@ -26,7 +26,7 @@ export function namesIn(cell: string, line: number, found: Found): string[] {
     },
   );
   if (code.length > 0) leaveOutBeside(cell, line, found);
-  const names = (code.length > 0 ? code : plainCell(cell).split(/[,;\n]|<br\s*\/?>/))
+  const names = (code.length > 0 ? code : plainCell(cell).split(/,(?![^{}]{0,200}\})|[;\n]|<br\s*\/?>/))
     .map((name) => name.trim())
     .filter((item) => !isNothing(item) || item === '*');
   // In `orders.created, updated`, the second name can be short for `orders.updated`.

@@ -51,3 +51,24 @@ test('of two AsyncAPI channels with one address, the one that is named as left o
   expect(read(text).design.subjects).toEqual([{ subject: 'a.b', purpose: 'd1', rate: 1, example: 'e1' }]);
   expect(gapsOf(text).match(/line \d/g)).toEqual(['line 5', 'line 5', 'line 5']);
 });
+
+test('a rule of an access list that ends with # also covers its parent topic', () => {
+  const [role] = read('user a\ntopic readwrite cmd/#\ntopic deny cmd/admin/#\n').design.roles ?? [];
+  expect(role?.publish).toEqual({ allow: ['cmd.>', 'cmd'], deny: ['cmd.admin.>', 'cmd.admin'] });
+});
+
+test.for([
+  'Topic,Purpose\ncmd/#,commands\n',
+  'asyncapi: 2.6.0\nchannels: { "cmd/#": {} }\n',
+  '{"rabbit_version":"3","exchanges":[{"name":"x","type":"topic"}],"queues":[{"name":"q"}],"bindings":[{"source":"x","destination":"q","destination_type":"queue","routing_key":"cmd.#"}]}',
+])('the account says that > does not match the parent topic: %s', (text) => {
+  expect(JSON.stringify(accountOf(read(text)))).toMatch(/does not match (?:x\.)?cmd itself/);
+});
+
+test('an escaped backslash does not continue a line', () => {
+  expect(read('nats stream add D --subjects d \\\\\n  --max-age 1h\n').design.streams[0]).not.toHaveProperty('max_age');
+});
+
+test('a comma between braces does not end a subject in a table', () => {
+  expect(read('| Subject | Purpose |\n|-|-|\n| a.{x,y}, b.c | two |\n').design.subjects).toHaveLength(2);
+});

@@ -2,7 +2,7 @@ import type { PlannedRole } from '#domain/access/roles.ts';
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
 import { subjectOf } from './read-name.ts';
-import { assumed } from './remark.ts';
+import { assumed, changed } from './remark.ts';
 
 const RULE = /^\s*(topic|pattern)\s+(?:(read|write|readwrite|deny)\s+)?(\S.*?)\s*$/;
 const USER = /^\s*user\s+(\S+)\s*$/;
@@ -37,11 +37,14 @@ export const importMosquitto: ImportFormat = (source) => {
       found.remarks.push(assumed(`${name} has ${subject}, but Mosquitto fills in ${rule} only in a pattern.`, at + 1));
     if (/(?:^|[./])(?:[*>]|\{[^{}]*\})(?:[./]|$)/.test(rule))
       found.remarks.push(assumed(`${name} has ${subject}, but ${rule} has no such wildcard for Mosquitto.`, at + 1));
+    // In MQTT, `a/#` matches `a` too.
+    const subjects = rule.endsWith('/#') && subject !== '>' ? [subject, subject.slice(0, -'.>'.length)] : [subject];
+    if (subjects.length > 1) found.remarks.push(changed(`For ${rule}, ${name} has ${subjects.join(' and ')}.`, at + 1));
     const role = roles.get(name) ?? { name };
     const side = access === 'deny' ? 'deny' : 'allow';
     for (const list of LISTS) {
       if (access === (list === 'publish' ? 'read' : 'write')) continue;
-      role[list] = { ...role[list], [side]: [...(role[list]?.[side] ?? []), subject] };
+      role[list] = { ...role[list], [side]: [...(role[list]?.[side] ?? []), ...subjects] };
     }
     roles.set(name, role);
   }

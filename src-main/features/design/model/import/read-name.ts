@@ -41,6 +41,10 @@ export function readName(name: string): ReadName {
     hasEmptyToken: /^\/|\/\/|\/$/.test(plain),
     lost: [
       isCut && 'NATS has a wildcard for several tokens only at the end, so the subject covers more.',
+      rest > 0 &&
+        levels[rest] === '#' &&
+        !isCut &&
+        `Unlike #, > does not match ${tokens.slice(0, rest).join('.')} itself.`,
       hasSlashes && /[^/]\.[^/]/.test(plain) && 'In NATS a dot separates tokens too.',
       levels.some((level) => /\S\s+\S/.test(level.replace(PLACEHOLDER, 'x'))) && 'A subject cannot have spaces.',
     ]

@@ -8,8 +8,8 @@ export interface ScriptLine {
 }
 
 const QUOTED = /'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]/g;
-/** Backslashes continue a line in sh, backticks in PowerShell, carets in batch files. */
-const CONTINUED = /(?:\\|(?:^|\s)[`^])[ \t]*$/;
+/** Unescaped backslashes continue a line in sh, backticks in PowerShell, carets in batch files. */
+const CONTINUED = /(?:(?<=(?<!\\)(?:\\\\)*)\\|(?:^|\s)[`^])[ \t]*$/;
 /** A quoted string with more lines than this counts as an unclosed quote. */
 const MAX_QUOTED = 50;
 
