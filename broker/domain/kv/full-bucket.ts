@@ -1,5 +1,9 @@
 import { shellWord } from '#domain/text/shell-word.ts';
 
+/** The risk of removing the markers of deleted keys, as a sentence without its full stop. */
+export const COMPACT_RISK =
+  'A mirror, source or watcher that has not yet read a marker keeps the deleted key, and a mirror can answer gets with it';
+
 /**
  * Returns advice for the user when the stream of a key-value bucket or object store is full. Deleting does not help: a
  * delete writes a marker, which the full stream may refuse too.
@@ -15,5 +19,5 @@ export function fullBucketAdvice(stream: string, markers: number | null): string
     markers === null
       ? 'Markers of deleted keys also use space'
       : `It has ${markers === 1 ? 'the marker of 1 deleted key' : `the markers of ${markers} deleted keys`}`;
-  return `${raise} ${found}: \`jetlab kv compact ${bucket} --confirm ${bucket}\` removes such markers and keeps every key with a value. ${end}`;
+  return `${raise} ${found}: \`jetlab kv compact ${bucket} --confirm ${bucket}\` removes such markers and keeps every key with a value. ${COMPACT_RISK}. ${end}`;
 }

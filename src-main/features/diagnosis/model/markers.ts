@@ -1,3 +1,4 @@
+import { COMPACT_RISK } from '#domain/kv/full-bucket.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { KeyCounts } from '#features/kv/model/key-counts.ts';
@@ -24,6 +25,6 @@ export function compactRemedies(config: StreamConfig, counts: KeyCounts | null):
   const bucket = kvBucketOf(config.name);
   const isRefused = config.deny_purge === true || config.sealed === true || config.mirror != null;
   if (bucket === null || isRefused || counts?.markers === 0) return [];
-  const text = `Remove the markers and old revisions of deleted keys${counts === null ? ', if it has any' : ''}. Keys with a value stay`;
+  const text = `Remove the markers and old revisions of deleted keys${counts === null ? ', if it has any' : ''}. Keys with a value stay. ${COMPACT_RISK}. So let them catch up first`;
   return [action(COMPACT_ACTION, { bucket }, command(text, 'kv', 'compact', bucket, '--confirm', bucket))];
 }

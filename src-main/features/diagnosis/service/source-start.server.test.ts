@@ -50,8 +50,8 @@ test(
       severity: 'critical',
       cause: expect.stringContaining('ORIGIN was created again'),
     });
-    expect(skipped.excluded).not.toContain('It has the newest message of each origin.');
-    expect(whole.excluded).toContain('It has the newest message of each origin.');
+    expect(skipped.excluded).not.toContain('No origin has a message for it beyond its position.');
+    expect(whole.excluded).toContain('No origin has a message for it beyond its position.');
   },
 );
 
@@ -79,5 +79,5 @@ test('a source whose origin has lost its storage does not have the newest messag
     .call('doctor.thing', { kind: 'stream', stream: 'COPY', watchMs: 300 });
 
   expect(findings[0]?.cause).toContain('is of an earlier ORIGIN');
-  expect(excluded).not.toContain('It has the newest message of each origin.');
+  expect(excluded).not.toContain('No origin has a message for it beyond its position.');
 });

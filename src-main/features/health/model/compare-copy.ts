@@ -147,7 +147,10 @@ function behind(stream: string, copy: CopyFacts, evidence: Trouble['evidence'], 
 function catchUpRemedies(stream: string, { config = {}, leader }: Copier): Trouble['ways'] {
   const check = `Check the link to the origin, and that ${lower(stream)} has room for the messages`;
   const askAgain = 'If it was just created or started, ask again to see whether it catches up';
-  if (!stopsWhenFull(config)) return [askAgain, check];
+  const dropsIds = !config.mirror && (config.duplicate_window ?? 0) > 0;
+  const ids =
+    'Compare the Nats-Msg-Id of these messages: it drops one whose id it has stored within its duplicate_window';
+  if (!stopsWhenFull(config)) return [askAgain, check, ...(dropsIds ? [ids] : [])];
   const restart = `restart ${leader ?? 'its server'}. It can take a minute to go on. ${RESTART_LOSS}`;
   if (config.discard !== 'new')
     return [askAgain, check, `If it stays at this sequence, and was once full with discard new, ${restart}`];

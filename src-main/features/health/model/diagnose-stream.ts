@@ -29,6 +29,7 @@ import { streamSettings } from '#features/diagnosis/model/settings.ts';
 import { streamFull, subjectsFull } from '#features/diagnosis/model/stream-full.ts';
 import { tooLargeToCopy } from '#features/diagnosis/model/too-large-to-copy.ts';
 import { BUCKET_RULES } from './bucket-causes.ts';
+import { mirrorGaps } from './mirror-gaps.ts';
 import { READER_RULES, readerBalance } from './reader-causes.ts';
 import { SCHEDULE_RULES } from './schedule-causes.ts';
 import { sourceGaps } from './source-gaps.ts';
@@ -76,6 +77,7 @@ const RULES = [
   serverError,
   tooLargeToCopy,
   ...STREAM_RULES,
+  mirrorGaps,
   sourceGaps,
   sourcePaths,
   ...STORAGE_RULES,
@@ -116,6 +118,7 @@ export function diagnoseStream(context: StreamCase): Judged & Pick<Verdict, 'bal
     findings,
     facts: [
       { label: 'Settings', value: streamSettings(flow.config) },
+      ...republishFacts(context),
       ...backgroundFacts({ ...background, ...(isReported && { remarks: [] }) }, now),
     ],
     checks: [
@@ -124,6 +127,14 @@ export function diagnoseStream(context: StreamCase): Judged & Pick<Verdict, 'bal
       ...backgroundGaps(background),
     ],
   };
+}
+
+/** Names the origins that republish, because a stream with subjects can get their messages a second time that way. */
+function republishFacts({ stream, origins }: StreamCase): Figure[] {
+  if (!stream.config.subjects?.length) return [];
+  return [...origins.values()].flatMap(({ name, republish }) =>
+    republish ? { label: `Origin ${name}`, value: `republishes ${republish.src || '>'} to ${republish.dest}` } : [],
+  );
 }
 
 /** The counters of the origins that answered, to compare with those of the copy. */

@@ -12,7 +12,7 @@ import { lower, type StreamCase } from './stream-case.ts';
 export const STORAGE_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.account-full',
-    judge({ who, stream: { config, state }, storage: { account } }) {
+    judge({ who, bucket, stream: { config, state }, storage: { account } }) {
       if (account === null)
         return notChecked('Whether the account is full (10002)', 'its limit for this stream could not be read');
       const figures = {
@@ -22,13 +22,23 @@ export const STORAGE_RULES: readonly Rule<StreamCase>[] = [
       if (account.used < (account.most ?? Infinity) * NEAR)
         return ruledOut('The account is not near a storage limit.', figures);
       const replicas = config.num_replicas ?? 1;
+      const mayRoll = bucket === null && config.discard !== 'new' && (config.max_bytes ?? -1) > 0 && state.messages > 0;
       const own = `${formatBytes(state.bytes)}${replicas > 1 ? `, which counts ${replicas} times, once for each replica` : ''}`;
       return {
         severity: 'warning',
         cause: `The account uses ${figures.used} of its ${figures.limit} of ${config.storage ?? 'file'} storage.`,
         evidence: toFigures({ [`Of ${lower(who)}`]: own }),
         effect: 'A message that does not fit is refused (10002).',
-        ways: [advice('Delete what is not needed, in any stream of the account, or ask for a higher limit')],
+        ways: [
+          advice('Delete what is not needed, in any stream of the account, or ask for a higher limit'),
+          ...(mayRoll
+            ? [
+                advice(
+                  'If its oldest messages may go, read or not, lower its max_bytes so that it deletes them before the account is full',
+                ),
+              ]
+            : []),
+        ],
       };
     },
   },

@@ -175,7 +175,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       return first
         ? causeOf({ ...first, effect: [first.effect, ...more.map(({ cause }) => cause)].join(' ') }, 'warning')
         : isWhole
-          ? ruledOut('It has the newest message of each origin.', positions)
+          ? ruledOut('No origin has a message for it beyond its position.', positions)
           : null;
     },
   },

@@ -132,7 +132,7 @@ function verdict(
     evidence: [],
     ways: hasConsumers ? [advice('The answer about one of its consumers has more checks')] : [],
     cause: all.length === 0 ? 'No cause found.' : 'No other cause found.',
-    effect: `Jetlab's checks of ${about} have found none in these figures.`,
+    effect: `Jetlab's checks of ${about} have found none${rest.balance?.length ? ' in these figures' : ''}.`,
   };
   return verdictOf({
     about,

@@ -98,6 +98,17 @@ test('a work queue and its consumer name the stream that copies from it, and do 
   }
 });
 
+test('a purged mirror is said to lack its messages', async () => {
+  await make('ORIGIN', {}, {}, 10);
+  await lab.manager.streams.add({ name: 'COPY', mirror: { name: 'ORIGIN' } });
+  await until('it has copied', async () => (await lab.manager.streams.info('COPY')).state.messages === 10);
+  expect(said(await whyStream('COPY'))).not.toContain('has no message');
+
+  await lab.manager.streams.purge('COPY');
+
+  expect(said(await whyStream('COPY'))).toContain('past 10 sequences of its origin for which it has no message');
+});
+
 test('a stream that a wipe has emptied is not said to have perhaps stored nothing', async () => {
   await make('WIPED', { placement: on('n3') }, {}, 1);
   await lab.core.call('node.kill', { node: 'n3' });

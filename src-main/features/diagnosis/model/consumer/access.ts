@@ -48,7 +48,7 @@ export const denied: Rule<ConsumerCase> = {
   judge(context) {
     if (context.denied === null)
       return notChecked(
-        'Missing permissions',
+        'Missing permissions of its clients, such as for $JS.ACK.> or their inbox',
         'Jetlab has not read the logs of the servers, which show them. It reads only those of the lab',
       );
     const denial = denialOf(context);

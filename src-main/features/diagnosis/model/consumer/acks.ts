@@ -9,6 +9,7 @@ import { formatHeard, nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, command, duration, messages, moment, waiting, type Evidence, timeOf } from '../format.ts';
 import { describeAfterGivingUp, describeGivingUp, givenUpRemedies, INTEREST_MAY_DELETE } from '../given-up-remedies.ts';
+import { inParallel } from '../in-parallel.ts';
 import { labLimit } from '../lab-limit.ts';
 import type { Cause, Rule } from '../rule.ts';
 import {
@@ -25,7 +26,7 @@ import {
   tally,
   type ConsumerCase,
 } from './case.ts';
-import { blocking, edit, figures, isResettable, moreTime, repeatsMeanwhile } from './facts.ts';
+import { blocking, createAgain, edit, figures, isResettable, moreTime, repeatsMeanwhile } from './facts.ts';
 import { describeLastDelivered, lastDelivered, untilMaxDeliver } from './last-delivery.ts';
 
 /**
@@ -130,7 +131,7 @@ export const poison: Rule<ConsumerCase> = {
       evidence: [
         nak === undefined
           ? redeliveryWait(context)
-          : { label: 'Refused (nak)', value: `sequence ${nak.seq}, delivered ${nak.deliveries} times` },
+          : { label: 'Refused (nak)', value: `sequence ${nak.seq}, at its delivery ${nak.deliveries}` },
         ...blocking(context),
         repeatsMeanwhile(context),
         ...figures(context),
@@ -272,6 +273,7 @@ function blockedForMs(context: ConsumerCase): number {
 /** Returns the remedy that raises `max_ack_pending`, within the limits of the stream and the lab. */
 function holdMore(context: ConsumerCase): Remedy {
   const { stream, flow, limits, second, config } = context;
+  if (config.ack_policy === 'all') return createAgain(context, inParallel('Let clients hold more', config));
   const ofStream = flow?.config.consumer_limits?.max_ack_pending ?? 0;
   if (ofStream > 0 && ofStream <= (config.max_ack_pending ?? 0)) {
     const text = `To let clients hold more, first raise max_ack_pending in the consumer_limits of ${stream}`;
@@ -282,7 +284,11 @@ function holdMore(context: ConsumerCase): Remedy {
   // Outside the lab, add a caveat: the servers may limit `max_ack_pending`, and Jetlab knows that limit only for the
   // lab.
   const unknown = limits === undefined ? ' and the servers allow that many' : '';
-  return edit(context, `Let clients hold more, if the work takes that long${unknown}`, `max_ack_pending=${raised}`);
+  return edit(
+    context,
+    inParallel(`Let clients hold more, if the work takes that long${unknown}`, config),
+    `max_ack_pending=${raised}`,
+  );
 }
 
 /**

@@ -3,6 +3,7 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { describeLosses, reasonOfLoss } from '#features/consumer/model/retained.ts';
 import { advice, ago, command, messages, moment, waiting, timeOf } from '../format.ts';
+import { inParallel } from '../in-parallel.ts';
 import type { Rule } from '../rule.ts';
 import {
   deliversAll,
@@ -219,23 +220,19 @@ export const busy: Rule<ConsumerCase> = {
         isPush(context) && !context.config.deliver_group
           ? 'Each subscriber of its deliver subject gets each message.'
           : 'Each message goes to one of the clients of this consumer.',
-      ways:
-        pending === 0 || isRepeating
-          ? []
-          : [
-              advice(
-                isFull(context)
-                  ? 'To be faster, let clients ack sooner, or raise max_ack_pending'
-                  : isPush(context) && !context.config.deliver_group
-                    ? 'To share the work among clients, use a pull consumer or a deliver_group'
-                    : context.config.priority_policy === 'pinned_client'
-                      ? 'To be faster, speed up the pinned client'
-                      : 'To be faster, let more clients ask this consumer, if the order does not matter',
-              ),
-            ],
+      ways: pending === 0 || isRepeating ? [] : [advice(howToBeFaster(context))],
     };
   },
 };
+
+function howToBeFaster(context: ConsumerCase): string {
+  const { config } = context;
+  if (isFull(context)) return inParallel('To be faster, let clients ack sooner. Or raise max_ack_pending', config);
+  if (isPush(context) && !config.deliver_group)
+    return inParallel('To share the work among clients, use a pull consumer or a deliver_group', config);
+  if (config.priority_policy === 'pinned_client') return 'To be faster, speed up the pinned client';
+  return inParallel('To be faster, let more clients ask this consumer, if the order does not matter', config);
+}
 
 /**
  * Returns the remedy that suggests diagnosing a publish on this subject. It includes a command only for a literal

@@ -3,6 +3,7 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { mayBeAtWork } from '#features/consumer/model/at-work.ts';
 import { formatHeard, MAX_HEARD, type Pull } from '../clients.ts';
+import type { Remedy } from '../finding.ts';
 import { action, advice, duration, messages, waiting } from '../format.ts';
 import type { Cause, Rule } from '../rule.ts';
 import {
@@ -53,23 +54,23 @@ export const noPuller: Rule<ConsumerCase> = {
     const limit = isFull(context)
       ? ` The consumer has reached max_ack_pending ${context.config.max_ack_pending}, so it delivers no new message.`
       : '';
+    const waits =
+      context.config.replay_policy === 'original'
+        ? `It counts ${messages(owed(context))} as waiting. With replay_policy original, that can lack one that it holds back`
+        : waiting(owed(context));
     const finding: Cause = {
       severity: isRecent || mayWork ? 'info' : isShort ? 'warning' : 'critical',
       cause: `${unasked}${limit}`,
       since: null,
       evidence: figures(context),
-      effect: `${waiting(owed(context))}.${isRecent ? ' A client may ask only now and then.' : ''}${mayWork ? ' One that holds messages may still work, if it reports progress.' : ''}${unobservedNote}`,
+      effect: `${waits}.${isRecent ? ' A client may ask only now and then.' : ''}${mayWork ? ' One that holds messages may still work, if it reports progress.' : ''}${unobservedNote}`,
       ways: [
         advice(
           isRecent
             ? 'Watch for longer than its pauses (--for in a terminal). If it has ended, start it'
             : 'Start the client. If it runs, look at the status that it gets: one whose request was refused may pause for long',
         ),
-        action(
-          'consumer.byHand',
-          { stream: context.stream, consumer: context.consumer },
-          advice('Pull a message yourself, to see that the consumer delivers'),
-        ),
+        ...pullByHand(context),
         advice(
           context.denied === null
             ? `If it runs, look for “Violation” in the log of its server: it must publish to $JS.API.CONSUMER.MSG.NEXT.${context.stream}.${context.consumer} and subscribe to its inbox`
@@ -88,6 +89,13 @@ export const noPuller: Rule<ConsumerCase> = {
     };
   },
 };
+
+/** Returns the remedy to try a pull, unless that would use up the message, or one of its limited deliveries. */
+function pullByHand({ stream, consumer, config }: ConsumerCase): Remedy[] {
+  if (config.ack_policy !== 'explicit' || (config.max_deliver ?? -1) > 0) return [];
+  const text = 'Pull a message yourself, to see that the consumer delivers. Give it back with a nak';
+  return [action('consumer.byHand', { stream, consumer }, advice(text))];
+}
 
 /** Returns why the server refuses a pull request at once; `null` if it accepts it. */
 function refusal(

@@ -5,6 +5,7 @@ import { describeMovedBack, describeRepeats, isMovedBack, MOVED_BACK_EFFECT, typ
 import { formatHeard, nameOfClient } from '../clients.ts';
 import type { Finding } from '../finding.ts';
 import { advice, duration } from '../format.ts';
+import { inParallel } from '../in-parallel.ts';
 import type { Rule } from '../rule.ts';
 import { isPush, lastStartOver, tally, type ConsumerCase } from './case.ts';
 import { blocking, createAgain, repeatsMeanwhile } from './facts.ts';
@@ -187,7 +188,8 @@ export const sharedSubject: Rule<ConsumerCase> = {
 export const fannedOut: Rule<ConsumerCase> = {
   code: 'consumer.several-subscribers',
   isAside: true,
-  judge({ config: { deliver_subject: subject }, listeners }) {
+  judge({ config, listeners }) {
+    const { deliver_subject: subject } = config;
     const plain = (listeners ?? []).filter(
       (client) => client.subject === subject && client.queue === null && !client.name?.startsWith('jetlab-'),
     );
@@ -198,7 +200,12 @@ export const fannedOut: Rule<ConsumerCase> = {
       evidence: [],
       effect: 'Each of them gets each message, and the counters show one delivery.',
       ways: [
-        advice('To share the work, use a pull consumer, or a consumer with a deliver_group that the clients join'),
+        advice(
+          inParallel(
+            'To share the work, use a pull consumer, or a consumer with a deliver_group that the clients join',
+            config,
+          ),
+        ),
       ],
     };
   },

@@ -130,14 +130,14 @@ export const duplicate: Rule<TakenCase> = {
     const at = stream.duplicate?.at ?? null;
     return {
       severity: 'warning',
-      cause: `${stream.config.name} has stored a message with the id ${headers['Nats-Msg-Id']} before, so it ignores this one.`,
+      cause: `${stream.config.name} has stored a message with the id ${headers['Nats-Msg-Id']} within its duplicate_window.`,
       since: at,
       evidence: [
         { label: 'Stored as', value: `sequence ${outcome.seq}, ${ago(at, now)}` },
         { label: 'duplicate_window', value: duration(stream.config.duplicate_window) },
       ],
       effect:
-        'The publisher gets an ack with the old sequence and “duplicate”. Nothing new is stored. Only if the duplicate_window was shorter before can the server have forgotten the id.',
+        'Unless that window was shorter before, it ignores this one: the publisher gets an ack with the old sequence and “duplicate”, and nothing new is stored.',
       ways: [advice('Use a new id for a new message. The same message again needs nothing')],
     };
   },

@@ -1,5 +1,6 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
+import { inParallel } from '#features/diagnosis/model/in-parallel.ts';
 import { inconclusive, nextOf, ofConsumers, passes, unchecked, type Check } from '../check.ts';
 import { ownLimit } from '../monitor-keys.ts';
 import { LASTING_MS } from '../share.ts';
@@ -43,7 +44,7 @@ export const consumerPending: Check = {
       evidence: { num_pending: pending, Batch: batch, ...(before === undefined ? {} : { 'At the last look': before }) },
       effect: grows ? 'It falls further behind.' : describeNext(nextOf(consumer, view)),
       ways: [
-        hasClients ? 'Run more clients' : 'Start its client, if it does not run',
+        hasClients ? inParallel('Run more clients', consumer.config) : 'Start its client, if it does not run',
         ['Find out why', 'why', `${stream}/${name}`],
       ],
     };

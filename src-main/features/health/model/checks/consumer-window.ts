@@ -2,6 +2,7 @@ import { formatCountOf, formatPercent } from '#domain/text/count.ts';
 import { ackWaitMs, mayBeAtWork } from '#features/consumer/model/at-work.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
 import { action, advice } from '#features/diagnosis/model/format.ts';
+import { inParallel } from '#features/diagnosis/model/in-parallel.ts';
 import { inconclusive, nextOf, ofConsumers, passes, type Check } from '../check.ts';
 import { ownLimit } from '../monitor-keys.ts';
 import { LASTING_MS } from '../share.ts';
@@ -46,7 +47,10 @@ export const consumerWindow: Check = {
           'consumer.edit',
           { stream, consumer: name },
           advice(
-            'If the work takes that long, raise max_ack_pending as far as the stream, the account and the servers allow',
+            inParallel(
+              'If the work takes that long, raise max_ack_pending as far as the stream, the account and the servers allow',
+              consumer.config,
+            ),
           ),
         ),
       ],
