@@ -22,6 +22,8 @@ z.config({
     switch (issue.code) {
       case 'invalid_type':
         return wrongType(TYPES[issue.expected] ?? issue.expected, issue.input);
+      case 'invalid_key':
+        return issue.issues[0]?.message;
       case 'invalid_value':
         return oneOf(issue.values, issue.input);
       case 'too_small':

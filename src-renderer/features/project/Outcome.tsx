@@ -126,6 +126,9 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
         </p>
       )}
       {text !== null && text !== '' && !isCompared && <Code label="answer" text={text} wrap />}
+      {text === null && result?.at === 'replied' && (
+        <p className="text-3 fs-12">The answer is no text, and is not shown.</p>
+      )}
       {differs && (
         <Button size="sm" variant="quiet" aria-expanded={isCompared} onPress={() => setCompared(!isCompared)}>
           {isCompared ? 'Show the answer' : 'Compare with the answer before'}

@@ -76,3 +76,9 @@ test('a colon without a space, and {{any}} inside a text, are explained', () => 
     'only for a whole value',
   );
 });
+
+test('a variable with a wrong name says which names are allowed', () => {
+  expect(parseRequest('jetlab: request\nsubject: a\nvariables: { 1st: 1 }').problems[0]?.text).toContain(
+    'begins with a letter',
+  );
+});

@@ -34,6 +34,7 @@ interface MockHost {
 /** Every answer of a mock has this header, with the name of the mock. */
 const MOCK_HEADER = 'Jetlab-Mock';
 const MAX_ANSWER = 300;
+const MAX_IN_ORDER = 10;
 const MAX_REMARKS = 20;
 
 interface RunningMock {
@@ -86,7 +87,11 @@ export const runRequests = tool({
       asExpected: results.has(false) ? false : results.has(null) ? null : true,
       notice: DATA_NOTICE,
       ...(remarks.length > 0 && { remarks: remarks.slice(0, MAX_REMARKS) }),
-      requests,
+      // A long list is cut at its end, so put the requests that did not pass first.
+      requests:
+        requests.length > MAX_IN_ORDER
+          ? [false, null, true].flatMap((result) => requests.filter(({ asExpected }) => asExpected === result))
+          : requests,
     };
   },
 });

@@ -195,6 +195,27 @@ test.for([
   ]);
 });
 
+test('a binary answer cannot be kept, and a header with a dot can', async () => {
+  lab.connection.subscribe('bytes', {
+    callback: (_, message) =>
+      void message.respond(Uint8Array.of(8, 150, 1), message.headers && { headers: message.headers }),
+  });
+  await lab.connection.flush();
+  const head = 'jetlab: request\nsubject: bytes\nhow: request\nheaders: { app.version: 1 }\n';
+
+  expect(await reasons(`${head}keep: { a: answer }`)).toEqual(['Jetlab cannot keep a: the answer is no text']);
+  expect(await reasons(`${head}keep: { a: headers.app.version }`)).toEqual([]);
+});
+
+test.for(['uuid', 'hex 8', 'int 1 1000000'])('{{%s}} can be expected only through a variable', async (field) => {
+  const request = (key: string, exists: boolean) =>
+    `jetlab: request\nvariables: { id: '{{${field}}}' }\nsubject: $KV.tracking.{{${key}}}\nbody: x\n` +
+    `expect: { keys: [{ bucket: tracking, key: '{{${key}}}', exists: ${exists} }] }`;
+
+  expect(await reasons(request(field, false))).toEqual([expect.stringContaining('Put it into a variable')]);
+  expect(await reasons(request('id', true))).toEqual([]);
+});
+
 // This test is the last, because the streams elect new leaders after it.
 test('silence proves nothing if the servers do not respond', async () => {
   const text = 'jetlab: request\nsubject: prices\nhow: request\ntimeout: 300ms\nexpect: { answers: 0 }';

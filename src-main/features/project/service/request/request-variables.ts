@@ -108,7 +108,7 @@ export async function variablesOf(
     if (value !== null) variables[`secret.${name}`] = value;
     else
       problems.push(
-        `The secret ${name} is neither in the keychain nor an environment variable, or this run may not read it.`,
+        `The secret ${name} is neither in the keychain nor an environment variable with a value, or this run may not read it.`,
       );
   }
   const { hidden } = kept;

@@ -5,9 +5,8 @@ import type { Host } from '#features/contracts.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 import type { TemplateSources } from '#features/message/model/message-template.ts';
 import { optionHeaders, type PublishDraft } from '#features/message/model/publish-draft.ts';
-import type { PublishResult } from '#features/message/model/publish.ts';
-import { ANY, Filler, hasAny, withoutFields } from '../../model/request/fill-in.ts';
-import { jsonOr, partAt, textOf, type Json } from '../../model/request/json-value.ts';
+import { ANY, Filler, withoutFields } from '../../model/request/fill-in.ts';
+import { textOf, type Json } from '../../model/request/json-value.ts';
 import { failed, type RequestOutcome, type StepOutcome } from '../../model/request/outcome.ts';
 import {
   EVENTUALLY_MS,
@@ -17,6 +16,7 @@ import {
   type RequestStep,
   type Variables,
 } from '../../model/request/request-file.ts';
+import { valueToKeep } from '../../model/request/value-to-keep.ts';
 import { findValue, type OutsideValues } from '../outside/outside-values.ts';
 import { checksAfter, positionsOf } from './check-after.ts';
 import { unfilledFields } from './check-body-file.ts';
@@ -46,6 +46,8 @@ export interface RunOptions extends VariableSources {
 
 const NOT_SENT = 'Jetlab cannot send the message';
 const NOT_READ = 'Jetlab has not sent the message, because it cannot read what the step expects';
+const RANDOM_EXPECTED =
+  'A random field such as {{uuid}} has a new value at each place, so nothing can be expected of it. Put it into a variable, and use that.';
 
 /** Sends the steps of a request one after the other, until one is not as expected. */
 export async function runRequest(file: RequestFile, options: RunOptions): Promise<RequestOutcome> {
@@ -92,6 +94,8 @@ async function runStep(
     const written = draftOf(step, subject, filler, options);
     const first = expect && { ...expect, ...filled(filler, firstOf(expect)) };
     if (filler.problems.length > 0) return unfilled(outcome, filler.problems, options);
+    if (expect && hasRandomField(expect, { ...variables, ...kept, ...step.keep }, sources))
+      return unfilled(outcome, [RANDOM_EXPECTED], options);
     const { body, problems } = await encoded(options.host, step, subject, written.body);
     if (problems.length > 0)
       return withFailure(outcome, 'The body does not fit its Protobuf type', problems.join('; '));
@@ -121,11 +125,9 @@ async function runStep(
     outcome.checks.push(...checksOf({ ...step, expect: first }, result, outcome.answer));
     if (outcome.checks.some(({ isMet }) => !isMet)) return outcome;
     for (const [name, path] of Object.entries(step.keep)) {
-      const value = partAt(valuesOf(result, outcome.answer), path);
-      if (value === undefined) withFailure(outcome, `Jetlab cannot keep ${name}`, `there is no value at ${path}`);
-      else if (hasAny(value))
-        withFailure(outcome, `Jetlab cannot keep ${name}`, `its text ${ANY} would match anything`);
-      else kept[name] = value;
+      const found = valueToKeep(path, result, outcome.answer);
+      if ('problem' in found) withFailure(outcome, `Jetlab cannot keep ${name}`, found.problem);
+      else kept[name] = found.value;
     }
     if (expect && before && outcome.checks.every(({ isMet }) => isMet)) {
       const later = new Filler({ ...variables, ...kept }, sources);
@@ -196,6 +198,17 @@ function filledEarly(expect: Expectation, variables: Variables, keep: RequestSte
   };
 }
 
+/** Whether filling in an expectation draws a random number. No message can have that value, except by chance. */
+function hasRandomField(expect: Expectation, variables: Variables, sources: TemplateSources): boolean {
+  let isRandom = false;
+  const random = (): number => {
+    isRandom = true;
+    return 0;
+  };
+  filled(new Filler(variables, { ...sources, random }), { ...firstOf(expect), ...afterOf(expect) });
+  return isRandom;
+}
+
 const BODIES = new Set(['answer', 'body', 'value']);
 
 function filled<T extends object>(filler: Filler, values: T): T {
@@ -253,11 +266,4 @@ function draftOf(step: RequestStep, subject: string, filler: Filler, { folder }:
 
 function bodyOf({ body = '', encoding }: RequestStep, filler: Filler): Buffer {
   return encoding === 'base64' ? Buffer.from(textOf(body), 'base64') : Buffer.from(filler.body(body));
-}
-
-/** Returns the values that a step's `keep` can refer to: `answer.id`, `ack.seq`, `headers.Nats-Service-Error`. */
-function valuesOf(result: PublishResult, answer: string | null): Json {
-  if (result.at === 'acked') return { ack: result.ack as unknown as Json };
-  if (result.at !== 'replied') return {};
-  return { answer: answer === null ? null : jsonOr(answer), headers: Object.fromEntries(result.headers) };
 }
