@@ -62,7 +62,15 @@ const NewestMessages = z.object({
   rollup: z.object({ seq: z.number(), at: z.number(), subject: z.string(), isAll: z.boolean() }).optional(),
   unreadable: Unreadable.optional(),
   /** Two stored messages with the same `Nats-Msg-Id`. */
-  sameId: z.object({ id: z.string(), seqs: z.tuple([z.number(), z.number()]), apartMs: z.number() }).nullable(),
+  sameId: z
+    .object({
+      id: z.string(),
+      seqs: z.tuple([z.number(), z.number()]),
+      apartMs: z.number(),
+      /** Set if their subjects or payloads differ. */
+      differs: z.literal(true).optional(),
+    })
+    .nullable(),
 });
 export type NewestMessages = z.infer<typeof NewestMessages>;
 
@@ -206,7 +214,7 @@ function whyNoClients({ isClientsAsked }: Background): string {
     : 'Jetlab did not ask for the connections. It does that only in the lab, or with a second login for the system account';
 }
 
-/** Finds a message that a publisher has sent again after the duplicate window. */
+/** Finds two stored messages with one id: a retry after the duplicate window, or an id that is not unique. */
 export const storedTwice: Rule<StreamContext> = {
   code: 'stream.stored-twice',
   isAside: true,
@@ -215,16 +223,31 @@ export const storedTwice: Rule<StreamContext> = {
     if (!flow || !same) return null;
     const { mirror, duplicate_window: window } = flow.config;
     const isLongEnough = !mirror && (window ?? 0) / 1e6 > same.apartMs;
+    const cause = `${flow.config.name} has the id ${same.id} twice: as ${same.seqs.join(' and ')}, stored ${formatLength(same.apartMs)} apart.`;
+    const evidence = window ? [{ label: 'duplicate_window', value: duration(window) }] : [];
+    if (same.differs)
+      return {
+        // Without a window, as is usual for a stream with sources, equal ids do no harm.
+        severity: window ? 'warning' : 'info',
+        cause: `${cause} Their subjects or payloads differ.`,
+        evidence,
+        effect: 'Within a duplicate_window, a stream drops the second message with an id, whatever it contains.',
+        ways: [
+          advice(
+            'If they are different messages, give each its own id. Only if the second is a retry, lengthen the window',
+          ),
+        ],
+      };
     return {
       severity: 'warning',
-      cause: `${flow.config.name} has the id ${same.id} twice: as ${same.seqs.join(' and ')}, stored ${formatLength(same.apartMs)} apart.`,
-      evidence: window ? [{ label: 'duplicate_window', value: duration(window) }] : [],
+      cause,
+      evidence,
       effect: 'For consumers, these are two messages.',
       ways: [
         advice(
           isLongEnough
             ? 'The present duplicate_window is longer than that. Look whether it was shorter then'
-            : `${mirror ? `Its origin ${mirror.name}` : 'The stream'} knows an id only for its duplicate_window. Make that longer than the retries take`,
+            : `${mirror ? `Its origin ${mirror.name}` : 'The stream'} knows an id only for its duplicate_window. If the second is a retry, make that longer than the retries take. It then drops every message that reuses an id in that time`,
         ),
       ],
     };

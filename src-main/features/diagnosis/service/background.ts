@@ -198,9 +198,7 @@ async function readNewest(
   const messages = read.filter((message) => message !== null);
   const missing = seqs.filter((_, at) => read[at] === null);
   const unreadable = await confirmUnreadable(account, stream, missing);
-  const contents = new Set(
-    messages.map(({ subject, data }) => createHash('sha256').update(`${subject} `).update(data).digest('hex')),
-  );
+  const contents = new Set(messages.map(contentOf));
   const byId = Map.groupBy(messages, ({ headers }) => idOf(headers) ?? '');
   const [id = '', [earlier, later] = []] = [...byId].findLast(([key, same]) => key !== '' && same.length > 1) ?? [];
   const lastId = messages.map(({ headers }) => idOf(headers)).findLast(Boolean);
@@ -214,7 +212,16 @@ async function readNewest(
     copies: messages.length - contents.size,
     sameId:
       earlier && later
-        ? { id, seqs: [earlier.seq, later.seq], apartMs: Date.parse(later.time) - Date.parse(earlier.time) }
+        ? {
+            id,
+            seqs: [earlier.seq, later.seq],
+            apartMs: Date.parse(later.time) - Date.parse(earlier.time),
+            ...(contentOf(earlier) !== contentOf(later) && { differs: true }),
+          }
         : null,
   };
+}
+
+function contentOf({ subject, data }: StoredMessage): string {
+  return createHash('sha256').update(`${subject} `).update(data).digest('hex');
 }

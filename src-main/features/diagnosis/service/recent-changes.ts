@@ -148,6 +148,7 @@ export async function recentChanges(
     const isOwn = facts['stream'] === stream && (facts['consumer'] ?? consumer) === consumer;
     const isOfAnyConsumer = consumer === undefined && facts['stream'] === stream;
     if ((isOwn || isOfAnyConsumer) && isTerminatedByDeletion(facts)) return 'unacked';
+    if (isOfAnyConsumer && facts['advisory'] === 'message-terminated') return 'terminated';
     if (kind === 'stream.update' || kind === 'consumer.update') {
       const edited = kind === 'stream.update' ? `stream/${stream}` : `consumer/${stream}/${consumer}`;
       return isOwn && severity === 'info' && !isInHistory(edited, at) ? 'other' : undefined;
@@ -180,7 +181,7 @@ export async function recentChanges(
       const kind = isLoss ? kindOfLoss(event) : kindOf(event);
       const times = Number(event.facts['count'] ?? 1);
       if (kind === undefined) return [];
-      const text = isLoss ? describeLoss(event) : `${event.text}${times > 1 ? ` (${times} times)` : ''}`;
+      const text = isLoss ? describeLoss(event) : `${event.text}${times > 1 ? ` (${times} times or more)` : ''}`;
       return {
         at: timeOfChange(event, kind),
         kind: UNDONE.has(kind) && event.at <= restoredAt ? 'other' : kind,

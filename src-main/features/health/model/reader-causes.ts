@@ -62,6 +62,7 @@ export function readerBalance(context: StreamCase): Figure[] {
         const { delivered, num_pending: pending, num_ack_pending: open } = reader.figures;
         const { repeats, unread } = reader.tally;
         const parts = [
+          !reader.config.durable_name && 'ephemeral',
           formatCountOf(delivered.consumer_seq, 'delivery', 'deliveries'),
           repeats > 0 && `at least ${formatCount(repeats)} repeated by its counters`,
           `${formatCount(open)} without an ack`,

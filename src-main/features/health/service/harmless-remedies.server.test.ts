@@ -1,7 +1,8 @@
 import { Kvm } from '@nats-io/kv';
 import { expect, test } from 'vitest';
+import { until } from '#broker/testing/index.ts';
 import type { Verdict } from '#features/diagnosis/model/finding.ts';
-import { commands, troubleLab } from './testing/trouble-lab.ts';
+import { commands, said, troubleLab, warnings } from './testing/trouble-lab.ts';
 
 /* Checks that a remedy which can lose a message is left out, or names that risk. */
 const { lab, make, whyStream, whyConsumer } = troubleLab();
@@ -37,4 +38,41 @@ test('the removal of markers names what a reader that is behind would miss', asy
   await (await new Kvm(lab.js).create('marked')).delete('a');
 
   expect(remedies(await whyStream('marked'))).toContain('keeps the deleted key');
+});
+
+test('different messages with one id are not taken for a retry', async () => {
+  for (const name of ['EU', 'US']) {
+    await make(name, {}, {}, 0);
+    await lab.js.publish(`${name}.a`, name, { msgID: '1' });
+  }
+  await lab.manager.streams.add({ name: 'BOTH', sources: [{ name: 'EU' }, { name: 'US' }] });
+  await until('it has copied', async () => (await lab.manager.streams.info('BOTH')).state.messages === 2);
+
+  const verdict = await whyStream('BOTH');
+
+  expect(warnings(verdict)).toEqual([]);
+  expect(said(verdict)).toContain('Their subjects or payloads differ');
+  expect(remedies(verdict)).toContain('give each its own id');
+});
+
+test('allowing rollups says what they delete', async () => {
+  await make('ROLLED', {}, {}, 3);
+
+  const verdict = await lab.core.call('doctor.publish', {
+    subject: 'ROLLED.a',
+    size: 1,
+    headers: [['Nats-Rollup', 'all']],
+  });
+
+  expect(remedies(verdict)).toContain('deletes the earlier ones');
+});
+
+test.for([
+  ['SHORT_PAUSE', 60_000, []],
+  ['LONG_PAUSE', 3_600_000, ['consumer.paused']],
+] as const)('a pause is a warning only if messages expire before its end: %s', async ([name, pauseMs, expected]) => {
+  await make(name, { max_age: 600e9 }, {}, 3);
+  await lab.manager.consumers.pause(name, 'w', new Date(Date.now() + pauseMs));
+
+  expect(warnings(await whyConsumer(name))).toEqual(expected);
 });

@@ -1,6 +1,6 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import type { Denial } from '../clients.ts';
-import { action, advice, ago, command, moment, waiting, timeOf } from '../format.ts';
+import { action, advice, ago, command, duration, moment, waiting, timeOf } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { isAsked, isPush, lastDelivery, owed, type ConsumerCase } from './case.ts';
 import { figures } from './facts.ts';
@@ -16,9 +16,12 @@ export const paused: Rule<ConsumerCase> = {
     const on = { stream: context.stream, consumer: context.consumer };
     const end = timeOf(context.config.pause_until) ?? (left === null ? null : context.now + left);
     const until = end === null ? 'an unknown time' : moment(end);
+    const maxAge = context.flow?.config.max_age ?? 0;
+    const outlasts = maxAge > 0 && end !== null && end > (context.next?.at ?? context.now) + maxAge / 1e6;
+    const expiry = outlasts ? ` Before then, max_age ${duration(maxAge)} can delete messages that wait for it.` : '';
     return {
-      severity: 'info',
-      cause: `Somebody paused the consumer until ${until}.`,
+      severity: outlasts && owed(context) > 0 ? 'warning' : 'info',
+      cause: `Somebody paused the consumer until ${until}.${expiry}`,
       since: null,
       evidence: [{ label: 'pause_until', value: until }, ...figures(context)],
       effect: `No client gets a message until then. ${waiting(owed(context))}. After a resume, a client that already waits may not get them at once.`,

@@ -36,6 +36,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   listening.wrongKind,
   listening.otherGroup,
   listening.cut,
+  listening.cutEarlier,
   listening.noSubscriber,
   pulling.nobodyReceives,
   acks.backoff,
@@ -102,6 +103,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
 const MINOR = new Set(
   [
     servers.replicaBehind,
+    listening.cutEarlier,
     acks.gaveUp,
     acks.lateAcks,
     position.lost,
@@ -143,6 +145,7 @@ const EXPLAIN_REPEATS = new Set(
  */
 const POSSIBLE_CAUSES = new Set(
   [
+    listening.cutEarlier,
     losses.missed,
     losses.deletedUnacked,
     losses.terminated,
@@ -181,7 +184,9 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
   // Lower the other findings of a paused consumer to `info`: a pause is intentional, and the user may have stopped the
   // clients too. Findings about lost or repeated messages keep their severity.
   const lowered = findings.map((finding) =>
-    isPaused && !MINOR.has(finding.code) ? { ...finding, severity: 'info' as const } : finding,
+    isPaused && finding.code !== access.paused.code && !MINOR.has(finding.code)
+      ? { ...finding, severity: 'info' as const }
+      : finding,
   );
   const all = [...lowered, ...(isKnown ? [] : [standstill(context)])];
   const isAside = ({ code, severity }: Finding): number => Number(severity === 'info' && MINOR.has(code));

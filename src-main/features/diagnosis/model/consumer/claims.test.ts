@@ -429,3 +429,20 @@ test('each limit for which the server refuses requests is named', () => {
 
   expect(said({ ...unused, num_pending: 10 }, { config, pulls })).toMatch(/max_batch is 5.*max_expires is 1\ss/);
 });
+
+test('a slow client is offered a limit that fits the size of its messages, and only a lower one', () => {
+  const cut = [{ node: 'n1', cid: 7, name: 'app', at: NOW - 59_000, reason: 'Slow Consumer', subjects: ['_INBOX.a'] }];
+  const range = { first_seq: 1, first_ts: '', last_seq: 10, last_ts: '' };
+  const state = { ...range, messages: 10, bytes: 10e6, consumers: 1, subjects: 1, deleted: 0 };
+  const flow = { config: { name: 'ORDERS' }, created: null, first: state, second: state, apartMs: 700 };
+  const held = { num_ack_pending: 10, delivered: at(10, 10, 60), ack_floor: at(0, 0) };
+  const withLimit = (max_ack_pending: number) => ({
+    config: { ...explicit, deliver_subject: '_INBOX.a', max_ack_pending },
+    cut,
+    flow,
+  });
+
+  expect(said(held, withLimit(100))).toContain('max_ack_pending=2');
+  expect(said(held, withLimit(2))).not.toContain('max_ack_pending=');
+  expect(said({ ...held, num_waiting: 1 }, { cut, flow })).toMatch(/consumer.cut-earlier.*at most 2 messages/s);
+});

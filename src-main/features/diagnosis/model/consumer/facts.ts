@@ -123,6 +123,7 @@ export function editFilter(context: ConsumerCase, text: string, filter: string):
 
 /** Returns the advice to replace the consumer, in an order that loses no stored message. */
 export function createAgain({ of }: ConsumerCase, text: string): Remedy {
+  if (of.retention === 'limits') return advice(`${text}. A new consumer does not know what this one has acked`);
   if (of.retention !== 'interest') return advice(text);
   return advice(
     `${text}. Create the new one first, under another name: deleting this one deletes the messages that no other consumer needs`,

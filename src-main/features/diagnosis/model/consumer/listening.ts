@@ -1,6 +1,7 @@
 import { ruledOut } from '#domain/check-result.ts';
 import { nameOfClient, type Cut } from '../clients.ts';
-import { advice, ago, waiting } from '../format.ts';
+import type { Remedy } from '../finding.ts';
+import { advice, ago, messages, waiting } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { isAsked, isPush, lastDelivery, owed, subscribers, type ConsumerCase } from './case.ts';
 import { edit, figures, pullers } from './facts.ts';
@@ -46,13 +47,29 @@ function cutOf(context: ConsumerCase): Cut | undefined {
   const since = Math.max(context.created ?? 0, (last ?? 0) - CUT_MS);
   if (isPush(context)) return context.cut?.findLast(({ subjects, at }) => subjects.includes(subject) && at >= since);
   return context.cut?.findLast(({ subjects, at }) => {
-    const isSoon = last !== null && at > last - 1_000 && at < last + CUT_MS;
+    // A client that has reconnected gets deliveries after the end of its earlier connection too.
+    const isSoon = last !== null && at > (isAsked(context) ? since : last - 1_000) && at < last + CUT_MS;
     return isSoon && subjects.some((subject) => subject.startsWith('_INBOX'));
   });
 }
 
-/** The `max_ack_pending` to propose for a client that reads too slowly. */
+/** The most messages in flight to propose for a client that reads too slowly. */
 const FEWER = 100;
+/** The data that such a client should have in flight at most: far below the server's default `max_pending` of 64 MiB. */
+const FEWER_BYTES = 2 ** 21;
+
+/** Returns the remedy that limits the data in flight, by the average size of a message. Empty if that changes nothing. */
+function lessAtOnce(context: ConsumerCase): Remedy[] {
+  const { config, second, flow } = context;
+  const size = flow?.second.messages ? flow.second.bytes / flow.second.messages : 1;
+  const fewer = Math.max(1, Math.min(FEWER, Math.floor(FEWER_BYTES / size)));
+  // Offer no edit for a pull consumer: max_ack_pending does not limit redeliveries, but the size of a request does.
+  if (!isPush(context)) return [advice(`Let the client ask for at most ${messages(fewer)} at a time`)];
+  const limit = (config.max_ack_pending ?? 0) > 0 ? (config.max_ack_pending ?? 0) : Infinity;
+  if (config.ack_policy === 'none' || Math.min(second.num_ack_pending, limit) <= fewer) return [];
+  const text = `Give it fewer messages at a time. That does not limit the redelivery of the ${second.num_ack_pending} that have no ack`;
+  return [edit(context, text, `max_ack_pending=${fewer}`)];
+}
 
 export const cut: Rule<ConsumerCase> = {
   code: 'consumer.cut',
@@ -73,12 +90,26 @@ export const cut: Rule<ConsumerCase> = {
       effect: isLost
         ? `${now} Without acks, messages that were on the way count as delivered.`
         : `${now} ${waiting(owed(context))}.`,
-      ways: [
-        advice('Start the client again, and let it read faster'),
-        ...(isLost || context.second.num_ack_pending <= FEWER
-          ? []
-          : [edit(context, 'Give it fewer messages at a time', `max_ack_pending=${FEWER}`)]),
-      ],
+      ways: [advice('Start the client again, and let it read faster'), ...lessAtOnce(context)],
+    };
+  },
+};
+
+/** Like `cut`, if a client asks again. The messages that were on the way then still have no ack. */
+export const cutEarlier: Rule<ConsumerCase> = {
+  code: 'consumer.cut-earlier',
+  isAside: true,
+  isFor: (context) => isAsked(context) && context.second.num_ack_pending > 0,
+  judge(context) {
+    const last = cutOf(context);
+    if (last === undefined) return null;
+    return {
+      severity: 'info',
+      cause: `${nameOfClient(last)} did not take its data in time, so the server ended its connection.`,
+      since: last.at,
+      evidence: [{ label: 'reason', value: `${last.reason}, ${ago(last.at, context.now)}` }],
+      effect: 'If it was a client of this consumer, the messages that were on the way to it count as held.',
+      ways: lessAtOnce(context),
     };
   },
 };

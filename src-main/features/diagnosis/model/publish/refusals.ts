@@ -59,7 +59,11 @@ function allow(stream: TakenCase['stream'], field: StreamFieldName): Remedy {
   if (isBucketStream(stream.config.name) && (field === 'allow_rollup_hdrs' || field === 'allow_msg_schedules'))
     return advice('Leave out the header, or use another stream: a rollup deletes data of the bucket');
   const needs = field === 'allow_msg_schedules' && !stream.config.allow_rollup_hdrs ? ['allow_rollup_hdrs=true'] : [];
-  return editStream(stream, 'Allow it, or leave out the header', `${field}=true`, ...needs);
+  const loss =
+    field === 'allow_rollup_hdrs' || needs.length > 0
+      ? '. Each message with Nats-Rollup then deletes the earlier ones, read or not: of its subject (sub), or of the whole stream (all)'
+      : '';
+  return editStream(stream, `Allow it, or leave out the header${loss}`, `${field}=true`, ...needs);
 }
 
 /** Why the server would refuse to turn the field on for this stream; `null` if it would accept that. */

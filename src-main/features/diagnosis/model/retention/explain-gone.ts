@@ -67,7 +67,7 @@ function automaticCauses({ config, state }: Pick<StreamDetail, 'config' | 'state
     config.allow_msg_ttl === true && 'a TTL of its own (allow_msg_ttl)',
     config.retention === 'workqueue' && 'retention workqueue, at its ack or term',
     config.retention === 'interest' &&
-      'retention interest, at its last ack or term, or at once if no consumer wants it',
+      'retention interest, at its last ack or term, after a consumer gave it up (max_deliver), or at once if no consumer wants it',
     config.allow_rollup_hdrs === true && 'a later rollup (allow_rollup_hdrs)',
     config.allow_msg_schedules === true && 'the end of a schedule (allow_msg_schedules)',
   ].filter((cause) => cause !== false);
