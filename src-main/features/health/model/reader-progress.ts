@@ -37,8 +37,8 @@ function standsStill({ earlier, figures }: StreamReader): boolean {
 
 /**
  * Returns a lower bound for how long the consumer has delivered nothing although messages were waiting, in
- * milliseconds. If a restart has made the server forget the time of the last delivery, returns how long the next message
- * has waited.
+ * milliseconds. If a restart has made the server forget the time of the last delivery, returns how long the next
+ * message has waited.
  */
 function stillForMs(
   { figures, tally, created, nextAt }: StreamReader,

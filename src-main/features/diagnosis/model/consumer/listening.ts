@@ -55,10 +55,10 @@ function cutOf(context: ConsumerCase): Cut | undefined {
 
 /** The most messages in flight to propose for a client that reads too slowly. */
 const FEWER = 100;
-/** The data that such a client should have in flight at most: far below the server's default `max_pending` of 64 MiB. */
+/** The most bytes in flight to propose: far below the server's default `max_pending` of 64 MiB. */
 const FEWER_BYTES = 2 ** 21;
 
-/** Returns the remedy that limits the data in flight, by the average size of a message. Empty if that changes nothing. */
+/** Returns the remedy that limits the data in flight, by the average message size. Empty if it changes nothing. */
 function lessAtOnce(context: ConsumerCase): Remedy[] {
   const { config, second, flow } = context;
   const size = flow?.second.messages ? flow.second.bytes / flow.second.messages : 1;
