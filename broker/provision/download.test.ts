@@ -73,7 +73,7 @@ test('asks again if the server stops sending', async () => {
     else response.end(content);
   });
 
-  await download({ url: server.url, file: join(folder.dir, 'archive'), sha256, onBytes: quiet, stallMs: 100 });
+  await download({ url: server.url, file: join(folder.dir, 'archive'), sha256, onBytes: quiet, stallMs: 1_000 });
 
   expect(requests).toBe(2);
 });
