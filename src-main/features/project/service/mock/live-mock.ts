@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import type { NatsConnection } from '@nats-io/transport-node';
 import { isJetlabError } from '#domain/errors.ts';
 import { subjectsCollide } from '#domain/subject/subject.ts';
 import { fileError } from '#domain/text/file-errors.ts';
@@ -34,8 +35,10 @@ export class LiveMock {
   readonly #onChange: (urgency: 'now' | 'measure') => void;
   #file: MockFile;
   #disconnect: (() => Promise<void>) | null = null;
+  /** The present connection, and those of earlier texts that still owe an answer. */
+  readonly #connections = new Set<NatsConnection>();
   #isEnded = false;
-  /** Runs the mock's starts, reloads and stops one at a time, so that two versions of it never answer at once. */
+  /** Runs the mock's starts, reloads and stops one at a time, so that two versions of it never listen at once. */
   #queue: Promise<unknown> = Promise.resolve();
 
   /** @throws JetlabError `project-file-invalid` */
@@ -69,7 +72,7 @@ export class LiveMock {
       // If the subject is unchanged, reuse the list of other services on it. Searching again would keep the mock
       // offline for longer.
       const others = file.subject === this.#file.subject ? this.state.others : undefined;
-      await this.#pause();
+      await this.#stopListening();
       this.#file = file;
       this.state = { ...this.state, ...aboutOf(this.#path, text, { file, ...read }) };
       await this.#connect(others).catch((error: unknown) => this.#failed(error));
@@ -108,7 +111,7 @@ export class LiveMock {
     const others = found.filter(({ instance }) =>
       instance.endpoints.some((endpoint) => subjectsCollide(endpoint.subject, file.subject)),
     );
-    const stop = await runMock(connection, { ...file, name }, this.#mask, (call) => this.#called(call)).catch(
+    const mock = await runMock(connection, { ...file, name }, this.#mask, (call) => this.#called(call)).catch(
       async (error: unknown) => {
         await connection.close();
         if (isJetlabError(error, 'not-allowed')) throw error;
@@ -116,14 +119,22 @@ export class LiveMock {
         throw fileError('project-file-invalid', { file: path, problems: [{ line: 1, column: 1, text }] });
       },
     );
+    this.#connections.add(connection);
+    void connection.closed().then(() => this.#connections.delete(connection));
     this.#disconnect = async () => {
-      await stop().catch(() => undefined);
-      await connection.close();
+      await mock.stop().catch(() => undefined);
+      void mock.answered().then(() => connection.close());
     };
     this.#set({ problem: null, others: known ?? [...new Set(others.map((service) => service.name))] });
   }
 
   async #pause(): Promise<void> {
+    await this.#stopListening();
+    await Promise.all(Array.from(this.#connections, (connection) => connection.close()));
+  }
+
+  /** Takes no further requests, but still sends the delayed answers. */
+  async #stopListening(): Promise<void> {
     const disconnect = this.#disconnect;
     this.#disconnect = null;
     await disconnect?.();

@@ -158,3 +158,19 @@ answers:
   expect((await ask('echo.part'))?.headers?.get('Nats-Service-Error')).toContain('is no text');
   await connection.close();
 });
+
+test('a reload does not drop a delayed answer', async () => {
+  const text = (body: string) =>
+    `jetlab: mock\nsubject: slow\nanswers: [{ when: { body: late }, delay: 2s, body: ${body} }, { body: now }]`;
+  const { id } = await lab.call('mock.start', { name: 'slow.yaml', text: text('old') });
+  const connection = await lab.connect(['n1']);
+  await until('the mock answers', () => connection.request('slow'));
+  const late = connection.request('slow', 'late', { timeout: 20_000 });
+  // Requests arrive in order, so the mock has the first one once it has answered this one.
+  await connection.request('slow', '', { timeout: 20_000 });
+
+  await lab.call('mock.reload', { id, text: text('new') });
+
+  expect((await late).string()).toBe('old');
+  await connection.close();
+});

@@ -26,8 +26,15 @@ const NO_JSON = ' (the body is no JSON, and when.body compares the fields of JSO
 
 type NamedMock = MockFile & { name: string };
 
+interface AnsweringMock {
+  /** Takes no further requests. */
+  stop(): Promise<unknown>;
+  /** Resolves when the requests that it has taken are answered. */
+  answered(): Promise<unknown>;
+}
+
 /**
- * Answers requests as the mock's file describes, until the returned function is called.
+ * Answers requests as the mock's file describes, until it is stopped.
  *
  * @param mask hides secrets in what the mock reports. The mock's replies are not masked
  * @throws JetlabError `not-allowed` if the login is not permitted to subscribe
@@ -37,7 +44,7 @@ export async function runMock(
   file: NamedMock,
   mask: SecretMask,
   onCall: (call: MockCall) => void,
-): Promise<() => Promise<void>> {
+): Promise<AnsweringMock> {
   const used = file.answers.map(() => 0);
   const sources = { index: 0, now: Date.now(), random: Math.random };
   const { variables } = filledVariables(file.variables, sources);
@@ -46,11 +53,13 @@ export async function runMock(
   const { subject, queue, service } = file;
   const done = { requests: 0, nanos: 0, errors: 0, lastError: '' };
   const denials = watchDenials(connection);
+  const open = new Set<Promise<void>>();
+  const answered = () => Promise.all(open);
   const handle = (message: Msg): void => {
     const startedAt = performance.now();
     const body = new TextDecoder().decode(message.data);
     const call = { at: Date.now(), subject: mask.text(message.subject), body: mask.beginning(body, SHOWN_CHARACTERS) };
-    void answer(filled, used, message, body)
+    const answering = answer(filled, used, message, body)
       .catch((error: unknown): Answered => ({
         did: `could not answer: ${error instanceof Error ? error.message : String(error)}`,
       }))
@@ -59,7 +68,9 @@ export async function runMock(
         done.nanos += Math.round((performance.now() - startedAt) * 1e6);
         if (error !== undefined) [done.errors, done.lastError] = [done.errors + 1, mask.text(error)];
         onCall({ ...call, did: mask.text(await confirmed(connection, denials, did, message.reply)) });
-      });
+      })
+      .finally(() => open.delete(answering));
+    open.add(answering);
   };
   if (service === undefined) {
     const observed = connection.subscribe(subject, {
@@ -69,7 +80,7 @@ export async function runMock(
       },
     });
     await requireSubscribed(connection, denials, subject);
-    return () => observed.drain();
+    return { stop: () => observed.drain(), answered };
   }
   const running = await new Svcm(connection).add({ ...service, ...(queue !== undefined && { queue }) });
   // Replace the statistics of the NATS services library with the mock's own. The library measures only until the
@@ -94,7 +105,7 @@ export async function runMock(
     },
   });
   await requireSubscribed(connection, denials, subject);
-  return async () => void (await running.stop());
+  return { stop: () => running.stop(), answered };
 }
 
 /** Waits until the server has the mock's subscriptions. @throws JetlabError `not-allowed` if it denies one */
@@ -111,6 +122,7 @@ async function requireSubscribed(connection: NatsConnection, denials: Denials, s
 
 /** Returns `did` if the server has not denied the reply, and otherwise what happened instead. */
 async function confirmed(connection: NatsConnection, denials: Denials, did: string, reply = ''): Promise<string> {
+  if (connection.isClosed()) return 'could not answer: the mock was stopped first';
   try {
     await connection.flush();
   } catch {
