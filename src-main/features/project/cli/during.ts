@@ -16,6 +16,8 @@ export interface ExperimentEnd {
   verdict: { word: string; because: string } | null;
   /** The titles of its faults, such as "n2 killed". */
   faults: string[];
+  /** Whether a fault was set on a link. The link resets its connections when such a fault ends. */
+  hasLinkFault: boolean;
   /**
    * The streams that the requests use. `isHit` is true if a fault hit the node that led the stream when the run began.
    * `isOnlyLinks` is set if the faults hit only links of that node.
@@ -73,6 +75,7 @@ export async function duringExperiment(
     name,
     verdict,
     faults: [...faults.values()].map(({ title }) => title),
+    hasLinkFault: [...faults.values()].some(({ recipe }) => recipe.kind.startsWith('link.')),
     streams: streams.map(withHit),
     consumers: consumers.map(withHit),
   };

@@ -53,11 +53,16 @@ export function totalLine(all: readonly Sent[], style: Style): string {
 }
 
 /** Says how the experiment of `--during` ended, and which faults it set. */
-export function describeExperiment({ name, verdict, faults }: ExperimentEnd): string[] {
+export function describeExperiment({ name, verdict, faults, hasLinkFault }: ExperimentEnd): string[] {
   const reason = verdict === null || verdict.word === 'pass' ? '' : ` ${verdict.because}`;
   return [
     `The experiment “${name}” ended: ${verdict?.word ?? 'without a verdict'}.${reason}`,
     `Faults: ${faults.join(', ') || 'none on the servers'}.`,
+    ...(hasLinkFault
+      ? [
+          'A fault of a link, even a delay, also resets its connections, at the latest when it ends. Requests can fail for that.',
+        ]
+      : []),
   ];
 }
 
