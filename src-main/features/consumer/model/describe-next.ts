@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatMoment } from '#domain/text/elapsed.ts';
 import type { NextDelivery } from './next-delivery.ts';
 
@@ -15,8 +15,9 @@ export function describeNext(next: NextDelivery, now = Date.now()): string {
     }
     case 'nothing': {
       const end = next.until === null ? '' : ` until ${formatMoment(next.until, now)}`;
+      const unless = next.mayExpire ? ', unless max_age or a TTL deletes a held message first' : '';
       const what = next.because === 'held' || next.because === 'nothing-left' ? 'only new messages' : 'nothing';
-      return `${who} gets ${what}${end}: ${REASON_LABELS[next.because]}.${next.unknown === null ? '' : ` Until when is unknown, because ${next.unknown}.`}`;
+      return `${who} gets ${what}${end}${unless}: ${REASON_LABELS[next.because]}.${next.unknown === null ? '' : ` Until when is unknown, because ${next.unknown}.`}`;
     }
     case 'unknown':
       return `What a client that starts now gets is unknown, because ${next.because}.`;
@@ -26,7 +27,9 @@ export function describeNext(next: NextDelivery, now = Date.now()): string {
 function countOf(min: number, max: number | null): string {
   if (max === null) return min === 0 ? 'messages' : `at least ${formatCountOf(min, 'message')}`;
   if (min === max) return formatCountOf(max, 'message');
-  return min === 0 ? `up to ${formatCountOf(max, 'message')}` : `${min} to ${formatCountOf(max, 'message')}`;
+  return min === 0
+    ? `up to ${formatCountOf(max, 'message')}`
+    : `${formatCount(min)} to ${formatCountOf(max, 'message')}`;
 }
 
 const REASON_LABELS: Record<Extract<NextDelivery, { gets: 'nothing' }>['because'], string> = {

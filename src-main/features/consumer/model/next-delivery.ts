@@ -57,6 +57,8 @@ export const NextDelivery = z.discriminatedUnion('gets', [
     until: z.number().nullable(),
     /** Why `until` is unknown; `null` if it is known, or if the state does not end by itself. */
     unknown: z.string().nullable(),
+    /** Set if a message without an ack can expire before `until`. It then frees its place, and does not come again. */
+    mayExpire: z.literal(true).optional(),
   }),
   z.object({ gets: z.literal('unknown'), because: z.string() }),
 ]);

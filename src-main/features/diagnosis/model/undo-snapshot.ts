@@ -8,5 +8,5 @@ export type UndoSnapshot = z.infer<typeof UndoSnapshot>;
 
 /** Describes what an undo would restore. The caller appends the undo command. */
 export function describeUndo(snapshot: UndoSnapshot, now: number): string {
-  return `Jetlab deleted it ${formatUptime(now - snapshot.takenAt)} ago. Bring it back with the ${messages(snapshot.messages)} of that time`;
+  return `Jetlab deleted it ${formatUptime(now - snapshot.takenAt)} ago. Bring it back with the ${messages(snapshot.messages)} of that time (a stream that has it as a source can then copy them a second time)`;
 }

@@ -32,7 +32,7 @@ import { BUCKET_RULES } from './bucket-causes.ts';
 import { mirrorGaps } from './mirror-gaps.ts';
 import { READER_RULES, readerBalance } from './reader-causes.ts';
 import { SCHEDULE_RULES } from './schedule-causes.ts';
-import { sourceGaps } from './source-gaps.ts';
+import { sourceGaps, sourceSurplus } from './source-gaps.ts';
 import { sourcePaths } from './source-paths.ts';
 import { STORAGE_RULES } from './storage-causes.ts';
 import { lower, type StreamCase } from './stream-case.ts';
@@ -79,6 +79,7 @@ const RULES = [
   ...STREAM_RULES,
   mirrorGaps,
   sourceGaps,
+  sourceSurplus,
   sourcePaths,
   ...STORAGE_RULES,
   ...READER_RULES,

@@ -1,6 +1,6 @@
 import { notChecked, toFigures } from '#domain/check-result.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
-import { startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
+import { countSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 
@@ -36,6 +36,27 @@ export const sourceGaps: Rule<StreamCase> = {
       cause: `${who} is past at least ${formatCountOf(passed - came, 'sequence')} of ${origins} for which it has stored no message.`,
       evidence: toFigures({ 'Sequences passed': passed, 'Came in': came }),
       effect: `The origin did not have them when their turn came, or ${lower(who)} dropped them, as it does for a Nats-Msg-Id that is reused within a duplicate_window. It does not go back for them.`,
+      ways: [],
+    };
+  },
+};
+
+/** Finds a stream that has stored more messages than its origins have ever had, although only they feed it. */
+export const sourceSurplus: Rule<StreamCase> = {
+  code: 'stream.source-surplus',
+  isFor: ({ stream: { config } }) => (config.sources ?? []).length > 0 && !config.subjects?.length,
+  judge({ who, stream: { config, state }, copies }) {
+    // The stream was read before its origins, so new messages cannot cause a surplus.
+    const { came } = countSequences(state, startOf(config));
+    const had = copies.reduce((sum, { origin }) => sum + (origin.at === 'told' ? origin.last_seq : Infinity), 0);
+    if (copies.length !== config.sources?.length || came <= had) return null;
+    return {
+      // Only `info`, because the stream may once have had other sources or subjects.
+      severity: 'info',
+      cause: `${who} has used ${formatCountOf(came - had, 'sequence')} more than its present origins together.`,
+      evidence: toFigures({ 'Came in': came, 'Sequences of its origins': had }),
+      effect:
+        'It may have copied messages twice, as after an undo or a restore of an origin. Earlier sources, subjects or origins leave the same figures.',
       ways: [],
     };
   },

@@ -76,3 +76,30 @@ test.for([
 
   expect(warnings(await whyConsumer(name))).toEqual(expected);
 });
+
+test.for([
+  ['EXPIRES', 60e9, true],
+  ['STAYS', 3_600e9, false],
+] as const)('no redelivery is promised for a message that expires first: %s', async ([name, max_age, expires]) => {
+  const consumer = await make(name, { max_age }, { ack_wait: 600e9, max_ack_pending: 1 }, 2);
+  await consumer.next();
+
+  const verdict = await until('the time of the redelivery is known', async () => {
+    const found = await whyConsumer(name);
+    return found.next?.gets === 'nothing' && found.next.until !== null ? found : null;
+  });
+
+  expect(JSON.stringify(verdict.next).includes('mayExpire')).toBe(expires);
+  expect(said(verdict).includes('it never comes again')).toBe(expires);
+});
+
+test('no command raises ack_wait beyond max_age', async () => {
+  const consumer = await make('AGED', { max_age: 30e9 }, { ack_wait: 50e6 }, 1);
+  const pulling = await consumer.consume({ callback: () => undefined });
+  await until('it repeats', async () => (await consumer.info()).delivered.consumer_seq > 10);
+
+  const verdict = await whyConsumer('AGED').finally(() => pulling.stop());
+
+  expect(commands(verdict).join()).not.toContain('ack_wait');
+  expect(remedies(verdict)).toContain('well below max_age');
+});

@@ -18,7 +18,8 @@ export const paused: Rule<ConsumerCase> = {
     const until = end === null ? 'an unknown time' : moment(end);
     const maxAge = context.flow?.config.max_age ?? 0;
     const outlasts = maxAge > 0 && end !== null && end > (context.next?.at ?? context.now) + maxAge / 1e6;
-    const expiry = outlasts ? ` Before then, max_age ${duration(maxAge)} can delete messages that wait for it.` : '';
+    const by = outlasts ? `max_age ${duration(maxAge)}` : context.flow?.config.allow_msg_ttl && 'a Nats-TTL';
+    const expiry = by ? ` Before then, ${by} can delete messages that wait for it.` : '';
     return {
       severity: outlasts && owed(context) > 0 ? 'warning' : 'info',
       cause: `Somebody paused the consumer until ${until}.${expiry}`,

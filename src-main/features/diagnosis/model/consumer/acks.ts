@@ -6,6 +6,7 @@ import { GIVEN_UP, type GivenUp } from '#features/consumer/model/given-up.ts';
 import { limitsAtWork } from '../balance/stream-balance.ts';
 import { describeRepeats } from '../balance/tally.ts';
 import { formatHeard, nameOfClient } from '../clients.ts';
+import { expiryBy } from '../expiry.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, command, duration, messages, moment, waiting, type Evidence, timeOf } from '../format.ts';
 import { describeAfterGivingUp, describeGivingUp, givenUpRemedies, INTEREST_MAY_DELETE } from '../given-up-remedies.ts';
@@ -311,8 +312,10 @@ function untilWhen(context: ConsumerCase): string {
   const when = !context.held && (context.config.max_deliver ?? -1) > 0 ? 'Whether and when' : 'When';
   if (next.gets === 'unknown') return `${when} one of them is delivered again is unknown, because ${next.because}.`;
   if (next.gets === 'messages') return describeNext(next);
+  if (next.until !== null && next.mayExpire)
+    return `The next redelivery is due at ${moment(next.until)}. If ${expiryBy(context.flow, next.until)} deletes the message before that, it never comes again.`;
   if (next.until !== null)
-    return `Without an ack or a report of progress, what a client holds is delivered again from ${moment(next.until)} on.`;
+    return `Without an ack or a report of progress, what a client holds is delivered again from ${moment(next.until)} on, if the stream still has it.`;
   if (next.unknown !== null) return `${when} it delivers one again is unknown, because ${next.unknown}.`;
   return 'Each of them is gone from the stream or had its last delivery (max_deliver), so the consumer does not try it again by itself.';
 }

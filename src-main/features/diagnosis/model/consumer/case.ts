@@ -15,6 +15,7 @@ import { beganAt, skipsSequences, startOfFlow, StreamFlow } from '../balance/str
 import { tallyOf, type Tally } from '../balance/tally.ts';
 import { Cut, Denial, Listener, Pull } from '../clients.ts';
 import { wasEmptiedSince } from '../emptied.ts';
+import { expiryBy } from '../expiry.ts';
 import { timeOf } from '../format.ts';
 import { Replica } from '../replicas.ts';
 
@@ -161,7 +162,7 @@ export function nextOf(context: ConsumerCase): NextDelivery {
   const { second: figures, held = null, isOffered = null, now, config, isMatched } = context;
   const { last_seq: last, first_seq: first, messages } = context.of;
   const isWhole = messages === last - first + 1 && (context.flow?.second.last_seq ?? last) === last;
-  return nextDelivery({
+  const next = nextDelivery({
     now,
     config,
     figures,
@@ -176,6 +177,8 @@ export function nextOf(context: ConsumerCase): NextDelivery {
     newest: context.newest?.seq ?? null,
     canMatch: mayMatch(context),
   });
+  if (next.gets !== 'nothing' || next.because === 'paused' || next.until === null) return next;
+  return expiryBy(context.flow, next.until) === null ? next : { ...next, mayExpire: true };
 }
 
 /** Whether a client that pulled now would get nothing, for one of the given `reasons`. */

@@ -5,7 +5,7 @@ import { nanosFromWire, writeDuration } from '#domain/text/duration.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
-import { action, advice, ago, command, type Evidence } from '../format.ts';
+import { action, advice, ago, command, duration, type Evidence } from '../format.ts';
 import { hasReset } from '../given-up-remedies.ts';
 import { deliversAll, isPush, lastDelivery, tally, type ConsumerCase } from './case.ts';
 
@@ -79,18 +79,23 @@ export function edit(
  * wait, but that is still too short if the user gave the wait in the wrong unit.
  */
 const MIN_ACK_WAIT_NS = 30e9;
+const EXPIRY_RISK = 'A message that expires during the wait is not tried again';
 
 /**
  * Returns a remedy that makes the time until redelivery at least ten times as long. If the consumer has a backoff, the
- * remedy changes the backoff, because the server then ignores ack_wait.
+ * remedy changes the backoff, because the server then ignores ack_wait. It has no command if messages would expire
+ * before their redelivery.
  */
 export function moreTime(context: ConsumerCase, text: string): Remedy {
   const write = (nanos: number): string => writeDuration(nanosFromWire(nanos));
   const wait = Math.max((context.config.ack_wait ?? 0) * 10, MIN_ACK_WAIT_NS);
   const steps = context.config.backoff ?? [];
+  const { max_age: maxAge = 0, allow_msg_ttl: hasTtls } = context.flow?.config ?? {};
+  if (maxAge > 0 && maxAge <= (steps.length > 0 ? Math.max(...steps) * 10 : wait))
+    return advice(`${text}. Keep the wait well below max_age ${duration(maxAge)}, or raise that too. ${EXPIRY_RISK}`);
   return edit(
     context,
-    text,
+    maxAge > 0 || hasTtls === true ? `${text}. ${EXPIRY_RISK}` : text,
     steps.length > 0 ? `backoff=${steps.map((step) => write(step * 10)).join(',')}` : `ack_wait=${write(wait)}`,
   );
 }

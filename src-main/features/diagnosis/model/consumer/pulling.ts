@@ -42,7 +42,6 @@ export const noPuller: Rule<ConsumerCase> = {
     const isRecent = last !== null && isShort;
     const mayWork =
       context.second.num_ack_pending > 0 && !context.held && mayBeAtWork(context.config, context.now - (last ?? 0));
-    const isBlocked = isFull(context) && context.second.num_pending > 0 && !isShort;
     const unobservedNote =
       context.pulls === null
         ? ' Jetlab cannot hear its requests, so one that was refused is unknown.'
@@ -60,7 +59,7 @@ export const noPuller: Rule<ConsumerCase> = {
         ? `It counts ${messages(owed(context))} as waiting. With replay_policy original, that can lack one that it holds back`
         : waiting(owed(context));
     const finding: Cause = {
-      severity: isRecent || (mayWork && !isBlocked) ? 'info' : isShort || mayWork ? 'warning' : 'critical',
+      severity: isRecent || mayWork ? 'info' : isShort ? 'warning' : 'critical',
       cause: `${unasked}${limit}`,
       since: null,
       evidence: figures(context),
