@@ -8,7 +8,7 @@ import { LossLog } from '#features/consumer/service/loss-log.ts';
 import { PlaygroundService } from '#features/consumer/service/playground/playground-service.ts';
 import type { Contract, Host } from '#features/contracts.ts';
 import { diagnosis as diagnosisPart } from '#features/diagnosis/contract.ts';
-import type { Past } from '#features/diagnosis/service/recent-changes.ts';
+import type { Past } from '#features/diagnosis/service/past.ts';
 import { serveDiagnosis } from '#features/diagnosis/service/serve-diagnosis.ts';
 import { HealthService } from '#features/health/service/health-service.ts';
 import { KvService } from '#features/kv/service/kv-service.ts';

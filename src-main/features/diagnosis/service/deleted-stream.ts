@@ -3,7 +3,8 @@ import { subjectMatches } from '#domain/subject/subject.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
 import type { PublishCase } from '../model/publish/case.ts';
 import { describeUndo, type UndoSnapshot } from '../model/undo-snapshot.ts';
-import { recentChanges, type Past } from './recent-changes.ts';
+import { recentChanges } from './changes/recent-changes.ts';
+import type { Past } from './past.ts';
 import { optional } from './servers.ts';
 
 /** The maximum number of snapshots whose subjects Jetlab reads from disk. */

@@ -15,8 +15,8 @@ import { describeLastRemoval, explainGone, explainUnreadable } from '../model/re
 import type { RetentionCase } from '../model/retention/explain-retention.ts';
 import type { Reader } from '../model/retention/readers.ts';
 import type { Retention } from '../model/retention/retention.ts';
+import { recentChanges } from './changes/recent-changes.ts';
 import { readRecord } from './consumer-record.ts';
-import { recentChanges } from './recent-changes.ts';
 import { optional } from './servers.ts';
 import type { Sources } from './sources.ts';
 import { confirmUnreadable } from './unreadable.ts';

@@ -8,8 +8,8 @@ import { streamNames } from '#features/stream/service/stream-names.ts';
 import { isStranded } from '#features/target/service/stranded.ts';
 import { isTransient } from '#platform/nats/retry-during-election.ts';
 import type { SilentCase } from '../model/silence.ts';
+import { recentChanges } from './changes/recent-changes.ts';
 import { snapshotOfDeleted } from './deleted-stream.ts';
-import { recentChanges } from './recent-changes.ts';
 import { membersOf, membersOfSilentStream, optional } from './servers.ts';
 import type { Sources } from './sources.ts';
 

@@ -4,7 +4,7 @@ import type { StreamSummary } from '#features/stream/model/stream.ts';
 import type { AccountEditor } from '#features/target/service/account-editor.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { ItemSource } from '#platform/rpc/serve.ts';
-import type { Past } from './recent-changes.ts';
+import type { Past } from './past.ts';
 
 /** The data sources of a diagnosis. */
 export interface Sources {

@@ -16,7 +16,7 @@ import { WATCH_MS } from '#features/diagnosis/model/watch-time.ts';
 import { readConsumers } from '#features/diagnosis/service/background.ts';
 import { withDeletion } from '#features/diagnosis/service/deleted-stream.ts';
 import { fitToAccount } from '#features/diagnosis/service/fit-to-account.ts';
-import type { Past } from '#features/diagnosis/service/recent-changes.ts';
+import type { Past } from '#features/diagnosis/service/past.ts';
 import { keptLines } from '#features/diagnosis/service/refusals.ts';
 import { membersOfSilentStream } from '#features/diagnosis/service/servers.ts';
 import { hasNoJetStream } from '#features/target/service/find-streams.ts';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { changeFacts } from '../model/background.ts';
-import { recentChanges, type Past } from './recent-changes.ts';
+import { changeFacts } from '../../model/background.ts';
+import type { Past } from '../past.ts';
+import { recentChanges } from './recent-changes.ts';
 
 /** A timeline with an edit of ORDERS, and a history that saw `thing` change a second later. */
 function pastWithChangeOf(thing: string): Past {

@@ -1,0 +1,25 @@
+import type { Injection } from '#domain/lab/fault.ts';
+import type { KeptLoss } from '#features/consumer/model/retained.ts';
+import type { ChangeReport } from '#features/history/model/change.ts';
+import type { Snapshot } from '#features/stream/model/snapshot.ts';
+import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+
+/** Reads Jetlab's history and timeline of a target. */
+export interface Past {
+  /** The recorded changes in this period; `null` if Jetlab has no history of these servers. */
+  changes(range: Range & { things: string[] }): Promise<ChangeReport | null>;
+  events(range: Range): Promise<TimelineEvent[]>;
+  /** The faults that were injected, including those that are still active. Only the lab has faults. */
+  faults?(): readonly Injection[] | undefined;
+  /** The snapshots with which a deletion or a purge can be undone. */
+  snapshots?(): Promise<readonly Snapshot[]>;
+  /** The changes of a stream's consumers that left messages without a reader. */
+  losses?(stream: string): readonly KeptLoss[];
+  /** The subjects of the stream in one of these snapshots. */
+  subjectsOfSnapshot?(id: string): Promise<readonly string[]>;
+}
+
+interface Range {
+  from: number;
+  to: number;
+}
