@@ -17,12 +17,12 @@ const RecentChange = z.object({
   at: z.number(),
   text: z.string(),
   /**
-   * `wipe`: a node that has a replica lost its disk.
+   * `wipe`: a node that had a replica lost its disk.
    * `removal`: messages were purged or deleted.
    * `deletion`: the consumer was deleted.
    * `unacked`: the stream deleted a delivered message before its ack.
    * `terminated`: a client ended the delivery of a message with `term`.
-   * `restart`: a node that has the consumer's state in memory was started.
+   * `restart`: a node that had the consumer's state in memory was started while no other one ran.
    * `memory-lost`: a replica of a memory stream was started while no other one ran.
    * `damage`: a fault damaged the files of a replica, or rolled them back.
    */
@@ -40,13 +40,17 @@ const RecentChange = z.object({
   ]),
   /** For `damage`: the nodes whose replicas were damaged. */
   nodes: z.array(z.string()).optional(),
+  /** For `wipe` and `damage`: how many replicas the stream had then. Missing in case files from older versions. */
+  replicas: z.number().optional(),
+  /** For a wipe or a start: whether no other node had the data any more. Missing in case files from older versions. */
+  isLastReplica: z.boolean().optional(),
   /** For a reset among the changes of a stream: the consumer that was reset. */
   consumer: z.string().optional(),
   /** Set if the change is a start of the whole lab. */
   isLabStart: z.literal(true).optional(),
   /** Set if the change is the deletion of the stream. */
   isStreamDeletion: z.literal(true).optional(),
-  /** Set for a wipe, damaged files or a reset of the lab. `kind` is `other` if no current replica was affected. */
+  /** Set for a wipe, damaged files or a reset of the lab. `kind` is `other` if no replica was affected. */
   isStorageLoss: z.literal(true).optional(),
 });
 export type RecentChange = z.infer<typeof RecentChange>;

@@ -1,6 +1,5 @@
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import type { StreamContext } from './background.ts';
-import { UNLESS_MOVED } from './emptied.ts';
 import { advice } from './format.ts';
 import type { Rule } from './rule.ts';
 
@@ -48,15 +47,16 @@ export const damaged: Rule<StreamContext> = {
     const all = damages(context);
     const [last] = all;
     if (!context.flow || last === undefined) return null;
-    const { name, num_replicas: replicas = 1 } = context.flow.config;
+    const { name, num_replicas: present = 1 } = context.flow.config;
+    const { replicas = present } = last;
     const nodes = [...new Set(all.flatMap((change) => change.nodes ?? []))].toSorted();
     const isMajority = nodes.length > replicas / 2;
     return {
       severity: isMajority ? 'warning' : 'info',
       cause: `A fault has damaged or rolled back the files of ${name} on ${nodes.join(', ')}.`,
       since: last.at,
-      evidence: [{ label: 'num_replicas', value: String(replicas) }],
-      effect: `${UNLESS_MOVED}, ${isMajority ? 'messages can be lost' : 'that replica can lack messages'}, even if the counters show no loss.`,
+      evidence: [{ label: 'Replicas then', value: String(replicas) }],
+      effect: `${isMajority ? 'Messages can be lost' : 'That replica can lack messages'}, even if the counters show no loss.`,
       ways: isMajority
         ? [advice('If messages are missing, restore a backup under another name, or publish them again')]
         : [],

@@ -5,9 +5,6 @@ import type { Rule } from './rule.ts';
 
 /* The rules in this file find a stream that lost all its replicas. Its counters began again, and so show no loss. */
 
-/** Jetlab knows where replicas are now, but keeps no record of where they were at an earlier restart or wipe. */
-export const UNLESS_MOVED = 'Unless it was moved or scaled down since';
-
 /** The last event of one of these kinds in which the stream lost all its messages. */
 export function lastEmptying(
   { flow, background }: StreamContext,
@@ -19,7 +16,8 @@ export function lastEmptying(
   // replica, a backup or a source.
   const oldestAt = second.messages > 0 ? Date.parse(second.first_ts) : Infinity;
   return background?.changes?.find(
-    ({ kind, at }) => kinds.includes(kind) && at <= oldestAt && (kind !== 'wipe' || (config.num_replicas ?? 1) <= 1),
+    ({ kind, at, isLastReplica = (config.num_replicas ?? 1) <= 1 }) =>
+      kinds.includes(kind) && at <= oldestAt && (kind !== 'wipe' || isLastReplica),
   );
 }
 
@@ -28,22 +26,28 @@ export function wasEmptiedSince(context: StreamContext, time: number | null): bo
   return (lastEmptying(context)?.at ?? 0) > (time ?? Infinity);
 }
 
-/** Finds a stream whose only replica was on a node that was wiped. */
+/** Finds a stream whose last replica was on a node that was wiped. */
 export const wiped: Rule<StreamContext> = {
   code: 'stream.wiped',
   isAside: true,
   judge(context) {
     const wipe = lastEmptying(context, ['wipe']);
     if (wipe === undefined) return null;
+    const { at, replicas = 1 } = wipe;
+    const name = context.flow?.config.name;
+    const isStillAlone = (context.flow?.config.num_replicas ?? 1) <= 1;
     return {
       severity: 'warning',
-      cause: `${context.flow?.config.name} has one replica, on a node that was wiped.`,
-      since: wipe.at,
-      evidence: [{ label: 'num_replicas', value: '1' }],
-      effect: `${UNLESS_MOVED}, what it had stored until then is lost, and its sequences began again.`,
+      cause:
+        replicas === 1
+          ? `${name} had one replica, on a node that was wiped.`
+          : `${name} had ${replicas} replicas, and all their nodes were wiped.`,
+      since: at,
+      evidence: [{ label: 'Replicas then', value: String(replicas) }],
+      effect: 'What it had stored until then is lost, and its sequences began again.',
       ways: [
         advice(
-          'If messages are missing, restore a backup under another name, or write the data again. Three replicas survive the loss of a node',
+          `If messages are missing, restore a backup under another name, or write the data again${isStillAlone ? '. Three replicas survive the loss of a node' : ''}`,
         ),
       ],
     };
@@ -76,7 +80,7 @@ export const memoryLost: Rule<StreamContext> = {
         ? null
         : notChecked('Whether a restart has emptied the stream', 'it is in memory, and its history is unknown');
     const what = restart.isSeen
-      ? 'all nodes that have it now were restarted'
+      ? 'all nodes that had it were restarted'
       : 'its leader has started since it was created';
     return {
       // A restart of the whole lab is only `info`, because Jetlab warns of the loss before it stops the lab.
@@ -84,7 +88,7 @@ export const memoryLost: Rule<StreamContext> = {
       cause: `${context.flow?.config.name} is in memory, and ${what}.`,
       since: restart.at,
       evidence: [{ label: 'storage', value: 'memory' }],
-      effect: `${UNLESS_MOVED}, the messages that it had then are lost, and its sequences began again. No counter shows whether it had any.`,
+      effect: `${restart.isSeen ? 'The' : 'Unless it was moved there since, the'} messages that it had then are lost, and its sequences began again. No counter shows whether it had any.`,
       ways: [advice('To keep messages over a restart, use a stream with file storage')],
     };
   },

@@ -14,6 +14,7 @@ import { subjectCounts } from '#features/stream/service/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Background, NewestMessages } from '../model/background.ts';
 import { recentChanges } from './changes/recent-changes.ts';
+import { nodesOf } from './changes/scope.ts';
 import { asksForClients, subscribersOf } from './clients.ts';
 import { idOf } from './message-ids.ts';
 import { notRunning } from './not-running.ts';
@@ -91,7 +92,7 @@ export async function readBackground(
 ): Promise<Omit<Background, 'remarks'>> {
   const own = consumer ? filtersOf(consumer.config) : [];
   const inMemory = consumer?.config.mem_storage
-    ? { node: consumer.cluster.leader, since: Date.parse(consumer.created) }
+    ? { nodes: nodesOf(consumer.cluster), since: Date.parse(consumer.created) }
     : undefined;
   const needsReaders = (stream.config.retention ?? 'limits') !== 'limits';
   const [listed, copying, republishing, subscribers, messages, leaderStartedAt, fullSubjects, changes] =

@@ -45,7 +45,7 @@ test('a wipe by a fault is named, also after the stream was created again', asyn
 
   const spared = await whyStream('SPARED');
   expect(warnings(spared)).not.toContain('stream.wiped');
-  expect(factsOf(spared)).toMatch(/n3 was wiped.* SPARED has no replica there now/);
+  expect(factsOf(spared)).toMatch(/n3 was wiped.* SPARED had no replica there/);
 
   await lab.manager.streams.delete('LOST');
   await make('LOST', {}, {}, 1);

@@ -91,6 +91,7 @@ const EVENT_KINDS = {
   // Raft groups.
   'raft.stepDown': { icon: 'leader', importance: 60, election: 'steps-down' },
   'leader.elected': { icon: 'leader', importance: 80, election: null, headline: 'Leader elected' },
+  'replicas.moved': { ...PLAIN, icon: 'streams', importance: 0 },
   'quorum.lost': { icon: 'down', importance: 100, election: null, headline: 'Quorum lost' },
   'quorum.regained': { icon: 'check', importance: 80, election: null, headline: 'Quorum regained' },
 

@@ -21,6 +21,7 @@ import { formatAction } from './format-action.ts';
 import { formatAttempt, formatInterrupted } from './format-attempt.ts';
 import { journalJobs } from './journal-jobs.ts';
 import { GroupRecorder } from './record-groups.ts';
+import { MoveRecorder } from './record-moves.ts';
 import type { Recorder } from './recorder.ts';
 
 /** The longest time from a stop request to the exit that it caused. A later exit has another reason. */
@@ -35,6 +36,7 @@ const LASTING = /^(?:lab\.(?!start)|labState\.|access\.restart|recovery\.|limits
 export class LabRecorder implements LabListener {
   readonly #recorder: Recorder;
   readonly #groups: GroupRecorder;
+  readonly #moves: MoveRecorder;
   readonly #bursts: AdvisoryBursts;
   readonly #now: () => number;
   readonly #journal: Journal | null;
@@ -47,6 +49,7 @@ export class LabRecorder implements LabListener {
     this.#recorder = recorder;
     this.#now = now;
     this.#groups = new GroupRecorder(recorder);
+    this.#moves = new MoveRecorder(recorder);
     this.#bursts = new AdvisoryBursts(recorder);
   }
 
@@ -129,6 +132,7 @@ export class LabRecorder implements LabListener {
     switch (change) {
       case 'started':
         this.#groups.forget();
+        this.#moves.forget();
         this.#recorder.add({
           lane: 'actions',
           kind: 'lab.start',
@@ -210,11 +214,13 @@ export class LabRecorder implements LabListener {
   }
 
   onAdvisory(advisory: Advisory): void {
+    this.#moves.advisory(advisory);
     this.#bursts.record(advisory);
   }
 
   onGroups(groups: readonly RaftGroup[]): void {
     this.#groups.groups(groups, this.#now());
+    this.#moves.groups(groups, this.#now());
   }
 
   #recordRestart(node: NodeName, state: Extract<NodeState, { at: 'starting' }>): void {

@@ -302,13 +302,14 @@ export function repeats({ second: { delivered, ack_floor: floor } }: ConsumerCas
 }
 
 /**
- * Returns the newest recorded event that made the consumer forget its deliveries: a reset, or a node restart if the
- * consumer has one replica and keeps its state in memory.
+ * Returns the newest recorded event that made the consumer forget its deliveries: a reset, or a restart of all its
+ * nodes if it keeps its state in memory.
  */
 export function lastStartOver({ background, config, flow, replicas, created }: ConsumerCase): RecentChange | undefined {
-  const forgets = config.mem_storage === true && replicas.length === 0 && flow?.config.storage !== 'memory';
+  const forgets = config.mem_storage === true && flow?.config.storage !== 'memory';
   return background?.changes?.find(
-    ({ kind, at }) => at > (created ?? 0) && (kind === 'reset' || (forgets && kind === 'restart')),
+    ({ kind, at, isLastReplica = replicas.length === 0 }) =>
+      at > (created ?? 0) && (kind === 'reset' || (forgets && kind === 'restart' && isLastReplica)),
   );
 }
 

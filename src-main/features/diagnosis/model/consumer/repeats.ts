@@ -3,7 +3,6 @@ import { formatCount, formatFew } from '#domain/text/count.ts';
 import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
 import { describeMovedBack, describeRepeats, isMovedBack, MOVED_BACK_EFFECT, type Tally } from '../balance/tally.ts';
 import { formatHeard, nameOfClient } from '../clients.ts';
-import { UNLESS_MOVED } from '../emptied.ts';
 import type { Finding } from '../finding.ts';
 import { advice, duration, messages } from '../format.ts';
 import { inParallel, withLongerWait } from '../risks.ts';
@@ -157,10 +156,11 @@ export const startedOver: Rule<ConsumerCase> = {
       severity: isReset ? 'info' : 'warning',
       cause: isReset
         ? 'The consumer was reset.'
-        : 'The consumer has its state in the memory of one node, which has restarted.',
+        : 'The consumer has its state in memory, and all nodes that had it were restarted.',
       since: change.at,
       evidence: isReset ? [] : [{ label: 'mem_storage', value: 'true' }],
-      effect: `${isReset ? 'Its' : `${UNLESS_MOVED}, its`} counters began again then. Messages that clients had acked before can come again, and no counter shows it.`,
+      effect:
+        'Its counters began again then. Messages that clients had acked before can come again, and no counter shows it.',
       ways: isReset ? [] : [createAgain(context, 'Create the consumer again without mem_storage')],
     };
   },

@@ -32,7 +32,7 @@ const STREAM_DELETIONS = new Set(['stream.remove', 'stream-deleted']);
 /** The changes of an origin that can make its mirrors and sources skip or repeat messages. */
 const OF_ORIGIN = new Set([...STREAM_DELETIONS, 'stream.restore', 'stream.purge']);
 
-/** The actions, advisories and elections on the timeline that concern the stream, its consumers or its origins. */
+/** The actions, advisories, elections and moves on the timeline that concern the stream, its consumers or its origins. */
 export function assetEvents(scope: Scope): RecentChange[] {
   const { stream, consumer, restoredAt } = scope;
   return scope.events.flatMap((event): RecentChange | [] => {
@@ -60,7 +60,8 @@ function kindOf(event: TimelineEvent, scope: Scope): Kind | undefined {
   const { kind, group, facts, severity } = event;
   const isDone = severity === 'info';
   if (LAB_RESTORES.has(kind)) return isDone ? 'other' : undefined;
-  if (kind === 'leader.elected') return scope.groups.includes(group ?? '') && facts['from'] ? 'other' : undefined;
+  if (kind === 'leader.elected' || kind === 'replicas.moved')
+    return scope.groups.includes(group ?? '') && facts['from'] ? 'other' : undefined;
   if (isListedElsewhere(event, scope)) return undefined;
   if (facts['stream'] === scope.stream) return kindInStream(event, scope);
   const isOfOrigin = originsIn(scope.detail?.config ?? {}).some(

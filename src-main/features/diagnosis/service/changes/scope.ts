@@ -1,6 +1,7 @@
 import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
 import type { Change } from '#features/history/model/change.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
+import { kindInfo } from '#features/timeline/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 
 /** The stream or consumer whose recent changes are wanted. */
@@ -11,10 +12,10 @@ export interface Asked {
   isEphemeral?: boolean;
   detail?: StreamDetail;
   /**
-   * Set for a consumer with its state in memory: its node, and when the consumer was created. A start of that node
-   * after this time counts as a change, because the state was lost.
+   * Set for a consumer with its state in memory: its nodes, and when the consumer was created. If all of them were
+   * down after this time, the state was lost.
    */
-  inMemory?: { node: string | null; since: number } | undefined;
+  inMemory?: { nodes: readonly string[]; since: number } | undefined;
 }
 
 /** A stream or consumer, with what the timeline and the history have recorded lately. */
@@ -57,7 +58,31 @@ export function endOf({ at, endedAt }: TimelineEvent): number {
   return endedAt ?? at;
 }
 
-/** The nodes that have a replica of the stream. */
-export function streamNodes({ detail }: Scope): string[] {
-  return detail ? [detail.cluster.leader ?? [], detail.cluster.replicas.map(({ node }) => node)].flat() : [];
+/** The nodes that had a replica of the stream at that time. */
+export function streamNodesAt(scope: Scope, time: number): string[] {
+  const { stream, detail } = scope;
+  if (detail === undefined) return [];
+  return nodesBeforeMove(scope, streamGroupId(stream), time) ?? nodesOf(detail.cluster);
+}
+
+/** The nodes of a stream or consumer, by its server's answer. */
+export function nodesOf({ leader, replicas }: StreamDetail['cluster']): string[] {
+  return [...(leader === null ? [] : [leader]), ...replicas.map(({ node }) => node)];
+}
+
+/** The nodes that a Raft group had at that time; `undefined` if it has not moved since. */
+export function nodesBeforeMove({ events }: Scope, groupId: string, time: number): string[] | undefined {
+  const move = events.find(({ kind, group, at }) => kind === 'replicas.moved' && group === groupId && at > time);
+  return move && String(move.facts['from']).split(' ');
+}
+
+/** Whether the node had an event of one of these kinds before that time, and had not become ready again. */
+export function hasNotStartedSince({ events }: Scope, node: string, kinds: RegExp, time: number): boolean {
+  const last = events.findLast(
+    ({ kind, node: own, at, severity }) =>
+      at <= time &&
+      severity !== 'late' &&
+      (kindInfo(kind).startsLab || (own === node && (kind === 'node.ready' || kinds.test(kind)))),
+  );
+  return kinds.test(last?.kind ?? '');
 }

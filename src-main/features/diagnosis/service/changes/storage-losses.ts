@@ -1,8 +1,8 @@
 import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import type { RecentChange } from '../../model/background.ts';
-import { streamNodes, type Scope } from './scope.ts';
+import { hasNotStartedSince, streamNodesAt, type Scope } from './scope.ts';
 
-const WIPES = new Set<string>(['node.wipe', 'fault.storage.wipe']);
+const WIPE = /^(?:node|fault\.storage)\.wipe$/;
 /** The faults that change the files of a stopped node: those of one stream, or all. */
 const DAMAGES = new Set<string>(['fault.storage.damage', 'fault.storage.roll-back']);
 
@@ -10,7 +10,7 @@ const DAMAGES = new Set<string>(['fault.storage.damage', 'fault.storage.roll-bac
 export function storageLosses(scope: Scope): RecentChange[] {
   return scope.events.flatMap((event): RecentChange | [] => {
     if (event.severity === 'late') return [];
-    if (WIPES.has(event.kind)) return wipeOf(event, scope) ?? [];
+    if (WIPE.test(event.kind)) return wipeOf(event, scope) ?? [];
     if (DAMAGES.has(event.kind)) return damageOf(event, scope) ?? [];
     if (event.kind !== 'lab.reset') return [];
     return { at: event.at, kind: 'other', text: describe(event.text, event.at, scope), isStorageLoss: true };
@@ -21,21 +21,25 @@ function wipeOf({ kind, node, at, text }: TimelineEvent, scope: Scope): RecentCh
   const { stream, createdAt, restoredAt } = scope;
   // Use a short text for a fault, because the event's own text includes the whole proof.
   const what = kind === 'fault.storage.wipe' ? `${node} was wiped of its stored data by a fault.` : text;
-  const hasReplica = streamNodes(scope).includes(node ?? '');
+  const nodes = streamNodesAt(scope, at);
+  const hasReplica = nodes.includes(node ?? '');
   const change = { at, kind: 'other', isStorageLoss: true } as const;
   if (!(at > createdAt))
     return hasReplica || hasExisted(scope, at) ? { ...change, text: describe(what, at, scope) } : null;
-  if (!hasReplica) return { ...change, text: `${what} ${stream} has no replica there now.` };
-  return { ...change, kind: at > restoredAt ? 'wipe' : 'other', text: what };
+  if (!hasReplica) return { ...change, text: `${what} ${stream} had no replica there.` };
+  const isLastReplica = nodes.every((other) => other === node || hasNotStartedSince(scope, other, WIPE, at));
+  return { ...change, kind: at > restoredAt ? 'wipe' : 'other', text: what, replicas: nodes.length, isLastReplica };
 }
 
 function damageOf({ facts, at, title }: TimelineEvent, scope: Scope): RecentChange | null {
   const { stream, detail, createdAt, restoredAt } = scope;
   const aimedAt = String(facts['nodes']).split(/[, ]+/);
-  const nodes = streamNodes(scope).filter((node) => aimedAt.includes(node));
+  const all = streamNodesAt(scope, at);
+  const nodes = all.filter((node) => aimedAt.includes(node));
   if (nodes.length === 0 || (facts['stream'] ?? stream) !== stream || facts['proof'] !== 'proved') return null;
   const hasHitFiles = at > Math.max(createdAt, restoredAt) && detail?.config.storage !== 'memory';
-  return { at, kind: hasHitFiles ? 'damage' : 'other', text: `Fault: ${title}.`, nodes, isStorageLoss: true };
+  const kind = hasHitFiles ? 'damage' : 'other';
+  return { at, kind, text: `Fault: ${title}.`, nodes, replicas: all.length, isStorageLoss: true };
 }
 
 /** Whether the timeline knows of a stream with this name before that time. */

@@ -1,0 +1,59 @@
+import type { Advisory, AdvisoryKind } from '#domain/lab/advisory.ts';
+import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { Recorder } from './recorder.ts';
+
+/** After these advisories, a group of the same name is another stream or consumer. */
+const DELETIONS = new Set<AdvisoryKind>(['stream-deleted', 'consumer-deleted']);
+
+/**
+ * Records when a stream or a durable consumer gets other nodes, by a move or another number of replicas. A diagnosis
+ * needs this to know which replicas an earlier wipe or restart has hit.
+ */
+export class MoveRecorder {
+  readonly #recorder: Recorder;
+  /**
+   * The last nodes of each group, separated by spaces. A group stays here while no node reports it, as during the
+   * replacement of its only node.
+   */
+  readonly #nodes = new Map<string, string>();
+
+  constructor(recorder: Recorder) {
+    this.#recorder = recorder;
+  }
+
+  groups(groups: readonly RaftGroup[], now: number): void {
+    for (const group of groups.filter(isSettled)) {
+      const from = this.#nodes.get(group.id);
+      const to = group.members.map(({ node }) => node).join(' ');
+      this.#nodes.set(group.id, to);
+      if (from === undefined || from === to) continue;
+      this.#recorder.add({
+        lane: 'advisories',
+        kind: 'replicas.moved',
+        at: now,
+        title: `${group.label} on ${to}`,
+        text: `${group.label} is now on ${to.replaceAll(' ', ', ')}. It was on ${from.replaceAll(' ', ', ')}.`,
+        group: group.id,
+        facts: { group: group.label, from, to },
+      });
+    }
+  }
+
+  advisory({ kind, group }: Advisory): void {
+    if (group === null || !DELETIONS.has(kind)) return;
+    this.#nodes.delete(group);
+    if (kind !== 'stream-deleted') return;
+    const ofConsumers = `${group.replace('stream/', 'consumer/')}/`;
+    for (const id of this.#nodes.keys()) if (id.startsWith(ofConsumers)) this.#nodes.delete(id);
+  }
+
+  /** Forgets all groups. Call it when the lab starts, because its data may have been replaced. */
+  forget(): void {
+    this.#nodes.clear();
+  }
+}
+
+/** During a move, a group has more members than replicas. Without a leader, its members can be incomplete. */
+function isSettled({ kind, isDurable, leader, members, replicas }: RaftGroup): boolean {
+  return (kind === 'stream' || isDurable === true) && leader !== null && members.length === replicas;
+}
