@@ -258,27 +258,6 @@ export const storedTwice: Rule<StreamContext> = {
   },
 };
 
-/**
- * Finds messages that the stream deleted after their delivery but before their ack. The ack floor moves past such
- * messages although nobody acked them.
- */
-export const deletedBeforeAck: Rule<StreamContext> = {
-  code: 'stream.deleted-unacked',
-  isAside: true,
-  judge({ flow, background }) {
-    const last = background?.changes?.find(({ kind, at }) => kind === 'unacked' && at > (flow?.created ?? 0));
-    if (last === undefined) return null;
-    return {
-      severity: 'info',
-      cause: `${flow?.config.name ?? 'The stream'} has deleted messages that were delivered and not acked yet.`,
-      since: last.at,
-      evidence: [],
-      effect: 'The counters treat them as done. A client that has them in its buffer can still work through them.',
-      ways: [],
-    };
-  },
-};
-
 /** Finds a stored rollup in a stream that has lost messages. */
 export const rolledUp: Rule<StreamContext> = {
   code: 'stream.rolled-up',

@@ -1,27 +1,22 @@
-import { createHash } from 'node:crypto';
 import { isJetlabError } from '#domain/errors.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import { OF_COPY, OWN_READER, type ConsumerDetail } from '#features/consumer/model/consumer.ts';
-import { readFromLeader } from '#features/message/service/leader-get.ts';
-import type { StoredMessage } from '#features/message/service/stored-message.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import { forgottenAt } from '#features/stream/service/forgotten.ts';
 import { subjectCounts } from '#features/stream/service/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import type { Background, NewestMessages } from '../model/background.ts';
+import type { Background } from '../model/background.ts';
 import { recentChanges } from './changes/recent-changes.ts';
 import { nodesOf } from './changes/scope.ts';
 import { asksForClients, subscribersOf } from './clients.ts';
-import { idOf } from './message-ids.ts';
+import { inspectMessages } from './newest-messages.ts';
 import { notRunning } from './not-running.ts';
 import { copyingStreams, republishingStreams } from './related-streams.ts';
 import { ANSWER_MS, optional } from './servers.ts';
 import type { Sources } from './sources.ts';
-import { confirmUnreadable } from './unreadable.ts';
 
 /**
  * If a stream has at most this many consumers, each gets its own info request, so that a consumer without a leader does
@@ -30,9 +25,6 @@ import { confirmUnreadable } from './unreadable.ts';
 const MAX_ASKED = 32;
 const MAX_SUBJECTS = 10_000;
 const MAX_NAMED = 3;
-const MAX_ID_LENGTH = 80;
-const MAX_NEWEST = 30;
-const MAX_NEWEST_BYTES = 2 ** 21;
 
 /** A consumer of a stream. `detail` is `null` if it does not answer. */
 export interface ListedConsumer {
@@ -101,7 +93,7 @@ export async function readBackground(
       needsReaders ? optional(copyingStreams(target.run.account, stream.config.name), null) : undefined,
       optional(republishingStreams(target, stream.config), null),
       optional(subscribersOf(target, own.length > 0 ? own : (stream.config.subjects ?? [])), null),
-      optional(readMessages(target.run.account, stream, own), { newest: null, readError: 'no answer came in time' }),
+      optional(inspectMessages(target.run.account, stream, own), { newest: null, readError: 'no answer came in time' }),
       forgottenAt(target.run, stream),
       optional(readFullSubjects(target.run.account, stream, own), null),
       // The history is on this computer, so wait for it. Without it, the answer would miss a wipe.
@@ -155,81 +147,4 @@ async function readFullSubjects(
     .map(([subject]) => subject)
     .filter((subject) => filters.length === 0 || filters.some((filter) => subjectMatches(subject, filter)));
   return { count: full.length, some: full.slice(0, MAX_NAMED) };
-}
-
-/** Reads the newest messages, or says why it could not. */
-async function readMessages(
-  account: AccountSession,
-  stream: StreamDetail,
-  filters: readonly string[],
-): Promise<Pick<Background, 'newest' | 'deniedRead' | 'readError'>> {
-  const { config, state } = stream;
-  if (state.messages === 0) return { newest: null };
-  try {
-    if (!isBucketStream(config.name)) return { newest: await readNewest(account, stream, filters) };
-    // For a bucket, only check the read permission, by asking for a message that does not exist.
-    await readFromLeader(account, config.name, { seq: Number.MAX_SAFE_INTEGER });
-    return { newest: null };
-  } catch (error) {
-    if (isJetlabError(error, 'not-permitted')) return { newest: null, deniedRead: error.details.subject };
-    return { newest: null, readError: `the answer was “${isJetlabError(error) ? error.message : String(error)}”` };
-  }
-}
-
-/** Returns the newest rollup that can have deleted messages within `filters`. */
-function lastRollup(messages: readonly StoredMessage[], filters: readonly string[]): NewestMessages['rollup'] {
-  const rollups = messages.flatMap(({ seq, time, subject, headers }) => {
-    const kind = headers.find(([name]) => name === 'Nats-Rollup')?.[1].toLowerCase();
-    // The server itself makes each schedule and each delete marker a rollup.
-    if (!kind || headers.some(([name]) => name === 'Nats-Schedule' || name === 'Nats-Marker-Reason')) return [];
-    return { seq, at: Date.parse(time), subject, isAll: kind === 'all' };
-  });
-  return rollups.findLast(
-    ({ subject, isAll }) => isAll || filters.length === 0 || filters.some((filter) => subjectMatches(subject, filter)),
-  );
-}
-
-/**
- * Inspects the stream's newest messages for rollups, unreadable messages, and duplicates that a publisher has sent
- * twice.
- */
-async function readNewest(
-  account: AccountSession,
-  stream: StreamDetail,
-  filters: readonly string[],
-): Promise<NewestMessages> {
-  const { config, state } = stream;
-  const affordable = Math.floor((MAX_NEWEST_BYTES * state.messages) / state.bytes);
-  const length = Math.min(MAX_NEWEST, affordable, state.last_seq - state.first_seq + 1);
-  const seqs = Array.from({ length }, (_, at) => state.last_seq - length + 1 + at);
-  const read = await Promise.all(seqs.map((seq) => readFromLeader(account, config.name, { seq })));
-  const messages = read.filter((message) => message !== null);
-  const missing = seqs.filter((_, at) => read[at] === null);
-  const unreadable = await confirmUnreadable(account, stream, missing);
-  const contents = new Set(messages.map(contentOf));
-  const byId = Map.groupBy(messages, ({ headers }) => idOf(headers) ?? '');
-  const [id = '', [earlier, later] = []] = [...byId].findLast(([key, same]) => key !== '' && same.length > 1) ?? [];
-  const lastId = messages.map(({ headers }) => idOf(headers)).findLast(Boolean);
-  const rollup = config.allow_rollup_hdrs === true ? lastRollup(messages, filters) : undefined;
-  return {
-    count: messages.length,
-    ...(rollup && { rollup }),
-    ...(unreadable && { unreadable }),
-    ...(lastId && { lastId: lastId.slice(0, MAX_ID_LENGTH) }),
-    withId: messages.length - (byId.get('')?.length ?? 0),
-    copies: messages.length - contents.size,
-    sameId:
-      earlier && later
-        ? {
-            id,
-            seqs: [earlier.seq, later.seq],
-            apartMs: Date.parse(later.time) - Date.parse(earlier.time),
-            ...(contentOf(earlier) !== contentOf(later) && { differs: true }),
-          }
-        : null,
-  };
-}
-
-function contentOf({ subject, data }: StoredMessage): string {
-  return createHash('sha256').update(`${subject} `).update(data).digest('hex');
 }

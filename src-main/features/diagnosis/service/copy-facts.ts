@@ -159,7 +159,7 @@ function mayBeOfEarlierOrigin({ state }: StreamDetail, origin: StreamDetail): bo
 }
 
 /** Returns the API that reaches a source's origin. The API of another domain or account has another prefix. */
-function reaching(account: Servers, { external }: StreamSource): Servers {
+export function reaching(account: Servers, { external }: StreamSource): Servers {
   return external?.api ? { api: account.api.at(external.api) } : account;
 }
 

@@ -36,6 +36,7 @@ function said(
       copies: [],
       origins: new Map([['KV_origin', { name: 'KV_origin', subjects: ['$KV.origin.>'] }]]),
       cameAfterCopies: null,
+      reusedIds: [],
       now: NOW,
     }),
   );

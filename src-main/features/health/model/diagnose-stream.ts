@@ -1,15 +1,10 @@
 import { notChecked, type Figure } from '#domain/check-result.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatFew } from '#domain/text/count.ts';
-import {
-  backgroundFacts,
-  backgroundGaps,
-  deletedBeforeAck,
-  rolledUp,
-  storedTwice,
-} from '#features/diagnosis/model/background.ts';
+import { backgroundFacts, backgroundGaps, rolledUp, storedTwice } from '#features/diagnosis/model/background.ts';
 import { hasChanged, streamBalance } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { damaged, isDamaged, unreadable } from '#features/diagnosis/model/damaged.ts';
+import { deletedBeforeAck } from '#features/diagnosis/model/deleted-unacked.ts';
 import { memoryLost, wiped } from '#features/diagnosis/model/emptied.ts';
 import type { Finding, Verdict } from '#features/diagnosis/model/finding.ts';
 import { advice } from '#features/diagnosis/model/format.ts';
@@ -34,7 +29,7 @@ import { BUCKET_RULES } from './bucket-causes.ts';
 import { mirrorGaps } from './mirror-gaps.ts';
 import { READER_RULES, readerBalance } from './reader-causes.ts';
 import { SCHEDULE_RULES } from './schedule-causes.ts';
-import { sourceGaps, sourceSurplus } from './source-gaps.ts';
+import { reusedIds, sourceGaps, sourceSurplus } from './source-gaps.ts';
 import { sourcePaths } from './source-paths.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 import { STREAM_RULES } from './stream-causes.ts';
@@ -79,6 +74,7 @@ const RULES = [
   tooLargeToCopy,
   ...STREAM_RULES,
   mirrorGaps,
+  reusedIds,
   sourceGaps,
   sourceSurplus,
   sourcePaths,

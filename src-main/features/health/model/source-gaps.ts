@@ -1,6 +1,7 @@
 import { notChecked, toFigures } from '#domain/check-result.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { countSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
+import { advice, duration } from '#features/diagnosis/model/format.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 
@@ -37,6 +38,32 @@ export const sourceGaps: Rule<StreamCase> = {
       evidence: toFigures({ 'Sequences passed': passed, 'Came in': came }),
       effect: `The origin did not have them when their turn came, or ${lower(who)} dropped them, as it does for a Nats-Msg-Id that is reused within a duplicate_window. It does not go back for them.`,
       ways: [],
+    };
+  },
+};
+
+/** Finds messages of an origin that the stream lacks, and whose `Nats-Msg-Id` it has from another message. */
+export const reusedIds: Rule<StreamCase> = {
+  code: 'stream.source-ids',
+  judge({ who, stream: { config }, reusedIds: all }) {
+    const different = all.filter(({ differs }) => differs);
+    const found = different.length > 0 ? different : all;
+    const [first] = found;
+    if (first === undefined) return null;
+    const lacks = found.map(({ origin, seq }) => `${origin} ${seq}`);
+    return {
+      // Dropping an equal message is what the ids are for.
+      severity: first.differs ? 'warning' : 'info',
+      cause: `${who} lacks message ${first.seq} of ${first.origin}. It has its Nats-Msg-Id ${first.id} in message ${first.storedAs}, with ${first.differs ? 'another subject or' : 'the same'} payload.`,
+      evidence: toFigures({
+        duplicate_window: duration(config.duplicate_window),
+        ...(found.length > 1 && { 'Such messages among the newest': formatFew(lacks) }),
+      }),
+      effect:
+        'Within its duplicate_window, it drops a message with a known id, from any origin. It does not go back for it.',
+      ways: first.differs
+        ? [advice('For new messages, let the publishers use ids that are unique across all origins, as with a prefix')]
+        : [],
     };
   },
 };

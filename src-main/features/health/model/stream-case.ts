@@ -23,6 +23,18 @@ export interface StreamReader extends Pick<ConsumerDetail, 'name' | 'config' | '
   advisories: number;
 }
 
+/** A message of an origin that a stream has not copied, and whose `Nats-Msg-Id` it has stored with another message. */
+export interface ReusedId {
+  id: string;
+  origin: string;
+  /** The sequence of the message in its origin. */
+  seq: number;
+  /** The sequence of the other message in the stream. */
+  storedAs: number;
+  /** Whether the two have different subjects or payloads. */
+  differs: boolean;
+}
+
 /** The facts about one stream that the diagnosis rules judge. The health checks' findings are added separately. */
 export interface StreamCase {
   /** The asset's name in sentences: "ORDERS", or "The bucket settings". */
@@ -58,6 +70,8 @@ export interface StreamCase {
    * includes every message up to the source positions in `copies`.
    */
   cameAfterCopies: number | null;
+  /** Among the newest messages of its origins; empty if these could not be read. */
+  reusedIds: readonly ReusedId[];
   /** The configurations of the streams that this stream mirrors or sources, as far as they could be read. */
   origins: ReadonlyMap<string, StreamDetail['config']>;
   /** The time of the diagnosis, in milliseconds since the epoch. */

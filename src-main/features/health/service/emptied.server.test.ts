@@ -58,3 +58,25 @@ test('a replicated memory stream is lost only if all its nodes were down at the 
 
   await until('the answer names the loss', isLost, { withinMs: 60_000 });
 });
+
+test('a replicated consumer in memory is said to begin again after a restart of all its nodes', async () => {
+  await using lab = await TestCore.ready({ elections: 'quick' });
+  const nodes = ['n1', 'n2', 'n3'];
+  const connection = await lab.connect(nodes);
+  const [manager, js] = [await jetstreamManager(connection), jetstream(connection, { timeout: 1_000 })];
+  await lab.call('stream.create', { name: 'FILE', subjects: ['FILE'], num_replicas: 3 });
+  await manager.consumers.add('FILE', { durable_name: 'w', ack_policy: 'explicit', mem_storage: true });
+  await until('FILE stores', () => js.publish('FILE'));
+  await (await (await js.consumers.get('FILE', 'w')).next())?.ackAck();
+
+  for (const node of nodes) await lab.call('node.kill', { node });
+  await Promise.all(nodes.map((node) => lab.call('node.start', { node })));
+  await lab.waitForLab('all nodes are ready', ({ phase }) => phase === 'ready');
+
+  const info = await until('it answers', () => manager.consumers.info('FILE', 'w'), { withinMs: 60_000 });
+  expect(info.ack_floor.stream_seq).toBe(0);
+  await until('the answer names the restart', async () => {
+    const { findings } = await lab.call('doctor.consumer', { stream: 'FILE', consumer: 'w', watchMs: 300 });
+    return findings.some(({ code }) => code === 'consumer.started-over');
+  });
+});

@@ -42,6 +42,7 @@ import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { StreamCase } from '../model/stream-case.ts';
+import { findReusedIds } from './reused-ids.ts';
 
 const MAX_SUBJECTS = 100_000;
 const INFO_TIMEOUT_MS = 3_000;
@@ -87,7 +88,7 @@ export async function readStreamCase(
   const details = (listed ?? []).flatMap(({ detail }) => detail ?? []);
   const earlier = ((await firstReading) ?? []).flatMap(({ detail }) => detail ?? []);
   const flow = withOriginStart(flowOf(first, second), origins);
-  const [entries, nextAt, firstNew, everMatching, storage, copies, orphans] = await Promise.all([
+  const [entries, nextAt, firstNew, everMatching, storage, copies, reusedIds, orphans] = await Promise.all([
     // The balance shows the second sample, so a count from before a change would contradict it.
     hasChanged(flow) ? countEntries(run.account, second.detail) : counts,
     nextMessageTimes(sources, details, earlier),
@@ -95,6 +96,7 @@ export async function readStreamCase(
     matchingCounts(run.account, second, details),
     readStorageUse(sources, second.detail),
     copyFacts(run.account, second.detail),
+    optional(findReusedIds(run.account, second.detail), []),
     // A subject that was not read may have a schedule, which needs no consumer.
     schedules.unread > 0 ? null : optional(orphansOf(run, second.detail, details), null),
   ]);
@@ -137,6 +139,7 @@ export async function readStreamCase(
     storage,
     copies,
     cameAfterCopies: afterCopies && countSequences(afterCopies.state, startOf(config)).came,
+    reusedIds,
     origins,
     // Do not count schedules as orphans: a work queue stores a schedule until it fires, and it needs no consumer.
     // Nor a subject that another stream copies, because the server can hide the consumer of that stream.

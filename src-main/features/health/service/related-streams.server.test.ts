@@ -1,3 +1,4 @@
+import { nanos } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { ackAll, commands, row, said, troubleLab } from './testing/trouble-lab.ts';
@@ -58,4 +59,35 @@ test('a filter that matches what a push consumer delivers into the stream is not
   await ackAll(consumer, 1);
 
   expect((await whyConsumer('PUSHED')).next).not.toMatchObject({ because: 'unmatchable' });
+});
+
+test.for([
+  { name: 'FEW', count: 3, payload: 'other', severity: 'warning' },
+  { name: 'MANY', count: 80, payload: 'other', severity: 'warning' },
+  { name: 'SAME', count: 3, payload: 'x', severity: 'info' },
+])('a stream names the messages that it dropped for an id of another origin: $name', async (given) => {
+  const { name, count, payload, severity } = given;
+  const sources = ['A', 'B'].map((origin) => ({
+    name: `${name}_${origin}`,
+    subject_transforms: [{ src: `${name}_${origin}.a`, dest: name }],
+  }));
+  for (const source of sources) await make(source.name, {}, {}, 0);
+  await lab.manager.streams.add({ name, sources, duplicate_window: nanos(600_000) });
+  const stored = async () => (await lab.manager.streams.info(name)).state.messages;
+  for (let id = 1; id <= count; id += 1) await lab.js.publish(`${name}_A.a`, 'x', { msgID: `${id}` });
+  await until('it has copied the first origin', async () => (await stored()) === count);
+  expect(JSON.stringify(await whyStream(name))).not.toContain('stream.source-ids');
+  for (let id = 1; id <= count; id += 1) await lab.js.publish(`${name}_B.a`, payload, { msgID: `${id}` });
+  await lab.js.publish(`${name}_B.a`, payload, { msgID: 'new' });
+  await until('it has copied the last message', async () => (await stored()) > count);
+
+  const { findings } = await whyStream(name);
+
+  expect(await stored()).toBe(count + 1);
+  expect(findings.find(({ code }) => code === 'stream.source-ids')).toMatchObject({
+    severity,
+    cause: expect.stringMatching(
+      new RegExp(`lacks message (\\d+) of ${name}_B. It has its Nats-Msg-Id \\1 in message \\1,`),
+    ),
+  });
 });

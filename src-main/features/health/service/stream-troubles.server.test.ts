@@ -6,23 +6,10 @@ import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import type { Asset } from '#features/diagnosis/model/asset.ts';
-import { type Verdict } from '#features/diagnosis/model/finding.ts';
 import { ackAll, commands, on, row, said, troubleLab, warnings } from './testing/trouble-lab.ts';
 
 /* Reproduces problems with streams that users have reported, and checks Jetlab's diagnosis of each. */
 const { lab, make, whyStream, whyConsumer } = troubleLab();
-
-test('an interest stream names the consumer that gave a message up', async () => {
-  const consumer = await make('KEPT', { retention: 'interest' }, { max_deliver: 2 }, 1);
-  const worker = await consumer.consume({ callback: (message) => message.nak() });
-  await until('it is given up', async () => {
-    const { delivered, num_ack_pending: open } = await consumer.info();
-    return delivered.consumer_seq === 2 && open === 0;
-  });
-  worker.stop();
-
-  expect((await whyStream('KEPT')).findings[0]?.cause).toBe('w gave up at least 1 message after max_deliver.');
-});
 
 test('a bucket whose source has no transform says that no client finds its keys', async () => {
   await lab.manager.streams.add({ name: 'KV_origin', subjects: ['$KV.origin.>'] });
@@ -53,26 +40,6 @@ test('a bucket has the keys that its transforms lead to its own subjects, and na
     expect(row(verdict, 'Keys')).toBe(`${Number(isFound)} with a value, 0 marked as deleted`);
     expect(warnings(verdict)).toEqual(isFound ? [] : ['bucket.foreign-subjects']);
   }
-});
-
-test('the row of a consumer that keeps up is as new as that of its stream', async () => {
-  const worker = await (await make('LIVE', {}, {}, 0)).consume({ callback: (message) => message.ack() });
-  let isOver = false;
-  const publish = async () => {
-    while (!isOver) await lab.js.publish('LIVE.a');
-  };
-  const publishing = publish();
-
-  const verdict = await whyStream('LIVE');
-
-  isOver = true;
-  await publishing.finally(() => worker.stop());
-  const [came = NaN, deliveries = 0, , waiting = 0] = [
-    row(verdict, 'Came in'),
-    ...String(row(verdict, 'Consumer w')).split(', '),
-  ].map((text) => Number.parseInt(String(text).replaceAll(',', '')));
-  expect(deliveries + waiting).toBeGreaterThanOrEqual(came - 1);
-  expect(verdict.facts[0]?.value).toContain('acks remove no message, and no limit');
 });
 
 test('a bucket counts the keys that an update has left without a TTL', async () => {
@@ -158,33 +125,6 @@ test('a stream that was emptied is no longer near its limit', async () => {
   expect(warnings(await whyStream('ROOMY'))).not.toContain('JETSTREAM_003');
 });
 
-test('a busy work queue is not said to keep messages that nobody counts', async () => {
-  const consumer = await make('BUSY', { retention: 'workqueue' }, {}, 0);
-  const worker = await consumer.consume({ callback: (message) => message.ack() });
-  let isOver = false;
-  const publish = async () => {
-    while (!isOver) await lab.js.publish('BUSY.a');
-  };
-  const publishing = publish();
-
-  const verdicts: Verdict[] = [];
-  for (let i = 0; i < 12; i += 1) verdicts.push(await whyStream('BUSY'));
-
-  isOver = true;
-  await publishing.finally(() => worker.stop());
-  expect(JSON.stringify(verdicts)).not.toContain('no consumer counts');
-});
-
-test('an interest stream counts the messages that no filter took', async () => {
-  await ackAll(await make('PICKY', { retention: 'interest' }, { filter_subject: 'PICKY.a' }, 2), 2);
-  await until('the acks have deleted them', async () => (await lab.manager.streams.info('PICKY')).state.messages === 0);
-  expect((await whyStream('PICKY')).findings.map(({ code }) => code)).toEqual(['stream.fine']);
-
-  for (let i = 0; i < 3; i += 1) await lab.js.publish('PICKY.b');
-
-  expect((await whyStream('PICKY')).findings[0]?.cause).toMatch(/^At least 3 messages of PICKY went without/);
-});
-
 test('a stream with room for a small message is not said to refuse each one', async () => {
   await make('TIGHT', { discard: 'new', max_bytes: 1_000 }, {}, 0);
   await lab.js.publish('TIGHT.a', 'x'.repeat(700));
@@ -245,27 +185,6 @@ test('after a dead node and its wipe, streams say what it took with it', async (
   expect(warnings(await whyStream('images'))).toContain('stream.wiped');
 });
 
-test('a stream names the consumer that delivers nothing, and the one whose backlog grows', async () => {
-  const consumer = await make('BACKLOG', {}, {}, 5);
-  expect((await whyStream('BACKLOG')).findings[0]?.cause).toMatch(
-    /^w has delivered none of its 5 waiting messages in /,
-  );
-  let isOver = false;
-  const work = async () => {
-    while (!isOver) {
-      await Promise.all([1, 2, 3].map(() => lab.js.publish('BACKLOG.a')));
-      await (await consumer.next())?.ackAck();
-    }
-  };
-  const working = work();
-
-  const verdict = await whyStream('BACKLOG');
-
-  isOver = true;
-  await working;
-  expect(verdict.findings.map(({ code }) => code)).toEqual(['stream.backlog-grows']);
-});
-
 test('a limit is not blamed for acked work, and not ruled out after a large message', async () => {
   const consumer = await make('WORKED', { retention: 'workqueue', discard: 'new', max_msgs_per_subject: 2 }, {}, 2);
   await ackAll(consumer, 2);
@@ -282,19 +201,6 @@ test('a full stream still takes a message that replaces another', async () => {
   await make('LATEST', { discard: 'new', max_bytes: 70, max_msgs_per_subject: 1 }, {}, 2);
 
   expect(said(await whyStream('LATEST'))).toContain('can still fit');
-});
-
-test('the answer about a stream counts the messages that a consumer with max_deliver 1 gave up', async () => {
-  // `ack_wait` is long enough for the third message to be acked in time on a busy machine.
-  const consumer = await make('ONCE', {}, { max_deliver: 1, ack_wait: nanos(3_000) }, 2);
-  const advisories = lab.connection.subscribe('$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.ONCE.w');
-  const worker = await consumer.consume({ callback: (message) => void (message.seq > 2 && message.ack()) });
-  await until('two are given up', () => advisories.getReceived() === 2);
-  await lab.js.publish('ONCE.a', 'x');
-  await until('the third is acked', async () => (await consumer.info()).ack_floor.stream_seq === 3);
-  worker.stop();
-
-  expect(row(await whyStream('ONCE'), 'Consumer w')).toContain('at least 2 messages given up');
 });
 
 test('a node that is cut off is not called down, and nobody is told to start it', async () => {
@@ -344,12 +250,6 @@ test('the way out for a memory stream on a node that is cut off or paused keeps 
   expect(await offers('resume n3')).not.toContain('start n3');
 });
 
-test('a work queue whose consumers have filters shows what a limit removed unread', async () => {
-  await make('JOBS', { retention: 'workqueue', max_msgs: 2 }, { filter_subject: 'JOBS.a' }, 5);
-
-  expect(said(await whyStream('JOBS'))).toContain('At least 3 messages of JOBS went without a delivery');
-});
-
 test('a stream names the subjects on which it refuses messages, and the id of its only message', async () => {
   await make('SLOTS', { discard: 'new', max_msgs_per_subject: 1, discard_new_per_subject: true }, {}, 0);
   await lab.js.publish('SLOTS.a', 'x', { msgID: 'constant' });
@@ -358,46 +258,6 @@ test('a stream names the subjects on which it refuses messages, and the id of it
 
   expect(said(verdict)).toContain('1 subject of SLOTS is at max_msgs_per_subject 1: SLOTS.a.');
   expect(JSON.stringify(verdict.facts)).toContain('the last is constant');
-});
-
-test('other subjects do not hide the repetitions of a consumer with a filter', async () => {
-  const consumer = await make('MIXED', {}, { filter_subject: 'MIXED.b' }, 0);
-  for (const subject of ['b', ...'a'.repeat(20), 'b']) await lab.js.publish(`MIXED.${subject}`);
-  const [first, second] = [await consumer.next(), await consumer.next()];
-  await second?.ackAck();
-  first?.nak();
-  for (let i = 0; i < 5; i += 1) (await consumer.next())?.nak();
-
-  expect(said(await whyStream('MIXED'))).toContain('At least 5 of 7 deliveries of w repeated a message');
-});
-
-test('a stream names the consumers that it has had', async () => {
-  await make('LEFT', {}, {}, 1);
-  await lab.manager.consumers.delete('LEFT', 'w');
-
-  const fact = await until('the deletion is shown', async () =>
-    (await whyStream('LEFT')).facts.find(({ value }) => value.includes('deleted')),
-  );
-
-  expect(fact.value).toContain('Consumers deleted by then: w.');
-});
-
-test('a stream names a consumer that begins beyond its end', async () => {
-  await make('SHORT', {}, { deliver_policy: 'by_start_sequence', opt_start_seq: 100 }, 1);
-
-  expect(said(await whyStream('SHORT'))).toContain('w goes on after sequence 99, and the stream ends at 1');
-});
-
-test('a work queue without limits names jobs that went without a delivery', async () => {
-  await make('PURGED', { retention: 'workqueue' }, { filter_subject: 'PURGED.b' }, 3);
-  await lab.manager.streams.purge('PURGED');
-
-  const text = await until(
-    'the streams are listed in time',
-    async () => /At least .*/.exec(said(await whyStream('PURGED')))?.[0],
-  );
-
-  expect(text).toContain('3 messages of PURGED went without a delivery');
 });
 
 test('a waiting schedule is named for its stream, its message and the consumer of its target', async () => {
@@ -425,16 +285,4 @@ test('the marker of a deleted key is named as one, and a value is not', async ()
 
   expect(await kind(1)).not.toContain('marker');
   expect(await kind(2)).toBe('It is a delete marker (KV-Operation: DEL).');
-});
-
-test('a stream names a consumer whose client holds all its messages', async () => {
-  const consumer = await make('BUFFERED', {}, {}, 3);
-  for (let count = 0; count < 3; count += 1) await consumer.next();
-
-  const text = await until(
-    'the consumer answers in time',
-    async () => /w counts .*/.exec(said(await whyStream('BUFFERED')))?.[0],
-  );
-
-  expect(text).toContain('3 messages without an ack');
 });

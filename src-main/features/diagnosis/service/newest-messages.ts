@@ -1,0 +1,99 @@
+import { createHash } from 'node:crypto';
+import { isJetlabError } from '#domain/errors.ts';
+import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { subjectMatches } from '#domain/subject/subject.ts';
+import { readFromLeader } from '#features/message/service/leader-get.ts';
+import type { StoredMessage } from '#features/message/service/stored-message.ts';
+import type { StreamDetail } from '#features/stream/model/stream.ts';
+import type { AccountSession } from '#platform/nats/account-session.ts';
+import type { Background, NewestMessages } from '../model/background.ts';
+import { idOf } from './message-ids.ts';
+import { confirmUnreadable } from './unreadable.ts';
+
+const MAX_ID_LENGTH = 80;
+const MAX_NEWEST = 30;
+const MAX_NEWEST_BYTES = 2 ** 21;
+
+/** Reads the messages of the newest 30 sequences, fewer if they are large. `missing` has the sequences without one. */
+export async function readNewestMessages(
+  account: Pick<AccountSession, 'api'>,
+  { config, state }: StreamDetail,
+): Promise<{ messages: StoredMessage[]; missing: number[] }> {
+  if (state.messages === 0) return { messages: [], missing: [] };
+  const affordable = Math.floor((MAX_NEWEST_BYTES * state.messages) / state.bytes);
+  const length = Math.min(MAX_NEWEST, affordable, state.last_seq - state.first_seq + 1);
+  const seqs = Array.from({ length }, (_, at) => state.last_seq - length + 1 + at);
+  const read = await Promise.all(seqs.map((seq) => readFromLeader(account, config.name, { seq })));
+  return { messages: read.filter((message) => message !== null), missing: seqs.filter((_, at) => read[at] === null) };
+}
+
+/** Inspects the newest messages, or says why it could not. */
+export async function inspectMessages(
+  account: AccountSession,
+  stream: StreamDetail,
+  filters: readonly string[],
+): Promise<Pick<Background, 'newest' | 'deniedRead' | 'readError'>> {
+  const { config, state } = stream;
+  if (state.messages === 0) return { newest: null };
+  try {
+    if (!isBucketStream(config.name)) return { newest: await inspectNewest(account, stream, filters) };
+    // For a bucket, only check the read permission, by asking for a message that does not exist.
+    await readFromLeader(account, config.name, { seq: Number.MAX_SAFE_INTEGER });
+    return { newest: null };
+  } catch (error) {
+    if (isJetlabError(error, 'not-permitted')) return { newest: null, deniedRead: error.details.subject };
+    return { newest: null, readError: `the answer was “${isJetlabError(error) ? error.message : String(error)}”` };
+  }
+}
+
+/** Returns the newest rollup that can have deleted messages within `filters`. */
+function lastRollup(messages: readonly StoredMessage[], filters: readonly string[]): NewestMessages['rollup'] {
+  const rollups = messages.flatMap(({ seq, time, subject, headers }) => {
+    const kind = headers.find(([name]) => name === 'Nats-Rollup')?.[1].toLowerCase();
+    // The server itself makes each schedule and each delete marker a rollup.
+    if (!kind || headers.some(([name]) => name === 'Nats-Schedule' || name === 'Nats-Marker-Reason')) return [];
+    return { seq, at: Date.parse(time), subject, isAll: kind === 'all' };
+  });
+  return rollups.findLast(
+    ({ subject, isAll }) => isAll || filters.length === 0 || filters.some((filter) => subjectMatches(subject, filter)),
+  );
+}
+
+/**
+ * Inspects the stream's newest messages for rollups, unreadable messages, and duplicates that a publisher has sent
+ * twice.
+ */
+async function inspectNewest(
+  account: AccountSession,
+  stream: StreamDetail,
+  filters: readonly string[],
+): Promise<NewestMessages> {
+  const { messages, missing } = await readNewestMessages(account, stream);
+  const unreadable = await confirmUnreadable(account, stream, missing);
+  const contents = new Set(messages.map(contentOf));
+  const byId = Map.groupBy(messages, ({ headers }) => idOf(headers) ?? '');
+  const [id = '', [earlier, later] = []] = [...byId].findLast(([key, same]) => key !== '' && same.length > 1) ?? [];
+  const lastId = messages.map(({ headers }) => idOf(headers)).findLast(Boolean);
+  const rollup = stream.config.allow_rollup_hdrs === true ? lastRollup(messages, filters) : undefined;
+  return {
+    count: messages.length,
+    ...(rollup && { rollup }),
+    ...(unreadable && { unreadable }),
+    ...(lastId && { lastId: lastId.slice(0, MAX_ID_LENGTH) }),
+    withId: messages.length - (byId.get('')?.length ?? 0),
+    copies: messages.length - contents.size,
+    sameId:
+      earlier && later
+        ? {
+            id,
+            seqs: [earlier.seq, later.seq],
+            apartMs: Date.parse(later.time) - Date.parse(earlier.time),
+            ...(contentOf(earlier) !== contentOf(later) && { differs: true }),
+          }
+        : null,
+  };
+}
+
+function contentOf({ subject, data }: StoredMessage): string {
+  return createHash('sha256').update(`${subject} `).update(data).digest('hex');
+}
