@@ -2,9 +2,17 @@ import { PermissionViolationError, type NatsConnection } from '@nats-io/transpor
 import { z } from 'zod';
 import type { Permissions } from '#domain/subject/permission.ts';
 
+/** The server reports `allow_responses` as `responses`, with its limits. */
+const Reported = z
+  .custom<Permissions & { responses?: unknown }>()
+  .transform(({ responses, ...lists }): Permissions => ({
+    ...lists,
+    ...(Boolean(responses) && { allowResponses: true }),
+  }));
+
 const Answer = z.object({
   server: z.object({ id: z.string() }),
-  data: z.object({ user: z.string(), account: z.string(), permissions: z.custom<Permissions>().optional() }),
+  data: z.object({ user: z.string(), account: z.string(), permissions: Reported.optional() }),
 });
 export type UserInfo = z.infer<typeof Answer>['data'];
 

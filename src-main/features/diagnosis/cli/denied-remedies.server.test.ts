@@ -21,13 +21,17 @@ const lab = forAllTests(async () => {
     (request) =>
       `{ user: ${userOf(request)}, password: secret, permissions: { publish: { deny: "$JS.API.${request}.>" } } }`,
   );
+  users.push(
+    '{ user: no_ack, password: secret, permissions: { publish: { deny: "$JS.ACK.>" } } }',
+    '{ user: replies, password: secret, permissions: { publish: ["$JS.API.>", "$SYS.>"], allow_responses: true } }',
+  );
   const ends = new AsyncDisposableStack();
   const server = ends.use(
     await ConfiguredServer.start(`authorization { users: [{ user: root, password: secret }, ${users.join(', ')}] }`),
   );
   const config = ends.adopt(mkdtempSync(join(tmpdir(), 'jetlab-contexts-')), (dir) => rmSync(dir, { recursive: true }));
   mkdirSync(join(config, 'nats/context'), { recursive: true });
-  for (const user of DENIED.map(userOf)) {
+  for (const user of [...DENIED.map(userOf), 'no_ack', 'replies']) {
     const context = { url: `nats://127.0.0.1:${server.clientPort}`, user, password: 'secret' };
     writeFileSync(join(config, `nats/context/${user}.json`), JSON.stringify(context));
   }
@@ -113,3 +117,13 @@ test.for(DENIED)(
     expect(results.filter(({ code }) => code !== 0)).toEqual([]);
   },
 );
+
+test('a login that may not ack is told so, and one that may answer what it receives is not', async () => {
+  const [consumer = ''] = (await PROBLEMS['held']?.('UNACKED')) ?? [];
+  const answerFor = async (user: string) =>
+    (await lab.cli.run('why', consumer, '--for', '300ms', '--context', user)).out;
+
+  expect(await answerFor('no_ack')).toContain('may not publish to $JS.ACK.UNACKED.w.>');
+  expect(await answerFor('replies')).toContain('max_ack_pending');
+  expect(await answerFor('replies')).not.toContain('may not publish to $JS.ACK');
+});

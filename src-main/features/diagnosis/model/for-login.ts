@@ -53,6 +53,23 @@ export function forLogin(verdict: Verdict, permissions: Permissions | null): Ver
   return { ...verdict, findings: verdict.findings.map((finding) => ({ ...finding, ways: finding.ways.map(fitted) })) };
 }
 
+/**
+ * Adds a fact if the login may not ack the messages of a consumer. It is no finding, because the consumer's clients can
+ * have other logins.
+ */
+export function withAckPermission(
+  verdict: Verdict,
+  permissions: Permissions | null,
+  { stream, consumer }: { stream: string; consumer: string },
+): Verdict {
+  // Newer servers can put a domain and an account hash before the stream's name.
+  const subjects = ['', '_.hash.'].map((prefix) => `$JS.ACK.${prefix}${stream}.${consumer}.1.1.1.1.0`);
+  if (permissions === null || subjects.some((subject) => mayPublish(permissions, subject, true).allowed))
+    return verdict;
+  const value = `may not publish to $JS.ACK.${stream}.${consumer}.>, so the server refuses the acks of a client with the same login`;
+  return { ...verdict, facts: [{ label: 'This login', value }, ...verdict.facts] };
+}
+
 /** The words of a remedy's command, after `jetlab`. */
 export function wordsOf({ command }: Remedy): string[] {
   const text = (command && commandOn({ context: null, workspace: null }, command)) ?? '';

@@ -32,9 +32,11 @@ export async function readCase(sources: Sources, question: Question): Promise<Di
 
 /** Reads the facts about a consumer or a publish, and applies the rules to them. */
 export async function diagnose(sources: Sources, question: Question): Promise<Verdict> {
-  const judged = judgeCase(await readCase(sources, question));
-  const verdict = await fitToAccount(sources.target, withFaults(judged, sources.past?.faults?.()));
-  return sources.isOwn ? verdict : fitToLogin(sources.target, verdict);
+  const found = await readCase(sources, question);
+  const verdict = await fitToAccount(sources.target, withFaults(judgeCase(found), sources.past?.faults?.()));
+  if (sources.isOwn) return verdict;
+  const isUnacked = found.kind === 'consumer' && found.second.num_ack_pending + found.second.num_redelivered > 0;
+  return fitToLogin(sources.target, verdict, isUnacked ? found : undefined);
 }
 
 /** Says what keeps a message in its stream, and what will delete it. */

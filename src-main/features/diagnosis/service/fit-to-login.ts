@@ -1,12 +1,21 @@
 import type { Target } from '#features/target/service/target.ts';
 import { userInfo } from '#platform/nats/user-info.ts';
 import type { Verdict } from '../model/finding.ts';
-import { forLogin, needsPermission } from '../model/for-login.ts';
+import { forLogin, needsPermission, withAckPermission } from '../model/for-login.ts';
 import { ANSWER_MS } from './servers.ts';
 
-/** Adapts the remedies in a verdict about remote servers to the permissions of the connection's login. */
-export async function fitToLogin({ run }: Target, verdict: Verdict): Promise<Verdict> {
-  if (!needsPermission(verdict)) return verdict;
+/**
+ * Adapts a verdict about remote servers to the permissions of the connection's login.
+ *
+ * @param unacked the diagnosed consumer, if it waits for acks
+ */
+export async function fitToLogin(
+  { run }: Target,
+  verdict: Verdict,
+  unacked?: { stream: string; consumer: string },
+): Promise<Verdict> {
+  if (unacked === undefined && !needsPermission(verdict)) return verdict;
   const user = await userInfo(run.account.pick('the permissions'), ANSWER_MS);
-  return forLogin(verdict, user && (user.permissions ?? {}));
+  const permissions = user && (user.permissions ?? {});
+  return forLogin(unacked ? withAckPermission(verdict, permissions, unacked) : verdict, permissions);
 }
