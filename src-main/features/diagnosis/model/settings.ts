@@ -35,10 +35,7 @@ export function streamSettings(config: StreamConfig): string {
       (config.name.startsWith('KV_') &&
         config.max_msgs_per_subject === 1 &&
         'no history: only the newest value of each key'),
-    allow_direct:
-      (config.num_replicas ?? 1) > 1
-        ? 'any replica answers a get, also one that is behind, and so can a mirror'
-        : 'a mirror can answer a get too',
+    allow_direct: `${(config.num_replicas ?? 1) > 1 ? 'any replica answers a get, also one that is behind; ' : ''}if it has a mirror, that can answer a get too`,
     subject_delete_marker_ttl: config.max_msgs_per_subject !== 1 && 'also the shortest TTL of a message',
     duplicate_window:
       !isBucketStream(config.name) &&

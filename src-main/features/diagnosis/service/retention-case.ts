@@ -3,8 +3,10 @@ import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
+import { operationOf } from '#features/kv/service/kv-message.ts';
 import { messageError } from '#features/message/model/errors.ts';
 import { readFromLeader } from '#features/message/service/leader-get.ts';
+import type { StoredMessage } from '#features/message/service/stored-message.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { findConsumers } from '#features/stream/service/consumer-requests.ts';
 import { subjectCounts } from '#features/stream/service/read-stream.ts';
@@ -23,7 +25,6 @@ import { confirmUnreadable } from './unreadable.ts';
 
 /** The maximum number of messages on one subject that Jetlab counts. */
 const MAX_COUNTED = 64;
-const MARKER = /^(?:Nats-Marker-Reason: |KV-Operation: (?:DEL|PURGE)$)/;
 
 /**
  * Reads the facts that decide how long a message stays in its stream.
@@ -49,7 +50,7 @@ export async function retentionCase(
   }
   const { config, state } = info;
   const { subject, time, headers } = message;
-  const marker = headers.map((header) => header.join(': ')).find((line) => MARKER.test(line));
+  const marker = markerHeader(stream, headers);
   const listing = findConsumers(account, stream);
   // With `limits` retention, consumers do not affect how long the message stays, so wait only briefly for their list.
   const found = await ((config.retention ?? 'limits') === 'limits'
@@ -98,6 +99,14 @@ export async function uncheckedRetention(
   if (detail && (detail.state.messages === 0 || seq < detail.state.first_seq || seq > detail.state.last_seq))
     throw notFound(explainGone(detail, seq));
   return unchecked('', `Whether it is stored, and what keeps or ends it, ${because}`);
+}
+
+/** The header that makes a message a delete marker. Only the clients of a bucket give `KV-Operation` that meaning. */
+function markerHeader(stream: string, headers: StoredMessage['headers']): string | undefined {
+  const names = ['Nats-Marker-Reason', ...(stream.startsWith('KV_') ? ['KV-Operation'] : [])];
+  return headers
+    .find(([name, value]) => names.includes(name) && operationOf(new Map([[name, value]])) !== 'put')
+    ?.join(': ');
 }
 
 function unlessDenied(error: unknown): undefined {
