@@ -86,3 +86,25 @@ test('a user frees a bucket that is full of markers from its diagnosis, and keep
   expect((await locks.get('owner'))?.string()).toBe('needed');
   await client.close();
 });
+
+test('a user goes from the diagnosis of a stream to that of its consumer', async ({ app, lab }) => {
+  const { page } = app;
+  await app.ready();
+  const client = await connect({ servers: `127.0.0.1:${lab.firstPort}` });
+  const manager = await jetstreamManager(client);
+  await manager.streams.add({ name: 'JOBS', subjects: ['jobs'], retention: 'workqueue', max_msgs: 2 });
+  await manager.consumers.add('JOBS', { durable_name: 'worker', ack_policy: AckPolicy.Explicit });
+  for (let n = 0; n < 5; n += 1) await client.request('jobs');
+
+  await page.keyboard.press('ControlOrMeta+k');
+  await app.palette.getByRole('combobox').fill('diagnose JOBS');
+  await app.palette.getByRole('option', { name: /^Diagnose JOBS(?!\/)/ }).click();
+  const ofStream = page.getByRole('dialog', { name: 'Diagnosis of JOBS', exact: true });
+  await expect(ofStream).toContainText('went without a delivery to worker');
+  await expect(ofStream).toContainText('wait for an ack of worker');
+  await ofStream.getByRole('button', { name: 'Diagnose JOBS/worker' }).click();
+
+  await expect(page.getByRole('dialog', { name: 'Diagnosis of JOBS/worker' })).toContainText('Gone unread');
+  await expect(ofStream).toBeHidden();
+  await client.close();
+});

@@ -7,7 +7,7 @@ import type { InputOf } from '#features/contracts.ts';
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
 import type { Finding, Remedy, Verdict } from '#features/diagnosis/model/finding.ts';
 import { remedyFor } from '#features/diagnosis/model/for-target.ts';
-import { shortEvidence } from '#features/diagnosis/model/short-evidence.ts';
+import { shortFindings } from '#features/diagnosis/model/short-findings.ts';
 import { ActionButton, actionNamed } from '#renderer/actions/index.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 import { useCommandTarget } from '#renderer/state/command-target.ts';
@@ -77,20 +77,15 @@ export function VerdictDialog({ of, onClose }: VerdictDialogProps) {
 }
 
 function Answer({ verdict, onLeave }: { verdict: Verdict; onLeave: () => void }) {
-  const { at, balance, next, findings, facts, checks } = verdict;
+  const { at, balance, next, facts, checks } = verdict;
   const notChecked = checks.filter(({ result }) => result === 'not-checked');
   const ruledOut = checks.filter(({ result }) => result === 'ruled-out');
   return (
     <div className={styles.answer}>
       <Figures title="Balance" figures={balance} />
       {next && <p>{describeNext(next, at)}</p>}
-      {findings.map((finding) => (
-        <Cause
-          key={finding.code}
-          finding={{ ...finding, evidence: shortEvidence(finding.evidence, verdict) }}
-          at={at}
-          onLeave={onLeave}
-        />
+      {shortFindings(verdict).map((finding) => (
+        <Cause key={finding.code} finding={finding} at={at} onLeave={onLeave} />
       ))}
       <Figures title="What else may matter" figures={facts} />
       {notChecked.length > 0 && (

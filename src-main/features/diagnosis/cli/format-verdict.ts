@@ -6,7 +6,7 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { formatClock, formatMoment, formatUptime } from '#domain/text/elapsed.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
 import type { ShownVerdict } from '../model/for-target.ts';
-import { shortEvidence } from '../model/short-evidence.ts';
+import { shortFindings } from '../model/short-findings.ts';
 import { remedyLines } from './format-remedy.ts';
 
 /**
@@ -24,13 +24,7 @@ export function verdictLines(verdict: ShownVerdict, style: Style, isVerbose = fa
   const paragraphs = [
     rows(balance),
     next === undefined ? [] : [describeNext(next, at)],
-    ...findings.map((finding) =>
-      findingLines(
-        { ...finding, ...(!isVerbose && { evidence: shortEvidence(finding.evidence, verdict) }) },
-        at,
-        style,
-      ),
-    ),
+    ...(isVerbose ? findings : shortFindings(verdict)).map((finding) => findingLines(finding, at, style)),
     rows(verdict.facts),
     list('Not checked:', 'not-checked'),
     isVerbose ? list('Ruled out:', 'ruled-out') : [],

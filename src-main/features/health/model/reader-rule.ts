@@ -1,6 +1,6 @@
 import { formatFew } from '#domain/text/count.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
-import { command, duration } from '#features/diagnosis/model/format.ts';
+import { diagnosis, duration } from '#features/diagnosis/model/format.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import type { StreamCase, StreamReader } from './stream-case.ts';
 
@@ -8,8 +8,7 @@ import type { StreamCase, StreamReader } from './stream-case.ts';
 export const MAX_ASKED = 3;
 
 /** Returns the remedy that diagnoses one consumer. */
-export const askWhy = (stream: string, consumer: string) =>
-  command(`Diagnose ${consumer}`, 'why', `${stream}/${consumer}`);
+export const askWhy = (stream: string, consumer: string) => diagnosis(`Diagnose ${consumer}`, stream, consumer);
 
 /**
  * Whether an ephemeral consumer shows no sign of a client in either sample. Clients leave such consumers behind, for

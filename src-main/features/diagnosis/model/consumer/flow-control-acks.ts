@@ -1,5 +1,5 @@
 import { namesOfCopying } from '../copied-by.ts';
-import { advice, command } from '../format.ts';
+import { advice, diagnosis } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { isAsked, owed, quietSince, standsStill, type ConsumerCase } from './case.ts';
 import { figures, outstanding } from './facts.ts';
@@ -26,7 +26,7 @@ export const flowControlAcks: Rule<ConsumerCase> = {
       effect: 'Its subscriber acks by answering flow control. It has no ack_wait after which it delivers again.',
       ways:
         copies.length > 0
-          ? copies.map((name) => command(`Diagnose the copy ${name}`, 'why', name))
+          ? copies.map((name) => diagnosis(`Diagnose the copy ${name}`, name))
           : [advice('If a stream copies through it, diagnose that stream')],
     };
   },

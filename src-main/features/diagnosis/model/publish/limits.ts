@@ -4,7 +4,7 @@ import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { describeTooLarge } from '#features/message/model/publish-draft.ts';
 import type { Remedy } from '../finding.ts';
-import { advice, command, messages, type Evidence } from '../format.ts';
+import { advice, command, diagnosis, messages, type Evidence } from '../format.ts';
 import { labLimit } from '../lab-limit.ts';
 import { compactRemedies, describeMarkers } from '../markers.ts';
 import type { Rule } from '../rule.ts';
@@ -295,7 +295,7 @@ function subjectRemedies({ stream }: TakenCase, subject: string): Remedy[] {
 function streamRemedies(stream: Taken): Remedy[] {
   const { name, retention = 'limits', discard_new_per_subject: isPerSubject } = stream.config;
   if (retention !== 'limits')
-    return [command('Find out what keeps its messages, and whether acks would make room', 'why', name)];
+    return [diagnosis('Find out what keeps its messages, and whether acks would make room', name)];
   const changes = ['discard=old', ...(isPerSubject === true ? ['discard_new_per_subject=false'] : [])];
   return [editStream(stream, 'Let each new message delete the oldest ones instead, read or not', ...changes)];
 }
