@@ -30,8 +30,13 @@ const COMMAND = new RegExp(
  */
 const API_REQUEST =
   /(?:(?<![\w.$-])(?:req|request|pub|publish)(?![\w.-])|\.(?:request|publish)(?=\())[^\n:=[{]{1,80}?(JS\.API\.(?:STREAM|CONSUMER)\.(?:DURABLE\.)?(?:CREATE|UPDATE|DELETE|RESTORE))/gi;
-/** Matches a statement that lists permissions, whose subjects can have any word. */
-const OF_PERMISSIONS = /\b(?:publish|pub|subscribe|sub|allow|deny)"?\s*(?:[:=]|\[)|JS\.API\.[\w.]*\.[*>]/;
+/** Matches the key before a list of permissions, whose subjects can have any word. */
+const OF_PERMISSIONS = /\b(?:publish|pub|subscribe|sub|allow|deny)"?\s*(?:[:=](?!\s*["']?\$\()|\[)/;
+/**
+ * Matches the rest of an API subject that has a wildcard for the stream or the consumer, as only a permission can. The
+ * tokens after these two are a consumer's filter, which can have wildcards in a request too.
+ */
+const WILDCARD_NAME = /^(?:\.[\w-]+)?\.[*>]/;
 /** Matches the calls and types with which the client libraries create, change and delete. */
 const CLIENT_CALL =
   /(?<=[.>])(?:(?:add|create|update|delete|(?:add|create|get)_?or_?(?:update|create))_?(?:stream|(?:push_?)?consumer|key_?value|object_?store)(?:_?async)?|(?:streams|consumers)\.(?:add|update|delete)|views\.(?:kv|os)|CreateStoreAsync)(?=\()|\b(?:kvm|objm)\.create(?=\()/gi;
@@ -68,7 +73,7 @@ export function definitionsIn(whole: string, isScript: boolean): Definition[] {
   );
   const lines = text.split('\n');
   const found: Definition[] = [];
-  const scan = (pattern: RegExp, read: (match: RegExpExecArray, statement: string) => Partial<Definition> | null) => {
+  const scan = (pattern: RegExp, read: (match: RegExpExecArray, statement: string, before: string) => Partial<Definition> | null) => {
     let [at, start] = [0, 0];
     for (const match of text.matchAll(pattern)) {
       for (; start + (lines[at] ?? '').length < match.index; at += 1) start += (lines[at] ?? '').length + 1;
@@ -79,7 +84,7 @@ export function definitionsIn(whole: string, isScript: boolean): Definition[] {
         continue;
       let first = at;
       while (at - first < MAX_CONTINUED && /[\\`^]$/.test((lines[first - 1] ?? '').trimEnd())) first -= 1;
-      const own = read(match, before + after);
+      const own = read(match, before + after, before);
       if (own !== null)
         found.push({ words: match[0], line: at + 1, firstLine: first + 1, name: '', isReadable: true, ...own });
     }
@@ -90,9 +95,10 @@ export function definitionsIn(whole: string, isScript: boolean): Definition[] {
       ? { words: `${kind ?? bucket} ${verb ?? verbOfBucket}`, name }
       : null;
   });
-  scan(API_REQUEST, ([, subject], statement) =>
-    OF_PERMISSIONS.test(statement) ? null : { words: `$${subject}`, isReadable: false },
-  );
+  scan(API_REQUEST, ([written, subject], statement, before) => {
+    const isPermission = OF_PERMISSIONS.test(before) || WILDCARD_NAME.test(statement.slice(before.length + written.length));
+    return isPermission ? null : { words: `$${subject}`, isReadable: false };
+  });
   scan(CLIENT_CALL, () => ({ isReadable: false }));
   scan(RESOURCE, ([, type = '']) => ({ words: type }));
   if (text.includes('jetstream.nats.io')) scan(NACK_KIND, () => ({}));

@@ -125,6 +125,23 @@ test.each(['a.request', 'request', 'pub.x'])(
   },
 );
 
+test.each([
+  `nats req '$JS.API.CONSUMER.CREATE.A.w.a.*' '{}'`,
+  `nats req '$JS.API.CONSUMER.CREATE.A.w.>' '{}'`,
+  `nats req '$JS.API.STREAM.CREATE.B' '{"subjects":["$JS.API.x.>"],"metadata":{"sub":"a"}}'`,
+])('%s is no permission', (command) => {
+  expect(gapsOf(A + command)).toMatch(/line 2: Jetlab does not follow \$JS\.API/);
+});
+
+test.each(['STREAM.CREATE.*', 'CONSUMER.CREATE.A.>', 'CONSUMER.DURABLE.CREATE.A.*'])(
+  'a wildcard for a name, as in %s, is a permission',
+  (subject) => {
+    const permissions = `{ publish = [\n"request", "$JS.API.${subject}"\n] }`;
+
+    expect(gapsOf(`authorization { users: [{ user: a, permissions: ${permissions} }] }`)).not.toContain('does not follow');
+  },
+);
+
 test.each(['docker exec nats nats stream info A', 'kafka-topics.sh --list'])('%s only looks', (command) => {
   expect(gapsOf(A + command)).toBe('');
 });
