@@ -11,15 +11,15 @@ import { assetOf, filesIn, isInJson } from './nats-asset.ts';
 import {
   connectionOf,
   doubtOfConnection,
+  commandName,
   natsChangeIn,
   natsCommandIn,
-  ONLY_LOOKS,
-  withoutGlobalOptions,
+  onlyLooks,
   type Connection,
 } from './nats-command.ts';
 import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
 import { repeatedKey } from './repeated-keys.ts';
-import { fileNameOf, type Command } from './script-command.ts';
+import type { Command } from './script-command.ts';
 import { containerVariables, scriptsIn, TOOLS } from './scripts-in-yaml.ts';
 import { commandsIn } from './shell-commands.ts';
 import { usedDefaults } from './shell-defaults.ts';
@@ -102,7 +102,7 @@ export const importCommands: ImportFormat = (source) => {
           if (doubt !== undefined) found.remarks.push(assumed(doubt, line));
       if (found.lines.length > known)
         for (const setting of repeatedSettings(words)) found.remarks.push(repeatedKey(setting, line));
-      const name = files.some((file) => isInJson(file, line)) ? '' : nameOf(words);
+      const name = files.some((file) => isInJson(file, line)) ? '' : commandName(words);
       if (found.lines.length > known) continue;
       const isHidden = natsCommandIn(words.map((word) => word.replace(/^[({!@-]+(?=nats$)/, ''))) !== null;
       if (isHidden || COMPUTED_COMMAND.test(words[0] ?? '')) computed.add(line);
@@ -321,32 +321,6 @@ function addTopic(found: Found, topic: string, line: number, settings: Fields): 
   found.subject(topic, line, facts, why);
 }
 
-/**
- * Returns the name of a command, such as `nats pub`. Empty for control statements, and for harmless commands such as
- * `echo` and `sleep`.
- */
-function nameOf(words: readonly string[]): string {
-  const [first = '', ...rest] = words;
-  // Ignore a `trap` that only runs `rm` on a variable: it just removes temporary files.
-  if (first === 'trap' && /^rm(?: -\w+)* "?\$\{?\w+\}?"?$/.test(rest[0] ?? '')) return '';
-  if (first === 'command' && /^-[vV]$/.test(rest[0] ?? '')) return '';
-  if (
-    !/^[\w./][\w./-]*$/.test(first) ||
-    /^(?:fi|done|case|esac|return|exit|set|shift|true|:|EOF|then|else|echo|printf|sleep|wait|cd|mkdir|grep|test|date|which|type|hash|false|head|tail)$/.test(
-      first,
-    )
-  )
-    return '';
-  if (fileNameOf(first) !== 'nats') return fileNameOf(first);
-  const own = withoutGlobalOptions(rest);
-  const [verb, next] = own.filter((word) => /^[a-z][\w-]*$/.test(word));
-  if (!/^(?:pub|publish|req|request|sub|subscribe|reply)$/.test(verb ?? ''))
-    return ['nats', verb, next].filter(Boolean).join(' ');
-  // After an option, a word can be its value, the subject or the body.
-  const subject = own[own.indexOf(verb ?? '') + 1] ?? '';
-  return `nats ${verb} ${subject.startsWith('-') ? '' : subject}`.trim();
-}
-
 /** Imports the commands in the strings of a YAML file, such as a Compose file. */
 export const importCommandsInYaml: ImportFormat = (source) =>
   typeof source.documents[0] === 'object' ? importCommands(source) : null;
@@ -357,12 +331,3 @@ export const importCommandsInYaml: ImportFormat = (source) =>
  */
 export const importScript: ImportFormat = (source) =>
   /^```|^\|?\s*:?-+:?\s*\|/m.test(source.text) ? null : importCommands(source);
-
-/** Whether a command only reads from NATS or Kafka, also through a runner such as `docker exec`. */
-function onlyLooks(words: readonly string[]): boolean {
-  if (words.some((word) => word.includes('kafka-topics')))
-    return words.includes('--list') || words.includes('--describe');
-  const at = Math.max(0, words.lastIndexOf('nats'));
-  const inner = nameOf(words.slice(at));
-  return ONLY_LOOKS.test(nameOf(words)) || (inner !== 'nats' && ONLY_LOOKS.test(inner));
-}

@@ -1,3 +1,5 @@
+import { fileNameOf } from './script-command.ts';
+
 /** What a `nats` command creates. */
 export interface NatsCommand {
   is: 'stream' | 'consumer' | 'kv' | 'object';
@@ -45,8 +47,43 @@ export function natsChangeIn(words: readonly string[]): string | null {
 }
 
 /** Matches the name of a read-only `nats` command. */
-export const ONLY_LOOKS =
+const ONLY_LOOKS =
   /^nats(?:$| (?:rtt|account (?:info|report)|server (?:check|ping|info|ls|list|report)|\w+ (?:ls|list|info|report|state|status|find|view|get|keys|history|subjects))\b)/;
+
+/** Whether a command only reads from NATS or Kafka, also through a runner such as `docker exec`. */
+export function onlyLooks(words: readonly string[]): boolean {
+  if (words.some((word) => word.includes('kafka-topics')))
+    return words.includes('--list') || words.includes('--describe');
+  const at = Math.max(0, words.lastIndexOf('nats'));
+  const inner = commandName(words.slice(at));
+  return ONLY_LOOKS.test(commandName(words)) || (inner !== 'nats' && ONLY_LOOKS.test(inner));
+}
+
+/**
+ * Returns the name of a command, such as `nats pub`. Empty for control statements, and for harmless commands such as
+ * `echo` and `sleep`.
+ */
+export function commandName(words: readonly string[]): string {
+  const [first = '', ...rest] = words;
+  // Ignore a `trap` that only runs `rm` on a variable: it just removes temporary files.
+  if (first === 'trap' && /^rm(?: -\w+)* "?\$\{?\w+\}?"?$/.test(rest[0] ?? '')) return '';
+  if (first === 'command' && /^-[vV]$/.test(rest[0] ?? '')) return '';
+  if (
+    !/^[\w./][\w./-]*$/.test(first) ||
+    /^(?:fi|done|case|esac|return|exit|set|shift|true|:|EOF|then|else|echo|printf|sleep|wait|cd|mkdir|grep|test|date|which|type|hash|false|head|tail)$/.test(
+      first,
+    )
+  )
+    return '';
+  if (fileNameOf(first) !== 'nats') return fileNameOf(first);
+  const own = withoutGlobalOptions(rest);
+  const [verb, next] = own.filter((word) => /^[a-z][\w-]*$/.test(word));
+  if (!/^(?:pub|publish|req|request|sub|subscribe|reply)$/.test(verb ?? ''))
+    return ['nats', verb, next].filter(Boolean).join(' ');
+  // After an option, a word can be its value, the subject or the body.
+  const subject = own[own.indexOf(verb ?? '') + 1] ?? '';
+  return `nats ${verb} ${subject.startsWith('-') ? '' : subject}`.trim();
+}
 
 /** The servers and the login of a `nats` command. Each is `undefined` if the command's options do not set it. */
 export interface Connection {
