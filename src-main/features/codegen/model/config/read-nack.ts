@@ -28,10 +28,14 @@ export const FOR_CONTROLLER: readonly string[] = [
 /**
  * Reads a resource of NACK, with the controller's default values for missing fields. `null` for anything else.
  *
+ * @param skipNested if given, an unknown field inside another one is left out, and this gets its path, such as
+ *   `['placement', 'zone']`. An unknown field at the top is always refused: it can be a misspelt `discard` or
+ *   `storage`, whose defaults lose messages. Nested fields have no defaults
  * @throws JetlabError `invalid-config` for an unknown field
  */
 export function readNack(
   resource: unknown,
+  skipNested?: (path: readonly string[]) => void,
 ): { kind: 'stream' | 'consumer'; stream: string | null; config: Record<string, unknown> } | null {
   const read = Resource.safeParse(resource).data;
   if (read === undefined) return null;
@@ -39,21 +43,33 @@ export function readNack(
   const kind = read.kind === 'Stream' ? 'stream' : 'consumer';
   // The controller treats an empty string like a missing field.
   const own = Object.entries(spec).filter(([name, value]) => !FOR_CONTROLLER.includes(name) && value !== '');
-  return { kind, stream: streamName, config: { ...DEFAULTS[kind], ...valuesOf(kind, own) } };
+  const onUnknown = (path: readonly string[]): void => {
+    if (skipNested !== undefined && path.length > 1) return skipNested(path);
+    throw natsError('invalid-config', { field: path.at(-1) ?? '', reason: 'Jetlab does not know this field of NACK' });
+  };
+  return { kind, stream: streamName, config: { ...DEFAULTS[kind], ...valuesOf(kind, own, onUnknown) } };
 }
 
-function valuesOf(owner: Owner, givenFields: readonly (readonly [string, unknown])[]): Record<string, unknown> {
+type OnUnknown = (path: readonly string[]) => void;
+
+function valuesOf(
+  owner: Owner,
+  givenFields: readonly (readonly [string, unknown])[],
+  onUnknown: OnUnknown,
+): Record<string, unknown> {
   const fields = fieldsOf(owner);
   const values: Record<string, unknown> = {};
   for (const [name, value] of givenFields) {
     const field = fields.get(name);
     if (field === undefined) {
-      const reason = 'Jetlab does not know this field of NACK';
-      throw natsError('invalid-config', { field: name, reason });
+      onUnknown([name]);
+      continue;
     }
     const [outer = '', inner] = field.split('.');
     values[outer] =
-      inner === undefined ? wireOf(owner, field, value) : { ...(values[outer] as object), [inner]: value };
+      inner === undefined
+        ? wireOf(owner, field, value, (path) => onUnknown([name, ...path]))
+        : { ...(values[outer] as object), [inner]: value };
   }
   return values;
 }
@@ -74,12 +90,12 @@ function fieldsOf(owner: Owner): Map<string | null, string> {
   );
 }
 
-function wireOf(owner: Owner, field: string, value: unknown): unknown {
+function wireOf(owner: Owner, field: string, value: unknown, onUnknown: OnUnknown): unknown {
   const refusal = (shape: string) =>
     natsError('invalid-config', { field: camel(field), reason: `It must be ${shape}` });
   const partOf = (part: unknown) => {
     if (typeof part !== 'object' || Array.isArray(part)) throw refusal('a map');
-    return part === null ? undefined : valuesOf(partIn(field), Object.entries(part));
+    return part === null ? undefined : valuesOf(partIn(field), Object.entries(part), onUnknown);
   };
   const listOf = (list: unknown): unknown[] => {
     if (list !== null && !Array.isArray(list)) throw refusal('a list');

@@ -172,7 +172,7 @@ function assetOf(
     const stream = bucketOf(resource, remarks);
     return typeof stream === 'string' ? stream : { stream };
   }
-  const read = readNack({ apiVersion, kind, spec });
+  const read = readNack({ apiVersion, kind, spec }, reportNested(resource, remarks));
   if (read === null) return 'A design has nothing like it.';
   if (read.kind === 'stream') {
     const own = text(spec['name']) ?? name;
@@ -213,6 +213,14 @@ function assetOf(
   return { consumer: { ...config, stream: read.stream ?? '' } };
 }
 
+/** Returns a function that adds a remark for an unknown field inside a known one. */
+function reportNested(resource: Resource, remarks: Remark[]): (path: readonly string[]) => void {
+  return (path) => {
+    const text = `Jetlab does not know the field ${path.join('.')} of ${titleOf(resource)}.`;
+    remarks.push(leftOut(text, resource.lineOf(path[0] ?? '')));
+  };
+}
+
 const OF_BUCKETS = [
   'bucket',
   'description',
@@ -234,7 +242,8 @@ const OF_STREAMS = ['mirror', 'sources', 'placement', 'republish'];
  *
  * @throws JetlabError `invalid-config` for an unknown field
  */
-function bucketOf({ apiVersion, kind, name, spec: given, line }: Resource, remarks: Remark[]): PlannedStream | string {
+function bucketOf(resource: Resource, remarks: Remark[]): PlannedStream | string {
+  const { apiVersion, kind, name, spec: given, line } = resource;
   const spec: Fields = {};
   for (const [field, value] of Object.entries(given)) {
     const problem = problemOfBucket(kind, field, value);
@@ -247,7 +256,7 @@ function bucketOf({ apiVersion, kind, name, spec: given, line }: Resource, remar
     return written === undefined ? number(field) : parseDuration(written);
   };
   const others = Object.fromEntries(Object.entries(spec).filter(([field]) => !OF_BUCKETS.includes(field)));
-  const known = readNack({ apiVersion, kind: 'Stream', spec: others })?.config ?? {};
+  const known = readNack({ apiVersion, kind: 'Stream', spec: others }, reportNested(resource, remarks))?.config ?? {};
   const shared = Object.fromEntries(Object.entries(known).filter(([field]) => OF_STREAMS.includes(field)));
   const options = {
     description: text(spec['description']),
