@@ -73,7 +73,10 @@ export function definitionsIn(whole: string, isScript: boolean): Definition[] {
   );
   const lines = text.split('\n');
   const found: Definition[] = [];
-  const scan = (pattern: RegExp, read: (match: RegExpExecArray, statement: string, before: string) => Partial<Definition> | null) => {
+  const scan = (
+    pattern: RegExp,
+    read: (match: RegExpExecArray, statement: string, before: string) => Partial<Definition> | null,
+  ) => {
     let [at, start] = [0, 0];
     for (const match of text.matchAll(pattern)) {
       for (; start + (lines[at] ?? '').length < match.index; at += 1) start += (lines[at] ?? '').length + 1;
@@ -96,7 +99,8 @@ export function definitionsIn(whole: string, isScript: boolean): Definition[] {
       : null;
   });
   scan(API_REQUEST, ([written, subject], statement, before) => {
-    const isPermission = OF_PERMISSIONS.test(before) || WILDCARD_NAME.test(statement.slice(before.length + written.length));
+    const isPermission =
+      OF_PERMISSIONS.test(before) || WILDCARD_NAME.test(statement.slice(before.length + written.length));
     return isPermission ? null : { words: `$${subject}`, isReadable: false };
   });
   scan(CLIENT_CALL, () => ({ isReadable: false }));

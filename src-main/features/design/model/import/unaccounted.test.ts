@@ -138,7 +138,9 @@ test.each(['STREAM.CREATE.*', 'CONSUMER.CREATE.A.>', 'CONSUMER.DURABLE.CREATE.A.
   (subject) => {
     const permissions = `{ publish = [\n"request", "$JS.API.${subject}"\n] }`;
 
-    expect(gapsOf(`authorization { users: [{ user: a, permissions: ${permissions} }] }`)).not.toContain('does not follow');
+    expect(gapsOf(`authorization { users: [{ user: a, permissions: ${permissions} }] }`)).not.toContain(
+      'does not follow',
+    );
   },
 );
 
