@@ -4,7 +4,8 @@ import type { Design } from '#features/design/model/document.ts';
 import { mergeDesign } from '#features/design/model/edit/merge.ts';
 import { accountOf, countAccount, describeEntry, hasGaps } from '#features/design/model/import/account.ts';
 import { columnKey, type ChosenColumns } from '#features/design/model/import/column-uses.ts';
-import { isNothing, type ImportedDesign } from '#features/design/model/import/imported-design.ts';
+import { conflictRemarks } from '#features/design/model/import/conflicts.ts';
+import { isNothing, lostAccountName, type ImportedDesign } from '#features/design/model/import/imported-design.ts';
 import { IMPORTS } from '#features/design/model/import/imports.ts';
 import {
   proposePlaceholders,
@@ -28,6 +29,7 @@ import { ImportedLines } from './ImportedLines.tsx';
 import { keepColumns } from './kept-columns.ts';
 import { ProposedPlaceholders } from './ProposedPlaceholders.tsx';
 import { ReadColumns } from './ReadColumns.tsx';
+import { Remarks } from './Remarks.tsx';
 import { useImport } from './use-import.ts';
 
 interface ImportDialogProps {
@@ -38,12 +40,6 @@ interface ImportDialogProps {
 }
 
 const ALL = '';
-const MAX_REMARKS = 6;
-/**
- * The maximum number of remarks about an import that the dialog lists, including the collapsed ones. Further remarks
- * appear only in the table that shows each line of the imported file.
- */
-const MAX_FOLDED = 500;
 
 /** Previews what Jetlab would import from a file or a text. Creates nothing until the user accepts it. */
 export function ImportDialog({ host, onClose, given: first }: ImportDialogProps) {
@@ -54,6 +50,7 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
   const [taken, setTaken] = useState<ReadonlySet<string>>(new Set());
   const [unread, setUnread] = useState<string | null>(null);
   const open = useDesign((state) => (state.history && !state.typed?.isBroken ? state.id : null));
+  const openDesign = useDesign((state) => (open === null ? undefined : state.history?.design));
   const [said, setSaid] = useState<ChosenColumns | null>(null);
   const { imported, fault, columns, chosen, isBusy } = useImport(given, part === ALL ? null : part, said);
   const proposals = useMemo(() => (imported ? proposePlaceholders(imported.design) : []), [imported]);
@@ -66,6 +63,14 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
       ),
     [imported, proposals, taken],
   );
+  const merge = useMemo(() => openDesign && design && mergeDesign(openDesign, design), [openDesign, design]);
+  const notAdded =
+    imported && openDesign && merge
+      ? [
+          ...conflictRemarks(merge.conflicts, 'The design', imported.lines),
+          ...lostAccountName(imported, openDesign.name),
+        ].map(describeEntry)
+      : [];
   const isEmpty = isBusy || imported === null || isNothing(imported);
   const title = name ?? design?.name ?? '';
   const problem = unread ?? fault;
@@ -83,12 +88,11 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
     );
   };
   const add = () => {
-    const { history, change } = useDesign.getState();
-    if (!history || !design) return;
-    const merged = mergeDesign(history.design, design);
-    change(merged);
+    if (!merge) return;
+    useDesign.getState().change(merge);
     onClose();
-    announce(merged.steps.length === 0 ? 'The design already contains all of this' : `Done: ${merged.title}`);
+    const done = merge.steps.length === 0 ? 'The import has nothing new for the design' : `Done: ${merge.title}`;
+    announce(notAdded.length === 0 ? done : `${done}. ${counted(notAdded.length, 'difference')} left out`);
   };
   const create = () => {
     if (!design) return;
@@ -160,6 +164,11 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
         {imported && design && (
           <>
             <Account imported={imported} />
+            {notAdded.length > 0 && (
+              <Note kind="late" title={`If you add it to ${open}`}>
+                <Remarks remarks={notAdded} />
+              </Note>
+            )}
             {(imported.parts.length > 0 || part !== ALL) && (
               <div className="line">
                 <Select
@@ -190,17 +199,7 @@ function Account({ imported }: { imported: ImportedDesign }) {
   if (remarks.length === 0) return null;
   return (
     <Note kind={hasGaps(account) ? 'late' : 'plain'} title={countAccount(account)}>
-      {remarks.slice(0, MAX_REMARKS).map((remark) => (
-        <p key={remark}>{remark}</p>
-      ))}
-      {remarks.length > MAX_REMARKS && (
-        <details>
-          <summary>{counted(remarks.length - MAX_REMARKS, 'more remark')}</summary>
-          {remarks.slice(MAX_REMARKS, MAX_FOLDED).map((remark) => (
-            <p key={remark}>{remark}</p>
-          ))}
-        </details>
-      )}
+      <Remarks remarks={remarks} />
     </Note>
   );
 }

@@ -51,3 +51,60 @@ test('a merge with accounts leaves the roles of the design in an account of thei
   expect(applyChange(own, mergeDesign(own, other)).design.accounts).toEqual(accounts);
   expect(applyChange(named, mergeDesign(named, other)).design.accounts).toEqual([{ name: 'OWN' }, ...accounts]);
 });
+
+test('a merge takes wildcards, notes, services, environments and settings, and completes a subject', () => {
+  const more = {
+    description: 'The shop',
+    lint: { overlap: 'off' },
+    environments: [{ name: 'staging' }],
+    services: [{ name: 'till', owner: 'shop' }],
+    consumers: [
+      { stream: 'ORDERS', filter_subject: 'orders.a' },
+      { stream: 'ORDERS', filter_subject: 'orders.b' },
+    ],
+    notes: [{ on: '', text: 'A draft' }],
+  } satisfies Partial<Design>;
+  const subjects = [{ subject: 'orders.>' }, { subject: 'orders.{id}.created', rate: 5 }];
+
+  const merge = mergeDesign(own, { ...emptyDesign('other'), ...more, subjects });
+
+  const { design, inverse } = applyChange(own, merge);
+  expect(merge.conflicts).toEqual([]);
+  expect(design).toEqual({
+    ...own,
+    ...more,
+    subjects: [{ subject: 'orders.{id}.created', owner: 'shop', rate: 5 }, { subject: 'orders.>' }],
+  });
+  expect(applyChange(design, inverse).design).toEqual(own);
+});
+
+test('a merge keeps each value that both designs have, and names those that differ', () => {
+  const designWith = (word: string, number: number): Design => ({
+    ...emptyDesign(word),
+    description: word,
+    limits: { max_tokens: number, min_tokens: 1 },
+    services: [{ name: 'till', owner: word }],
+    subjects: [{ subject: 'a', owner: word }],
+    streams: [{ name: 'A', ...(number > 1 && { max_msgs: number }) }],
+    roles: [{ name: 'app', publish: { allow: [word] } }],
+  });
+
+  const { steps, conflicts } = mergeDesign(designWith('one', 1), designWith('two', 2));
+
+  expect(steps).toEqual([]);
+  expect(conflicts).toEqual([
+    { kind: 'service', name: 'till', fields: ['owner'] },
+    { kind: 'subject', name: 'a', fields: ['owner'] },
+    { kind: 'setting', name: 'description', fields: [] },
+    { kind: 'setting', name: 'limits', fields: ['max_tokens'] },
+    { kind: 'stream', name: 'A', fields: ['max_msgs'] },
+    { kind: 'role', name: 'app', fields: ['publish'] },
+  ]);
+});
+
+test('a role of the first account stays in that account', () => {
+  const first: Design = { ...own, accounts: [{ name: 'SHOP' }] };
+  const other: Design = { ...emptyDesign('other'), accounts: [{ name: 'FLEET' }], roles: [{ name: 'van' }] };
+
+  expect(applyChange(first, mergeDesign(first, other)).design.roles).toEqual([{ name: 'van', account: 'FLEET' }]);
+});

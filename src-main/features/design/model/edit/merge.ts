@@ -1,45 +1,96 @@
-import { consumerName, type Design } from '../document.ts';
-import { accountName } from '../isolation/accounts.ts';
-import { coveringWildcards } from '../match/covering-wildcards.ts';
+import { consumerName, DESIGN_LISTS, type Design } from '../document.ts';
+import { accountName, accountOf } from '../isolation/accounts.ts';
 import { readersOf } from '../system/consumer-readers.ts';
-import { applyChange, changeBetween, type Change, type EditStep } from './change.ts';
+import { applyChange, changeBetween, type Change } from './change.ts';
 import { addSubjects } from './items.ts';
+import { completed, ItemMerger, type MergeConflict } from './merge-items.ts';
 import { keepReaders, USE_FIELDS, withService, withUses } from './service-uses.ts';
 
-type Merged = keyof typeof NAMES;
+/** The change that merges one design into another, and what it cannot take. */
+export interface Merge extends Change {
+  conflicts: MergeConflict[];
+}
 
-/** The key that identifies an item in each list. */
-const NAMES = {
-  placeholders: (placeholder: Design['placeholders'][number]) => placeholder.name,
-  schemas: (schema: Design['schemas'][number]) => schema.name,
-  streams: (stream: Design['streams'][number]) => stream.name,
-  consumers: (consumer: Design['consumers'][number]) => `${consumer.stream}/${consumerName(consumer)}`,
-  mappings: (mapping: Design['mappings'][number]) => `${mapping.account ?? ''} ${mapping.subject}`,
-  roles: (role: Design['roles'][number]) => role.name,
-};
+/** The fields of a design that are not settings. */
+const NO_SETTINGS = new Set(['version', 'name', 'accounts', 'environments', 'services', ...DESIGN_LISTS]);
 
-/** Adds the items of `other` whose names `design` does not have yet. Does not change existing items. */
-export function mergeDesign(design: Design, other: Design): Change {
-  const missing = <L extends Merged>(list: L): Design[L] => {
-    const nameOf = NAMES[list] as (item: unknown) => string;
-    const names = new Set((design[list] as unknown[]).map(nameOf));
-    const items = (other[list] as unknown[]).filter((item) => !names.has(nameOf(item)) && names.add(nameOf(item)));
-    return items as Design[L];
+/**
+ * Adds everything of `other` to `design`, except its name. A value that `design` has is never replaced: where `other`
+ * has another one, the result has a conflict.
+ */
+export function mergeDesign(design: Design, other: Design): Merge {
+  const merger = new ItemMerger();
+  const byName = ({ name }: { name: string }): string => name;
+  const accounts = merger.whole('account', accountsBefore(design, other), other.accounts ?? [], byName);
+  const environments = merger.byField('environment', design.environments ?? [], other.environments ?? [], byName);
+  const services = merger.byField('service', design.services ?? [], servicesWithoutUses(other), byName);
+  const subjects = merger.byField('subject', design.subjects, other.subjects, ({ subject }) => subject);
+  // An item without `account` is in the first account of its design, and the merged design can begin with another.
+  const inItsAccount = <T extends { account?: string | undefined }>(item: T): T =>
+    other.accounts?.length && accountOf(other, item) !== accountOf({ accounts }, item)
+      ? { ...item, account: accountOf(other, item) }
+      : item;
+  const items: Design = {
+    ...design,
+    ...mergeSettings(design, other, merger.conflicts),
+    ...(accounts.length > 0 && { accounts }),
+    ...(environments.length > 0 && { environments }),
+    ...(services.length > 0 && { services }),
+    placeholders: merger.whole('placeholder', design.placeholders, other.placeholders, byName),
+    subjects: subjects.slice(0, design.subjects.length),
+    schemas: merger.whole('schema', design.schemas, other.schemas, byName),
+    streams: merger.whole('stream', design.streams, other.streams, byName),
+    // Consumers without a name are the same only if their configurations are.
+    consumers: merger.whole(
+      'consumer',
+      design.consumers,
+      other.consumers,
+      (consumer) => `${consumer.stream}/${consumerName(consumer) || JSON.stringify(consumer)}`,
+    ),
+    mappings: merger.whole('mapping', design.mappings, other.mappings.map(inItsAccount), (mapping) =>
+      [mapping.subject, accountOf({ accounts }, mapping)].filter(Boolean).join(' of '),
+    ),
+    roles: merger.whole('role', design.roles, other.roles.map(inItsAccount), byName),
+    notes: merger.whole('note', design.notes, other.notes, ({ on, text }) => `${on}: ${text}`),
   };
-  const steps = (Object.keys(NAMES) as Merged[]).flatMap((list): EditStep[] => {
-    const insert = missing(list);
-    return insert.length === 0 ? [] : [{ list, at: design[list].length, remove: 0, insert } as EditStep];
-  });
-  const placeholders = [...design.placeholders, ...missing('placeholders')];
-  const others = coveringWildcards([...design.subjects, ...other.subjects]);
-  const subjects = addSubjects(
-    { ...design, placeholders },
-    other.subjects.filter((subject) => !others.has(subject)),
-  );
-  const items = { title: `Add ${other.name}`, steps: [...addAccounts(design, other), ...steps, ...subjects.steps] };
-  const merged = applyChange(design, items).design;
+  const merged = applyChange(items, addSubjects(items, subjects.slice(design.subjects.length))).design;
   const used = keepReaders(design, addUses(merged, other), readersOf(other));
-  return { ...items, steps: [...items.steps, ...changeBetween(merged, used, '').steps] };
+  return { ...changeBetween(design, used, `Add ${other.name}`), conflicts: merger.conflicts };
+}
+
+/**
+ * The accounts of `design`. If it has roles or mappings but no account, and `other` brings accounts, it gets one to
+ * hold them.
+ */
+function accountsBefore(design: Design, other: Design): NonNullable<Design['accounts']> {
+  const own = design.accounts ?? [];
+  const needsOne = own.length === 0 && other.accounts?.length && design.roles.length + design.mappings.length > 0;
+  return needsOne ? [{ name: accountName(design) }] : own;
+}
+
+/** The services without the lists that `addUses` joins, which cannot conflict. */
+function servicesWithoutUses({ services = [] }: Design): NonNullable<Design['services']> {
+  return services.map(({ reads: _reads, puts: _puts, watches: _watches, ...service }) => service);
+}
+
+/** Merges fields such as `description`, `lint` and `limits`, and adds to `conflicts` where they differ. */
+function mergeSettings(design: Design, other: Design, conflicts: MergeConflict[]): Record<string, unknown> {
+  const isMap = (value: unknown): value is object =>
+    typeof value === 'object' && value !== null && !Array.isArray(value);
+  const settings = Object.entries(other).filter(([name]) => !NO_SETTINGS.has(name));
+  return Object.fromEntries(
+    settings.map(([name, value]) => {
+      const own = design[name];
+      if (isMap(own) && isMap(value)) {
+        const { item, differing } = completed(own, value);
+        if (differing.length > 0) conflicts.push({ kind: 'setting', name, fields: differing });
+        return [name, item];
+      }
+      if (completed({ own }, { own: value }).differing.length > 0)
+        conflicts.push({ kind: 'setting', name, fields: [] });
+      return [name, own ?? value];
+    }),
+  );
 }
 
 /** Copies the `reads`, `puts` and `watches` entries of the services of `other` into the design's services. */
@@ -55,16 +106,4 @@ function addUses(design: Design, other: Design): Design {
     }
   }
   return next;
-}
-
-/**
- * Adds the accounts of `other` to `design`. If `design` has roles or mappings but no account yet, first adds an account
- * to hold those roles and mappings.
- */
-function addAccounts(design: Design, other: Design): EditStep[] {
-  const own = design.accounts ?? [];
-  const added = (other.accounts ?? []).filter((account) => own.every(({ name }) => name !== account.name));
-  if (added.length === 0) return [];
-  const isNameless = own.length === 0 && design.roles.length + design.mappings.length > 0;
-  return [{ field: 'accounts', value: [...(isNameless ? [{ name: accountName(design) }] : own), ...added] }];
 }

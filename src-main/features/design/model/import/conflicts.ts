@@ -1,91 +1,22 @@
-import { consumerName, type Design } from '../document.ts';
-import { designOf, type ReadLine } from './imported-design.ts';
+import type { MergeConflict } from '../edit/merge-items.ts';
+import type { ReadLine } from './imported-design.ts';
 import { leftOut, type Remark } from './remark.ts';
 
 /**
- * Reports the fields that `other` loses when it is merged into `design`. A merge keeps the first item of each name, so
- * the values of a later one are lost.
+ * Reports what a merge has not taken of an import.
  *
- * @param origin what `design` was read from
+ * @param holder what has the values that stay, as the subject of a sentence: `Another file`
+ * @param lines those of the import, which give each remark its place
  */
-export function conflictsOf(design: Design, other: Design, origin: 'file' | 'part of the page'): Remark[] {
-  const first = itemsOf(design);
-  return [...itemsOf(other)].flatMap(([name, item]) => {
-    const kept = first.get(name);
-    if (kept === undefined) return [];
-    // For a subject, compare only the fields that the later item sets. For other items compare all fields, because a
-    // missing field means its default.
-    const keys = Object.keys(name.startsWith('subject ') ? item : { ...item, ...kept });
-    const lost = keys.filter((key) => JSON.stringify(item[key]) !== JSON.stringify(kept[key]));
-    if (lost.length === 0) return [];
-    return [
-      leftOut(`Another ${origin} has the ${name} too, and the design has that one. They differ in ${lost.join(', ')}.`),
-    ];
-  });
-}
-
-/**
- * Keeps only the first stream or consumer of each name. A script can create the same one in both branches of an `if`.
- *
- * @param isForeign whether the importer has derived subjects from the streams. A Jetlab design lists its own
- */
-export function withoutTwins(
-  design: Design,
+export function conflictRemarks(
+  conflicts: readonly MergeConflict[],
+  holder: string,
   lines: readonly ReadLine[],
-  isForeign = true,
-): { design: Design; twins: Remark[] } {
-  const twins: Remark[] = [];
-  const unique = <T>(is: 'stream' | 'consumer', items: readonly T[], nameOf: (item: T) => string): T[] => {
-    const entries = Map.groupBy(
-      lines.filter((line) => line.is === is),
-      ({ became }) => became,
-    );
-    return [...Map.groupBy(items, nameOf)].flatMap(([name, same]) => {
-      const own = entries.get(name) ?? [];
-      for (const [at, item] of same.entries())
-        if (JSON.stringify(item) !== JSON.stringify(same[0]))
-          twins.push(
-            leftOut(
-              `The file has ${name} more than once, and the design has the first one.`,
-              own.at(own.length === same.length ? at : -1)?.line,
-            ),
-          );
-      return same.slice(0, 1);
-    });
-  };
-  const streams = unique('stream', design.streams, (entry) => entry.name);
-  const consumers = unique(
-    'consumer',
-    design.consumers,
-    (entry) => `${entry.stream}/${consumerName(entry) || JSON.stringify(entry)}`,
-  );
-  const kept = { ...design, streams, consumers };
-  if (twins.length === 0) return { design: kept, twins };
-  return { design: { ...kept, subjects: isForeign ? subjectsOfKept(design, kept, lines) : design.subjects }, twins };
-}
-
-/** Returns the subjects of `all` without those that only a dropped stream or consumer has brought in. */
-function subjectsOfKept(all: Design, kept: Design, lines: readonly ReadLine[]): Design['subjects'] {
-  const derived = ({ streams, consumers }: Design) =>
-    designOf({ name: '', streams: [...streams], consumers: [...consumers] }).subjects;
-  const dropped = new Set(derived(all).map(({ subject }) => subject));
-  for (const { subject } of derived(kept)) dropped.delete(subject);
-  for (const { is, became } of lines) if (is === 'subject') dropped.delete(became);
-  return all.subjects.filter((one) => !dropped.has(one.subject) || Object.keys(one).length > 1);
-}
-
-/** The items of a design by their kind and name, such as `stream ORDERS`. */
-function itemsOf(design: Design): Map<string, Record<string, unknown>> {
-  const named = <T extends object>(kind: string, items: readonly T[], nameOf: (item: T) => string) =>
-    items.map((item) => [`${kind} ${nameOf(item)}`, item as Record<string, unknown>] as const);
-  return new Map([
-    ...named('subject', design.subjects, ({ subject }) => subject),
-    ...named('placeholder', design.placeholders, ({ name }) => name),
-    ...named('schema', design.schemas, ({ name }) => name),
-    ...named('stream', design.streams, ({ name }) => name),
-    ...named('consumer', design.consumers, (consumer) => `${consumer.stream}/${consumerName(consumer)}`),
-    ...named('mapping', design.mappings, ({ subject, account }) => (account ? `${subject} of ${account}` : subject)),
-    ...named('role', design.roles, ({ name }) => name),
-    ...named('account', design.accounts ?? [], ({ name }) => name),
-  ]);
+): Remark[] {
+  const places = new Map(lines.toReversed().map((line) => [`${line.is} ${line.became}`, line]));
+  return conflicts.map(({ kind, name, fields }) => {
+    const { part = '', line = null } = places.get(`${kind} ${name}`) ?? {};
+    const differ = fields.length === 0 ? 'They differ.' : `They differ in ${fields.join(', ')}.`;
+    return { ...leftOut(`${holder} has the ${kind} ${name} too, and its values stay. ${differ}`, line), part };
+  });
 }

@@ -3,17 +3,15 @@ import { fileText, savedText, type Decoder } from '#domain/text/file-text.ts';
 import { emptyDesign, type Design } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
 import { mergeDesign } from '../edit/merge.ts';
-import { coveringWildcards } from '../match/covering-wildcards.ts';
 import { archivedConsumers } from './backup-archive.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
-import { conflictsOf } from './conflicts.ts';
+import { conflictRemarks } from './conflicts.ts';
 import { catalogPage, faultOfPage, importCatalog, type CatalogPage } from './event-catalog.ts';
 import { FolderLinks } from './folder-links.ts';
 import { MAX_BYTES, MAX_FILES, type GivenFile } from './given-file.ts';
 import { lostAccountName, missingPart, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import { crossFileVariableRemarks, resolved, withoutIncluded, type IncludedText } from './includes.ts';
 import { importDesign, isDesignText, type ImportResult } from './index.ts';
-import { afterMerge } from './merged-lines.ts';
 import { binaryKind, tooLarge } from './other-kinds.ts';
 import { assumed, leftOut as leftOutRemark, type Remark } from './remark.ts';
 import type { Surroundings } from './source.ts';
@@ -181,14 +179,15 @@ async function importFolder(
     parts.push(path);
     kinds.add(read.imported.kind);
     understood.push(...(read.imported.columns ?? []));
+    const merge = mergeDesign(design, read.imported.design);
     const said = [
       ...read.imported.remarks,
       ...lostAccountName(read.imported, name),
-      ...conflictsOf(design, read.imported.design, 'file'),
+      ...conflictRemarks(merge.conflicts, 'Another file', read.imported.lines),
     ];
     remarks.push(...said.map((remark) => ({ ...remark, part: remark.part || place })));
     lines.push(...read.imported.lines.map((line) => ({ ...line, part: line.part || place })));
-    design = applyChange(design, mergeDesign(design, read.imported.design)).design;
+    design = applyChange(design, merge).design;
   }
   if (kinds.size === 0 && only !== null)
     return { imported: null, fault: lines[0] ? `${only} is left out. ${lines[0].why}` : missingFile(only, parts) };
@@ -197,15 +196,11 @@ async function importFolder(
     const summary = `None of the ${files.length} files has anything for a design.`;
     return { imported: null, fault: [summary, ...reasons.slice(0, MAX_REASONS)].join('\n') };
   }
-  // One file may list subjects while another has wildcard permissions for them. Drop those wildcard subjects, which
-  // only cover subjects that are already listed.
-  const others = coveringWildcards(design.subjects);
-  const subjects = design.subjects.filter((subject) => !others.has(subject));
   const imported: ImportedDesign = {
     kind: `Folder: ${[...kinds].join(', ')}`,
-    design: { ...design, name, subjects },
+    design,
     remarks,
-    lines: afterMerge(lines, subjects),
+    lines,
     parts: parts.length > 1 ? parts : [],
     columns: understood,
   };

@@ -5,7 +5,6 @@ import { importAsyncApiText } from './asyncapi.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { importCommands, importCommandsInYaml, importScript, onlyUncalled } from './commands.ts';
 import { importConfigs } from './configs.ts';
-import { withoutTwins } from './conflicts.ts';
 import { importDesignText, isLabFile, isPlainlyDesign } from './design-text.ts';
 import { missingPart, type ImportedDesign, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { IMPORTS } from './imports.ts';
@@ -32,6 +31,7 @@ import { importSubjectList } from './subject-list.ts';
 import { importSubjectTree } from './subject-tree.ts';
 import { importTables, plainColumns } from './tables.ts';
 import { importTerraform } from './terraform.ts';
+import { withoutTwins } from './twins.ts';
 import { unaccounted, unreadDefinitions } from './unaccounted.ts';
 import { withoutWrongValues } from './wrong-values.ts';
 

@@ -335,7 +335,7 @@ test.each([
   expect(read(text).design.subjects).toEqual([{ subject: 'a.b', keep: '7d' }]);
 });
 
-test('does not take the permissions for subjects in another file as subjects', async () => {
+test('keeps the wildcard of a permission beside the subjects of another file', async () => {
   const files = Object.entries({
     'a.conf': 'authorization { users: [{ user: till, permissions: { publish: ["shop.>", "test.>"] } }] }',
     'b.csv': 'Topic,Owner\nshop.paid,till\n',
@@ -343,8 +343,8 @@ test('does not take the permissions for subjects in another file as subjects', a
 
   const { imported } = await importFiles(files, 'shop', null, TextDecoder);
 
-  expect(imported?.design.subjects.map((subject) => subject.subject)).toEqual(['shop.paid', 'test.>']);
-  expect(imported?.lines).toContainEqual(expect.objectContaining({ found: 'shop.>', is: 'left out' }));
+  expect(imported?.design.subjects.map((subject) => subject.subject)).toEqual(['shop.>', 'shop.paid', 'test.>']);
+  expect(imported?.lines).toContainEqual(expect.objectContaining({ found: 'shop.>', is: 'subject' }));
 });
 
 test('buckets of NACK keep their origins, placement and copies, and an unknown field is named', () => {

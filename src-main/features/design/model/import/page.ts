@@ -3,9 +3,8 @@ import { applyChange } from '../edit/change.ts';
 import { mergeDesign } from '../edit/merge.ts';
 import { importCommands } from './commands.ts';
 import { importConfigs } from './configs.ts';
-import { conflictsOf, withoutTwins } from './conflicts.ts';
+import { conflictRemarks } from './conflicts.ts';
 import { lostAccountName, type ImportFormat, type PartialImport, type ReadLine } from './imported-design.ts';
-import { afterMerge } from './merged-lines.ts';
 import { importNack } from './nack.ts';
 import { importPrintedInfo } from './printed-info.ts';
 import { importProjectStreams } from './project-streams.ts';
@@ -16,6 +15,7 @@ import { ImportSource } from './source.ts';
 import { importTables, linesOfTables } from './tables.ts';
 import { importTerraform } from './terraform.ts';
 import { withMovedLines } from './tool-defaults.ts';
+import { withoutTwins } from './twins.ts';
 import { unnamedLines } from './unnamed-lines.ts';
 
 /**
@@ -88,13 +88,17 @@ export const importPage: ImportFormat = (source) => {
   }
   const [first] = parts;
   if (first === undefined) return importProse(source);
-  let design: Design = { ...emptyDesign(source.name) };
-  if (first.design.description !== undefined) design.description = first.design.description;
+  let design = emptyDesign(source.name);
   const conflicts: Remark[] = [];
   for (const part of parts) {
     const { design: own, twins } = withoutTwins(part.design, part.lines ?? []);
-    conflicts.push(...twins, ...lostAccountName(part, design.name), ...conflictsOf(design, own, 'part of the page'));
-    design = applyChange(design, mergeDesign(design, own)).design;
+    const merge = mergeDesign(design, own);
+    conflicts.push(
+      ...twins,
+      ...lostAccountName(part, design.name),
+      ...conflictRemarks(merge.conflicts, 'Another part of the page', part.lines ?? []),
+    );
+    design = applyChange(design, merge).design;
   }
   const read = parts.flatMap((part): readonly ReadLine[] => part.lines ?? []);
   const remarks = parts
@@ -105,7 +109,7 @@ export const importPage: ImportFormat = (source) => {
     kind: `Page: ${[...new Set(parts.map((part) => part.kind))].join(', ')}`,
     design,
     remarks: [...remarks, ...conflicts, ...(unnamed === null ? [] : [leftOut(unnamed)])],
-    lines: afterMerge(read, design.subjects),
+    lines: read,
     followed: parts.flatMap((part) => part.followed ?? []),
     ...(first.columns === undefined ? {} : { columns: first.columns }),
   };

@@ -138,15 +138,30 @@ test.each([
   expect(read(text).design.roles[0]?.publish?.deny?.includes('>') ?? false).toBe(effect.includes('>'));
 });
 
-test('a wildcard that a page or a folder drops is not listed as taken', async () => {
+test('a page and a folder keep a wildcard that covers other subjects', async () => {
   const [script, table] = ['nats stream add A --subjects a', '| Subject |\n|---|\n| chat.> |\n| chat.all |\n'];
-  const files = Object.entries({ 'a.sh': script, 'b.md': table }).map(([path, text]) => ({
-    path,
-    bytes: new TextEncoder().encode(text),
-  }));
+  const page = `${table}\n\`\`\`sh\n${script}\n\`\`\`\n`;
+
+  const { imported } = await importFiles(filesOf({ 'a.sh': script, 'b.md': table }), 'shop', null, TextDecoder);
+
+  expect(imported?.design.subjects).toContainEqual({ subject: 'chat.>' });
+  expect(read(page).design.subjects).toContainEqual({ subject: 'chat.>' });
+  expect(gapsOf(page)).not.toContain('chat.>');
+});
+
+test('a folder names the file and the line of a stream that an earlier file has otherwise', async () => {
+  const files = filesOf({ 'a.sh': 'nats stream add A --subjects a', 'b.sh': '\nnats stream add A --subjects b' });
 
   const { imported } = await importFiles(files, 'shop', null, TextDecoder);
 
-  expect(imported?.lines).toContainEqual(expect.objectContaining({ found: 'chat.>', is: 'left out' }));
-  expect(gapsOf(`${table}\n\`\`\`sh\n${script}\n\`\`\`\n`)).toContain('Left out, line 3: chat.>');
+  expect(imported?.remarks).toContainEqual({
+    kind: 'left out',
+    part: 'b.sh',
+    line: 2,
+    text: 'Another file has the stream A too, and its values stay. They differ in subjects.',
+  });
 });
+
+function filesOf(texts: Record<string, string>) {
+  return Object.entries(texts).map(([path, text]) => ({ path, bytes: new TextEncoder().encode(text) }));
+}

@@ -1,0 +1,37 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator } from '@playwright/test';
+import { expect, test } from '../../fixtures.ts';
+import { meetsAA } from '../../pages/meets-aa.ts';
+
+test('an import that is added to a design keeps its wildcard, and names what differs first', async ({ app, lab }) => {
+  const { page } = app;
+  await app.ready();
+  await app.open('Designer');
+  const dialog = page.getByRole('dialog', { name: 'Import a design' });
+  const choose = async (opener: Locator, name: string, text: string): Promise<void> => {
+    const chooser = page.waitForEvent('filechooser');
+    await opener.click();
+    await (await chooser).setFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+  };
+  await choose(page.getByRole('button', { name: 'Open file' }), 'shop.csv', 'Subject,Owner\nchat.all,support\n');
+  await dialog.getByRole('button', { name: 'Use it' }).click();
+  await expect(page.getByRole('row', { name: /^chat\.all/ }).first()).toBeVisible();
+
+  await page.getByRole('button', { name: 'Design menu' }).click();
+  await choose(
+    page.getByRole('menuitem', { name: 'Open file' }),
+    'more.csv',
+    'Subject,Owner\nchat.>,-\nchat.all,sales\n',
+  );
+
+  await expect(dialog).toContainText('If you add it to shop');
+  await expect(dialog).toContainText(/line 3: The design has the subject chat\.all too.* They differ in owner\./);
+  await meetsAA(page, 'import into an open design');
+
+  await dialog.getByRole('button', { name: 'Add to shop' }).click();
+
+  const saved = () => readFileSync(join(lab.workspace, 'designs', 'shop.yaml'), 'utf8');
+  await expect.poll(saved).toContain('chat.>');
+  expect(saved()).toContain('owner: support');
+});
