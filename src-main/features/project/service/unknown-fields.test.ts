@@ -153,3 +153,26 @@ test('an answer can use the request, variables, generated values and escaped bra
 
   expect(mockWith(`body: '${body}'\nvariables: { v: { a: [1] } }`).problems).toEqual([]);
 });
+
+test.each([
+  'subject: a\nshared: &s { expect: { stream: A } }',
+  'subject: a\nshared: { expect: &e { stream: A } }\nother: *e',
+  'subject: a\nshared: { expect: &e { stream: A } }\nbody: *e',
+  'subject: a\nshared: { body: &b { id: 1 }, expect: { stream: A } }\nbody: *b',
+  'subject: a\nshared: { expect: { stream: &s A, duplicate: true } }\nexpect: { stream: *s }',
+  'subject: a\nshared: [{ expect: &e { stream: A } }, { expect: &e { stream: B } }]\nexpect: *e',
+])('an expect that no alias brings into use is refused: %j', (text) => {
+  expect(parseRequest(`jetlab: request\n${text}\n`).problems).toMatchObject([
+    { line: 3, text: expect.stringContaining('would not be checked') },
+    ...(text.includes('other') ? [{ line: 4 }] : []),
+  ]);
+});
+
+test.each([
+  'shared: &s { subject: a, expect: { stream: A } }\nsteps: [*s]',
+  'shared: { expect: &e { stream: A }, step: &s { subject: a, expect: *e } }\nsteps: [*s]',
+  'subject: a\nshared: { expect: { stream: &s A } }\nexpect: { stream: *s }',
+  'subject: a\nsamples: { response: &r { id: 1 } }\nbody: *r',
+])('what an alias brings into use can stand under any name: %j', (text) => {
+  expect(parseRequest(`jetlab: request\n${text}\n`).problems).toEqual([]);
+});

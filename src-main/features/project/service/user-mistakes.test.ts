@@ -158,3 +158,26 @@ test.each([
 ])('a request with the unknown field %j is valid: %s', (field, isValid) => {
   expect(parseRequest(`jetlab: request\nsubject: a\n${field}\n`).file !== null).toBe(isValid);
 });
+
+test.each([
+  ['body: Order #1', '#1'],
+  ['body:\n      colour: #ff0000', '#ff0000'],
+  ['body:\n      - see {{uuid}} #general now', '#general'],
+  ['headers:\n      Title: Order #1', '#1'],
+  ['body: Order # a note', null],
+  ['body: Order ## a note', null],
+  ['body: "Order #1" #note', null],
+  ['body: Order#1', null],
+  ['body: 3 #note', null],
+  ['body: #note\n      id: 1', null],
+  ['body: Order\n      #headers: none', null],
+  ['body: | #note\n      Order #1', null],
+])('a request and a mock with %j name the cut %s', (field, cut) => {
+  const remarks = cut === null ? [] : [{ text: expect.stringContaining(`YAML drops “${cut}”`) }];
+
+  for (const read of [
+    parseRequest(`jetlab: request\nsteps:\n  - subject: a.b # note\n    ${field}\n`),
+    parseMock(`jetlab: mock\nsubject: a.b # note\nanswers:\n  - ${field}\n`),
+  ])
+    expect(read.file === null ? read.problems : (read.remarks ?? [])).toMatchObject(remarks);
+});

@@ -1,13 +1,16 @@
 import { nearestName } from '#domain/text/nearest-name.ts';
 
+type Path = readonly PropertyKey[];
+
 /** A field in a request file or mock file that the file's schema does not define. */
 export interface Unknown {
-  path: readonly PropertyKey[];
+  path: Path;
   name: string;
   value: unknown;
   known: readonly string[];
   nearest: string | null;
-  hasAnchor?: boolean;
+  /** For the path of a value inside this field, the paths of the known fields that get it through an alias. */
+  usesOf?: (path: Path) => Path[];
 }
 
 /**
@@ -30,7 +33,7 @@ export interface Section {
  * message to be sent. Returns `null` for a field that looks like the user's own note, such as `owner`.
  */
 export function errorOfUnknown(
-  { path, name, value, known, nearest, hasAnchor }: Unknown,
+  { path, name, value, known, nearest, usesOf = () => [] }: Unknown,
   section: Section,
 ): string | null {
   const unknown = `Jetlab does not know the field ${name}`;
@@ -43,7 +46,7 @@ export function errorOfUnknown(
   const inner = [value].flat().flatMap((one) => (typeof one === 'object' && one !== null ? Object.keys(one) : []));
   if (/^steps?$/i.test(name) && inner.includes('subject'))
     return `${unknown} here. A file has either one subject, or one list steps at its top`;
-  if (hasAnchor !== true && holdsSection(value, section))
+  if (holdsUnusedSection(value, path, section, usesOf))
     return `${unknown}, so the ${section.name} inside it would not be checked`;
   if (section.fields.includes(name)) return `${unknown} here. It belongs in ${section.name}`;
   const names = [section.name, ...section.synonyms];
@@ -70,12 +73,23 @@ export function hasSection(text: string, { name, fields }: Section): boolean {
   return new RegExp(String.raw`^[ \t]*${name}:\s+(?:\{\s*)?(?:${fields.join('|')}):`, 'm').test(text);
 }
 
-function holdsSection(value: unknown, section: Section): boolean {
-  if (typeof value === 'string') return hasSection(value, section);
+/** Whether a value has the section in it, and no alias brings that into use. */
+function holdsUnusedSection(value: unknown, path: Path, section: Section, usesOf: (path: Path) => Path[]): boolean {
+  if (typeof value === 'string') return hasSection(value, section) && usesOf(path).length === 0;
   if (typeof value !== 'object' || value === null) return false;
-  return Object.entries(value).some(
-    ([key, inner]) =>
-      ([section.name, ...section.synonyms].includes(key.toLowerCase()) && typeof inner === 'object') ||
-      holdsSection(inner, section),
-  );
+  return Object.entries(value).some(([key, inner]) => {
+    const [here, word] = [[...path, key], key.toLowerCase()];
+    if (typeof inner === 'object' && word === section.name)
+      return !leavesOf(inner, here).every((leaf) => usesOf(leaf).some((use) => use.includes(section.name)));
+    // A synonym, such as `response`, can also name a sample that a body uses.
+    if (typeof inner === 'object' && section.synonyms.includes(word))
+      if (leavesOf(inner, here).every((leaf) => usesOf(leaf).length === 0)) return true;
+    return holdsUnusedSection(inner, here, section, usesOf);
+  });
+}
+
+/** The paths of the values that have no parts. */
+function leavesOf(value: unknown, path: Path): Path[] {
+  const parts = typeof value === 'object' && value !== null ? Object.entries(value) : [];
+  return parts.length === 0 ? [path] : parts.flatMap(([key, inner]) => leavesOf(inner, [...path, key]));
 }

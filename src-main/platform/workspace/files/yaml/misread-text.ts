@@ -1,20 +1,26 @@
-import { isMap, isScalar, visit, type Document } from 'yaml';
+import { isMap, isScalar, visit, type Document, type Scalar } from 'yaml';
 
 /**
  * Finds unquoted text that YAML reads as syntax, so that part of the value is lost. A leading word with `!` becomes a
- * tag, one with `&` an anchor, and a comma inside `{ }` starts the next field. It also finds `<<` and `!!binary`, which
- * have a special meaning in other YAML parsers.
+ * tag, one with `&` an anchor, one with `#` a comment, and a comma inside `{ }` starts the next field. It also finds
+ * `<<` and `!!binary`, which have a special meaning in other YAML parsers.
+ *
+ * @param written the text of the document
  */
-export function misreadText(document: Document.Parsed): { offset: number; text: string }[] {
+export function misreadText(document: Document.Parsed, written: string): { offset: number; text: string }[] {
   const found = document.warnings
     .filter(({ code }) => code === 'TAG_RESOLVE_FAILED')
     .map(({ pos }) => ({ offset: pos[0], text: `YAML drops a first word that begins with “!”. ${QUOTE}` }));
   const used = new Set<string>();
   visit(document, { Alias: (_, { source }) => void used.add(source) });
   visit(document, {
-    Scalar(role, { anchor, tag, source, type, range }) {
+    Scalar(role, scalar) {
+      const { anchor, tag, source, type, range } = scalar;
       const add = (text: string): void => void found.push({ offset: range?.[0] ?? 0, text });
       if (anchor !== undefined && !used.has(anchor)) add(`YAML drops a first word that begins with “&”. ${QUOTE}`);
+      const cut = role === 'key' ? null : cutWord(scalar, written);
+      if (cut !== null)
+        add(`YAML drops “${cut}” and the rest of the line as a comment. ${QUOTE}, or a space after the #`);
       if (tag === 'tag:yaml.org,2002:binary') add('Jetlab does not read !!binary as bytes');
       if (role === 'key' && source === '<<' && type === 'PLAIN')
         add('Jetlab does not merge fields with <<, and reads it as the name of a field');
@@ -39,6 +45,18 @@ export function spacedFields(document: Document.Parsed): { offset: number; text:
   visit(document, { Pair: (_, { key }) => void (isMap(key) && offsets.push(key.range?.[0] ?? 0)) });
   const text = `YAML reads these braces as a map in a map. Write a field in quotes, as in '{{id}}'`;
   return offsets.map((offset) => ({ offset, text }));
+}
+
+/**
+ * The word with `#` that follows an unquoted text, as in `Order #1`, or stands in place of a value, as in
+ * `colour: #fff`. `null` if there is none. People write a space after the `#` of a comment, and a number or a boolean
+ * is no start of a text.
+ */
+function cutWord({ type, value, range }: Scalar, written: string): string | null {
+  if (type !== 'PLAIN' || !range || (typeof value !== 'string' && range[1] > range[0])) return null;
+  const word = /[ \t]*(#[^\s#]\S*)/y;
+  word.lastIndex = range[1];
+  return word.exec(written)?.[1] ?? null;
 }
 
 const QUOTE = 'Put the whole value in quotes';

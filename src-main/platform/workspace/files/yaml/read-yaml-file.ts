@@ -1,8 +1,9 @@
-import { LineCounter, type Document, isCollection, isPair } from 'yaml';
+import { LineCounter, type Document } from 'yaml';
 import type { z } from 'zod';
 import { pastedYaml } from '#domain/text/pasted-text.ts';
 import { offsetsIn } from '#domain/yaml/parse-yaml.ts';
 import { parseTypedYaml } from '#domain/yaml/typed-yaml.ts';
+import { usesIn } from './alias-uses.ts';
 import { readAsWritten } from './as-written.ts';
 import { misreadText, spacedFields } from './misread-text.ts';
 import { respelledWords } from './respelled-words.ts';
@@ -24,7 +25,7 @@ export type ReadYaml<T> =
 type Refused = { file: null; problems: YamlProblem[] };
 
 /** A text that is parsed as YAML, but not yet checked against a schema. */
-export type YamlSyntax = { document: Document.Parsed; lines: LineCounter } | Refused;
+export type YamlSyntax = { document: Document.Parsed; lines: LineCounter; source: string } | Refused;
 
 export type YamlSource = string | YamlSyntax;
 
@@ -70,7 +71,7 @@ export function parseSyntax(given: string): YamlSyntax {
   const text = pastedYaml(given);
   if (text.length > MAX_CHARACTERS) return tooMuch(`The file is larger than ${MAX_CHARACTERS / 1000} kB`);
   const lines = new LineCounter();
-  return unlessTooDeep(() => ({ document: parseTypedYaml(text, lines), lines }));
+  return unlessTooDeep(() => ({ document: parseTypedYaml(text, lines), lines, source: text }));
 }
 
 /**
@@ -94,7 +95,7 @@ function unlessTooDeep<T>(read: () => T): T | Refused {
 }
 
 function checkDocument<T>(
-  { document, lines }: Exclude<YamlSyntax, Refused>,
+  { document, lines, source }: Exclude<YamlSyntax, Refused>,
   schema: z.ZodType<T>,
   check: (file: T, unknown: UnknownField[]) => Wrong[],
   remark: ((file: T, isWritten: IsWritten) => Wrong[]) | undefined,
@@ -128,10 +129,12 @@ function checkDocument<T>(
     );
   }
   const { raw, file } = read;
-  const unknown = unknownFields(schema, raw, file).map((field) => ({
-    ...field,
-    hasAnchor: hasAnchor(document.getIn(field.path, true)),
-  }));
+  const ignored = unknownFields(schema, raw, file);
+  const usesOf = usesIn(
+    document,
+    ignored.map(({ path }) => path),
+  );
+  const unknown = ignored.map((field) => ({ ...field, usesOf }));
   const wrong = check(file, unknown).map(({ path, text: message }) => problem(path, message));
   if (wrong.length > 0) return refused(wrong);
   if (remark === undefined) return { file, problems: [] };
@@ -142,7 +145,7 @@ function checkDocument<T>(
   ];
   const remarks = [
     ...doubts.map(({ path, text }) => problem(path, text)),
-    ...misreadText(document).map(({ offset, text }) => ({ ...at(offset), field: '', text })),
+    ...misreadText(document, source).map(({ offset, text }) => ({ ...at(offset), field: '', text })),
   ];
   return { file, problems: [], ...(remarks.length > 0 && { remarks: inOrder(remarks) }) };
 }
@@ -166,9 +169,4 @@ function refused(problems: YamlProblem[]): Refused {
 
 function inOrder(problems: YamlProblem[]): YamlProblem[] {
   return problems.toSorted((a, b) => a.line - b.line || a.column - b.column);
-}
-
-function hasAnchor(node: unknown): boolean {
-  if (isPair(node)) return hasAnchor(node.value);
-  return isCollection(node) && (node.anchor !== undefined || node.items.some(hasAnchor));
 }

@@ -10,8 +10,8 @@ export interface UnknownField {
   known: string[];
   /** The allowed name that the user probably meant; `null` if none is similar. */
   nearest: string | null;
-  /** Whether the field has a YAML anchor, through which known fields can use its content. */
-  hasAnchor?: boolean;
+  /** For the path of a value inside this field, the paths of the known fields that get it through an alias. */
+  usesOf?: (path: readonly PropertyKey[]) => (readonly PropertyKey[])[];
 }
 
 /** Finds the fields that the schema does not define, by comparing its input (`raw`) with its output (`kept`). */
