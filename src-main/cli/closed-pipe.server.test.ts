@@ -1,14 +1,26 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { jetstreamManager } from '@nats-io/jetstream';
+import { expect, test, vi } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
+import { ConfiguredServer } from '#broker/testing/index.ts';
+import { tempFolder } from '#core/testing/temp-folder.ts';
 import { CliLab } from './testing/run-cli.ts';
 
 const lab = forAllTests(async () => {
+  const config = tempFolder('jetlab-contexts-');
+  const contexts = join(config.path, 'nats/context');
+  mkdirSync(contexts, { recursive: true });
+  vi.stubEnv('XDG_CONFIG_HOME', config.path);
   const cli = await CliLab.up();
+  vi.unstubAllEnvs();
   await cli.json('stream', 'add', 'ORDERS', '--subjects', 'orders');
   await cli.json('pub', 'orders', 'one');
-  return { cli, [Symbol.asyncDispose]: () => cli[Symbol.asyncDispose]() };
+  const dispose = async (): Promise<void> => {
+    await cli[Symbol.asyncDispose]();
+    config[Symbol.dispose]();
+  };
+  return { cli, contexts, [Symbol.asyncDispose]: dispose };
 });
 
 /** Runs a command whose output nobody reads, and returns its exit code. */
@@ -39,3 +51,20 @@ test.for(['events --follow', 'logs --follow', 'messages ORDERS --follow', 'progr
   'jetlab %s ends with its reader',
   async (line) => expect(await withoutReader(...line.split(' '))).toBe(0),
 );
+
+test('consumer next fails if the server does not confirm its ack', async () => {
+  await using server = await ConfiguredServer.start(
+    'authorization { users: [{ user: a, password: a, permissions: { publish: { deny: ["$JS.ACK.>"] } } }] }',
+  );
+  const connection = await server.connect({ user: 'a', pass: 'a' });
+  const manager = await jetstreamManager(connection);
+  await manager.streams.add({ name: 'JOBS' });
+  await manager.consumers.add('JOBS', { durable_name: 'worker', ack_policy: 'explicit' });
+  for (const job of ['one', 'two']) await connection.request('JOBS', job);
+  const context = { url: `nats://127.0.0.1:${server.clientPort}`, user: 'a', password: 'a' };
+  writeFileSync(join(lab.contexts, 'noack.json'), JSON.stringify(context));
+  const next = ['consumer', 'next', 'JOBS', 'worker', '--ack', '--context', 'noack'];
+
+  expect(await lab.cli.run(...next)).toMatchObject({ code: 1, out: expect.stringContaining('not confirmed') });
+  expect(await withoutReader(...next)).toBe(1);
+});

@@ -45,8 +45,6 @@ export function addNextCommand(consumer: Command, cli: () => Cli): void {
     .option('--term', 'never deliver it again')
     .action((stream: string, name: string, options: Options) =>
       withLab(cli(), async (lab) => {
-        // Do not go on to take messages that nobody sees.
-        cli().interrupt.endWithReader();
         // Refuse a push consumer, because subscribing to it would receive all its messages at once.
         const { config } = await lab.host.call('consumer.get', { stream, name });
         if (config.deliver_subject) throw consumerError('consumer-pushes', { name, subject: config.deliver_subject });
