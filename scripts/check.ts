@@ -1,9 +1,9 @@
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { packageBin } from './console/package-bin.ts';
 import { runQuietly } from './console/run.ts';
 
 /*
- * All checks that do not run the app: types of every folder, lint, dead code, formatting. Runs and reports all of them,
+ * All checks that do not run the app: types of the source, lint, dead code, formatting. Runs and reports all of them,
  * even if the first one finds errors.
  */
 
@@ -15,20 +15,26 @@ interface Check {
 
 const root = join(import.meta.dirname, '..');
 /**
- * The folders to type-check. `broker` and `e2e` are not listed, because the checks of `src-main` and `scripts` cover
- * them.
+ * The projects to type-check; that of `src-main` covers `broker`. They leave out the tests. Editors and the linter read
+ * each folder's `tsconfig.json`, which has the tests too.
  */
-const TYPED = ['src-main', 'scripts', 'src-renderer', 'broker/domain', 'src-main/preload'];
+const TYPED = [
+  'src-main/tsconfig.source.json',
+  'scripts/tsconfig.source.json',
+  'src-renderer/tsconfig.source.json',
+  'broker/domain/tsconfig.json',
+  'src-main/preload/tsconfig.json',
+];
 
 /** The checks to run, the slowest first. */
 const checks: Check[] = [
   { name: 'lint', program: ['oxlint'], args: ['--deny-warnings'] },
-  ...TYPED.map((folder) => ({
-    name: `types ${folder}`,
+  ...TYPED.map((project) => ({
+    name: `types ${dirname(project)}`,
     program: ['typescript', 'tsc'] as [string, string],
     // Limits TypeScript to one checker thread, because each additional thread would infer the types of the contract
     // again.
-    args: ['-p', folder, '--checkers', '1'],
+    args: ['-p', project, '--checkers', '1'],
   })),
   { name: 'dead code', program: ['knip'], args: ['--no-progress'] },
   { name: 'formatting', program: ['oxfmt'], args: ['--check'] },
