@@ -136,7 +136,7 @@ export interface StreamContext {
 
 const MAX_CHANGES = 4;
 const MAX_STORAGE_LOSSES = 5;
-const NO_STREAM_LIST = 'not all streams could be listed with this login, or not in time';
+const NO_STREAM_LIST = 'the list of streams is incomplete: one did not answer in time, or this login may not list them';
 const CORE_ONLY = 'they get what is published or republished now, not what the stream stores or copies';
 
 /** The facts that a verdict shows below its findings. */

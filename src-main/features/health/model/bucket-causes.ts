@@ -198,7 +198,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
       const age = formatDuration(nanosFromWire(config.max_age ?? 0));
       return {
         severity: 'info',
-        cause: `${who} deletes each ${bucket === 'kv' ? 'key' : 'object'} ${age} after it was last written.${config.allow_msg_ttl === true ? ' A TTL of its own can only shorten that, unless it is never: then a restart can still delete it.' : ''}`,
+        cause: `${who} deletes each ${bucket === 'kv' ? `key ${age} after it was last written` : `chunk and each entry of an object ${age} after it was written`}.${config.allow_msg_ttl === true ? ' A TTL of its own can only shorten that, unless it is never: then a restart can still delete it.' : ''}`,
         evidence: toFigures({ TTL: age }),
         effect: `What nobody writes again disappears, and readers do not find it.${(config.subject_delete_marker_ttl ?? 0) > 0 ? '' : ' Watchers are not notified, because the bucket has no subject_delete_marker_ttl.'}`,
         ways: [advice('Write it again before that, or raise the TTL')],

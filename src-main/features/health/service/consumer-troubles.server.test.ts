@@ -442,3 +442,11 @@ test('a diagnosis does not take the probe of another one for a client', async ()
   expect(warnings(await watching)).toEqual(warnings(other));
   expect(said(await watching)).not.toContain('Clients ask');
 });
+
+test('a pinned client that has left is named', async () => {
+  const pinning = { priority_policy: 'pinned_client', priority_timeout: 600e9 } as const;
+  const consumer = await make('LEFT', {}, { ...pinning, priority_groups: ['g'] }, 3);
+  for await (const message of await consumer.fetch({ max_messages: 1, group: 'g' })) await message.ackAck();
+
+  expect(said(await whyConsumer('LEFT'))).toContain('one pinned client only. 2 messages wait');
+});

@@ -25,14 +25,19 @@ export const pinned: Rule<ConsumerCase> = {
   judge(context) {
     const group = context.second.priority_groups.find((group) => (group.pinned_client_id ?? '') !== '');
     const isWaiting = isHeldBack(context);
-    // Report only if another client seems to be waiting. A single waiting pull request may be that of the pinned client
-    // itself.
-    if (group === undefined || (!isWaiting && context.second.num_waiting < 2)) return null;
+    const isIdle = context.second.num_pending > 0 && !isAsked(context);
+    // A single waiting pull request may be that of the pinned client itself.
+    if (group === undefined || (!isWaiting && !isIdle && context.second.num_waiting < 2)) return null;
+    const state = isWaiting
+      ? ', and the waiting requests get nothing'
+      : isIdle
+        ? `. ${waiting(context.second.num_pending)}, and no request of that client does`
+        : '';
     const { stream, consumer } = context;
     const on = { stream, consumer, group: group.group };
     return {
       severity: isWaiting ? 'warning' : 'info',
-      cause: `The group ${group.group} delivers to one pinned client only${isWaiting ? ', and the waiting requests get nothing' : ''}.`,
+      cause: `The group ${group.group} delivers to one pinned client only${state}.`,
       since: timeOf(group.pinned_ts),
       evidence: [
         { label: 'pinned_client_id', value: group.pinned_client_id ?? '' },

@@ -39,7 +39,7 @@ export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'st
 
 /** Names the newest purge, deletion or loss of storage that Jetlab saw; `null` if it saw none. */
 export function describeLastRemoval(changes: readonly RecentChange[], now: number): string | null {
-  const last = changes.find(({ kind }) => REMOVALS.has(kind));
+  const last = changes.find(({ kind, isLastReplica }) => REMOVALS.has(kind) && isLastReplica !== false);
   return last === undefined ? null : `Jetlab saw this ${formatUptime(now - last.at)} ago: ${last.text}`;
 }
 
