@@ -10,14 +10,12 @@ import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { ANSWER_MS } from './servers.ts';
-import { checkSourceStart, originSeqOf } from './source-start.ts';
+import { checkSourceStart, originSeqOf, SKEW_MS } from './source-start.ts';
 
 const MAX_ORIGINS = 10;
 const MAX_FILTERS = 10;
 /** How many of a stream's newest messages to read when looking for the last one that it sourced from a given origin. */
 const MAX_READ = 20;
-/** How far the clocks of a stream and of its origin may differ. */
-const SKEW_MS = 5_000;
 
 type Servers = Pick<AccountSession, 'api'>;
 
@@ -111,11 +109,11 @@ async function comparedByMessages(
     !(Date.parse(newest.time) < Date.parse(from.opt_start_time ?? ''));
   if (!isWanted) return { origin, position, lacks: false };
   if (position !== null && position >= newest.seq) {
-    if (isMirror || Date.parse(copy.created) >= Date.parse(created)) return { origin, position, lacks: false };
+    if (isMirror) return { origin, position, lacks: false };
     const [oldest = newest] = await read((filter) => ({ seq: Math.max(1, startSeq), next_by_subj: filter }));
-    const start = await checkSourceStart(account, copy, from, { oldest, created });
+    const start = await checkSourceStart(account, copy, from, { servers: there, oldest, created });
     if (start === 'skipped') return { origin: { ...origin, differsAt: oldest.seq }, position, lacks: null };
-    return { origin, position, lacks: start === 'copied' ? false : null };
+    return { origin, position, lacks: start === 'unknown' ? null : false };
   }
   if (position === null) return { origin, position, lacks: null };
   // Find the next message that the stream should copy from the origin. If the mirror or source has `opt_start_time` and

@@ -7,8 +7,20 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 import { startOf } from '../model/balance/stream-balance.ts';
 import { idOf } from './message-ids.ts';
 
-/** How many messages to read on each side of the origin's creation. */
+/** How many messages to read on each side of the origin's new beginning. */
 const MAX_READ = 20;
+/** How far the clocks of a stream and of its origin may differ. */
+export const SKEW_MS = 5_000;
+/** How far they differ if they are synchronized. */
+const USUAL_SKEW_MS = 100;
+
+type Servers = Pick<AccountSession, 'api'>;
+
+interface Origin {
+  servers: Servers;
+  oldest: StoredMessage;
+  created: string;
+}
 
 /** The sequence that a sourced message had in the origin `from`; `null` if it came from elsewhere. */
 export function originSeqOf({ headers }: StoredMessage, from: StreamSource): number | null {
@@ -18,50 +30,83 @@ export function originSeqOf({ headers }: StoredMessage, from: StreamSource): num
 }
 
 /**
- * For a stream that is older than its origin, checks whether it has sourced the origin's oldest message. It may have
- * skipped that message: if the origin was recreated, nats-server 2.10 continues at the sequence that the source had
- * reached in the deleted origin.
+ * Checks whether a source has skipped the first messages of an origin whose sequences began again. It then goes on at
+ * the sequence that it had reached: after the origin lost its storage, and on nats-server 2.10 also after the origin
+ * was created again. Returns `null` if nothing shows that the origin began again.
  *
- * @param origin the origin's oldest message that the source should copy, and the origin's creation time
+ * @param origin the API that reaches the origin, its oldest message that the source should copy, and its creation time
  */
 export async function checkSourceStart(
-  account: Pick<AccountSession, 'api'>,
+  account: Servers,
   copy: StreamDetail,
   from: StreamSource,
-  { oldest, created }: { oldest: StoredMessage; created: string },
-): Promise<'copied' | 'skipped' | 'unknown'> {
-  const { config } = copy;
+  origin: Origin,
+): Promise<'copied' | 'skipped' | 'unknown' | null> {
+  const isYounger = Date.parse(origin.created) > Date.parse(copy.created);
+  if (originsIn(copy.config).filter(({ name }) => name === from.name).length > 1) return isYounger ? 'unknown' : null;
+  const afterLoss = await checkAfterLoss(account, copy, from, origin);
+  if (!isYounger || afterLoss === 'skipped') return afterLoss;
+  const afterCreation = await checkAfterCreation(account, copy, from, origin);
+  return afterCreation === 'copied' ? (afterLoss ?? 'copied') : afterCreation;
+}
+
+/**
+ * An origin that loses its storage keeps its creation time. It shows only in a message that the stream copied before
+ * the origin stored its present message of that sequence.
+ */
+async function checkAfterLoss(account: Servers, copy: StreamDetail, from: StreamSource, { servers, oldest }: Origin) {
+  const since = await firstStoredSince(account, copy, Date.parse(oldest.time));
+  const before = await nearestOf(account, copy, from, since - 1, -1);
+  if (before === null || before.originSeq < oldest.seq) return null;
+  const present = await readFromLeader(servers, from.name, { seq: before.originSeq });
+  const earlierMs = Date.parse((present ?? oldest).time) - Date.parse(before.message.time);
+  // A counter stream stores its own total in place of the origin's payload.
+  const canCompare = present !== null && copy.config.allow_msg_counter !== true;
+  const isOther = earlierMs > SKEW_MS || (canCompare && !Buffer.from(present.data).equals(before.message.data));
+  if (!isOther && earlierMs < USUAL_SKEW_MS) return null;
+  const after = await nearestOf(account, copy, from, since, 1);
+  if (after !== null && after.originSeq <= oldest.seq) return 'copied';
+  return isOther && (after !== null || since > copy.state.last_seq) ? 'skipped' : 'unknown';
+}
+
+async function checkAfterCreation(
+  account: Servers,
+  copy: StreamDetail,
+  from: StreamSource,
+  { oldest, created }: Origin,
+) {
   // Take the earlier of the two times, because a restored origin has a creation time later than its messages.
   const since = await firstStoredSince(account, copy, Math.min(Date.parse(created), Date.parse(oldest.time)));
   // If the stream had stored nothing by then, it cannot have sourced from an earlier origin.
-  if (since <= startOf(config)) return 'copied';
-  if (originsIn(config).filter(({ name }) => name === from.name).length > 1) return 'unknown';
-  /**
-   * Searches from `first` in the direction `step` for a message sourced from this origin, and returns its origin
-   * sequence. Returns `null` if the search reaches a deleted message or `MAX_READ` first.
-   */
-  const nearest = async (first: number, step: 1 | -1): Promise<number | null> => {
-    for (let seq = first; seq > 0 && Math.abs(seq - first) < MAX_READ; seq += step) {
-      const message = await readFromLeader(account, config.name, { seq });
-      const found = message && originSeqOf(message, from);
-      if (message === null || found !== null) return found;
-    }
-    return null;
-  };
-  const after = await nearest(since, 1);
+  if (since <= startOf(copy.config)) return 'copied';
+  const after = await nearestOf(account, copy, from, since, 1);
   if (after === null) return 'unknown';
-  if (after <= oldest.seq) return 'copied';
+  if (after.originSeq <= oldest.seq) return 'copied';
   // The message may be missing for another reason: the source's start time excludes it, or its id was a duplicate.
   if (from.opt_start_time || idOf(oldest.headers)) return 'unknown';
-  const before = await nearest(since - 1, -1);
-  return before !== null && before >= oldest.seq ? 'skipped' : 'unknown';
+  const before = await nearestOf(account, copy, from, since - 1, -1);
+  return before !== null && before.originSeq >= oldest.seq ? 'skipped' : 'unknown';
+}
+
+/**
+ * Searches from `first` in the direction `step` for a message that was sourced from this origin. Returns `null` if the
+ * search reaches a deleted message or `MAX_READ` first.
+ */
+async function nearestOf(account: Servers, { config }: StreamDetail, from: StreamSource, first: number, step: 1 | -1) {
+  for (let seq = first; seq > 0 && Math.abs(seq - first) < MAX_READ; seq += step) {
+    const message = await readFromLeader(account, config.name, { seq });
+    if (message === null) return null;
+    const originSeq = originSeqOf(message, from);
+    if (originSeq !== null) return { message, originSeq };
+  }
+  return null;
 }
 
 /**
  * Returns the sequence after the last stored message that is older than `time`. Uses a binary search, because
  * nats-server 2.10 cannot read by time.
  */
-async function firstStoredSince(account: Pick<AccountSession, 'api'>, { config, state }: StreamDetail, time: number) {
+async function firstStoredSince(account: Servers, { config, state }: StreamDetail, time: number) {
   if (Date.parse(state.first_ts) >= time) return state.first_seq;
   let [low, high] = [Math.max(1, state.first_seq), state.last_seq + 1];
   while (low < high) {

@@ -74,7 +74,7 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number, c
       severity: 'critical',
       cause: copy.isMirror
         ? `Message ${origin.differsAt} of ${lower(stream)} is another one than message ${origin.differsAt} of its origin ${name}: ${name} was created again, or has lost its messages.`
-        : `${stream} has skipped message ${origin.differsAt} of its origin: ${name} was created again.`,
+        : `${stream} has skipped message ${origin.differsAt} of its origin: ${name} was created again, or has lost its messages.`,
       evidence,
       effect: copy.isMirror
         ? 'It has messages of the earlier stream, and lacks those that have the same sequences now.'
@@ -87,11 +87,14 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number, c
     return {
       cause: `The last message that ${lower(stream)} has from its origin is of an earlier ${name}: ${name} was created again, or has lost messages.${lacks}`,
       evidence: { ...evidence, 'Copied up to': `${origin.earlierSeq} of the earlier ${name}` },
-      effect: `A source can go on after sequence ${formatCount(origin.earlierSeq)}, as on nats-server 2.10. It then never copies the messages up to there.`,
-      ways: [
-        'Ask again in a minute: a newer server can begin again by itself',
-        `If it does not: ${startOver(stream, name).replace(/^\w/, (first) => first.toLowerCase())}`,
-      ],
+      effect: `A source can go on after sequence ${formatCount(origin.earlierSeq)}. It then never copies the messages up to there.`,
+      // A server notices a new origin by its creation time, which a loss of storage does not change.
+      ways: origin.isYounger
+        ? [
+            'Ask again in a minute: a server newer than 2.10 can begin again by itself',
+            `If it does not: ${startOver(stream, name).replace(/^\w/, (first) => first.toLowerCase())}`,
+          ]
+        : [startOver(stream, name)],
     };
   }
   const isLate = copy.lacks ? copy.lacks.forMs > LATE_MS : copy.lacks === null && copy.lag > MAX_LAG;
@@ -185,11 +188,17 @@ function reconnectRemedies({ name, origin }: CopyFacts): Trouble['ways'] {
   ];
 }
 
-function evidenceOf({ name, origin, position, lag, activeMs, error }: CopyFacts): Trouble['evidence'] {
+/** The last sequence that a copy has of its origin. A mirror reports the one before its start as its own last. */
+export function copiedUpTo({ position, startSeq }: CopyFacts): number | null {
+  return position !== null && position < startSeq ? 0 : position;
+}
+
+function evidenceOf(copy: CopyFacts): Trouble['evidence'] {
+  const { name, origin, lag, activeMs, error } = copy;
   return {
     ...(origin.at === 'told' ? { [`last_seq of ${name}`]: origin.last_seq } : {}),
     ...(origin.at === 'told' && origin.isYounger ? { [`${name} was created or restored`]: 'after this copy' } : {}),
-    'Copied up to': position ?? 'unknown',
+    'Copied up to': copiedUpTo(copy) ?? 'unknown',
     lag,
     'Last contact': activeMs === null ? 'none under its present leader' : `${formatUptime(activeMs)} ago`,
     ...(error === null ? {} : { error }),

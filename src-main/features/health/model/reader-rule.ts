@@ -4,7 +4,7 @@ import { diagnosis, duration } from '#features/diagnosis/model/format.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import type { StreamCase, StreamReader } from './stream-case.ts';
 
-/** The maximum number of consumers that a remedy suggests diagnosing. */
+/** The maximum number of consumers or origins that get a remedy of their own. */
 export const MAX_ASKED = 3;
 
 /** Returns the remedy that diagnoses one consumer. */

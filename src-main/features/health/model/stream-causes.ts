@@ -1,4 +1,4 @@
-import { notChecked, ruledOut, toFigures } from '#domain/check-result.ts';
+import { ruledOut, toFigures } from '#domain/check-result.ts';
 import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
@@ -12,7 +12,7 @@ import {
 import { describeCopiedBy, namesOfCopying, unlessCopied } from '#features/diagnosis/model/copied-by.ts';
 import { isDamaged } from '#features/diagnosis/model/damaged.ts';
 import { lastEmptying, lastRestart } from '#features/diagnosis/model/emptied.ts';
-import { advice, command } from '#features/diagnosis/model/format.ts';
+import { advice } from '#features/diagnosis/model/format.ts';
 import { editStream } from '#features/diagnosis/model/publish/facts.ts';
 import { acksRemedy } from '#features/diagnosis/model/publish/stored.ts';
 import {
@@ -25,39 +25,11 @@ import {
   states,
 } from '#features/diagnosis/model/replicas.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
-import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { causeOf } from './check.ts';
 import { tooFewReplicas } from './checks/quorum.ts';
-import { COMPARE_IDS, compareCopy, dropsReusedIds } from './compare-copy.ts';
-import { LASTING_MS } from './share.ts';
+import { COPY_RULES, startsLater } from './copy-causes.ts';
+import { MAX_ASKED } from './reader-rule.ts';
 import { lower, type StreamCase } from './stream-case.ts';
-
-const MAX_ASKED = 3;
-
-/**
- * Returns the problems that the stream has with each origin that it mirrors or sources. A newly created stream is not
- * reported as having no contact, because its first contact takes a moment.
- */
-function copyTroubles({ who, copies, stream, now }: StreamCase) {
-  const isNew = now - Date.parse(stream.created) < LASTING_MS;
-  return copies.flatMap((copy) => {
-    const isConnecting = isNew && copy.activeMs === null && copy.error === null;
-    return (
-      compareCopy(who, isConnecting ? { ...copy, activeMs: 0 } : copy, LASTING_MS, {
-        config: stream.config,
-        leader: stream.cluster.leader,
-      }) ?? []
-    );
-  });
-}
-
-/**
- * Whether the filters of a mirror or source seem to match nothing: the origin has messages but none matches, and no
- * message is known to have been copied.
- */
-function takesNothing({ origin, filters, position }: CopyFacts): boolean {
-  return origin.at === 'told' && origin.messages > 0 && origin.isMatched === false && filters.length > 0 && !position;
-}
 
 /** The diagnosis rules about the stream itself, and about its mirror and sources. Several can apply at once. */
 export const STREAM_RULES: readonly Rule<StreamCase>[] = [
@@ -160,70 +132,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       };
     },
   },
-  {
-    code: 'stream.copy-differs',
-    isFor: (streamCase) =>
-      streamCase.copies.length > 0 &&
-      (copyTroubles(streamCase).length > 0 || streamCase.copies.every(({ lacks }) => lacks !== null)),
-    judge(streamCase) {
-      const [first, ...more] = copyTroubles(streamCase);
-      const { copies } = streamCase;
-      const positions = Object.fromEntries(
-        copies.map(({ name, position }) => [`${name} copied up to`, position ?? 'its end']),
-      );
-      const isWhole = copies.every((copy) => copy.lacks === false && copy.error === null && !takesNothing(copy));
-      return first
-        ? causeOf({ ...first, effect: [first.effect, ...more.map(({ cause }) => cause)].join(' ') }, 'warning')
-        : isWhole
-          ? ruledOut('No origin has a message for it beyond its position.', positions)
-          : null;
-    },
-  },
-  {
-    code: 'stream.copy-matches-nothing',
-    isFor: (streamCase) => copyTroubles(streamCase).length === 0,
-    judge({ who, copies }) {
-      const idle = copies.filter(takesNothing);
-      if (idle.length === 0) return null;
-      return {
-        // Only `info`, because the filter may be correct and matching messages may be published later.
-        severity: 'info',
-        cause: idle.map(({ name, filters }) => `No message stored in ${name} matches ${filters.join(', ')}.`).join(' '),
-        evidence: [],
-        effect: `${who} copies only what matches.`,
-        ways: idle
-          .slice(0, MAX_ASKED)
-          .map(({ name }) => command(`Compare the filter with the subjects in ${name}`, 'messages', name)),
-      };
-    },
-  },
-  {
-    code: 'stream.copy-unknown',
-    isFor: (streamCase) => streamCase.copies.length > 0 && copyTroubles(streamCase).length === 0,
-    judge({ who, copies, stream: { config }, background }) {
-      const unsure = copies.filter(({ lacks }) => lacks === null);
-      if (unsure.length === 0) return null;
-      const because = ({ origin }: CopyFacts): string =>
-        origin.at === 'unknown'
-          ? origin.because
-          : `${origin.at === 'told' ? `it is at sequence ${origin.last_seq}, and ` : ''}Jetlab could not compare their messages`;
-      return {
-        severity: 'info',
-        cause: `Whether ${lower(who)} has all messages of ${formatFew(unsure.map(({ name }) => name))} is unknown.`,
-        evidence: unsure.map((item) => ({ label: item.name, value: `lag ${item.lag}; ${because(item)}` })),
-        effect: 'Its own lag does not show that: it is 0 without contact too.',
-        ways: dropsReusedIds(config) && background.newest?.withId ? [advice(COMPARE_IDS)] : [],
-      };
-    },
-  },
-  {
-    code: 'stream.origin-unread',
-    judge({ copies }) {
-      const names = copies.filter(({ origin }) => origin.at === 'unknown').map(({ name }) => name);
-      if (names.length === 0) return null;
-      return notChecked(`Whether it can copy from ${formatFew(names)}`, 'Jetlab could not read the origin');
-    },
-  },
+  ...COPY_RULES,
   {
     code: 'stream.no-ack',
     isFor: ({ stream }) => (stream.config.subjects ?? []).length > 0,
@@ -321,12 +230,14 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.quiet',
     judge({ who, bucket, stream: { config, state }, flow, background, copies }) {
-      const came = state.last_seq - flow.first.last_seq;
+      // A mirror's last sequence also jumps to its start, without a message.
+      const came = state.last_seq - Math.max(flow.first.last_seq, startOfFlow(flow) - 1);
       if (came > 0) return ruledOut('New messages arrive.', { [`in ${formatLength(flow.apartMs)}`]: came });
       // Report only a stream whose sequence has never advanced or was reset. For other streams, the balance shows the
       // time of the last write. Skip a stream that a wipe or a restart emptied, because other rules report it.
       const past = { flow, background };
-      if (state.last_seq >= startOfFlow(flow) || lastEmptying(past) || lastRestart(past)) return null;
+      if (state.last_seq >= startOfFlow(flow) || lastEmptying(past) || lastRestart(past) || copies.some(startsLater))
+        return null;
       const isCopy = copies.length > 0;
       const subjects = (config.subjects ?? []).join(', ') || 'none';
       const what = bucket === null ? 'message' : bucket === 'kv' ? 'key' : 'object';

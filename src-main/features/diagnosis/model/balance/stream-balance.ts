@@ -152,10 +152,11 @@ export function streamBalance(flow: StreamFlow, now: number, isDamaged = false):
   const by = `possibly ${removers.length === 0 ? 'purged, deleted, or by an earlier limit' : `by ${removers.join(', ')}, a purge or a deletion`}`;
   const where = between === 0 || between === gone ? '' : ` (${formatCount(between)} after the first stored one)`;
   const lately = (count: number): string => `${count === 0 ? 'none' : formatCount(count)} in ${formatLength(apartMs)}`;
+  const copied = came === 0 && start > 1 ? `nothing, it begins at sequence ${start}` : `sequence ${second.last_seq}`;
   return [
     {
       label: config.mirror == null ? 'Came in' : 'Copied up to',
-      value: `${config.mirror == null ? `${formatCountOf(came, 'message')} by its sequences` : `sequence ${second.last_seq}`}${last}; ${lately(came - before.came)}`,
+      value: `${config.mirror == null ? `${formatCountOf(came, 'message')} by its sequences` : copied}${last}; ${lately(came - before.came)}`,
     },
     { label: 'Stored', value: `${formatCount(second.messages)}${range}, ${formatBytes(second.bytes)}` },
     {

@@ -3,7 +3,7 @@ import type { StreamSource } from '#domain/stream/config/schema.ts';
 import { storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { originsIn, ownFacts, type CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { inconclusive, ofStreams, passes, unchecked, type Check, type Trouble } from '../check.ts';
-import { compareCopy } from '../compare-copy.ts';
+import { compareCopy, copiedUpTo } from '../compare-copy.ts';
 import { LASTING_MS } from '../share.ts';
 import { streamIn, type StreamSnapshot, type View } from '../view.ts';
 
@@ -35,7 +35,7 @@ export const streamCopies: Check = {
         unsure.origin.at === 'unknown' ? unsure.origin.because : 'the counters do not show how far it has copied',
       );
     return passes(
-      Object.fromEntries(copies.map((copy) => [copy.name, `copied up to ${copy.position ?? 0}, lag ${copy.lag}`])),
+      Object.fromEntries(copies.map((copy) => [copy.name, `copied up to ${copiedUpTo(copy) ?? 0}, lag ${copy.lag}`])),
     );
   }),
 };
