@@ -8,10 +8,11 @@ import { assumed, assumedWildcard } from './remark.ts';
 const CODE =
   /^\s*(?:(?:export|public|private|internal|protected|static|final|readonly|pub|abstract|sealed|data)\s+)*(?:const|let|var|val|enum|class|interface|object|struct|static|String|package|func|def|type)\b[^\n]*(?:[={(;]|$)/m;
 /**
- * Matches the definition of a string constant in Python or Ruby, such as `TOPIC = "a"`. A shell variable has no spaces
- * around the `=`.
+ * Matches a definition without a keyword: a constant of Python or Ruby such as `TOPIC = "a"`, a list or a map of texts,
+ * or the exports of CommonJS. A shell variable has no spaces around the `=`.
  */
-const CONSTANT = /^[A-Z][A-Z\d_]*(?:: \w+)? = f?["']/m;
+const CONSTANT =
+  /^[A-Z][A-Z\d_]*(?:: \w+)? = f?["']|^\w+(?:: [\w[\], .]+)? = [[({]\s*(?:\w+: )?f?["']|^(?:module\.)?exports\b[\w.]* = /m;
 /**
  * Matches a Python function. In a file that has one, a line that begins with `#` is a comment, not a Markdown heading.
  */
@@ -31,6 +32,11 @@ const LOADS = /^\s*(?:import|from|package|using|use|require|#include|namespace)\
 const COMMENT = /^\s*(?:\/[/*]|\*\s|#\s|--\s)/;
 /** Matches a docstring or a block comment that begins its line. */
 const DOCUMENTATION = /^[ \t]*(?:[ru]?("""|''')(?![ \t]*[),;])[^]*?\1|\/\*[^]*?(?:\*\/|(?![^])))|("""|''')[^]*?\2/gm;
+/**
+ * Matches a block comment after code, and captures it. Also matches strings and line comments, because `/*` in them
+ * begins no comment.
+ */
+const BLOCK_COMMENT = /(["'`])(?:(?!\1)[^\\\n]|\\.)*\1|(?:\/\/|(?<!\S)#).*|(\/\*[^]{0,20000}?\*\/)/g;
 /**
  * Matches an identifier in which "subject" has another meaning, as for a mail or a certificate, or that names a
  * setting.
@@ -66,11 +72,7 @@ export const importSourceCode: ImportFormat = (source) => {
   if (!isProgram || OTHER.test(source.text) || !(CODE.test(source.text) || CONSTANT.test(source.text))) return null;
   if (/^#{1,6}\s/m.test(source.text) && !PYTHON.test(source.text)) return null;
   const found = new Found();
-  // `DOCUMENTATION` also matches a triple-quoted string that begins in the middle of a line, so that its closing quotes
-  // are not mistaken for the start of a docstring. Keep such a string.
-  const code = source.text.replaceAll(DOCUMENTATION, (match, _, inLine?: string) =>
-    inLine === undefined ? match.replaceAll(/.+/g, '') : match,
-  );
+  const code = withoutBlockComments(source.text);
   const constants = new Set(Array.from(code.matchAll(/\b(\w+)(?:: ?\w+)? *:?= *f?["'`]/g), ([, name]) => name));
   const continued = new Set(Array.from(code.matchAll(CONTINUED), ([, added, filled]) => added ?? filled));
   const around: { depth: number; isAbout: boolean }[] = [];
@@ -161,6 +163,16 @@ export const importSourceCode: ImportFormat = (source) => {
   found.addUnnamedLines(source.text);
   return found.imported('Names in source code', source.name);
 };
+
+/** Empties the docstrings and block comments of a text, and keeps its lines. */
+function withoutBlockComments(text: string): string {
+  const emptied = (comment: string): string => comment.replaceAll(/.+/g, '');
+  // `DOCUMENTATION` also matches a triple-quoted string that begins in the middle of a line, so that its closing quotes
+  // are not mistaken for the start of a docstring. Keep such a string.
+  return text
+    .replaceAll(DOCUMENTATION, (match, _, inLine?: string) => (inLine === undefined ? emptied(match) : match))
+    .replaceAll(BLOCK_COMMENT, (match, _, comment?: string) => (comment === undefined ? match : emptied(comment)));
+}
 
 /** Joins strings that a program adds up: `"a" + ".b"` becomes `"a.b"`, and `"a." + id + ".b"` becomes `"a.*.b"`. */
 function withJoinedStrings(line: string): string {

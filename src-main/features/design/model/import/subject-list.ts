@@ -16,6 +16,9 @@ const PLAIN = /^(?![\d.]+$)[\w.*#{}-]+$/;
 /** Matches an option of a command. A line that has one is not a subject name. */
 const OPTION = /\s--?[a-z]/i;
 
+/** Matches the assignment of a list or a map. Its commas do not separate plain names. */
+const ASSIGNS_LIST = /=\s*[[({]\s*["']/;
+
 interface ListedName {
   line: number;
   name: string;
@@ -44,6 +47,7 @@ export const importSubjectList: ImportFormat = (source) => {
   const isTitled =
     entries.length === 1 && entries.every(([key, value]) => saysSubjects(key) && typeof value === 'string');
   if (typeof document === 'object' && !isList && !isTitled && !isDescribed(document)) return null;
+  if (!isList && ASSIGNS_LIST.test(source.text)) return null;
   const names: ListedName[] = isList
     ? document.map((name, at) => ({ name, line: source.lineOf(document, at) ?? 1, remark: '' }))
     : namesIn(source.text);

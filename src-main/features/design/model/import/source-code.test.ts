@@ -1,0 +1,48 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { read } from './testing/read-import.ts';
+
+/** Ways to define a list of subjects: the text before the items, one item, and the text after them. */
+const FORMS: [before: string, item: (name: string, subject: string) => string, after: string][] = [
+  ['export enum Subjects {', (name, subject) => `${name} = '${subject}',`, '}'],
+  ['export const subjects = {', (name, subject) => `${name}: '${subject}',`, '};'],
+  ['module.exports = {', (name, subject) => `${name}: '${subject}',`, '};'],
+  ['package x\nvar Subjects = []string{', (_, subject) => `"${subject}",`, '}'],
+];
+const SUBJECTS = ['orders.created', 'orders.paid', 'orders.sent'];
+const subjectsOf = (text: string) => read(text, 'subjects').design.subjects.map(({ subject }) => subject);
+
+test('block comments hide no subject, and add none, wherever they stand', () => {
+  const gap = fc.constantFrom(
+    ' ',
+    '\n  ',
+    ' /* since 2.0 */ ',
+    " /* it's old */\n  ",
+    ' /* OLD = "old.one",\n  "old.two", */ ',
+  );
+  fc.assert(
+    fc.property(fc.constantFrom(...FORMS), fc.array(gap, { minLength: 3, maxLength: 3 }), (form, gaps) => {
+      const [before, item, after] = form;
+      const items = SUBJECTS.map((subject, at) => `${gaps[at]}${item(`NAME_${at}`, subject)}`);
+
+      expect(subjectsOf(`${before}${items.join('')}\n${after}\n`)).toEqual(SUBJECTS);
+    }),
+  );
+});
+
+test('a wildcard after a slash begins no comment', () => {
+  expect(subjectsOf('const TopicA = "a/*"\nconst TopicB = "b.x"\nconst TopicC = "*/c"\n')).toEqual([
+    'a.*',
+    'b.x',
+    '*.c',
+  ]);
+});
+
+test.each([
+  'SUBJECTS = ["orders.created", "orders.paid"]\n',
+  'subjects = ("orders.created", "orders.paid")\n',
+  'SUBJECTS: list[str] = [\n    "orders.created",\n    "orders.paid",\n]\n',
+  'SUBJECTS = {\n    "created": "orders.created",\n    "paid": "orders.paid",\n}\n',
+])('the list %j of Python has both subjects', (text) => {
+  expect(subjectsOf(text)).toEqual(['orders.created', 'orders.paid']);
+});
