@@ -38,6 +38,7 @@ import {
   withoutCapture,
   withoutQuotes,
   withoutSubshells,
+  withoutSubstitutedTool,
   type ScriptLine,
 } from './shell-words.ts';
 
@@ -129,19 +130,29 @@ class ScriptReader {
     if (items !== undefined) return this.#assignArray(variable, items);
     this.#hasOtherShell ||= /sh\b.*<</.test(text);
     const operators = operatorsIn(text);
-    for (const [at, quoted] of quotedCommandsOf(text).entries())
-      if (quoted.length > 0) this.#readCommand(quoted, operators[at], { ...source, text });
+    const earlier: string[] = [];
+    for (const [at, quoted] of quotedCommandsOf(text).entries()) {
+      if (quoted.length === 0) continue;
+      const { words, captured } = withoutCapture(quoted);
+      this.#readCommand(withoutSubstitutedTool(words, earlier), captured, operators[at], { ...source, text });
+      earlier.push(...words);
+    }
     const opened = this.#hereScript === undefined ? hereScriptOf(text) : undefined;
     if (opened !== undefined) this.#hereScript = { ...opened, outer: new Map(variables) };
     this.#flow.endLine(text);
   }
 
-  #readCommand(quoted: string[], operator: string | undefined, source: ScriptLine): void {
+  /** @param captured the variable that gets the command's output */
+  #readCommand(
+    quoted: readonly string[],
+    captured: string | undefined,
+    operator: string | undefined,
+    source: ScriptLine,
+  ): void {
     const flow = this.#flow;
     const before = flow.isInLoop ? new Map(this.#scope.variables) : null;
-    const { words: uncaptured, captured } = withoutCapture(quoted);
     if (captured !== undefined) this.#forget(captured);
-    const { words: written, begins, ends } = withoutSubshells(uncaptured, flow.openSubshells);
+    const { words: written, begins, ends } = withoutSubshells(quoted, flow.openSubshells);
     if (begins > 0) flow.beginSubshell();
     const { words, isConditional } = flow.beginCommand(this.#unquote(written));
     const statement: Statement = {

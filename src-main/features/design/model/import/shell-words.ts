@@ -173,6 +173,32 @@ export function withoutCapture(written: readonly string[]): { words: readonly st
   return { words: written.with(at, start), captured };
 }
 
+/** Matches a word that is the name of a tool whose commands Jetlab imports, also directly after `$(`. */
+const TOOL = /(?:^|[/(`])(?:nats|rpk|kafka-topics(?:\.sh)?)$/;
+
+/**
+ * Drops the arguments of a tool that runs inside `$(…)` or backticks, as in `A=$(docker exec box nats …)`. The import
+ * does not follow such a tool, and its last word would end with the `)`.
+ *
+ * @param earlier the quoted words of the line's earlier commands, in which the substitution can begin
+ */
+export function withoutSubstitutedTool(written: readonly string[], earlier: readonly string[]): readonly string[] {
+  const at = written.findIndex(
+    (word, index) => TOOL.test(word) && endsInSubstitution([...earlier, ...written.slice(0, index + 1)].join(' ')),
+  );
+  return at < 0 ? written : written.slice(0, at + 1);
+}
+
+function endsInSubstitution(text: string): boolean {
+  const code = text.replaceAll(QUOTED, '');
+  const open: string[] = [];
+  for (const [mark] of code.matchAll(/\$?\(|\)/g)) {
+    if (mark === ')') open.pop();
+    else open.push(mark);
+  }
+  return open.includes('$(') || code.split('`').length % 2 === 0;
+}
+
 /** For each command that `commandsOf` finds in a line, the operator that follows it, such as `&&`. */
 export function operatorsIn(text: string): string[] {
   return [...text.matchAll(TOKEN)].flatMap(([, end]) => end ?? []);

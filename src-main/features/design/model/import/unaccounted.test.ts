@@ -18,6 +18,9 @@ test.each([
   [2, 'stream add B', `${A}LATER="${B}"`],
   [2, 'stream add B', `${A}CMD ["nats", "stream", "add", "B"]`],
   [1, 'stream add B', `for s in A C; do nats stream add $s --subjects $s.x; done; n stream add B`],
+  [2, 'stream add B', `for s in a c; do nats stream add "\${s^^}"; done\nb() { ${B}; }\n${A}echo b`],
+  [2, 'consumer add A', `for c in x y; do nats consumer add A $c --pull; done\nn consumer add A z\n${A}`],
+  [2, 'stream add B', `nats stream add BB --subjects a.x\nn stream add B`],
   [2, '$JS.API.STREAM.CREATE', `${A}nats req '$JS.API.STREAM.CREATE.B' '{}'`],
   [5, 'stream edit A', compose('command: [nats, stream, edit, A]')],
   [6, 'kv edit B', compose('args:\n      - kv\n      - edit\n      - B')],
@@ -152,4 +155,22 @@ test('the request for a consumer is read without an ack policy', () => {
   const { consumers } = read('{"stream_name":"E","config":{"durable_name":"w"}}').design;
 
   expect(consumers).toMatchObject([{ stream: 'E', durable_name: 'w', ack_policy: 'none' }]);
+});
+
+test.each([
+  `OUT=$(docker exec box ${B})`,
+  `OUT=$(timeout 5 ${B} 2>&1)`,
+  `local out=$(sudo ${B})`,
+  `echo $(kubectl exec box -- ${B})`,
+  `OUT=$(cd /; ${B})`,
+  `OUT=\`docker exec box ${B}\``,
+  'OUT=$(docker exec kafka kafka-topics --create --topic b.x)',
+])('nothing is taken of %j, and its line is named', (line) => {
+  expect(read(`${A}${line}\n`).design.subjects).toEqual([{ subject: 'a.x' }]);
+  expect(namesOf(`${A}${line}\n`)).toEqual(['A']);
+  expect(gapsOf(`${A}${line}\n`)).toContain('Left out, line 2: Jetlab does not follow');
+});
+
+test('a substitution that ends before the command does not hide it', () => {
+  expect(namesOf(`docker exec $(docker ps -qf name=nats) ${B}\nX=$(date); ${A}`)).toEqual(['B', 'A']);
 });

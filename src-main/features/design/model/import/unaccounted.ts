@@ -45,8 +45,12 @@ export function unaccounted(text: string, { kind, lines = [], remarks = [], foll
     takeEntry(place.firstLine, place.line, (entry) => !COMMAND.test(entry.text) || isOfCommand(entry, place));
   const isNamedNearby = (place: Definition): boolean =>
     takeEntry(place.line - MAX_DISTANCE, place.line + MAX_DISTANCE, (entry) => isOfCommand(entry, place));
-  return definitionsIn(text, kind === 'Commands')
-    .filter((place) => !place.isReadable || !isNamedHere(place))
+  const places = definitionsIn(text, kind === 'Commands');
+  const named = new Set(places.filter((place) => place.isReadable && isNamedHere(place)));
+  // A command in a loop has an entry for each turn. The further ones do not stand for a command nearby.
+  for (const place of named) while (takeEntry(place.firstLine, place.line, (entry) => isOfCommand(entry, place)));
+  return places
+    .filter((place) => !named.has(place))
     .filter((place) => !place.isReadable || !isNamedNearby(place))
     .map(({ words, name, line }) =>
       leftOut(
@@ -59,7 +63,7 @@ export function unaccounted(text: string, { kind, lines = [], remarks = [], foll
 /** Whether a report entry is about a command with the same verb and name as this definition. */
 function isOfCommand({ text, isTaken }: Entry, { words, name }: Definition): boolean {
   const verb = words.replace(/^\w+ /, '').replace(/^(?:create|new)$/, 'add');
-  return COMMAND.exec(text)?.[1] === verb && (!isTaken || text.includes(name));
+  return COMMAND.exec(text)?.[1] === verb && (!isTaken || name === '' || text.split(' ').includes(name));
 }
 
 /** Names the places in a text that no importer reads, but that look like definitions; `null` if there are none. */
