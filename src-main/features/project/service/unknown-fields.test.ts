@@ -172,6 +172,7 @@ test.each([
   'shared: &s { subject: a, expect: { stream: A } }\nsteps: [*s]',
   'shared: { expect: &e { stream: A }, step: &s { subject: a, expect: *e } }\nsteps: [*s]',
   'subject: a\nshared: { expect: { stream: &s A } }\nexpect: { stream: *s }',
+  'subject: a\nx-common: &e { stream: A }\nexpect: *e',
   'subject: a\nsamples: { response: &r { id: 1 } }\nbody: *r',
 ])('what an alias brings into use can stand under any name: %j', (text) => {
   expect(parseRequest(`jetlab: request\n${text}\n`).problems).toEqual([]);

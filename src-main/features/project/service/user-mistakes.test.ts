@@ -181,3 +181,12 @@ test.each([
   ])
     expect(read.file === null ? read.problems : (read.remarks ?? [])).toMatchObject(remarks);
 });
+
+test.each([
+  ["subject: a\nheaders: { Depot: ' x ' }", 'blanks around the value of the header Depot'],
+  ["subject: 'a.{{region}}'\nvariables:\n  region:", 'The variable region has no value'],
+])('a value that arrives otherwise than it is written is named: %j', (text, remark) => {
+  const read = parseRequest(`jetlab: request\n${text}\n`);
+
+  expect(read.file === null ? read.problems : read.remarks).toMatchObject([{ text: expect.stringContaining(remark) }]);
+});

@@ -48,6 +48,8 @@ export function errorOfUnknown(
     return `${unknown} here. A file has either one subject, or one list steps at its top`;
   if (holdsUnusedSection(value, path, section, usesOf))
     return `${unknown}, so the ${section.name} inside it would not be checked`;
+  // The value of such a field is a template for the section.
+  if (isUsedIn(section, value, path, usesOf)) return null;
   if (section.fields.includes(name)) return `${unknown} here. It belongs in ${section.name}`;
   const names = [section.name, ...section.synonyms];
   const words = name.split(/[-_. ]|(?=[A-Z])/).map((word) => word.toLowerCase());
@@ -79,13 +81,17 @@ function holdsUnusedSection(value: unknown, path: Path, section: Section, usesOf
   if (typeof value !== 'object' || value === null) return false;
   return Object.entries(value).some(([key, inner]) => {
     const [here, word] = [[...path, key], key.toLowerCase()];
-    if (typeof inner === 'object' && word === section.name)
-      return !leavesOf(inner, here).every((leaf) => usesOf(leaf).some((use) => use.includes(section.name)));
+    if (typeof inner === 'object' && word === section.name) return !isUsedIn(section, inner, here, usesOf);
     // A synonym, such as `response`, can also name a sample that a body uses.
     if (typeof inner === 'object' && section.synonyms.includes(word))
       if (leavesOf(inner, here).every((leaf) => usesOf(leaf).length === 0)) return true;
     return holdsUnusedSection(inner, here, section, usesOf);
   });
+}
+
+/** Whether aliases bring each part of a value into the section. */
+function isUsedIn(section: Section, value: unknown, path: Path, usesOf: (path: Path) => Path[]): boolean {
+  return leavesOf(value, path).every((leaf) => usesOf(leaf).some((use) => use.includes(section.name)));
 }
 
 /** The paths of the values that have no parts. */

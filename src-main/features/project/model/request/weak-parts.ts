@@ -50,3 +50,25 @@ export function halfFields(step: RequestStep, path: readonly PropertyKey[], vari
     ),
   );
 }
+
+/** Finds header values that begin or end with a blank. Clients and servers remove those. */
+export function paddedHeaders({ headers }: RequestStep, path: readonly PropertyKey[]): Doubt[] {
+  return Object.entries(headers)
+    .filter(([, value]) => [value].flat().some((text) => text !== text.trim()))
+    .map(([name]) => ({
+      path: [...path, 'headers', name],
+      text: `The blanks around the value of the header ${name} are not sent`,
+    }));
+}
+
+/** Finds the variables without a value that a step has in its subject. YAML reads them as `null`. */
+export function nullTokens({ subject }: RequestStep, path: readonly PropertyKey[], variables: Variables): Doubt[] {
+  return [...subject.matchAll(/\{\{\s*([\w-]+)\s*\}\}/g)].flatMap(([, name = '']) =>
+    variables[name] === null
+      ? {
+          path: [...path, 'subject'],
+          text: `The variable ${name} has no value. Unless it gets one, the subject has null there`,
+        }
+      : [],
+  );
+}

@@ -20,6 +20,7 @@ const WHEN = {
   synonyms: ['if', 'match', 'condition', 'given', 'request', 'where', 'on', 'only', 'unless', 'filter'],
   forCodes: 'error',
   otherWords: {
+    queue: ['queuegroup', 'queuename'],
     times: ['once', 'twice', 'repeat', 'count', 'limit', 'uses', 'maxuses', 'maxcalls', 'maxtimes'],
     when: [
       'enabled',

@@ -20,7 +20,7 @@ import {
   TIMEOUT_MS,
 } from '../../model/request/request-file.ts';
 import { errorOfSwitch } from '../../model/request/switch-fields.ts';
-import { emptyLists, halfFields, weakExpectations } from '../../model/request/weak-parts.ts';
+import { emptyLists, halfFields, nullTokens, paddedHeaders, weakExpectations } from '../../model/request/weak-parts.ts';
 import { topFields } from '../file-kind.ts';
 import { nameFields } from '../name-fields.ts';
 import { bodyFileProblems, bodyFileRemarks } from './check-body-file.ts';
@@ -57,6 +57,8 @@ export function parseRequest(text: string, folder?: string): ReadYaml<RequestFil
   ): Wrong[] => [
     ...emptyLists(step.expect, [...path, 'expect']).filter((list) => isWritten(list.path)),
     ...halfFields(step, path, variables),
+    ...nullTokens(step, path, variables),
+    ...paddedHeaders(step, path),
     ...(step.expect === undefined ? [] : weakExpectations(step.expect, [...path, 'expect'])),
     ...nullBody(step.body, path),
     ...(folder === undefined ? [] : bodyFileRemarks(folder, step, path)),
