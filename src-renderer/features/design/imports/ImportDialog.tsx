@@ -4,9 +4,9 @@ import type { Design } from '#features/design/model/document.ts';
 import { mergeDesign } from '#features/design/model/edit/merge.ts';
 import { accountOf, countAccount, describeEntry, hasGaps } from '#features/design/model/import/account.ts';
 import { columnKey, type ChosenColumns } from '#features/design/model/import/column-uses.ts';
-import { conflictRemarks } from '#features/design/model/import/conflicts.ts';
 import { isNothing, lostAccountName, type ImportedDesign } from '#features/design/model/import/imported-design.ts';
 import { IMPORTS } from '#features/design/model/import/imports.ts';
+import { mergeRemarks } from '#features/design/model/import/merge-remarks.ts';
 import {
   proposePlaceholders,
   usePlaceholders as withPlaceholders,
@@ -64,12 +64,11 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
     [imported, proposals, taken],
   );
   const merge = useMemo(() => openDesign && design && mergeDesign(openDesign, design), [openDesign, design]);
-  const notAdded =
+  const onAdding =
     imported && openDesign && merge
-      ? [
-          ...conflictRemarks(merge.conflicts, 'The design', imported.lines),
-          ...lostAccountName(imported, openDesign.name),
-        ].map(describeEntry)
+      ? [...mergeRemarks(merge, 'The design', imported.lines), ...lostAccountName(imported, openDesign.name)].map(
+          describeEntry,
+        )
       : [];
   const isEmpty = isBusy || imported === null || isNothing(imported);
   const title = name ?? design?.name ?? '';
@@ -92,7 +91,7 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
     useDesign.getState().change(merge);
     onClose();
     const done = merge.steps.length === 0 ? 'The import has nothing new for the design' : `Done: ${merge.title}`;
-    announce(notAdded.length === 0 ? done : `${done}. ${counted(notAdded.length, 'difference')} left out`);
+    announce(onAdding.length === 0 ? done : `${done}, with ${counted(onAdding.length, 'remark')}`);
   };
   const create = () => {
     if (!design) return;
@@ -164,9 +163,9 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
         {imported && design && (
           <>
             <Account imported={imported} />
-            {notAdded.length > 0 && (
+            {onAdding.length > 0 && (
               <Note kind="late" title={`If you add it to ${open}`}>
-                <Remarks remarks={notAdded} />
+                <Remarks remarks={onAdding} />
               </Note>
             )}
             {(imported.parts.length > 0 || part !== ALL) && (

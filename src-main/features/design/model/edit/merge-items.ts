@@ -1,3 +1,5 @@
+import { isSameValue } from '#features/config/model/config-diff.ts';
+
 /** Something that both designs of a merge have under one name, with different values. The first design's stay. */
 export interface MergeConflict {
   /** Such as `stream`, `role` or `setting`. */
@@ -16,9 +18,22 @@ interface Combined<T> {
 export class ItemMerger {
   readonly conflicts: MergeConflict[] = [];
 
-  /** For configurations: a missing field means its default, so an own item stays as it is. */
-  whole<T extends object>(kind: string, own: readonly T[], others: readonly T[], nameOf: (item: T) => string): T[] {
-    return this.#merge(kind, own, others, nameOf, (item, other) => ({ item, differing: differingFields(item, other) }));
+  /**
+   * For configurations: a missing field means its default, so an own item stays as it is.
+   *
+   * @param withDefaults fills in the defaults, so that a missing field equals one that is written out
+   */
+  whole<T extends object>(
+    kind: string,
+    own: readonly T[],
+    others: readonly T[],
+    nameOf: (item: T) => string,
+    withDefaults: (item: T) => object = (item) => item,
+  ): T[] {
+    return this.#merge(kind, own, others, nameOf, (item, other) => ({
+      item,
+      differing: item === other ? [] : differingFields(withDefaults(item), withDefaults(other)),
+    }));
   }
 
   /** For descriptions: a missing field says nothing, so an own item gets the fields that it lacks. */
@@ -60,9 +75,7 @@ export function completed<T extends object>(own: T, other: T): Combined<T> {
 
 function differingFields(own: object, other: object): string[] {
   if (own === other) return [];
-  return Object.keys({ ...other, ...own }).filter(
-    (field) => JSON.stringify(valueOf(own, field)) !== JSON.stringify(valueOf(other, field)),
-  );
+  return Object.keys({ ...other, ...own }).filter((field) => !isSameValue(valueOf(own, field), valueOf(other, field)));
 }
 
 function valueOf(item: object, field: string): unknown {

@@ -108,3 +108,35 @@ test('a role of the first account stays in that account', () => {
 
   expect(applyChange(first, mergeDesign(first, other)).design.roles).toEqual([{ name: 'van', account: 'FLEET' }]);
 });
+
+test('a default that one design writes out is no difference', () => {
+  const designWith = (stream: object, consumer: object): Design => ({
+    ...emptyDesign('any'),
+    streams: [{ name: 'A', subjects: ['a', 'b'], ...stream }],
+    consumers: [{ stream: 'A', durable_name: 'w', ...consumer }],
+  });
+  const short = designWith({}, { filter_subject: 'a' });
+  const written = designWith(
+    { subjects: ['b', 'a'], storage: 'file', retention: 'limits', num_replicas: 1, max_msgs: -1, sources: [] },
+    { name: 'w', ack_policy: 'explicit', deliver_policy: 'all', filter_subjects: ['a'] },
+  );
+
+  expect(mergeDesign(short, written).conflicts).toEqual([]);
+  expect(
+    mergeDesign(short, designWith({ storage: 'memory' }, { filter_subject: 'a', ack_policy: 'all' })).conflicts,
+  ).toEqual([
+    { kind: 'stream', name: 'A', fields: ['storage'] },
+    { kind: 'consumer', name: 'A/w', fields: ['ack_policy'] },
+  ]);
+});
+
+test('a merge names the account that it adds, and a type that spreads to other subjects', () => {
+  const first: Design = { ...own, placeholders: [], roles: [{ name: 'till' }] };
+  const other: Design = { ...emptyDesign('other'), accounts: [{ name: 'SHOP' }], placeholders: own.placeholders };
+
+  expect(mergeDesign(own, other).assumptions).toEqual([]);
+  expect(mergeDesign(first, other).assumptions).toEqual([
+    expect.stringContaining('new account OWN'),
+    expect.stringContaining('type of {id}'),
+  ]);
+});

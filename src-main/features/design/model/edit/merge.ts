@@ -1,6 +1,17 @@
-import { consumerName, DESIGN_LISTS, type Design } from '../document.ts';
+import { withConsumerDefaults } from '#features/consumer/model/config/defaults.ts';
+import { withStreamDefaults } from '#features/stream/model/config/defaults.ts';
+import {
+  consumerFilters,
+  consumerName,
+  DESIGN_LISTS,
+  streamSubjects,
+  type Design,
+  type PlannedConsumer,
+  type PlannedStream,
+} from '../document.ts';
 import { accountName, accountOf } from '../isolation/accounts.ts';
 import { readersOf } from '../system/consumer-readers.ts';
+import { placeholderNames } from '../tokens.ts';
 import { applyChange, changeBetween, type Change } from './change.ts';
 import { addSubjects } from './items.ts';
 import { completed, ItemMerger, type MergeConflict } from './merge-items.ts';
@@ -9,6 +20,8 @@ import { keepReaders, USE_FIELDS, withService, withUses } from './service-uses.t
 /** The change that merges one design into another, and what it cannot take. */
 export interface Merge extends Change {
   conflicts: MergeConflict[];
+  /** Sentences about what the merged design says that neither design does. */
+  assumptions: string[];
 }
 
 /** The fields of a design that are not settings. */
@@ -39,13 +52,14 @@ export function mergeDesign(design: Design, other: Design): Merge {
     placeholders: merger.whole('placeholder', design.placeholders, other.placeholders, byName),
     subjects: subjects.slice(0, design.subjects.length),
     schemas: merger.whole('schema', design.schemas, other.schemas, byName),
-    streams: merger.whole('stream', design.streams, other.streams, byName),
+    streams: merger.whole('stream', design.streams, other.streams, byName, effectiveStream),
     // Consumers without a name are the same only if their configurations are.
     consumers: merger.whole(
       'consumer',
       design.consumers,
       other.consumers,
       (consumer) => `${consumer.stream}/${consumerName(consumer) || JSON.stringify(consumer)}`,
+      effectiveConsumer,
     ),
     mappings: merger.whole('mapping', design.mappings, other.mappings.map(inItsAccount), (mapping) =>
       [mapping.subject, accountOf({ accounts }, mapping)].filter(Boolean).join(' of '),
@@ -55,7 +69,32 @@ export function mergeDesign(design: Design, other: Design): Merge {
   };
   const merged = applyChange(items, addSubjects(items, subjects.slice(design.subjects.length))).design;
   const used = keepReaders(design, addUses(merged, other), readersOf(other));
-  return { ...changeBetween(design, used, `Add ${other.name}`), conflicts: merger.conflicts };
+  return {
+    ...changeBetween(design, used, `Add ${other.name}`),
+    conflicts: merger.conflicts,
+    assumptions: assumptionsOf(design, other),
+  };
+}
+
+function effectiveStream(stream: PlannedStream): object {
+  return withStreamDefaults({ ...stream, subjects: streamSubjects(stream).toSorted() });
+}
+
+function effectiveConsumer(consumer: PlannedConsumer): object {
+  const filters = { filter_subject: '', filter_subjects: consumerFilters(consumer).toSorted() };
+  return withConsumerDefaults({ ack_policy: 'explicit', name: consumerName(consumer), ...consumer, ...filters });
+}
+
+function assumptionsOf(design: Design, other: Design): string[] {
+  const [added] = design.accounts?.length ? [] : accountsBefore(design, other);
+  const declared = new Set(design.placeholders.map(({ name }) => name));
+  const used = new Set(design.subjects.flatMap(({ subject }) => placeholderNames(subject)));
+  return [
+    ...(added ? [`The roles and mappings that had no account get the new account ${added.name}.`] : []),
+    ...other.placeholders
+      .filter(({ name, type }) => used.has(name) && !declared.has(name) && type !== 'string')
+      .map(({ name }) => `The type of {${name}} also applies to the subjects that had this placeholder without one.`),
+  ];
 }
 
 /**

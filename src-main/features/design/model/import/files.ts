@@ -5,13 +5,13 @@ import { applyChange } from '../edit/change.ts';
 import { mergeDesign } from '../edit/merge.ts';
 import { archivedConsumers } from './backup-archive.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
-import { conflictRemarks } from './conflicts.ts';
 import { catalogPage, faultOfPage, importCatalog, type CatalogPage } from './event-catalog.ts';
 import { FolderLinks } from './folder-links.ts';
 import { MAX_BYTES, MAX_FILES, type GivenFile } from './given-file.ts';
 import { lostAccountName, missingPart, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import { crossFileVariableRemarks, resolved, withoutIncluded, type IncludedText } from './includes.ts';
 import { importDesign, isDesignText, type ImportResult } from './index.ts';
+import { mergeRemarks } from './merge-remarks.ts';
 import { binaryKind, tooLarge } from './other-kinds.ts';
 import { assumed, leftOut as leftOutRemark, type Remark } from './remark.ts';
 import type { Surroundings } from './source.ts';
@@ -183,7 +183,7 @@ async function importFolder(
     const said = [
       ...read.imported.remarks,
       ...lostAccountName(read.imported, name),
-      ...conflictRemarks(merge.conflicts, 'Another file', read.imported.lines),
+      ...mergeRemarks(merge, 'Another file', read.imported.lines),
     ];
     remarks.push(...said.map((remark) => ({ ...remark, part: remark.part || place })));
     lines.push(...read.imported.lines.map((line) => ({ ...line, part: line.part || place })));

@@ -3,8 +3,8 @@ import { applyChange } from '../edit/change.ts';
 import { mergeDesign } from '../edit/merge.ts';
 import { importCommands } from './commands.ts';
 import { importConfigs } from './configs.ts';
-import { conflictRemarks } from './conflicts.ts';
 import { lostAccountName, type ImportFormat, type PartialImport, type ReadLine } from './imported-design.ts';
+import { mergeRemarks } from './merge-remarks.ts';
 import { importNack } from './nack.ts';
 import { importPrintedInfo } from './printed-info.ts';
 import { importProjectStreams } from './project-streams.ts';
@@ -96,7 +96,7 @@ export const importPage: ImportFormat = (source) => {
     conflicts.push(
       ...twins,
       ...lostAccountName(part, design.name),
-      ...conflictRemarks(merge.conflicts, 'Another part of the page', part.lines ?? []),
+      ...mergeRemarks(merge, 'Another part of the page', part.lines ?? []),
     );
     design = applyChange(design, merge).design;
   }
