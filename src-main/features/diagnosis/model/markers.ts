@@ -1,10 +1,10 @@
-import { COMPACT_RISK } from '#domain/kv/full-bucket.ts';
+import { COMPACT_RISK, SOURCE_RISK } from '#domain/kv/full-bucket.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { KeyCounts } from '#features/kv/model/key-counts.ts';
 import { kvBucketOf } from '#features/kv/model/kv-key.ts';
 import type { Remedy } from './finding.ts';
-import { action, command } from './format.ts';
+import { action, advice, command } from './format.ts';
 
 /** The id of the window action that removes a KV bucket's delete markers. */
 export const COMPACT_ACTION = 'kv.compact';
@@ -17,7 +17,7 @@ export function describeMarkers({ markers }: KeyCounts, messages: number): strin
 
 /**
  * Returns the remedy that frees space in a key-value bucket by removing the markers of deleted keys. Empty if the
- * stream is not such a bucket, does not allow purging, or has no markers.
+ * stream is not such a bucket, does not allow purging, or has no markers. A bucket with sources gets a warning instead.
  *
  * @param counts `null` if the keys were not counted
  */
@@ -25,6 +25,7 @@ export function compactRemedies(config: StreamConfig, counts: KeyCounts | null):
   const bucket = kvBucketOf(config.name);
   const isRefused = config.deny_purge === true || config.sealed === true || config.mirror != null;
   if (bucket === null || isRefused || counts?.markers === 0) return [];
+  if (config.sources?.length) return [advice(`Keep the markers of its deleted keys. ${SOURCE_RISK}`)];
   const text = `Remove the markers and old revisions of deleted keys${counts === null ? ', if it has any' : ''}. Keys with a value stay. ${COMPACT_RISK}. So let them catch up first`;
   return [action(COMPACT_ACTION, { bucket }, command(text, 'kv', 'compact', bucket, '--confirm', bucket))];
 }

@@ -17,6 +17,8 @@ import { describeUnusedChunks, REMOVE_CHUNKS, UPLOAD_MS } from '#features/object
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 
+const USUAL_CHUNK_BYTES = 128 * 1_024;
+
 /** Causes that only a key-value bucket or an object store can have. */
 export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
   {
@@ -87,6 +89,23 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
         evidence: toFigures({ max_bytes: writeBytes(most), Left: formatBytes(left), Average: formatBytes(average) }),
         effect: 'A put that does not fit is refused (10077). One that replaces an object needs room for both at first.',
         ways: [raiseLimit(stream, 'Raise the limit', `max_bytes=${most * 2}`)],
+      };
+    },
+  },
+  {
+    code: 'bucket.small-chunks',
+    isFor: ({ bucket, stream: { config } }) => bucket === 'object' && config.sealed !== true && !config.mirror,
+    judge({ who, stream: { config }, unusedChunks: counted }) {
+      const { max_msg_size: size = -1 } = config;
+      // `bucket.missing-chunks` names this limit too.
+      if (size <= 0 || size >= USUAL_CHUNK_BYTES || counted?.incomplete?.count) return null;
+      return {
+        // Only `info`, because its clients may use smaller chunks.
+        severity: 'info',
+        cause: `${who} refuses chunks above ${writeBytes(size)}. Most clients use ${writeBytes(USUAL_CHUNK_BYTES)} unless told otherwise.`,
+        evidence: toFigures({ max_msg_size: writeBytes(size) }),
+        effect: 'With such chunks, the put of a larger object is refused (10054).',
+        ways: [advice('Let the clients use smaller chunks, or raise max_msg_size')],
       };
     },
   },

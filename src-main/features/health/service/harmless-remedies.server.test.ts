@@ -192,3 +192,23 @@ test('an incomplete object gets the way out for a limit that refuses its chunks'
 
   expect(warnings(await whyStream('chunked'))).toEqual([]);
 });
+
+test('a bucket with sources is not told to remove its markers', async () => {
+  const kvm = new Kvm(lab.js);
+  await kvm.create('upstream');
+  await (await kvm.create('sourced')).delete('a');
+  await lab.manager.streams.update('KV_sourced', { sources: [{ name: 'KV_upstream' }] });
+
+  const verdict = await whyStream('KV_sourced');
+
+  expect(commands(verdict).join()).not.toContain('compact');
+  expect(remedies(verdict)).toContain('has the deleted keys again');
+});
+
+test('an object store names a limit that is below the usual chunk', async () => {
+  const store = await new Objm(lab.js).create('narrow');
+  await lab.manager.streams.update('OBJ_narrow', { max_msg_size: 1_024 });
+
+  expect(said(await whyStream('OBJ_narrow'))).toContain('refuses chunks above');
+  await expect(store.putBlob({ name: 'large' }, new Uint8Array(2_000))).rejects.toThrow('message size exceeds');
+});

@@ -280,8 +280,12 @@ function notFull({ stream: { config, state, onSubject }, size, outcome }: TakenC
  * subjects.
  */
 function subjectRemedies({ stream }: TakenCase, subject: string): Remedy[] {
-  const { name, deny_purge: deniesPurge } = stream.config;
-  const text = `Delete the ${messages(stream.onSubject?.messages ?? 0)} on ${subject}, read or not. Other subjects keep theirs`;
+  const { name, deny_purge: deniesPurge, sources } = stream.config;
+  // A new replica finds its place in an origin by the newest message that it has from there.
+  const again = sources?.length
+    ? '. Those that came from a source can be copied again after a change of its replicas'
+    : '';
+  const text = `Delete the ${messages(stream.onSubject?.messages ?? 0)} on ${subject}, read or not. Other subjects keep theirs${again}`;
   return [
     ...(deniesPurge === true ? [] : [command(text, 'stream', 'purge', name, '--subject', subject, '--confirm', name)]),
     editStream(stream, 'Let a new message delete the oldest on its own subject', 'discard_new_per_subject=false'),
