@@ -54,7 +54,7 @@ export const damaged: Rule<StreamContext> = {
     return {
       severity: isMajority ? 'warning' : 'info',
       cause: `A fault has damaged or rolled back the files of ${name} on ${nodes.join(', ')}.`,
-      since: last.at,
+      since: all.at(-1)?.at,
       evidence: [{ label: 'Replicas then', value: String(replicas) }],
       effect: `${isMajority ? 'Messages can be lost' : 'That replica can lack messages'}, even if the counters show no loss.`,
       ways: isMajority

@@ -16,8 +16,7 @@ export const deletedBeforeAck: Rule<StreamContext & { now: number }> = {
   judge({ flow, background, now }) {
     const changes = (background?.changes ?? []).filter(({ at }) => at > (flow?.created ?? 0));
     const deletions = changes.filter(({ kind }) => kind === 'unacked');
-    const [last] = deletions;
-    if (last === undefined) return null;
+    if (deletions.length === 0) return null;
     const isByUser = (time: number) =>
       changes.some(({ kind, at }) => kind === 'removal' && Math.abs(time - at) < ANNOUNCED_MS);
     // A work queue or an interest stream is meant to keep a message until its ack. Other streams delete regardless.
@@ -26,7 +25,7 @@ export const deletedBeforeAck: Rule<StreamContext & { now: number }> = {
     return {
       severity: limits.length > 0 ? 'warning' : 'info',
       cause: `${flow?.config.name ?? 'The stream'} has deleted messages that were delivered and not acked yet.`,
-      since: last.at,
+      since: null,
       evidence: limits.map((value) => ({ label: 'Limit', value })),
       effect:
         'The counters treat them as done, and they do not come again. A client that has them in its buffer can still work through them.',

@@ -121,3 +121,16 @@ test('a stream that a wipe has emptied is not said to have perhaps stored nothin
   expect(warnings(verdict)).toContain('stream.wiped');
   expect(said(verdict)).not.toContain('stored none yet');
 });
+
+test('a standby is no warning while the pinned client works on a message', async () => {
+  const pinning = { priority_groups: ['g'], priority_policy: 'pinned_client' as const, priority_timeout: 600e9 };
+  const worker = await make('STANDBY', {}, { ...pinning, ack_wait: 600e9 }, 3);
+  for await (const message of await worker.fetch({ max_messages: 1, group: 'g' })) message.working();
+  const standby = await (await lab.js.consumers.get('STANDBY', 'w')).consume({ group: 'g', callback: () => undefined });
+  await until('the standby waits', async () => (await worker.info()).num_waiting > 0);
+
+  const verdict = await whyConsumer('STANDBY').finally(() => standby.stop());
+
+  expect(verdict.findings.map(({ code }) => code)).toContain('consumer.pinned');
+  expect(warnings(verdict)).toEqual([]);
+});

@@ -1,4 +1,5 @@
 import { isTerminatedByDeletion, type Advisory } from '#domain/lab/advisory.ts';
+import type { TimelineEvent } from '../model/timeline.ts';
 import { describeAdvisory } from './format-advisory.ts';
 import type { Recorder } from './recorder.ts';
 
@@ -68,8 +69,10 @@ export class AdvisoryBursts {
     for (const burst of this.#bursts.values()) {
       if (burst.isRecorded) continue;
       burst.isRecorded = true;
-      const facts = { ...this.#recorder.get(burst.id)?.facts, count: burst.count };
-      this.#recorder.change(burst.id, { title: `${burst.title}, ${burst.count} times`, endedAt: burst.lastAt, facts });
+      const facts: TimelineEvent['facts'] = { ...this.#recorder.get(burst.id)?.facts, count: burst.count };
+      // A server can announce one update several times.
+      const times = `${facts['advisory'] === 'stream-updated' ? 'announced ' : ''}${burst.count} times`;
+      this.#recorder.change(burst.id, { title: `${burst.title}, ${times}`, endedAt: burst.lastAt, facts });
     }
   }
 

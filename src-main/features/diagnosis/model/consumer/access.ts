@@ -105,7 +105,8 @@ const nameOfUser = ({ user }: Denial): string => (user === null ? 'A client' : `
 function proofOf(denial: Denial, context: ConsumerCase) {
   const { node, at } = denial;
   return {
-    since: at,
+    // The log has only its newest lines, so the first denial is unknown.
+    since: null,
     evidence: [
       { label: `log of ${node}`, value: `Violation of ${denial.subject}, ${ago(at, context.now)}` },
       ...figures(context),

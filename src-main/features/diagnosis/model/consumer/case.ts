@@ -284,7 +284,7 @@ export function isAbandoned(context: ConsumerCase): boolean {
  * Whether a client holds messages whose ack wait has not expired. An in-progress ack restarts the wait, and such a
  * restart is visible only in the consumer's state file (`held`).
  */
-function isAtWork(context: ConsumerCase): boolean {
+export function isAtWork(context: ConsumerCase): boolean {
   if (context.second.num_ack_pending === 0) return false;
   if (context.held) return context.held.some(({ due }) => due > context.now);
   const last = lastDelivery(context);

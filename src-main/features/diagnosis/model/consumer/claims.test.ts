@@ -328,6 +328,17 @@ test.each([
   expect(findings).toMatchObject([{ code: 'consumer.nobody-pulls', severity }]);
 });
 
+test.each([
+  [20, 'info'],
+  [600, 'warning'],
+])('a consumer of %i s whose last delivery the server has forgotten is a %s', (seconds, severity) => {
+  const counters = { num_pending: 6, delivered: at(4, 4), ack_floor: at(4, 4) };
+
+  const { findings } = diagnoseSample(counters, { created: NOW - seconds * 1_000 });
+
+  expect(findings).toMatchObject([{ severity, effect: expect.stringContaining('has forgotten the time') }]);
+});
+
 test('fewer deliveries than max_deliver give nothing up', () => {
   const counters = { ...unused, delivered: at(54, 2, 1), num_ack_pending: 2, num_redelivered: 2 };
 

@@ -1,7 +1,7 @@
 import { nameOfClient } from '../clients.ts';
 import { action, advice, ago, command, duration, messages, waiting, timeOf } from '../format.ts';
 import type { Rule } from '../rule.ts';
-import { isAsked, isFull, isPush, standsStill, subscribers, type ConsumerCase } from './case.ts';
+import { isAsked, isAtWork, isFull, isPush, standsStill, subscribers, type ConsumerCase } from './case.ts';
 import { figures } from './facts.ts';
 import { createAgain, edit } from './remedies.ts';
 
@@ -36,7 +36,8 @@ export const pinned: Rule<ConsumerCase> = {
     const { stream, consumer } = context;
     const on = { stream, consumer, group: group.group };
     return {
-      severity: isWaiting ? 'warning' : 'info',
+      // A standby waits by design while the pinned client works on a message.
+      severity: isWaiting && !isAtWork(context) ? 'warning' : 'info',
       cause: `The group ${group.group} delivers to one pinned client only${state}.`,
       since: timeOf(group.pinned_ts),
       evidence: [

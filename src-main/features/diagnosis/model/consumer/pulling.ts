@@ -38,9 +38,11 @@ export const noPuller: Rule<ConsumerCase> = {
     // Measure the time without a pull only from the arrival of the next undelivered message. Before that there was
     // nothing to deliver, so a client's pulls would have left no trace in the counters.
     const last = lastDelivery(context);
-    const since = Math.max(quietSince(context) ?? 0, context.next?.at ?? 0);
+    const since = Math.max(quietSince(context) ?? context.created ?? 0, context.next?.at ?? 0);
     const isShort = context.now - since < RECENT_MS;
-    const isRecent = last !== null && isShort;
+    const hasDelivered = context.second.delivered.consumer_seq > 0;
+    const isRecent = hasDelivered && isShort;
+    const isForgotten = hasDelivered && last === null;
     const mayWork =
       context.second.num_ack_pending > 0 && !context.held && mayBeAtWork(context.config, context.now - (last ?? 0));
     const unobservedNote =
@@ -60,11 +62,11 @@ export const noPuller: Rule<ConsumerCase> = {
         ? `It counts ${messages(owed(context))} as waiting. With replay_policy original, that can lack one that it holds back`
         : outstanding(context);
     const finding: Cause = {
-      severity: isRecent || mayWork ? 'info' : isShort ? 'warning' : 'critical',
+      severity: isRecent || mayWork ? 'info' : isShort || isForgotten ? 'warning' : 'critical',
       cause: `${unasked}${limit}`,
       since: null,
       evidence: figures(context),
-      effect: `${waits}.${isRecent ? ' A client may ask only now and then.' : ''}${mayWork ? ' One that holds messages may still work, if it reports progress.' : ''}${unobservedNote}`,
+      effect: `${waits}.${isForgotten ? ' The server has forgotten the time of the last delivery, as after a restart or a change of leader.' : ''}${isRecent || isForgotten ? ' A client may ask only now and then.' : ''}${mayWork ? ' One that holds messages may still work, if it reports progress.' : ''}${unobservedNote}`,
       ways: [
         ...checkRequestLimits(context),
         advice(

@@ -37,7 +37,7 @@ export const denied: Rule<PublishCase> = {
     return {
       severity: 'critical',
       cause: `${user === null ? 'A client' : `The user ${user}`} may not publish to ${subject}.`,
-      since: at,
+      since: null,
       evidence: [{ label: `log of ${node}`, value: `Publish Violation, ${ago(at, now)}` }],
       effect: 'The server drops the messages of this user.',
       ways: [

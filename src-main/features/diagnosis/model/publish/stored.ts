@@ -212,7 +212,7 @@ export const inboxDenied: Rule<TakenCase> = {
       // diagnosed subject.
       severity: 'info',
       cause: `${user === null ? 'A client' : `The user ${user}`} may not subscribe to the inbox ${denial.subject}, so it receives no acks there.`,
-      since: at,
+      since: null,
       evidence: [{ label: `log of ${node}`, value: `Subscription Violation, ${ago(at, now)}` }],
       effect:
         'If it is your publisher: it reports an error although its messages are stored. Each retry without a message id stores them again.',

@@ -116,7 +116,8 @@ function isListedElsewhere(event: TimelineEvent, { stream, groups, events, histo
   }
 }
 
-function withCounts({ text, facts: { count, purged } }: TimelineEvent): string {
+function withCounts({ text, facts: { advisory, count, purged } }: TimelineEvent): string {
   if (typeof purged === 'number') return `${text} That removed ${formatCountOf(purged, 'message')}.`;
-  return Number(count) > 1 ? `${text} (the first of ${count} or more)` : text;
+  // A server can announce one update several times.
+  return Number(count) > 1 && advisory !== 'stream-updated' ? `${text} (the first of ${count} or more)` : text;
 }
