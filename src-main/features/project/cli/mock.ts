@@ -99,7 +99,8 @@ async function reload({ host }: Lab, mocks: ReadonlyMap<string, MockText>, { out
   for (const [id, file] of mocks) {
     try {
       const text = readText(file.path);
-      if (text !== file.text) await host.call('mock.reload', { id, text: (file.text = text) });
+      if (text !== file.text || file.failure !== undefined)
+        await host.call('mock.reload', { id, text: (file.text = text) });
       delete file.failure;
     } catch (error) {
       const { message } = toErrorData(error, 'mock');

@@ -101,7 +101,8 @@ export class LiveMock {
   setFileGone(isGone: boolean): void {
     if (isGone === this.#isFileGone) return;
     this.#isFileGone = isGone;
-    this.#set({});
+    // A mistake of the file goes with it. Its next text is loaded anew.
+    this.#set(isGone && this.#listener ? { problem: null } : {});
   }
 
   /** Stops answering until `resume`. Call it when the servers are about to stop. */

@@ -131,7 +131,9 @@ export class MockService {
     let { version } = mock.state;
     return this.#files.subscribe(({ folder, files }) => {
       const entry = files.find((file) => file.path === path);
-      mock.setFileGone(entry === undefined && !existsSync(join(folder, path)));
+      const isGone = entry === undefined && !existsSync(join(folder, path));
+      mock.setFileGone(isGone);
+      if (isGone) version = '';
       if (!entry?.version || entry.version === version) return;
       ({ version } = entry);
       // Ignore errors: if the file was deleted in the meantime, the mock keeps its previous answers.
