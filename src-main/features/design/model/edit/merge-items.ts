@@ -1,4 +1,5 @@
 import { isSameValue } from '#features/config/model/config-diff.ts';
+import { COMMENT_KEY } from '../text/plain-yaml.ts';
 
 /** Something that both designs of a merge have under one name, with different values. The first design's stay. */
 export interface MergeConflict {
@@ -75,7 +76,9 @@ export function completed<T extends object>(own: T, other: T): Combined<T> {
 
 function differingFields(own: object, other: object): string[] {
   if (own === other) return [];
-  return Object.keys({ ...other, ...own }).filter((field) => !isSameValue(valueOf(own, field), valueOf(other, field)));
+  return Object.keys({ ...other, ...own })
+    .filter((field) => field !== COMMENT_KEY)
+    .filter((field) => !isSameValue(valueOf(own, field), valueOf(other, field)));
 }
 
 function valueOf(item: object, field: string): unknown {

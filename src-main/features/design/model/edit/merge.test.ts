@@ -117,7 +117,15 @@ test('a default that one design writes out is no difference', () => {
   });
   const short = designWith({}, { filter_subject: 'a' });
   const written = designWith(
-    { subjects: ['b', 'a'], storage: 'file', retention: 'limits', num_replicas: 1, max_msgs: -1, sources: [] },
+    {
+      subjects: ['b', 'a'],
+      '#': 'a comment',
+      storage: 'file',
+      retention: 'limits',
+      num_replicas: 1,
+      max_msgs: -1,
+      sources: [],
+    },
     { name: 'w', ack_policy: 'explicit', deliver_policy: 'all', filter_subjects: ['a'] },
   );
 

@@ -1,4 +1,5 @@
-import { consumerName, DESIGN_LISTS, type Design, type DesignList } from '../document.ts';
+import { PermissionList } from '#domain/access/roles.ts';
+import { consumerName, DESIGN_LISTS, isServerField, type Design, type DesignList } from '../document.ts';
 import { parseDesign } from '../text/parse.ts';
 import { fields, items, type Fields, type ImportFormat } from './imported-design.ts';
 import { assumed, assumedNanoseconds, leftOut, type Remark } from './remark.ts';
@@ -42,6 +43,7 @@ export const importDesignText: ImportFormat = (source) => {
       ...configRemarks('stream', source),
       ...configRemarks('consumer', source),
       ...invalidFields(design, source),
+      ...unknownPermissions(design, source),
     ],
   };
 };
@@ -59,7 +61,7 @@ function invalidFields({ streams, consumers }: Design, source: ImportSource): Re
   ];
   return all.flatMap(({ kind, config, name }) =>
     Object.entries(config).flatMap(([key, value]) => {
-      if (key === 'environments' || (kind === 'consumer' && key === 'stream')) return [];
+      if (!isServerField(key) || (kind === 'consumer' && key === 'stream')) return [];
       const misfit = misfitOf(kind, key, value);
       if (misfit !== undefined)
         return leftOut(
@@ -73,6 +75,22 @@ function invalidFields({ streams, consumers }: Design, source: ImportSource): Re
         source.lineWith(name),
       );
     }),
+  );
+}
+
+/** Reports the unknown fields of a role's permissions. A misspelt `allow` or `deny` allows more than it should. */
+function unknownPermissions({ roles }: Design, source: ImportSource): Remark[] {
+  return roles.flatMap((role) =>
+    (['publish', 'subscribe'] as const).flatMap((side) =>
+      Object.keys(role[side] ?? {})
+        .filter((key) => !(key in PermissionList.shape))
+        .map((key) =>
+          leftOut(
+            `${side}.${key} of ${role.name} has no effect. The fields here are allow and deny.`,
+            source.lineWith(key),
+          ),
+        ),
+    ),
   );
 }
 

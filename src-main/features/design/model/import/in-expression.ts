@@ -10,6 +10,9 @@ const CHOICE_BEFORE = /(?:\|\||\?[?:]?|\b(?:or|else)|\?\s[^?]*:|=\s*[A-Z][A-Z\d_
 /** Matches a condition, a macro of C, or an adjacent string that the compiler joins, after a string. */
 const MORE_AFTER = /^\s*(?:if\s.*\selse\b|[A-Z][A-Z\d_]+\s*[;,)"]|["'][./])/;
 
+/** Matches the rest of a list whose items the program joins. */
+const JOINED_LIST = /^[^\]]*\]\s*\.join\(/;
+
 /** Only this many characters before a string are searched, because a minified program has very long lines. */
 const MAX_BEFORE = 200;
 
@@ -22,7 +25,7 @@ const MAX_BEFORE = 200;
  */
 export function isInExpression(before: string, after: string): boolean {
   const near = before.slice(-MAX_BEFORE);
-  if (CHOICE_BEFORE.test(near) || MORE_AFTER.test(after)) return true;
+  if (CHOICE_BEFORE.test(near) || MORE_AFTER.test(after) || JOINED_LIST.test(after)) return true;
   const [, callee, earlier = ''] = OPEN_CALL.exec(near) ?? [];
   // A named argument or a field says what the string is.
   if (callee === undefined || KEEPS_VALUE.test(callee) || /[=:]/.test(earlier)) return false;

@@ -29,7 +29,7 @@ import { importSourceCode } from './source-code.ts';
 import { ImportSource, type Surroundings } from './source.ts';
 import { importSubjectList } from './subject-list.ts';
 import { importSubjectTree } from './subject-tree.ts';
-import { importTables, plainColumns } from './tables.ts';
+import { importTables, importTitledColumn, plainColumns } from './tables.ts';
 import { importTerraform } from './terraform.ts';
 import { withoutTwins } from './twins.ts';
 import { unaccounted, unreadDefinitions } from './unaccounted.ts';
@@ -61,6 +61,7 @@ const FORMATS: readonly ImportFormat[] = [
   importCommands,
   importSubjectTree,
   importSubjectList,
+  importTitledColumn,
 ];
 
 /** The maximum length of a text to import. The YAML parser needs several seconds for a text of this length. */

@@ -233,13 +233,7 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
     // No value looks like a subject, so take the keys as names: `topics: { orders: { partitions: 3 } }`, or a tree of
     // tokens.
     const tree = branchesIn(value, []);
-    if (tree !== null && tree.length > 0)
-      for (const branch of tree)
-        found.subject(
-          branch.path.join('.'),
-          source.lineOf(branch.holder, branch.key),
-          factsOf({ purpose: branch.remark || null }),
-        );
+    if (tree !== null && tree.length > 0) takeTree(tree, source, found);
     else
       for (const [name, inner] of sides) {
         const at = source.lineOf(value, name);
@@ -259,6 +253,20 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
         else found.subject(name, at, factsOf(typeof inner === 'string' ? { purpose: inner } : fields(inner)));
       }
   }
+}
+
+/** Imports the leaves of a tree below a key such as `topics`. Its keys can be tokens, or can only group the names. */
+function takeTree(tree: readonly Branch[], source: ImportSource, found: Found): void {
+  for (const { path, holder, key, remark } of tree)
+    found.subject(path.join('.'), source.lineOf(holder, key), factsOf({ purpose: remark || null }));
+  const joined = tree.find(({ path }) => path.length > 1);
+  if (joined !== undefined)
+    found.remarks.push(
+      assumed(
+        `Jetlab takes the keys above a name as its first tokens, as in ${joined.path.join('.')}.`,
+        source.lineOf(joined.holder, joined.key),
+      ),
+    );
 }
 
 function factsOf(holder: Fields): { purpose?: string } {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { read } from './testing/read-import.ts';
+import { gapsOf, read } from './testing/read-import.ts';
 
 /** Ways to define a list of subjects: the text before the items, one item, and the text after them. */
 const FORMS: [before: string, item: (name: string, subject: string) => string, after: string][] = [
@@ -45,4 +45,8 @@ test.each([
   'SUBJECTS = {\n    "created": "orders.created",\n    "paid": "orders.paid",\n}\n',
 ])('the list %j of Python has both subjects', (text) => {
   expect(subjectsOf(text)).toEqual(['orders.created', 'orders.paid']);
+});
+
+test('a text that the program joins to others is assumed', () => {
+  expect(gapsOf('const SubjectA = ["orders", "b"].join(".");\n')).toContain('orders is in an expression');
 });

@@ -1,4 +1,5 @@
 import { saysSubjects } from './column-titles.ts';
+import { flattenedTree } from './flattened-tree.ts';
 import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, type ImportFormat } from './imported-design.ts';
@@ -18,6 +19,12 @@ const OPTION = /\s--?[a-z]/i;
 
 /** Matches the assignment of a list or a map. Its commas do not separate plain names. */
 const ASSIGNS_LIST = /=\s*[[({]\s*["']/;
+
+/** Splits a line at the comment or the dash that follows a name of several tokens. */
+const DESCRIBED = /^(.*?\S[./]\S+?)[,;]?\s+(?:#+|\/\/+|[-–—]+)\s+(.*)$/;
+const SEPARATOR = /^(?:[-–—=:>→#]+|\/\/+|\s)+/;
+/** Matches a name of several tokens after a comma or a semicolon. */
+const FURTHER_NAME = /[,;]\s*([a-z][\w-]+(?:\.[\w*>{}-]{2,})+)/i;
 
 interface ListedName {
   line: number;
@@ -67,7 +74,13 @@ export const importSubjectList: ImportFormat = (source) => {
     if (isSetting(listed)) found.leftOut(name, line, 'It is a setting with its value, and no name.');
     else found.listed(name, line, remark);
     if (!areKeys && !isSaid(line)) found.guessed();
+    const further = found.lines.at(-1)?.why === '' ? FURTHER_NAME.exec(remark)?.[1] : undefined;
+    if (further !== undefined)
+      found.remarks.push(
+        assumed(`Jetlab takes ${further} as a part of the purpose of ${name}, not as a subject.`, line),
+      );
   }
+  if (!isList) found.remarks.push(...flattenedTree(found.lines, source));
   if (areKeys)
     found.remarks.push(assumed('Jetlab takes the keys of the file as subjects, and their values as purposes.'));
   if (isList) found.remarks.push(...furtherDocuments(source));
@@ -92,34 +105,49 @@ function isDescribed(document: unknown): boolean {
 function namesIn(text: string): ListedName[] {
   const lines = text
     .split(/\r?\n/)
-    .map((line, at) => {
-      if (/^\s*(?:#|\/\/)|:\s*$/.test(line)) return { long: [], short: [] };
-      const cells = line
-        .replace(BULLET, '')
-        .split(/[\t,;]/)
-        .map((cell) => cell.trim().replaceAll(/^["'`]+|["'`]+$/g, ''))
-        .filter((cell) => cell !== '');
-      const short = cells.map((name): ListedName => ({ name, line: at + 1, remark: '' }));
-      const long = short.flatMap((listedName) => {
-        const [first = '', ...words] = listedName.name.split(/\s+/);
-        const name = first.replace(/["'`]*:?$/, '');
-        return SEVERAL_TOKENS.test(subjectOf(name)) ? [{ ...listedName, name, remark: words.join(' ') }] : [];
-      });
-      const [only] = long;
-      if (only === undefined) return { long, short };
-      const others = cells.filter((cell) => !long.some(({ name }) => cell.startsWith(name)));
-      // A single word after a comma is more likely another name than a purpose.
-      const areNames = only.remark === '' && !line.includes('\t') && others.every((cell) => PLAIN.test(cell));
-      if (long.length > 1 || areNames) only.beside = others;
-      else
-        only.remark = [only.remark, ...others]
-          .join(' ')
-          .replace(/^(?:[-–—=:>→#]+|\/\/+|\s)+/, '')
-          .trim();
-      return { long, short };
-    })
+    .map((line, at) => namesOfLine(line, at + 1))
     .filter((line) => line.short.length > 0);
   const [first, ...rest] = lines;
   const isTitle = first?.long.length === 0 && rest.length > 0 && rest.every((line) => line.long.length > 0);
   return (isTitle ? rest : lines).flatMap(({ long, short }) => (long.length > 0 ? long : short));
+}
+
+/** Reads a line in two ways: `long` has its names of several tokens, and `short` has each of its cells as a name. */
+function namesOfLine(text: string, line: number): { long: ListedName[]; short: ListedName[] } {
+  if (/^\s*(?:#|\/\/|```)|:\s*$/.test(text)) return { long: [], short: [] };
+  const item = text.replace(BULLET, '');
+  const [, names = item, description = ''] = DESCRIBED.exec(item) ?? [];
+  const cells = cellsOf(names);
+  const long = cells.flatMap((cell): ListedName | [] => {
+    const [first = '', ...words] = cell.split(/\s+/);
+    const name = first.replace(/["'`]*:?$/, '');
+    return SEVERAL_TOKENS.test(subjectOf(name)) ? { name, line, remark: words.join(' ') } : [];
+  });
+  const [only] = long;
+  if (only === undefined) return { long, short: cellsOf(item).map((name) => ({ name, line, remark: '' })) };
+  const others = cells.filter((cell) => !long.some(({ name }) => cell.startsWith(name)));
+  // A single word after a comma is more likely another name than a purpose.
+  const areNames = only.remark === '' && !text.includes('\t') && others.every((cell) => PLAIN.test(cell));
+  if (long.length > 1 || areNames) only.beside = others;
+  // Keep the punctuation of the words after the name.
+  else if (names.trimStart().startsWith(only.name)) only.remark = wordsAfter(names, only.name);
+  else only.remark = [only.remark, ...others].join(' ').replace(SEPARATOR, '').trim();
+  const last = long.at(-1) ?? only;
+  last.remark = [last.remark, description.trim()].filter(Boolean).join(' ');
+  return { long, short: long };
+}
+
+function cellsOf(text: string): string[] {
+  return text
+    .split(/[\t,;]/)
+    .map((cell) => cell.trim().replaceAll(/^["'`]+|["'`]+$/g, ''))
+    .filter((cell) => cell !== '');
+}
+
+function wordsAfter(text: string, name: string): string {
+  const rest = text.slice(text.indexOf(name) + name.length).replaceAll(/\s+/g, ' ');
+  return rest
+    .replace(/^[,;]/, '')
+    .replace(SEPARATOR, '')
+    .replace(/[,;\s]+$/, '');
 }

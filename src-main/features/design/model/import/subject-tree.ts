@@ -1,3 +1,4 @@
+import { saysSubjects } from './column-titles.ts';
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
 import { underSubjects } from './name-places.ts';
@@ -21,9 +22,14 @@ interface TreeLine {
  * and lines that have blanks in place of the prefix that they share with the line above.
  */
 export const importSubjectTree: ImportFormat = (source) => {
-  if (typeof source.documents[0] === 'object' && !DRAWN.test(source.text)) return null;
-  const lines = source.text.split('\n');
-  if (lines.some((line) => /^(?:```|\|)/.test(line)) && !lines.some((line) => DRAWN.test(line))) return null;
+  // A title such as `Subjects:` and the fences of a code block are no part of the tree.
+  const lines = source.text
+    .split('\n')
+    .map((line) => (line.startsWith('```') || (/^\S.*:\s*$/.test(line) && saysSubjects(line)) ? '' : line));
+  const isData =
+    typeof source.documents[0] === 'object' && lines.some((line) => /:(?:\s|$)|^\s*(?:- |[[{])/.test(line));
+  if (isData && !DRAWN.test(source.text)) return null;
+  if (lines.some((line) => line.startsWith('|')) && !lines.some((line) => DRAWN.test(line))) return null;
   const drawn = lines.filter((line) => DRAWN.test(line)).length;
   const isContinued = lines.some((line) => /^\s+[/.][\w[{<+#*]/.test(line));
   if (drawn < 2 && !isContinued && !lines.some((line) => /^(?:\t| {2,})\S/.test(line))) return null;
@@ -67,9 +73,11 @@ function nested(lines: readonly TreeLine[]): TreeLine[] {
     while ((open.at(-1)?.column ?? -1) >= line.column) open.pop();
     const above = (open.at(-1)?.name ?? '').replace(/[/.]+$/, '');
     const own = line.name.replace(/^[/.]+/, '');
+    // A line can have its whole name, as when a list is only grouped.
+    const isWhole = above === '' || own.startsWith(`${above}.`) || own.startsWith(`${above}/`);
     const whole = {
       ...line,
-      name: above === '' ? own : `${above}${`${above}${line.name}`.includes('/') ? '/' : '.'}${own}`,
+      name: isWhole ? own : `${above}${`${above}${line.name}`.includes('/') ? '/' : '.'}${own}`,
     };
     open.push(whole);
     const next = lines[at + 1];

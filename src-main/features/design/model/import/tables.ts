@@ -9,6 +9,7 @@ import {
   type ReadColumn,
   type TableForm,
 } from './column-uses.ts';
+import { flattenedTree } from './flattened-tree.ts';
 import { Found } from './found.ts';
 import { designOf, type ImportFormat, type PartialImport } from './imported-design.ts';
 import { ownHeadings, storedColumn, storedOtherwise } from './own-page.ts';
@@ -25,22 +26,37 @@ import { unnamedLines } from './unnamed-lines.ts';
 const MAX_BEFORE = 20;
 
 /** Imports the tables that have a column for subjects or topics from a Markdown page or a CSV file. */
-export const importTables: ImportFormat = (source) => {
+export const importTables: ImportFormat = (source) => readTables(source, false);
+
+/** Imports the lines below a title such as `Subjects:` as one column, if they are neither a list nor a tree. */
+export const importTitledColumn: ImportFormat = (source) => readTables(source, true);
+
+function readTables(source: ImportSource, takesTitled: boolean): ReturnType<ImportFormat> {
   const tables = markdownTables(source.text);
   // If the text has no Markdown tables and parses as YAML or JSON, do not try to read it as CSV.
   if (tables.length === 0 && typeof source.documents[0] === 'object') return null;
   const found = tables.length > 0 ? tables : tablesIn('', csvRows(source.text), source.columns);
+  const [title, ...otherTitles] = tables.length > 0 ? [] : (found[0]?.heads ?? []);
+  const isOneColumn = title !== undefined && otherTitles.length === 0;
+  const isTitled = isOneColumn && title.endsWith(':') && Object.keys(source.columns).length === 0;
+  if (isTitled !== takesTitled) return null;
   const read = importRows(found, source.name, 'Table', source.columns);
+  if (read !== null && isOneColumn)
+    return { ...read, remarks: [...(read.remarks ?? []), ...flattenedTree(read.lines ?? [], source)] };
   if (read === null || tables.length === 0) return read;
   const taken = linesOfTables(source.text);
   const [, , description] = INTRODUCTION.exec(source.text) ?? [];
   if (description !== undefined) read.design.description = unescapeMarkdown(description);
   const remark = unnamedLines(source.text, read.lines ?? [], taken);
   return remark === null ? read : { ...read, remarks: [...(read.remarks ?? []), leftOut(remark)] };
-};
+}
 
 /** Matches the introduction of a Markdown page: the text between its title and the next heading. */
 const INTRODUCTION = /^(# [^\n]*\n\n)((?![#|`\-*])[^]{1,1000}?)\n\n#/;
+
+/** Matches a cell that begins with a name of several tokens, other than a title such as `kafka.topic`. */
+const BEGINS_WITH_SUBJECT =
+  /^(?!\S*\.(?:subject|topic|channel|name|key|id|type)s?$)[a-z][\w-]+(?:\.[\w*>{}-]+)+(?:\s|$)/;
 
 /** The tables in the rows of a sheet, each with its titles and the rows above it. */
 export function tablesIn(part: string, rows: readonly TableRow[], chosen: ChosenColumns): TextTable[] {
@@ -49,6 +65,8 @@ export function tablesIn(part: string, rows: readonly TableRow[], chosen: Chosen
   for (const isHead of [isNamed, null]) {
     for (const [at, row] of rows.slice(0, MAX_BEFORE).entries()) {
       const heads = headsOf(row);
+      // A row that begins with a subject is an item of a list, whatever its other words are.
+      if (BEGINS_WITH_SUBJECT.test(heads[0] ?? '') && Object.keys(chosen).length === 0) continue;
       if (isHead === null ? heads.filter(Boolean).length < 2 : !isHead(heads)) continue;
       // Another table can follow after an empty line.
       const next = rows.findIndex((row, i) => i > at + 1 && isEmpty(rows[i - 1]) && isNamed(headsOf(row)));

@@ -92,7 +92,7 @@ test.each([
   ['subjects: { prefix: shop.v1, paid: orders.paid }', ['orders.paid'], /shop.v1. It is the beginning/],
   ["topic: '^pay-.*'", ['^pay-.*'], /does not look like one/],
   ["topics: 'a,b,'", ['a', 'b'], /^$/],
-  ['topics: { a: [b, c] }', ['a.b', 'a.c'], /^$/],
+  ['topics: { a: [b, c] }', ['a.b', 'a.c'], /keys above a name as its first tokens/],
   ['topics: { a.b: { dlq: a.dead } }', ['a.dead'], /a.b. It can be a label/],
   ['topics: { defaults: { partitions: 3 }, a: { partitions: 1 } }', ['a'], /defaults. It can be a setting/],
   ["topics: { a: '${ENV}.a' }", ['{ENV}.a'], /cannot work out/],

@@ -1,0 +1,18 @@
+import type { ReadLine } from './imported-design.ts';
+import { assumed, type Remark } from './remark.ts';
+import type { ImportSource } from './source.ts';
+
+/** Reports the first name of a list that is indented below another one, and does not begin with it. */
+export function flattenedTree(entries: readonly ReadLine[], source: ImportSource): Remark[] {
+  const indentOf = ({ line }: ReadLine): number =>
+    source
+      .textOf(line ?? 0)
+      .replaceAll('\t', '  ')
+      .search(/\S/);
+  const nested = entries.find((entry, at) => {
+    const above = entries[at - 1];
+    return above !== undefined && indentOf(entry) > indentOf(above) + 1 && !entry.found.startsWith(above.found);
+  });
+  const text = 'Jetlab takes each name alone, and does not join an indented one to the name above it.';
+  return nested === undefined ? [] : [assumed(text, nested.line)];
+}

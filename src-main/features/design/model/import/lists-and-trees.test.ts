@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import { gapsOf, read } from './testing/read-import.ts';
+
+const subjectsOf = (text: string) => read(text, 'subjects').design.subjects;
+const TREE = 'orders\n  created\n  paid\n';
+
+test.each([
+  TREE,
+  `Subjects:\n${TREE}`,
+  `Subjects:\n${TREE.replaceAll(/^(?=.)/gm, '  ')}`,
+  `# Subjects\n\n\`\`\`\n${TREE}\`\`\`\n`,
+  'orders\n├── orders.created\n└── orders.paid\n',
+  'orders\n  orders.created\n  orders.paid\n',
+])('the tree %j has its two subjects', (text) => {
+  expect(subjectsOf(text)).toEqual([{ subject: 'orders.created' }, { subject: 'orders.paid' }]);
+});
+
+test.each([' - ', ' – ', ' # ', ' // ', ': ', '\t', ' ', ', '])(
+  'a purpose after %j keeps its punctuation',
+  (separator) => {
+    const purpose = 'totals above 1,000 EUR; never refunds';
+
+    expect(subjectsOf(`orders.new\norders.paid\norders.big${separator}${purpose}\n`).at(-1)).toEqual({
+      subject: 'orders.big',
+      purpose,
+    });
+  },
+);
+
+test.each(['#', '//', '-'])('a name in the words after %s is no subject, and the account says so', (separator) => {
+  const text = `Subjects:\norders.new\norders.paid ${separator} was order.done, order.settled\n`;
+
+  expect(subjectsOf(text).map(({ subject }) => subject)).toEqual(['orders.new', 'orders.paid']);
+  expect(gapsOf(text)).toContain('order.settled as a part of the purpose');
+});
+
+test('a title with one plain name below it is still read', () => {
+  expect(subjectsOf('Subjects:\norders\n')).toEqual([{ subject: 'orders' }]);
+});
+
+test('a column that may be a tree is named as assumed', () => {
+  expect(gapsOf(`Subject\n${TREE}`)).toContain('Assumed, line 3: Jetlab takes each name alone');
+});
+
+test('keys that may only group topics are named as assumed', () => {
+  expect(gapsOf('kafka:\n  topics:\n    required: [order-events]\n    optional: [audit-log]\n')).toContain(
+    'Assumed, line 3: Jetlab takes the keys above a name as its first tokens, as in required.order-events.',
+  );
+});
+
+test('a comment in a design is no unknown field', () => {
+  expect(gapsOf('version: 1\nname: d\nstreams:\n  # all orders\n  - name: ORDERS\n    subjects: [orders.>]\n')).toBe(
+    '',
+  );
+});
+
+test('a misspelt permission of a design is named', () => {
+  expect(gapsOf('version: 1\nname: d\nroles:\n  - { name: web, subscribe: { alow: [a.b] } }\n')).toContain(
+    'Left out, line 4: subscribe.alow of web has no effect',
+  );
+});
+
+test('the first item of a list is no title, whatever its purpose says', () => {
+  expect(subjectsOf('orders.new - the subject, for billing\norders.paid\n')).toEqual([
+    { subject: 'orders.new', purpose: 'the subject, for billing' },
+    { subject: 'orders.paid' },
+  ]);
+});
