@@ -100,6 +100,21 @@ test('a limit for each subject deletes in spite of discard new: both diagnoses s
   expect(await countsIn('CMDS')).toEqual({ 'CMDS.a': 3 });
 });
 
+test('the way out for an ephemeral consumer without a name of its own works', async () => {
+  await fill('NAMELESS', {}, 'a', 'b', 'c');
+  const config = { ack_policy: 'explicit', max_ack_pending: 1, inactive_threshold: 600e9 } as const;
+  const { name } = await manager.consumers.add('NAMELESS', config);
+  const consumer = await jetstream(connection).consumers.get('NAMELESS', name);
+  await consumer.next();
+  const pulling = await consumer.consume({ callback: () => undefined });
+  const verdict = await ask<ShownVerdict>('why', `NAMELESS/${name}`).finally(() => pulling.stop());
+  const edit = commandsOf(verdict, 'consumer.full').find((command) => command.includes('consumer edit'));
+
+  expect(await lab.shell(edit ?? 'false')).toMatchObject({ code: 0 });
+  expect((await manager.consumers.list('NAMELESS').next()).map((info) => info.name)).toEqual([name]);
+  expect((await consumer.info()).config.max_ack_pending).toBeGreaterThan(1);
+});
+
 test('a stream that answers in place of a service is named', async () => {
   await fill('SHOP', {});
   const service = connection.subscribe('SHOP.price');

@@ -46,7 +46,9 @@ const Info = z.object({
  */
 export function consumerDetail(answer: unknown): ConsumerDetail {
   const info = Info.parse(answer);
-  const config = describeWithoutServer(info.config);
+  // The server keeps the name that it made up for an ephemeral consumer out of the configuration, but an update needs it.
+  const isNamed = Boolean(info.config.name || info.config.durable_name);
+  const config = describeWithoutServer(isNamed ? info.config : { ...info.config, name: info.name });
   const isPush = (config.deliver_subject ?? '') !== '';
   return {
     stream: info.stream_name,
