@@ -151,7 +151,7 @@ interface CauseProps {
 
 function Cause({ finding: { severity, cause, effect, evidence, ways, since }, at, onLeave }: CauseProps) {
   return (
-    <section>
+    <section className={styles.finding}>
       <Note kind={KINDS[severity]} title={<SafeText text={cause} />} role="status">
         <SafeText text={effect} />
       </Note>

@@ -27,7 +27,7 @@ const WORDS: Partial<Record<AdvisoryKind, (a: Advisory) => Omit<Words, 'severity
   'stream-created': (a) => ({ title: `${a.stream} created`, text: `Stream ${a.stream} was created.` }),
   'stream-updated': (a) => ({
     title: `${a.stream} changed`,
-    text: `The configuration of stream ${a.stream} was changed.`,
+    text: `A server announced an update of stream ${a.stream}.`,
   }),
   'stream-deleted': (a) => ({ title: `${a.stream} deleted`, text: `Stream ${a.stream} was deleted.` }),
   'consumer-created': (a) => ({
