@@ -110,7 +110,7 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
     ...options.past,
     snapshots: () => snapshots.list(),
     losses: (stream) => losses.of(stream),
-    subjectsOfSnapshot: (id) => snapshots.subjectsOf(id),
+    configOfSnapshot: (id) => snapshots.configOf(id),
   };
   const diagnosis = serveDiagnosis({
     target,

@@ -29,6 +29,9 @@ export const advice = (text: string): Remedy => ({ text, command: null });
 
 /** A remedy with a Jetlab command and its `nats` equivalent. Each argument becomes one shell word. */
 export function command(text: string, ...words: readonly string[]): Remedy {
+  const likeOption = words.find((word) => /^-[^-]/.test(word));
+  if (likeOption !== undefined)
+    return advice(`${text}. A command line takes ${likeOption} for an option, so use the window`);
   return { text, command: plainCommand(...words), nats: natsFor(words) };
 }
 

@@ -61,6 +61,10 @@ export function risksOfEdit(config: StreamConfig, changes: readonly string[]): s
     sets('max_') &&
       left.length > 0 &&
       `With a higher limit it gets closer to ${left.join(' and ')}, where it ${atLimit}, of any subject`,
+    // Markers turn on TTLs too.
+    (sets('allow_msg_ttl=true') || sets('subject_delete_marker_ttl=')) &&
+      config.allow_msg_ttl !== true &&
+      'It then also deletes stored messages whose Nats-TTL has run out, such as those that it has copied with one',
     sets('allow_msg_ttl=true') && hasHistory(config) && OLD_VALUE_RETURNS,
     sets('no_ack=false') && ACK_AS_ANSWER,
     sets('subject_delete_marker_ttl=') &&

@@ -18,7 +18,7 @@ import {
 import { verdictOf } from './rule.ts';
 import { streamSettings } from './settings.ts';
 import { strandedCause } from './stranded.ts';
-import { describeUndo, UndoSnapshot } from './undo-snapshot.ts';
+import { undoRemedy, UndoSnapshot } from './undo-snapshot.ts';
 
 /**
  * The facts for diagnosing a consumer whose info request failed, because the consumer is missing or its servers do not
@@ -102,10 +102,7 @@ function causeOf(context: SilentCase): Finding {
       cause: `There is no stream ${stream}.${near}`,
       evidence,
       effect: 'Clients of its consumers get an error.',
-      ways: [
-        ...(snapshot ? [command(describeUndo(snapshot, now), 'undo', snapshot.id)] : []),
-        command('List the streams', 'streams'),
-      ],
+      ways: [...(snapshot ? [undoRemedy(snapshot, now)] : []), command('List the streams', 'streams')],
     };
   if (isStranded) return { code: 'consumer.no-leader', severity: 'critical', evidence, ...strandedCause(stream) };
   if (isNotRunning)

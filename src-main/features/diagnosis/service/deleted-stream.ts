@@ -1,13 +1,15 @@
 import { JetlabError } from '#domain/errors.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
+import type { Snapshot } from '#features/stream/model/snapshot.ts';
 import type { PublishCase } from '../model/publish/case.ts';
-import { describeUndo, type UndoSnapshot } from '../model/undo-snapshot.ts';
+import { describeUndo, risksOfUndo, type UndoSnapshot } from '../model/undo-snapshot.ts';
 import { recentChanges } from './changes/recent-changes.ts';
 import type { Past } from './past.ts';
 import { optional } from './servers.ts';
 
-/** The maximum number of snapshots whose subjects Jetlab reads from disk. */
+/** The maximum number of snapshots whose configuration Jetlab reads from disk. */
 const MAX_READ = 50;
 
 /** Returns the newest snapshot from before a deletion of one of these streams. */
@@ -15,24 +17,35 @@ export async function snapshotOfDeleted(past: Past | undefined, names: string[])
   const [newest] = ((await past?.snapshots?.()) ?? [])
     .filter(({ stream, before }) => names.includes(stream) && before.endsWith('deleted'))
     .toSorted((a, b) => b.takenAt - a.takenAt);
-  return newest && { id: newest.id, messages: newest.messages, takenAt: newest.takenAt };
+  return newest && undoOf(newest, await configOf(past, newest));
+}
+
+function configOf(past: Past | undefined, { id }: Snapshot): Promise<Partial<StreamConfig>> {
+  return past?.configOfSnapshot?.(id).catch(() => ({})) ?? Promise.resolve({});
+}
+
+function undoOf({ id, messages, takenAt, consumers }: Snapshot, config: Partial<StreamConfig>): UndoSnapshot {
+  return { id, messages, takenAt, risks: risksOfUndo(config, consumers) };
 }
 
 /**
- * Finds the stream that captured the subject until Jetlab deleted it. Skips the names in `present`, because an undo
+ * Finds the stream that captured the subject until Jetlab deleted it. Skips the names of the `present` streams, because an undo
  * does not replace an existing stream.
  */
 export async function deletedStreamOn(
   past: Past | undefined,
   subject: string,
-  present: readonly string[],
+  present: readonly { name: string; subjects?: readonly string[] | null | undefined }[],
 ): Promise<PublishCase['deleted']> {
   const deleted = ((await past?.snapshots?.()) ?? [])
-    .filter(({ stream, before }) => before.endsWith('deleted') && !present.includes(stream))
+    .filter(({ stream, before }) => before.endsWith('deleted') && !present.some(({ name }) => name === stream))
     .toSorted((a, b) => b.takenAt - a.takenAt);
-  for (const { id, stream, messages, takenAt } of deleted.slice(0, MAX_READ)) {
-    const subjects = await past?.subjectsOfSnapshot?.(id).catch(() => []);
-    if (subjects?.some((own) => subjectMatches(subject, own))) return { id, stream, messages, takenAt };
+  for (const snapshot of deleted.slice(0, MAX_READ)) {
+    const config = await configOf(past, snapshot);
+    const own = config.subjects ?? [];
+    if (!own.some((one) => subjectMatches(subject, one))) continue;
+    const other = present.find(({ subjects }) => subjects?.some((a) => own.some((b) => subjectsCollide(a, b))));
+    return { ...undoOf(snapshot, config), stream: snapshot.stream, ...(other && { overlaps: other.name }) };
   }
   return undefined;
 }

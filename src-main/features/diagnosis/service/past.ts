@@ -1,4 +1,5 @@
 import type { Injection } from '#domain/lab/fault.ts';
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { KeptLoss } from '#features/consumer/model/retained.ts';
 import type { ChangeReport } from '#features/history/model/change.ts';
 import type { Snapshot } from '#features/stream/model/snapshot.ts';
@@ -15,8 +16,8 @@ export interface Past {
   snapshots?(): Promise<readonly Snapshot[]>;
   /** The changes of a stream's consumers that left messages without a reader. */
   losses?(stream: string): readonly KeptLoss[];
-  /** The subjects of the stream in one of these snapshots. */
-  subjectsOfSnapshot?(id: string): Promise<readonly string[]>;
+  /** The configuration of the stream in one of these snapshots. */
+  configOfSnapshot?(id: string): Promise<StreamConfig>;
 }
 
 interface Range {

@@ -67,8 +67,7 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
     routes === null || Array.isArray(routes) ? await takerOf(here, { mapped, subject: to, until }, reported) : routes;
   const isUntaken = taker.stream === null && taker.unread === undefined && taker.unanswered === undefined;
   const others = isUntaken ? await allStreams(options) : [];
-  const present = others.map(({ name }) => name);
-  const deleted = isUntaken ? await deletedStreamOn(options.past, subject, present) : undefined;
+  const deleted = isUntaken ? await deletedStreamOn(options.past, subject, others) : undefined;
   const now = Date.now();
   const found: PublishCase = {
     kind: 'publish',
@@ -83,7 +82,7 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
     maxPayload,
     receivers: listeners && countReceivers(listeners),
     nearest: nearSubjects(others, subject),
-    ...(isUntaken && { isNameTaken: present.includes(streamNameFor(subject)) }),
+    ...(isUntaken && { isNameTaken: others.some(({ name }) => name === streamNameFor(subject)) }),
     ...(deleted && { deleted }),
     mirror,
     denied:

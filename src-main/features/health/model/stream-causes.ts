@@ -40,7 +40,10 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       return {
         // Only `info`, because a seal is set on purpose. The diagnosis of a publish reports the refusal.
         severity: 'info',
-        cause: `${who} is sealed: nobody can add, change or delete anything in it.`,
+        cause:
+          (config.retention ?? 'limits') === 'limits'
+            ? `${who} is sealed: nobody can add, change or delete a message in it.`
+            : `${who} is sealed: nobody can add or change a message. Acks, and the deletion of a consumer, can still remove messages.`,
         evidence: toFigures({ sealed: 'true' }),
         effect: config.subjects?.length ? 'Each publish is refused (10109).' : 'It stores no new message.',
         ways: [advice('A seal cannot be undone. To go on writing, copy the messages into a new stream')],

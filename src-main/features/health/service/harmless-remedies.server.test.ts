@@ -212,3 +212,49 @@ test('an object store names a limit that is below the usual chunk', async () => 
   expect(said(await whyStream('OBJ_narrow'))).toContain('refuses chunks above');
   await expect(store.putBlob({ name: 'large' }, new Uint8Array(2_000))).rejects.toThrow('message size exceeds');
 });
+
+test('allowing TTLs says that stored messages can have one', async () => {
+  await make('TIMELESS', {}, {}, 0);
+
+  const verdict = await lab.core.call('doctor.publish', {
+    subject: 'TIMELESS.a',
+    size: 1,
+    headers: [['Nats-TTL', '1h']],
+  });
+
+  expect(remedies(verdict)).toContain('also deletes stored messages whose Nats-TTL has run out');
+});
+
+test('an undo names what does not come back as it was, and is not offered if it would be refused', async () => {
+  await make('FEEDER', {}, {}, 0);
+  await make('UNDONE', { max_age: 3_600e9, sources: [{ name: 'FEEDER' }] }, {}, 2);
+  await lab.core.call('stream.remove', { name: 'UNDONE', confirm: 'UNDONE' });
+  const ask = () => lab.core.call('doctor.publish', { subject: 'UNDONE.b', size: 1 });
+
+  const free = await ask();
+  await lab.manager.streams.add({ name: 'SUCCESSOR', subjects: ['UNDONE.a'] });
+  const taken = await ask();
+
+  expect(commands(free).join()).toContain('jetlab undo');
+  expect(remedies(free)).toMatch(/max_age 1 h by now.*deliver messages again.*copy messages of its origins again/);
+  expect(commands(taken).join()).not.toContain('jetlab undo');
+  expect(remedies(taken)).toContain('refused while SUCCESSOR has one of its subjects');
+});
+
+test('no command has a name that would be read as an option', async () => {
+  await make('-DASH', { max_msgs: 1, discard: 'new' }, {}, 1);
+
+  const verdict = await whyStream('-DASH');
+
+  expect(commands(verdict)).toEqual([]);
+  expect(remedies(verdict)).toContain('takes -DASH for an option');
+});
+
+test('a sealed interest stream is not said to keep its messages', async () => {
+  const consumer = await make('CLOSED', { retention: 'interest' }, {}, 2);
+  await lab.manager.streams.update('CLOSED', { sealed: true } as object);
+  await (await consumer.next())?.ackAck();
+  await until('the ack has removed one', async () => (await lab.manager.streams.info('CLOSED')).state.messages === 1);
+
+  expect(said(await whyStream('CLOSED'))).toContain('can still remove messages');
+});

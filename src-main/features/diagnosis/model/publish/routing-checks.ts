@@ -16,7 +16,7 @@ import {
 import { ACK_AS_ANSWER } from '../risks.ts';
 import type { Rule } from '../rule.ts';
 import { strandedCause } from '../stranded.ts';
-import { describeUndo } from '../undo-snapshot.ts';
+import { undoRemedy } from '../undo-snapshot.ts';
 import type { PublishCase, TakenCase } from './case.ts';
 import { refusedWith } from './facts.ts';
 
@@ -157,7 +157,7 @@ export const noStream: Rule<PublishCase> = {
       ],
       effect: `${isLab ? '' : `${ELSEWHERE} `}${withoutStream(receivers)}`,
       ways: [
-        ...(deleted ? [command(`${deleted.stream} took it. ${describeUndo(deleted, now)}`, 'undo', deleted.id)] : []),
+        ...(deleted ? [undoRemedy(deleted, now, `${deleted.stream} took it. `)] : []),
         first === undefined
           ? {
               ...create,

@@ -1,5 +1,6 @@
 import { commandError } from '#domain/command-errors.ts';
 import type { JetlabError } from '#domain/errors.ts';
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { SubjectNames } from '#features/target/service/subject-names.ts';
 import type { Target } from '#features/target/service/target.ts';
@@ -132,9 +133,9 @@ export class SnapshotService {
     return this.#store.list;
   }
 
-  /** The subjects that the stream of a snapshot has after an undo. */
-  async subjectsOf(id: string): Promise<readonly string[]> {
-    return (await readBackup(this.#store.folder(id))).file.config.subjects ?? [];
+  /** The configuration that the stream of a snapshot has after an undo. */
+  async configOf(id: string): Promise<StreamConfig> {
+    return (await readBackup(this.#store.folder(id))).file.config;
   }
 
   has(id: string): boolean {
