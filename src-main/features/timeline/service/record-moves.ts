@@ -2,8 +2,10 @@ import type { Advisory, AdvisoryKind } from '#domain/lab/advisory.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { Recorder } from './recorder.ts';
 
-/** After these advisories, a group of the same name is another stream or consumer. */
+const CREATIONS = new Set<AdvisoryKind>(['stream-created', 'consumer-created']);
 const DELETIONS = new Set<AdvisoryKind>(['stream-deleted', 'consumer-deleted']);
+/** For this long after a creation, the last poll can still show a deleted stream or consumer of the same name. */
+const STALE_MS = 2_000;
 
 /**
  * Records when a stream or a durable consumer gets other nodes, by a move or another number of replicas. A diagnosis
@@ -17,6 +19,9 @@ export class MoveRecorder {
    */
   readonly #nodes = new Map<string, string>();
 
+  /** When each group was created, until the first poll after `STALE_MS`. */
+  readonly #createdAt = new Map<string, number>();
+
   constructor(recorder: Recorder) {
     this.#recorder = recorder;
   }
@@ -26,7 +31,7 @@ export class MoveRecorder {
       const from = this.#nodes.get(group.id);
       const to = group.members.map(({ node }) => node).join(' ');
       this.#nodes.set(group.id, to);
-      if (from === undefined || from === to) continue;
+      if (from === undefined || from === to || this.#createdAt.has(group.id)) continue;
       this.#recorder.add({
         lane: 'advisories',
         kind: 'replicas.moved',
@@ -37,9 +42,12 @@ export class MoveRecorder {
         facts: { group: group.label, from, to },
       });
     }
+    for (const [id, at] of this.#createdAt) if (now - at > STALE_MS) this.#createdAt.delete(id);
   }
 
-  advisory({ kind, group }: Advisory): void {
+  advisory({ kind, group, at }: Advisory): void {
+    // A server does not always announce a deletion, so the creation must tell a new group from its namesake too.
+    if (group !== null && CREATIONS.has(kind)) this.#createdAt.set(group, at);
     if (group === null || !DELETIONS.has(kind)) return;
     this.#nodes.delete(group);
     if (kind !== 'stream-deleted') return;

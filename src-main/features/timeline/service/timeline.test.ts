@@ -328,3 +328,27 @@ test.each(['stream.peerRemove', 'toString'])(
     expect(stored.map(({ kind }) => kindInfo(kind))).toEqual([kindInfo('other')]);
   },
 );
+
+describe('moves', () => {
+  const on = (node: string) =>
+    group({ replicas: 1, leader: node, term: null, members: [{ node, role: 'leader', behind: 0, percent: 100 }] });
+
+  test('a stream that has other nodes is recorded once', () => {
+    for (const node of ['n1', 'n1', 'n2', 'n2']) lab.onGroups([on(node)]);
+
+    expect(events().map(({ text }) => text)).toEqual(['ORDERS is now on n2. It was on n1.']);
+  });
+
+  test('a new stream with the name of a deleted one has not moved, even if a stale poll shows the old one', () => {
+    lab.onGroups([on('n1')]);
+    lab.onAdvisory(advisory({ kind: 'stream-created' }));
+    lab.onGroups([on('n1')]);
+    later = 5_000;
+    lab.onGroups([on('n2')]);
+    expect(last('replicas.moved')).toBeUndefined();
+
+    lab.onGroups([on('n3')]);
+
+    expect(last('replicas.moved')?.text).toBe('ORDERS is now on n3. It was on n2.');
+  });
+});
