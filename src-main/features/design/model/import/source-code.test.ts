@@ -50,3 +50,12 @@ test.each([
 test('a text that the program joins to others is assumed', () => {
   expect(gapsOf('const SubjectA = ["orders", "b"].join(".");\n')).toContain('orders is in an expression');
 });
+
+test.each(['never for "test" orders', 'payload is `Order` as JSON', 'replaces "orders.made" since v2', 'n = 5'])(
+  'the comment %j is the purpose, as it is written',
+  (purpose) => {
+    expect(read(`SUBJECT_PAID = "orders.paid"  # ${purpose}\n`).design.subjects).toEqual([
+      { subject: 'orders.paid', purpose },
+    ]);
+  },
+);

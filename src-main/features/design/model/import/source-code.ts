@@ -30,6 +30,8 @@ const DECLARED = /\b(?:enum|class|object|struct|interface|const|let|var|val)\s+(
 const LOADS = /^\s*(?:import|from|package|using|use|require|#include|namespace)\b/;
 /** Matches a line that is only a comment, such as a constant that is no longer used. */
 const COMMENT = /^\s*(?:\/[/*]|\*\s|#\s|--\s)/;
+/** Matches the assignment of a string, which makes a comment code that is no longer used. */
+const ASSIGNS_TEXT = /=\s*f?["'`]/;
 /** Matches a docstring or a block comment that begins its line. */
 const DOCUMENTATION = /^[ \t]*(?:[ru]?("""|''')(?![ \t]*[),;])[^]*?\1|\/\*[^]*?(?:\*\/|(?![^])))|("""|''')[^]*?\2/gm;
 /**
@@ -89,12 +91,17 @@ export const importSourceCode: ImportFormat = (source) => {
     const isAbout = isInside || ABOUT.test(words);
     around.push({ depth, isAbout: isInside || ABOUT.test(DECLARED.exec(words)?.[1] ?? '') });
     if (LOG_LINE.test(words) || !(isAbout || USES.test(words) || isOfSubjects)) continue;
-    const note = /(?:\/\/|\s#|--)\s*([^/].*)$/.exec(words)?.[1]?.trim() ?? '';
-    // Do not use the comment as the purpose if quoted strings were cut out of it, or if it is commented-out code.
-    const remark = line.includes(note) && !note.includes('=') ? note : '';
     const comment = line
       .replaceAll(/(["'`])(?:(?!\1)[^\\]|\\.)*\1/g, (text) => '_'.repeat(text.length))
-      .search(/\/[/*]|\s#/);
+      .search(/\/[/*]|\s#|\s--\s/);
+    const note =
+      comment < 0
+        ? ''
+        : line
+            .slice(comment)
+            .replace(/^\s*(?:\/[/*]+|#+|--)/, '')
+            .trim();
+    const isOldCode = ASSIGNS_TEXT.test(note);
     const known = found.lines.length;
     const passed: string[] = [];
     let end = 0;
@@ -121,7 +128,8 @@ export const importSourceCode: ImportFormat = (source) => {
       else if (OTHER_MEANING.test(label) && /^[A-Z][^./]*$/.test(name))
         found.leftOut(name, at + 1, 'It looks like a title or a setting, and not like a subject.');
       else {
-        found.written(name, at + 1, remark === '' ? {} : { purpose: remark });
+        if (isOldCode) found.written(name, at + 1, {}, 'Left out: the code in its comment.');
+        else found.written(name, at + 1, note === '' ? {} : { purpose: note });
         const reason = USES.test(words) ? 'its line publishes or subscribes' : 'of the name of the file';
         if (!isAbout && !FIRST_ARGUMENT.test(label))
           found.remarks.push(assumed(`Jetlab takes ${name} as a subject, because ${reason}.`, at + 1));
