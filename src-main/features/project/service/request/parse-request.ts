@@ -1,4 +1,5 @@
 import { fileError } from '#domain/text/file-errors.ts';
+import { isBase64 } from '#features/message/service/payload/is-base64.ts';
 import {
   readYamlFile,
   type IsWritten,
@@ -166,7 +167,6 @@ function headOf({ name, about, variables }: Omit<Sequence, 'steps'>): Omit<Reque
 }
 
 const YES_OR_NO = /^(?:true|false|yes|no|y|n|on|off|none|nil)$/i;
-const BASE64 = /^[\w+/\s-]*(?:=\s*){0,2}$/;
 
 function wrongIn({ body, bodyFile, encoding, how, timeout, expect }: RequestStep, path: PropertyKey[]): Wrong[] {
   const wrong: Wrong[] = [];
@@ -200,7 +200,7 @@ function wrongIn({ body, bodyFile, encoding, how, timeout, expect }: RequestStep
   if (expect?.answers === 0 && (expect.eventually ?? 0) > TIMEOUT_MS.longest)
     addProblem('expect.eventually', 'Jetlab waits at most 2 min for an answer');
   // Reject invalid Base64: Node silently skips invalid characters, so the wrong payload would be sent.
-  if (encoding === 'base64' && body !== undefined && !BASE64.test(textOf(body)))
+  if (encoding === 'base64' && body !== undefined && !isBase64(textOf(body).replaceAll(/\s/g, '')))
     addProblem('body', 'With encoding: base64, the body must be Base64, without {{…}}');
   for (const field of ['answer', 'answers', 'error', 'headers'] as const) {
     if (expect?.[field] !== undefined && how !== 'request')

@@ -2,6 +2,7 @@ import protobuf from 'protobufjs';
 import { isExactNumber } from '#domain/text/exact-json.ts';
 import { nearestName } from '#domain/text/nearest-name.ts';
 import { kindOf, type FieldShape, type MessageShape, type ProtobufShapes } from '../formats/protobuf.ts';
+import { isBase64 } from '../is-base64.ts';
 import { textFormOf } from './protobuf-times.ts';
 
 const WIRE_TYPES = { varint: 0, fixed64: 1, bytes: 2, fixed32: 5 } as const;
@@ -11,8 +12,8 @@ const WRAPPER = /^\.?google\.protobuf\.(?:Double|Float|U?Int(?:32|64)|Bool|Strin
 type IntegerType = `${'int' | 'uint' | 'sint' | 'fixed' | 'sfixed'}${32 | 64}`;
 
 /**
- * Encodes a JSON value as a Protobuf message. In the JSON, an enum is a name or a number, and bytes are base64. Nothing
- * is rounded or dropped: a field or value that the type cannot hold is reported as a problem.
+ * Encodes a JSON value as a Protobuf message. In the JSON, an enum is a name or a number, and bytes are base64. A
+ * field or value that the type cannot hold is reported as a problem; only decimals are rounded to their bits.
  */
 export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufShapes) {
   const problems: string[] = [];
@@ -90,7 +91,7 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
   /** Writes a value of a scalar type. Returns `false` if the type cannot hold the value. */
   function writeScalar(scalar: string, text: string): boolean {
     if (scalar === 'string') writer.string(text);
-    else if (scalar === 'bytes' && /^[\w+/-]*={0,2}$/.test(text)) writer.bytes(Buffer.from(text, 'base64'));
+    else if (scalar === 'bytes' && isBase64(text)) writer.bytes(Buffer.from(text, 'base64'));
     else if (scalar === 'bool' && ['true', 'false'].includes(text)) writer.bool(text === 'true');
     else if ((scalar === 'float' || scalar === 'double') && fitsDecimal(scalar, text)) writer[scalar](Number(text));
     else if (INTEGER.test(scalar) && fitsInteger(scalar, text))
