@@ -13,11 +13,10 @@ const STALE_MS = 2_000;
  */
 export class MoveRecorder {
   readonly #recorder: Recorder;
-  /**
-   * The last nodes of each group, separated by spaces. A group stays here while no node reports it, as during the
-   * replacement of its only node.
-   */
+  /** The last nodes of each group, separated by spaces. */
   readonly #nodes = new Map<string, string>();
+  /** The groups that had a leader in the last poll. */
+  #led: readonly string[] = [];
 
   /** When each group was created, until the first poll after `STALE_MS`. */
   readonly #createdAt = new Map<string, number>();
@@ -27,6 +26,10 @@ export class MoveRecorder {
   }
 
   groups(groups: readonly RaftGroup[], now: number): void {
+    // A group that goes while it has a leader was deleted. One without can come back, after its node was replaced.
+    const present = new Set(groups.map(({ id }) => id));
+    for (const id of this.#led) if (!present.has(id)) this.#nodes.delete(id);
+    this.#led = groups.filter(({ leader }) => leader !== null).map(({ id }) => id);
     for (const group of groups.filter(isSettled)) {
       const from = this.#nodes.get(group.id);
       const to = group.members.map(({ node }) => node).join(' ');

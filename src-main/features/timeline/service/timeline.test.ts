@@ -339,6 +339,12 @@ describe('moves', () => {
     expect(events().map(({ text }) => text)).toEqual(['ORDERS is now on n2. It was on n1.']);
   });
 
+  test('a stream that was gone from a poll has not moved when its name comes back', () => {
+    for (const groups of [[on('n1')], [], [on('n2')]]) lab.onGroups(groups);
+
+    expect(last('replicas.moved')).toBeUndefined();
+  });
+
   test('a new stream with the name of a deleted one has not moved, even if a stale poll shows the old one', () => {
     lab.onGroups([on('n1')]);
     lab.onAdvisory(advisory({ kind: 'stream-created' }));
