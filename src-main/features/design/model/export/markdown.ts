@@ -12,6 +12,7 @@ import {
   type PlannedStream,
 } from '../document.ts';
 import { Coverage } from '../match/coverage.ts';
+import { UNRESTRICTED } from './unrestricted.ts';
 
 /** The design as a readable page: subjects by their first token, then streams, consumers, mappings, roles. */
 export function markdown(design: Design): string {
@@ -121,7 +122,7 @@ function formOf({ pattern, min, max }: Placeholder): string | null {
 
 function lists(context: { allow?: string[] | undefined; deny?: string[] | undefined } | undefined): string {
   const deny = (context?.deny ?? []).map((entry) => `not ${code(entry)}`);
-  return [...(context?.allow ?? []).map(code), ...deny].join(' ');
+  return [...(context?.allow ?? []).map(code), ...deny].join(' ') || UNRESTRICTED;
 }
 
 function section<T>(

@@ -7,6 +7,7 @@ import { archivedConsumers } from './backup-archive.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { catalogPage, faultOfPage, importCatalog, type CatalogPage } from './event-catalog.ts';
 import { FolderLinks } from './folder-links.ts';
+import { withMovedLines } from './format-lines.ts';
 import { MAX_BYTES, MAX_FILES, type GivenFile } from './given-file.ts';
 import { lostAccountName, missingPart, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import { crossFileVariableRemarks, resolved, withoutIncluded, type IncludedText } from './includes.ts';
@@ -15,7 +16,6 @@ import { mergeRemarks } from './merge-remarks.ts';
 import { binaryKind, tooLarge } from './other-kinds.ts';
 import { assumed, leftOut as leftOutRemark, type Remark } from './remark.ts';
 import type { Surroundings } from './source.ts';
-import { withMovedLines } from './tool-defaults.ts';
 
 /** Matches a Terraform override file. Its resources change those of the same address in the other files. */
 const OVERRIDE = /(?:^|[/_])override\.tf(?:\.json)?$/;

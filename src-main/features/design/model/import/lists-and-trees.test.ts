@@ -66,3 +66,35 @@ test('the first item of a list is no title, whatever its purpose says', () => {
     { subject: 'orders.paid' },
   ]);
 });
+
+test('a table of roles allows nothing that it denies, and names what it does not say', () => {
+  const text = [
+    '| Role | Publish | Subscribe |',
+    '|---|---|---|',
+    '| web | `orders.>`, `!orders.delete`, deny `orders.purge` | `_INBOX.>` |',
+    '| | `pay.>` | |',
+    '| viewer | | `orders.>` |',
+  ].join('\n');
+
+  expect(read(text).design.roles).toEqual([
+    {
+      name: 'web',
+      publish: { allow: ['orders.>'], deny: ['orders.delete', 'orders.purge'] },
+      subscribe: { allow: ['_INBOX.>'] },
+    },
+    { name: 'viewer', subscribe: { allow: ['orders.>'] } },
+  ]);
+  expect(gapsOf(text)).toContain('line 4: pay.>. The row names no role');
+  expect(gapsOf(text)).toContain('line 5: Publish of viewer has no subject');
+});
+
+test('the further lines of an ignored field are those of the page', () => {
+  const users = ['a', 'b', 'c'].map(
+    (name) => `  { user: ${name}, password: x, permissions: { publish: "${name}.>" } }`,
+  );
+  const page = ['# Users', '', '```', 'authorization { users = [', ...users, '] }', '```'].join('\n');
+
+  expect(gapsOf(page)).toContain(
+    'line 5: Jetlab left out these fields: authorization.users.password (also lines 6 to 7)',
+  );
+});

@@ -3,6 +3,7 @@ import { applyChange } from '../edit/change.ts';
 import { mergeDesign } from '../edit/merge.ts';
 import { importCommands } from './commands.ts';
 import { importConfigs } from './configs.ts';
+import { withMovedLines } from './format-lines.ts';
 import { lostAccountName, type ImportFormat, type PartialImport, type ReadLine } from './imported-design.ts';
 import { mergeRemarks } from './merge-remarks.ts';
 import { importNack } from './nack.ts';
@@ -14,7 +15,6 @@ import { importServerConf } from './server-conf.ts';
 import { ImportSource } from './source.ts';
 import { importTables, linesOfTables } from './tables.ts';
 import { importTerraform } from './terraform.ts';
-import { withMovedLines } from './tool-defaults.ts';
 import { withoutTwins } from './twins.ts';
 import { unnamedLines } from './unnamed-lines.ts';
 

@@ -1,9 +1,13 @@
 import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import { PLACEHOLDER_TYPES, type Design } from '../document.ts';
+import { UNRESTRICTED } from '../export/unrestricted.ts';
 import type { Found } from './found.ts';
 import type { ReadLine } from './imported-design.ts';
 import { assumed, leftOut } from './remark.ts';
 import { plainCell, type TextTable } from './table-text.ts';
+
+/** Matches a subject in backticks, with the word or the `!` that denies it. */
+const PERMISSION = /(?:\b(not|deny|denied|except):? )?`(!)?([^`]+)`/gi;
 
 export type Reference = Pick<Design, 'placeholders' | 'streams' | 'consumers' | 'mappings' | 'roles'>;
 
@@ -65,12 +69,25 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
         })),
       });
       put('mapping', subject);
+    } else if (cell(role) === '') {
+      found.leftOut(cells.map(plainCell).filter(Boolean).join(' '), line, 'The row names no role.');
     } else {
       const sides = { publish: permissionsIn(cells[publish]), subscribe: permissionsIn(cells[subscribe]) };
-      for (const at of [publish, subscribe]) {
-        const rest = (cells[at] ?? '').replaceAll(/(?:not )?`[^`]+`|<br\s*\/?>|[,;]/g, '').trim();
+      for (const at of [publish, subscribe].filter((one) => one >= 0)) {
+        const written = cells[at] ?? '';
+        const rest = written
+          .replaceAll(PERMISSION, '')
+          .replaceAll(/<br\s*\/?>|[,;]/g, '')
+          .trim();
+        if (written === UNRESTRICTED) continue;
         if (rest !== '')
           remark(leftOut, `${heads[at]}: “${rest}”. Jetlab reads only subjects in backticks here.`, line);
+        if (permissionsIn(written) === null)
+          remark(
+            assumed,
+            `${heads[at]} of ${cell(role)} has no subject, so the role allows every subject there.`,
+            line,
+          );
       }
       into.roles.push({
         name: cell(role),
@@ -87,10 +104,13 @@ function rangeOf(form: string): { min?: number; max?: number } {
   return { ...(min === '' ? {} : { min: Number(min) }), ...(max === '' ? {} : { max: Number(max) }) };
 }
 
-function permissionsIn(cell: string | undefined): { allow?: string[]; deny?: string[] } | null {
-  const entries = [...(cell ?? '').matchAll(/(not )?`([^`]+)`/g)];
-  const allow = entries.flatMap(([, not, one = '']) => (not === undefined ? [unescapeMarkdown(one)] : []));
-  const deny = entries.flatMap(([, not, one = '']) => (not === undefined ? [] : [unescapeMarkdown(one)]));
+function permissionsIn(cell = ''): { allow?: string[]; deny?: string[] } | null {
+  const entries = Array.from(cell.matchAll(PERMISSION), ([, word, mark, subject = '']) => ({
+    subject: unescapeMarkdown(subject),
+    isDenied: (word ?? mark) !== undefined,
+  }));
   if (entries.length === 0) return null;
+  const allow = entries.filter(({ isDenied }) => !isDenied).map(({ subject }) => subject);
+  const deny = entries.filter(({ isDenied }) => isDenied).map(({ subject }) => subject);
   return { ...(allow.length > 0 ? { allow } : {}), ...(deny.length > 0 ? { deny } : {}) };
 }

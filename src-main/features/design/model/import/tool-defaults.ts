@@ -38,12 +38,3 @@ export class ToolDefaults {
     });
   }
 }
-
-/**
- * Translates the line numbers after "Also at line" in a remark of `ToolDefaults`. Needed if the imported text was only
- * a part of a page or of a folder.
- */
-export function withMovedLines(remark: Remark, placeOf: (line: number) => string): Remark {
-  const moved = (lines: string): string => lines.replaceAll(/\d+/g, (line) => placeOf(Number(line)));
-  return { ...remark, text: remark.text.replace(/(?<= Also at line )\d+(?:, \d+)*/, moved) };
-}
