@@ -15,3 +15,10 @@ test.each([
   expect(read(text).design.streams.filter((stream) => field in stream)).toEqual([]);
   expect(gapsOf(text)).toMatch(new RegExp(`Left out.*${field}`));
 });
+
+test('a wrong value has the line of its own resource, if two have one name', () => {
+  const resource = (more: string) =>
+    `apiVersion: jetstream.nats.io/v1beta2\nkind: Stream\nmetadata: { name: a }\nspec: { name: A, subjects: [a], storage: file${more} }\n`;
+
+  expect(gapsOf(`${resource(', retention: WorkQueue')}---\n${resource('')}`)).toContain('line 2: retention of A');
+});

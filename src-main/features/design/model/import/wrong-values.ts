@@ -10,19 +10,22 @@ import { expectedInstead } from './written-config.ts';
  */
 export function withoutWrongValues(design: Design, lines: readonly ReadLine[]): { design: Design; wrong: Remark[] } {
   const wrong: Remark[] = [];
-  const lineOf = new Map(lines.map(({ is, became, line }) => [`${is} ${became}`, line]));
+  const entries = Map.groupBy(lines, ({ is, became }) => `${is} ${became}`);
   const checked = <T extends object>(kind: 'stream' | 'consumer', name: string, config: T): T => {
+    // Items with one name come in the order of their entries.
+    const own = entries.get(`${kind} ${name}`) ?? [];
+    const line = (own.length > 1 ? own.shift() : own[0])?.line;
     const right = Object.entries(config).filter(([field, value]) => {
       const misfit = misfitOf(kind, field, value);
       const unknown = misfit === undefined ? unknownIn(kind, field, value) : [];
       if (unknown.length > 0) {
         const text = `${unknown.join(', ')} of ${name} has no effect. No server of a version that Jetlab knows has it.`;
-        wrong.push(leftOut(text, lineOf.get(`${kind} ${name}`)));
+        wrong.push(leftOut(text, line));
       }
       if (misfit === undefined) return true;
       const lost = misfit.path === field ? '' : ` The design has no ${field}.`;
       const text = `${misfit.path} of ${name} is ${JSON.stringify(misfit.value ?? null)}, but must be ${misfit.expected}.${lost}`;
-      wrong.push(leftOut(text, lineOf.get(`${kind} ${name}`)));
+      wrong.push(leftOut(text, line));
       return false;
     });
     return Object.fromEntries(right) as T;
