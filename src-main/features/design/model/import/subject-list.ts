@@ -20,8 +20,8 @@ const OPTION = /\s--?[a-z]/i;
 /** Matches the assignment of a list or a map. Its commas do not separate plain names. */
 const ASSIGNS_LIST = /=\s*[[({]\s*["']/;
 
-/** Splits a line at the comment or the dash that follows a name of several tokens. */
-const DESCRIBED = /^(.*?\S[./]\S+?)[,;]?\s+(?:#+|\/\/+|[-–—]+)\s+(.*)$/;
+/** Matches the comment sign or the dash before a description. */
+const BEFORE_DESCRIPTION = /\s(?:#+|\/\/+|[-–—]+)\s/;
 const SEPARATOR = /^(?:[-–—=:>→#]+|\/\/+|\s)+/;
 /** Matches a name of several tokens after a comma or a semicolon. */
 const FURTHER_NAME = /[,;]\s*([a-z][\w-]+(?:\.[\w*>{}-]{2,})+)/i;
@@ -116,7 +116,7 @@ function namesIn(text: string): ListedName[] {
 function namesOfLine(text: string, line: number): { long: ListedName[]; short: ListedName[] } {
   if (/^\s*(?:#|\/\/|```)|:\s*$/.test(text)) return { long: [], short: [] };
   const item = text.replace(BULLET, '');
-  const [, names = item, description = ''] = DESCRIBED.exec(item) ?? [];
+  const [names, description] = splitDescription(item);
   const cells = cellsOf(names);
   const long = cells.flatMap((cell): ListedName | [] => {
     const [first = '', ...words] = cell.split(/\s+/);
@@ -135,6 +135,14 @@ function namesOfLine(text: string, line: number): { long: ListedName[]; short: L
   const last = long.at(-1) ?? only;
   last.remark = [last.remark, description.trim()].filter(Boolean).join(' ');
   return { long, short: long };
+}
+
+/** Splits a line at the comment sign or the dash that follows its first name of several tokens. */
+function splitDescription(item: string): [names: string, description: string] {
+  const start = item.search(/\S[./]\S/);
+  const sign = start < 0 ? null : BEFORE_DESCRIPTION.exec(item.slice(start));
+  if (sign === null) return [item, ''];
+  return [item.slice(0, start + sign.index), item.slice(start + sign.index + sign[0].length)];
 }
 
 function cellsOf(text: string): string[] {
