@@ -17,7 +17,6 @@ export class MoveRecorder {
   readonly #nodes = new Map<string, string>();
   /** The groups that had a leader in the last poll. */
   #led: readonly string[] = [];
-
   /** When each group was created, until the first poll after `STALE_MS`. */
   readonly #createdAt = new Map<string, number>();
 

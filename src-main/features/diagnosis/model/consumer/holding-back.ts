@@ -31,7 +31,7 @@ export const pinned: Rule<ConsumerCase> = {
     const state = isWaiting
       ? ', and the waiting requests get nothing'
       : isIdle
-        ? `. ${waiting(context.second.num_pending)}, and no request of that client does`
+        ? `. ${waiting(context.second.num_pending)}, and Jetlab saw no request for messages`
         : '';
     const { stream, consumer } = context;
     const on = { stream, consumer, group: group.group };
