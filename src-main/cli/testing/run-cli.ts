@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -88,7 +88,10 @@ export class CliLab implements AsyncDisposable {
   startInShell(line: string, stdin: 'ignore' | 'pipe' = 'ignore'): RunningCommand {
     const bin = join(this.workspace, 'bin');
     mkdirSync(bin, { recursive: true });
-    writeFileSync(join(bin, 'jetlab'), `#!/bin/sh\nexec '${process.execPath}' '${ENTRY}' "$@"\n`, { mode: 0o755 });
+    const script = join(bin, 'jetlab');
+    // Write it only once: a shell cannot start a file while it is being written.
+    if (!existsSync(script))
+      writeFileSync(script, `#!/bin/sh\nexec '${process.execPath}' '${ENTRY}' "$@"\n`, { mode: 0o755 });
     const env = { ...this.#env, PATH: `${bin}:${process.env['PATH'] ?? ''}` };
     return new RunningCommand(spawn('sh', ['-c', line], { env, stdio: [stdin, 'pipe', 'pipe'] }));
   }
