@@ -98,3 +98,10 @@ test('the further lines of an ignored field are those of the page', () => {
     'line 5: Jetlab left out these fields: authorization.users.password (also lines 6 to 7)',
   );
 });
+
+test('a table can begin with a title that has a dot', () => {
+  expect(subjectsOf('team.owner,subject\nshop,orders.paid\nshop,orders.new\n')).toEqual([
+    { subject: 'orders.paid' },
+    { subject: 'orders.new' },
+  ]);
+});

@@ -65,8 +65,9 @@ export function tablesIn(part: string, rows: readonly TableRow[], chosen: Chosen
   for (const isHead of [isNamed, null]) {
     for (const [at, row] of rows.slice(0, MAX_BEFORE).entries()) {
       const heads = headsOf(row);
-      // A row that begins with a subject is an item of a list, whatever its other words are.
-      if (BEGINS_WITH_SUBJECT.test(heads[0] ?? '') && Object.keys(chosen).length === 0) continue;
+      // A row that begins with a subject is an item of a list, unless another cell is the title of the subjects.
+      const isItem = BEGINS_WITH_SUBJECT.test(heads[0] ?? '') && !isNamed(heads.slice(1));
+      if (isItem && Object.keys(chosen).length === 0) continue;
       if (isHead === null ? heads.filter(Boolean).length < 2 : !isHead(heads)) continue;
       // Another table can follow after an empty line.
       const next = rows.findIndex((row, i) => i > at + 1 && isEmpty(rows[i - 1]) && isNamed(headsOf(row)));
