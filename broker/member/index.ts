@@ -2,3 +2,4 @@
 export { MemberChanges, type ChangeOptions } from './member-changes.ts';
 export type { MemberLab } from './member-lab.ts';
 export { restoreSize } from './restore-size.ts';
+export { untilReplicated } from './until-replicated.ts';

@@ -30,7 +30,7 @@ type Asset = Omit<StoredAsset, 'account'> & { account: string | null };
  *
  * @param starting how many nodes are about to start; they already count towards the majority
  */
-export async function readSurvey(lab: MemberLab, starting = 0): Promise<Survey> {
+export async function readSurvey(lab: Pick<MemberLab, 'cluster' | 'shape'>, starting = 0): Promise<Survey> {
   const { layout, accountId } = lab.cluster;
   const reports = await askRunning(lab, async (monitor): Promise<NodeReport> => {
     const [jsz, { routes }] = await Promise.all([monitor.jsz(), monitor.routez()]);
@@ -148,7 +148,7 @@ async function deletedAmong(unreported: Asset[], { cluster }: MemberLab, { meta,
 }
 
 /** Calls `ask` for each running node. Skips paused nodes, which would accept the request and never answer. */
-async function askRunning<T>(lab: MemberLab, ask: (monitor: NodeMonitor) => Promise<T>): Promise<T[]> {
+async function askRunning<T>(lab: Pick<MemberLab, 'cluster'>, ask: (monitor: NodeMonitor) => Promise<T>): Promise<T[]> {
   const { sites, block } = lab.cluster.layout;
   const running = regionNodes(sites).filter((node) => isRunning(lab, node));
   const answers = running.map(async (node) => {
@@ -165,6 +165,6 @@ async function askRunning<T>(lab: MemberLab, ask: (monitor: NodeMonitor) => Prom
   return (await Promise.all(answers)).flat();
 }
 
-function isRunning({ cluster }: MemberLab, node: NodeName): boolean {
+function isRunning({ cluster }: Pick<MemberLab, 'cluster'>, node: NodeName): boolean {
   return ['joining', 'ready'].includes(cluster.node(node).state.at);
 }

@@ -33,12 +33,14 @@ export const Resized = z.object({
   rewound: z.array(z.string()).optional(),
   /** The streams that lost a `node:` tag of their placement, because the lab no longer has that node. */
   unplaced: z.array(z.string()).optional(),
+  /** The streams and consumers that were not yet on all their replicas when Jetlab stopped waiting. */
+  unreplicated: z.array(z.string()).optional(),
 });
 export type Resized = z.infer<typeof Resized>;
 
 /** Returns sentences that name the saved state of the earlier lab, and each stream that did not move completely. */
 export function describeResized(resized: Resized): string[] {
-  const { kept, emptied, left, lost = [], recopied = [], rewound = [], unplaced = [] } = resized;
+  const { kept, emptied, left, lost = [], recopied = [], rewound = [], unplaced = [], unreplicated = [] } = resized;
   return [
     ...kept.map((state) => describeKept('The earlier lab', state)),
     ...emptied.map((stream) => `${stream} is stored in memory, so it moved without its messages.`),
@@ -48,6 +50,9 @@ export function describeResized(resized: Resized): string[] {
         `${consumer} has unacked messages. It may deliver the ones after them again, even if they were acked.`,
     ),
     ...unplaced.map((stream) => `${stream} has lost its placement on a node that the lab no longer has.`),
+    ...unreplicated.map(
+      (label) => `${label} is not yet on all its replicas. Until it is, the loss of its leader loses data.`,
+    ),
     ...left.map((stream) => `${stream} belongs to an edge that the lab no longer has. It is in the saved lab.`),
     ...lost.map(
       (stream) =>

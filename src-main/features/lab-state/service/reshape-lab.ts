@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { untilReplicated } from '#broker/member/index.ts';
 import { LAB_ACCOUNT } from '#domain/access/access.ts';
 import { maxReplicas, nodesOf, formatShape, type LabShape } from '#domain/lab/lab-shape.ts';
 import type { Actor } from '#domain/lab/node.ts';
@@ -58,6 +59,7 @@ export async function moveStreams(
     parts.defer(() => removeFolder(dir));
     const accounts = [LAB_ACCOUNT, ...(before.access?.tenants ?? []).map(({ name }) => name)];
     const moves = accounts.map((account) => ({ account, move: parts.use(new StreamMove(join(dir, account), work)) }));
+    let unreplicated: string[] = [];
     await lab.start(by);
     // Clients are blocked, because anything that they publish or ack after a stream's snapshot would be missing in the
     // restored stream.
@@ -77,6 +79,7 @@ export async function moveStreams(
             const unchanged = account === LAB_ACCOUNT ? keepReplicas : [];
             if (isThere) await inAccount(lab.run, account, (at) => move.unpack(at, before.size, after.size, unchanged));
           }
+          unreplicated = await untilReplicated({ cluster: lab.run.cluster, shape: () => after.size });
         },
         refill: async () => {
           await untilLed(context.hostFor(by), []);
@@ -97,6 +100,7 @@ export async function moveStreams(
       recopied: of('recopied'),
       rewound: of('rewound'),
       unplaced: of('unplaced'),
+      ...(unreplicated.length > 0 && { unreplicated }),
     };
   });
 }

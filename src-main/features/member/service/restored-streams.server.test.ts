@@ -8,7 +8,7 @@ test('resized streams of two replicas get a new replica when a dead node is repl
   await on.change({ kind: 'add' });
   const streams = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'I'];
   for (const name of streams) await on.addStream(name, { num_replicas: 2 }, 2);
-  await lab.call('lab.resize', { size: 3 });
+  expect(await lab.call('lab.resize', { size: 3 })).not.toHaveProperty('unreplicated');
   const node = await on.leaderOf('meta');
   await lab.call('node.kill', { node });
 
@@ -17,6 +17,20 @@ test('resized streams of two replicas get a new replica when a dead node is repl
   expect(result?.groups).not.toEqual([]);
   for (const { members } of result?.groups ?? []) expect(members.filter((name) => name !== node)).toHaveLength(2);
   for (const name of streams) expect(await on.messagesOf(name)).toBe(2);
+});
+
+test('a resize ends only when each follower has the messages', async () => {
+  await using lab = await TestCore.ready({ elections: 'quick' });
+  const on = onLab(lab);
+  await on.addStream('LARGE', { num_replicas: 3 }, 100, 500_000);
+
+  await lab.call('lab.resize', { size: 5 });
+
+  const reports = on.snapshot.value.nodes.map(async ({ ports }) => {
+    const response = await fetch(`http://127.0.0.1:${ports.monitor}/jsz`);
+    return ((await response.json()) as { messages: number }).messages;
+  });
+  expect((await Promise.all(reports)).filter((messages) => messages > 0)).toEqual([100, 100, 100]);
 });
 
 test('a stream of one replica that an undo has restored moves with an evacuation', async () => {
