@@ -6,7 +6,8 @@ import { lineInChain } from './folded-lines.ts';
 import { formatLines } from './format-lines.ts';
 import { Found } from './found.ts';
 import type { Fields, ImportFormat } from './imported-design.ts';
-import { otherOptions, repeatedSettings, settingsIn, topicsIn } from './kafka-command.ts';
+import { otherOptions, repeatedSettings, settingsIn, topicChangeIn, topicsIn } from './kafka-command.ts';
+import { namesBesideCommands } from './named-values.ts';
 import { assetOf, filesIn, isInJson } from './nats-asset.ts';
 import {
   connectionOf,
@@ -75,7 +76,7 @@ export const importCommands: ImportFormat = (source) => {
       continue;
     }
     const command = natsCommandIn(words);
-    const change = command === null ? natsChangeIn(words) : null;
+    const change = command === null ? (natsChangeIn(words) ?? topicChangeIn(words)) : null;
     if (ownLine !== undefined && (command ?? change) !== null) followed.push(ownLine);
     if (isUnreached) {
       const shown = command === null ? (change ?? topicsIn(words).join(', ')) : `nats ${command.is} add`;
@@ -196,7 +197,12 @@ export const importCommands: ImportFormat = (source) => {
   const named = [...others].slice(0, MAX_NAMED).map(([name, at]) => `${name} (${formatLines(at)})`);
   const more = others.size > MAX_NAMED ? ` and ${others.size - MAX_NAMED} more` : '';
   if (named.length > 0) found.remarks.push(leftOut(`Jetlab left out the other commands: ${named.join(', ')}${more}.`));
-  return { ...found.withConfigs('Commands', source.name, streams, consumers), followed };
+  const read = found.withConfigs('Commands', source.name, streams, consumers);
+  return {
+    ...read,
+    remarks: [...(read.remarks ?? []), ...(isYaml ? namesBesideCommands(source, read.design) : [])],
+    followed,
+  };
 };
 
 /** Returns the functions that may add something and are not called, not even by a name that a loop puts together. */

@@ -29,6 +29,13 @@ export function otherOptions(words: readonly string[]): string[] {
   return [...options.filter((option) => !isRead.test(option)), ...otherSettings(settingsIn(words)), ...unknown];
 }
 
+/** Names a command that changes or deletes a topic; `null` for any other one. */
+export function topicChangeIn(words: readonly string[]): string | null {
+  const tool = words.map((word) => /(?:^|\/)(kafka-(?:topics|configs)|rpk)(?:\.sh)?$/.exec(word)?.[1]).find(Boolean);
+  const verb = words.find((word) => /^(?:--alter|--delete|alter-config|delete)$/.test(word));
+  return tool && verb && topicsIn(words).length === 0 ? `${tool} ${verb}` : null;
+}
+
 /** The topics that a command creates. */
 export function topicsIn(words: readonly string[]): string[] {
   const tool = words.findIndex((word) => /(?:^|\/)kafka-topics(?:\.sh)?$/.test(word));

@@ -67,27 +67,6 @@ test('the first item of a list is no title, whatever its purpose says', () => {
   ]);
 });
 
-test('a table of roles allows nothing that it denies, and names what it does not say', () => {
-  const text = [
-    '| Role | Publish | Subscribe |',
-    '|---|---|---|',
-    '| web | `orders.>`, `!orders.delete`, deny `orders.purge` | `_INBOX.>` |',
-    '| | `pay.>` | |',
-    '| viewer | | `orders.>` |',
-  ].join('\n');
-
-  expect(read(text).design.roles).toEqual([
-    {
-      name: 'web',
-      publish: { allow: ['orders.>'], deny: ['orders.delete', 'orders.purge'] },
-      subscribe: { allow: ['_INBOX.>'] },
-    },
-    { name: 'viewer', subscribe: { allow: ['orders.>'] } },
-  ]);
-  expect(gapsOf(text)).toContain('line 4: pay.>. The row names no role');
-  expect(gapsOf(text)).toContain('line 5: Publish of viewer has no subject');
-});
-
 test('the further lines of an ignored field are those of the page', () => {
   const users = ['a', 'b', 'c'].map(
     (name) => `  { user: ${name}, password: x, permissions: { publish: "${name}.>" } }`,

@@ -44,7 +44,7 @@ test.each([
   ['Stream,Subjects,Age\nA,a.>,12d\n', '“Age” as max_age'],
   ['Stream,Subjects,Max age (s)\nA,a.>,60\n', 'under Max age (s)'],
   ['From,To\na.b,c.d\n', 'read as mappings'],
-  ['| User | Publish |\n|--|--|\n| ann | orders.> |\n', 'Publish: “orders.>”'],
+  ['| User | Publish |\n|--|--|\n| ann | orders.> |\n', 'Publish has “orders.>”'],
   ['## Subjects\n- `a.b`\n## Consumers\n- `ORDERS/billing`: durable', 'as such: ORDERS/billing.'],
   ['// Subjects\na.b\n// Metrics\nc.d\n', 'as such: c.d.'],
   ['mail: { subject: Daily.Report }', 'as such: Daily.Report.'],

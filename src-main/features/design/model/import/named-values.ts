@@ -1,9 +1,10 @@
+import type { Design } from '../document.ts';
 import { saysSubjects } from './column-titles.ts';
 import { Found } from './found.ts';
 import { fields, type Fields, type ImportFormat } from './imported-design.ts';
 import { assumedPlaceholders, doubtOfSubject } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
-import { assumed } from './remark.ts';
+import { assumed, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { listRemark, type FieldPlace } from './unused-fields.ts';
 
@@ -43,9 +44,7 @@ const OPTION = /^(?:description|title|summary|type|name|value|default|\$ref)$/i;
  * `subjects` or `topics`, or from a tree whose keys are the tokens.
  */
 export const importNamedValues: ImportFormat = (source) => {
-  const found = new Found();
-  for (const document of source.documents)
-    if (document !== null && typeof document === 'object') walk(document, source, found, baseOf(document), []);
+  const found = findNames(source);
   if (found.subjects.length > 0) {
     const others: FieldPlace[] = [];
     const taken = new Set([
@@ -66,6 +65,21 @@ export const importNamedValues: ImportFormat = (source) => {
   }
   return found.imported('Tree of subjects', source.name);
 };
+
+/** Reports the topic names in the settings of a YAML or JSON file that the design of its commands lacks. */
+export function namesBesideCommands(source: ImportSource, { subjects }: Design): Remark[] {
+  const taken = new Set(subjects.map(({ subject }) => subject));
+  const places = findNames(source)
+    .lines.filter(({ is, became }) => is === 'subject' && !taken.has(became))
+    .map(({ found, line }): FieldPlace => [found, line]);
+  return listRemark('Jetlab took only the commands, and left out the names', places);
+}
+
+function findNames(source: ImportSource): Found {
+  const found = new Found();
+  for (const document of source.documents) walk(document, source, found, baseOf(document), []);
+  return found;
+}
 
 /** Matches the keys of a topic's settings whose values can have dots, too. */
 const OF_SETTINGS = /schema|class|type|file|path|host|url|group|serde|serializer|version|owner|key$/i;

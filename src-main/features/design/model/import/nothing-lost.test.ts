@@ -124,3 +124,26 @@ test('EventCatalog: numbers stay as they are written', () => {
     parameters: { branch: { enum: ['001', '1.10', '1234567890123456789'] } },
   });
 });
+
+test('the topics in the settings of a Compose file are named beside its commands', () => {
+  const text = [
+    'services:',
+    '  kafka:',
+    '    environment:',
+    '      KAFKA_CREATE_TOPICS: orders:3:1,payments:1:1',
+    '  setup:',
+    '    command: nats stream add A --subjects a.x --defaults',
+  ].join('\n');
+
+  expect(gapsOf(text)).toContain('line 4: Jetlab took only the commands, and left out the names orders, payments.');
+});
+
+test.each([
+  'kafka-configs.sh --alter --entity-type topics --entity-name a --add-config retention.ms=604800000',
+  'kafka-topics --delete --topic a',
+  'rpk topic alter-config a --set retention.ms=604800000',
+])('the later change %j of a topic is named as one', (change) => {
+  const text = `kafka-topics --create --topic a --config retention.ms=1000\n${change}\n`;
+
+  expect(gapsOf(text)).toMatch(/line 2: Jetlab does not follow .*The design lacks what it changes/);
+});

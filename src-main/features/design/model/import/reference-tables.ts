@@ -1,13 +1,10 @@
 import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import { PLACEHOLDER_TYPES, type Design } from '../document.ts';
-import { UNRESTRICTED } from '../export/unrestricted.ts';
 import type { Found } from './found.ts';
 import type { ReadLine } from './imported-design.ts';
 import { assumed, leftOut } from './remark.ts';
+import { readRole } from './role-rows.ts';
 import { plainCell, type TextTable } from './table-text.ts';
-
-/** Matches a subject in backticks, with the word or the `!` that denies it. */
-const PERMISSION = /(?:\b(not|deny|denied|except):? )?`(!)?([^`]+)`/gi;
 
 export type Reference = Pick<Design, 'placeholders' | 'streams' | 'consumers' | 'mappings' | 'roles'>;
 
@@ -69,31 +66,11 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
         })),
       });
       put('mapping', subject);
-    } else if (cell(role) === '') {
-      found.leftOut(cells.map(plainCell).filter(Boolean).join(' '), line, 'The row names no role.');
     } else {
-      const sides = { publish: permissionsIn(cells[publish]), subscribe: permissionsIn(cells[subscribe]) };
-      for (const at of [publish, subscribe].filter((one) => one >= 0)) {
-        const written = cells[at] ?? '';
-        const rest = written
-          .replaceAll(PERMISSION, '')
-          .replaceAll(/<br\s*\/?>|[,;]/g, '')
-          .trim();
-        if (written === UNRESTRICTED) continue;
-        if (rest !== '')
-          remark(leftOut, `${heads[at]}: “${rest}”. Jetlab reads only subjects in backticks here.`, line);
-        if (permissionsIn(written) === null)
-          remark(
-            assumed,
-            `${heads[at]} of ${cell(role)} has no subject, so the role allows every subject there.`,
-            line,
-          );
-      }
-      into.roles.push({
-        name: cell(role),
-        ...Object.fromEntries(Object.entries(sides).filter(([, one]) => one !== null)),
-      });
-      put('role', cell(role));
+      const read = readRole({ cells, line }, heads, { role, publish, subscribe }, found);
+      if (read === null) continue;
+      into.roles.push(read);
+      put('role', read.name);
     }
   }
   return true;
@@ -102,15 +79,4 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
 function rangeOf(form: string): { min?: number; max?: number } {
   const [min = '', max = ''] = form.split('..');
   return { ...(min === '' ? {} : { min: Number(min) }), ...(max === '' ? {} : { max: Number(max) }) };
-}
-
-function permissionsIn(cell = ''): { allow?: string[]; deny?: string[] } | null {
-  const entries = Array.from(cell.matchAll(PERMISSION), ([, word, mark, subject = '']) => ({
-    subject: unescapeMarkdown(subject),
-    isDenied: (word ?? mark) !== undefined,
-  }));
-  if (entries.length === 0) return null;
-  const allow = entries.filter(({ isDenied }) => !isDenied).map(({ subject }) => subject);
-  const deny = entries.filter(({ isDenied }) => isDenied).map(({ subject }) => subject);
-  return { ...(allow.length > 0 ? { allow } : {}), ...(deny.length > 0 ? { deny } : {}) };
 }

@@ -59,3 +59,20 @@ test.each(['never for "test" orders', 'payload is `Order` as JSON', 'replaces "o
     ]);
   },
 );
+
+test.each([
+  'const SubjectPaid = "orders.paid" /* after payment */',
+  'const SubjectPaid = "orders.paid"; /** after payment */ ',
+])('the block comment at the end of %j is the purpose', (line) => {
+  expect(read(`${line}\n`).design.subjects).toEqual([{ subject: 'orders.paid', purpose: 'after payment' }]);
+  expect(gapsOf(`${line}\n`)).toBe('');
+});
+
+test.each([
+  ['const SubjectPaid = /* after payment */ "orders.paid";', 'a comment'],
+  ['const SubjectPaid = "orders.paid" /* v2 */ // after payment', 'a comment'],
+  ['const SubjectPaid = "orders.paid" /* after\npayment */', 'a comment'],
+  ['enum Subject {\n  PAID("orders.paid", "after payment");\n}', 'the text "after payment"'],
+])('what %j says besides its subject is named', (text, detail) => {
+  expect(gapsOf(`${text}\n`)).toContain(`a detail of subject orders.paid: ${detail}`);
+});

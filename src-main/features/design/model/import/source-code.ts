@@ -3,6 +3,7 @@ import type { ImportFormat } from './imported-design.ts';
 import { isInExpression } from './in-expression.ts';
 import { isFileOrHost, subjectOf } from './read-name.ts';
 import { assumed, assumedWildcard } from './remark.ts';
+import { commentsOf, phrasesIn, withoutBlockComments } from './source-comments.ts';
 
 /** Matches a declaration in a programming language, which shows that the text is source code. */
 const CODE =
@@ -30,15 +31,6 @@ const DECLARED = /\b(?:enum|class|object|struct|interface|const|let|var|val)\s+(
 const LOADS = /^\s*(?:import|from|package|using|use|require|#include|namespace)\b/;
 /** Matches a line that is only a comment, such as a constant that is no longer used. */
 const COMMENT = /^\s*(?:\/[/*]|\*\s|#\s|--\s)/;
-/** Matches the assignment of a string, which makes a comment code that is no longer used. */
-const ASSIGNS_TEXT = /=\s*f?["'`]/;
-/** Matches a docstring or a block comment that begins its line. */
-const DOCUMENTATION = /^[ \t]*(?:[ru]?("""|''')(?![ \t]*[),;])[^]*?\1|\/\*[^]*?(?:\*\/|(?![^])))|("""|''')[^]*?\2/gm;
-/**
- * Matches a block comment after code, and captures it. Also matches strings and line comments, because `/*` in them
- * begins no comment.
- */
-const BLOCK_COMMENT = /(["'`])(?:(?!\1)[^\\\n]|\\.)*\1|(?:\/\/|(?<!\S)#).*|(\/\*[^]{0,20000}?\*\/)/g;
 /**
  * Matches an identifier in which "subject" has another meaning, as for a mail or a certificate, or that names a
  * setting.
@@ -81,7 +73,8 @@ export const importSourceCode: ImportFormat = (source) => {
   // A file name such as `topics` suggests that the file lists subjects. Ignore it if the text has `--` options, because
   // a script that creates topics can have such a name too.
   const isOfSubjects = ABOUT.test(source.name) && !/\s--\w/.test(code);
-  const lines = code.split('\n').map(withJoinedStrings);
+  const codeLines = code.split('\n');
+  const lines = codeLines.map(withJoinedStrings);
   for (const [at, line] of lines.entries()) {
     if (line.trim() === '' || LOADS.test(line) || COMMENT.test(line)) continue;
     const depth = /^\s*/.exec(line)?.[0].length ?? 0;
@@ -91,22 +84,13 @@ export const importSourceCode: ImportFormat = (source) => {
     const isAbout = isInside || ABOUT.test(words);
     around.push({ depth, isAbout: isInside || ABOUT.test(DECLARED.exec(words)?.[1] ?? '') });
     if (LOG_LINE.test(words) || !(isAbout || USES.test(words) || isOfSubjects)) continue;
-    const comment = line
-      .replaceAll(/(["'`])(?:(?!\1)[^\\]|\\.)*\1/g, (text) => '_'.repeat(text.length))
-      .search(/\/[/*]|\s#|\s--\s/);
-    const note =
-      comment < 0
-        ? ''
-        : line
-            .slice(comment)
-            .replace(/^\s*(?:\/[/*]+|#+|--)/, '')
-            .trim();
-    const isOldCode = ASSIGNS_TEXT.test(note);
+    const { code: statement, purpose, dropped } = commentsOf(codeLines[at] ?? '', source.textOf(at + 1));
+    const details = [...dropped, ...(isAbout ? phrasesIn(statement).map((text) => `the text ${text}`) : [])];
+    const why = details.length === 0 ? '' : `Left out: ${details.join(', ')}.`;
     const known = found.lines.length;
     const passed: string[] = [];
     let end = 0;
-    for (const { index, 0: quoted, 2: text = '' } of line.matchAll(TEXT)) {
-      if (comment >= 0 && index > comment) break;
+    for (const { index, 0: quoted, 2: text = '' } of withJoinedStrings(statement).matchAll(TEXT)) {
       const label = line.slice(end, index);
       end = index + quoted.length;
       const name = withWildcards(text);
@@ -128,8 +112,7 @@ export const importSourceCode: ImportFormat = (source) => {
       else if (OTHER_MEANING.test(label) && /^[A-Z][^./]*$/.test(name))
         found.leftOut(name, at + 1, 'It looks like a title or a setting, and not like a subject.');
       else {
-        if (isOldCode) found.written(name, at + 1, {}, 'Left out: the code in its comment.');
-        else found.written(name, at + 1, note === '' ? {} : { purpose: note });
+        found.written(name, at + 1, purpose === '' ? {} : { purpose }, why);
         const reason = USES.test(words) ? 'its line publishes or subscribes' : 'of the name of the file';
         if (!isAbout && !FIRST_ARGUMENT.test(label))
           found.remarks.push(assumed(`Jetlab takes ${name} as a subject, because ${reason}.`, at + 1));
@@ -171,16 +154,6 @@ export const importSourceCode: ImportFormat = (source) => {
   found.addUnnamedLines(source.text);
   return found.imported('Names in source code', source.name);
 };
-
-/** Empties the docstrings and block comments of a text, and keeps its lines. */
-function withoutBlockComments(text: string): string {
-  const emptied = (comment: string): string => comment.replaceAll(/.+/g, '');
-  // `DOCUMENTATION` also matches a triple-quoted string that begins in the middle of a line, so that its closing quotes
-  // are not mistaken for the start of a docstring. Keep such a string.
-  return text
-    .replaceAll(DOCUMENTATION, (match, _, inLine?: string) => (inLine === undefined ? emptied(match) : match))
-    .replaceAll(BLOCK_COMMENT, (match, _, comment?: string) => (comment === undefined ? match : emptied(comment)));
-}
 
 /** Joins strings that a program adds up: `"a" + ".b"` becomes `"a.b"`, and `"a." + id + ".b"` becomes `"a.*.b"`. */
 function withJoinedStrings(line: string): string {

@@ -1,0 +1,62 @@
+import { unescapeMarkdown } from '#domain/text/markdown.ts';
+import type { Design } from '../document.ts';
+import { UNRESTRICTED } from '../export/unrestricted.ts';
+import type { Found } from './found.ts';
+import { assumed } from './remark.ts';
+import { plainCell, type TableRow } from './table-text.ts';
+
+/** Matches a subject in backticks, with the word or the `!` that allows or denies it. */
+const PERMISSION = /(?:\b(?:(not|deny|denied|except)|(allow|allowed|only)):? )?`(!)?([^`]+)`/gi;
+const SEPARATOR = /<br\s*\/?>|[,;()]|\b(?:and|or)\b/g;
+const SIDES = ['publish', 'subscribe'] as const;
+
+type Role = Design['roles'][number];
+
+/**
+ * Reads a row of a table of roles. Leaves out the whole row if a cell has unknown words, because such a word can deny
+ * the subjects beside it, and a role without permissions allows every subject.
+ */
+export function readRole(
+  { cells, line }: TableRow,
+  heads: readonly string[],
+  columns: Record<'role' | (typeof SIDES)[number], number>,
+  found: Found,
+): Role | null {
+  const role: Role = { name: plainCell(cells[columns.role] ?? '') };
+  if (role.name === '') {
+    found.leftOut(cells.map(plainCell).filter(Boolean).join(' '), line, 'The row names no role.');
+    return null;
+  }
+  const assumptions: string[] = [];
+  for (const side of SIDES) {
+    const [title, cell = ''] = [heads[columns[side]], cells[columns[side]]];
+    if (title === undefined || cell === UNRESTRICTED) continue;
+    const unknown = cell.replaceAll(PERMISSION, '').replaceAll(SEPARATOR, '').trim();
+    if (unknown !== '') {
+      const why = `${title} has “${unknown}”. Jetlab reads only subjects in backticks here, with “not” before a denied one.`;
+      found.leftOut(`role ${role.name}`, line, why);
+      return null;
+    }
+    const { allow, deny, implied } = permissionsIn(cell);
+    if (allow.length + deny.length === 0)
+      assumptions.push(`${title} of ${role.name} has no subject, so the role allows every subject there.`);
+    else role[side] = { ...(allow.length > 0 && { allow }), ...(deny.length > 0 && { deny }) };
+    for (const subject of implied)
+      assumptions.push(`${title} of ${role.name} denies ${subject}, like the subject before it.`);
+  }
+  found.remarks.push(...assumptions.map((text) => ({ ...assumed(text, line), part: found.part })));
+  return role;
+}
+
+/** Reads the subjects of a cell. `implied` has those that are denied by the word before an earlier subject. */
+function permissionsIn(cell: string): Record<'allow' | 'deny' | 'implied', string[]> {
+  const lists: ReturnType<typeof permissionsIn> = { allow: [], deny: [], implied: [] };
+  let isDenying = false;
+  for (const [, denies, allows, mark, written = ''] of cell.matchAll(PERMISSION)) {
+    const subject = unescapeMarkdown(written);
+    if (denies ?? allows) isDenying = denies !== undefined;
+    else if (isDenying && !mark) lists.implied.push(subject);
+    lists[isDenying || mark ? 'deny' : 'allow'].push(subject);
+  }
+  return lists;
+}
