@@ -33,7 +33,7 @@ const LEFT_OUT = ' ';
 const MAX_CALLS = 20;
 
 /**
- * The dialog that calls a service endpoint. It shows a form if the endpoint has a JSON Schema for requests, otherwise a
+ * The dialog that calls a service endpoint. It shows a form if the endpoint has a schema for requests, otherwise a
  * payload editor.
  */
 export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
@@ -61,7 +61,7 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
   const text =
     draft === null
       ? requestText(subject, headers, bodyOf(fields, typed), 'text')
-      : textOfDraft(subject, headers, draft);
+      : textOfDraft(subject, headers, draft, form?.isProtobuf === true);
   const showForm = () => {
     if (draft !== null) setTyped(typedOf(fields, jsonOr(draft.text)));
     setFilled(fields);
@@ -156,7 +156,9 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
   );
 }
 
-function textOfDraft(subject: string, headers: [string, string][], draft: PayloadDraft): string {
+function textOfDraft(subject: string, headers: [string, string][], draft: PayloadDraft, isProtobuf: boolean): string {
+  // A request encodes only fields as Protobuf, and sends a text as it is.
+  if (isProtobuf && draft.form === 'json') return requestText(subject, headers, jsonOr(draft.text), 'text');
   if (draft.form === 'json' || draft.form === 'text') return requestText(subject, headers, draft.text, 'text');
   return requestText(subject, headers, base64Of(draftBytes(draft) ?? new Uint8Array()), 'base64');
 }

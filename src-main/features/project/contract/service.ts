@@ -33,6 +33,6 @@ export const service = {
   'service.form': command({
     effect: 'read',
     input: z.object({ service: z.string(), endpoint: z.string(), subject: z.string().max(4_096) }),
-    output: z.object({ from: z.string().nullable(), fields: z.array(SchemaField) }),
+    output: z.object({ from: z.string().nullable(), fields: z.array(SchemaField), isProtobuf: z.boolean().optional() }),
   }),
 };

@@ -130,6 +130,7 @@ function nameOf(member: protobuf.ReflectionObject): string {
 function shapeOf(field: protobuf.Field): FieldShape {
   return {
     name: field.name,
+    jsonName: field.jsonName,
     repeated: field.repeated,
     isRequired: field.required,
     oneof: field.partOf?.name,

@@ -112,7 +112,12 @@ export class ServiceService {
   #form(call: Call, registry: SchemaRegistry): OutputOf<'service.form'> {
     const { service, subject } = call;
     const rule = registry.ruleOf(subject);
-    if (rule !== null) return { from: rule.from, fields: registry.fieldsOf(subject) };
+    if (rule !== null)
+      return {
+        from: rule.from,
+        fields: registry.fieldsOf(subject),
+        ...(rule.kind === 'protobuf' && { isProtobuf: true }),
+      };
     const schema = this.#reportedSchema(call) ?? {};
     const fields = schemaFields({ schema, shared: {}, uri: 'file:///schema', files: {} });
     return { from: fields.length > 0 ? `the service ${service}` : null, fields };

@@ -11,6 +11,8 @@ export interface MessageShape {
 
 export interface FieldShape {
   name: string;
+  /** The name in Protobuf's JSON form, which the option `json_name` can set. */
+  jsonName?: string;
   repeated: boolean;
   /** Whether the field is `required`, which only proto2 allows. */
   isRequired?: boolean;

@@ -3,12 +3,11 @@ import { isExactNumber } from '#domain/text/exact-json.ts';
 import { nearestName } from '#domain/text/nearest-name.ts';
 import { kindOf, type FieldShape, type MessageShape, type ProtobufShapes } from '../formats/protobuf.ts';
 import { isBase64 } from '../is-base64.ts';
-import { textFormOf } from './protobuf-times.ts';
+import { fieldsOfJson, holdsJson, isWrapper, textFormOf, wellKnownName } from './protobuf-well-known.ts';
 
 const WIRE_TYPES = { varint: 0, fixed64: 1, bytes: 2, fixed32: 5 } as const;
+const DECIMAL = /^(?:float|double)$/;
 const INTEGER = /^(u?int|sint|s?fixed)(32|64)$/;
-/** The well-known types that wrap one scalar. Protobuf's JSON form writes only that scalar. */
-const WRAPPER = /^\.?google\.protobuf\.(?:Double|Float|U?Int(?:32|64)|Bool|String|Bytes)Value$/;
 type IntegerType = `${'int' | 'uint' | 'sint' | 'fixed' | 'sfixed'}${32 | 64}`;
 
 /**
@@ -19,15 +18,20 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
   const problems: string[] = [];
   const writer = protobuf.Writer.create();
 
-  function writeMessage(fields: unknown, shape: MessageShape | undefined, path: string): void {
+  function writeMessage(written: unknown, shape: MessageShape | undefined, path: string): void {
     if (shape === undefined) return void problems.push(`the type of ${path || 'the message'} is unknown`);
+    const fields = holdsJson(shape.name) ? fieldsOfJson(shape.name, written) : written;
     if (!isRecord(fields)) return void problems.push(`${path || 'it'} must be an object`);
     const known = Object.entries(shape.fields);
     const setOneofs = new Set<string>();
     const namesUsed = new Map<FieldShape, string>();
     for (const [name, item] of Object.entries(fields)) {
-      const at = path === '' ? name : `${path}.${name}`;
-      const [number, field] = known.find(([, own]) => camelCase(own.name) === camelCase(name)) ?? [];
+      // The fields that hold free JSON are not in what the user wrote.
+      const at = holdsJson(shape.name) ? path : path === '' ? name : `${path}.${name}`;
+      const [number, field] =
+        known.find(([, own]) => own.jsonName === name) ??
+        known.find(([, own]) => camelCase(own.name) === camelCase(name)) ??
+        [];
       if (field?.oneof !== undefined && item !== null) {
         if (setOneofs.has(field.oneof)) problems.push(`${at} is a second field of the oneof ${field.oneof}`);
         setOneofs.add(field.oneof);
@@ -48,7 +52,8 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
   }
 
   function writeField(number: number, field: FieldShape, item: unknown, path: string): void {
-    if (item === null) return;
+    const takesNull = wellKnownName(field.of) === 'Value' && !field.repeated && field.mapKey === null;
+    if (item === null && !takesNull) return;
     if (field.mapKey !== null) {
       if (!isRecord(item)) return void problems.push(`${path} must be an object`);
       for (const [key, entry] of Object.entries(item)) {
@@ -71,7 +76,7 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
       const [found] = Object.entries(names).find((entry) => entry.includes(text)) ?? [];
       if (found === undefined) problems.push(`${path} must be one of ${Object.values(names).join(', ')}`);
       else writer.int32(Number(found));
-    } else if (field.of !== null && WRAPPER.test(field.of) && !isRecord(item)) {
+    } else if (field.of !== null && isWrapper(field.of) && !isRecord(item)) {
       const inner = shapes.messages[field.of]?.fields[1];
       writer.fork();
       if (inner === undefined) problems.push(`the type of ${path} is unknown`);
@@ -85,7 +90,9 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
       else writeMessage(fields, shapes.messages[field.of], path);
       writer.ldelim();
     } else if (isRecord(item) || Array.isArray(item) || item === null || !writeScalar(field.type, text))
-      problems.push(`${path} must be of the type ${field.type}`);
+      problems.push(
+        `${path} must be of the type ${field.type}${/^-?\d+$/.test(text) && DECIMAL.test(field.type) ? ', which cannot hold all its digits' : ''}`,
+      );
   }
 
   /** Writes a value of a scalar type. Returns `false` if the type cannot hold the value. */
@@ -111,7 +118,10 @@ function fitsInteger(type: string, text: string): boolean {
 }
 
 function fitsDecimal(type: 'float' | 'double', text: string): boolean {
-  return text.trim() !== '' && Number.isFinite(type === 'float' ? Math.fround(Number(text)) : Number(text));
+  const rounded = type === 'float' ? Math.fround(Number(text)) : Number(text);
+  if (text.trim() === '' || !Number.isFinite(rounded)) return false;
+  // A whole number can be an id, which must keep its digits.
+  return !/^-?\d+$/.test(text) || BigInt(rounded) === BigInt(text);
 }
 
 /** Converts `order_id` to `orderId`. Protobuf's JSON form accepts both names for the same field. */

@@ -9,12 +9,12 @@ interface Placed {
   uri: string;
 }
 
-const MAX_FIELDS = 200;
+export const MAX_FIELDS = 200;
 /**
  * The maximum nesting depth. An object below it is treated as a single field, which also stops the recursion of schemas
  * that contain themselves.
  */
-const MAX_LEVELS = 4;
+export const MAX_LEVELS = 4;
 const MAX_STEPS = 10;
 const TYPES = ['string', 'number', 'integer', 'boolean'] as const;
 

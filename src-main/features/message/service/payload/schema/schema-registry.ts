@@ -7,6 +7,7 @@ import { packingOf } from '../unpack.ts';
 import { INEXACT, InexactNumber } from './decimal.ts';
 import { jsonChecker, type WholeSchema } from './json-schema.ts';
 import { protobufChecker } from './protobuf-check.ts';
+import { protobufFields } from './protobuf-fields.ts';
 import { schemaFields } from './schema-fields.ts';
 
 /** Assigns a schema to the payloads on the subjects that match `pattern`. `from` is the file that has the schema. */
@@ -112,9 +113,10 @@ export class SchemaRegistry {
     return problems.length === 0 ? {} : { misfit: problems.join('; ') };
   }
 
-  /** Returns the fields of the subject's schema; none unless it is a JSON Schema for an object. */
+  /** Returns the fields of the subject's schema; none if it describes no object. */
   fieldsOf(subject: string): SchemaField[] {
     const rule = this.ruleOf(subject);
+    if (rule?.kind === 'protobuf') return protobufFields(rule.type, rule.shapes);
     const [first] = rule?.kind === 'json' ? rule.schemas : [];
     return first === undefined ? [] : schemaFields(first);
   }

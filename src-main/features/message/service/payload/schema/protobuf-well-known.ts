@@ -1,3 +1,5 @@
+import { isExactNumber } from '#domain/text/exact-json.ts';
+
 /** How a well-known type is written as a text in Protobuf's JSON form. */
 interface TextForm {
   example: string;
@@ -31,6 +33,33 @@ const DURATION_FORM: TextForm = {
 
 /** The text form of a message type, by its full name; `undefined` if it has none. */
 export function textFormOf(type: string): TextForm | undefined {
-  const name = /^\.?google\.protobuf\.(\w+)$/.exec(type)?.[1];
+  const name = wellKnownName(type);
   return name === 'Timestamp' ? TIMESTAMP_FORM : name === 'Duration' ? DURATION_FORM : undefined;
+}
+
+/** Returns the name of a well-known type without its package; empty for any other type. */
+export function wellKnownName(type: string | null): string {
+  return /^\.?google\.protobuf\.(\w+)$/.exec(type ?? '')?.[1] ?? '';
+}
+
+/** Whether a type wraps one scalar. Protobuf's JSON form writes only that scalar. */
+export function isWrapper(type: string | null): boolean {
+  return /^(?:Double|Float|U?Int(?:32|64)|Bool|String|Bytes)Value$/.test(wellKnownName(type));
+}
+
+/** Whether a type holds free JSON. */
+export function holdsJson(type: string | null): boolean {
+  return ['Struct', 'ListValue', 'Value'].includes(wellKnownName(type));
+}
+
+/** Returns the fields of the `Struct`, `ListValue` or `Value` that holds this JSON. */
+export function fieldsOfJson(type: string, json: unknown): Record<string, unknown> {
+  const name = wellKnownName(type);
+  if (name === 'Struct') return { fields: json };
+  if (name === 'ListValue') return { values: json };
+  if (json === null) return { nullValue: 0 };
+  if (Array.isArray(json)) return { listValue: json };
+  if (typeof json === 'number' || isExactNumber(json)) return { numberValue: json };
+  if (typeof json === 'string') return { stringValue: json };
+  return typeof json === 'boolean' ? { boolValue: json } : { structValue: json };
 }

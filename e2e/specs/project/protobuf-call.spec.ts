@@ -1,0 +1,45 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Svcm } from '@nats-io/services';
+import { connect } from '@nats-io/transport-node';
+import { expect, test } from '../../fixtures.ts';
+
+const PROTO = 'syntax = "proto3"; message Scan { fixed64 id = 1; Kind kind = 2; } enum Kind { IN = 0; OUT = 1; }';
+const PROJECT = 'jetlab: project\nname: depot\nschemas: [{ subject: scan, file: scan.proto, type: Scan }]\n';
+
+test('a user calls a Protobuf endpoint from its form, and from JSON', async ({ app, lab }, info) => {
+  test.skip(info.project.name === 'desktop', 'the desktop app opens a project in another process');
+  const [depot, workspace] = [join(lab.workspace, 'depot'), join(lab.workspace, 'projects/depot-1')];
+  for (const folder of [depot, workspace]) await mkdir(folder, { recursive: true });
+  await writeFile(join(depot, 'scan.proto'), PROTO);
+  await writeFile(join(depot, 'jetlab.yaml'), PROJECT);
+  await writeFile(join(workspace, 'project.json'), JSON.stringify({ file: join(depot, 'jetlab.yaml') }));
+  const { page } = app;
+  const dialog = page.getByRole('dialog');
+  const switcher = page.getByRole('button', { name: /^Local cluster/ });
+  await app.ready();
+  await switcher.click();
+  await page.getByRole('button', { name: 'Start depot' }).click();
+  await expect(switcher).toContainText('depot');
+  await app.ready();
+  const [address = ''] = /127\.0\.0\.1:\d+/.exec(await page.locator('body').innerText()) ?? [];
+  const connection = await connect({ servers: address, reconnect: false });
+  const service = await new Svcm(connection).add({ name: 'scanner', version: '1.0.0' });
+  service.addEndpoint('scan', (_, message) => void message.respond(`got ${Buffer.from(message.data).toString('hex')}`));
+  await app.open('Requests');
+  await page.getByRole('link', { name: /^Services/ }).click();
+  await page.getByRole('row', { name: /scanner/ }).click();
+  await page.getByRole('button', { name: 'Call scan' }).click();
+
+  await dialog.getByRole('textbox', { name: 'id', exact: true }).fill(String(0x1122334455667788n));
+  await dialog.getByRole('button', { name: /kind/ }).click();
+  await page.getByRole('option', { name: 'OUT', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Call', exact: true }).click();
+  await expect(dialog).toContainText('got 0988776655443322111001');
+
+  await dialog.getByRole('radio', { name: 'Text' }).first().click();
+  await dialog.getByRole('textbox', { name: 'Payload' }).fill('{"id":7}');
+  await dialog.getByRole('button', { name: 'Call', exact: true }).click();
+  await expect(dialog).toContainText('got 090700000000000000');
+  await connection.close();
+});
