@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
@@ -11,14 +11,15 @@ const lab = forAllTests(async () => {
   const file = join(cli.workspace, 'note.yaml');
   writeFileSync(file, 'jetlab: request\nsubject: notes\ntimeout: 1s\n');
   const during = (...words: string[]) => cli.run('request', 'run', file, '--during', ...words);
-  return { during, [Symbol.asyncDispose]: () => cli[Symbol.asyncDispose]() };
+  return { during, report: join(cli.workspace, 'report.xml'), [Symbol.asyncDispose]: () => cli[Symbol.asyncDispose]() };
 });
 
 test('an experiment with one replica hits the stream of the requests, and names what it empties', async () => {
-  const { out, err } = await lab.during('r1-kill');
+  const { out, err } = await lab.during('r1-kill', '--junit', lab.report);
 
   expect(err).toContain('NOTES (1 message)');
   expect(out).toMatch(/They hit n\d, the leader of NOTES/);
+  expect(readFileSync(lab.report, 'utf8')).toMatch(/They hit n\d, the leader of NOTES/);
 }, 120_000);
 
 test('an experiment that wipes a node runs only with its name', async () => {

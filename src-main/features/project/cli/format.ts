@@ -11,6 +11,9 @@ import {
 } from '../model/request/outcome.ts';
 import type { ExperimentEnd } from './during.ts';
 
+/** How many different failures and notes of one file a run with `--during` prints. */
+const MAX_REASONS = 5;
+
 interface Sent {
   file: string;
   outcome: RequestOutcome;
@@ -67,6 +70,22 @@ export function describeExperiment(end: ExperimentEnd): string[] {
   ];
 }
 
+/** Says for each stream and consumer of the requests whether the faults hit its leader. */
+export function describeHits({ streams, consumers }: ExperimentEnd): { text: string; isHit: boolean }[] {
+  const hits = [...streams, ...consumers].map(({ name, leader, isHit, isOnlyLinks }) => {
+    const missed =
+      leader === null
+        ? `${name} had no known leader at the start.`
+        : `They did not hit the leader of ${name} at the start, ${leader}.`;
+    return {
+      isHit,
+      text: isHit ? `They hit ${isOnlyLinks ? 'one or more links of ' : ''}${leader}, the leader of ${name}.` : missed,
+    };
+  });
+  const unaimed = { text: 'The requests use no stream, so the faults were not aimed at them.', isHit: false };
+  return streams.length === 0 ? [...hits, unaimed] : hits;
+}
+
 /** The details behind a verdict other than pass, or behind a missing one. */
 function causesOf({ steps, findings, failure }: ExperimentEnd): string[] {
   return [
@@ -85,18 +104,7 @@ export function duringLines(run: ExperimentEnd, all: readonly Sent[], style: Sty
   return [
     '',
     ...describeExperiment(run),
-    ...[...run.streams, ...run.consumers].map(({ name, leader, isHit, isOnlyLinks }) =>
-      isHit
-        ? `They hit ${isOnlyLinks ? 'one or more links of ' : ''}${leader}, the leader of ${name}.`
-        : style.late(
-            leader === null
-              ? `${name} had no known leader at the start.`
-              : `They did not hit the leader of ${name} at the start, ${leader}.`,
-          ),
-    ),
-    ...(run.streams.length === 0
-      ? [style.late('The requests use no stream, so the faults were not aimed at them.')]
-      : []),
+    ...describeHits(run).map(({ text, isHit }) => (isHit ? text : style.late(text))),
     'Meanwhile:',
     ...[...files].flatMap(([file, runs]) => {
       const wrong = runs.filter(({ outcome }) => !outcome.isMet);
@@ -107,9 +115,12 @@ export function duringLines(run: ExperimentEnd, all: readonly Sent[], style: Sty
       const line = `${word} ${file}  ${formatCountOf(runs.length, 'time')}`;
       const reasons = new Set(wrong.flatMap(({ outcome }) => outcome.steps.flatMap(failures)));
       const notes = runs.flatMap(({ outcome }) => outcome.steps.flatMap(notesOf));
+      const texts = [...new Set([...reasons, ...notes])];
+      const more = texts.length - MAX_REASONS;
       return [
         wrong.length === 0 ? line : `${line}, ${formatCount(wrong.length)} not as expected`,
-        ...[...new Set([...reasons, ...notes])].slice(0, 5).map((text) => `       ${text}`),
+        ...texts.slice(0, MAX_REASONS).map((text) => `       ${text}`),
+        ...(more > 0 ? [`       and ${formatCount(more)} more`] : []),
       ];
     }),
   ];

@@ -29,7 +29,7 @@ import { runRequest, type RunOptions } from '../service/request/run-request.ts';
 import { NO_SECRETS, Secrets } from '../service/request/secrets.ts';
 import { connectionOf } from './connection-of.ts';
 import { duringExperiment } from './during.ts';
-import { checkLines, describeExperiment, duringLines, outcomeLines, totalLine } from './format.ts';
+import { checkLines, describeExperiment, describeHits, duringLines, outcomeLines, totalLine } from './format.ts';
 import { readProjectForUser } from './read-outside.ts';
 import { RunReport } from './run-report.ts';
 
@@ -161,6 +161,7 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
     );
     report.isInterrupted = end.isInterrupted;
     for (const text of describeExperiment(end)) report.note({ file: '', text });
+    for (const { text } of describeHits(end)) report.note({ file: '', text });
     const { name: experiment, verdict, faults, streams, consumers } = end;
     out.answer({ experiment, verdict, faults, streams, consumers, requests: all }, (style) =>
       duringLines(end, all, style),

@@ -121,14 +121,18 @@ test.each([
 });
 
 test.each([
-  ['body: x', 'when: { body: 1 }', 'answer 1 fits first'],
-  ['when: { body: { a: 1 } }', 'when: { subject: a.b, body: { a: 1, b: 2 } }', 'answer 1 fits first'],
+  ['body: x', '{ when: { body: 1 }, body: x }', 'answer 1 fits first'],
+  [
+    '{ when: { body: { a: 1 } }, body: x }',
+    '{ when: { subject: a.b, body: { a: 1, b: 2 } }, body: x }',
+    'answer 1 fits first',
+  ],
   ['times: 1', 'when: { subject: b.c }', 'no request on b.c'],
   ['times: 1', '{ silent: true, body: x }', 'sends no body'],
   ['times: 1', 'body: x', null],
   ['when: { subject: a.b }', 'body: x', null],
   ['when: { headers: { A: 1 } }', "when: { headers: { A: '{{any}}' } }", null],
-  ['when: { body: { a: 1, b: 2 } }', 'when: { body: { a: 1 } }', null],
+  ['{ when: { body: { a: 1, b: 2 } }, body: x }', '{ when: { body: { a: 1 } }, body: x }', null],
 ])('after the answer %j, a mock says of %j: %s', (first, second, said) => {
   const read = mockWith(first, second);
 

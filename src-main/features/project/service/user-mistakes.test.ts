@@ -140,7 +140,7 @@ test.each([
   [{ delay: '2s' }, 'problems', 'belongs in an answer'],
   [{ answers: [{ headers: { 'a b': 1 } }] }, 'problems', 'name of a header'],
   [{ answers: [{ body: 'aGk=', encoding: 'base64' }] }, 'problems', 'decodes no Base64'],
-  [{ answers: [{ when: { body: {} } }] }, 'remarks', 'fits every object'],
+  [{ answers: [{ when: { body: {} }, body: 'ok' }] }, 'remarks', 'fits every object'],
   [{ subject: 'a.{id}' }, 'remarks', 'is no wildcard'],
   [{ variables: { subject: 'Hello' } }, 'remarks', 'not this variable'],
 ])('a mock with %j is among the %s', (fields, list, text) => {

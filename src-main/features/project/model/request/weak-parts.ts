@@ -1,4 +1,4 @@
-import { hasParts, type Json } from './json-value.ts';
+import { hasParts, partAt, type Json } from './json-value.ts';
 import type { Expectation, RequestStep, Variables } from './request-file.ts';
 
 /** A probable mistake, with the path of its field. */
@@ -51,6 +51,19 @@ export function halfFields(step: RequestStep, path: readonly PropertyKey[], vari
   );
 }
 
+/** Matches, in JSON, a field whose escaping backslash follows other text, as in a path of Windows. */
+const AFTER_BACKSLASH = /[\w:}](?:\\\\)+\{\{\s*([\w-]+)\s*\}\}/g;
+
+/** Finds the fields that a backslash escapes, although it seems to be a separator. */
+export function escapedFields(step: RequestStep, path: readonly PropertyKey[]): Doubt[] {
+  return (['headers', 'body', 'expect'] as const).flatMap((field) =>
+    [...JSON.stringify(step[field] ?? '').matchAll(AFTER_BACKSLASH)].map(([, name]) => ({
+      path: [...path, field],
+      text: `Jetlab does not fill in {{${name}}} after a backslash, and drops that backslash. To send both, put the backslash into a variable`,
+    })),
+  );
+}
+
 /** Finds header values that begin or end with a blank. Clients and servers remove those. */
 export function paddedHeaders({ headers }: RequestStep, path: readonly PropertyKey[]): Doubt[] {
   return Object.entries(headers)
@@ -63,12 +76,14 @@ export function paddedHeaders({ headers }: RequestStep, path: readonly PropertyK
 
 /** Finds the variables without a value that a step has in its subject. YAML reads them as `null`. */
 export function nullTokens({ subject }: RequestStep, path: readonly PropertyKey[], variables: Variables): Doubt[] {
-  return [...subject.matchAll(/\{\{\s*([\w-]+)\s*\}\}/g)].flatMap(([, name = '']) =>
-    variables[name] === null
-      ? {
-          path: [...path, 'subject'],
-          text: `The variable ${name} has no value. Unless it gets one, the subject has null there`,
-        }
-      : [],
-  );
+  return nullFieldsIn(subject, variables).map((name) => ({
+    path: [...path, 'subject'],
+    text: `The variable ${name} has no value. Unless it gets one, the subject has null there`,
+  }));
+}
+
+/** Returns the names of the fields in a text whose value is `null`. */
+export function nullFieldsIn(text: string, variables: Variables): string[] {
+  const names = Array.from(text.matchAll(/\{\{\s*([^{}\s]+)\s*\}\}/g), ([, name = '']) => name);
+  return names.filter((name) => partAt(variables, name) === null);
 }

@@ -81,6 +81,15 @@ function neverSent({ subject, variables, answers }: MockFile): Wrong[] {
   ];
 }
 
+/** Finds the answers whose only `body` is in `when`, as after a slip of the indentation. */
+function onlyConditions({ answers }: MockFile): Wrong[] {
+  const text = "This body is a condition, and the answer is empty. If that is meant, give the answer body: ''";
+  return answers.flatMap(({ when, silent, body, error, headers }, at) => {
+    const isEmpty = !silent && body === undefined && error === undefined && Object.keys(headers).length === 0;
+    return isEmpty && when?.body !== undefined ? { path: ['answers', at, 'when', 'body'], text } : [];
+  });
+}
+
 /**
  * Reports the `{{…}}` fields that can never be filled in. An answer with such a field always turns into the error 400.
  */
@@ -133,6 +142,7 @@ export function parseMock(text: string): ReadYaml<MockFile> {
     (file) => [
       ...plainSecrets(file, []),
       ...neverSent(file),
+      ...onlyConditions(file),
       ...misleadingNames(file),
       ...file.answers.flatMap(({ when }, i) => emptyObjects(when?.body, ['answers', i, 'when', 'body'])),
       ...file.answers.flatMap(({ body }, i) => nullBody(body, ['answers', i])),

@@ -36,3 +36,17 @@ test('field names are compared as they are written', () => {
   expect(withBody('{ 1234567890123456789: a, 1234567890123456790: b, 1.1: c, 1.10: d }').problems).toEqual([]);
   expect(withBody("{ 1: a, '1': b }").problems).toMatchObject([{ line: 3, text: 'Map keys must be unique' }]);
 });
+
+test('a field after a separating backslash is named, and a plain escape is not', () => {
+  const read = (body: string) => JSON.stringify(parseRequest(`jetlab: request\nsubject: a\nbody: '${body}'`));
+
+  expect(read(String.raw`{"user":"CORP\\{{u}}"}`)).toContain('after a backslash');
+  expect(read(String.raw`C:\{{u}}`)).toContain('after a backslash');
+  expect(read(String.raw`Hello \{{u}}`)).not.toContain('after a backslash');
+});
+
+test('a comma that makes a header wrong is named as the cause', () => {
+  const { problems } = parseRequest('jetlab: request\nsubject: a\nheaders: { Accept: a, b }');
+
+  expect(problems).toContainEqual(expect.objectContaining({ line: 3, text: expect.stringContaining('The comma') }));
+});

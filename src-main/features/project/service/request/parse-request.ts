@@ -21,7 +21,14 @@ import {
   TIMEOUT_MS,
 } from '../../model/request/request-file.ts';
 import { errorOfSwitch } from '../../model/request/switch-fields.ts';
-import { emptyLists, halfFields, nullTokens, paddedHeaders, weakExpectations } from '../../model/request/weak-parts.ts';
+import {
+  emptyLists,
+  escapedFields,
+  halfFields,
+  nullTokens,
+  paddedHeaders,
+  weakExpectations,
+} from '../../model/request/weak-parts.ts';
 import { topFields } from '../file-kind.ts';
 import { nameFields } from '../name-fields.ts';
 import { bodyFileProblems, bodyFileRemarks } from './check-body-file.ts';
@@ -59,6 +66,7 @@ export function parseRequest(text: string, folder?: string): ReadYaml<RequestFil
     ...emptyLists(step.expect, [...path, 'expect']).filter((list) => isWritten(list.path)),
     ...halfFields(step, path, variables),
     ...nullTokens(step, path, variables),
+    ...escapedFields(step, path),
     ...paddedHeaders(step, path),
     ...(step.expect === undefined ? [] : weakExpectations(step.expect, [...path, 'expect'])),
     ...nullBody(step.body, path),

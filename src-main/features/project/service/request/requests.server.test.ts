@@ -321,6 +321,18 @@ test('after a file has failed to keep a value, no later file sends the earlier o
   ]);
 });
 
+test('a kept null in a subject is no pass', async () => {
+  lab.connection.subscribe('nulls', { max: 1, callback: (_, message) => void message.respond('{"id":null}') });
+  await lab.connection.flush();
+
+  const { steps } = await run(`jetlab: request
+steps:
+  - { subject: nulls, how: request, keep: { parcel: answer } }
+  - { subject: 'parcels.{{parcel.id}}' }`);
+
+  expect(steps[1]?.checks[0]).toMatchObject({ result: 'not-checked', found: 'parcel.id is null' });
+});
+
 test('variables are filled into the names of headers', async () => {
   const head = 'jetlab: request\nvariables: { k: ate }\n';
 

@@ -7,7 +7,7 @@ import type { TemplateSources } from '#features/message/model/message-template.t
 import { optionHeaders, type PublishDraft } from '#features/message/model/publish-draft.ts';
 import { ANY, Filler, withoutFields, type FillProblem } from '../../model/request/fill-in.ts';
 import { textOf, type Json } from '../../model/request/json-value.ts';
-import { failed, type RequestOutcome, type StepOutcome } from '../../model/request/outcome.ts';
+import { failed, unchecked, type RequestOutcome, type StepOutcome } from '../../model/request/outcome.ts';
 import {
   EVENTUALLY_MS,
   TIMEOUT_MS,
@@ -17,6 +17,7 @@ import {
   type Variables,
 } from '../../model/request/request-file.ts';
 import { valueToKeep } from '../../model/request/value-to-keep.ts';
+import { nullFieldsIn } from '../../model/request/weak-parts.ts';
 import { findValue, type OutsideValues } from '../outside/outside-values.ts';
 import { checksAfter, positionsOf } from './check-after.ts';
 import { unfilledFields } from './check-body-file.ts';
@@ -102,6 +103,8 @@ async function runStep(
     const draft = { ...written, body };
     const refusal = await tooLarge(options.host, draft.body);
     if (refusal !== null) return withFailure(outcome, NOT_SENT, refusal);
+    for (const name of nullFieldsIn(step.subject, { ...variables, ...kept }))
+      outcome.checks.push(unchecked('Whether the subject is the intended one', `${name} is null`));
     if (step.bodyFile !== undefined)
       outcome.checks.push(...unfilledFields(step.bodyFile, Buffer.from(written.body, 'base64')));
     // Skips the schema check for a step that expects a refusal, which may send an invalid body on purpose.

@@ -119,14 +119,15 @@ function checkDocument<T>(
     text: reported,
   });
   const read = readAsWritten(document, schema);
+  const misread = () => misreadText(document, source).map(({ offset, text }) => ({ ...at(offset), field: '', text }));
   if (read.misfits) {
     const notHere = (path: PropertyKey[]) =>
       `The field ${String(path.at(-1))} does not exist here${hintFor(namesAt(schema, path))}`;
-    return refused(
-      read.misfits.map(({ path, code, message }) =>
-        problem(path, code === 'unrecognized_keys' ? notHere(path) : message),
-      ),
+    const misfits = read.misfits.map(({ path, code, message }) =>
+      problem(path, code === 'unrecognized_keys' ? notHere(path) : message),
     );
+    // Text that YAML reads otherwise than it looks is the likely cause of a mistake in its line.
+    return refused([...misfits, ...misread().filter(({ line }) => misfits.some((misfit) => misfit.line === line))]);
   }
   const { raw, file } = read;
   const ignored = unknownFields(schema, raw, file);
@@ -143,10 +144,7 @@ function checkDocument<T>(
     ...respelledWords(document.contents, schema),
     ...remark(file, (path) => document.hasIn(path)),
   ];
-  const remarks = [
-    ...doubts.map(({ path, text }) => problem(path, text)),
-    ...misreadText(document, source).map(({ offset, text }) => ({ ...at(offset), field: '', text })),
-  ];
+  const remarks = [...doubts.map(({ path, text }) => problem(path, text)), ...misread()];
   return { file, problems: [], ...(remarks.length > 0 && { remarks: inOrder(remarks) }) };
 }
 

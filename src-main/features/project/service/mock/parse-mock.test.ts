@@ -1,0 +1,9 @@
+import { expect, test } from 'vitest';
+import { parseMock } from './parse-mock.ts';
+
+test('a body that is indented into when is named, unless the answer has one too', () => {
+  const text = 'jetlab: mock\nsubject: m.*\nanswers:\n  - when:\n      subject: m.a\n      body: { ok: true }\n';
+
+  expect(parseMock(text)).toMatchObject({ remarks: [{ line: 6, text: expect.stringContaining('is a condition') }] });
+  expect(parseMock(`${text}    body: ''\n`)).not.toHaveProperty('remarks');
+});
