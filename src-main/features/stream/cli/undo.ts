@@ -4,6 +4,7 @@ import { confirmLoss, confirmOption } from '#cli/confirm-loss.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCountOf } from '#domain/text/count.ts';
+import { EXPIRE_AT_ONCE } from '../model/restored.ts';
 
 export function undoCommand(command: Command, cli: () => Cli): void {
   command
@@ -25,7 +26,10 @@ export function undoCommand(command: Command, cli: () => Cli): void {
         }
         if (options.replace) await confirmReplacement(lab, cli(), id, options.confirm);
         const undone = await lab.host.call('snapshot.undo', { id, as: null, replace: options.replace === true });
-        cli().out.answer(undone, () => `Restored ${undone.stream} with ${formatCountOf(undone.messages, 'message')}.`);
+        cli().out.answer(undone, () => [
+          `Restored ${undone.stream} with ${formatCountOf(undone.messages, 'message')}.`,
+          ...(undone.mayExpire ? [EXPIRE_AT_ONCE] : []),
+        ]);
       }),
     );
 }

@@ -18,7 +18,7 @@ export const snapshot = {
   'snapshot.undo': command({
     effect: 'write',
     input: z.object({ id: z.string(), as: z.string().nullable(), replace: z.boolean() }),
-    output: z.object({ stream: z.string(), messages: z.number() }),
+    output: z.object({ stream: z.string(), messages: z.number(), mayExpire: z.boolean().optional() }),
   }),
   /** Deletes a snapshot from the disk. */
   'snapshot.forget': command({ effect: 'write', input: z.object({ id: z.string() }), output: z.null() }),

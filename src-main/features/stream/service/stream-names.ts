@@ -19,3 +19,12 @@ export async function streamNames(account: AccountSession, filter: { subject?: s
   }
   return names;
 }
+
+/** The name of a stream that stores one of the subjects; `null` if there is none. */
+export async function streamWithAnyOf(account: AccountSession, subjects: readonly string[]): Promise<string | null> {
+  for (const subject of subjects) {
+    const [name] = await streamNames(account, { subject });
+    if (name !== undefined) return name;
+  }
+  return null;
+}

@@ -12,7 +12,7 @@ import { HoldButton } from '#renderer/ui/HoldButton.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
-import { toast } from '#renderer/ui/toasts.ts';
+import { toastRestored } from './undo-toast.ts';
 
 interface UndoDialogProps {
   snapshot: Pick<Snapshot, 'id' | 'stream' | 'messages' | 'before'>;
@@ -38,12 +38,7 @@ export function UndoDialog({ snapshot, host, onClose }: UndoDialogProps) {
   const undo = () =>
     run(async () => {
       const back = await host.call('snapshot.undo', { id, as: way === 'as' ? name : null, replace: way === 'replace' });
-      toast({
-        tone: 'plain',
-        icon: 'restart',
-        title: `${back.stream} restored`,
-        text: `It has ${counted(back.messages, 'message')}.`,
-      });
+      toastRestored(back);
       onClose();
       navigate(streamPath(back.stream));
     });

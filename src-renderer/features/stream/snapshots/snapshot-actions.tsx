@@ -5,7 +5,7 @@ import { streamPath } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { counted } from '#renderer/ui/figures.ts';
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
-import { toast } from '#renderer/ui/toasts.ts';
+import { toastRestored } from './undo-toast.ts';
 
 const UndoDialog = lazyPart(async () => (await import('./UndoDialog.tsx')).UndoDialog);
 
@@ -25,12 +25,7 @@ export const undoSnapshot = defineAction<OnSnapshot>({
       return;
     }
     const back = await host.call('snapshot.undo', { id: snapshot.id, as: null, replace: false });
-    toast({
-      tone: 'plain',
-      icon: 'restart',
-      title: `${back.stream} restored`,
-      text: `It has ${counted(back.messages, 'message')}.`,
-    });
+    toastRestored(back);
     navigate(streamPath(back.stream));
   },
 });

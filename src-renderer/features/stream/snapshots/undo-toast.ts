@@ -1,4 +1,6 @@
 import { toErrorData } from '#domain/to-error-data.ts';
+import type { OutputOf } from '#features/contracts.ts';
+import { EXPIRE_AT_ONCE } from '#features/stream/model/restored.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { SNAPSHOTS, streamPath } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';
@@ -27,15 +29,16 @@ export function undoToast({ host, title, snapshot, messages }: UndoToast): void 
   });
 }
 
+/** Tells the user what an undo has restored. */
+export function toastRestored({ stream, messages, mayExpire }: OutputOf<'snapshot.undo'>): void {
+  const text = `It has ${counted(messages, 'message')}.${mayExpire ? ` ${EXPIRE_AT_ONCE}` : ''}`;
+  toast({ tone: 'plain', icon: 'restart', title: `${stream} restored`, text });
+}
+
 async function undo(host: HostClient, id: string): Promise<void> {
   try {
     const back = await host.call('snapshot.undo', { id, as: null, replace: false });
-    toast({
-      tone: 'plain',
-      icon: 'restart',
-      title: `${back.stream} restored`,
-      text: `It has ${counted(back.messages, 'message')}.`,
-    });
+    toastRestored(back);
     navigate(streamPath(back.stream));
   } catch (thrown) {
     const { message, help } = toErrorData(thrown, 'snapshot.undo');

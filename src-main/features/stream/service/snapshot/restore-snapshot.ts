@@ -15,7 +15,7 @@ import { listConsumers, updateConsumer } from '../consumer-requests.ts';
 import { wireConfig } from '../own-config.ts';
 import { readStream } from '../read-stream.ts';
 import { requireAssetName } from '../require-up.ts';
-import { streamNames } from '../stream-names.ts';
+import { streamNames, streamWithAnyOf } from '../stream-names.ts';
 import { lastingConsumers } from './archived-consumers.ts';
 import { DATA_FILE, readBackup, readPieces, requireArchive } from './backup-folder.ts';
 import { discardRestore, isListed } from './discard-restore.ts';
@@ -186,15 +186,6 @@ async function upload(
 async function freeSubjects(account: AccountSession, config: StreamConfig): Promise<string[]> {
   const subjects = config.subjects ?? [];
   return (await streamWithAnyOf(account, subjects)) === null ? subjects : [];
-}
-
-/** The name of a stream that stores one of the subjects; `null` if there is none. */
-async function streamWithAnyOf(account: AccountSession, subjects: readonly string[]): Promise<string | null> {
-  for (const subject of subjects) {
-    const [name] = await streamNames(account, { subject });
-    if (name !== undefined) return name;
-  }
-  return null;
 }
 
 async function renameFilters(

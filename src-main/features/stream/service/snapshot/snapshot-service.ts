@@ -2,6 +2,7 @@ import { commandError } from '#domain/command-errors.ts';
 import type { JetlabError } from '#domain/errors.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import type { OutputOf } from '#features/contracts.ts';
 import type { SubjectNames } from '#features/target/service/subject-names.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { afterReading } from '#platform/rpc/after-reading.ts';
@@ -174,11 +175,12 @@ export class SnapshotService {
     clearInterval(this.#pruning);
   }
 
-  async #undo(id: string, stream: string, replace: boolean): Promise<{ stream: string; messages: number }> {
+  async #undo(id: string, stream: string, replace: boolean): Promise<OutputOf<'snapshot.undo'>> {
     const { account } = this.#target.run;
     const folder = this.#store.folder(id);
     const own = this.#store.list.find((item) => item.id === id)?.stream;
     await requireArchive(folder);
+    const { config } = (await readBackup(folder)).file;
     const as = stream === own ? null : stream;
     const retry = `The snapshot is kept. To repeat the undo: jetlab undo ${id}${as === null ? '' : ` --as ${as}`}${replace ? ` --replace --confirm ${stream}` : ''}`;
     const parts = { journal: this.#journal, target: this.#target };
@@ -194,7 +196,9 @@ export class SnapshotService {
     });
     await this.#store.forget(id);
     this.#target.runOrNull?.pollNow();
-    return restored;
+    // The age of a restored message counts from its first publish.
+    const mayExpire = restored.messages > 0 && ((config.max_age ?? 0) > 0 || config.allow_msg_ttl === true);
+    return { ...restored, ...(mayExpire && { mayExpire }) };
   }
 
   /** @throws JetlabError `not-allowed` if the stream has messages and Jetlab cannot take a snapshot of it */
