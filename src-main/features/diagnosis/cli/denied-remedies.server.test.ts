@@ -12,7 +12,7 @@ import type { ShownVerdict } from '../model/for-target.ts';
 /* Denies a login one kind of request at a time, and runs every command that `jetlab why` still prints for it. */
 const DENIED = [
   ...['UPDATE', 'PURGE', 'SNAPSHOT', 'MSG.GET'].map((request) => `STREAM.${request}`),
-  ...['CREATE', 'DELETE', 'LIST', 'RESET', 'PAUSE'].map((request) => `CONSUMER.${request}`),
+  ...['CREATE', 'DELETE', 'LIST', 'NAMES', 'RESET', 'PAUSE'].map((request) => `CONSUMER.${request}`),
 ];
 const userOf = (request: string): string => request.replaceAll('.', '_');
 
@@ -126,4 +126,24 @@ test('a login that may not ack is told so, and one that may answer what it recei
   expect(await answerFor('no_ack')).toContain('may not publish to $JS.ACK.UNACKED.w.>');
   expect(await answerFor('replies')).toContain('max_ack_pending');
   expect(await answerFor('replies')).not.toContain('may not publish to $JS.ACK');
+});
+
+test('a login that may list the consumers, but not their names, sees them', async () => {
+  await make('LISTED', {});
+
+  const { out } = await lab.cli.run('why', 'LISTED', '--for', '300ms', '--context', 'CONSUMER_NAMES');
+
+  expect(out).toMatch(/\bw\b/);
+  expect(out).not.toContain('CONSUMER.NAMES');
+});
+
+test('ids of sources that the login may not read are not checked', async () => {
+  await Promise.all(['EAST', 'WEST'].map((name) => make(name, {})));
+  await lab.manager.streams.add({ name: 'ALL', duplicate_window: 60e9, sources: [{ name: 'EAST' }, { name: 'WEST' }] });
+
+  const { out } = await lab.cli.run('why', 'ALL', '--for', '300ms', '--context', 'STREAM_MSG_GET', '--json');
+
+  expect((JSON.parse(out) as ShownVerdict).checks).toContainEqual(
+    expect.objectContaining({ code: 'stream.source-ids', result: 'not-checked' }),
+  );
 });

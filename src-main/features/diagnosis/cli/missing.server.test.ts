@@ -56,6 +56,35 @@ test('a publish names the deleted stream that took its subject, and the undo wor
   expect(await lab.js.publish('orders.new')).toMatchObject({ stream: 'SHOP', seq: 2 });
 });
 
+test('no answer offers an undo that the server would refuse', async () => {
+  await lab.manager.streams.add({ name: 'OLD', subjects: ['moved.*'], max_age: 3_600e9 });
+  await lab.js.publish('moved.a');
+  await lab.cli.run('stream', 'rm', 'OLD', '--confirm', 'OLD');
+  const [undo = ''] = /jetlab undo [\w-]+/.exec(await why('OLD')) ?? [];
+  await lab.manager.streams.add({ name: 'NEW', subjects: ['moved.b'] });
+
+  for (const question of [['OLD'], ['OLD/w'], ['message', 'OLD', '1'], ['publish', 'moved.a']])
+    expect(await why(...question)).toContain('An undo is refused while NEW has one of its subjects');
+
+  await lab.manager.streams.delete('NEW');
+  expect((await lab.cli.shell(undo)).out).toContain('deletes those that have reached max_age');
+});
+
+test('a refused create of a deleted key leads to its marker', async () => {
+  await (await new Kvm(lab.js).create('locks')).delete('a');
+
+  const answer = await why('publish', '$KV.locks.a', '-H', 'Nats-Expected-Last-Subject-Sequence: 0');
+
+  expect((await lab.cli.shell(/jetlab why message .*/.exec(answer)?.[0] ?? '')).out).toContain('marker');
+});
+
+test('a subject that a transform makes is not proposed for a publish', async () => {
+  await lab.manager.streams.add({ name: 'RENAMED', subjects: ['in'], subject_transform: { src: 'in', dest: 'out' } });
+  await lab.manager.consumers.add('RENAMED', { durable_name: 'w', ack_policy: 'explicit', filter_subject: 'out' });
+
+  expect(await why('RENAMED/w', '--for', '300ms')).toContain('jetlab why publish, and the subject');
+});
+
 test('a restart ends a message with the TTL never that is older than max_age, as the answer says', async () => {
   const placement = { cluster: '', tags: ['node:n3'] };
   await lab.manager.streams.add({ name: 'KEPT', subjects: ['kept'], max_age: 1e9, allow_msg_ttl: true, placement });

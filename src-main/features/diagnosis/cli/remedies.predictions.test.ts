@@ -8,15 +8,15 @@ import { CliLab } from '#cli/testing/run-cli.ts';
 import type { ShownVerdict } from '../model/for-target.ts';
 
 /*
- * Generates streams and buckets that run into their limits, and runs each command that `jetlab why` prints for them,
- * on a copy of its own. The official client then checks that nothing else is gone. `JETLAB_TEST_SEED=7
- * JETLAB_SITUATIONS=1` repeats one situation.
+ * Generates streams, buckets, mirrors and sources that run into their limits or are deleted, and runs each command that
+ * `jetlab why` prints for them, on a copy of its own. The official client then checks that nothing else is gone.
+ * `JETLAB_TEST_SEED=7 JETLAB_SITUATIONS=1` repeats one situation.
  */
 const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 16);
 const FIRST_SEED = Number(process.env['JETLAB_TEST_SEED'] ?? 1);
 const AT_ONCE = 4;
 const TOKENS = ['a', 'b', 'c'] as const;
-const CHANGES = /^jetlab (?:stream (?:add|edit|purge)|consumer (?:add|edit|reset)|kv compact) /;
+const CHANGES = /^jetlab (?:stream (?:add|edit|purge)|consumer (?:add|edit|reset)|kv compact|undo) /;
 
 const lab = forAllTests(async () => {
   const ends = new AsyncDisposableStack();
@@ -42,13 +42,15 @@ const situation = fc.record({
     minLength: 6,
     maxLength: 16,
   }),
-  asked: fc.record({ to: token, size: fc.constantFrom(10, 100) }),
+  asked: fc.record({ to: token, size: fc.constantFrom(10, 100), hasTtl: fc.constantFrom(false, false, true) }),
+  fedBy: fc.constantFrom('subjects', 'subjects', 'mirror', 'source'),
+  ending: fc.constantFrom('kept', 'kept', 'kept', 'kept', 'deleted', 'succeeded'),
 });
 type Situation = typeof situation extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** Creates the stream or bucket, and writes to it. Returns the name of the stream and the start of its subjects. */
 async function play(made: Situation, name: string): Promise<{ stream: string; prefix: string }> {
-  const { isBucket, retention, discard, maxMessages, maxBytes, maxEach, maxSize, filter, writes } = made;
+  const { isBucket, retention, discard, maxMessages, maxBytes, maxEach, maxSize, filter, writes, fedBy } = made;
   const refused = () => undefined;
   if (isBucket) {
     const options = { max_bytes: maxBytes, history: Math.max(1, maxEach), maxValueSize: maxSize };
@@ -66,7 +68,10 @@ async function play(made: Situation, name: string): Promise<{ stream: string; pr
     max_msgs_per_subject: maxEach,
     max_msg_size: maxSize,
   };
-  await lab.manager.streams.add({ name, subjects: [`${name}.*`], ...config });
+  const [subjects, origin] = [[`${name}.*`], { name: `${name}_ORIGIN` }];
+  if (fedBy !== 'subjects') await lab.manager.streams.add({ ...origin, subjects });
+  const input = { subjects: { subjects }, mirror: { mirror: origin }, source: { sources: [origin] } }[fedBy];
+  await lab.manager.streams.add({ name, ...input, ...config });
   if (filter !== null)
     await lab.manager.consumers.add(name, {
       durable_name: 'w',
@@ -79,6 +84,7 @@ async function play(made: Situation, name: string): Promise<{ stream: string; pr
 
 /** The subject of each stored message, by its sequence. Of a bucket, only the values of keys that are not deleted. */
 async function contentOf(stream: string): Promise<Map<number, string>> {
+  if (!(await Array.fromAsync(lab.manager.streams.names())).includes(stream)) return new Map();
   const { state } = await lab.manager.streams.info(stream);
   const seqs = Array.from({ length: state.last_seq }, (_, at) => at + 1);
   const stored = (await Promise.all(seqs.map((seq) => lab.manager.streams.getMessage(stream, { seq })))).filter(
@@ -99,14 +105,19 @@ async function ask(question: readonly string[]) {
 /** Runs way out number `index` on a new copy. Returns its finding's code and its faults; `null` if there is none. */
 async function tryWay(made: Situation, name: string, isPublish: boolean, index: number) {
   const { stream, prefix } = await play(made, name);
+  const { to, size, hasTtl } = made.asked;
   const question = isPublish
-    ? ['publish', `${prefix}.${made.asked.to}`, '--size', String(made.asked.size)]
-    : [stream, '--for', '300ms'];
+    ? ['publish', `${prefix}.${to}`, '--size', String(size), ...(hasTtl ? ['-H', 'Nats-TTL: 1h'] : [])]
+    : [made.ending === 'kept' ? stream : `${stream}/w`, '--for', '300ms'];
+  const deleted = made.ending === 'kept' ? null : await contentOf(stream);
+  if (deleted !== null) await lab.cli.run('stream', 'rm', stream, '--confirm', stream);
+  if (made.ending === 'succeeded' && (made.isBucket || made.fedBy === 'subjects'))
+    await lab.manager.streams.add({ name: `${name}_NEXT`, subjects: [`${prefix}.a`] });
   const before = await ask(question);
   const way = before.ways[index];
   if (way === undefined) return null;
   const { finding, text, command } = way;
-  const had = await contentOf(stream);
+  const had = command.startsWith('jetlab undo') && deleted ? deleted : await contentOf(stream);
   const { code, err } = await lab.cli.shell(command);
   const [has, after] = [await contentOf(stream), await ask(question)];
   const announced = /delet|purg/i.test(text) ? /--subject '?([^\s']+)/.exec(command)?.[1] : undefined;

@@ -61,6 +61,36 @@ test.for([0, 1, 2])('way out %i of a full subject lets the message in, and spare
     expect(nats ?? '').not.toMatch(/stream purge (?!.*--subject)/);
 });
 
+test('a pause that outlasts inactive_threshold is a warning, and its way out keeps the consumer', async () => {
+  await fill('IDLE', { retention: 'interest' });
+  const settings = { ack_policy: 'explicit', pause_until: new Date(Date.now() + 3_600_000).toISOString() } as const;
+  await manager.consumers.add('IDLE', { ...settings, durable_name: 'w', inactive_threshold: 600e9 });
+  await manager.consumers.add('IDLE', { ...settings, durable_name: 'brief', inactive_threshold: 1e9 });
+  await publish('IDLE.a');
+  await until(
+    'the server deletes a paused consumer',
+    async () => (await manager.streams.info('IDLE')).state.consumer_count === 1,
+  );
+
+  const verdict = await ask<ShownVerdict>('why', 'IDLE/w', '--for', '300ms');
+  await lab.shell(commandsOf(verdict, 'consumer.expiring')[0] ?? '');
+
+  expect(verdict.findings).toContainEqual(expect.objectContaining({ code: 'consumer.expiring', severity: 'warning' }));
+  expect((await manager.consumers.info('IDLE', 'w')).config).not.toHaveProperty('inactive_threshold');
+});
+
+test('clients that hold a message by reports of progress are not told that their acks are missing', async () => {
+  await fill('HUNG', {}, 'a', 'b');
+  await manager.consumers.add('HUNG', { durable_name: 'w', ack_policy: 'explicit', max_ack_pending: 1 });
+  const message = await (await jetstream(connection).consumers.get('HUNG', 'w')).next();
+  using _ = setInterval(() => message?.working(), 50);
+
+  const { out } = await lab.run('why', 'HUNG/w');
+
+  expect(out).toMatch(/They reported progress \d+ times/);
+  expect(out).not.toContain('$JS.ACK');
+});
+
 test('a bucket that refuses a second value is offered the setting that lets each later one in', async () => {
   const limits = { discard: 'new', discard_new_per_subject: true, max_msgs_per_subject: 1 };
   await manager.streams.add({ name: 'KV_once', subjects: ['$KV.once.>'], ...limits } as StreamConfig);

@@ -30,8 +30,8 @@ export function risksOfUndo(config: Partial<StreamConfig>, consumers: number): s
   ].filter((risk) => risk !== false);
 }
 
-/** Describes what an undo would restore, and its risks. The caller appends the undo command. */
-export function describeUndo({ takenAt, messages: count, risks = [] }: UndoSnapshot, now: number): string {
+/** Describes what an undo would restore, and its risks. */
+function describeUndo({ takenAt, messages: count, risks = [] }: UndoSnapshot, now: number): string {
   return [
     `Jetlab deleted it ${formatUptime(now - takenAt)} ago`,
     `Bring it back with the ${messages(count)} of that time, unless another stream has one of its subjects now`,

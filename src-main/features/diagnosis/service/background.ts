@@ -1,10 +1,7 @@
-import { isJetlabError } from '#domain/errors.ts';
 import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
-import { OF_COPY, OWN_READER, type ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { OF_COPY, type ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
-import { consumerDetail } from '#features/stream/service/consumer-info.ts';
-import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import { forgottenAt } from '#features/stream/service/forgotten.ts';
 import { subjectCounts } from '#features/stream/service/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
@@ -13,63 +10,13 @@ import { recentChanges } from './changes/recent-changes.ts';
 import { nodesOf } from './changes/scope.ts';
 import { asksForClients, subscribersOf } from './clients.ts';
 import { inspectMessages } from './newest-messages.ts';
-import { notRunning } from './not-running.ts';
+import type { ListedConsumer } from './read-consumers.ts';
 import { copyingStreams, republishingStreams } from './related-streams.ts';
-import { ANSWER_MS, optional } from './servers.ts';
+import { optional } from './servers.ts';
 import type { Sources } from './sources.ts';
 
-/**
- * If a stream has at most this many consumers, each gets its own info request, so that a consumer without a leader does
- * not hide the others.
- */
-const MAX_ASKED = 32;
 const MAX_SUBJECTS = 10_000;
 const MAX_NAMED = 3;
-
-/** A consumer of a stream. `detail` is `null` if it does not answer. */
-export interface ListedConsumer {
-  name: string;
-  detail: ConsumerDetail | null;
-}
-
-/**
- * Reads the consumers of a stream, without Jetlab's own; `null` if the servers do not list them.
- *
- * @param onDenied gets the subject of a request that the login is not permitted to send
- */
-export async function readConsumers(
-  account: AccountSession,
-  stream: string,
-  onDenied?: (subject: string) => void,
-): Promise<ListedConsumer[] | null> {
-  const failed = (error: unknown): null => {
-    if (isJetlabError(error, 'not-permitted')) onDenied?.(error.details.subject);
-    return null;
-  };
-  const names = (await optional(listConsumers(account, stream, 'NAMES').catch(failed), null))?.map(String);
-  if (names === undefined) return null;
-  const wanted = names.filter((name) => !name.startsWith(OWN_READER));
-  if (wanted.length > MAX_ASKED) {
-    const all = (await optional(listConsumers(account, stream, 'LIST').catch(failed), null))?.map(consumerDetail);
-    return all?.filter(({ name }) => wanted.includes(name)).map((detail) => ({ name: detail.name, detail })) ?? null;
-  }
-  const asked = wanted.map(async (name) => {
-    const context = { request: `the state of ${name}`, stream, consumer: name, timeoutMs: 2 * ANSWER_MS };
-    try {
-      return [{ name, detail: consumerDetail(await account.api.consumerInfo(stream, name, context)) }];
-    } catch (error) {
-      if (isJetlabError(error, 'not-permitted')) throw error;
-      return isJetlabError(error, 'consumer-not-found') ? [] : [{ name, detail: null }];
-    }
-  });
-  const listed = (await Promise.all(asked).catch(failed))?.flat();
-  if (listed === undefined) return null;
-  const silent = await notRunning(
-    account,
-    listed.flatMap(({ detail }) => detail ?? []),
-  );
-  return listed.map(({ name, detail }) => ({ name, detail: silent.includes(name) ? null : detail }));
-}
 
 /**
  * Reads the `Background` of a stream, or of one of its consumers: recent changes, other readers and the newest

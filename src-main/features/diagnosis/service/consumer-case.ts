@@ -19,7 +19,7 @@ import { timeOf } from '../model/format.ts';
 import { remarksIn } from '../model/server-remarks.ts';
 import type { SilentCase } from '../model/silence.ts';
 import { WATCH_MS } from '../model/watch-time.ts';
-import { readBackground, readConsumers, type ListedConsumer } from './background.ts';
+import { readBackground } from './background.ts';
 import { cutClients, listenersOn, namedPulls } from './clients.ts';
 import { heldMessages, storedGivenUp } from './consumer-record.ts';
 import { copyFacts } from './copy-facts.ts';
@@ -36,6 +36,7 @@ import {
 } from './matching-messages.ts';
 import { notRunning } from './not-running.ts';
 import { askForOffer, isOfferUnclear, mayBeUncounted, PROBE_MS } from './offer.ts';
+import { readConsumers, type ListedConsumer } from './read-consumers.ts';
 import { refusals } from './refusals.ts';
 import { ALL_MS, ANSWER_MS, isCutOff, optional, replicasOf } from './servers.ts';
 import { notRunningCase, silentCase } from './silent-case.ts';
@@ -109,7 +110,7 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
     const first = mayBeProbed ? await withoutProbes(options, key, observed, earliest) : earliest;
     // If the first sample was retaken, discard the naks and acks seen so far. Only those between the two samples are
     // reported.
-    if (first !== earliest) Object.assign(observed, { naks: [], acks: observed.acks && 0 });
+    if (first !== earliest) Object.assign(observed, { naks: [], acks: observed.acks && 0, inProgress: 0 });
     const [{ stream, origins, ...around }] = await Promise.all([
       surroundings(options, key, first.detail),
       waitFor(first, observed, watchMs),
@@ -119,7 +120,7 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
     const { figures, config, cluster } = second.detail;
     const isBehindPrefix = isOutsideOf(connection, account.endpoint.apiPrefix);
     const theirs = observed.pulls?.length === 0 && isBehindPrefix ? null : observed.pulls && [...observed.pulls];
-    const [naks, acks] = [[...observed.naks], observed.acks];
+    const [naks, { acks, inProgress }] = [[...observed.naks], observed];
     const isUncounted = mayBeUncounted(second.detail, around.of);
     const [pulls, held, next, later, givenUpSeqs] = await Promise.all([
       theirs && namedPulls(options.target, theirs),
@@ -157,6 +158,7 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
       naks,
       ...(observed.areNaksDenied && { areNaksDenied: true }),
       acks,
+      ...(inProgress > 0 && { inProgress }),
       limits: options.target.run.limits,
       serverVersion: connection.info?.version,
     };

@@ -3,21 +3,29 @@ import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
 import type { Snapshot } from '#features/stream/model/snapshot.ts';
+import { streamWithAnyOf } from '#features/stream/service/stream-names.ts';
 import type { PublishCase } from '../model/publish/case.ts';
-import { describeUndo, risksOfUndo, type UndoSnapshot } from '../model/undo-snapshot.ts';
+import { risksOfUndo, undoRemedy, type UndoSnapshot } from '../model/undo-snapshot.ts';
 import { recentChanges } from './changes/recent-changes.ts';
 import type { Past } from './past.ts';
 import { optional } from './servers.ts';
+import type { Sources } from './sources.ts';
 
 /** The maximum number of snapshots whose configuration Jetlab reads from disk. */
 const MAX_READ = 50;
 
 /** Returns the newest snapshot from before a deletion of one of these streams. */
-export async function snapshotOfDeleted(past: Past | undefined, names: string[]): Promise<UndoSnapshot | undefined> {
+export async function snapshotOfDeleted(
+  { target, past }: Pick<Sources, 'target' | 'past'>,
+  names: string[],
+): Promise<UndoSnapshot | undefined> {
   const [newest] = ((await past?.snapshots?.()) ?? [])
     .filter(({ stream, before }) => names.includes(stream) && before.endsWith('deleted'))
     .toSorted((a, b) => b.takenAt - a.takenAt);
-  return newest && undoOf(newest, await configOf(past, newest));
+  if (newest === undefined) return undefined;
+  const config = await configOf(past, newest);
+  const overlaps = await optional(streamWithAnyOf(target.run.account, config.subjects ?? []), null);
+  return { ...undoOf(newest, config), ...(overlaps !== null && { overlaps }) };
 }
 
 function configOf(past: Past | undefined, { id }: Snapshot): Promise<Partial<StreamConfig>> {
@@ -62,19 +70,24 @@ function describeMissing(error: JetlabError, stream: string): { message: string;
 }
 
 /** Extends the error about a missing stream or bucket with the time of its deletion, and the command that undoes it. */
-export async function withDeletion(error: JetlabError, past: Past | undefined, asked: string): Promise<JetlabError> {
+export async function withDeletion(
+  error: JetlabError,
+  sources: Pick<Sources, 'target' | 'past'>,
+  asked: string,
+): Promise<JetlabError> {
   const names = [asked, `KV_${asked}`, `OBJ_${asked}`];
   const [snapshot, changes] = await Promise.all([
-    snapshotOfDeleted(past, names),
-    Promise.all(names.map((stream) => optional(recentChanges(past, { stream }), null))),
+    snapshotOfDeleted(sources, names),
+    Promise.all(names.map((stream) => optional(recentChanges(sources.past, { stream }), null))),
   ]);
   const deletion = changes.flat().find((change) => change?.isStreamDeletion);
   const now = Date.now();
   const seen = deletion ? ` Jetlab saw its deletion ${formatUptime(now - deletion.at)} ago.` : '';
   const { message, help } = describeMissing(error, asked);
+  const undo = snapshot && undoRemedy(snapshot, now);
   return JetlabError.fromData({
     ...error.toData(),
     message: `${message}${seen}`,
-    help: snapshot ? `${describeUndo(snapshot, now)}: \`jetlab undo ${snapshot.id}\`.` : help,
+    help: undo ? `${undo.text}${undo.command ? `: \`jetlab undo ${snapshot.id}\`` : ''}.` : help,
   });
 }

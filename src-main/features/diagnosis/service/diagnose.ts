@@ -44,7 +44,7 @@ export async function explainMessage(sources: Sources, message: InputOf<'doctor.
   try {
     return explainRetention(await retentionCase(sources, message));
   } catch (error) {
-    if (isJetlabError(error, 'stream-not-found')) throw await withDeletion(error, sources.past, message.stream);
+    if (isJetlabError(error, 'stream-not-found')) throw await withDeletion(error, sources, message.stream);
     if (isJetlabError(error, 'not-permitted')) return uncheckedRetention(sources, message, error.details.subject);
     if (!isJetlabError(error) || !isTransient(error)) throw error;
     throw await withSilentReplicas(error, sources, message.stream);

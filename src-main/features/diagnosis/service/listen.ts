@@ -35,6 +35,8 @@ export interface Observed {
   areNaksDenied?: true;
   /** The number of observed acks; `null` if Jetlab did not subscribe to them. */
   acks: number | null;
+  /** The number of observed in-progress acks. */
+  inProgress: number;
   /** When Jetlab last observed a probe, by `performance.now()`. Initially the time at which Jetlab began to listen. */
   probedAt: number;
   stop(): void;
@@ -51,6 +53,7 @@ export function listen(connection: NatsConnection, stream: string, consumer: str
     pulls: [],
     naks: [],
     acks: withAcks ? 0 : null,
+    inProgress: 0,
     probedAt: performance.now(),
     stop: () => subscriptions.forEach((subscription) => subscription.unsubscribe()),
   };
@@ -83,6 +86,7 @@ export function listen(connection: NatsConnection, stream: string, consumer: str
             `$JS.ACK.${stream}.${consumer}.>`,
             (text) => {
               if (observed.acks !== null && (text === '' || text.startsWith('+ACK'))) observed.acks += 1;
+              if (text.startsWith('+WPI')) observed.inProgress += 1;
             },
             () => void (observed.acks = null),
           ),

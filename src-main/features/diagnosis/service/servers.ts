@@ -16,7 +16,12 @@ export const ALL_MS = 2_200;
  * late.
  */
 export function optional<T, U>(answer: Promise<T>, unknown: U): Promise<T | U> {
-  return Promise.race([answer.catch(() => unknown), delay(ANSWER_MS, unknown, { ref: false })]);
+  return inTime(answer, unknown).catch(() => unknown);
+}
+
+/** Like `optional`, but rejects if the answer does. */
+export function inTime<T, U>(answer: Promise<T>, late: U): Promise<T | U> {
+  return Promise.race([answer, delay(ANSWER_MS, late, { ref: false })]);
 }
 
 /** The schema of the replica list in a stream's or consumer's info. The leader does not list itself. */

@@ -21,12 +21,9 @@ type Key = Pick<SilentCase, 'stream' | 'consumer'>;
  * Builds the `SilentCase` of a consumer whose info request failed with `error`. Rethrows `error` unless it means that
  * the stream or consumer is missing or does not respond.
  */
-export async function silentCase(
-  { target, past }: Sources,
-  { stream, consumer }: Key,
-  error: unknown,
-): Promise<SilentCase> {
+export async function silentCase(sources: Sources, { stream, consumer }: Key, error: unknown): Promise<SilentCase> {
   if (!(error instanceof JetlabError)) throw error;
+  const { target, past } = sources;
   const { account } = target.run;
   const what = isJetlabError(error, 'stream-not-found')
     ? 'no-stream'
@@ -49,7 +46,7 @@ export async function silentCase(
     said: error.message,
     now: Date.now(),
     ...(isStranded(target, stream) && { isStranded: true }),
-    ...(what === 'no-stream' && { snapshot: await snapshotOfDeleted(past, [stream]) }),
+    ...(what === 'no-stream' && { snapshot: await snapshotOfDeleted(sources, [stream]) }),
     // Leave out the description and the metadata, because users share case files.
     ...(detail && { streamConfig: { ...detail.config, description: undefined, metadata: undefined } }),
     changes: await optional(recentChanges(past, { stream, consumer }), null),

@@ -46,6 +46,11 @@ export const sourceGaps: Rule<StreamCase> = {
 export const reusedIds: Rule<StreamCase> = {
   code: 'stream.source-ids',
   judge({ who, stream: { config }, reusedIds: all }) {
+    if (all === null)
+      return notChecked(
+        'Whether it has dropped messages of its origins for their ids',
+        'Jetlab could not read the newest messages on both sides',
+      );
     const different = all.filter(({ differs }) => differs);
     const found = different.length > 0 ? different : all;
     const [first] = found;

@@ -70,8 +70,8 @@ export interface StreamCase {
    * includes every message up to the source positions in `copies`.
    */
   cameAfterCopies: number | null;
-  /** Among the newest messages of its origins; empty if these could not be read. */
-  reusedIds: readonly ReusedId[];
+  /** Among the newest messages of its origins; `null` if these could not be read. */
+  reusedIds: readonly ReusedId[] | null;
   /** The configurations of the streams that this stream mirrors or sources, as far as they could be read. */
   origins: ReadonlyMap<string, StreamDetail['config']>;
   /** The time of the diagnosis, in milliseconds since the epoch. */

@@ -13,10 +13,10 @@ import { judgeByAll, verdictOf, type Judged } from '#features/diagnosis/model/ru
 import { streamFull } from '#features/diagnosis/model/stream-full.ts';
 import { withForecast, withoutUnsureForecast } from '#features/diagnosis/model/unsure-forecast.ts';
 import { WATCH_MS } from '#features/diagnosis/model/watch-time.ts';
-import { readConsumers } from '#features/diagnosis/service/background.ts';
 import { withDeletion } from '#features/diagnosis/service/deleted-stream.ts';
 import { fitToAccount } from '#features/diagnosis/service/fit-to-account.ts';
 import type { Past } from '#features/diagnosis/service/past.ts';
+import { readConsumers } from '#features/diagnosis/service/read-consumers.ts';
 import { keptLines } from '#features/diagnosis/service/refusals.ts';
 import { membersOfSilentStream } from '#features/diagnosis/service/servers.ts';
 import { hasNoJetStream } from '#features/target/service/find-streams.ts';
@@ -217,7 +217,7 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
   }
   const { error } = looked;
   if (!(error instanceof JetlabError)) throw error;
-  if (isJetlabError(error, 'stream-not-found')) throw await withDeletion(error, past, name);
+  if (isJetlabError(error, 'stream-not-found')) throw await withDeletion(error, { target, past }, name);
   if (isJetlabError(error, 'not-permitted')) {
     const { subject } = error.details;
     const consumers = subject.includes('.STREAM.INFO.') ? await readConsumers(target.run.account, name) : null;

@@ -20,9 +20,10 @@ import { wasEmptiedSince } from '#features/diagnosis/model/emptied.ts';
 import { timeOf } from '#features/diagnosis/model/format.ts';
 import { isAway, type Replica } from '#features/diagnosis/model/replicas.ts';
 import { remarksIn } from '#features/diagnosis/model/server-remarks.ts';
-import { readBackground, readConsumers } from '#features/diagnosis/service/background.ts';
+import { readBackground } from '#features/diagnosis/service/background.ts';
 import { copyFacts } from '#features/diagnosis/service/copy-facts.ts';
 import { firstAfter } from '#features/diagnosis/service/matching-messages.ts';
+import { readConsumers } from '#features/diagnosis/service/read-consumers.ts';
 import { membersOf, optional, replicasOf } from '#features/diagnosis/service/servers.ts';
 import type { Sources } from '#features/diagnosis/service/sources.ts';
 import { readStorageUse } from '#features/diagnosis/service/storage-use.ts';
@@ -96,7 +97,7 @@ export async function readStreamCase(
     matchingCounts(run.account, second, details),
     readStorageUse(sources, second.detail),
     copyFacts(run.account, second.detail),
-    optional(findReusedIds(run.account, second.detail), []),
+    optional(findReusedIds(run.account, second.detail), null),
     // A subject that was not read may have a schedule, which needs no consumer.
     schedules.unread > 0 ? null : optional(orphansOf(run, second.detail, details), null),
   ]);

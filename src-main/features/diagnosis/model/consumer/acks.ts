@@ -1,4 +1,5 @@
 import { ruledOut } from '#domain/check-result.ts';
+import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
@@ -235,11 +236,14 @@ export const full: Rule<ConsumerCase> = {
         ? `A message has waited for ${formatUptime(stuckMs)} or longer. The server reports no time of the last delivery, as after a restart.`
         : `Its counters show no delivery and no ack for ${formatUptime(stuckMs)} or longer.`;
     const still = isStuck ? ` ${seen}` : '';
+    const progress = context.inProgress
+      ? ` They reported progress ${formatCountOf(context.inProgress, 'time')} in ${formatLength(context.apartMs)}, which keeps a message held, also if its work hangs.`
+      : '';
     const isAbove = second.num_ack_pending > (config.max_ack_pending ?? 0);
     const own = labLimit(context.limits, 'max_ack_pending', config.max_ack_pending);
     return {
       severity: isAtWork ? (delayed || isStuck ? 'warning' : 'info') : 'critical',
-      cause: `Clients hold ${messages(second.num_ack_pending)} without an ack. That is ${isAbove ? 'above ' : ''}the limit of the consumer, so it delivers no new one.${still}${delayed ? ' None was delivered again within ack_wait, as after a report of progress or a nak with a delay.' : ''}${own.sentence}`,
+      cause: `Clients hold ${messages(second.num_ack_pending)} without an ack. That is ${isAbove ? 'above ' : ''}the limit of the consumer, so it delivers no new one.${still}${progress}${delayed ? ' None was delivered again within ack_wait, as after a report of progress or a nak with a delay.' : ''}${own.sentence}`,
       since: null,
       evidence: [
         { label: 'max_ack_pending', value: String(config.max_ack_pending) },
@@ -251,7 +255,9 @@ export const full: Rule<ConsumerCase> = {
       ],
       effect: `${waiting(second.num_pending)}. A message that a client has refused with a delay (nak) counts as held too. ${untilWhen(context)}`,
       ways: [
-        ...(isAcking(context) ? [] : [advice('Check that the clients ack each message, and may publish to $JS.ACK.>')]),
+        ...(isAcking(context) || context.inProgress
+          ? []
+          : [advice('Check that the clients ack each message, and may publish to $JS.ACK.>')]),
         holdMore(context),
         ...inspectBlocking(context),
       ],

@@ -143,6 +143,8 @@ export const ConsumerCase = z.object({
    * older versions.
    */
   acks: z.number().nullable().optional(),
+  /** The number of in-progress acks between the two samples; missing if Jetlab heard none. */
+  inProgress: z.number().optional(),
   /** The titles of the lab's active faults that cut nodes or clients off; missing if there is none. */
   cutOffBy: z.array(z.string()).optional(),
   /** The limits that the user has set in the lab. */

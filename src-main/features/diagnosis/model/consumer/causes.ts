@@ -17,6 +17,7 @@ import { withForecast } from '../unsure-forecast.ts';
 import * as access from './access.ts';
 import * as acks from './acks.ts';
 import { isWaiting, nextOf, standsStill, type ConsumerCase } from './case.ts';
+import { expiring } from './expiring.ts';
 import { figures, outstanding } from './facts.ts';
 import * as filtering from './filtering.ts';
 import { flowControlAcks } from './flow-control-acks.ts';
@@ -37,6 +38,7 @@ import * as servers from './servers.ts';
 const RULES: readonly Rule<ConsumerCase>[] = [
   servers.noQuorum,
   access.paused,
+  expiring,
   flowControlAcks,
   access.denied,
   access.inboxDenied,
@@ -113,6 +115,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
 /** Findings that do not explain why waiting messages are not delivered. */
 const MINOR = new Set(
   [
+    expiring,
     servers.replicaBehind,
     listening.cutEarlier,
     gaveUp,

@@ -19,6 +19,9 @@ function isHeldBack(context: ConsumerCase): boolean {
 
 /* The rules in this file find settings that decide which client gets a message, and when. */
 
+const UNPIN =
+  'If the pinned client is stuck or gone, unpin it, so that another one takes over. If it still works, both then work at once, and out of order';
+
 export const pinned: Rule<ConsumerCase> = {
   code: 'consumer.pinned',
   isFor: ({ config }) => config.priority_policy === 'pinned_client',
@@ -47,13 +50,7 @@ export const pinned: Rule<ConsumerCase> = {
         ...figures(context),
       ],
       effect: `The other clients wait until the pinned one has not asked for ${duration(context.config.priority_timeout)}.`,
-      ways: [
-        action(
-          'consumer.unpin',
-          on,
-          command('Unpin it, so that another client takes over', 'consumer', 'unpin', stream, consumer, group.group),
-        ),
-      ],
+      ways: [action('consumer.unpin', on, command(UNPIN, 'consumer', 'unpin', stream, consumer, group.group))],
     };
   },
 };

@@ -127,7 +127,7 @@ export const missed: Rule<ConsumerCase> = {
       severity,
       cause: `At least ${messages(least)} of ${stream} went without a delivery to this consumer${meanwhile}${unreadCaveat(counted, of.mirror !== null)}.`,
       evidence: limits.map((value) => ({ label: 'Limit', value })),
-      effect: 'The stream does not have them now.',
+      effect: `The stream does not have them now.${of.retention === 'limits' || severity !== 'info' ? '' : ' It deletes a message at its ack, so work from before a reset, or of an earlier consumer, counts here too.'}`,
       ways:
         severity === 'info' || limits.length === 0
           ? []

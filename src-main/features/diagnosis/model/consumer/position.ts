@@ -2,6 +2,7 @@ import { hasWildcard } from '#domain/subject/subject.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { describeKeptLoss } from '#features/consumer/model/retained.ts';
+import { originsIn } from '#features/stream/model/copy-facts.ts';
 import { advice, ago, command, messages, moment, waiting, timeOf } from '../format.ts';
 import { inParallel } from '../risks.ts';
 import type { Rule } from '../rule.ts';
@@ -246,11 +247,13 @@ function howToBeFaster(context: ConsumerCase): string {
 
 /**
  * Returns the remedy that suggests diagnosing a publish on this subject. It includes a command only for a literal
- * subject, because clients cannot publish to wildcards.
+ * subject, because clients cannot publish to wildcards, and only if no transform makes them publish to another one.
  */
-function askAbout(subject = '>') {
-  const isPattern = hasWildcard(subject);
-  return isPattern
+function askAbout({ flow }: ConsumerCase, subject = '>') {
+  const config = flow?.config;
+  const isTransformed =
+    config && (config.subject_transform || originsIn(config).some((origin) => origin.subject_transforms?.length));
+  return hasWildcard(subject) || isTransformed
     ? [advice('Ask about a subject: jetlab why publish, and the subject')]
     : [command('Ask about its subject', 'why', 'publish', subject)];
 }
@@ -275,7 +278,7 @@ export const nothingLeft: Rule<ConsumerCase> = {
         ...figures(context),
       ],
       effect: 'If you miss a message, find out whether the stream has stored it.',
-      ways: askAbout(filters(context)[0] ?? context.of.subjects[0]),
+      ways: askAbout(context, filters(context)[0] ?? context.of.subjects[0]),
     };
   },
 };
@@ -295,7 +298,7 @@ export const streamEmpty: Rule<ConsumerCase> = {
         mayMatch(context) === null
           ? 'Whether a new message can match its filter is unknown.'
           : 'The consumer waits for a message that matches.',
-      ways: askAbout(subjects[0]),
+      ways: askAbout(context, subjects[0]),
     };
   },
 };

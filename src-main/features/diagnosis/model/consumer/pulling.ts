@@ -4,7 +4,7 @@ import { formatLength } from '#domain/text/elapsed.ts';
 import { mayBeAtWork } from '#features/consumer/model/at-work.ts';
 import { formatHeard, MAX_HEARD, type Pull } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
-import { action, advice, duration, messages, waiting } from '../format.ts';
+import { action, advice, duration, messages, waiting, type Evidence } from '../format.ts';
 import type { Cause, Rule } from '../rule.ts';
 import {
   isAbandoned,
@@ -65,7 +65,7 @@ export const noPuller: Rule<ConsumerCase> = {
       severity: isRecent || mayWork ? 'info' : isShort || isForgotten ? 'warning' : 'critical',
       cause: `${unasked}${limit}`,
       since: null,
-      evidence: figures(context),
+      evidence: [...nextDelivery(context), ...figures(context)],
       effect: `${waits}.${isForgotten ? ' The server has forgotten the time of the last delivery, as after a restart or a change of leader.' : ''}${isRecent || isForgotten ? ' A client may ask only now and then.' : ''}${mayWork ? ' One that holds messages may still work, if it reports progress.' : ''}${unobservedNote}`,
       ways: [
         ...checkRequestLimits(context),
@@ -93,6 +93,14 @@ export const noPuller: Rule<ConsumerCase> = {
     };
   },
 };
+
+/** Returns the size of the next delivery, because a request with a lower `max_bytes` is refused without a trace. */
+function nextDelivery(context: ConsumerCase): Evidence {
+  const size = nextSize(context);
+  return size === null
+    ? []
+    : [{ label: 'Next new message', value: `needs a max_bytes of at least ${size}, if a request sets one` }];
+}
 
 /** Names the consumer's limits for requests, because a client whose request was refused may never ask again. */
 function checkRequestLimits({ config }: ConsumerCase): Remedy[] {

@@ -3,7 +3,7 @@ import { SERVER_ADVICE } from '#domain/server-codes.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import type { StreamFieldName } from '#domain/stream/config/schema.ts';
 import type { Remedy } from '../finding.ts';
-import { advice, ago, duration } from '../format.ts';
+import { advice, ago, command, duration } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import type { TakenCase } from './case.ts';
 import { editStream, refusedWith } from './facts.ts';
@@ -185,6 +185,18 @@ export const wrongLast: Rule<TakenCase> = {
             ? 'Expect the last sequence instead: a wrong one is only refused'
             : 'Read the last message again, and publish with what you find',
         ),
+        // A deleted key looks as if it had no revision, but its marker has one.
+        ...(refusal.stream.startsWith('KV_') && expected === '0' && refusal.code === 10071
+          ? [
+              command(
+                'See whether that revision is a value or the marker of a deleted key',
+                'why',
+                'message',
+                refusal.stream,
+                last,
+              ),
+            ]
+          : []),
       ],
     };
   },
