@@ -10,7 +10,7 @@ export function instructionsWithout(withheld: readonly string[]): string {
 }
 
 const INSTRUCTIONS = `Jetlab runs a local cluster of real nats-server processes with JetStream: the lab. Use it to find out what NATS really does, instead of guessing.
-- status tells the state and the URL for programs. The first call starts the lab if none runs.
+- status tells the state and the URL for programs. Unless the session is read-only, the first call starts the lab if none runs.
 - When something does not work, ask why first. It reads the servers' own figures and names the cause.
 - After you have written or changed a publisher or a worker, run try_program on it. It loses acks, kills leaders, and counts what the program lost or did twice.
 - What deletes the user's data, floods, or runs a command needs the user's agreement. The tool asks. If it is refused, tell the user; do not look for another way.

@@ -1,22 +1,46 @@
 import type { Cli } from '#cli/cli.ts';
 import type { Lab } from '#cli/lab.ts';
+import type { Host, InputOf, OutputOf } from '#features/contracts.ts';
 import { formatMisfit } from '../model/format-schema.ts';
 
 /** The largest payload to validate. Larger ones do not fit into one call to the host. */
 const MAX_BYTES = 600_000;
 
+interface Outgoing {
+  subject: string;
+  bytes: Buffer;
+  /** Whether `{{…}}` fields are filled in before the payload is sent. */
+  hasFields?: boolean;
+}
+
 /**
  * Warns if a payload does not match the schema of its subject. The message is still sent, because users send wrong
  * payloads on purpose in tests.
  */
-export async function remarkMisfit(
-  { out }: Cli,
-  { host }: Lab,
-  { subject, bytes, hasFields = false }: { subject: string; bytes: Buffer; hasFields?: boolean },
-): Promise<void> {
-  if (bytes.length > MAX_BYTES) return;
-  const source = { at: 'inline', base64: bytes.toString('base64') } as const;
-  // Ignore errors, because a lab that an older Jetlab version has started lacks this command.
-  const words = formatMisfit(await host.call('payload.check', { subject, source, hasFields }).catch(() => null));
+export async function remarkMisfit({ out }: Cli, lab: Lab, payload: Outgoing): Promise<void> {
+  const words = await describeMisfit(lab, payload);
   if (words !== null) out.remark(words);
+}
+
+/**
+ * Says how a payload differs from the schema of its subject; `null` if no difference was found.
+ *
+ * @public for optional features
+ */
+export async function describeMisfit(
+  { host }: Lab,
+  { subject, bytes, hasFields = false }: Outgoing,
+): Promise<string | null> {
+  if (bytes.length > MAX_BYTES) return null;
+  const source = { at: 'inline', base64: bytes.toString('base64') } as const;
+  return formatMisfit(await checkPayload(host, { subject, source, hasFields }));
+}
+
+/**
+ * Validates a payload. Ignores errors, because a lab that an older Jetlab version has started lacks this command.
+ *
+ * @public for optional features
+ */
+export function checkPayload(host: Host, input: InputOf<'payload.check'>): Promise<OutputOf<'payload.check'>> {
+  return host.call('payload.check', input).catch(() => null);
 }

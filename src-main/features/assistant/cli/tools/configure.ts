@@ -73,6 +73,8 @@ export const checkConfig = tool({
   },
 });
 
+const NOT_IN_FILES = "Jetlab has not written this to the project's files. To keep it for other labs, add it there.";
+
 export const configure = tool({
   name: 'configure',
   title: 'Create or change',
@@ -86,7 +88,11 @@ export const configure = tool({
       call.agree({ kind: 'delete', act: `${isNew ? 'create' : 'change'} ${name}`, effect: harm.join(' ') });
     const created = await apply();
     if (isNew) call.session.made.set(name, created);
-    return { [isNew ? 'created' : 'changed']: shownName(name), ...review('applied') };
+    return {
+      [isNew ? 'created' : 'changed']: shownName(name),
+      ...review('applied'),
+      project: call.session.cli.project === null ? undefined : NOT_IN_FILES,
+    };
   },
 });
 

@@ -5,6 +5,7 @@ import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { KvKey, KvRevisionNumber } from '#features/kv/model/kv-entry.ts';
 import { kvStreamName } from '#features/kv/model/kv-key.ts';
+import { describeMisfit } from '#features/message/cli/remark-misfit.ts';
 import { UNCONFIRMED_ACK } from '#features/message/model/ack-remark.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 import { judgeReply } from '#features/message/model/judge-reply.ts';
@@ -56,44 +57,54 @@ export const publish = tool({
     await using _ = await trackWrites(call, count, { unackedOn: how === 'core' ? filterOf(subject) : null });
     const note = (end: string) =>
       call.note('publish', `${what} on ${subject}`, `The assistant sent ${what} on ${subject}. ${end}`.trim());
-    if (count > 1) return await sendMany(lab, { draft, count, rate }, call, note);
-    const result = await lab.host.call('publish.send', { ...draft, isKept: false });
-    await note(result.at === 'refused' ? `It was refused: ${result.error.message}` : '');
-    switch (result.at) {
-      case 'acked':
-        return {
-          result: 'acked',
-          tookMs: result.tookMs,
-          stream: result.ack.stream,
-          seq: result.ack.seq,
-          duplicate: result.ack.duplicate,
-          alreadyDeleted: result.ack.isGone,
-          notChecked: result.ack.isUnconfirmed && UNCONFIRMED_ACK,
-        };
-      case 'replied': {
-        const { payload, tookMs, error, headers: replyHeaders } = result;
-        const { form, data, cut } = await dataOf(lab, { at: 'inline', base64: payload.slice(0, REPLY_CHARS) });
-        const verdict = judgeReply(result);
-        const reply = {
-          size: Buffer.byteLength(payload, 'base64'),
-          form,
-          data,
-          cut: cut && true,
-          headers: replyHeaders,
-          meaning: verdict.is === 'answer' ? undefined : verdict.text,
-          moreReplies: result.others || undefined,
-        };
-        return { notice: DATA_NOTICE, result: 'replied', tookMs, serviceError: error ?? undefined, ...reply };
-      }
-      case 'refused':
-        throw JetlabError.fromData(result.error as ErrorData);
-      case 'sent':
-        return { result: 'sent', meaning: 'A server has it. Core NATS does not tell whether anybody got it.' };
-      case 'indeterminate':
-        return { result: 'unknown', meaning: 'It may be stored or not.', reason: result.reason };
-    }
+    const isText = message.encoding === 'text';
+    const misfit = await describeMisfit(lab, {
+      subject,
+      bytes: Buffer.from(body, isText ? 'utf8' : 'base64'),
+      hasFields: isText,
+    });
+    const sent = await (count > 1 ? sendMany(lab, { draft, count, rate }, call, note) : sendOne(lab, draft, note));
+    return { ...sent, schema: misfit ?? undefined };
   },
 });
+
+async function sendOne(lab: Lab, draft: PublishDraft, note: (end: string) => Promise<void>) {
+  const result = await lab.host.call('publish.send', { ...draft, isKept: false });
+  await note(result.at === 'refused' ? `It was refused: ${result.error.message}` : '');
+  switch (result.at) {
+    case 'acked':
+      return {
+        result: 'acked',
+        tookMs: result.tookMs,
+        stream: result.ack.stream,
+        seq: result.ack.seq,
+        duplicate: result.ack.duplicate,
+        alreadyDeleted: result.ack.isGone,
+        notChecked: result.ack.isUnconfirmed && UNCONFIRMED_ACK,
+      };
+    case 'replied': {
+      const { payload, tookMs, error, headers: replyHeaders } = result;
+      const { form, data, cut } = await dataOf(lab, { at: 'inline', base64: payload.slice(0, REPLY_CHARS) });
+      const verdict = judgeReply(result);
+      const reply = {
+        size: Buffer.byteLength(payload, 'base64'),
+        form,
+        data,
+        cut: cut && true,
+        headers: replyHeaders,
+        meaning: verdict.is === 'answer' ? undefined : verdict.text,
+        moreReplies: result.others || undefined,
+      };
+      return { notice: DATA_NOTICE, result: 'replied', tookMs, serviceError: error ?? undefined, ...reply };
+    }
+    case 'refused':
+      throw JetlabError.fromData(result.error as ErrorData);
+    case 'sent':
+      return { result: 'sent', meaning: 'A server has it. Core NATS does not tell whether anybody got it.' };
+    case 'indeterminate':
+      return { result: 'unknown', meaning: 'It may be stored or not.', reason: result.reason };
+  }
+}
 
 async function sendMany(lab: Lab, plan: PublishPlan, call: Call, note: (end: string) => Promise<void>) {
   await lab.host.call('publish.start', plan);
@@ -151,7 +162,8 @@ export const putKey = tool({
     const old =
       last?.operation === 'put' ? await dataOf(lab, { at: 'message', stream, seq: last.revision }) : undefined;
     const { config, created } = await lab.host.call('stream.get', { name: stream });
-    const entries = [{ subject: `$KV.${bucket}.${key}` }];
+    const subject = `$KV.${bucket}.${key}`;
+    const entries = [{ subject }];
     const harm = await lossesByLimits(call, { entries, count: 1, bytes: Buffer.byteLength(value), replacesIn: stream });
     const idOf = (number: number) => `${stream} ${created} ${number}`;
     const history = config.max_msgs_per_subject ?? 0;
@@ -183,6 +195,7 @@ export const putKey = tool({
     );
     return {
       revision: written.revision,
+      schema: (await describeMisfit(lab, { subject, bytes: Buffer.from(value) })) ?? undefined,
       ...(old && { notice: DATA_NOTICE, replaced: { revision: last?.revision, ...old } }),
     };
   },

@@ -4,6 +4,8 @@ import { formatCount } from '#domain/text/count.ts';
 import { kvError } from '#features/kv/model/errors.ts';
 import { KvKey, KvRevisionNumber } from '#features/kv/model/kv-entry.ts';
 import { kvStreamName } from '#features/kv/model/kv-key.ts';
+import { checkPayload } from '#features/message/cli/remark-misfit.ts';
+import { formatMisfit, subjectOfKey } from '#features/message/model/format-schema.ts';
 import { StreamSequence, type MessageRow } from '#features/message/model/message.ts';
 import type { PayloadSource } from '#features/message/model/payload.ts';
 import { DATA_NOTICE, fittingRows } from '../../model/answer.ts';
@@ -29,9 +31,26 @@ const Part = {
 /**
  * Returns `chars` characters of a payload as text, after the first `skip`. The payload is decompressed first, and
  * decoded if it is MessagePack, CBOR or Protobuf.
+ *
+ * @param subject the subject whose schema applies to the payload
  */
-export async function dataOf({ host }: Lab, source: PayloadSource, { chars, skip } = { chars: USUAL_CHARS, skip: 0 }) {
-  const input = { source, form: 'auto', packing: 'auto', indent: 0, type: null, maxChars: skip + chars } as const;
+export async function dataOf(
+  { host }: Lab,
+  source: PayloadSource,
+  { chars, skip } = { chars: USUAL_CHARS, skip: 0 },
+  subject?: string,
+) {
+  const verdict = subject === undefined ? null : await checkPayload(host, { subject, source, hasFields: false });
+  const misfit = formatMisfit(verdict);
+  const type = misfit === null ? (verdict?.type ?? null) : null;
+  const input = {
+    source,
+    form: type === null ? 'auto' : 'protobuf',
+    packing: 'auto',
+    indent: 0,
+    type,
+    maxChars: skip + chars,
+  } as const;
   const { text, form, packing, isCut, size, problem } = await host.call('payload.decode', input);
   const next = source.at === 'message' ? ` For the next part, read it alone with skip ${text.length}.` : '';
   return {
@@ -39,6 +58,7 @@ export async function dataOf({ host }: Lab, source: PayloadSource, { chars, skip
     form,
     packing: packing === 'none' ? undefined : packing,
     problem: problem ?? undefined,
+    schema: misfit ?? undefined,
     data: text.slice(skip, skip + chars),
     cut: isCut || text.length > skip + chars ? `This is a part of ${formatCount(size)} bytes.${next}` : undefined,
   };
@@ -60,7 +80,7 @@ export const readMessages = tool({
   name: 'read_messages',
   title: 'Read messages',
   description:
-    'Stored messages of a stream: the newest first, or from a sequence, or those that contain a text. Lists have the beginning of each payload; seq gives one message with headers and more of it. Reading takes nothing from consumers.',
+    'Stored messages of a stream: the newest first, or from a sequence, or those that contain a text. Lists have the beginning of each text payload; seq gives one message with headers, and decodes a binary one. Reading takes nothing from consumers.',
   input: Input,
   does: 'reads',
   async run(input, call) {
@@ -76,7 +96,7 @@ export const readMessages = tool({
       seq,
       subject,
       time,
-      ...(await dataOf(lab, { at: 'message', stream, seq }, input)),
+      ...(await dataOf(lab, { at: 'message', stream, seq }, input, subject)),
       headers,
     };
   },
@@ -194,7 +214,7 @@ export const readValue = tool({
       revision: shown.revision,
       time: shown.time,
       operation: shown.operation,
-      ...(shown.operation === 'put' && (await dataOf(lab, source, part))),
+      ...(shown.operation === 'put' && (await dataOf(lab, source, part, subjectOfKey(bucket, key)))),
       revisions: revisions.length > 1 ? revisions.map(({ key: _, ttl: __, ...rest }) => rest) : undefined,
     };
   },
