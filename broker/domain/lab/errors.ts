@@ -39,10 +39,13 @@ const catalogue = {
     message: `A lab is already running for ${d.workspace}${d.pid === 0 ? '' : ` (pid ${d.pid})`}.`,
     help: 'Use that lab (`jetlab status`), stop it with `jetlab down`, or choose another workspace with --workspace.',
   }),
-  'lab-not-running': (d: { workspace: string }) => ({
-    message: `No lab is running for ${d.workspace}.`,
-    help: 'Start one with `jetlab up`.',
-  }),
+  'lab-not-running': (d: { workspace: string; silentPid?: number }) =>
+    d.silentPid === undefined
+      ? { message: `No lab is running for ${d.workspace}.`, help: 'Start one with `jetlab up`.' }
+      : {
+          message: `The lab for ${d.workspace} does not answer. Its host was started with pid ${d.silentPid}.`,
+          help: 'If that host is suspended or hangs, resume or end it. If it has ended, start a lab with `jetlab up`.',
+        },
   'node-too-old': (d: { version: string }) => ({
     message: `A lab needs Node 22.18 or later, and this is ${d.version}.`,
     help: 'Start it with `jetlab`, which finds a newer Node, or install Node 24.',

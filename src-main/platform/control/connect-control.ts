@@ -40,7 +40,9 @@ export async function connectControl(
   options: { as?: ClientActor; waitMs?: number; ownsWork?: boolean } = {},
 ): Promise<ControlClient> {
   const runFile = workspaceFiles(workspaceDir).runFile;
-  const connect = () => openLine(runFile, { as: options.as ?? 'app', ownsWork: options.ownsWork ?? false });
+  const client = { as: options.as ?? 'app', ownsWork: options.ownsWork ?? false };
+  const silence: { silentPid?: number } = {};
+  const connect = () => openLine(runFile, client, (pid) => (silence.silentPid = pid));
   let line = await connect();
   if (options.waitMs !== undefined) {
     const deadline = performance.now() + options.waitMs;
@@ -49,7 +51,7 @@ export async function connectControl(
       line = await connect();
     }
   }
-  if (line === null) throw labError('lab-not-running', { workspace: workspaceDir });
+  if (line === null) throw labError('lab-not-running', { workspace: workspaceDir, ...silence });
   return reconnecting(line, connect);
 }
 

@@ -11,10 +11,13 @@ const WELCOME_TIMEOUT_MS = 10_000;
 
 /**
  * Tries once to connect to the host that the run file names. `null` if no host is there, or if another program answers.
+ *
+ * @param onSilence gets the host's pid if its port is open, but nothing answers in time
  */
 export async function openLine(
   runFile: string,
   client: { as: ClientActor; ownsWork: boolean },
+  onSilence: (pid: number) => void,
 ): Promise<LoopbackSocket | null> {
   const run = readRunFile(runFile);
   if (run === null) return null;
@@ -22,7 +25,10 @@ export async function openLine(
   const hello: ClientFrame = { t: 'hello', token: run.token, nonce, ...client };
   const socket = new LoopbackSocket(run.port, SOCKET_PATH, JSON.stringify(hello));
   const isHost = await new Promise<boolean>((resolve) => {
-    const timer = setTimeout(() => resolve(false), WELCOME_TIMEOUT_MS);
+    const timer = setTimeout(() => {
+      onSilence(run.pid);
+      resolve(false);
+    }, WELCOME_TIMEOUT_MS);
     const settle = (answer: boolean): void => {
       clearTimeout(timer);
       resolve(answer);

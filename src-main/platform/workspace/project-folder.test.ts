@@ -1,8 +1,8 @@
-import { mkdirSync, realpathSync, symlinkSync } from 'node:fs';
+import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import { linkProject, PROJECT_FILE, projectWorkspace } from './project-folder.ts';
+import { findProject, linkProject, PROJECT_FILE, projectWorkspace } from './project-folder.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -74,4 +74,22 @@ describe.runIf(process.platform === 'linux')('the workspace of a project', () =>
 
     expect(disk.workspaceOf(disk.lower)).toBe(usual);
   });
+});
+
+test.each([
+  ['jetlab: project\nname: a', true],
+  ['# Our lab\n---\n  jetlab: project\n  name: a', true],
+  ['name: a\njetlab: Project', true],
+  ['{\n  "jetlab": "project"\n}', true],
+  ['tools:\n  jetlab: project', false],
+  ['# jetlab: project\nname: a', false],
+])('%j is a project with any line end: %s', (text, isProject) => {
+  using folder = tempFolder();
+  const file = join(folder.path, PROJECT_FILE);
+
+  for (const end of ['\n', '\r\n', '\r']) {
+    writeFileSync(file, text.replaceAll('\n', end));
+
+    expect(findProject(folder.path)).toBe(isProject ? file : null);
+  }
 });

@@ -17,10 +17,10 @@ import { basename, dirname, join } from 'node:path';
 export const PROJECT_FILE = 'jetlab.yaml';
 
 /**
- * Recognises a project file by `jetlab: project` as its first line after any comments. The file name is not enough,
- * because other programs may use it too.
+ * Recognises a project file by `jetlab: project`: as its first field, or unindented in any line. The file name is not
+ * enough, because other programs may use it too.
  */
-const IS_PROJECT = /^(?:\s|#[^\n]*\n|---[^\n]*\n)*["']?jetlab["']?\s*:\s*["']?project\b/;
+const IS_PROJECT = /(?:^(?:[\s{]|#.*[\r\n]|---.*[\r\n])*|[\r\n])["']?jetlab["']?\s*:\s*["']?project\b/i;
 const HEAD_BYTES = 16_384;
 
 /** The `jetlab.yaml` of a folder or of the nearest one above it; `null` if there is none. */
@@ -46,7 +46,7 @@ function isProject(file: string): boolean {
     const text = head.toString('latin1', 0, readSync(opened, head));
     // Drop everything except printable ASCII and line ends. That removes byte order marks and the zero bytes of UTF-16,
     // so the pattern matches in every encoding.
-    return IS_PROJECT.test(text.replaceAll(/[^\n\x20-\x7e]/g, ''));
+    return IS_PROJECT.test(text.replaceAll(/[^\r\n\x20-\x7e]/g, ''));
   } catch {
     return false;
   } finally {
@@ -150,6 +150,22 @@ export function linkedProject(workspace: string): string | null {
   } catch {
     return null;
   }
+}
+
+/**
+ * Returns the folders that a project without a lab may have been renamed or moved from: those of projects whose file is
+ * gone, and that have the same parent or the same name.
+ *
+ * @public for optional features
+ */
+export function formerFolders(workspace: string, file: string): string[] {
+  if (linkedProject(workspace) !== null) return [];
+  const [projects, folder] = [dirname(workspace), dirname(file)];
+  return namesIn(projects)
+    .flatMap((name) => linkedProject(join(projects, name)) ?? [])
+    .filter((other) => !existsSync(other))
+    .map((other) => dirname(other))
+    .filter((other) => dirname(other) === dirname(folder) || basename(other) === basename(folder));
 }
 
 /**
