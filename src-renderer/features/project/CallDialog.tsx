@@ -212,4 +212,4 @@ function Fields(props: FieldsProps) {
   });
 }
 
-const KINDS = { string: 'a text', number: 'a number', integer: 'a whole number', boolean: '', json: 'any JSON' };
+const KINDS = { string: 'a text', number: 'a number', integer: 'a whole number', boolean: '', json: 'as JSON' };

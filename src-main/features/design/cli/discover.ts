@@ -49,7 +49,7 @@ export function addDiscoverCommand(design: Command, cli: () => Cli): void {
         const report = await lab.host.call('traffic.report', { plan: text === null ? null : { text }, name });
         if (out !== undefined) writeTextFile(out, report.text);
         cli().out.answer({ watch, ...report }, (style) => trafficLines(watch, report, options.fields === true, style));
-        if (out !== undefined) cli().out.remark(`Wrote ${out}.`);
+        if (out !== undefined) cli().out.remark(`Wrote ${out}. It leaves out key-value buckets and object stores.`);
       });
     });
 }

@@ -62,7 +62,7 @@ const columns: Column<Row>[] = [
     title: 'Remark',
     width: 'minmax(0, 3fr)',
     cell: (row) => (
-      <span className="text-2" title={row.why}>
+      <span className="text-2 ellipsis" title={row.why}>
         <SafeText text={row.why} />
       </span>
     ),

@@ -86,6 +86,9 @@ function channelOf(planned: PlannedSubject, message: string, placeholders: Reado
     'x-rate': planned.rate,
     'x-size': planned.size,
     'x-owner': planned.owner,
+    'x-keep': planned.keep,
+    'x-schedule': planned.schedule,
+    'x-ordered-by': planned.order,
   };
 }
 

@@ -1,4 +1,4 @@
-import { DURABILITIES, SUBJECT_KINDS, subscriberName, subscriberQueue, type PlannedSubject } from '../document.ts';
+import { PlannedSubject, subscriberName, subscriberQueue } from '../document.ts';
 import { queueOf } from './asyncapi-bindings.ts';
 import { keyIn, resolve } from './asyncapi-references.ts';
 import { fields, items, text, type Fields } from './imported-design.ts';
@@ -8,6 +8,18 @@ import { fields, items, text, type Fields } from './imported-design.ts';
  * name before this text.
  */
 export const QUEUE_OF_SENDER = 'has a queue group in an operation that sends, and only a subscriber can have one.';
+
+/** The extensions of a channel in which Jetlab's export has the fields of a subject. */
+const EXTENSIONS = {
+  'x-kind': 'kind',
+  'x-durability': 'durability',
+  'x-rate': 'rate',
+  'x-size': 'size',
+  'x-owner': 'owner',
+  'x-keep': 'keep',
+  'x-schedule': 'schedule',
+  'x-ordered-by': 'order',
+} as const;
 
 /** Counts the messages of a channel. */
 export function messagesOf(channel: Fields, root: Fields): number {
@@ -41,23 +53,13 @@ export function addFacts(planned: PlannedSubject, channel: Fields, root: Fields,
   if (purpose !== undefined) planned.purpose ??= purpose;
   for (const field of ['summary', 'title'])
     if ((text(channel[field]) ?? purpose) !== purpose) onLoss(`has a ${field} beside the text that the design has.`);
-  const kind = SUBJECT_KINDS.find((kind) => kind === channel['x-kind']);
-  const durability = DURABILITIES.find((durability) => durability === channel['x-durability']);
-  const earlier = { ...planned };
-  if (kind !== undefined) planned.kind = kind;
-  if (durability !== undefined) planned.durability = durability;
-  if (typeof channel['x-rate'] === 'number') planned.rate = channel['x-rate'];
-  if (typeof channel['x-size'] === 'number') planned.size = channel['x-size'];
-  const owner = text(channel['x-owner']);
-  if (owner !== undefined) planned.owner = owner;
-  for (const fact of ['kind', 'durability', 'rate', 'size', 'owner'] as const) {
-    const given = channel[`x-${fact}`];
-    if (given !== undefined && String(given) !== String(planned[fact]))
-      onLoss(`has x-${fact} ${JSON.stringify(given)}, which a design does not take.`);
-    else if ((earlier[fact] ?? planned[fact]) !== planned[fact]) {
-      onLoss(`has x-${fact} ${planned[fact]} here, but the design has ${earlier[fact]} from an earlier channel.`);
-      Object.assign(planned, { [fact]: earlier[fact] });
-    }
+  for (const [extension, fact] of Object.entries(EXTENSIONS)) {
+    const given = channel[extension];
+    if (given === undefined) continue;
+    const value = PlannedSubject.shape[fact].safeParse(fact === 'owner' ? text(given) : given).data;
+    if (value === undefined) onLoss(`has ${extension} ${JSON.stringify(given)}, which a design does not take.`);
+    else if ((planned[fact] ?? value) === value) Object.assign(planned, { [fact]: value });
+    else onLoss(`has ${extension} ${value} here, but the design has ${planned[fact]} from an earlier channel.`);
   }
   const [message] = Object.values(fields(channel['messages']));
   if (message !== undefined) addMessage(planned, resolve(root, message), root, onLoss);

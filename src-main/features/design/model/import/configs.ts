@@ -102,8 +102,9 @@ export const importConfigs: ImportFormat = (source) => {
             line,
           ),
         );
-      consumers.push({ ack_policy: 'none', ...consumer });
-      if (text(config['name']) !== undefined && config['name'] !== consumerName(consumer))
+      const hasOtherName = text(config['name']) !== undefined && config['name'] !== consumerName(consumer);
+      consumers.push({ ack_policy: 'none', ...consumer, ...(hasOtherName && { name: consumerName(consumer) }) });
+      if (hasOtherName)
         remarks.push(leftOut(`The name ${String(config['name'])} differs from the durable_name, which counts.`, line));
       put('consumer', `${stream}/${consumerName(consumer)}`);
     } else {

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { emptyDesign } from '../document.ts';
+import { asyncApi } from '../export/asyncapi.ts';
 import { toPattern } from '../tokens.ts';
 import { catalogPage } from './event-catalog.ts';
 import { importFiles } from './files.ts';
@@ -146,4 +148,16 @@ test.each([
   const text = `kafka-topics --create --topic a --config retention.ms=1000\n${change}\n`;
 
   expect(gapsOf(text)).toMatch(/line 2: Jetlab does not follow .*The design lacks what it changes/);
+});
+
+test('retention, schedule and order of a subject come back from an AsyncAPI export', () => {
+  const subjects = [{ subject: 'a.b', keep: '30d', schedule: 'repeats', order: 'customer' }];
+
+  expect(read(asyncApi({ ...emptyDesign('a'), subjects })).design.subjects).toMatchObject(subjects);
+});
+
+test('a stream in a ConfigMap is refused by its entry', () => {
+  const text = 'apiVersion: v1\nkind: ConfigMap\ndata:\n  orders.json: |\n    { "name": "A", "subjects": ["a"] }\n';
+
+  expect(() => read(text)).toThrow(/Line 4: orders.json has the configuration .* Import it by itself/);
 });

@@ -2,6 +2,7 @@ import { fields, type Fields } from './imported-design.ts';
 import { includesIn } from './includes.ts';
 import { KUSTOMIZE } from './kubernetes.ts';
 import type { ImportSource } from './source.ts';
+import { unusedConfigs } from './unused-configs.ts';
 
 const SERVER_CONF = 'It looks like a configuration of nats-server, but has no accounts, permissions or mappings.';
 
@@ -65,6 +66,8 @@ export function printedReport({ text }: ImportSource): string | null {
 
 /** Explains why a text that no importer accepts has nothing to import; `null` if Jetlab does not recognize its kind. */
 export function otherKind(source: ImportSource): string | null {
+  const held = unusedConfigs(source, [], []).map(({ line, text }) => `Line ${line}: ${text}`);
+  if (held.length > 0) return held.join(' ');
   const first = fields(source.documents[0]);
   const sentence = KINDS.find(([is]) => is(source, first))?.[1] ?? null;
   const unread = sentence === SERVER_CONF ? includesIn(source.text).join(', ') : '';

@@ -36,6 +36,10 @@ export const LINT_RULES = {
     'Other retention',
     'A stream has one max_age for all its subjects. A shorter one deletes messages that are needed, and a much longer one fills the disks.',
   ),
+  'age-without-unit': warning(
+    'Age without a unit',
+    'A number without a unit is read as nanoseconds. A time in milliseconds or seconds then deletes each message almost at once.',
+  ),
   'filter-matches-nothing': warning(
     'Filter matches nothing',
     'The server accepts a filter that matches no subject of the stream, and does not warn you. The consumer then never gets a message.',

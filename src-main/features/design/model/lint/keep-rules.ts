@@ -52,6 +52,22 @@ export function checkKeep(
   });
 }
 
+/** Reports a short `max_age` that is a whole number of hours if its nanoseconds are read as milliseconds. */
+export function checkAgeUnits(streams: readonly PlannedStream[]): RuleResult[] {
+  return streams.flatMap(({ name, max_age: age }): RuleResult[] => {
+    // A whole number of tenths of a second, such as 9s, was probably written with its unit.
+    if (typeof age !== 'number' || age <= 0 || age > 60e9 || age % 3_600_000 !== 0 || age % 1e8 === 0) return [];
+    const meant = nanosFromWire(age * 1e6);
+    const fix: Fix = {
+      title: `Keep ${name} for ${formatAge(meant)}`,
+      safe: false,
+      change: (design) => changeStream(design, name, () => ({ max_age: meant })),
+    };
+    const text = `${name} keeps a message for ${age / 1e9} s. As milliseconds, its max_age ${age} would be ${formatAge(meant)}.`;
+    return [{ rule: 'age-without-unit', target: { is: 'stream', stream: name }, text, fixes: [fix] }];
+  });
+}
+
 /** Returns a fix that asks `adviseDesign` to propose streams, and accepts its first proposal. */
 export function formStreams(advice: 'all' | 'new'): Fix {
   return {

@@ -9,7 +9,7 @@ import { ConsumerLint } from './consumer-rules.ts';
 import { checkEnvironments } from './environment-rules.ts';
 import { checkMappings, checkRoles, PermissionLint } from './flow-rules.ts';
 import { HouseLint } from './house-lint.ts';
-import { checkKeep } from './keep-rules.ts';
+import { checkAgeUnits, checkKeep } from './keep-rules.ts';
 import { checkLabLimits, type LintLimits } from './lab-limit-rules.ts';
 import { limitsOf } from './limits.ts';
 import { checkPlaceholders } from './placeholder-rules.ts';
@@ -106,6 +106,7 @@ export class LintSession {
       reported.storage = [
         ...checkStorage(design.subjects, design.streams, coverage, placeholders),
         ...checkKeep(design.subjects, context.streams, coverage),
+        ...checkAgeUnits(design.streams),
       ];
       reported.distinct = checkDistinct(design.subjects, coverage, placeholders, limits.distinct, this.#distinctCounts);
     }

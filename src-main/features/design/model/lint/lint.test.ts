@@ -176,6 +176,11 @@ const CASES: Record<LintRuleId, { broken: Part; says: string; fix?: string; hous
     says: 'a.b.c must stay 14 days, but A keeps it 1 h.',
     fix: 'Keep A for 14 days',
   },
+  'age-without-unit': {
+    broken: { streams: [{ name: 'A', subjects: ['a.>'], max_age: 31_536_000_000 }] },
+    says: 'A keeps a message for 31.536 s. As milliseconds, its max_age 31536000000 would be 1 year.',
+    fix: 'Keep A for 1 year',
+  },
   'partial-wildcard': {
     broken: { subjects: [subject('a.b*')] },
     says: 'The server reads token 2 of a.b*, b*, as a literal.',
