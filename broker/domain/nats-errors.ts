@@ -67,7 +67,7 @@ const catalogue = {
   }),
   'jetstream-unavailable': (d: { request: string; serverCode: number; description: string }) => ({
     message: `The server refused ${d.request}: JetStream is not available now (${d.serverCode}).`,
-    help: 'The server that answered knows no meta leader: too many nodes are down, or it is cut off from them. Start or reconnect them, wait for the election, and try again.',
+    help: 'The server that answered knows no leader, of the cluster or of this stream or consumer: too many nodes are down, or it is cut off from them. Start or reconnect them, wait for the election, and try again.',
   }),
   'invalid-config': (d: { field: string | null; reason: string; serverCode?: number; advice?: string }) => ({
     message: `${d.field ? `${d.field}: ` : ''}${d.reason}${d.serverCode ? ` (${d.serverCode})` : ''}.`,

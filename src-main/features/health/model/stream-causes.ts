@@ -1,4 +1,5 @@
 import { ruledOut, toFigures } from '#domain/check-result.ts';
+import { quorumOf } from '#domain/lab/topology.ts';
 import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
@@ -53,12 +54,20 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     // A replica without a leader can still answer for the stream, with the figures of its own copy.
     code: 'stream.no-leader',
-    judge({ who, stream: { cluster }, members }) {
+    judge({ who, stream: { cluster, config }, members }) {
       if (cluster.leader !== null || cluster.replicas.length === 0) return null;
+      const size = config.num_replicas ?? 1;
+      const reported = cluster.replicas.map(
+        ({ node, current, offline }) => `${node} ${offline ? 'offline' : current ? 'current' : 'not current'}`,
+      );
       return {
         severity: 'critical',
         cause: `${who} has no leader that the answering replica knows of.`,
-        evidence: [{ label: 'cluster.leader', value: 'none' }],
+        evidence: toFigures({
+          'cluster.leader': 'none',
+          'It reports': reported.join(', '),
+          'A quorum': `${quorumOf(size)} of ${size} replicas`,
+        }),
         effect: 'Publishers get an ack only if they reach a leader. The figures are those of one replica.',
         ways: reviveAll(members),
       };

@@ -168,6 +168,9 @@ export const noStream: Rule<PublishCase> = {
               { stream: first.stream },
               advice(`Correct the subject, or add it to ${first.stream}${risk}`),
             ),
+        ...(receivers || subject.startsWith('$')
+          ? []
+          : [advice('If the subject is for requests, it needs no stream: check that its service or mock runs')]),
         ...(targets === null
           ? [advice('A mapping of the account can also move it. A publish with a trace shows that')]
           : []),

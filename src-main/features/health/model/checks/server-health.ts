@@ -38,6 +38,6 @@ function askAboutNamed(reason: string, view: View): Trouble['ways'] {
   if (stream === undefined) return [];
   const asset = consumer === undefined ? stream : `${stream}/${consumer}`;
   return streamIn(view, undefined, stream) === undefined
-    ? [`Otherwise ask about ${asset} with a login of the account ${account}`]
-    : [[`Otherwise ask about ${asset}`, 'why', asset]];
+    ? [`If it stays so, ask about ${asset} with a login of the account ${account}`]
+    : [[`If it stays so, ask about ${asset}`, 'why', asset]];
 }
