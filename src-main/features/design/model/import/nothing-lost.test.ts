@@ -161,3 +161,16 @@ test('a stream in a ConfigMap is refused by its entry', () => {
 
   expect(() => read(text)).toThrow(/Line 4: orders.json has the configuration .* Import it by itself/);
 });
+
+test("a bucket of Terraform has the provider's history", () => {
+  const { design, notes } = read('resource "jetstream_kv_bucket" "k" {\n  name = "settings"\n}\n');
+
+  expect(design.streams).toMatchObject([{ max_msgs_per_subject: 5 }]);
+  expect(notes).toContain('history: 5 is written out, as the default of the Terraform provider.');
+});
+
+test('a printed consumer keeps the sequence at which it starts', () => {
+  const text = 'Information for Consumer A > w\n\nConfiguration:\n\n  Deliver Policy: From Sequence 100\n';
+
+  expect(read(text).design.consumers).toMatchObject([{ deliver_policy: 'by_start_sequence', opt_start_seq: 100 }]);
+});

@@ -40,6 +40,7 @@ test('a wildcard after a slash begins no comment', () => {
 
 test.each([
   'SUBJECTS = ["orders.created", "orders.paid"]\n',
+  '_CREATED_SUBJECT = "orders.created"\n_PAID_SUBJECT = "orders.paid"\n',
   'subjects = ("orders.created", "orders.paid")\n',
   'SUBJECTS: list[str] = [\n    "orders.created",\n    "orders.paid",\n]\n',
   'SUBJECTS = {\n    "created": "orders.created",\n    "paid": "orders.paid",\n}\n',

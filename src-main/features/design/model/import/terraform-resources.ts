@@ -32,6 +32,8 @@ const NAME_FIELDS: Readonly<Record<string, string>> = {
 const OF_TOPICS = new Set(['topic_name', 'name', 'topic_id', 'config', 'for_each', 'count']);
 const NUMBERS_OF_BUCKETS = new Set(['history', 'ttl', 'max_value_size', 'max_bucket_size', 'replicas']);
 const OF_BUCKETS = new Set(['name', 'description', 'storage', 'count', 'for_each']);
+/** The provider's history of a bucket (jetstream/resource_kv_bucket.go). Clients keep only one revision by default. */
+const DEFAULT_HISTORY = 5;
 const NAMES_OF_BINDINGS = ['source', 'routing_key', 'destination'];
 const OF_BINDINGS = new Set([...NAMES_OF_BINDINGS, 'destination_type', 'count', 'for_each']);
 /**
@@ -143,7 +145,7 @@ export class ResourceReader {
     const bucket = plainText(values['name']) ?? label;
     const options = {
       description: plainText(values['description']) ?? undefined,
-      history: number('history'),
+      history: number('history') ?? DEFAULT_HISTORY,
       ttl: (number('ttl') ?? 0) * 1e9,
       maxValueSize: number('max_value_size'),
       maxBytes: number('max_bucket_size'),
@@ -154,6 +156,7 @@ export class ResourceReader {
     if (fault !== null) return this.#leaveOut(instance, fault);
     const stream = kvStream(bucket, options);
     this.streams.push(stream);
+    if (number('history') === undefined) this.toolDefaults.add(options, ['history'], instance.line);
     const lost = Object.entries(values).filter(([key, value]) =>
       NUMBERS_OF_BUCKETS.has(key)
         ? value !== null && number(key) === undefined
