@@ -37,8 +37,9 @@ export function typedOf(fields: readonly SchemaField[], body: Json): Typed {
       body,
     );
     if (value === undefined || field.type === 'object') return [];
-    const isText = typeof value === 'string' && field.type === 'string' && field.choices.length === 0;
-    return [[idOf(field), isText ? value : JSON.stringify(value)]];
+    if (field.type !== 'string' || field.choices.length > 0) return [[idOf(field), JSON.stringify(value)]];
+    // A text field would send any other value, such as null, as a text.
+    return typeof value === 'string' ? [[idOf(field), value]] : [];
   });
   return Object.fromEntries(entries);
 }

@@ -12,5 +12,15 @@ export function designSchemas(from: string, { subjects, schemas }: Design): Json
     const schema = typeof given === 'string' ? named.get(given) : given;
     return typeof schema === 'object' && schema !== null ? [{ pattern: toPattern(subject), schemas: [schema] }] : [];
   });
-  return { from, rules, shared: { components: { schemas: Object.fromEntries(named) } } };
+  const unread = subjects.flatMap(({ subject, schema }) =>
+    typeof schema === 'string' && !named.has(schema)
+      ? { pattern: toPattern(subject), reason: `it has no schema ${schema} under schemas` }
+      : [],
+  );
+  return {
+    from,
+    rules,
+    ...(unread.length > 0 && { unread }),
+    shared: { components: { schemas: Object.fromEntries(named) } },
+  };
 }

@@ -24,14 +24,18 @@ export function schemasOfDesigns(files: DesignFiles): SchemaSource {
 }
 
 function rulesOf(files: DesignFiles, id: string): SchemaRule[] {
+  const from = `the design ${id}`;
+  // Only the project's design is expected to be whole. The others can be drafts, whose errors the Designer shows.
+  const unread: SchemaRule[] = files.isLinked(id)
+    ? [{ pattern: '>', from, kind: 'unread', reason: 'Jetlab cannot read it' }]
+    : [];
   try {
     const { text } = files.read(id);
     // Skip a design without schemas before parsing it, because parsing a large design takes a second.
     if (!/\bschema["']?\s*:/.test(text)) return [];
     const { design } = parseDesign(text);
-    return design === null ? [] : jsonRules(designSchemas(`the design ${id}`, design));
+    return design === null ? unread : jsonRules(designSchemas(from, design));
   } catch {
-    // Ignore an unreadable design. The Designer shows its errors.
-    return [];
+    return unread;
   }
 }

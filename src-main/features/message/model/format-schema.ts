@@ -11,7 +11,8 @@ export function formatMisfit(verdict: SchemaVerdict | null): string | null {
 }
 
 /** Names the schema for use in a sentence: "its schema in design.yaml", "shop.Order of shop.proto". */
-export function schemaName({ from, type }: SchemaVerdict): string {
+export function schemaName({ from, type, isUnread }: SchemaVerdict): string {
+  if (isUnread) return from;
   return type === null ? `its schema in ${from}` : `${type} of ${from}`;
 }
 

@@ -6,6 +6,8 @@ export const JsonSchemas = z.object({
   from: z.string(),
   /** The schemas for each subject pattern. A payload must match at least one of its pattern's `schemas`. */
   rules: z.array(z.object({ pattern: z.string(), schemas: z.array(z.unknown()) })),
+  /** The patterns for which the file names a schema that Jetlab did not find. */
+  unread: z.array(z.object({ pattern: z.string(), reason: z.string() })).optional(),
   /** The parts of the file that a `$ref` can name, such as `components`. */
   shared: z.record(z.string(), z.unknown()).optional(),
 });
@@ -21,6 +23,8 @@ export const SchemaVerdict = z.object({
   problems: z.array(z.string()),
   /** Why Jetlab could not check the payload; `null` if it did. */
   unchecked: z.string().nullable(),
+  /** Set if Jetlab could not find out which schema the subject has, if any. */
+  isUnread: z.boolean().optional(),
 });
 export type SchemaVerdict = z.infer<typeof SchemaVerdict>;
 

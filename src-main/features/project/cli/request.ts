@@ -17,16 +17,18 @@ import { withTyped } from '../model/request/typed-variables.ts';
 import { isOfKind } from '../service/file-kind.ts';
 import { filesOfKind, requestFilesAt, type FilesOfKind } from '../service/files-of-kind.ts';
 import { parseMock } from '../service/mock/parse-mock.ts';
+import { projectGuard } from '../service/outside/allowed-files.ts';
 import { OutsideValues } from '../service/outside/outside-values.ts';
 import { environmentOf, folderOf } from '../service/project-folders.ts';
-import { readText, readTextIf } from '../service/read-file.ts';
-import { parseProject, readProject, type Project } from '../service/read-project.ts';
+import { readTextIf } from '../service/read-file.ts';
+import { readProject, type Project } from '../service/read-project.ts';
 import { parseRequest, requireAllValid } from '../service/request/parse-request.ts';
 import { nameIn, versionOf } from '../service/request/request-files.ts';
 import { RequestHistory } from '../service/request/request-history.ts';
 import { KeptValues, unusedVariables } from '../service/request/request-variables.ts';
 import { runRequest, type RunOptions } from '../service/request/run-request.ts';
 import { NO_SECRETS, Secrets } from '../service/request/secrets.ts';
+import { readSchemas } from '../service/schema/project-schemas.ts';
 import { connectionOf } from './connection-of.ts';
 import { duringExperiment } from './during.ts';
 import { checkLines, describeExperiment, describeHits, duringLines, outcomeLines, totalLine } from './format.ts';
@@ -118,6 +120,8 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
   // When an assistant runs the command, it may not read secrets, environment variables or files outside the project.
   const isAssistant = process.env['JETLAB_ACTOR'] === 'assistant';
   const known = isAssistant ? (project === null ? null : readProject(project)) : readProjectForUser(cli);
+  for (const name of known?.unknownSections ?? [])
+    warn({ file: '', text: `Jetlab does not know the field ${name} of jetlab.yaml, and does not use it.` });
   const environment = environmentOf(known, options.env);
   const wanted = pathsOr(paths, known);
   if (isAssistant) for (const path of wanted) assistantGuard(cli).require(resolve(path));
@@ -205,14 +209,22 @@ function requestsIn(found: readonly FilesOfKind[], warn: Warn): FilesOfKind['tex
   return found.flatMap(({ texts }) => texts);
 }
 
-/** Checks the project's files other than requests: jetlab.yaml and the mocks. Prints a note for each skipped file. */
-function othersOf({ file, mocks }: Project, { out }: Cli) {
+/** Checks the project's files other than requests: jetlab.yaml, its schemas and the mocks. Names each skipped file. */
+function othersOf(project: Project, { out, workspaceDir }: Cli) {
+  const { file, folder, mocks } = project;
+  const { line } = project.sourceOf('schemas');
+  const ofSchemas = readSchemas(project, projectGuard(workspaceDir, folder)).problems.map((text) => ({
+    line,
+    column: 1,
+    field: 'schemas',
+    text: text.replace(/\.$/, ''),
+  }));
   const here = (path: string): string => relative(process.cwd(), path);
   const { texts, others, unread } = filesOfKind('mock', mocks);
   for (const path of others) out.remark(`${here(path)} is not checked: it lacks the line jetlab: mock.`);
   for (const { path, why } of unread) out.remark(`${here(path)} is not checked: ${why}.`);
   return [
-    { path: here(file), read: parseProject(readText(file)) },
+    { path: here(file), read: { file: project, problems: [], remarks: [...project.remarks, ...ofSchemas] } },
     ...texts.map(({ path, text }) => ({ path: here(path), read: parseMock(text) })),
   ];
 }

@@ -8,6 +8,7 @@ import { projectGuard } from './outside/allowed-files.ts';
 import { folderOf, pathOf, projectOf } from './project-folders.ts';
 import { contentPaths } from './read-project.ts';
 import { entriesIn } from './request/request-files.ts';
+import { readSchemas } from './schema/project-schemas.ts';
 
 /**
  * Calls `changed` after each change in the folders, until the returned function is called. After each change it calls
@@ -59,19 +60,29 @@ export function versionOf(paths: readonly string[]): string {
   return hash('sha256', paths.map((path) => (existsSync(path) ? statSync(path).mtimeMs : 0)).join());
 }
 
+function schemaFolders(workspace: string): string[] {
+  const project = projectOf(workspace);
+  return project === null ? [] : foldersOf(readSchemas(project, projectGuard(workspace, project.folder)).files);
+}
+
 function nearestFolder(path: string): string {
   return existsSync(path) || path === dirname(path) ? path : nearestFolder(dirname(path));
 }
 
 /**
  * Returns an observable value (`Cell`) that is computed from the request or mock files of a workspace. While it has
- * subscribers, it is recomputed whenever those files or jetlab.yaml change.
+ * subscribers, it is recomputed whenever those files, jetlab.yaml or the schemas of the requests change.
  */
 export function folderCell<T>(initial: T, workspace: string, what: 'requests' | 'mocks', read: () => T): Cell<T> {
   const project = linkedProject(workspace);
   const folders = (): string[] => {
     const folder = folderOf(workspace, what);
-    return [folder, ...entriesIn(folder).folders, ...(project === null ? [] : [dirname(project)])];
+    return [
+      folder,
+      ...entriesIn(folder).folders,
+      ...(project === null ? [] : [dirname(project)]),
+      ...(what === 'requests' ? schemaFolders(workspace) : []),
+    ];
   };
   let stop = (): void => undefined;
   const cell: Cell<T> = new Cell<T>(initial, {

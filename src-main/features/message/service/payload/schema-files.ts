@@ -1,11 +1,15 @@
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import protobuf from 'protobufjs';
+import descriptor from 'protobufjs/google/protobuf/descriptor.json' with { type: 'json' };
 import { readLimited, replaceFile } from '#broker/files/index.ts';
 import { SMALL_FILE } from '#domain/text/file-limit.ts';
 import { fileText } from '#domain/text/file-text.ts';
 import type { SchemaFile } from '../../model/payload.ts';
 import type { FieldShape, ProtobufShapes } from './formats/protobuf.ts';
+
+/** The standard import for custom options. protobufjs does not have it among its well-known types. */
+const DESCRIPTOR = 'google/protobuf/descriptor.proto';
 
 /** The types that the workspace's .proto files define. */
 export interface Schemas {
@@ -79,7 +83,7 @@ export function readProto(
   const seen = new Set<string>();
   const types: string[] = [];
   const add = (path: string): void => {
-    const common: unknown = protobuf.common.get(path);
+    const common: unknown = path === DESCRIPTOR ? descriptor : protobuf.common.get(path);
     const { file, bytes } = isNamespace(common) ? { file: path, bytes: new Uint8Array() } : find(path);
     if (seen.has(file)) return;
     seen.add(file);

@@ -29,15 +29,17 @@ export async function schemaChecks(
 ): Promise<RequestCheck[]> {
   const isLarge = Buffer.byteLength(base64, 'base64') > LARGE_BYTES;
   // Send an empty body in place of a large one. The result still shows whether the subject has a schema.
-  const own = await host.call('payload.check', {
+  const found = await host.call('payload.check', {
     subject,
     source: { at: 'inline', base64: isLarge ? '' : base64 },
   });
-  const verdict = own ?? byService?.(subject, Buffer.from(base64, 'base64')) ?? null;
+  const own = found?.isUnread ? null : found;
+  const verdict = own ?? byService?.(subject, Buffer.from(base64, 'base64')) ?? found;
   if (verdict === null) return [];
   const schema = schemaName(verdict);
   const because = isLarge ? `it is larger than ${LARGE_BYTES / 1_000} kB` : verdict.unchecked;
   // An unusable schema that a service reports does not fail the call, because the user cannot fix that schema.
+  // Nor does a file that may have no schema for this subject.
   if (because !== null && (isLarge || own === null || because === 'it is compressed' || because === INEXACT))
     return [unchecked(`Whether the body fits ${schema}`, because)];
   if (because !== null) return [failed(`Jetlab cannot check the body against ${schema}`, because)];

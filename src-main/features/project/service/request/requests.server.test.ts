@@ -250,21 +250,21 @@ test('a body of fields is sent as the Protobuf type of its subject', async () =>
     parts: { a: { kg: 1.5, code: 'AQI=', isWet: true } },
   });
   expect(await reasons('jetlab: request\nsubject: scans\nbody: { seq: -1, knid: IN }')).toEqual([
-    'The body does not fit its Protobuf type: seq must be of the type uint64; Scan has no field knid (the nearest is kind)',
+    'Jetlab cannot encode the body as Protobuf: seq must be of the type uint64; Scan has no field knid (the nearest is kind)',
   ]);
   expect(await reasons('jetlab: request\nsubject: scans\nbody: { parts: { a: { cm: 5, inch: 2 } } }')).toEqual([
-    'The body does not fit its Protobuf type: parts.a.inch is a second field of the oneof size',
+    'Jetlab cannot encode the body as Protobuf: parts.a.inch is a second field of the oneof size',
   ]);
   expect(await reasons('jetlab: request\nsubject: scans\nbody: { parts: { a: { share: 1e60 } } }')).toEqual([
-    'The body does not fit its Protobuf type: parts.a.share must be of the type float',
+    'Jetlab cannot encode the body as Protobuf: parts.a.share must be of the type float',
   ]);
   expect(await reasons('jetlab: request\nsubject: scans\nbody: { parcel_id: a, parcelId: b }')).toEqual([
-    'The body does not fit its Protobuf type: parcelId and parcel_id are the same field, so write only one of them',
+    'Jetlab cannot encode the body as Protobuf: parcelId and parcel_id are the same field, so write only one of them',
   ]);
   expect(
     await reasons('jetlab: request\nsubject: stops\nbody: { docks: { one: a }, open: { yes: b, true: c } }'),
   ).toEqual([
-    'The body does not fit its Protobuf type: the key one of docks must be of the type int32; the key yes of open must be of the type bool',
+    'Jetlab cannot encode the body as Protobuf: the key one of docks must be of the type int32; the key yes of open must be of the type bool',
   ]);
 });
 

@@ -99,7 +99,7 @@ async function runStep(
       return unfilled(outcome, [{ text: RANDOM_EXPECTED }], options);
     const { body, problems } = await encoded(options.host, step, subject, written.body);
     if (problems.length > 0)
-      return withFailure(outcome, 'The body does not fit its Protobuf type', problems.join('; '));
+      return withFailure(outcome, 'Jetlab cannot encode the body as Protobuf', problems.join('; '));
     const draft = { ...written, body };
     const refusal = await tooLarge(options.host, draft.body);
     if (refusal !== null) return withFailure(outcome, NOT_SENT, refusal);

@@ -14,10 +14,13 @@ export function isAsyncApi(document: unknown): boolean {
 /**
  * Returns the payload schemas of the channels of an AsyncAPI document, 2.x or 3.x. A channel with several messages
  * accepts any of them.
+ *
+ * @param files the document and the files that it refers to, by their URIs
  */
-export function asyncApiRules(from: string, document: unknown): JsonSchemas {
-  const root = partOf(document);
-  const found = (value: unknown): Part => resolved(root, value);
+export function asyncApiRules(from: string, uri: string, files: Record<string, unknown>): JsonSchemas {
+  const root = partOf(files[uri]);
+  const found = (value: unknown): Part => resolved(value, uri, files);
+  const unread: NonNullable<JsonSchemas['unread']> = [];
   const rules = Object.entries(partOf(root['channels'])).flatMap(([id, written]) => {
     const channel = found(written);
     const address =
@@ -28,6 +31,16 @@ export function asyncApiRules(from: string, document: unknown): JsonSchemas {
     ]
       .map(found)
       .flatMap((message) => (Array.isArray(message['oneOf']) ? message['oneOf'].map(found) : [message]));
+    const dangling = [channel, ...messages].find((part) => '$ref' in part);
+    if (dangling !== undefined) {
+      // In version 3, the address is in the channel that is missing.
+      const isKnown = typeof address === 'string' && (dangling !== channel || String(root['asyncapi']).startsWith('2'));
+      unread.push({
+        pattern: isKnown ? patternOf(address) : '>',
+        reason: `Jetlab cannot follow its $ref ${String(dangling['$ref'])}`,
+      });
+      return [];
+    }
     const schemas = messages.map((message) => {
       // Since AsyncAPI 3.0, `payload` can have its own `schemaFormat` and `schema`. Otherwise use those of the message.
       const { schemaFormat = message['schemaFormat'], schema = message['payload'] } = wrapped(
@@ -41,7 +54,7 @@ export function asyncApiRules(from: string, document: unknown): JsonSchemas {
     const isChecked = typeof address === 'string' && schemas.length > 0 && !schemas.includes(undefined);
     return isChecked ? [{ pattern: patternOf(address), schemas }] : [];
   });
-  return { from, rules, shared: { components: root['components'] ?? {}, channels: root['channels'] ?? {} } };
+  return { from, rules, unread, shared: { components: root['components'] ?? {}, channels: root['channels'] ?? {} } };
 }
 
 function wrapped(payload: Part): Part {
@@ -54,17 +67,27 @@ function patternOf(address: string): string {
   return tokens.map((token) => (token.includes('{') ? '*' : token)).join('.');
 }
 
-function resolved(root: Part, value: unknown): Part {
+/** Follows `$ref`, also into other files. The result still has a `$ref` that leads nowhere. */
+function resolved(value: unknown, rootUri: string, files: Record<string, unknown>): Part {
   let part = partOf(value);
-  for (let step = 0; step < MAX_STEPS; step += 1) {
-    const ref = part['$ref'];
-    if (typeof ref !== 'string' || !ref.startsWith('#/')) break;
-    part = ref
+  for (let step = 0; step < MAX_STEPS && typeof part['$ref'] === 'string'; step += 1) {
+    const [uri = '', pointer = ''] = URL.parse(part['$ref'], rootUri)?.href.split('#') ?? [];
+    const keys = pointer
       .split('/')
       .slice(1)
-      .reduce((above, key) => partOf(above[decodeURIComponent(key).replaceAll('~1', '/').replaceAll('~0', '~')]), root);
+      .map((key) => decodeURIComponent(key).replaceAll('~1', '/').replaceAll('~0', '~'));
+    const target = keys.reduce((above, key) => partOf(above)[key], files[uri]);
+    if (target === undefined) break;
+    part = partOf(uri === rootUri ? target : withAbsoluteRefs(target, uri));
   }
   return part;
+}
+
+/** Copies a part of a file, so that its references still hold in another one. */
+function withAbsoluteRefs(part: unknown, uri: string): unknown {
+  return JSON.parse(JSON.stringify(part), (key, value: unknown) =>
+    key === '$ref' && typeof value === 'string' ? (URL.parse(value, uri)?.href ?? value) : value,
+  );
 }
 
 function partOf(value: unknown): Part {

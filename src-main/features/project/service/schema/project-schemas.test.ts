@@ -227,3 +227,41 @@ test.each([
 
   expect(problems('a', '{"note":1}')).toEqual([problem]);
 });
+
+test.each([
+  { asyncapi: '2.6.0', channels: { 'r.a': { publish: { message: { $ref: 'api/parts.yaml#/message' } } } } },
+  { asyncapi: '3.0.0', channels: { a: { $ref: './api/parts.yaml#/channel' } } },
+])('AsyncAPI $asyncapi can have its messages and channels in other files', (document) => {
+  const { problems } = project([], {
+    'asyncapi.yaml': document,
+    'api/parts.yaml': {
+      channel: { address: 'r.a', messages: { m: { $ref: '#/message' } } },
+      message: { payload: { properties: { to: { $ref: 'address.yaml' } } } },
+    },
+    'api/address.yaml': ADDRESS,
+  });
+
+  expect(problems('r.a', '{"to":{}}')).toEqual(['to.zip is missing']);
+});
+
+test('type chooses among the schemas of a file, and a placeholder is a wildcard', () => {
+  const entries = [{ subject: 'r.{id}', type: 'Order' }, { subject: 'typo', type: 'Ordr' }, { subject: 'none' }];
+  const definitions = { Order: { properties: { id: { $ref: '#/definitions/Id' } } }, Id: { type: 'integer' } };
+  const { check, problems } = project(
+    entries.map((entry) => ({ ...entry, file: 's.json' })),
+    { 's.json': { definitions } },
+  );
+
+  expect(problems('r.a', '{"id":"x"}')).toEqual(['id must be an integer']);
+  for (const subject of ['typo', 'none']) expect(check(subject, '{}')?.unchecked).toContain('its schemas: Order, Id');
+});
+
+test('a Protobuf file can define options of its own', () => {
+  const { problems } = project([{ subject: 'a', file: 'a.proto' }], {
+    'a.proto': `syntax = "proto3"; import "google/protobuf/timestamp.proto"; import "google/protobuf/descriptor.proto";
+      extend google.protobuf.FieldOptions { bool secret = 5000; }
+      message A { string pin = 1 [(secret) = true]; google.protobuf.Timestamp at = 2; }`,
+  });
+
+  expect(problems('a', Uint8Array.of(8, 1))).toEqual([expect.stringContaining('pin')]);
+});

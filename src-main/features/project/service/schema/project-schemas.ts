@@ -15,17 +15,27 @@ import {
 import type { FolderGuard } from '#platform/workspace/files/folder-guard.ts';
 import { linkedProject } from '#platform/workspace/project-folder.ts';
 import { allowedFilesPath, projectGuard } from '../outside/allowed-files.ts';
-import { projectOf } from '../project-folders.ts';
+import { pathOf, projectOf } from '../project-folders.ts';
 import type { Project } from '../read-project.ts';
 import { nameIn } from '../request/request-files.ts';
 import { asyncApiRules, isAsyncApi } from './asyncapi-rules.ts';
+import { jsonSchemaRules } from './json-schema-rules.ts';
 
 /**
  * The schema files that are used automatically if they are next to jetlab.yaml, even if jetlab.yaml does not list them.
  */
 const USUAL = ['asyncapi.yaml', 'asyncapi.yml', 'asyncapi.json'];
+/** Matches a token such as `{id}`, which a design and AsyncAPI write for any value. */
+const PLACEHOLDER = /(?<=^|\.)\{[^{}.]+\}(?=\.|$)/g;
 const MAX_BYTES = 5_000_000;
 const MAX_FILES = 500;
+
+const UNREAD_PROJECT: SchemaRule = {
+  pattern: '>',
+  from: 'the schemas of jetlab.yaml',
+  kind: 'unread',
+  reason: 'Jetlab cannot read that file',
+};
 
 export interface ProjectSchemas {
   rules: SchemaRule[];
@@ -44,16 +54,20 @@ export function projectSchemas(workspace: string): SchemaSource {
   if (file === null) return () => none.rules;
   const guard = projectGuard(workspace, dirname(file));
   let known = none;
+  let design: string | null = null;
   let stamp: string | null = null;
   const stampNow = (): string =>
     [
-      ...[file, allowedFilesPath(workspace), ...known.files].map(stampOf),
+      ...[file, allowedFilesPath(workspace), design ?? [], known.files].flat().map(stampOf),
       ...known.refused.map((path) => guard.allows(path)),
     ].join();
   return () => {
     if (stamp === stampNow()) return known.rules;
     const project = projectOf(workspace);
-    known = project === null ? none : readSchemas(project, guard);
+    known = project === null ? { ...none, rules: [UNREAD_PROJECT] } : readSchemas(project, guard);
+    design = pathOf(workspace, 'design');
+    if (design !== null && !existsSync(design))
+      known.rules.push({ pattern: '>', from: 'the design', kind: 'unread', reason: 'its file is missing' });
     stamp = stampNow();
     return known.rules;
   };
@@ -91,7 +105,7 @@ export function readSchemas({ folder, schemas }: Project, guard: FolderGuard): P
   const entries: Project['schemas'] = [...schemas, ...usual.map((file) => ({ file, key: '>' }))];
   const problems: string[] = [];
   const rules = entries.flatMap(({ file: from, subject, bucket, key, type }): SchemaRule[] => {
-    const pattern = bucket === undefined ? subject : subjectOfKey(bucket, key);
+    const pattern = (bucket === undefined ? subject : subjectOfKey(bucket, key))?.replaceAll(PLACEHOLDER, '*');
     const path = join(folder, from);
     try {
       if (/\.proto$/i.test(from))
@@ -100,13 +114,13 @@ export function readSchemas({ folder, schemas }: Project, guard: FolderGuard): P
       const { files, numbers } = withReferred(uri, bytesAt);
       const { [uri]: document } = files;
       const reported = isAsyncApi(document)
-        ? asyncApiRules(from, document)
-        : { from, rules: [{ pattern: needed(pattern), schemas: [document] }] };
+        ? asyncApiRules(from, uri, files)
+        : jsonSchemaRules(from, needed(pattern), document, type);
       return jsonRules(reported, { uri, files, numbers });
     } catch (error) {
       const reason = (error instanceof Error ? error.message : String(error)).replace(/\.$/, '');
       problems.push(`Jetlab cannot use the schema ${from}: ${reason}.`);
-      return pattern === undefined ? [] : [{ pattern, from, kind: 'unusable', reason }];
+      return [{ pattern: pattern ?? '>', from, kind: pattern === undefined ? 'unread' : 'unusable', reason }];
     }
   });
   return { rules, files: [...looked], refused: [...refused], problems };

@@ -15,6 +15,8 @@ export type SchemaRule = { pattern: string; from: string } & (
   | { kind: 'json'; schemas: readonly WholeSchema[] }
   | { kind: 'protobuf'; type: string; shapes: ProtobufShapes }
   | { kind: 'unusable'; reason: string }
+  // The file may have a schema for these subjects. Any other rule comes first.
+  | { kind: 'unread'; reason: string }
 );
 
 /** Returns the schema rules from some files. It returns the same array object until those files change. */
@@ -35,15 +37,16 @@ const MAX_BYTES_IN_LISTS = 262_144;
  * @param location the URI of that file, and the files that it refers to
  */
 export function jsonRules(
-  { from, rules, shared = {} }: JsonSchemas,
+  { from, rules, unread = [], shared = {} }: JsonSchemas,
   location: Pick<WholeSchema, 'uri' | 'files' | 'numbers'> = { uri: 'file:///schema', files: {} },
 ): SchemaRule[] {
-  return rules.map(({ pattern, schemas }) => ({
+  const found = rules.map(({ pattern, schemas }): SchemaRule => ({
     pattern,
     from,
     kind: 'json',
     schemas: schemas.map((schema) => ({ schema, shared, ...location })),
   }));
+  return [...found, ...unread.map((gap): SchemaRule => ({ ...gap, from, kind: 'unread' }))];
 }
 
 /**
@@ -69,10 +72,13 @@ type Checker = ((payload: Uint8Array) => string[]) | { reason: string };
  */
 export class SchemaRegistry {
   readonly rules: readonly SchemaRule[];
+  readonly #unread: readonly (SchemaRule & { kind: 'unread' })[];
   readonly #checkers = new Map<SchemaRule, Checker>();
 
   constructor(rules: readonly SchemaRule[]) {
+    this.#unread = rules.filter((rule) => rule.kind === 'unread');
     this.rules = rules
+      .filter(({ kind }) => kind !== 'unread')
       .map((rule) => ({ rule, width: widthOf(rule.pattern) }))
       .toSorted((a, b) => a.width - b.width)
       .map(({ rule }) => rule);
@@ -80,6 +86,12 @@ export class SchemaRegistry {
 
   ruleOf(subject: string): SchemaRule | null {
     return this.rules.find(({ pattern }) => subjectMatches(subject, pattern)) ?? null;
+  }
+
+  /** For a subject without a rule: says why it may have a schema anyway; `null` if it has none. */
+  unreadFor(subject: string): SchemaVerdict | null {
+    const rule = this.#unread.find(({ pattern }) => subjectMatches(subject, pattern));
+    return rule ? { from: rule.from, type: null, problems: [], unchecked: rule.reason, isUnread: true } : null;
   }
 
   /** Validates a payload; `null` if its subject has no schema. */
@@ -141,7 +153,7 @@ export class SchemaRegistry {
 }
 
 function checkerOf(rule: SchemaRule): Checker {
-  if (rule.kind === 'unusable') return { reason: rule.reason };
+  if ('reason' in rule) return { reason: rule.reason };
   return rule.kind === 'json' ? jsonChecker(rule.schemas) : protobufChecker(rule.type, rule.shapes);
 }
 
