@@ -34,6 +34,11 @@ test('a bucket is named as a bucket, also in a question about one of its message
   expect(await why('message', 'object/nope', '1')).toContain('There is no object store nope');
 });
 
+test.each(['orders.new', 'ORDERS > w', 'kv/a.b', 'kv/prices/tea', 'orders.*'])('%j is no outage', async (name) => {
+  for (const question of [[name], ['message', name, '1']])
+    expect(await why(...question)).toContain('No stream or bucket can have the name');
+});
+
 test('a durable that has expired is shown with the inactive_threshold of its stream', async () => {
   const limits = { inactive_threshold: nanos(1_000) };
   await lab.manager.streams.add({ name: 'BRIEF', subjects: ['brief'], consumer_limits: limits });

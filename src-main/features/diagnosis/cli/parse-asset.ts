@@ -11,8 +11,9 @@ export function parseAsset(what: string): Asset {
   const [, node, cid] = /^(n[1-9](?:\d+(?=:))?)(?::(\d+))?$/.exec(what) ?? [];
   if (node !== undefined)
     return cid === undefined ? { kind: 'node', node } : { kind: 'connection', node, cid: Number(cid) };
-  const [first = '', second] = what.split('/');
-  if (second === undefined) return { kind: 'stream', stream: first };
+  // Keep further parts in the name, so that `kv/BUCKET/KEY` is not taken for the whole bucket.
+  const [, first, second = ''] = /^([^/]*)\/(.*?)\/?$/.exec(what) ?? [];
+  if (first === undefined) return { kind: 'stream', stream: what };
   if (first === 'kv') return { kind: 'stream', stream: `KV_${second}` };
   if (first === 'obj' || first === 'object') return { kind: 'stream', stream: `OBJ_${second}` };
   return { kind: 'consumer', stream: first, consumer: second };

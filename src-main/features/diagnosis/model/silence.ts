@@ -91,6 +91,9 @@ function describeThreshold({ stream, streamConfig }: SilentCase): string {
     : 'which is 5 s by default for an ephemeral one';
 }
 
+const REFUSED_BY_WORK_QUEUE =
+  '. A work queue refuses a deliver_policy other than all, a consumer without explicit acks, and a filter that overlaps with another';
+
 function causeOf(context: SilentCase): Finding {
   const { stream, consumer, what, said, replicas, nearest, isNotRunning, isStranded, snapshot, now } = context;
   const evidence = [{ label: 'Answer', value: said }, ...states(replicas)];
@@ -128,6 +131,9 @@ function causeOf(context: SilentCase): Finding {
           : command('Compare the name with those of its consumers', 'consumers', stream),
         advice(
           `If it existed: somebody deleted it, its servers lost it, or no client used it for its inactive_threshold, ${describeThreshold(context)}`,
+        ),
+        advice(
+          `If a client should create it, look at the error that it gets${context.streamConfig?.retention === 'workqueue' ? REFUSED_BY_WORK_QUEUE : ''}`,
         ),
       ],
     };

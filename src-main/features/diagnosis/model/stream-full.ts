@@ -19,7 +19,10 @@ export const streamFull: Rule<{ flow?: StreamFlow | undefined }> = {
     if (flow?.config.discard !== 'new' || flow.config.sealed === true) return null;
     const reached = reachedLimits(flow.config, flow.second);
     const [limit] = reached;
-    if (limit === undefined || flow.second.last_seq > flow.first.last_seq) return null;
+    const { first, second } = flow;
+    const came = second.last_seq - first.last_seq;
+    // A stream that both took and removed messages during the watch keeps making room.
+    if (limit === undefined || (came > 0 && second.messages - first.messages < came)) return null;
     return {
       severity: 'warning',
       cause: `${flow.config.name} is full: it has ${reached.map(({ used }) => used).join(' and has ')}, and discard is new.`,

@@ -2,47 +2,27 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { isJetlabError } from '#domain/errors.ts';
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import { natsError } from '#domain/nats-errors.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { storedSubjects } from '#domain/subject/stored-subjects.ts';
-import { isMappedAway } from '#domain/subject/transform/mapping.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
-import { OF_COPY, type ConsumerDetail } from '#features/consumer/model/consumer.ts';
-import type { StreamDetail } from '#features/stream/model/stream.ts';
+import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { requireAssetName } from '#features/stream/service/require-up.ts';
-import { streamDetail } from '#features/stream/service/stream-info.ts';
 import { withOriginStart } from '../model/balance/stream-balance.ts';
 import type { ConsumerCase } from '../model/consumer/case.ts';
 import type { CountersCase } from '../model/consumer/counters-only.ts';
-import { namesOfCopying } from '../model/copied-by.ts';
 import { timeOf } from '../model/format.ts';
 import { remarksIn } from '../model/server-remarks.ts';
 import type { SilentCase } from '../model/silence.ts';
-import { WATCH_MS } from '../model/watch-time.ts';
-import { readBackground } from './background.ts';
-import { cutClients, listenersOn, namedPulls } from './clients.ts';
+import { factsDelayMs, WATCH_MS } from '../model/watch-time.ts';
+import { namedPulls } from './clients.ts';
 import { heldMessages, storedGivenUp } from './consumer-record.ts';
-import { copyFacts } from './copy-facts.ts';
+import { readSurroundings } from './consumer-surroundings.ts';
 import { isOutsideOf, listen, type Observed } from './listen.ts';
-import {
-  countOf,
-  idleFiltersOf,
-  MAX_NEAR,
-  newestFor,
-  nextOf,
-  oldestOf,
-  schedulesFor,
-  slipsOf,
-} from './matching-messages.ts';
+import { nextOf, oldestOf } from './matching-messages.ts';
 import { notRunning } from './not-running.ts';
 import { askForOffer, isOfferUnclear, mayBeUncounted, PROBE_MS } from './offer.ts';
-import { readConsumers, type ListedConsumer } from './read-consumers.ts';
-import { refusals } from './refusals.ts';
 import { ALL_MS, ANSWER_MS, isCutOff, optional, replicasOf } from './servers.ts';
 import { notRunningCase, silentCase } from './silent-case.ts';
 import type { Sources } from './sources.ts';
-import { readStorageUse } from './storage-use.ts';
-import { firstSeqSince, originsOf, readAgain } from './stream-flow.ts';
+import { readAgain, sampleStream } from './stream-flow.ts';
 
 /**
  * The longest time after the first sample that the diagnosis waits for the next pull request of a recently active
@@ -50,7 +30,6 @@ import { firstSeqSince, originsOf, readAgain } from './stream-flow.ts';
  */
 const LONGER_MS = 1_700;
 const RECENT_MS = 60_000;
-const MAX_REFUSALS = 20;
 const MAX_RETAKES = 3;
 
 interface Key {
@@ -78,6 +57,14 @@ export async function consumerCase(
   } catch (error) {
     if (isJetlabError(error, 'not-permitted') && error.details.subject.includes('.STREAM.INFO.'))
       return countersCase(options, key, watchMs, error.details.subject);
+    const { apiPrefix } = options.target.run.account.endpoint;
+    // Another account can export the API of a consumer without that of its stream.
+    if (apiPrefix !== null && isJetlabError(error, 'no-leader')) {
+      const counters = await countersCase(options, key, watchMs, `${apiPrefix}.STREAM.INFO.${stream}`).catch(
+        () => null,
+      );
+      if (counters !== null) return { ...counters, isUnanswered: true };
+    }
     return silentCase(options, key, error);
   }
 }
@@ -99,24 +86,36 @@ async function countersCase(options: Sources, key: Key, watchMs: number, deniedR
   };
 }
 
-async function caseOf(options: Sources, key: Key, watchMs: number): Promise<ConsumerCase | SilentCase> {
+async function caseOf(
+  options: Sources,
+  key: Key,
+  watchMs: number,
+  mayRetry = true,
+): Promise<ConsumerCase | SilentCase> {
   const { account } = options.target.run;
   const earliest = await takeSample(options, key, ALL_MS);
   if ((await notRunning(account, [earliest.detail])).length > 0) return notRunningCase(key);
   const connection = account.pick('requests for messages');
   const observed = listen(connection, key.stream, key.consumer, options.isOwn);
+  const ending = new AbortController();
   try {
     const mayBeProbed = earliest.detail.figures.num_ack_pending > 0;
     const first = mayBeProbed ? await withoutProbes(options, key, observed, earliest) : earliest;
     // If the first sample was retaken, discard the naks and acks seen so far. Only those between the two samples are
     // reported.
     if (first !== earliest) Object.assign(observed, { naks: [], acks: observed.acks && 0, inProgress: 0 });
-    const [{ stream, origins, ...around }] = await Promise.all([
-      surroundings(options, key, first.detail),
+    const [atStart, { stream, origins, ...around }] = await Promise.all([
+      sampleStream(account, key.stream),
+      delay(factsDelayMs(watchMs), undefined, { signal: ending.signal }).then(async () =>
+        readSurroundings(options, (await takeSample(options, key)).detail),
+      ),
       waitFor(first, observed, watchMs),
     ]);
     const isOffered = await offerTo(options, key, observed, around.of);
     const second = await withoutProbes(options, key, observed, await takeSample(options, key));
+    // The counters of a consumer that was created again cannot be compared with those of the earlier one.
+    if (mayRetry && second.detail.created !== first.detail.created)
+      return await caseOf(options, key, Math.min(watchMs, WATCH_MS), false);
     const { figures, config, cluster } = second.detail;
     const isBehindPrefix = isOutsideOf(connection, account.endpoint.apiPrefix);
     const theirs = observed.pulls?.length === 0 && isBehindPrefix ? null : observed.pulls && [...observed.pulls];
@@ -126,7 +125,7 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
       theirs && namedPulls(options.target, theirs),
       options.isOwn || figures.num_ack_pending === 0 ? heldMessages(options.target, second.detail) : null,
       isUncounted || figures.num_pending > 0 ? optional(nextOf(options, second.detail), undefined) : undefined,
-      readAgain(account, stream, second.detail),
+      readAgain(account, atStart, second.detail),
       options.isOwn ? optional(storedGivenUp(options.target, second.detail), []) : [],
     ]);
     const { description: _, metadata: __, ...own } = config;
@@ -164,6 +163,7 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
     };
   } finally {
     observed.stop();
+    ending.abort();
   }
 }
 
@@ -215,108 +215,4 @@ async function offerTo(
   if (!options.isOwn || observed.pulls?.length !== 0) return null;
   const { detail } = await takeSample(options, key);
   return isOfferUnclear(detail, context) ? askForOffer(options.target.run.account.pick('a request'), detail) : null;
-}
-
-/**
- * Reads the facts about the consumer's stream and clients. These are read only once, whereas the consumer's counters
- * are sampled twice.
- */
-async function surroundings(options: Sources, key: Key, own: ConsumerDetail) {
-  const { config, figures } = own;
-  const { target } = options;
-  const { account } = target.run;
-  const context = { request: `the state of ${key.stream}`, stream: key.stream, timeoutMs: ANSWER_MS };
-  const info = await account.api.streamInfo(key.stream, context);
-  const detail = streamDetail(info);
-  const stream = { detail, at: performance.now(), remarks: remarksIn(info) };
-  const consumers = readConsumers(account, key.stream);
-  const filters = filtersOf(config);
-  const isQuiet = figures.num_pending === 0;
-  const isShared = detail.config.retention === 'workqueue' && isQuiet;
-  const { deliver_subject: subject = '' } = config;
-  const [copies, newest, origins, listeners, cut, denied, background, firstNewSeq, idleFilters, storage, schedules] =
-    await Promise.all([
-      copyFacts(account, detail),
-      isQuiet ? optional(newestFor(options, detail, filters), undefined) : undefined,
-      optional(originsOf(account, detail.config), new Map<string, StreamConfig>()),
-      subject === '' ? null : listenersOn(target, subject),
-      cutClients(target),
-      options.log && options.extras ? refusals(options.log, options.extras.present) : null,
-      readBackground(options, { stream: detail, consumer: own }, consumers),
-      optional(firstSeqSince(account, detail, own.created), null),
-      optional(idleFiltersOf(options, detail, filters), null),
-      isQuiet ? readStorageUse(options, detail) : undefined,
-      optional(schedulesFor(options, detail, filters), null),
-    ]);
-  const concerns = [`.${key.stream}.${key.consumer}`, '_INBOX', ...(subject === '' ? [] : [subject])];
-  return {
-    of: {
-      ...factsOf(detail, replicasOf(target, info), storedSubjects(detail.config, origins)),
-      mappedAway: isPlain(detail.config, origins)
-        ? filters.filter((filter) => isMappedAway(filter, options.extras?.present.mappings ?? []))
-        : [],
-      copies,
-    },
-    stream,
-    origins,
-    background,
-    firstNewSeq,
-    idleFilters,
-    storage,
-    schedules,
-    others: isShared ? othersOf(key.consumer, await consumers, namesOfCopying(background.copying ?? [])) : [],
-    listeners,
-    newest: newest ?? null,
-    isMatched: newest === undefined ? null : newest !== null,
-    matching: isShared && newest ? await optional(countOf(options, detail, filters), null) : null,
-    nearest: newest === null ? (await optional(slipsOf(options, detail, filters), [])).slice(0, MAX_NEAR) : [],
-    cut: cut?.slice(-MAX_REFUSALS) ?? null,
-    // Keep the newest permission violations for each subject in `concerns` separately. With one shared limit, many
-    // denied inboxes of other clients could displace the violation that concerns this consumer.
-    denied:
-      denied &&
-      concerns
-        .flatMap((part) => denied.filter((item) => item.subject.includes(part)).slice(-MAX_REFUSALS))
-        .toSorted((a, b) => a.at - b.at),
-  };
-}
-
-/** Whether the stream stores all messages under their published subjects, including those copied from its origins. */
-function isPlain(config: StreamConfig, origins: ReadonlyMap<string, StreamConfig>): boolean {
-  const from = [...(config.mirror ? [config.mirror] : []), ...(config.sources ?? [])];
-  const isRenamed = (config: StreamConfig): boolean =>
-    Boolean(config.subject_transform) ||
-    (config.sources ?? []).some(({ subject_transforms }) => subject_transforms?.length);
-  return from.every(({ name }) => origins.has(name)) && ![config, ...origins.values()].some(isRenamed);
-}
-
-function factsOf(
-  { config, state, cluster, mirror, sources }: StreamDetail,
-  replicas: ConsumerCase['replicas'],
-  stored: string[] | null,
-) {
-  return {
-    subjects: stored ?? config.subjects ?? [],
-    isOpen: stored === null,
-    retention: config.retention ?? 'limits',
-    messages: state.messages,
-    first_seq: state.first_seq,
-    last_seq: state.last_seq,
-    lastAt: timeOf(state.last_ts),
-    replicas,
-    isLeaderless: cluster.leader === null,
-    mirror,
-    sources,
-  };
-}
-
-function othersOf(own: string, listed: ListedConsumer[] | null, copies: readonly string[]) {
-  const all = (listed ?? []).flatMap(({ detail }) => detail ?? []);
-  const others = all.filter(({ name }) => name !== own);
-  const named = copies.length > 0 ? ` (${copies.join(' or ')})` : '';
-  return others.map(({ name, config, figures }) => ({
-    name: OF_COPY.test(name) ? `a copy of the stream${named}` : name,
-    filters: filtersOf(config),
-    delivered: figures.delivered.consumer_seq,
-  }));
 }

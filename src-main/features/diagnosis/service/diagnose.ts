@@ -5,6 +5,7 @@ import { cuttingOff, withFaults } from '../model/active-faults.ts';
 import { judgeCase } from '../model/case-file.ts';
 import type { DiagnosisCase } from '../model/diagnosis-case.ts';
 import type { Verdict } from '../model/finding.ts';
+import { requirePossibleStream } from '../model/possible-stream.ts';
 import { isAway, noLeaderFor } from '../model/replicas.ts';
 import { explainRetention } from '../model/retention/explain-retention.ts';
 import type { Retention } from '../model/retention/retention.ts';
@@ -41,6 +42,7 @@ export async function diagnose(sources: Sources, question: Question): Promise<Ve
 
 /** Says what keeps a message in its stream, and what will delete it. */
 export async function explainMessage(sources: Sources, message: InputOf<'doctor.message'>): Promise<Retention> {
+  requirePossibleStream(message.stream);
   try {
     return explainRetention(await retentionCase(sources, message));
   } catch (error) {

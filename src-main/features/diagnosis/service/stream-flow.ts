@@ -4,10 +4,12 @@ import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { readStream, subjectCounts } from '#features/stream/service/read-stream.ts';
+import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { beganAt, countSequences, startOf, type StreamFlow } from '../model/balance/stream-balance.ts';
 import { timeOf } from '../model/format.ts';
-import { optional } from './servers.ts';
+import { remarksIn } from '../model/server-remarks.ts';
+import { ANSWER_MS, optional } from './servers.ts';
 
 const MAX_SUBJECTS = 10_000;
 const MAX_FILTERS = 20;
@@ -17,6 +19,12 @@ const MAX_ORIGINS = 10;
 export interface StreamSample {
   detail: StreamDetail;
   at: number;
+}
+
+/** Reads a stream. `info` is the answer as the server sent it, and `remarks` has the errors in it. */
+export async function sampleStream(account: AccountSession, stream: string, timeoutMs = ANSWER_MS) {
+  const info = await account.api.streamInfo(stream, { request: `the state of ${stream}`, stream, timeoutMs });
+  return { detail: streamDetail(info), at: performance.now(), info, remarks: remarksIn(info) };
 }
 
 /** Joins two samples of a stream. Leaves out the description and the metadata, because users share case files. */

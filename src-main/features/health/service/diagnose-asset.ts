@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { LogLine, NodeName } from '#domain/lab/node.ts';
@@ -9,10 +10,11 @@ import type { Finding, Verdict, Remedy } from '#features/diagnosis/model/finding
 import { advice, command } from '#features/diagnosis/model/format.ts';
 import { COMPACT_ACTION } from '#features/diagnosis/model/markers.ts';
 import { withNoCauseLast } from '#features/diagnosis/model/no-cause.ts';
+import { requirePossibleStream } from '#features/diagnosis/model/possible-stream.ts';
 import { judgeByAll, verdictOf, type Judged } from '#features/diagnosis/model/rule.ts';
 import { streamFull } from '#features/diagnosis/model/stream-full.ts';
 import { withForecast, withoutUnsureForecast } from '#features/diagnosis/model/unsure-forecast.ts';
-import { WATCH_MS } from '#features/diagnosis/model/watch-time.ts';
+import { factsDelayMs, WATCH_MS } from '#features/diagnosis/model/watch-time.ts';
 import { withDeletion } from '#features/diagnosis/service/deleted-stream.ts';
 import { fitToAccount } from '#features/diagnosis/service/fit-to-account.ts';
 import type { Past } from '#features/diagnosis/service/past.ts';
@@ -81,10 +83,11 @@ async function judgeAsset(examiner: Examiner, asset: Asset): Promise<Verdict> {
     case 'cluster':
       return verdict(asset, { findings: [], checks: [] }, await examiner.checksAbout(asset));
     case 'consumer': {
-      const [diagnosis, found] = await Promise.all([
+      const [diagnosis, found] = await withChecks(
+        examiner,
+        asset,
         examiner.diagnoseConsumer({ ...asset, watchMs: examiner.watchMs }),
-        examiner.checksAbout(asset),
-      ]);
+      );
       const others = found
         .filter(({ code }) => !diagnosis.findings.some((own) => own.code === SAME_AS[code]))
         .map((finding) => asPartOf(diagnosis, finding));
@@ -101,6 +104,16 @@ async function judgeAsset(examiner: Examiner, asset: Asset): Promise<Verdict> {
     case 'connection':
       return verdict(asset, await onConnection(examiner, asset), await examiner.checksAbout(asset));
   }
+}
+
+/** Waits for a watch, and for the findings of the health checks at its end. */
+function withChecks<T>(
+  { checksAbout, watchMs = WATCH_MS }: Examiner,
+  asset: Asset,
+  watch: Promise<T>,
+): Promise<[T, Finding[]]> {
+  const nearEnd = Promise.race([watch, delay(factsDelayMs(watchMs), undefined, { ref: false })]);
+  return Promise.all([watch, nearEnd.then(() => checksAbout(asset))]);
 }
 
 /**
@@ -186,18 +199,19 @@ function cutOff(node: string): Finding {
   };
 }
 
-async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Examiner, asked: string): Promise<Verdict> {
+async function onStream(examiner: Examiner, asked: string): Promise<Verdict> {
+  const { target, past, watchMs = WATCH_MS } = examiner;
+  requirePossibleStream(asked);
   const name = await streamOf(target, asked);
   const asset = { kind: 'stream', stream: name } as const;
   const bucket = name.startsWith('KV_') ? 'kv' : name.startsWith('OBJ_') ? 'object' : null;
   const short = name.replace(BUCKET, '');
   const who = bucket === null ? name : `The bucket ${short}`;
-  const [found, looked] = await Promise.all([
-    // The health checks' texts use the stream's name. Replace it with the name that the user knows, such as the
-    // bucket's name.
-    checksAbout(asset).then((all) => all.map((item) => ({ ...item, cause: item.cause.replace(name, () => who) }))),
-    readStreamCase({ target, past }, name, watchMs).catch((error: unknown) => ({ error })),
-  ]);
+  const watch = readStreamCase({ target, past }, name, watchMs).catch((error: unknown) => ({ error }));
+  const [looked, checked] = await withChecks(examiner, asset, watch);
+  // The health checks' texts use the stream's name. Replace it with the name that the user knows, such as the
+  // bucket's name.
+  const found = checked.map((item) => ({ ...item, cause: item.cause.replace(name, () => who) }));
   if (!('error' in looked)) {
     const causes = diagnoseStream({ ...looked, who, bucket });
     const isDuplicate = ({ code }: Finding): boolean =>
@@ -226,8 +240,9 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
     const balance = consumers.map(({ name: own, detail }) =>
       detail ? countersOf(own, detail.figures) : { label: `Consumer ${own}`, value: 'does not answer' },
     );
-    const findings = [streamUnread(name, subject, [], 'info')];
-    return verdict(asset, { balance, findings, checks: streamUnchecked(subject) }, found);
+    const unread = { stream: name, deniedRequest: subject };
+    const findings = [streamUnread(unread, [], 'info')];
+    return verdict(asset, { balance, findings, checks: streamUnchecked(unread) }, found);
   }
   // Rethrow an error about a missing JetStream, because it does not mean that the stream has no leader.
   if (hasNoJetStream(error)) throw error;

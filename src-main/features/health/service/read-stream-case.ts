@@ -19,7 +19,6 @@ import { namesOfCopying } from '#features/diagnosis/model/copied-by.ts';
 import { wasEmptiedSince } from '#features/diagnosis/model/emptied.ts';
 import { timeOf } from '#features/diagnosis/model/format.ts';
 import { isAway, type Replica } from '#features/diagnosis/model/replicas.ts';
-import { remarksIn } from '#features/diagnosis/model/server-remarks.ts';
 import { readBackground } from '#features/diagnosis/service/background.ts';
 import { copyFacts } from '#features/diagnosis/service/copy-facts.ts';
 import { firstAfter } from '#features/diagnosis/service/matching-messages.ts';
@@ -32,6 +31,7 @@ import {
   flowOf,
   originsOf,
   readAgain,
+  sampleStream,
   type StreamSample,
 } from '#features/diagnosis/service/stream-flow.ts';
 import { countKeysOfStream } from '#features/kv/service/count-keys.ts';
@@ -39,7 +39,6 @@ import { listSchedules } from '#features/message/service/read-schedules.ts';
 import { countUnusedChunks } from '#features/object/service/leftovers.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { readStream, subjectCounts } from '#features/stream/service/read-stream.ts';
-import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { StreamCase } from '../model/stream-case.ts';
@@ -53,19 +52,14 @@ const INFO_TIMEOUT_MS = 3_000;
  */
 const MAX_CLOSER = 10;
 
-/** Takes two samples of a stream and its consumers, and reads its `Background` in between. */
+/** Takes two samples of a stream and its consumers, and then reads its `Background`. */
 export async function readStreamCase(
   sources: Pick<Sources, 'target' | 'past'>,
   name: string,
   watchMs: number,
 ): Promise<Omit<StreamCase, 'who' | 'bucket'>> {
   const { run } = sources.target;
-  const sample = async () => {
-    const context = { request: `the state of ${name}`, stream: name, timeoutMs: INFO_TIMEOUT_MS };
-    const info = await run.account.api.streamInfo(name, context);
-    const followers = replicasOf(sources.target, info);
-    return { detail: streamDetail(info), remarks: remarksIn(info), followers, at: performance.now() };
-  };
+  const sample = () => sampleStream(run.account, name, INFO_TIMEOUT_MS);
   const first = await sample();
   const { config } = first.detail;
   const serverVersion = run.account.pick('the version of the server').info?.version;
@@ -78,13 +72,15 @@ export async function readStreamCase(
   const [second, listed, background, origins, counts, schedules] = await Promise.all([
     sampling,
     reading,
-    readBackground(sources, { stream: first.detail }, reading),
+    sampling.then(({ detail }) => readBackground(sources, { stream: detail }, reading)),
     optional(originsOf(run.account, config), new Map<string, StreamDetail['config']>()),
     countEntries(run.account, first.detail),
-    listSchedules(run.account, config).catch((error: unknown) => {
-      if (!isJetlabError(error)) throw error;
-      return { schedules: [], unread: first.detail.state.subjects, problem: error.message };
-    }),
+    sampling
+      .then(({ detail }) => listSchedules(run.account, detail.config))
+      .catch((error: unknown) => {
+        if (!isJetlabError(error)) throw error;
+        return { schedules: [], unread: first.detail.state.subjects, problem: error.message };
+      }),
   ]);
   const details = (listed ?? []).flatMap(({ detail }) => detail ?? []);
   const earlier = ((await firstReading) ?? []).flatMap(({ detail }) => detail ?? []);
@@ -136,7 +132,7 @@ export async function readStreamCase(
       advisories: wasReset(consumer) ? 0 : sources.target.watch.givenUp.of(consumerGroupId(name, consumer), created),
     })),
     silentConsumers: listed?.filter(({ detail }) => detail === null).map((silent) => silent.name) ?? null,
-    members: membersWith(sources.target, second.detail, second.followers),
+    members: membersWith(sources.target, second.detail, replicasOf(sources.target, second.info)),
     storage,
     copies,
     cameAfterCopies: afterCopies && countSequences(afterCopies.state, startOf(config)).came,

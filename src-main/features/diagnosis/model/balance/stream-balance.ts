@@ -151,7 +151,8 @@ export function streamBalance(flow: StreamFlow, now: number, isDamaged = false):
   const removers = removersOf(flow, now);
   const by = `possibly ${removers.length === 0 ? 'purged, deleted, or by an earlier limit' : `by ${removers.join(', ')}, a purge or a deletion`}`;
   const where = between === 0 || between === gone ? '' : ` (${formatCount(between)} after the first stored one)`;
-  const lately = (count: number): string => `${count === 0 ? 'none' : formatCount(count)} in ${formatLength(apartMs)}`;
+  const lately = (count: number): string =>
+    `${count < 0 ? 'they began again' : count === 0 ? 'none' : formatCount(count)} in ${formatLength(apartMs)}`;
   const copied = came === 0 && start > 1 ? `nothing, it begins at sequence ${start}` : `sequence ${second.last_seq}`;
   return [
     {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Figure } from '#domain/check-result.ts';
+import { notChecked, type Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
@@ -26,12 +26,16 @@ export const CountersCase = ConsumerCase.pick({
   kind: z.literal('counters'),
   /** The subject of the denied request. */
   deniedRequest: z.string(),
+  /** Set if that request was not denied, but no server takes it. */
+  isUnanswered: z.literal(true).optional(),
 });
 export type CountersCase = z.infer<typeof CountersCase>;
 
+type UnreadStream = Pick<CountersCase, 'stream' | 'deniedRequest' | 'isUnanswered'>;
+
 /** Shows the counters and settings of a consumer. Runs no rules, because they need the state of the stream. */
 export function diagnoseCounters(context: CountersCase): Verdict {
-  const { stream, consumer, config, first, second, apartMs, now, deniedRequest } = context;
+  const { stream, consumer, config, first, second, apartMs, now } = context;
   const lately = second.delivered.consumer_seq - first.delivered.consumer_seq;
   const gone = givenUp(config, second);
   const isStill = lately === 0 && first.num_pending > 0 && second.num_pending > 0 && !second.paused;
@@ -47,12 +51,12 @@ export function diagnoseCounters(context: CountersCase): Verdict {
       countersOf(consumer, second),
       { label: `Delivered in ${formatLength(apartMs)}`, value: lately <= 0 ? 'none' : formatCount(lately) },
     ],
-    findings: [streamUnread(stream, deniedRequest, seen, isStill || gone.least > 0 ? 'warning' : 'info')],
+    findings: [streamUnread(context, seen, isStill || gone.least > 0 ? 'warning' : 'info')],
     facts: [
       { label: 'Consumer', value: consumerSettings(config) },
       { label: 'Filter', value: filtersOf(config).join(', ') || 'none' },
     ],
-    checks: streamUnchecked(deniedRequest),
+    checks: streamUnchecked(context),
   });
 }
 
@@ -74,24 +78,31 @@ export function countersOf(name: string, figures: ConsumerFigures): Figure {
  * @param seen sentences about what the counters alone show
  */
 export function streamUnread(
-  stream: string,
-  deniedRequest: string,
+  { stream, deniedRequest, isUnanswered }: UnreadStream,
   seen: readonly string[],
   severity: Finding['severity'],
 ): Finding {
+  const because = isUnanswered ? 'no server answers its request for' : 'this login may not read';
   return {
     code: 'stream.not-permitted',
     severity,
-    cause: [...seen, `Jetlab has looked for no cause, because this login may not read the state of ${stream}.`].join(
-      ' ',
-    ),
+    cause: [...seen, `Jetlab has looked for no cause, because ${because} the state of ${stream}.`].join(' '),
     evidence: [],
     effect: 'Messages can be missing, repeated or late without a sign in these counters.',
-    ways: [advice(`Use a login that may publish to ${deniedRequest}`)],
+    ways: [
+      advice(
+        isUnanswered
+          ? `If the stream is in another account, import ${deniedRequest} too. Otherwise check that it has a leader`
+          : `Use a login that may publish to ${deniedRequest}`,
+      ),
+    ],
   };
 }
 
 /** What an answer without the state of its stream has not checked. */
-export function streamUnchecked(deniedRequest: string): Verdict['checks'] {
-  return deniedCheck('stream.balance', 'The messages and settings of the stream, and all causes', deniedRequest);
+export function streamUnchecked({ deniedRequest, isUnanswered }: UnreadStream): Verdict['checks'] {
+  const [code, text] = ['stream.balance', 'The messages and settings of the stream, and all causes'];
+  return isUnanswered
+    ? [{ code, ...notChecked(text, `no server answers on ${deniedRequest}`) }]
+    : deniedCheck(code, text, deniedRequest);
 }

@@ -19,6 +19,7 @@ import {
   type ConsumerCase,
 } from './case.ts';
 import { blocking, figures, pullers, outstanding } from './facts.ts';
+import { describeLastDelivered } from './last-delivery.ts';
 import { createAgain } from './remedies.ts';
 
 /** A delivery within this time counts as a sign of a running client, which may pull only occasionally. */
@@ -54,8 +55,10 @@ export const noPuller: Rule<ConsumerCase> = {
       context.pulls === null
         ? 'No request for messages waits at the consumer.'
         : `Jetlab heard no request for messages in ${formatLength(context.apartMs)}, and none waits.`;
+    // The next request frees the place of a message that has had its last delivery.
+    const unless = (context.config.max_deliver ?? -1) > 0 ? ' until one is acked or given up' : '';
     const limit = isFull(context)
-      ? ` The consumer has reached max_ack_pending ${context.config.max_ack_pending}, so it delivers no new message.`
+      ? ` The consumer has reached max_ack_pending ${context.config.max_ack_pending}, so it delivers no new message${unless}. ${describeLastDelivered(context)}`.trimEnd()
       : '';
     const waits =
       context.config.replay_policy === 'original'

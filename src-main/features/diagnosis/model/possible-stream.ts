@@ -1,0 +1,17 @@
+import { JetlabError } from '#domain/errors.ts';
+import { natsError } from '#domain/nats-errors.ts';
+import { isAssetName } from '#features/stream/model/config/checks/identity.ts';
+
+/**
+ * Refuses a name that no stream can have. No server answers a request with it, which would look like an outage.
+ *
+ * @throws JetlabError `stream-not-found`
+ */
+export function requirePossibleStream(stream: string): void {
+  if (isAssetName(stream)) return;
+  throw JetlabError.fromData({
+    ...natsError('stream-not-found', { stream, serverCode: 10059, description: 'stream not found' }).toData(),
+    message: `No stream or bucket can have the name ${JSON.stringify(stream)}.`,
+    help: 'Write STREAM, STREAM/CONSUMER or kv/BUCKET. For a subject, use `jetlab why publish SUBJECT`.',
+  });
+}

@@ -1,0 +1,124 @@
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { storedSubjects } from '#domain/subject/stored-subjects.ts';
+import { isMappedAway } from '#domain/subject/transform/mapping.ts';
+import { filtersOf } from '#features/consumer/model/config/defaults.ts';
+import { OF_COPY, type ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import type { StreamDetail } from '#features/stream/model/stream.ts';
+import type { ConsumerCase } from '../model/consumer/case.ts';
+import { namesOfCopying } from '../model/copied-by.ts';
+import { timeOf } from '../model/format.ts';
+import { readBackground } from './background.ts';
+import { cutClients, listenersOn } from './clients.ts';
+import { copyFacts } from './copy-facts.ts';
+import { countOf, idleFiltersOf, MAX_NEAR, newestFor, schedulesFor, slipsOf } from './matching-messages.ts';
+import { readConsumers, type ListedConsumer } from './read-consumers.ts';
+import { refusals } from './refusals.ts';
+import { optional, replicasOf } from './servers.ts';
+import type { Sources } from './sources.ts';
+import { readStorageUse } from './storage-use.ts';
+import { firstSeqSince, originsOf, sampleStream } from './stream-flow.ts';
+
+const MAX_REFUSALS = 20;
+
+/**
+ * Reads the facts about the consumer's stream and clients. These are read only once, whereas the consumer's counters
+ * are sampled twice.
+ */
+export async function readSurroundings(options: Sources, own: ConsumerDetail) {
+  const key = { stream: own.stream, consumer: own.name };
+  const { config, figures } = own;
+  const { target } = options;
+  const { account } = target.run;
+  const stream = await sampleStream(account, key.stream);
+  const { detail, info } = stream;
+  const consumers = readConsumers(account, key.stream);
+  const filters = filtersOf(config);
+  const isQuiet = figures.num_pending === 0;
+  const isShared = detail.config.retention === 'workqueue' && isQuiet;
+  const { deliver_subject: subject = '' } = config;
+  const [copies, newest, origins, listeners, cut, denied, background, firstNewSeq, idleFilters, storage, schedules] =
+    await Promise.all([
+      copyFacts(account, detail),
+      isQuiet ? optional(newestFor(options, detail, filters), undefined) : undefined,
+      optional(originsOf(account, detail.config), new Map<string, StreamConfig>()),
+      subject === '' ? null : listenersOn(target, subject),
+      cutClients(target),
+      options.log && options.extras ? refusals(options.log, options.extras.present) : null,
+      readBackground(options, { stream: detail, consumer: own }, consumers),
+      optional(firstSeqSince(account, detail, own.created), null),
+      optional(idleFiltersOf(options, detail, filters), null),
+      isQuiet ? readStorageUse(options, detail) : undefined,
+      optional(schedulesFor(options, detail, filters), null),
+    ]);
+  const concerns = [`.${key.stream}.${key.consumer}`, '_INBOX', ...(subject === '' ? [] : [subject])];
+  return {
+    of: {
+      ...factsOf(detail, replicasOf(target, info), storedSubjects(detail.config, origins)),
+      mappedAway: isPlain(detail.config, origins)
+        ? filters.filter((filter) => isMappedAway(filter, options.extras?.present.mappings ?? []))
+        : [],
+      copies,
+    },
+    stream,
+    origins,
+    background,
+    firstNewSeq,
+    idleFilters,
+    storage,
+    schedules,
+    others: isShared ? othersOf(key.consumer, await consumers, namesOfCopying(background.copying ?? [])) : [],
+    listeners,
+    newest: newest ?? null,
+    isMatched: newest === undefined ? null : newest !== null,
+    matching: isShared && newest ? await optional(countOf(options, detail, filters), null) : null,
+    nearest: newest === null ? (await optional(slipsOf(options, detail, filters), [])).slice(0, MAX_NEAR) : [],
+    cut: cut?.slice(-MAX_REFUSALS) ?? null,
+    // Keep the newest permission violations for each subject in `concerns` separately. With one shared limit, many
+    // denied inboxes of other clients could displace the violation that concerns this consumer.
+    denied:
+      denied &&
+      concerns
+        .flatMap((part) => denied.filter((item) => item.subject.includes(part)).slice(-MAX_REFUSALS))
+        .toSorted((a, b) => a.at - b.at),
+  };
+}
+
+/** Whether the stream stores all messages under their published subjects, including those copied from its origins. */
+function isPlain(config: StreamConfig, origins: ReadonlyMap<string, StreamConfig>): boolean {
+  const from = [...(config.mirror ? [config.mirror] : []), ...(config.sources ?? [])];
+  const isRenamed = (config: StreamConfig): boolean =>
+    Boolean(config.subject_transform) ||
+    (config.sources ?? []).some(({ subject_transforms }) => subject_transforms?.length);
+  return from.every(({ name }) => origins.has(name)) && ![config, ...origins.values()].some(isRenamed);
+}
+
+function factsOf(
+  { config, state, cluster, mirror, sources }: StreamDetail,
+  replicas: ConsumerCase['replicas'],
+  stored: string[] | null,
+) {
+  return {
+    subjects: stored ?? config.subjects ?? [],
+    isOpen: stored === null,
+    retention: config.retention ?? 'limits',
+    messages: state.messages,
+    first_seq: state.first_seq,
+    last_seq: state.last_seq,
+    lastAt: timeOf(state.last_ts),
+    replicas,
+    isLeaderless: cluster.leader === null,
+    mirror,
+    sources,
+  };
+}
+
+function othersOf(own: string, listed: ListedConsumer[] | null, copies: readonly string[]) {
+  const all = (listed ?? []).flatMap(({ detail }) => detail ?? []);
+  const others = all.filter(({ name }) => name !== own);
+  const named = copies.length > 0 ? ` (${copies.join(' or ')})` : '';
+  return others.map(({ name, config, figures }) => ({
+    name: OF_COPY.test(name) ? `a copy of the stream${named}` : name,
+    filters: filtersOf(config),
+    delivered: figures.delivered.consumer_seq,
+  }));
+}
