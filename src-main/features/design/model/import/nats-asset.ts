@@ -157,6 +157,10 @@ function asCreated({ config: given, problems, defaults }: ToolConfig, options: r
     problems.push('--replay original, which the nats command ignores for a push consumer with --defaults');
     delete config['replay_policy'];
   }
+  if (config['max_ack_pending'] === -1) {
+    problems.push('--max-pending -1, which the nats command takes as not set');
+    delete config['max_ack_pending'];
+  }
   const hasFilter = 'filter_subject' in config || items(config['filter_subjects']).length > 0;
   if (config['deliver_policy'] !== 'last_per_subject' || hasFilter) return config;
   defaults.push('filter_subject');

@@ -174,3 +174,10 @@ test('a printed consumer keeps the sequence at which it starts', () => {
 
   expect(read(text).design.consumers).toMatchObject([{ deliver_policy: 'by_start_sequence', opt_start_seq: 100 }]);
 });
+
+test('--max-pending=-1 leaves the limit to the server, as the nats command does', () => {
+  const text = 'nats consumer add A c --pull --max-pending=-1 --defaults\n';
+
+  expect(read(text).design.consumers[0]).not.toHaveProperty('max_ack_pending');
+  expect(gapsOf(text)).toContain('takes as not set');
+});

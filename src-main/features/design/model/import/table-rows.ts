@@ -12,7 +12,7 @@ import { hasNumbers, ownColumn, servicesIn } from './own-columns.ts';
 import { doubtOfName, doubtOfSubject } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
 import type { Reference } from './reference-tables.ts';
-import { assumed, assumedAckPolicy, changed, leftOut, type Remark } from './remark.ts';
+import { assumed, assumedAckPolicy, assumedWildcard, changed, leftOut, type Remark } from './remark.ts';
 import { assumedSize } from './size-units.ts';
 import { doubtsOfServices, isOwnTable } from './table-cells.ts';
 import { plainCell, TOTAL, type TableRow, type TextTable } from './table-text.ts';
@@ -214,14 +214,16 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
       const title = heads[i] ?? '';
       // A Retention column with a number holds the maximum age, not the retention policy.
       const key = /^retention/i.test(title) && /\d/.test(value) ? 'max_age' : title;
-      if (use !== 'setting' || isNothing(value)) continue;
       const field = fieldNamed(kind, key);
+      // Elsewhere, “none” means that the cell is empty.
+      const isNoAcks = field === 'ack_policy' && /^none$/i.test(value);
+      if (use !== 'setting' || (isNothing(value) && !isNoAcks)) continue;
       if (field === null) again.push(`“${value}” under ${title}, whose title Jetlab does not understand`);
       else if (field === 'filter_subjects' && NO_FILTER.test(value))
         noFilters.push({ ...assumed(`Jetlab takes “${value}” under ${title} as no filter.`, line), part: found.part });
       else if (key in given ? given[key] !== value : OF_OWN_COLUMN[kind].includes(field) && value !== cell(kind))
         again.push(`“${value}” under ${title}, because another column says that`);
-      else given[key] = value;
+      else given[key] = field === 'filter_subjects' ? filtersIn(cells[i] ?? '', line, found) : value;
     }
     const { config, problems } = readWritten(kind, given, isOwnTable(table) ? 'program' : 'person');
     problems.push(
@@ -260,9 +262,25 @@ function storedIn(cell: string, line: number, found: Found): Partial<PlannedStre
   const names = namesIn(how === undefined ? cell : cell.replace(/^[^`]*/, ''), line, found);
   if (names.length === 0 && how === undefined) return null;
   found.remarks.push(...names.flatMap((name) => doubtOfSubject(name, subjectOf(name), line)));
-  for (const name of names) found.rewrote(name, subjectOf(name), line);
   return {
-    ...(names.length === 0 ? {} : { subjects: names.map((name) => toPattern(subjectOf(name))) }),
+    ...(names.length === 0 ? {} : { subjects: names.map((name) => patternOf(name, line, found)) }),
     ...(how === undefined ? {} : how === 'copies' ? { sources: origins } : { mirror: origins[0] }),
   };
+}
+
+/** Returns the filters of a cell, with commas between them. Reports the words beside them. */
+function filtersIn(cell: string, line: number, found: Found): string {
+  const names = namesIn(cell, line, found);
+  for (const words of names.filter((name) => /\s/.test(name)))
+    found.remarks.push({ ...assumed(`Jetlab takes each word of “${words}” as a filter.`, line), part: found.part });
+  return names.map((name) => (name.includes('{') ? patternOf(name, line, found) : name)).join(',');
+}
+
+/** Converts a name to a subject of a configuration, which has wildcards in place of placeholders. */
+function patternOf(name: string, line: number, found: Found): string {
+  const subject = subjectOf(name);
+  const pattern = toPattern(subject);
+  if (pattern === subject) found.rewrote(name, subject, line);
+  else found.remarks.push({ ...assumedWildcard(pattern, name, line), part: found.part });
+  return pattern;
 }

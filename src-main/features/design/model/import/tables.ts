@@ -193,7 +193,11 @@ export function importRows(
   if (!hasTable) return null;
   for (const { part, heads, line } of others) {
     found.part = part;
-    found.leftOut(heads.join(' | '), line, 'No column of this table has subjects.');
+    found.leftOut(
+      heads.join(' | '),
+      line,
+      'Jetlab recognizes no column of subjects in it, nor one stream or consumer in each row.',
+    );
   }
   const read = found.imported(kind, name);
   const known = new Set(reference.placeholders.map((placeholder) => placeholder.name));
