@@ -37,9 +37,10 @@ export function typedOf(fields: readonly SchemaField[], body: Json): Typed {
       body,
     );
     if (value === undefined || field.type === 'object') return [];
-    if (field.type !== 'string' || field.choices.length > 0) return [[idOf(field), JSON.stringify(value)]];
-    // A text field would send any other value, such as null, as a text.
-    return typeof value === 'string' ? [[idOf(field), value]] : [];
+    const takesText = field.type === 'string' && field.choices.length === 0;
+    // A text field would send the word null.
+    if (takesText && value === null) return [];
+    return [[idOf(field), takesText && typeof value === 'string' ? value : JSON.stringify(value)]];
   });
   return Object.fromEntries(entries);
 }

@@ -114,7 +114,7 @@ export const mocks = tool({
   description:
     "Lists the project's mocks, which answer in place of services that are not running, and starts or stops one. A mock that you start runs until you stop it or clean up, or until this session ends. Stopping another one asks the user.",
   input: z.strictObject({
-    start: z.string().optional().describe('the path of a mock, as the list has it'),
+    start: z.string().optional().describe('the path within the folder of mocks, as the list has it'),
     stop: z.string().optional(),
   }),
   does: 'changes',

@@ -52,6 +52,8 @@ export function asyncApiRules(from: string, uri: string, files: Record<string, u
     });
     // A channel is not checked if one of its messages has no usable schema, because any payload could be that message.
     const isChecked = typeof address === 'string' && schemas.length > 0 && !schemas.includes(undefined);
+    if (!isChecked && typeof address === 'string' && messages.some((message) => 'payload' in message))
+      unread.push({ pattern: patternOf(address), reason: 'a message of its channel is no JSON with a JSON Schema' });
     return isChecked ? [{ pattern: patternOf(address), schemas }] : [];
   });
   return { from, rules, unread, shared: { components: root['components'] ?? {}, channels: root['channels'] ?? {} } };

@@ -265,3 +265,9 @@ test('a Protobuf file can define options of its own', () => {
 
   expect(problems('a', Uint8Array.of(8, 1))).toEqual([expect.stringContaining('pin')]);
 });
+
+test('the choices of a text keep their digits in YAML', () => {
+  const { problems } = project([{ subject: 'a', file: 's.yaml' }], { 's.yaml': '{ type: string, enum: [007, 1.10] }' });
+
+  expect(['"007"', '"1.10"', '"7"'].map((text) => problems('a', text)?.length)).toEqual([0, 0, 1]);
+});

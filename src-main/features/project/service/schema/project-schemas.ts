@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { visit } from 'yaml';
+import { isScalar, isSeq, visit } from 'yaml';
 import { fileText } from '#domain/text/file-text.ts';
 import { parseYaml } from '#domain/yaml/parse-yaml.ts';
 import { subjectOfKey } from '#features/message/model/format-schema.ts';
@@ -169,6 +169,13 @@ function withReferred(first: string, bytesAt: (path: string) => Buffer) {
     const [mistake] = parsed.errors;
     if (mistake) throw new Error(mistake.message.split('\n')[0]?.replace(/:$/, ''));
     visit(parsed, {
+      // The choices of a text, such as `007`, are texts although YAML reads them as numbers.
+      Map(_, map) {
+        if (map.get('type') !== 'string') return;
+        const choices = map.get('enum');
+        for (const choice of [map.get('const', true), ...(isSeq(choices) ? choices.items : [])])
+          if (isScalar(choice) && typeof choice.value === 'number') choice.value = choice.source;
+      },
       Scalar(_, { value, source = '' }) {
         if (typeof value === 'number' && /^[-+\d.e]+$/i.test(source)) numbers.add(source);
       },
