@@ -62,11 +62,26 @@ export function asyncApi(design: Design): string {
   return `${JSON.stringify(document, null, 2)}\n`;
 }
 
+/** The parts of a design that AsyncAPI has no place for. */
+const OWN_FIELDS = [
+  'lint',
+  'limits',
+  'accounts',
+  'environments',
+  'services',
+  'map',
+  'placeholders',
+  'streams',
+  'consumers',
+  'mappings',
+  'roles',
+  'notes',
+] as const;
+
 function ownParts(design: Design): object | undefined {
-  const { lint, limits, environments, services, map, placeholders, streams, consumers, mappings, roles, notes } =
-    design;
-  const parts = { lint, limits, environments, services, map, placeholders, streams, consumers, mappings, roles, notes };
-  const filled = Object.entries(parts).filter(([, part]) => part !== undefined && Object.keys(part).length > 0);
+  const filled = OWN_FIELDS.map((field) => [field, design[field]] as const).filter(
+    ([, part]) => part !== undefined && Object.keys(part).length > 0,
+  );
   return filled.length === 0 ? undefined : Object.fromEntries(filled);
 }
 

@@ -150,10 +150,11 @@ test.each([
   expect(gapsOf(text)).toMatch(/line 2: Jetlab does not follow .*The design lacks what it changes/);
 });
 
-test('retention, schedule and order of a subject come back from an AsyncAPI export', () => {
+test('accounts, and the retention, schedule and order of a subject come back from an AsyncAPI export', () => {
   const subjects = [{ subject: 'a.b', keep: '30d', schedule: 'repeats', order: 'customer' }];
+  const parts = { subjects, accounts: [{ name: 'SHOP' }, { name: 'PARTNER' }] };
 
-  expect(read(asyncApi({ ...emptyDesign('a'), subjects })).design.subjects).toMatchObject(subjects);
+  expect(read(asyncApi({ ...emptyDesign('a'), ...parts })).design).toMatchObject(parts);
 });
 
 test('a stream in a ConfigMap is refused by its entry', () => {

@@ -100,3 +100,16 @@ test('the pages name the owners, and keep names as text', () => {
   expect(page).not.toContain('<img');
   expect(page.match(/<svg/g)).toHaveLength(2);
 });
+
+test.each([
+  [', exports: [{ stream: orders.> }]', '', 'The account SHOP is changed'],
+  ['account: PARTNER', 'account: PARTNER, publish: { deny: [a] }', 'The role partner of PARTNER is changed'],
+  ['allow: [a]', 'allow: [b]', 'publish'],
+])('with several accounts, %j to %j is one change', (from, to, text) => {
+  const base = `${BASE}accounts: [{ name: SHOP, exports: [{ stream: orders.> }] }, { name: PARTNER }]
+roles: [{ name: shop, account: SHOP, publish: { allow: [a] } }, { name: partner, account: PARTNER }]`;
+
+  const { changes } = reviewDesigns(read(base), read(base.replace(from, to)));
+
+  expect(changes).toMatchObject([{ risk: 'look', text: expect.stringContaining(text) }]);
+});

@@ -3,6 +3,7 @@ import type { Design } from '../document.ts';
 import { lintDesign } from '../lint/lint-session.ts';
 import type { Violation } from '../lint/violation.ts';
 import { systemOf } from '../system/system.ts';
+import { accountChanges } from './account-changes.ts';
 import { assetChanges } from './asset-changes.ts';
 import { RISKS, type ReviewedChange, type Risk } from './change.ts';
 import { subjectChanges } from './subject-changes.ts';
@@ -28,9 +29,12 @@ export function reviewDesigns(before: Design, after: Design): Review {
     { design: after, system: systemOf(after) },
   ];
   const worst = (a: { risk: Risk }, b: { risk: Risk }): number => RISKS.indexOf(a.risk) - RISKS.indexOf(b.risk);
-  const changes = [...subjectChanges(base, head), ...assetChanges(base, head), ...newErrors(before, after)].toSorted(
-    worst,
-  );
+  const changes = [
+    ...subjectChanges(base, head),
+    ...assetChanges(base, head),
+    ...accountChanges(before, after),
+    ...newErrors(before, after),
+  ].toSorted(worst);
   const owners = new Map(
     [...base.system.services, ...head.system.services].map((service) => [service.name, service.owner]),
   );
