@@ -19,6 +19,21 @@ test('jetlab mock says why it ends at jetlab down, and keeps its released exit c
   expect(await mock.ended).toMatchObject({ code: 4, err: expect.stringContaining('the mocks have ended') });
 });
 
+test('an answer with a long delay does not hold up jetlab down', async () => {
+  await using shop = await cloneShop();
+  await writeFile(
+    join(shop.shop, 'mocks/slow.yaml'),
+    'jetlab: mock\nsubject: slow\nanswers: [{ body: a, delay: 70s }]',
+  );
+  await writeFile(join(shop.shop, 'ask.yaml'), 'jetlab: request\nsubject: slow\nhow: request\ntimeout: 200ms');
+  await shop.jetlab('up', '--detach');
+  const mock = shop.start([ENTRY, 'mock']);
+  await until('the mock answers', () => mock.output.out.includes('answers on slow'));
+  await shop.jetlab('request', 'run', 'ask.yaml');
+
+  expect(await shop.jetlab('down')).toMatchObject({ code: 0 });
+});
+
 test('without a project, jetlab mock runs the mocks of the workspace, and masks the secrets that it can read', async () => {
   await using shop = await cloneShop();
   const workspace = join(shop.home, 'plain');

@@ -175,7 +175,8 @@ async function answer(script: Script, message: Msg, body: string): Promise<Answe
   }
   if (how.silent) return { did: `silent${hint}` };
   const waits = how.delay + Math.random() * how.jitter;
-  if (waits > 0) await delay(waits);
+  // A pending answer must not keep the host alive after the lab has stopped.
+  if (waits > 0) await delay(waits, undefined, { ref: false });
   const answered = await responses.run(() => respond(message, how, filler, file.name));
   return { ...answered, did: answered.did + hint };
 }
