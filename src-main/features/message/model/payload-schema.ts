@@ -25,6 +25,8 @@ export const SchemaVerdict = z.object({
   unchecked: z.string().nullable(),
   /** Set if Jetlab could not find out which schema the subject has, if any. */
   isUnread: z.boolean().optional(),
+  /** Why the schema may check less than its author meant. */
+  doubt: z.string().optional(),
 });
 export type SchemaVerdict = z.infer<typeof SchemaVerdict>;
 

@@ -38,6 +38,7 @@ const lab = forAllTests(async () => {
 const SLIPS = {
   'a syntax error': (text: string) => `${text} ]]`,
   'a misspelt name': (text: string) => text.replace('Order', 'Ordr'),
+  'a misspelt keyword': (text: string) => text.replace('type:', 'tpye:'),
   'a missing file': () => null,
 };
 const CASES = (['design', 'api'] as const).flatMap((kind) =>

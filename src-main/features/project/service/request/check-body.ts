@@ -43,6 +43,8 @@ export async function schemaChecks(
   if (because !== null && (isLarge || own === null || because === 'it is compressed' || because === INEXACT))
     return [unchecked(`Whether the body fits ${schema}`, because)];
   if (because !== null) return [failed(`Jetlab cannot check the body against ${schema}`, because)];
+  if (verdict.problems.length === 0 && verdict.doubt)
+    return [unchecked(`Whether the body fits ${schema}`, verdict.doubt)];
   const texts = [`The body fits ${schema}`, `The body does not fit ${schema}`] as const;
   return [judged(verdict.problems.length === 0, texts, verdict.problems.join('; ') || 'no wrong field')];
 }

@@ -271,3 +271,23 @@ test('the choices of a text keep their digits in YAML', () => {
 
   expect(['"007"', '"1.10"', '"7"'].map((text) => problems('a', text)?.length)).toEqual([0, 0, 1]);
 });
+
+test('a schema in YAML can merge another', () => {
+  const text = 'x-base: &base { required: [id] }\n<<: *base\ntype: object\n';
+
+  expect(project([{ subject: 'a', file: 's.yaml' }], { 's.yaml': text }).problems('a', '{}')).toEqual([
+    'id is missing',
+  ]);
+});
+
+test.each([
+  [{ type: 'object', requried: ['id'] }, 'requried'],
+  [{ items: { $ref: '#/$defs/a' }, $defs: { a: { properties: { id: { maxlength: 3 } } } } }, 'maxlength'],
+  [{ customer: 7, total: 12.5 }, 'no rule'],
+  [{ note: 'ours', properties: { require: { $ref: '#' } }, example: { typ: 1 } }, undefined],
+  [{ description: 'anything' }, undefined],
+])('the schema %j is doubted for: %s', (schema, words) => {
+  const { check } = project([{ subject: 'a', file: 's.json' }], { 's.json': schema });
+
+  expect(check('a', '{}')?.doubt).toEqual(words && expect.stringContaining(words));
+});

@@ -1,13 +1,6 @@
 import type { SchemaField } from '../../../model/payload-schema.ts';
 import { documentOf, type WholeSchema } from './json-schema.ts';
-
-type Part = Record<string, unknown>;
-
-/** A subschema, and the URI of the file that contains it. */
-interface Placed {
-  part: Part;
-  uri: string;
-}
+import { partOf, referred, type Placed } from './schema-parts.ts';
 
 export const MAX_FIELDS = 200;
 /**
@@ -62,20 +55,4 @@ export function schemaFields(whole: WholeSchema): SchemaField[] {
   };
   add(partsOf({ part: partOf(files[whole.uri]), uri: whole.uri }), []);
   return fields;
-}
-
-function referred(ref: string, from: string, files: Record<string, unknown>): Placed[] {
-  const url = URL.parse(ref, from);
-  if (url === null) return [];
-  const [uri = ''] = url.href.split('#');
-  const steps = new URLSearchParams(`at=${url.hash.replaceAll('+', '%2B').replaceAll('&', '%26')}`).get('at') ?? '';
-  const part = steps
-    .split('/')
-    .slice(1)
-    .reduce((above, step) => partOf(above[step.replaceAll('~1', '/').replaceAll('~0', '~')]), partOf(files[uri]));
-  return [{ part, uri }];
-}
-
-function partOf(value: unknown): Part {
-  return typeof value === 'object' && value !== null ? (value as Part) : {};
 }

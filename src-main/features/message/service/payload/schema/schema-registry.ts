@@ -8,6 +8,7 @@ import { INEXACT, InexactNumber } from './decimal.ts';
 import { jsonChecker, type WholeSchema } from './json-schema.ts';
 import { protobufChecker } from './protobuf-check.ts';
 import { protobufFields } from './protobuf-fields.ts';
+import { doubtOfSchema } from './schema-doubt.ts';
 import { schemaFields } from './schema-fields.ts';
 
 /** Assigns a schema to the payloads on the subjects that match `pattern`. `from` is the file that has the schema. */
@@ -73,6 +74,7 @@ type Checker = ((payload: Uint8Array) => string[]) | { reason: string };
 export class SchemaRegistry {
   readonly rules: readonly SchemaRule[];
   readonly #unread: readonly (SchemaRule & { kind: 'unread' })[];
+  readonly #doubts = new Map<SchemaRule, string | null>();
   readonly #checkers = new Map<SchemaRule, Checker>();
 
   constructor(rules: readonly SchemaRule[]) {
@@ -107,7 +109,13 @@ export class SchemaRegistry {
       this.#checkers.set(rule, checker);
       if (typeof checker !== 'function')
         return { ...verdict, unchecked: `the schema cannot be used, because ${checker.reason}` };
-      return { ...verdict, problems: checker(payload).slice(0, MAX_PROBLEMS), unchecked: null };
+      const doubt = this.#doubtOf(rule);
+      return {
+        ...verdict,
+        problems: checker(payload).slice(0, MAX_PROBLEMS),
+        unchecked: null,
+        ...(doubt && { doubt }),
+      };
     } catch (error) {
       if (error instanceof InexactNumber) return { ...verdict, unchecked: INEXACT };
       if (error instanceof RangeError) return { ...verdict, unchecked: 'it or its schema is nested too deeply' };
@@ -149,6 +157,12 @@ export class SchemaRegistry {
       messages: Object.fromEntries(all.flatMap(({ messages }) => Object.entries(messages))),
       enums: Object.fromEntries(all.flatMap(({ enums }) => Object.entries(enums))),
     };
+  }
+
+  #doubtOf(rule: SchemaRule): string | null {
+    if (rule.kind === 'json' && !this.#doubts.has(rule))
+      this.#doubts.set(rule, rule.schemas.map(doubtOfSchema).find(Boolean) ?? null);
+    return this.#doubts.get(rule) ?? null;
   }
 }
 

@@ -1,0 +1,53 @@
+import { nearestName } from '#domain/text/nearest-name.ts';
+import { documentOf, type WholeSchema } from './json-schema.ts';
+import { partOf, referred, type Placed } from './schema-parts.ts';
+
+/** The keywords that have one subschema or a list of them. */
+const NESTING =
+  'items prefixItems additionalItems unevaluatedItems contains additionalProperties unevaluatedProperties propertyNames allOf anyOf oneOf not if then else'.split(
+    ' ',
+  );
+/** The keywords that map names to subschemas. */
+const MAPPING = ['properties', 'patternProperties', 'dependentSchemas'];
+/** The keywords that can make a payload invalid. */
+const RULES = [
+  ...NESTING,
+  ...MAPPING,
+  ...'$ref type enum const required dependencies dependentRequired pattern uniqueItems multipleOf'.split(' '),
+  ...'minimum maximum exclusiveMinimum exclusiveMaximum'.split(' '),
+  ...['Length', 'Items', 'Properties', 'Contains'].flatMap((what) => [`min${what}`, `max${what}`]),
+];
+/** Too many other words are near `if` and `not`. */
+const LONG_RULES = RULES.filter(({ length }) => length > 3);
+const ANNOTATION = /^(?:\$.*|x-.*|title|description|examples?|default|format|nullable|deprecated)$/;
+
+/**
+ * Says why a schema may accept payloads that its author meant to refuse; `null` if nothing suggests that. A validator
+ * ignores unknown keywords, so a misspelt one turns its rule off.
+ */
+export function doubtOfSchema(whole: WholeSchema): string | null {
+  const root = partOf(whole.schema);
+  const keywords = Object.keys(root).filter((key) => !ANNOTATION.test(key) || key === '$ref');
+  if (keywords.length > 0 && !keywords.some((key) => RULES.includes(key)))
+    return 'the schema has no rule that JSON Schema knows, so it accepts any JSON';
+  const files = { ...whole.files, [whole.uri]: documentOf(whole) };
+  // The loop also visits what it adds, and each subschema once.
+  const uris = new Map([[root, whole.uri]]);
+  for (const [part, uri] of uris) {
+    for (const key of Object.keys(part)) {
+      const meant = RULES.includes(key) || ANNOTATION.test(key) ? null : nearestName(key, LONG_RULES);
+      if (meant !== null) return `the schema has ${key}, which checks nothing (the nearest keyword is ${meant})`;
+    }
+    for (const inner of subschemasOf({ part, uri }, files)) uris.set(inner.part, inner.uri);
+  }
+  return null;
+}
+
+function subschemasOf({ part, uri }: Placed, files: Record<string, unknown>): Placed[] {
+  const own = [
+    ...NESTING.flatMap((key) => part[key] ?? []),
+    ...MAPPING.flatMap((key) => Object.values(partOf(part[key]))),
+  ];
+  const named = typeof part['$ref'] === 'string' ? referred(part['$ref'], uri, files) : [];
+  return [...own.map((inner) => ({ part: partOf(inner), uri })), ...named];
+}
