@@ -1,9 +1,12 @@
+import { execFile } from 'node:child_process';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { Svcm } from '@nats-io/services';
 import { connect } from '@nats-io/transport-node';
 import { expect, test } from '../../fixtures.ts';
 
+const CLI = join(import.meta.dirname, '../../../out/main/cli.js');
 const PROTO = 'syntax = "proto3"; message Scan { fixed64 id = 1; Kind kind = 2; } enum Kind { IN = 0; OUT = 1; }';
 const PROJECT = 'jetlab: project\nname: depot\nschemas: [{ subject: scan, file: scan.proto, type: Scan }]\n';
 
@@ -22,8 +25,9 @@ test('a user calls a Protobuf endpoint from its form, and from JSON', async ({ a
   await page.getByRole('button', { name: 'Start depot' }).click();
   await expect(switcher).toContainText('depot');
   await app.ready();
-  const [address = ''] = /127\.0\.0\.1:\d+/.exec(await page.locator('body').innerText()) ?? [];
-  const connection = await connect({ servers: address, reconnect: false });
+  const { stdout } = await promisify(execFile)(process.execPath, [CLI, 'status', '--json', '--workspace', workspace]);
+  const { ports } = JSON.parse(stdout) as { ports: { base: number } };
+  const connection = await connect({ port: ports.base, reconnect: false });
   const service = await new Svcm(connection).add({ name: 'scanner', version: '1.0.0' });
   service.addEndpoint('scan', (_, message) => void message.respond(`got ${Buffer.from(message.data).toString('hex')}`));
   await app.open('Requests');
