@@ -39,6 +39,40 @@ test.each(['orders.new', 'ORDERS > w', 'kv/a.b', 'kv/prices/tea', 'orders.*'])('
     expect(await why(...question)).toContain('No stream or bucket can have the name');
 });
 
+test('a limit that the stream cannot have reached is not blamed for a deleted message', async () => {
+  await lab.manager.streams.add({ name: 'YOUNG', max_msgs: 1_000, max_age: 86_400e9 });
+  await lab.js.publish('YOUNG');
+  await lab.manager.streams.deleteMessage('YOUNG', 1);
+
+  expect(await why('message', 'YOUNG', '1')).toContain('None of its present settings');
+});
+
+test('a purge is not blamed on a max_bytes that the stream cannot have reached', async () => {
+  await lab.manager.streams.add({ name: 'ROOMY', max_bytes: 2 ** 26 });
+  await lab.js.publish('ROOMY');
+  await lab.manager.streams.purge('ROOMY');
+
+  expect(await why('ROOMY', '--for', '300ms')).not.toMatch(/(?:by|within) max_bytes/);
+});
+
+test('a message that one consumer has given up still waits for another', async () => {
+  await lab.manager.streams.add({ name: 'BOTH', retention: 'interest' });
+  await lab.manager.consumers.add('BOTH', { durable_name: 'audit', ack_policy: 'explicit' });
+  await lab.manager.consumers.add('BOTH', {
+    durable_name: 'mail',
+    ack_policy: 'explicit',
+    max_deliver: 2,
+    max_ack_pending: 1,
+  });
+  for (const body of ['bad', 'good']) await lab.js.publish('BOTH', body);
+  const mail = await lab.js.consumers.get('BOTH', 'mail');
+  (await mail.next())?.nak();
+  (await mail.next())?.nak();
+  await (await mail.next())?.ackAck();
+
+  expect(await why('BOTH', '--for', '300ms')).toContain('2 messages that wait for an ack of audit');
+});
+
 test('a durable that has expired is shown with the inactive_threshold of its stream', async () => {
   const limits = { inactive_threshold: nanos(1_000) };
   await lab.manager.streams.add({ name: 'BRIEF', subjects: ['brief'], consumer_limits: limits });

@@ -43,7 +43,7 @@ export async function retentionCase(
   ]);
   if (message === null) {
     const isUnreadable = (await confirmUnreadable(account, info, [seq])) !== null;
-    const reason = isUnreadable ? explainUnreadable(info) : explainGone(info, seq);
+    const reason = isUnreadable ? explainUnreadable(info) : explainGone(info, seq, Date.now());
     const changes = await optional(recentChanges(past, { stream, detail: info }), null);
     const explanation = [reason, describeLastRemoval(changes ?? [], Date.now())].filter(Boolean).join(' ');
     throw messageError('message-not-found', { stream, seq, explanation });
@@ -97,7 +97,7 @@ export async function uncheckedRetention(
   if (message === null) throw notFound(`The reason ${because}`);
   if (message !== undefined) return unchecked(message.subject, `It is stored. What keeps or ends it ${because}`);
   if (detail && (detail.state.messages === 0 || seq < detail.state.first_seq || seq > detail.state.last_seq))
-    throw notFound(explainGone(detail, seq));
+    throw notFound(explainGone(detail, seq, Date.now()));
   return unchecked('', `Whether it is stored, and what keeps or ends it, ${because}`);
 }
 

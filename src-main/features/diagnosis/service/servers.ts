@@ -8,7 +8,7 @@ import { REVIVE, type Replica } from '../model/replicas.ts';
 
 /** The timeout for one request. Servers on one machine respond within milliseconds, unless they are busy. */
 export const ANSWER_MS = 1_200;
-/** The deadline for reading the facts, so that the whole diagnosis takes at most 3 s. */
+/** The deadline for the first answer about a consumer, and for the facts about a publish. */
 export const ALL_MS = 2_200;
 
 /**

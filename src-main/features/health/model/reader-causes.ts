@@ -18,6 +18,7 @@ import {
 } from '#features/diagnosis/model/balance/tally.ts';
 import { severityOfUnread } from '#features/diagnosis/model/consumer/losses.ts';
 import { severityOfRepeats } from '#features/diagnosis/model/consumer/repeats.ts';
+import { skippedMeanwhile } from '#features/diagnosis/model/consumer/unread.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { advice, timeOf } from '#features/diagnosis/model/format.ts';
 import { countGivenUp, describeGivingUp } from '#features/diagnosis/model/given-up-remedies.ts';
@@ -88,9 +89,11 @@ export function readerBalance(context: StreamCase): Figure[] {
  */
 function unread(code: string, severity: Finding['severity']): Rule<StreamCase> {
   const describe = (reader: StreamReader, context: StreamCase): string | null => {
-    const { name, tally, created } = reader;
+    const { name, tally, created, config, earlier, figures } = reader;
     if (tally.unread === 0 || context.bucket !== null || hasForgottenAcks(reader, context)) return null;
-    if (severityOfUnread(tally, { ...context, consumer: name, created }) !== severity) return null;
+    const skipped = skippedMeanwhile({ config, first: earlier ?? figures, second: figures, of: context.stream.state });
+    const counted = { ...tally, lost: tally.lost + skipped };
+    if (severityOfUnread(counted, { ...context, consumer: name, created }) !== severity) return null;
     const doubt = unreadCaveat(tally, context.stream.config.mirror != null);
     return `At least ${formatCountOf(tally.unread, 'message')} went without a delivery to ${name}${doubt}.`;
   };
@@ -270,7 +273,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
             { config, count: state.consumers, names: consumers.map(({ name }) => name) },
             left === 0
               ? 'Create a consumer for them'
-              : `Create a consumer for these ${covered.length} subjects. That leaves ${formatCountOf(left, 'subject')} without one, so ask again afterwards`,
+              : `Create a consumer for these ${covered.length} subjects. That leaves ${formatCountOf(left, 'subject')} without one, so ask again afterwards. If a wildcard fits them, use that instead: this consumer would overlap with it`,
             { name: covered.length > 1 ? 'remaining' : first[0], subjects: covered },
           ),
           advice('Correct the subject in the publisher, if it is a slip'),
@@ -286,7 +289,10 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       const { who, stream, consumers, orphans, schedules, now } = context;
       const { config, state } = stream;
       const given = consumers.reduce((sum, reader) => sum + givenUpBy(reader).least, 0);
-      const held = state.messages - sumOf(orphans ?? []) - schedules.schedules.length - given;
+      const stored = state.messages - sumOf(orphans ?? []) - schedules.schedules.length;
+      // In an interest stream, a message that one consumer has given up can still wait for another.
+      const mostOwed = config.retention === 'interest' ? Math.max(0, ...consumers.map(owed)) : 0;
+      const held = Math.max(stored - given, Math.min(stored, mostOwed));
       if (held <= 0) return null;
       const holding = consumers.filter((reader) => owed(reader) > 0).toSorted((a, b) => owed(b) - owed(a));
       const unclaimed = unclaimedOf(held, context);
@@ -308,7 +314,9 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
         held,
         holding.reduce((sum, reader) => sum + owed(reader), 0),
       );
-      const kept = formatCountOf(awaited, 'message that waits', 'messages that wait');
+      // The consumers of an interest stream can wait for the same messages, so their sum is only an upper bound.
+      const least = Math.min(awaited, mostOwed || awaited);
+      const kept = `${least < awaited ? 'at least ' : ''}${formatCountOf(least, 'message that waits', 'messages that wait')}`;
       const asked = holding.length > 0 ? holding.slice(0, 1) : consumers.slice(0, MAX_ASKED);
       return {
         severity: isStuck ? 'warning' : 'info',

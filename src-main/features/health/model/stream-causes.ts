@@ -204,15 +204,15 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         severity: 'info',
         cause: isSurprise
           ? `${who} deletes the oldest message of a full subject, although it has discard new.`
-          : `${who} ${isRemovedByAcks ? 'is set to delete' : 'deletes'} its oldest messages to keep within ${limits.join(' and ')}.`,
+          : `${who} is set to delete its oldest messages to keep within ${limits.join(' and ')}.`,
         evidence: toFigures({ Messages: state.messages, Bytes: state.bytes, discard: config.discard ?? 'old' }),
         effect:
-          'It does so whether or not consumers have read them, and publishers get no error. No server records why a message went.',
+          'It does so whether or not consumers have read them, and publishers get no error. No server records why a message went: a purge or a deletion leaves the same counters.',
         ways: [
           // Do not suggest refusing messages for a mirror or source, because it stops copying at the first refused one.
           isSurprise && copies.length === 0
             ? editStream(stream, 'Let it refuse the new message instead', 'discard_new_per_subject=true')
-            : advice('Raise the limit if you need older messages'),
+            : advice('If the limit has deleted messages that you need, raise it'),
         ],
       };
     },

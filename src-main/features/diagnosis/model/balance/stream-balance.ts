@@ -104,6 +104,7 @@ export function limitsAtWork(flow: StreamFlow, now: number): string[] {
     discardsOld && count > 0 && came > count && `max_msgs ${formatCount(count)}`,
     discardsOld &&
       bytes > 0 &&
+      state.bytes + gone * MAX_MESSAGE_BYTES > bytes &&
       (mayHaveShrunk ||
         state.messages === 0 ||
         state.bytes > Math.min(bytes * NEARLY_FULL, bytes - MAX_MESSAGE_BYTES)) &&

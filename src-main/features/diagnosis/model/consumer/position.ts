@@ -22,7 +22,7 @@ import {
   standsStill,
   type ConsumerCase,
 } from './case.ts';
-import { figures } from './facts.ts';
+import { blocking, figures } from './facts.ts';
 import { edit, restart } from './remedies.ts';
 
 /* The rules in this file find problems with the consumer's position. */
@@ -226,7 +226,8 @@ export const busy: Rule<ConsumerCase> = {
       severity: isFallingBehind ? 'warning' : 'info',
       cause: `${seen}. ${waiting(pending)}${late}.`,
       since: null,
-      evidence: figures(context),
+      // One message can be stuck while the others flow.
+      evidence: [...(hasFloorMoved ? [] : blocking(context)), ...figures(context)],
       effect:
         isPush(context) && !context.config.deliver_group
           ? 'Each subscriber of its deliver subject gets each message.'

@@ -1,4 +1,4 @@
-import { limitsAtWork, skipsSequences } from '../balance/stream-balance.ts';
+import { limitsAtWork, skipsSequences, type Sequences } from '../balance/stream-balance.ts';
 import { lastStartOver, tally, type ConsumerCase } from './case.ts';
 
 /** What the counters show about messages that were removed without being delivered. */
@@ -41,7 +41,12 @@ export function describeUnknownStart({ config }: ConsumerCase): string {
 }
 
 /** Counts the sequences that the consumer passed between the two samples without delivering their messages. */
-function skippedMeanwhile({ first, second, of, config }: ConsumerCase): number {
+export function skippedMeanwhile({
+  first,
+  second,
+  of,
+  config,
+}: Pick<ConsumerCase, 'first' | 'second' | 'config'> & { of: Sequences }): number {
   // Count nothing if the stream has gaps, because the missing messages may have been removed before the consumer was
   // created.
   const hasGaps = of.messages !== of.last_seq - of.first_seq + 1;

@@ -55,7 +55,7 @@ export const mapped: Rule<PublishCase> = {
   isFor: ({ unanswered }) => unanswered === undefined,
   judge({ mapped: targets, subject }) {
     if (targets === null)
-      return notChecked('Whether a mapping of the account moves it', 'servers do not report their mappings');
+      return notChecked('Whether a mapping of the account moves it', 'Jetlab reads only the mappings of the lab');
     const moved = targets.filter((target) => target.subject !== subject);
     const lost = moved.filter(({ stream }) => stream === null);
     const [first] = [...lost, ...moved];
@@ -168,6 +168,9 @@ export const noStream: Rule<PublishCase> = {
               { stream: first.stream },
               advice(`Correct the subject, or add it to ${first.stream}${risk}`),
             ),
+        ...(first === undefined && create.command
+          ? [advice('If a consumer of an existing stream should get it, add the subject to that stream instead')]
+          : []),
         ...(receivers || subject.startsWith('$')
           ? []
           : [advice('If the subject is for requests, it needs no stream: check that its service or mock runs')]),

@@ -3,12 +3,16 @@ import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { RecentChange } from '../background.ts';
-import { duration, messages } from '../format.ts';
+import { beganAt, countSequences, startOf } from '../balance/stream-balance.ts';
+import { duration, messages, timeOf } from '../format.ts';
 
 const REMOVALS = new Set<RecentChange['kind']>(['removal', 'wipe', 'memory-lost', 'damage']);
 
+type Stream = Pick<StreamDetail, 'config' | 'state' | 'created'>;
+
 /** Explains why a stream has no message at this sequence, as far as its counters and settings show. */
-export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'state'>, seq: number): string {
+export function explainGone(stream: Stream, seq: number, now: number): string {
+  const { config, state } = stream;
   const { name, first_seq: start = 1, mirror } = config;
   if (seq > state.last_seq)
     return `Its last sequence is ${formatCount(state.last_seq)}. If it had this message before, its sequences have gone back: it was created anew or restored, or has lost its storage, as in a wipe or, in memory, in a restart. The diagnosis of ${name} shows what Jetlab saw.`;
@@ -20,7 +24,7 @@ export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'st
   // The sequence may never have had a message: a purge up to a sequence beyond the stream's end skips the sequences in
   // between.
   const mayBeSkipped = !isInterior && config.deny_purge !== true;
-  const causes = automaticCauses({ config, state }, isInterior);
+  const causes = automaticCauses(stream, isInterior, now);
   const others = [config.deny_delete !== true && 'a delete', config.deny_purge !== true && 'a purge'].filter(Boolean);
   const otherwise = `${others.join(', ')}${others.length === 0 ? '' : ' or '}a change of its settings`;
   return [
@@ -29,7 +33,7 @@ export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'st
       : `It is gone${mayBeSkipped ? ', unless a purge skipped this sequence' : ''}. ${name} has given out ${formatCountOf(used, 'sequence')}, and has a message for ${held}.`,
     isInterior && 'Older ones are still there.',
     causes.length === 0
-      ? 'None of its present settings deletes such a message by itself.'
+      ? 'None of its present settings can have deleted it.'
       : `Of its present settings, ${causes.length === 1 ? 'only this one deletes' : 'these delete'} such a message: ${causes.join('; ')}.`,
     `The counters would look the same after ${otherwise}.`,
   ]
@@ -52,18 +56,22 @@ export function explainUnreadable({ config: { name }, state }: Pick<StreamDetail
  * Lists the settings that may have deleted the message automatically. `isInterior` is true if the stream still has
  * older messages. That rules out `max_msgs` and `max_bytes`, which always delete the oldest message.
  */
-function automaticCauses({ config, state }: Pick<StreamDetail, 'config' | 'state'>, isInterior: boolean): string[] {
+function automaticCauses({ config, state, created }: Stream, isInterior: boolean, now: number): string[] {
   const { max_msgs: most = -1, max_bytes: bytes = -1, max_msgs_per_subject: each = -1, max_age: age = 0 } = config;
   const isNew = config.discard === 'new';
   const dropsOldest = !isNew && !isInterior;
+  const { came } = countSequences(state, startOf(config));
+  const isOldEnough =
+    config.mirror != null || now - (beganAt({ created: timeOf(created), second: state }) ?? 0) >= age / 1e6;
   return [
     each > 0 &&
+      came > each &&
       !(isNew && config.discard_new_per_subject === true) &&
       `max_msgs_per_subject ${each}${isNew ? ', which discard new does not stop without discard_new_per_subject' : ''}`,
-    most > 0 && dropsOldest && `max_msgs ${most}`,
+    most > 0 && came > most && dropsOldest && `max_msgs ${most}`,
     bytes > 0 && dropsOldest && `max_bytes ${writeBytes(bytes)}, of which ${formatBytes(state.bytes)} are used`,
     // With message TTLs, `max_age` can also explain a gap, because an older message whose TTL is `never` stays.
-    age > 0 && (!isInterior || config.allow_msg_ttl === true) && `max_age ${duration(age)}`,
+    age > 0 && isOldEnough && (!isInterior || config.allow_msg_ttl === true) && `max_age ${duration(age)}`,
     config.allow_msg_ttl === true && 'a TTL of its own (allow_msg_ttl)',
     config.retention === 'workqueue' &&
       'retention workqueue, at its ack or term, or after a reset or a widened filter made its consumer skip it',
