@@ -48,7 +48,11 @@ test('a namespace is renamed, rehearsed, taken back, discovered and compared', a
 
   const out = join(lab.workspace, 'found.yaml');
   const found = await lab.run('design', 'discover', '--for', '1s', '--plan', plan, '--out', out);
-  expect(found).toMatchObject({ code: 0, out: 'Jetlab heard no message.\n', err: `Wrote ${out}.\n` });
+  expect(found).toMatchObject({
+    code: 0,
+    out: 'Jetlab heard no message.\n',
+    err: `Wrote ${out}. It leaves out key-value buckets and object stores.\n`,
+  });
   expect(readFileSync(out, 'utf8')).toContain('name: found\n');
 
   expect(await lab.run('design', 'environments', 'lab', 'lab')).toMatchObject({
