@@ -108,6 +108,7 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
   if (values['wait'] === '-1s') delete values['wait'];
   const read = readTool(values, fields);
   const { defaults } = read;
+  if (kind === 'consumer' && !('deliver_policy' in read.config)) defaults.push('deliver_policy');
   const config =
     kind === 'stream' ? streamOf(read.config, names, problems) : consumerOf(withBackoff(read, values), names, problems);
   return { config, problems: [...problems, ...read.problems], defaults };

@@ -83,6 +83,7 @@ test('reads what nats stream info prints for people, and several answers in one 
       subjects: ['orders.*', 'stock.>'],
       num_replicas: 3,
       retention: 'workqueue',
+      storage: 'file',
       max_age: 7 * 86_400e9,
       deny_purge: true,
     },
@@ -147,4 +148,14 @@ test.each([
 
 test.each(['>/dev/null', '2>/dev/null', '&>/dev/null'])('%s is no argument of a command', (redirection) => {
   expect(read(`nats stream add A --subjects a ${redirection}`).lines.filter(({ why }) => why !== '')).toEqual([]);
+});
+
+test.each([
+  'nats stream add A --subjects a --storage file --retention limits --max-age 0s --max-msgs=-1 --replicas 1',
+  'resource "jetstream_stream" "A" {\nname = "A"\nsubjects = ["a"]\nstorage = "file"\nretention = "limits"\nmax_age = 0\nmax_msgs = -1\nreplicas = 1\n}',
+])('keeps a stated value that equals the default, so that it is compared with the cluster: %j', (text) => {
+  const [stream] = read(text).design.streams;
+
+  expect(stream).toMatchObject({ storage: 'file', retention: 'limits', max_age: 0, max_msgs: -1, num_replicas: 1 });
+  for (const unstated of ['max_bytes', 'no_ack', 'discard']) expect(stream).not.toHaveProperty(unstated);
 });

@@ -14,7 +14,7 @@ import { EPHEMERAL } from './remark.ts';
 import { keysAgainIn } from './repeated-keys.ts';
 import { fileNameOf, type Command } from './script-command.ts';
 import type { ImportSource } from './source.ts';
-import { withoutDefaults } from './without-defaults.ts';
+import { withoutUnstated } from './without-defaults.ts';
 import { bareDurations, fieldNamed, readWritten } from './written-config.ts';
 import { misfitOf } from './wrong-values.ts';
 
@@ -132,7 +132,7 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
   }
   if (is === 'stream') {
     const name = String(config['name'] ?? '');
-    return { name, config: { ...withoutDefaults(is, config), name }, problems, defaults };
+    return { name, config: { ...withoutUnstated(is, config, defaults), name }, problems, defaults };
   }
   // `nats` defaults to the ack policy `none` for a push consumer (natscli, consumer_command.go), and for a `--config`
   // file without `ack_policy`. Write `none` into the design, because a design defaults to `explicit`.
@@ -147,7 +147,7 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
   const name = String(config['durable_name'] ?? config['name'] ?? '');
   if (config['ephemeral'] === true) return { name, stream: streamIn(own), config, problems, refusal: EPHEMERAL };
   const created = at < 0 ? asCreated({ config, problems, defaults }, own) : config;
-  return { name, stream: streamIn(own), config: withoutDefaults(is, created), problems, defaults };
+  return { name, stream: streamIn(own), config: withoutUnstated(is, created, defaults), problems, defaults };
 }
 
 /** Returns the consumer that `nats consumer add` really creates, which can differ from what its options say. */

@@ -2,7 +2,7 @@ import type { PlannedConsumer, PlannedStream } from '../document.ts';
 import { Found } from './found.ts';
 import type { Fields, ImportFormat } from './imported-design.ts';
 import { assumed, leftOut } from './remark.ts';
-import { withoutDefaults } from './without-defaults.ts';
+import { withoutUnstated } from './without-defaults.ts';
 import { fieldNamed, readWritten } from './written-config.ts';
 
 const HEAD = /^\s*Information for (Stream|Consumer) (\S+)(?: > (\S+))?(?: created .*)?$/;
@@ -63,7 +63,7 @@ export const importPrintedInfo: ImportFormat = (source) => {
       else left.push(`${label} ${value}`);
     }
     const { config, problems } = readWritten(kind, given, 'program');
-    const own = withoutDefaults(kind, config);
+    const own = withoutUnstated(kind, config, []);
     const remarks = [...left, ...problems];
     const why = remarks.length === 0 ? '' : `Left out: ${remarks.join(', ')}.`;
     if (kind === 'stream') streams.push({ ...own, name: stream });

@@ -10,7 +10,7 @@ import { configOf } from './terraform-config.ts';
 import { ToolDefaults } from './tool-defaults.ts';
 import { keepOfTopic, otherSettings } from './topic-keep.ts';
 import type { FieldPlace } from './unused-fields.ts';
-import { withoutDefaults } from './without-defaults.ts';
+import { withoutUnstated } from './without-defaults.ts';
 
 /** One of the instances that a resource's `count` or `for_each` creates. */
 interface Instance {
@@ -205,7 +205,7 @@ export class ResourceReader {
     const read = configOf(kind, block, own, (subject, written) =>
       this.found.remarks.push(assumedWildcard(subject, written, line)),
     );
-    const config = withoutDefaults(kind, read.config);
+    const config = withoutUnstated(kind, read.config, read.defaults);
     this.toolDefaults.add(config, read.defaults, line);
     const name = plainText(values[nameField]);
     const problems = name === null ? [...read.problems, `a ${nameField}, which is not in the file`] : read.problems;

@@ -7,13 +7,33 @@ type Values = Record<string, unknown>;
  * Removes the fields that have the server's default value. Other tools write out every field, even with its default.
  */
 export function withoutDefaults(kind: 'stream' | 'consumer', config: Values): Values {
-  const fields: readonly { name: string; default: unknown }[] = kind === 'stream' ? streamFields : consumerFields;
-  const usual = new Map(fields.map((field) => [field.name, field.default]));
+  const usual = defaultsOf(kind);
   const isUsual = (name: string, value: unknown): boolean =>
     value === usual.get(name) || UNSET.has(value) || (OFF.has(value) && !usual.get(name));
   return Object.fromEntries(
     Object.entries(config).filter(([name, value]) => name === 'ack_policy' || !isUsual(name, value)),
   );
+}
+
+/**
+ * Like `withoutDefaults`, but keeps what the source states. A field that a design lacks is neither compared nor applied.
+ *
+ * @param filledIn the fields that have the default of a tool
+ */
+export function withoutUnstated(kind: 'stream' | 'consumer', config: Values, filledIn: readonly string[]): Values {
+  const [usual, unusual] = [defaultsOf(kind), withoutDefaults(kind, config)];
+  // A 0 for a field such as `ack_wait` leaves the choice to the server, so it states nothing.
+  const isStated = (name: string, value: unknown): boolean =>
+    !filledIn.includes(name) &&
+    value != null &&
+    value !== '' &&
+    (value === usual.get(name) || value === false || (value === 0 && usual.get(name) === -1));
+  return Object.fromEntries(Object.entries(config).filter(([name, value]) => name in unusual || isStated(name, value)));
+}
+
+function defaultsOf(kind: 'stream' | 'consumer'): Map<string, unknown> {
+  const fields: readonly { name: string; default: unknown }[] = kind === 'stream' ? streamFields : consumerFields;
+  return new Map(fields.map((field) => [field.name, field.default]));
 }
 
 /** Values that the server treats like a missing field. */
