@@ -148,8 +148,8 @@ describe('a script', () => {
     const script = `${before}\n${add}`;
 
     expect(read(script).design.streams[0]).not.toHaveProperty('num_replicas');
-    expect(remarksOf(script)[0]).toMatch(
-      new RegExp(`^Left out, line ${script.split('\n').length}: a detail of stream A: replicas`),
+    expect(remarksOf(script).join('\n')).toMatch(
+      new RegExp(`^Left out, line ${script.split('\n').length}: a detail of stream A: replicas`, 'm'),
     );
   });
 

@@ -7,7 +7,7 @@ import { fieldNamed } from './written-config.ts';
  * substitution. `null` if there is none.
  */
 export function unset(text: string): string | null {
-  return /\$\{[^}]*\}?|\$\([^)]*\)?|`[^`]*`?|\$\w+|\$[@*#]|%\w+%|\{\{.*?\}\}/.exec(text)?.[0] ?? null;
+  return /\$\{[^}]*\}?|\$\([^)]*\)?|`[^`]*`?|\$\w+|\$[@*#?]|%\w+%|\{\{.*?\}\}/.exec(text)?.[0] ?? null;
 }
 
 /**

@@ -23,7 +23,7 @@ import { repeatedKey } from './repeated-keys.ts';
 import type { Command } from './script-command.ts';
 import { containerVariables, scriptsIn, TOOLS } from './scripts-in-yaml.ts';
 import { commandsIn } from './shell-commands.ts';
-import { unfollowedConstructs, unfollowedOnWindows } from './shell-constructs.ts';
+import { complexLines, unfollowedConstructs, unfollowedOnWindows } from './shell-constructs.ts';
 import { usedDefaults } from './shell-defaults.ts';
 import { doubtOfRunner } from './shell-doubts.ts';
 import { uncalledFunctions, withFunctions, type ShellFunction } from './shell-functions.ts';
@@ -46,7 +46,8 @@ export const importCommands: ImportFormat = (source) => {
   const streams: PlannedStream[] = [];
   const consumers: PlannedConsumer[] = [];
   const isYaml = typeof source.documents[0] === 'object' && !/^#!.*sh\b/.test(source.text) && !isJustfile(source);
-  const commands = isYaml ? scriptsIn(source, found.remarks) : commandsIn(source.text);
+  const entries = isYaml ? scriptsIn(source, found.remarks) : commandsIn(source.text);
+  const commands = entries.filter(({ isComplex }) => !isComplex);
   const files = filesIn(source, commands);
   const quoted = source.text.match(QUOTED_HERE_DOCUMENT) ?? [];
   /** Maps each command that adds nothing to a design to the lines where it is written. */
@@ -200,6 +201,7 @@ export const importCommands: ImportFormat = (source) => {
   const named = [...others].slice(0, MAX_NAMED).map(([name, at]) => `${name} (${formatLines(at)})`);
   const more = others.size > MAX_NAMED ? ` and ${others.size - MAX_NAMED} more` : '';
   if (named.length > 0) found.remarks.push(leftOut(`Jetlab left out the other commands: ${named.join(', ')}${more}.`));
+  found.remarks.push(...complexLines(source, entries, found));
   const read = found.withConfigs('Commands', source.name, streams, consumers);
   return {
     ...read,

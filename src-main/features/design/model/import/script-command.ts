@@ -27,6 +27,8 @@ export interface Command {
    * `$(…)`.
    */
   isUnfollowed?: boolean;
+  /** Set for an entry without words, which marks a line that is not `isPlainShell`. */
+  isComplex?: boolean;
   /** Whether the command is written as `NAME=$(nats …)`. */
   isCaptured?: boolean;
 }

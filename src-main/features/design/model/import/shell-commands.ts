@@ -1,5 +1,6 @@
+import { isPlainShell } from './plain-shell.ts';
 import { addDoubt, type Command } from './script-command.ts';
-import { doubtOfOtherShell, doubtOfOperator, doubtOfRunner } from './shell-doubts.ts';
+import { doubtOfBlank, doubtOfOtherShell, doubtOfOperator, doubtOfRunner } from './shell-doubts.ts';
 import {
   changesArguments,
   declaredBy,
@@ -56,8 +57,8 @@ const SYSTEM_PREFIX = /(?<!\$)\$(?:JS|KV|O|SYS)\./;
 const PRINTS = /^@?(?:echo|printf|Write-Host|Write-Output)$/i;
 /** Matches a line with a pipe or a background job. An assignment there stays in a subshell. */
 const SUBSHELL = /(?<!\|)\|(?!\|)|\s&(?:\s|$)/;
-/** Matches a word that is one variable or argument, without quotes. */
-const UNQUOTED = /^\$(?:\w+|[@*]|\{\w+(?::?-[^{}'"]*)?\})$/;
+/** Matches a word that has only variables or arguments, without quotes. */
+const UNQUOTED = /^(?:\$(?:\w+|[@*]|\{\w+(?::?-[^{}'"]*)?\}))+$/;
 /** Matches a list that the shell joins to one word. */
 const JOINED = /^"\$(?:\*|\{\w+\[\*\]\})"$/;
 /** Matches an unquoted word that stands for file names. With a dot before `*`, it is taken as a subject. */
@@ -103,6 +104,7 @@ interface Statement extends ScriptLine {
 class ScriptReader {
   readonly #scope: Scope;
   readonly #commands: Command[] = [];
+  readonly #complex: Command[] = [];
   readonly #flow: ShellFlow;
   /** Whether a here-document has gone to another shell. An `exit` may then end only that one. */
   #hasOtherShell = false;
@@ -123,13 +125,16 @@ class ScriptReader {
       } else this.#readLine(part);
     }
     this.#flow.endScript();
-    return this.#commands;
+    return [...this.#complex, ...this.#commands];
   }
 
   #readLine(source: ScriptLine): void {
     const { given, functions, variables } = this.#scope;
     const text = given === null || /\bshift\b/.test(source.text) ? source.text : withAlternatives(source.text, given);
     this.#flow.beginLine(text);
+    // The commands and assignments of an uncertain block are in doubt anyway.
+    if (!this.#flow.isUncertain && !isPlainShell(text))
+      this.#complex.push({ line: source.line, words: [], isComplex: true });
     this.#addUnfollowed(hiddenCallsIn(text, functions), source.line);
     const [, variable = '', value = ''] = ASSIGNED.exec(text) ?? [];
     const items = /^\(([^]*)\)\s*$/.exec(value)?.[1];
@@ -227,8 +232,9 @@ class ScriptReader {
   }
 
   #doubtChangesInLoop(before: Variables): void {
-    for (const [name, [earlier = '']] of before) {
-      if (earlier === '' || earlier === this.#scope.variables.get(name)?.[0]) continue;
+    for (const [name, values] of before) {
+      const [earlier = ''] = values;
+      if (values.join(' ') === this.#scope.variables.get(name)?.join(' ')) continue;
       for (const command of this.#flow.loopCommands)
         if (command.words.some((word) => word.includes(earlier)))
           addDoubt(command, `The loop changes ${name}. Jetlab takes its first value for each turn.`);
@@ -258,8 +264,9 @@ class ScriptReader {
 
   #assignArray(name: string, items: string): void {
     const { variables } = this.#scope;
-    if (!this.#flow.isSure || COMPUTED.test(items)) variables.delete(name);
-    else variables.set(name, this.#expand(this.#unquote(quotedCommandsOf(items).flat())));
+    const values = this.#expand(this.#unquote(quotedCommandsOf(items).flat()));
+    this.#forget(name);
+    if (this.#flow.isSure && !COMPUTED.test(items)) variables.set(name, values);
     this.#flow.endCommand([]);
   }
 
@@ -279,9 +286,12 @@ class ScriptReader {
   #addWithDoubts(statement: Statement): void {
     const { words, written, line, joined = 0, isCaptured } = statement;
     const known = this.#commands.length;
+    const valueOf = (variable: string): string => this.#expand(this.#unquote([variable])).join(' ');
+    const ofBlank = this.#scope.splitting === 'never' ? undefined : doubtOfBlank(written, valueOf);
     this.#add(this.#expand(words.filter((word) => word !== '}')), statement);
     for (const command of this.#commands.slice(known)) {
       addDoubt(command, doubtOfOperator(written));
+      addDoubt(command, ofBlank);
       if (this.#hereScript?.isQuoted) addDoubt(command, doubtOfOtherShell(words.join(' '), this.#hereScript.outer));
       if (isCaptured) command.isCaptured = true;
       if (command.outerLine === undefined && command.line > line) command.line += joined;

@@ -1,5 +1,7 @@
 import { formatLines } from './format-lines.ts';
+import type { Found } from './found.ts';
 import { assumed, type Remark } from './remark.ts';
+import type { Command } from './script-command.ts';
 import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 
@@ -38,4 +40,15 @@ export function unfollowedConstructs(source: ImportSource): Remark[] {
       ? []
       : assumed(`Jetlab does not follow ${what}. Compare the design with the script.`, source.lineAt(at));
   });
+}
+
+/** Names the lines of an sh script that are not `isPlainShell`, unless the account has a gap there already. */
+export function complexLines({ text }: ImportSource, commands: readonly Command[], found: Found): Remark[] {
+  if (WINDOWS_ASSIGNMENT.test(text)) return [];
+  const gaps = [...found.remarks.filter(({ kind }) => kind !== 'changed'), ...found.lines.filter(({ why }) => why)];
+  const named = new Set(gaps.map(({ line }) => line));
+  const lines = commands.flatMap(({ isComplex, line }) => (isComplex && !named.has(line) ? line : []));
+  lines.sort((a, b) => a - b);
+  const sentence = `Jetlab does not run the script, and may misread the shell syntax in ${formatLines(new Set(lines))}. Compare the design with the script.`;
+  return lines.length === 0 ? [] : [assumed(sentence, lines[0])];
 }

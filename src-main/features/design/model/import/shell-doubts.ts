@@ -37,3 +37,16 @@ export function doubtOfOperator(written: readonly string[]): string | undefined 
   }
   return undefined;
 }
+
+/**
+ * Returns a warning if a part of a word is an unquoted variable whose value has a blank, as in `--subjects=$LIST`.
+ *
+ * @param valueOf fills in a variable
+ */
+export function doubtOfBlank(written: readonly string[], valueOf: (variable: string) => string): string | undefined {
+  const parts = written.flatMap((word) =>
+    (word.match(new RegExp(String.raw`${PROTECTED.source}|\$[\w@*]\w*`, 'g')) ?? []).filter((part) => part !== word),
+  );
+  const split = parts.find((part) => part.startsWith('$') && /\s/.test(valueOf(part)));
+  return split && `Jetlab takes ${split} whole. A shell ends the argument at its first blank. Put it in quotes.`;
+}

@@ -105,7 +105,13 @@ test.skipIf(process.platform !== 'linux')('a command has the arguments that bash
     .trimEnd()
     .split('\n');
 
-  expect(lines.map((line) => commandsIn(line)[0]?.words.join(' '))).toEqual(runs);
+  expect(
+    lines.map((line) =>
+      commandsIn(line)
+        .find(({ isComplex }) => !isComplex)
+        ?.words.join(' '),
+    ),
+  ).toEqual(runs);
 });
 
 test.each(['/dev/stdin <<EOF\n{"name":"B"}\nEOF', `<(echo '{"name":"B"}')`])('--config %j adds no stream', (rest) => {

@@ -51,8 +51,9 @@ export function scriptLines(text: string): ScriptLine[] {
       const isList = /^\s*(?:\w+=)?\w+=?\($|=\([^)]*$/.test(code);
       if (!(CONTINUED.test(code) || isList) || at + 1 >= lines.length) break;
       const next = lines[(at += 1)] ?? '';
+      const blank = continuesWord(code, next) ? '' : ' ';
       // In a pasted session, a continued line begins with the prompt `>`.
-      whole = `${code.replace(CONTINUED, '')} ${/^\s*\$ /.test(code) || next.startsWith('> -') ? next.replace(/^> /, '') : next}`;
+      whole = `${code.replace(CONTINUED, '')}${blank}${/^\s*\$ /.test(code) || next.startsWith('> -') ? next.replace(/^> /, '') : next}`;
     }
     const joined = at + 1 - line;
     const end = closingLine(whole, lines, at);
@@ -63,6 +64,12 @@ export function scriptLines(text: string): ScriptLine[] {
     found.push({ text: whole, line, joined });
   }
   return found;
+}
+
+/** Whether a backslash ends a line in the middle of a word. An option on the next line is meant as a new word. */
+function continuesWord(line: string, next: string): boolean {
+  if (!line.endsWith('\\')) return false;
+  return /^[^\s>-]/.test(next) || (/^\s/.test(next) && isOpen(line));
 }
 
 /** Removes the comment at the end of a line. A line with an open quote is returned unchanged. */

@@ -1,0 +1,78 @@
+import { spawnSync } from 'node:child_process';
+import { isDeepStrictEqual } from 'node:util';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { accountOf, hasGaps } from './account.ts';
+import { importDesign } from './index.ts';
+import { gapsOf } from './testing/read-import.ts';
+
+/** Chooses among the items of a text, which `  ` separates. In an item, `§` stands for `$`. */
+const oneOf = (...lines: string[]) => fc.constantFrom(...lines.join('  ').replaceAll('§', '$').split('  '));
+
+const plainPart = oneOf(
+  `x  _y  1  -  §A  §B  "§A"  "§B"  §{A}  "§{B}"  '§A'  "p q"  ''  \\§A  "§A"z  §A'z'  "§{C:?no}"  "'§B'"  x#y`,
+  `§i  "§i"  §{i}  §1  "§2"  "§{2:-d}"  "§@"  "§{L[@]}"  §{L[@]}  §L  %A%  "a;b"  "a #b"  "\\"q"  §?  §#`,
+);
+const otherPart = oneOf(
+  `§{A^^}  §{A%1}  §{#A}  §{A:1}  §{A:+z}  §{L[1]}  §((1+(2)))  §'\\x41'  §"t"  \\z  {c,d}  §*  "§(echo "a")"`,
+  '§(echo §(echo a) | cat)  `echo a`  "a\\\nb"',
+);
+const part = fc.oneof({ arbitrary: plainPart, weight: 9 }, otherPart);
+const word = fc.array(part, { minLength: 1, maxLength: 2 }).map((parts) => parts.join(''));
+const filled = (templates: fc.Arbitrary<string>) =>
+  fc.tuple(templates, word).map(([template, value]) => template.replace('WORD', () => value));
+
+const change = filled(
+  oneOf(
+    'A=WORD  B=WORD  i=WORD  export B=WORD  A=n B=WORD  A=  L=(m WORD)  A+=WORD  A=WORD true  unset A  shift',
+    'set -- WORD  read A <<< WORD  declare B=WORD  echo WORD  A=WORD | true  true  A=WORD # B=c  g  g WORD',
+  ),
+);
+const add = filled(
+  oneOf(
+    'nats stream add NAME --description WORD --replicas 3',
+    'nats stream add NAME --description=WORD --replicas 3 2>&1',
+    'nats stream add NAME \\\n --description WORD\\\nx --replicas 3',
+    'nats stream add NAME§i --description dWORD \\\n --replicas 3 || true',
+  ),
+);
+const block = oneOf(
+  'BODY  BODY  for i in u v; do\nBODY\ndone  for i in §A "§B"; do\nBODY\ndone  f() {\nBODY\n}\nf "§B" §A',
+  'f() {\nlocal A=§1\nBODY\n}\nfor i in u v; do f §i; done  f() {\nBODY\n}\nf "r s"  {\nBODY\n}',
+);
+const statements = fc.array(fc.oneof(change, add), { minLength: 1, maxLength: 3 }).map((lines) => lines.join('\n'));
+const scripts = fc.tuple(change, block, statements, fc.option(add, { freq: 2 })).map(([first, around, body, last]) => {
+  let count = 0;
+  const main = [first, around.replace('BODY', () => body), last ?? ''].join('\n');
+  const head = '#!/bin/bash\nA=a1\nB=b1\nC=c1\ni=i1\nL=(l1 l2)\ng() { B=g$1; }';
+  return `${head}\n${main.replaceAll('NAME', () => `S${(count += 1)}`)}\n`;
+});
+
+/** Prints its call as a script in which every argument is in single quotes. */
+const NATS = String.raw`nats() { printf nats; for w; do printf ' %s' "§{w@Q}"; done; echo; } >&9`.replace('§', '$');
+
+test.skipIf(process.platform !== 'linux')(
+  'an import without gaps has the values that bash passes',
+  { timeout: 120_000 },
+  () => {
+    const certain = fc.sample(scripts, { seed: 1, numRuns: 6000 }).flatMap((script) => {
+      const { imported } = importDesign(script, 'file');
+      return imported === null || hasGaps(accountOf(imported)) ? [] : { script, streams: imported.design.streams };
+    });
+    const input = ['exec 9>&1', NATS, ...certain.map(({ script }) => `(\n${script}) >/dev/null\necho ---`)].join('\n');
+    const runs = spawnSync('bash', { input, env: { PATH: process.env['PATH'] }, encoding: 'utf8' }).stdout.split(
+      '---\n',
+    );
+
+    const wrong = certain
+      .map((one, at) => ({ ...one, run: runs[at] ?? '' }))
+      .filter(({ streams, run }) => !isDeepStrictEqual(streams, importDesign(run, 'file').imported?.design.streams));
+
+    expect(certain.length).toBeGreaterThan(100);
+    expect(wrong.toSorted((a, b) => a.script.length - b.script.length).slice(0, 8)).toEqual([]);
+  },
+);
+
+test.each(['shopt -s expand_aliases', 'B=${A/1/2}', 'echo $(a $(b) | c)'])('%j is named as assumed', (line) => {
+  expect(gapsOf(`A=1\n${line}\nnats stream add S --subjects s`)).toMatch(/^Assumed, line 2: .*may misread/m);
+});
