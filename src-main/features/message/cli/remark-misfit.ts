@@ -1,5 +1,7 @@
 import type { Cli } from '#cli/cli.ts';
 import type { Lab } from '#cli/lab.ts';
+import { isJetlabError } from '#domain/errors.ts';
+import { toErrorData } from '#domain/to-error-data.ts';
 import type { Host, InputOf, OutputOf } from '#features/contracts.ts';
 import { formatMisfit } from '../model/format-schema.ts';
 
@@ -41,10 +43,14 @@ export async function describeMisfit(
 }
 
 /**
- * Validates a payload. Ignores errors, because a lab that an older Jetlab version has started lacks this command.
+ * Validates a payload. A check that fails counts as not made, unless the lab is of a version without schemas.
  *
  * @public for optional features
  */
 export function checkPayload(host: Host, input: InputOf<'payload.check'>): Promise<OutputOf<'payload.check'>> {
-  return host.call('payload.check', input).catch(() => null);
+  return host.call('payload.check', input).catch((error: unknown) => {
+    if (isJetlabError(error, 'unknown-command')) return null;
+    const unchecked = toErrorData(error, 'payload.check').message.replace(/\.$/, '');
+    return { from: 'its schema, if it has one', type: null, problems: [], unchecked, isUnread: true };
+  });
 }

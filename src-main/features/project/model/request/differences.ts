@@ -4,6 +4,8 @@ import { hasParts, isSame, jsonOr, type Json } from './json-value.ts';
 import { judged, type RequestCheck } from './outcome.ts';
 
 const MAX_DIFFERENCES = 20;
+/** Matches the signs with which two different texts look equal, such as a byte order mark. */
+const INVISIBLE = /[\u00a0\u00ad\u200b\u202f\u2060\ufeff]/g;
 
 /**
  * Lists how a value differs from the expected one: "total: expected 12, got 13". In an object only the expected fields
@@ -48,7 +50,8 @@ export function headerDifferences(
 }
 
 function shortJson(value: Json): string {
-  const text = JSON.stringify(value);
+  const escaped = (sign: string): string => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  const text = JSON.stringify(value).replaceAll(INVISIBLE, escaped);
   return text.length > 200 ? `${text.slice(0, 200)}…` : text;
 }
 

@@ -145,7 +145,10 @@ export function parseMock(text: string): ReadYaml<MockFile> {
       ...onlyConditions(file),
       ...misleadingNames(file),
       ...file.answers.flatMap(({ when }, i) => emptyObjects(when?.body, ['answers', i, 'when', 'body'])),
-      ...file.answers.flatMap(({ body, headers }, i) => [
+      ...file.answers.flatMap(({ body, headers, error }, i) => [
+        ...(error === undefined && MockAnswer.shape.error.safeParse(Object(body).error).data
+          ? strayFields({ body }, ['answers', i], ['error'], 'beside it')
+          : []),
         ...strayFields({ body }, ['answers', i], ['delay', 'times', 'silent'], 'beside it'),
         ...strayFields({ headers }, ['answers', i], ['delay', 'times', 'silent', 'body'], 'beside it'),
       ]),

@@ -48,6 +48,20 @@ function expectationsIn(body: RequestStep['body']): string[] {
   );
 }
 
+/** The fields of a body that have both the name and the form of a setting that its step lacks. */
+function settingsIn({ body, timeout, options }: RequestStep): string[] {
+  const inner = Object(body) as Record<string, unknown>;
+  const hasTimeout =
+    typeof inner['timeout'] === 'string' && RequestStep.shape.timeout.safeParse(inner['timeout']).success;
+  const hasOptions = Object.keys(Object(inner['options'])).some(
+    (name) => name in RequestStep.shape.options.unwrap().shape,
+  );
+  return [
+    ...(hasTimeout && timeout === undefined ? ['timeout'] : []),
+    ...(hasOptions && Object.keys(options).length === 0 ? ['options'] : []),
+  ];
+}
+
 /**
  * Parses and checks the YAML of a request. If it has problems, lists them in the order of the text, and `file` is
  * `null`.
@@ -82,7 +96,7 @@ export function parseRequest(text: string, folder?: string): ReadYaml<RequestFil
     ...paddedHeaders(step, path),
     ...(step.expect === undefined ? [] : weakExpectations(step.expect, [...path, 'expect'])),
     ...nullBody(step.body, path),
-    ...strayFields({ body: step.body }, path, ['keep', 'how', 'bodyFile'], 'beside it'),
+    ...strayFields({ body: step.body }, path, ['keep', 'how', 'bodyFile', ...settingsIn(step)], 'beside it'),
     ...strayFields({ headers: step.headers }, path, ['body', 'bodyFile', 'how', 'timeout'], 'beside it'),
     ...(step.expect === undefined ? strayFields(freePartsOf(step), path, EXPECT.fields, IN_EXPECT) : []),
     ...(folder === undefined ? [] : bodyFileRemarks(folder, step, path)),

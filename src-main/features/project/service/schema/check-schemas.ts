@@ -8,7 +8,11 @@ import { readSchemas } from './project-schemas.ts';
 /** Finds the schemas of a project that cannot be used (`problems`), or that check less than they seem to (`remarks`). */
 export function checkSchemas(project: Project, guard: FolderGuard): Record<'problems' | 'remarks', YamlProblem[]> {
   const { rules, problems } = readSchemas(project, guard);
-  const remarks: string[] = [];
+  const remarks = rules.flatMap((rule) =>
+    rule.kind === 'unread' && !problems.some((problem) => problem.includes(rule.reason))
+      ? `${rule.pattern} is not checked against ${rule.from}: ${rule.reason}`
+      : [],
+  );
   for (const rule of rules.filter((one) => one.kind === 'json')) {
     const [reason, doubt] = [whyUnusable(rule), rule.schemas.map(doubtOfSchema).find(Boolean)];
     if (reason !== null) problems.push(`Jetlab cannot use the schema of ${rule.pattern} in ${rule.from}: ${reason}`);
