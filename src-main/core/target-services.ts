@@ -143,6 +143,7 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
     target,
     log: options.log,
     past,
+    isOwn: options.log !== null,
     diagnoseConsumer: async (context) => diagnosis['doctor.consumer'].handler(context, { actor: 'app' }),
   });
   const below = {

@@ -128,6 +128,19 @@ describe('messages that a stream deletes because a consumer changes', () => {
     expect(await pull('QUEUE3', 5)).toEqual([2, 3, 5, 6, 7]);
   });
 
+  test('are not risked if the consumer cannot go back to the first message', async () => {
+    const stream = 'LATE';
+    await lab.call('stream.create', { name: stream, subjects: ['late.*'] });
+    for (const subject of ['late.b', 'late.a']) await store(subject, 'x');
+    const config = { durable_name: 'worker', deliver_policy: 'by_start_sequence', opt_start_seq: 2 } as const;
+    await lab.call('consumer.create', { stream, config: { ...config, filter_subject: 'late.a' } });
+
+    const update = lab.call('consumer.update', { stream, config, revision: null, keepsMessages: true });
+
+    await expect(update).rejects.toMatchObject({ code: 'not-allowed' });
+    expect((await (await jetstreamManager(app)).consumers.info(stream, 'worker')).config.filter_subject).toBe('late.a');
+  });
+
   test('are named in the plan of a design', async () => {
     await lab.call('stream.create', { name: 'NEWS', subjects: ['news.*'], retention: 'interest', num_replicas: 3 });
     await lab.call('consumer.create', { stream: 'NEWS', config: { durable_name: 'reader', ack_policy: 'explicit' } });

@@ -52,7 +52,8 @@ export function forLogin(verdict: Verdict, permissions: Permissions | null): Ver
         ...remedy,
         text: `${remedy.text} (if this login may ${to} to ${subject}${wordsOf(remedy).includes('--keep-messages') ? ', and reset the consumer' : ''})`,
       };
-    const text = `${remedy.text} (${wordsOf(remedy).join(' ')}). This command needs another login: this one may not ${to} to ${subject}`;
+    const what = remedy.command === null ? '. That' : ` (${wordsOf(remedy).join(' ')}). This command`;
+    const text = `${remedy.text}${what} needs another login: this one may not ${to} to ${subject}`;
     return { text, command: null, nats: null };
   };
   return { ...verdict, findings: verdict.findings.map((finding) => ({ ...finding, ways: finding.ways.map(fitted) })) };
@@ -91,6 +92,9 @@ export function wordsOf({ command }: Remedy): string[] {
 
 function needsOf(remedy: Remedy): Need[] {
   const [kind = '', verb = '', ...given] = wordsOf(remedy);
+  const { id, on } = remedy.action ?? {};
+  if (id === 'consumer.byHand' && on)
+    return [{ to: 'publish', subject: `$JS.API.CONSUMER.MSG.NEXT.${on['stream']}.${on['consumer']}` }];
   if (kind === 'sub') return [{ to: 'subscribe', subject: verb }];
   if (kind === 'streams') return [{ to: 'publish', subject: '$JS.API.STREAM.LIST' }];
   if (kind === 'consumers') return [{ to: 'publish', subject: `$JS.API.CONSUMER.LIST.${verb}` }];

@@ -30,6 +30,9 @@ export function withTerm(text: string, retention = 'limits'): string {
   return retention === 'limits' ? text : `${text}. The stream can then delete it as after an ack, so save it first`;
 }
 
+/** The risk of deleting a mirror, or a stream with sources. */
+export const COPY_DELETION = 'That deletes its messages and its consumers, so first save what its origin no longer has';
+
 /** The risk of letting a stream ack the messages on a subject. */
 export const ACK_AS_ANSWER =
   'If a service answers requests there, its callers can then get the ack of the stream as their answer';

@@ -25,7 +25,7 @@ const MAX_NAMED = 3;
  * @param consumers all consumers of the stream, as `readConsumers` returns them
  */
 export async function readBackground(
-  { target, past }: Pick<Sources, 'target' | 'past'>,
+  { target, past, isOwn }: Pick<Sources, 'target' | 'past' | 'isOwn'>,
   { stream, consumer }: { stream: StreamDetail; consumer?: ConsumerDetail },
   consumers: Promise<ListedConsumer[] | null>,
 ): Promise<Omit<Background, 'remarks'>> {
@@ -67,12 +67,11 @@ export async function readBackground(
     filters.map((filter) => ({ consumer: name, filter })),
   );
   const taken = stream.config.retention === 'workqueue' ? otherFilters.map(({ filter }) => filter) : [];
-  // Only the lab has faults, and only its servers never run without Jetlab.
-  const isLab = past?.faults !== undefined;
   const isOld = Date.parse((consumer ?? stream).created) < Date.now() - RECENT_MS;
   return {
     changes,
-    ...((isOld || !isLab) && { hasHistoryGaps: true }),
+    // Only the servers of the lab never run without Jetlab.
+    ...((isOld || !isOwn) && { hasHistoryGaps: true }),
     consumers: others?.filter(({ filters }) => overlaps(filters)) ?? null,
     ...(copying !== undefined && { copying }),
     ...(taken.length > 0 && { takenFilters: taken }),

@@ -27,7 +27,7 @@ export async function republishingStreams(target: Target, stream: StreamConfig):
 
 /** Like `republishingStreams`, for the mirrors that answer the direct gets of `stream`. */
 export async function directMirrors(target: Target, stream: StreamConfig): Promise<DirectMirror[] | null> {
-  return stream.allow_direct ? findAmongPolled(target, (configs) => directMirrorsOf(stream.name, configs)) : [];
+  return stream.allow_direct ? findAmongPolled(target, (configs) => directMirrorsOf(stream, configs)) : [];
 }
 
 async function findAmongPolled<T>({ watch, run }: Target, find: (configs: StreamConfig[]) => T[]): Promise<T[] | null> {

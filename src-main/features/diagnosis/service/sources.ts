@@ -15,7 +15,7 @@ export interface Sources {
   /** The logs of the servers; only the lab has them. */
   log?: ItemSource<LogLine> | null;
   /**
-   * Whether the servers are those of the lab, so that Jetlab may read their disks and send pull requests to a consumer.
+   * Whether the servers are those of the lab, so that Jetlab may read their disks.
    */
   isOwn: boolean;
   past?: Past;

@@ -1,5 +1,4 @@
 import { notChecked, ruledOut, toFigures } from '#domain/check-result.ts';
-import type { StreamSource } from '#domain/stream/config/schema.ts';
 import { canMatch, storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
@@ -9,11 +8,12 @@ import type { Remedy } from '#features/diagnosis/model/finding.ts';
 import { advice } from '#features/diagnosis/model/format.ts';
 import { compactRemedies, describeMarkers } from '#features/diagnosis/model/markers.ts';
 import { editStream, raiseLimit } from '#features/diagnosis/model/publish/facts.ts';
-import { hasHistory, OLD_VALUE_RETURNS } from '#features/diagnosis/model/risks.ts';
+import { COPY_DELETION, hasHistory, OLD_VALUE_RETURNS } from '#features/diagnosis/model/risks.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { NEAR } from '#features/diagnosis/model/storage-full.ts';
 import { reachedLimits } from '#features/diagnosis/model/stream-full.ts';
 import { describeUnusedChunks, REMOVE_CHUNKS, UPLOAD_MS } from '#features/object/model/unused-chunks.ts';
+import { renamesSubjects } from '#features/stream/model/copy-facts.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 
@@ -211,7 +211,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
         effect: 'The mirror ignores the TTL of a key or a marker, so it can keep what the origin has deleted.',
         ways: [
           advice(
-            'Create a second mirror with allow_msg_ttl, and let the clients read that one. Then delete this one, which can still answer gets on the origin',
+            `Create a second mirror with allow_msg_ttl, and let the clients read that one. Then delete this one, which can still answer gets on the origin. ${COPY_DELETION}`,
           ),
         ],
       };
@@ -275,9 +275,4 @@ function isNearLimit({ config, state }: StreamDetail): boolean {
   // Ignore the limits of a sealed bucket, which accepts no writes anyway.
   if (sealed === true) return false;
   return (messages > 0 && state.messages > messages * NEAR) || (bytes > 0 && state.bytes > bytes * NEAR);
-}
-
-/** Whether a mirror or source stores messages under other subjects. A transform without a destination only filters. */
-function renamesSubjects(origin: StreamSource | null | undefined): boolean {
-  return (origin?.subject_transforms ?? []).some(({ dest }) => dest);
 }

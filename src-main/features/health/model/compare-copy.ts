@@ -5,6 +5,7 @@ import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
 import { stopsWhenFull } from '#features/diagnosis/model/full-mirror.ts';
 import { RESTART_LOSS } from '#features/diagnosis/model/replicas.ts';
+import { COPY_DELETION } from '#features/diagnosis/model/risks.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import type { Trouble } from './check.ts';
 import { lower } from './stream-case.ts';
@@ -53,7 +54,7 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number, c
       effect: 'It gets no message that a client publishes there now.',
       ways: [
         copy.isMirror
-          ? 'Replace it by a mirror with another filter. If the origin allows direct gets, use a source: a mirror answers them too'
+          ? `Replace it by a mirror with another filter. ${COPY_DELETION}. If the origin allows direct gets, use a source: a mirror answers them too`
           : 'Correct the filter of the source',
       ],
     };
@@ -121,7 +122,7 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number, c
  */
 function startOver(stream: string, origin: string): string {
   return isBucketStream(origin)
-    ? `Create a new copy under another name. Keep this one until you have saved its data, which ${origin} may have lost. Then delete it: a mirror can answer gets on ${origin} with its old values`
+    ? `Create a new copy under another name. Keep this one until you have saved its data, which ${origin} may have lost. Then delete it, with its consumers: a mirror can answer gets on ${origin} with its old values`
     : `Save what you need of ${lower(stream)}, then delete it and create it again. That deletes its messages and its consumers`;
 }
 

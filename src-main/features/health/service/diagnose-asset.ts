@@ -57,6 +57,8 @@ export interface Examiner {
   /** The logs of the servers; `null` if Jetlab cannot read them. */
   log: ItemSource<LogLine> | null;
   past: Past;
+  /** Whether the servers are those of the lab. */
+  isOwn: boolean;
   /** The time between the two samples of a stream or a consumer. */
   watchMs?: number | undefined;
   /** Diagnoses a consumer, as `doctor.consumer` does. */
@@ -207,7 +209,7 @@ async function onStream(examiner: Examiner, asked: string): Promise<Verdict> {
   const bucket = name.startsWith('KV_') ? 'kv' : name.startsWith('OBJ_') ? 'object' : null;
   const short = name.replace(BUCKET, '');
   const who = bucket === null ? name : `The bucket ${short}`;
-  const watch = readStreamCase({ target, past }, name, watchMs).catch((error: unknown) => ({ error }));
+  const watch = readStreamCase(examiner, name, watchMs).catch((error: unknown) => ({ error }));
   const [looked, checked] = await withChecks(examiner, asset, watch);
   // The health checks' texts use the stream's name. Replace it with the name that the user knows, such as the
   // bucket's name.

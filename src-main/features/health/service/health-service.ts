@@ -69,7 +69,7 @@ export class HealthService {
   #nextAt = 0;
   readonly #chunks = new ChunkCounts();
 
-  constructor(options: Pick<Examiner, 'target' | 'log' | 'past' | 'diagnoseConsumer'>) {
+  constructor(options: Pick<Examiner, 'target' | 'log' | 'past' | 'isOwn' | 'diagnoseConsumer'>) {
     const { target } = options;
     this.#target = target;
     this.#report = new Cell<HealthReport | null>(null, { onWatched: () => this.#poll() });

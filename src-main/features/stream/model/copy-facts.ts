@@ -82,3 +82,8 @@ export function ownFacts(
     error: worst?.error ?? null,
   };
 }
+
+/** Whether a mirror or source stores messages under other subjects. A transform without a destination only filters. */
+export function renamesSubjects(origin: StreamSource | null | undefined): boolean {
+  return (origin?.subject_transforms ?? []).some(({ dest }) => dest);
+}

@@ -184,20 +184,28 @@ export async function resetConsumer(account: AccountSession, key: ConsumerKey, t
   return answer.reset_seq ?? sequence;
 }
 
+/** The server's error code for a request that it cannot parse. */
+const INVALID_JSON = 10025;
+
 /**
  * Checks that a reset would reach the consumer, with a sequence that the server refuses.
  *
  * @throws JetlabError `not-allowed`, `not-permitted`, or the error of a consumer that does not answer
  */
 export async function requireResettable(account: AccountSession, key: ConsumerKey): Promise<void> {
-  const { deliver_policy: policy = 'all' } = (await readConsumer(account, key)).config;
-  if (['new', 'last', 'last_per_subject'].includes(policy))
+  const [{ config }, { state }] = await Promise.all([readConsumer(account, key), readStream(account, key.stream)]);
+  const { deliver_policy: policy = 'all', opt_start_seq: seq = 0, opt_start_time: time } = config;
+  const startsLater =
+    seq > Math.max(1, state.first_seq) ||
+    (state.messages > 0 && Date.parse(time ?? '') > Date.parse(state.first_ts ?? ''));
+  if (startsLater || ['new', 'last', 'last_per_subject'].includes(policy))
     throw commandError('not-allowed', {
       reason: `a consumer with deliver_policy ${policy} cannot go back to the first message`,
       wayOut: 'Create another consumer with deliver_policy all.',
     });
   await resetConsumer(account, key, { at: 'sequence', sequence: -1 }).catch((error: unknown) => {
-    if (!isJetlabError(error) || !('serverCode' in error.details)) throw error;
+    if (!isJetlabError(error) || !('serverCode' in error.details) || error.details.serverCode !== INVALID_JSON)
+      throw error;
   });
 }
 

@@ -2,12 +2,10 @@ import { ruledOut } from '#domain/check-result.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
-import { describeNext } from '#features/consumer/model/describe-next.ts';
 import { describeRepeats } from '../balance/tally.ts';
 import { byConnection, formatHeard, nameOfClient } from '../clients.ts';
-import { expiryBy } from '../expiry.ts';
 import type { Remedy } from '../finding.ts';
-import { action, advice, ago, command, duration, messages, moment, waiting, type Evidence, timeOf } from '../format.ts';
+import { action, advice, ago, command, duration, messages, waiting, type Evidence, timeOf } from '../format.ts';
 import { labLimit } from '../lab-limit.ts';
 import { inParallel } from '../risks.ts';
 import type { Cause, Rule } from '../rule.ts';
@@ -27,6 +25,7 @@ import {
 } from './case.ts';
 import { blocking, figures, repeatsMeanwhile } from './facts.ts';
 import { describeLastDelivered, lastDelivered, untilMaxDeliver } from './last-delivery.ts';
+import { isExtended, untilWhen } from './redelivery-time.ts';
 import { createAgain, edit, endWithTerm, moreTime } from './remedies.ts';
 
 /**
@@ -266,14 +265,6 @@ export const full: Rule<ConsumerCase> = {
   },
 };
 
-/** The state file rounds its times to this. */
-const ROUNDING_MS = 1_000;
-
-/** Whether each held message is due within one `ack_wait` from now, as after a report of progress. */
-function isExtended({ held, config, now }: ConsumerCase): boolean {
-  return held?.every(({ due }) => due > now && due <= now + ackWaitMs(config) + ROUNDING_MS) ?? false;
-}
-
 /** A consumer at its `max_ack_pending` counts as stuck after this time without a delivery or an ack. */
 const STUCK_MS = 60_000;
 
@@ -318,32 +309,6 @@ function isBlocked(context: ConsumerCase): boolean {
   const { first, second } = context;
   const isMoving = second.delivered.stream_seq > first.delivered.stream_seq;
   return second.num_pending > 0 && !isMoving && !isAbandoned(context) && nextOf(context).gets !== 'messages';
-}
-
-/** Describes when an unacked message will be redelivered. */
-function untilWhen(context: ConsumerCase): string {
-  if (context.second.paused) return 'Nothing is delivered again during the pause.';
-  const next = nextOf(context);
-  // The forecast has the time at which a message frees its place, which is no redelivery after the last delivery.
-  const last = describeLastDelivered(context);
-  if (last !== '') return next.gets === 'messages' ? `${last} ${describeNext(next)}` : last;
-  const when = !context.held && (context.config.max_deliver ?? -1) > 0 ? 'Whether and when' : 'When';
-  const due = Math.min(...(context.held ?? []).flatMap((message) => (message.isGone ? [] : message.due)));
-  if (next.gets === 'unknown' && due > context.now && due < Infinity)
-    return `${describeDue(context, due)} A message that was refused without a delay comes at the next request.`;
-  if (next.gets === 'unknown') return `${when} one of them is delivered again is unknown, because ${next.because}.`;
-  if (next.gets === 'messages') return describeNext(next);
-  if (next.until !== null) return describeDue(context, next.until);
-  if (next.unknown !== null) return `${when} it delivers one again is unknown, because ${next.unknown}.`;
-  return 'Each of them is gone from the stream or had its last delivery (max_deliver), so the consumer does not try it again by itself.';
-}
-
-function describeDue({ flow, config, now }: ConsumerCase, due: number): string {
-  const isDelayed = !config.backoff?.length && due > now + ackWaitMs(config) + 2 * ROUNDING_MS;
-  const by = expiryBy(flow, due);
-  return by === null
-    ? `Without an ack or a report of progress, what a client holds is delivered again from ${moment(due)} on, if the stream still has it.${isDelayed ? ' That is beyond ack_wait, as after a nak with a delay.' : ''}`
-    : `The next redelivery is due at ${moment(due)}. If ${by} deletes the message before that, it never comes again.`;
 }
 
 /** Returns a sentence, after a space, about the in-progress acks that Jetlab heard; empty if there were none. */
