@@ -28,6 +28,7 @@ export function addCheckTrafficCommand(design: Command, cli: () => Cli): void {
         const { subjects, unread = [] } = await listen(cli(), lab, only, forMs);
         cli().out.answer({ subjects, unread }, (style) => [...trafficLines(subjects, style), ...unread]);
         if (subjects.some(({ misfits }) => misfits > 0)) process.exitCode = EXIT.fail;
+        else if (isAllUnchecked(subjects)) process.exitCode = EXIT.refused;
       }),
     );
 }
@@ -72,6 +73,13 @@ async function listen(
   }
 }
 
+/** Whether messages came, and none of them could be checked. */
+function isAllUnchecked(subjects: Subjects): boolean {
+  return (
+    subjects.some(({ messages }) => messages > 0) && subjects.every(({ messages, unchecked }) => unchecked === messages)
+  );
+}
+
 function trafficLines(subjects: Subjects, style: Style): string[] {
   const seen = subjects.filter(({ messages }) => messages > 0);
   if (seen.length === 0) return ['No message was published on a subject that has a schema.'];
@@ -99,8 +107,8 @@ function trafficLines(subjects: Subjects, style: Style): string[] {
     '',
     sum('misfits') > 0
       ? style.bad(`${formatCount(sum('misfits'))} of ${checked} did not fit.`)
-      : sum('messages') > sum('unchecked')
-        ? `Nothing is wrong with ${checked}.`
-        : style.late('No message was checked.'),
+      : isAllUnchecked(subjects)
+        ? style.late('No message was checked.')
+        : `Nothing is wrong with ${checked}.`,
   ];
 }

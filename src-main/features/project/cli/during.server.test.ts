@@ -11,7 +11,12 @@ const lab = forAllTests(async () => {
   const file = join(cli.workspace, 'note.yaml');
   writeFileSync(file, 'jetlab: request\nsubject: notes\ntimeout: 1s\n');
   const during = (...words: string[]) => cli.run('request', 'run', file, '--during', ...words);
-  return { during, report: join(cli.workspace, 'report.xml'), [Symbol.asyncDispose]: () => cli[Symbol.asyncDispose]() };
+  return {
+    cli,
+    during,
+    report: join(cli.workspace, 'report.xml'),
+    [Symbol.asyncDispose]: () => cli[Symbol.asyncDispose](),
+  };
 });
 
 test('an experiment with one replica hits the stream of the requests, and names what it empties', async () => {
@@ -30,4 +35,17 @@ test('an experiment that wipes a node runs only with its name', async () => {
     err: expect.stringContaining(`--confirm "${name}"`),
   });
   expect((await lab.during('wipe-replica', '--confirm', name)).out).toContain(`“${name}” ended`);
+}, 120_000);
+
+test('a subject that is known only when it is sent leads to its stream', async () => {
+  const { cli } = lab;
+  await cli.json('stream', 'add', 'JOBS', '--subjects', 'jobs.eu.*', '--replicas', '3');
+  const file = join(cli.workspace, 'job.yaml');
+  const ask = '{subject: $JS.API.STREAM.INFO.ROUTES, how: request, keep: {to: answer.config.description}}';
+  await cli.json('stream', 'add', 'ROUTES', '--subjects', 'routes', '--description', 'jobs.eu.1');
+  writeFileSync(file, `jetlab: request\nsteps:\n- ${ask}\n- {subject: '{{to}}', timeout: 1s}\n`);
+
+  const { out } = await cli.run('request', 'run', file, '--during', 'r1-kill');
+
+  expect(out.match(/(?<=They hit n\d, the leader of )\w+/g)).toEqual(['JOBS']);
 }, 120_000);

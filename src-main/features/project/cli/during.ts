@@ -9,9 +9,10 @@ import type { ExperimentRun } from '#domain/experiment/experiment.ts';
 import type { Injection } from '#domain/lab/fault.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
+import type { RequestOutcome } from '../model/request/outcome.ts';
 import type { RequestFile } from '../model/request/request-file.ts';
+import { isNamedBy, isReachedBy, patternOf } from '../model/request/used-streams.ts';
 import { callOther, valueOfOther } from '../service/call-other.ts';
 
 /** The pause after a round that failed. A refusal comes at once, so an outage would give thousands of equal results. */
@@ -38,14 +39,14 @@ export interface ExperimentEnd extends Pick<ExperimentRun, 'name' | 'verdict' | 
  * Runs an experiment, and calls `round` repeatedly until it ends. First moves the leaders of the requests' streams and
  * those of the experiment to one node, so that a fault on "the leader" hits them all.
  *
- * @param round resolves with whether all requests were as expected
+ * @param round sends each request once. The first round comes before the experiment, and shows which streams they use
  */
 export async function duringExperiment(
   lab: Lab,
   cli: Cli,
   { experiment, confirm }: { experiment: string; confirm: string | undefined },
   requests: readonly RequestFile[],
-  round: () => Promise<boolean>,
+  round: () => Promise<RequestOutcome[]>,
 ): Promise<ExperimentEnd> {
   const file = /\.ya?ml$/i.test(experiment) ? experiment : `${experiment}.yaml`;
   const { text } = existsSync(file)
@@ -53,16 +54,27 @@ export async function duringExperiment(
     : await callOther<{ text: string }>(lab.host, 'experiment.read', { file, from: 'catalogue' });
   await callOther(lab.host, 'experiment.checkStart', { text, confirm });
   await pollLab(lab, cli);
-  const used = (await valueOf(lab, 'stream.list', null)).filter((stream) => isUsed(stream, requests));
-  const written = used.map(({ name }) => name);
-  await confirmExperiment(lab, cli, { text, confirm }, written);
+  const all = await valueOf(lab, 'stream.list', null);
+  const confirmFor = (written: readonly StreamSummary[]) =>
+    confirmExperiment(
+      lab,
+      cli,
+      { text, confirm },
+      written.map(({ name }) => name),
+    );
+  const named = all.filter((stream) => isNamedBy(stream, requests));
+  await confirmFor(named);
+  const first = await round();
+  const used = all.filter((stream) => named.includes(stream) || isReachedBy(stream, first));
+  if (used.some((stream) => !named.includes(stream) && stream.storage === 'memory' && stream.messages === 0))
+    await confirmFor(used);
   const consumers = await consumerLeaders(lab, requests);
   const leader = commonNode(used, consumers);
   const streams = await moveLeaders(lab, used, leader);
   const startedAt = Date.now();
   const faults = new Map<string, Injection>();
-  const stop = lab.host.watch('fault.injections', null, (all) => {
-    for (const fault of all) if (fault.startedAt >= startedAt) faults.set(fault.id, fault);
+  const stop = lab.host.watch('fault.injections', null, (active) => {
+    for (const fault of active) if (fault.startedAt >= startedAt) faults.set(fault.id, fault);
   });
   const { runId } = await callOther<{ runId: string }>(lab.host, 'experiment.start', { text, leader, confirm });
   let isOver = false;
@@ -78,8 +90,11 @@ export async function duringExperiment(
     // Ignore the error, because the experiment may just have ended by itself.
     await callOther(lab.host, 'experiment.stop', null).catch(() => undefined);
   });
+  const later = new Set<StreamSummary>();
   do {
-    if (!(await round())) await delay(RETRY_MS);
+    const outcomes = await round();
+    for (const stream of all) if (!used.includes(stream) && isReachedBy(stream, outcomes)) later.add(stream);
+    if (outcomes.some(({ isMet }) => !isMet)) await delay(RETRY_MS);
   } while (!isOver && !isInterrupted);
   const { name, verdict, steps, findings, failure } = (await Promise.race([over, lab.lost]).finally(stop)).run;
   const nodes = new Set([...faults.values()].flatMap((fault) => fault.nodes));
@@ -97,7 +112,7 @@ export async function duringExperiment(
     isInterrupted,
     faults: [...faults.values()].map(({ title }) => title),
     hasLinkFault: [...faults.values()].some(({ recipe }) => recipe.kind.startsWith('link.')),
-    streams: streams.map(withHit),
+    streams: [...streams, ...Array.from(later, (one) => ({ name: one.name, leader: one.leader }))].map(withHit),
     consumers: consumers.map(withHit),
   };
 }
@@ -138,27 +153,4 @@ async function consumerLeaders({ host }: Lab, requests: readonly RequestFile[]) 
     }
   });
   return (await Promise.all(leaders)).flat();
-}
-
-function isUsed({ name, subjects }: { name: string; subjects: string[] }, requests: readonly RequestFile[]): boolean {
-  return requests.some(({ steps, variables }) =>
-    steps.some(({ subject, expect }) => {
-      const pattern = patternOf(subject, variables);
-      const named = [
-        ...[...(expect?.stored ?? []), ...(expect?.consumers ?? [])].map(({ stream }) => stream),
-        ...(expect?.keys ?? []).map(({ bucket }) => `KV_${bucket}`),
-      ];
-      return named.includes(name) || subjects.some((own) => subjectsCollide(own, pattern));
-    }),
-  );
-}
-
-/** Fills the variables into a subject. A token whose value is known only when the request is sent becomes `*`. */
-function patternOf(subject: string, variables: RequestFile['variables']): string {
-  return subject
-    .replaceAll(/\{\{\s*([^{}\s]*)\s*\}\}/g, (field, name: string) => {
-      const value = variables[name];
-      return typeof value === 'string' || typeof value === 'number' ? String(value) : field;
-    })
-    .replaceAll(/[^.]*\{\{[^{}]*\}\}[^.]*/g, '*');
 }

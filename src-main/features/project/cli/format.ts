@@ -82,7 +82,10 @@ export function describeHits({ streams, consumers }: ExperimentEnd): { text: str
       text: isHit ? `They hit ${isOnlyLinks ? 'one or more links of ' : ''}${leader}, the leader of ${name}.` : missed,
     };
   });
-  const unaimed = { text: 'The requests use no stream, so the faults were not aimed at them.', isHit: false };
+  const unaimed = {
+    text: 'Jetlab found no stream that the requests use, so the faults were not aimed at them.',
+    isHit: false,
+  };
   return streams.length === 0 ? [...hits, unaimed] : hits;
 }
 

@@ -163,7 +163,7 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
     const round = async () => {
       const sent = await sendAll(lab, requests, sends, (one) => report.add(one));
       all.push(...sent);
-      return sent.every(({ outcome }) => outcome.isMet);
+      return sent.map(({ outcome }) => outcome);
     };
     const end = await duringExperiment(
       lab,

@@ -132,6 +132,12 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
   }
   if (is === 'stream') {
     const name = String(config['name'] ?? '');
+    for (const field of at < 0 ? ['republish', 'subject_transform'] : []) {
+      const { src, dest } = fields(config[field]);
+      if (!(field in config) || (src && dest)) continue;
+      problems.push(`${field}, because the nats command refuses it without both a source and a destination`);
+      delete config[field];
+    }
     return { name, config: { ...withoutUnstated(is, config, defaults), name }, problems, defaults };
   }
   // `nats` defaults to the ack policy `none` for a push consumer (natscli, consumer_command.go), and for a `--config`
