@@ -370,3 +370,31 @@ test('the lists keep what was only on a dead node', async () => {
     await shows(/ORDERS has retention limits/, 'why', 'message', 'ORDERS', '1');
   }
 });
+
+test.each([
+  ['GROUPS', { queue: 'b' }, '2 queue groups'],
+  ['MIXED', {}, '1 queue group (a) and 1 subscriber outside'],
+])('%s: those who each get every message of a push consumer are named', async (name, second, receivers) => {
+  const subject = `to.${name}`;
+  await fill(name, {}, 'a');
+  await manager.consumers.add(name, {
+    durable_name: 'p',
+    ack_policy: 'none',
+    deliver_subject: subject,
+    deliver_group: 'a',
+  });
+  const subscribers = [connection.subscribe(subject, { queue: 'a' }), connection.subscribe(subject, second)];
+
+  const answer = await lab.run('why', `${name}/p`);
+  for (const subscriber of subscribers) subscriber.unsubscribe();
+
+  expect(answer).toMatchObject({ code: 10, out: expect.stringContaining(`${subject} has ${receivers}`) });
+});
+
+test('the answer about a stream warns of a pause that outlasts its messages', async () => {
+  await fill('SHORT', { max_age: 600e9, retention: 'workqueue' }, 'a');
+  await manager.consumers.add('SHORT', { durable_name: 'w', ack_policy: 'explicit' });
+  await manager.consumers.pause('SHORT', 'w', new Date(Date.now() + 3_600_000));
+
+  expect(await lab.run('why', 'SHORT')).toMatchObject({ code: 10, out: expect.stringContaining('w is paused for') });
+});

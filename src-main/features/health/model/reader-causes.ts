@@ -66,6 +66,7 @@ export function readerBalance(context: StreamCase): Figure[] {
         const { repeats, unread } = reader.tally;
         const parts = [
           !reader.config.durable_name && 'ephemeral',
+          reader.figures.paused && 'paused',
           formatCountOf(delivered.consumer_seq, 'delivery', 'deliveries'),
           repeats > 0 && `at least ${formatCount(repeats)} repeated by its counters`,
           `${formatCount(open)} without an ack`,

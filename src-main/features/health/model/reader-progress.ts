@@ -1,6 +1,7 @@
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
+import { reachesMaxAge } from '#features/diagnosis/model/expiry.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { timeOf } from '#features/diagnosis/model/format.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
@@ -12,6 +13,7 @@ export const ACTIVE_MS = 60_000;
 
 /** The diagnosis rules that find the consumers of a stream that stand still or fall behind. */
 export const PROGRESS_RULES: readonly Rule<StreamCase>[] = [
+  ofReaders('stream.pause-outlasts', 'It never gets a message that expires during the pause.', describeLongPause),
   standstill('stream.consumer-stalled', 'warning'),
   standstill('stream.consumer-idle', 'info'),
   {
@@ -37,6 +39,14 @@ export const PROGRESS_RULES: readonly Rule<StreamCase>[] = [
 /** With another retention, the rule `stream.held` reports the consumers that have not finished their messages. */
 function hasLimitsRetention({ stream }: StreamCase): boolean {
   return (stream.config.retention ?? 'limits') === 'limits';
+}
+
+/** Describes a pause that ends after `max_age` has deleted a waiting message. */
+function describeLongPause({ name, figures, nextAt }: StreamReader, { stream, now }: StreamCase): string | null {
+  const { paused, pauseRemainingMs: left, num_pending: pending } = figures;
+  if (!paused || left === null || pending === 0 || !reachesMaxAge(stream.config, now + left - (nextAt ?? now)))
+    return null;
+  return `${name} is paused for another ${formatUptime(left)}. Before then, max_age can delete messages that wait for it.`;
 }
 
 /** Describes messages that stayed without an ack between the samples, unless `standstill` reports the consumer. */

@@ -450,3 +450,18 @@ test('a pinned client that has left is named', async () => {
 
   expect(said(await whyConsumer('LEFT'))).toContain('one pinned client only. 2 messages wait');
 });
+
+test('a consumer of a rare subject is not warned while its message is far from the limit', async () => {
+  await make('RARE', { max_age: nanos(600_000), max_msgs: 3_000 }, { filter_subject: 'RARE.b' }, 0);
+  for (let count = 0; count < 3_100; count += 1) lab.connection.publish('RARE.a');
+  const publisher = setInterval(() => lab.connection.publish('RARE.a'), 20);
+  await until(
+    'the stream has rolled for a while',
+    async () => (await lab.manager.streams.info('RARE')).state.last_seq > 3_300,
+  );
+  await lab.connection.request('RARE.b');
+
+  const verdict = await whyConsumer('RARE').finally(() => clearInterval(publisher));
+
+  expect(warnings(verdict)).not.toContain('consumer.missed');
+});

@@ -177,7 +177,8 @@ async function nextMessageTimes(
   const lags = ({ name, figures }: ConsumerDetail): boolean => {
     const first = before.get(name);
     if (first === undefined || figures.num_pending === 0) return false;
-    return figures.delivered.consumer_seq === first.delivered.consumer_seq || figures.num_pending > first.num_pending;
+    const deliveries = figures.delivered.consumer_seq - first.delivered.consumer_seq;
+    return figures.num_pending > Math.min(deliveries, first.num_pending);
   };
   const times = consumers
     .filter(lags)

@@ -1,9 +1,11 @@
 import type { Figure } from '#domain/check-result.ts';
 import { compareVersions } from '#domain/config/config-field.ts';
+import { formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { NextDelivery } from '#features/consumer/model/next-delivery.ts';
 import { backgroundFacts, backgroundGaps, hasWholeHistory, storedTwice } from '../background.ts';
 import { consumerBalance } from '../balance/consumer-balance.ts';
+import { nameOfClient } from '../clients.ts';
 import { damaged, unreadable } from '../damaged.ts';
 import { memoryLost, wiped } from '../emptied.ts';
 import type { Finding, Verdict } from '../finding.ts';
@@ -222,6 +224,7 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
     facts: [
       { label: 'Consumer', value: consumerSettings(config) },
       ...creation(context),
+      ...receivers(context),
       ...(flow ? [{ label: 'Stream', value: streamSettings(flow.config) }] : []),
       ...(background ? backgroundFacts(background, now) : []),
     ],
@@ -238,6 +241,16 @@ function creation({ created, background, now }: ConsumerCase): Figure[] {
   if (created === null || hasWholeHistory(background)) return [];
   const value = `${ago(created, now)}; the counters have nothing of an earlier consumer of this name`;
   return [{ label: 'Created', value }];
+}
+
+/** Names all who subscribe to the deliver subject of a push consumer, also with a wildcard. */
+function receivers({ config, listeners }: ConsumerCase): Figure[] {
+  const clients = (listeners ?? [])
+    .filter(({ name }) => !name?.startsWith('jetlab-'))
+    .map((one) => `${nameOfClient(one)} on ${one.subject}${one.queue === null ? '' : `, queue group ${one.queue}`}`);
+  return config.deliver_subject && clients.length > 0
+    ? [{ label: 'Deliver subject', value: formatFew(clients, 3) }]
+    : [];
 }
 
 /**

@@ -76,6 +76,13 @@ function isFree({ background }: ConsumerCase, filter: string): boolean {
   return areKnown && !otherFilters.some((other) => subjectsCollide(other.filter, filter));
 }
 
+/** Names the subjects that resemble a filter, after a space. One with a wildcard is from the stream's settings. */
+function describeNearest(nearest: readonly string[]): string {
+  const literal = nearest.filter((subject) => !hasWildcard(subject));
+  if (literal.length > 0) return ` The stream has ${literal.join(', ')}.`;
+  return nearest.length === 0 ? '' : ` The stream takes ${nearest.join(', ')}.`;
+}
+
 export const matchesNothing: Rule<ConsumerCase> = {
   code: 'consumer.matches-nothing',
   isFor: (context) =>
@@ -89,7 +96,7 @@ export const matchesNothing: Rule<ConsumerCase> = {
       return ruledOut('Its filter matches a stored message.', { sequence: context.newest.seq });
     if (context.isMatched === true) return null;
     const canMatch = mayMatch(context) !== false;
-    const near = context.nearest.length === 0 ? '' : ` The stream has ${context.nearest.join(', ')}.`;
+    const near = describeNearest(context.nearest);
     // The balance shows a later sample, so the count of a changing stream would contradict it.
     const counted = context.flow && hasChanged(context.flow) ? 'messages' : messages(stored);
     const named = own.join(', ');
@@ -150,7 +157,7 @@ export const idleFilter: Rule<ConsumerCase> = {
       .filter(({ nearest, isDead }) => isDead || nearest.length > 0);
     if (suspects.length === 0) return null;
     const sentences = suspects.map(({ filter, nearest, isDead }) => {
-      const near = nearest.length === 0 ? '' : ` The stream has ${nearest.join(', ')}.`;
+      const near = describeNearest(nearest);
       return `No ${isDead ? `message that a client publishes to ${stream} now can match` : `message stored in ${stream} matches`} its filter ${filter}.${near}`;
     });
     const isDivided = suspects.every(({ filter, nearest }) => siblingsOf(context, [filter], nearest).length > 0);

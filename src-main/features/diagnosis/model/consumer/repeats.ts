@@ -1,5 +1,5 @@
 import { notChecked } from '#domain/check-result.ts';
-import { formatCount, formatFew } from '#domain/text/count.ts';
+import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
 import { describeMovedBack, describeRepeats, isMovedBack, MOVED_BACK_EFFECT, type Tally } from '../balance/tally.ts';
 import { formatHeard, nameOfClient } from '../clients.ts';
@@ -7,7 +7,7 @@ import type { Finding } from '../finding.ts';
 import { advice, duration, messages } from '../format.ts';
 import { inParallel, withLongerWait } from '../risks.ts';
 import type { Rule } from '../rule.ts';
-import { isPush, lastStartOver, tally, type ConsumerCase } from './case.ts';
+import { isPush, lastStartOver, subscribers, tally, type ConsumerCase } from './case.ts';
 import { blocking, repeatsMeanwhile } from './facts.ts';
 import { lastDelivered, untilMaxDeliver } from './last-delivery.ts';
 import { createAgain, endWithTerm } from './remedies.ts';
@@ -208,27 +208,33 @@ export const sharedSubject: Rule<ConsumerCase> = {
 };
 
 /**
- * Finds a push consumer whose deliver subject has several subscribers outside a queue group. Each of them gets every
- * message, but the server counts one delivery.
+ * Finds a push consumer whose deliver subject has several queue groups or subscribers outside one. Each of them gets
+ * every message, but the server counts one delivery.
  */
 export const fannedOut: Rule<ConsumerCase> = {
   code: 'consumer.several-subscribers',
   isAside: true,
-  judge({ config, listeners }) {
-    const { deliver_subject: subject } = config;
-    const plain = (listeners ?? []).filter(
-      (client) => client.subject === subject && client.queue === null && !client.name?.startsWith('jetlab-'),
-    );
-    if (plain.length < 2) return null;
+  judge(context) {
+    const { config } = context;
+    const clients = subscribers(context).filter(({ name }) => !name?.startsWith('jetlab-'));
+    const plain = clients.filter(({ queue }) => queue === null).map(nameOfClient);
+    const groups = [...new Set(clients.flatMap(({ queue }) => queue ?? []))];
+    if (plain.length + groups.length < 2 || context.second.push_bound === false) return null;
+    const receivers = [
+      groups.length > 0 && `${formatCountOf(groups.length, 'queue group')} (${formatFew(groups)})`,
+      plain.length > 0 && `${formatCountOf(plain.length, 'subscriber')} outside a queue group: ${formatFew(plain)}`,
+    ];
     return {
       severity: 'warning',
-      cause: `${subject} has ${formatCount(plain.length)} subscribers outside a queue group: ${formatFew(plain.map(nameOfClient))}.`,
+      cause: `${config.deliver_subject} has ${receivers.filter(Boolean).join(' and ')}.`,
       evidence: [],
       effect: 'Each of them gets each message, and the counters show one delivery.',
       ways: [
         advice(
           inParallel(
-            'To share the work, use a pull consumer, or a consumer with a deliver_group that the clients join',
+            config.deliver_group
+              ? `To share the work, let all clients join the queue group ${config.deliver_group}`
+              : 'To share the work, use a pull consumer, or a consumer with a deliver_group that the clients join',
             config,
           ),
         ),

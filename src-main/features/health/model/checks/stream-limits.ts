@@ -29,7 +29,9 @@ export const streamLimits: Check = {
     const judgement = nearLimit(
       name,
       [
-        ...(refuses ? sizes(`At the limit it refuses new messages.${describeReplacing(config)}`) : []),
+        ...(refuses
+          ? sizes(`It refuses each message that would take it past the limit.${describeReplacing(config)}`)
+          : []),
         {
           of: 'max_consumers',
           used: state.consumer_count,
