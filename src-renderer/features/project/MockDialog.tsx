@@ -23,8 +23,8 @@ export function MockDialog({ path, isFile, onClose }: MockDialogProps) {
   const { drafts, change, drop } = useMockDrafts();
   const draft = drafts[path];
   const [refusals, setRefusals] = useState(0);
-  // Read the file again after a refused save, because another program may have changed it.
-  const read = useAnswer('mock.read', isFile ? { path } : undefined, { again: refusals });
+  // Read the file again after a refused save, because another program may have changed or created it.
+  const read = useAnswer('mock.read', isFile || refusals > 0 ? { path } : undefined, { again: refusals });
   const text = draft?.text ?? read.answer?.text ?? null;
   const base = draft ? draft.base : read.answer;
   const checked = useAnswer('mock.check', text === null ? undefined : { text }, { quietMs: CHECK_AFTER_MS });

@@ -31,7 +31,7 @@ export function DiffView({ label, before, after, beforeTitle, afterTitle }: Diff
   return (
     <section className="fill-column" aria-label={label}>
       <p className={styles.summary} role="status">
-        {changes === 0 ? 'No difference' : `${counted(changes, 'line')} differ`}
+        {changes === 0 ? 'No difference' : `${counted(changes, 'line')} ${changes === 1 ? 'differs' : 'differ'}`}
         {!exact && ', too many to compare line by line'}
         {(folded || whole) && (
           <Button size="sm" variant="quiet" onPress={() => setWhole(!whole)}>

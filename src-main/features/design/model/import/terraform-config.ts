@@ -7,6 +7,8 @@ type OnWildcard = (subject: string, written: string) => void;
 
 const NAMES = new Set(['stream_id', 'name', 'durable_name']);
 const SUBJECTS = new Set(['subjects', 'filter_subject', 'filter_subjects']);
+/** The blocks that Terraform reads, and not its provider. */
+const OF_TERRAFORM = new Set(['lifecycle', 'timeouts']);
 /** The fields that decide whether the provider ignores other fields. */
 const DECIDING = new Set(['delivery_subject', 'placement_cluster', 'mirror', 'republish_source']);
 
@@ -23,7 +25,7 @@ export function configOf(
   onWildcard: OnWildcard,
 ): ToolConfig {
   const { count: _count, for_each: _each, provider: _provider, depends_on: _after, ...given } = block.attributes(own);
-  const inner = block.blocks.filter(({ type }) => type !== 'lifecycle' && type !== 'timeouts');
+  const inner = block.blocks.filter(({ type }) => !OF_TERRAFORM.has(type));
   const known: Record<string, unknown> = {};
   const open = new Map<string, string>();
   for (const [field, value] of Object.entries({ ...given, ...valuesOf(inner, own) })) {
@@ -37,7 +39,8 @@ export function configOf(
     }
   }
   const read = readTerraform(kind, known);
-  const problems = [...read.problems, ...open.values()];
+  const unused = block.blocks.flatMap(({ type }) => (OF_TERRAFORM.has(type) ? `the block ${type}` : []));
+  const problems = [...read.problems, ...open.values(), ...unused];
   const isCertain = ![...open.keys()].some((field) => DECIDING.has(field));
   return { ...read, config: isCertain ? withoutIgnored('the provider', read.config, problems) : read.config, problems };
 }
