@@ -34,6 +34,9 @@ export interface GivenUp {
   unknown: string | null;
 }
 
+const FLOOR_BEHIND =
+  'Its ack floor is behind its deliveries although none is in flight, as after max_deliver, but the server counts no such message.';
+
 /**
  * Estimates how many messages have reached a consumer's `max_deliver`. The stream sequences of its ack floor and of its
  * last delivery cannot show this, because they also advance over messages that do not match its filter.
@@ -48,16 +51,20 @@ export function givenUp(
   const none = { least: 0, most: 0, unknown: null };
   const deliveries = delivered?.consumer_seq ?? 0;
   if (config.ack_policy === 'none' || deliveries === 0) return none;
+  const isGap = inFlight === 0 && deliveries > (floor?.consumer_seq ?? 0);
   if (config.max_deliver === 1) {
-    const isGap = inFlight === 0 && deliveries > (floor?.consumer_seq ?? 0);
     // A reset sets the delivery count back to 0. If there are more advisories than finished deliveries, some are from
     // before a reset, so ignore them.
     const reported = observed > deliveries - inFlight ? 0 : observed;
     const unknown = 'With max_deliver 1, no server counts the messages that a consumer gave up.';
     return { least: Math.max(reported, isGap ? 1 : 0), most: null, unknown };
   }
+  const { max_deliver: most = -1 } = config;
+  // A restore loses `num_redelivered`, and keeps the ack floor.
+  if (isGap && redelivered === 0 && most > 0 && deliveries - (floor?.consumer_seq ?? deliveries) >= most)
+    return { least: 0, most: null, unknown: FLOOR_BEHIND };
   const min = Math.max(0, redelivered - inFlight);
-  if (redelivered === 0 || inFlight === 0 || (config.max_deliver ?? -1) <= 0) return { ...none, least: min, most: min };
+  if (redelivered === 0 || inFlight === 0 || most <= 0) return { ...none, least: min, most: min };
   const unknown = `${formatCountOf(redelivered, 'message')} had several deliveries, and no server tells which of them are in flight.`;
   return { least: min, most: redelivered, unknown };
 }

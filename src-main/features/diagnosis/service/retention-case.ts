@@ -51,6 +51,9 @@ export async function retentionCase(
   const { config, state } = info;
   const { subject, time, headers } = message;
   const marker = markerHeader(stream, headers);
+  const isSchedule = config.allow_msg_schedules === true && headers.some(([name]) => name === 'Nats-Schedule');
+  const isOverwritten =
+    isSchedule && (await readFromLeader(account, stream, { seq: seq + 1, next_by_subj: subject })) !== null;
   const listing = findConsumers(account, stream);
   // With `limits` retention, consumers do not affect how long the message stays, so wait only briefly for their list.
   const found = await ((config.retention ?? 'limits') === 'limits'
@@ -59,7 +62,7 @@ export async function retentionCase(
   return {
     config,
     state,
-    message: { seq, subject, at: Date.parse(time), headers: serverHeaders(headers, null), marker },
+    message: { seq, subject, at: Date.parse(time), headers: serverHeaders(headers, null), marker, isOverwritten },
     older: state.deleted === 0 || seq === state.first_seq ? seq - state.first_seq : null,
     onSubject: (config.max_msgs_per_subject ?? -1) > 0 ? await onSubject(account, stream, { seq, subject }) : null,
     readers: await Promise.all((found?.infos ?? []).map((item) => readerOf(target, consumerDetail(item), seq))),

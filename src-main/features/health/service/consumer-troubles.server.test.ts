@@ -1,5 +1,5 @@
 import { type JsMsg, type StreamConfig } from '@nats-io/jetstream';
-import { nanos } from '@nats-io/transport-node';
+import { headers, nanos } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { ackAll, commands, on, row, said, troubleLab, warnings } from './testing/trouble-lab.ts';
@@ -464,4 +464,17 @@ test('a consumer of a rare subject is not warned while its message is far from t
   const verdict = await whyConsumer('RARE').finally(() => clearInterval(publisher));
 
   expect(warnings(verdict)).not.toContain('consumer.missed');
+});
+
+test('a schedule that a later message has ended is not said to fire', async () => {
+  await make('ENDED', { allow_msg_schedules: true }, { filter_subject: 'ENDED.to' }, 0);
+  const schedule = headers();
+  schedule.set('Nats-Schedule', `@at ${new Date(Date.now() + 3_600_000).toISOString()}`);
+  schedule.set('Nats-Schedule-Target', 'ENDED.to');
+  const ends = async () => (await lab.core.call('doctor.message', { stream: 'ENDED', seq: 1 })).ends.map(({ by }) => by);
+
+  await lab.connection.request('ENDED.at', '', { headers: schedule, timeout: 5_000 });
+  expect(await ends()).toContain('schedule');
+  await lab.connection.request('ENDED.at');
+  expect(await ends()).not.toContain('schedule');
 });

@@ -23,7 +23,11 @@ export const gaveUp: Rule<ConsumerCase> = {
     if (gone.least === 0) {
       const because = gone.unknown?.replace(/^\w/, (first) => first.toLowerCase()).replace(/\.$/, '');
       if (because !== undefined) return notChecked('Whether it has given up messages', because);
-      return mayHaveForgotten(context) ? notChecked('Whether it gave up messages that are gone', FORGETS) : null;
+      if (mayHaveForgotten(context)) return notChecked('Whether it gave up messages that are gone', FORGETS);
+      const { max_deliver: most = -1 } = context.config;
+      return most > 0 && tally(context).repeats >= most - 1
+        ? notChecked('Whether it gave up messages earlier', 'a server forgets those when the stream is restored')
+        : null;
     }
     const { givenUpSeqs: seqs = [] } = context;
     return {

@@ -12,10 +12,11 @@ export const scheduled: Rule<ConsumerCase> = {
   judge({ stream, schedules = [] }) {
     if (schedules === null) return notChecked('The schedules of the stream', 'they could not all be read');
     if (schedules.length === 0) return null;
+    const losses = schedules.flatMap(({ subject, loss }) => (loss ? { label: subject, value: loss.text } : []));
     return {
       severity: schedules.some(({ loss }) => loss !== null && loss.severity !== 'info') ? 'warning' : 'info',
       cause: `${stream} has ${formatCountOf(schedules.length, 'schedule')} with a target that the consumer reads.`,
-      evidence: scheduleFacts(schedules),
+      evidence: [...scheduleFacts(schedules), ...losses.slice(0, 1)],
       effect: 'A schedule puts a message on its target each time it fires, and none before.',
       ways: [command('List the schedules', 'schedule', 'list', stream)],
     };

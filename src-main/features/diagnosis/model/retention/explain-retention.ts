@@ -1,6 +1,7 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
+import { OVERWRITTEN } from '#features/message/model/schedule-loss.ts';
 import { duration, messages, moment } from '../format.ts';
 import { INTEREST_MAY_DELETE } from '../given-up-remedies.ts';
 import { ttlSeconds } from '../publish/server-headers.ts';
@@ -18,6 +19,8 @@ export interface RetentionCase {
     headers: Readonly<Record<string, string>>;
     /** For a delete marker: the header that makes it one, with its value. */
     marker?: string | undefined;
+    /** For a schedule: whether its subject has a later message. */
+    isOverwritten?: boolean;
   };
   /** The number of older messages in the stream; `null` if not counted. */
   older: number | null;
@@ -65,11 +68,13 @@ export function explainRetention(retentionCase: RetentionCase): Retention {
 }
 
 /** Says if the message is a delete marker or a schedule, which users can mistake for data. */
-function describeKind({ config, message: { headers, marker } }: RetentionCase): string[] {
+function describeKind({ config, message: { headers, marker, isOverwritten } }: RetentionCase): string[] {
   if (marker !== undefined) return [`It is a delete marker (${marker}).`];
   const { 'Nats-Schedule': schedule, 'Nats-Schedule-Target': target } = headers;
   return config.allow_msg_schedules === true && schedule && target
-    ? [`It was stored as a schedule (${schedule}) with the target ${target}.`]
+    ? [
+        `It was stored as a schedule (${schedule}) with the target ${target}.${isOverwritten ? ` ${OVERWRITTEN.text}` : ''}`,
+      ]
     : [];
 }
 
@@ -153,7 +158,8 @@ function* byTime({ config, message, now }: RetentionCase): Generator<End> {
     yield { by: 'max-age', at: null, after: null, text };
   }
   const due = config.allow_msg_schedules === true ? /^@at (.+)$/.exec(headers['Nats-Schedule'] ?? '')?.[1] : undefined;
-  if (due !== undefined) yield inTime('schedule', Date.parse(due), now, 'it is due, and the stream publishes it');
+  if (due !== undefined && !message.isOverwritten)
+    yield inTime('schedule', Date.parse(due), now, 'it is due, and the stream publishes it');
 }
 
 /** A server can act this long after the due time, or its clock can differ by as much, without being late. */

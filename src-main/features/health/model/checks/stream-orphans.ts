@@ -39,6 +39,10 @@ export const streamOrphans: Check = {
     });
     if (mayWantOldest)
       return awaited >= state.messages ? passes({ messages: state.messages, 'Pending or in flight': awaited }) : BUSY;
+    if (config.allow_msg_schedules === true)
+      return inconclusive(
+        'the messages that no consumer takes may be schedules; the diagnosis of the stream reads them',
+      );
     // Check that no consumer has acked recently. Consumers are not polled at the same moment as their stream, so on a
     // busy queue they can wrongly seem to have skipped its oldest message.
     const isQuiet = reported.every(
