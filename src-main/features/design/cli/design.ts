@@ -64,6 +64,8 @@ export function designCommand(design: Command, cli: () => Cli): void {
             style,
           ),
         );
+        if (compared.steps.length === 0 && !cli().out.isJson)
+          cli().out.remark('Settings that the design leaves out were not compared.');
         // Exit with failure only if applying the design would change something, or if a subject mapping keeps messages
         // from reaching their stream. Items that exist only on the servers do not count, because applying would keep
         // them.
