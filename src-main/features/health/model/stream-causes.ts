@@ -5,6 +5,7 @@ import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import {
   countSequences,
+  deletingLimits,
   limitsAtWork,
   removersOf,
   startOf,
@@ -221,7 +222,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         consumers.every(({ tally }) => tally.takesAll && tally.unread + tally.repeats === 0);
       // A sealed stream deletes nothing any more.
       if (limits.length === 0 || isConsumed || config.sealed === true) return null;
-      const isSurprise = config.discard === 'new' && limits.some((limit) => limit.startsWith('max_msgs_per_subject'));
+      const isSurprise = config.discard === 'new' && deletingLimits(flow, now).includes('max_msgs_per_subject');
       return {
         // Only `info`, because it may be intended. `stream.unread` warns if a consumer has missed a message.
         severity: 'info',

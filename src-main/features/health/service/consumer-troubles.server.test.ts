@@ -471,7 +471,8 @@ test('a schedule that a later message has ended is not said to fire', async () =
   const schedule = headers();
   schedule.set('Nats-Schedule', `@at ${new Date(Date.now() + 3_600_000).toISOString()}`);
   schedule.set('Nats-Schedule-Target', 'ENDED.to');
-  const ends = async () => (await lab.core.call('doctor.message', { stream: 'ENDED', seq: 1 })).ends.map(({ by }) => by);
+  const ends = async () =>
+    (await lab.core.call('doctor.message', { stream: 'ENDED', seq: 1 })).ends.map(({ by }) => by);
 
   await lab.connection.request('ENDED.at', '', { headers: schedule, timeout: 5_000 });
   expect(await ends()).toContain('schedule');

@@ -4,9 +4,7 @@ import { isJetlabError } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { Host, InputOf, OutputOf } from '#features/contracts.ts';
 import { formatMisfit } from '../model/format-schema.ts';
-
-/** The largest payload to validate. Larger ones do not fit into one call to the host. */
-const MAX_BYTES = 600_000;
+import { MAX_CHECKED_BYTES, TOO_LARGE_TO_CHECK } from '../model/payload-schema.ts';
 
 interface Outgoing {
   subject: string;
@@ -33,13 +31,11 @@ export async function describeMisfit(
   { host }: Lab,
   { subject, bytes, hasFields = false }: Outgoing,
 ): Promise<string | null> {
-  const isLarge = bytes.length > MAX_BYTES;
+  const isLarge = bytes.length > MAX_CHECKED_BYTES;
   // A stand-in for a large payload still shows whether the subject has a schema.
   const source = { at: 'inline', base64: isLarge ? btoa('{}') : bytes.toString('base64') } as const;
   const verdict = await checkPayload(host, { subject, source, hasFields });
-  return formatMisfit(
-    verdict && isLarge ? { ...verdict, unchecked: `it is larger than ${MAX_BYTES / 1_000} kB` } : verdict,
-  );
+  return formatMisfit(verdict && isLarge ? { ...verdict, unchecked: TOO_LARGE_TO_CHECK } : verdict);
 }
 
 /**

@@ -87,13 +87,27 @@ export function countSequences({ first_seq: first, last_seq: last, messages }: S
   return { came, gone: came - messages, between };
 }
 
+/** A setting by which a stream deletes messages, read or not. */
+export type DeletingLimit = 'max_msgs' | 'max_bytes' | 'max_msgs_per_subject' | 'max_age';
+
+/** Formats a limit with its value: `max_msgs 5`. */
+export function formatLimit(config: StreamState['config'], limit: DeletingLimit): string {
+  const format = limit === 'max_age' ? duration : limit === 'max_bytes' ? writeBytes : formatCount;
+  return `${limit} ${format(config[limit] ?? 0)}`;
+}
+
+/** Like `deletingLimits`, each with its value. */
+export function limitsAtWork(flow: StreamState, now: number): string[] {
+  return deletingLimits(flow, now).map((limit) => formatLimit(flow.config, limit));
+}
+
 /**
- * Returns the limits that may have removed messages by now, each formatted like `max_msgs 5`. No server records why it
- * removed a message, so a purge or a deletion can always be the true reason.
+ * Returns the limits that may have removed messages by now. No server records why it removed a message,
+ * so a purge or a deletion can always be the true reason.
  *
  * @param isInterior set to ask only about a message that is newer than the oldest stored one
  */
-export function limitsAtWork(flow: StreamState, now: number, isInterior = false): string[] {
+export function deletingLimits(flow: StreamState, now: number, isInterior = false): DeletingLimit[] {
   const { config, second: state } = flow;
   const { max_msgs: count = -1, max_bytes: bytes = -1, max_msgs_per_subject: each = -1, max_age: age = 0 } = config;
   const { came, gone, between } = countSequences(state, startOfFlow(flow));
@@ -107,18 +121,19 @@ export function limitsAtWork(flow: StreamState, now: number, isInterior = false)
   // An older message with the TTL `never` stays, so then `max_age` can leave a gap too.
   const mayHaveExpired = isOldestGone || (gone > 0 && config.allow_msg_ttl === true);
   const isCopy = config.mirror != null;
-  return [
-    discardsOld && count > 0 && came > count && `max_msgs ${formatCount(count)}`,
+  const limits = [
+    discardsOld && count > 0 && came > count && 'max_msgs',
     discardsOld &&
       bytes > 0 &&
       state.bytes + gone * MAX_MESSAGE_BYTES > bytes &&
       (mayHaveShrunk ||
         state.messages === 0 ||
         state.bytes > Math.min(bytes * NEARLY_FULL, bytes - MAX_MESSAGE_BYTES)) &&
-      `max_bytes ${writeBytes(bytes)}`,
-    each > 0 && came > each && config.discard_new_per_subject !== true && `max_msgs_per_subject ${formatCount(each)}`,
-    mayHaveExpired && age > 0 && (isCopy || now - (beganAt(flow) ?? 0) >= age / 1e6) && `max_age ${duration(age)}`,
-  ].filter((limit) => limit !== false);
+      'max_bytes',
+    each > 0 && came > each && config.discard_new_per_subject !== true && 'max_msgs_per_subject',
+    mayHaveExpired && age > 0 && (isCopy || now - (beganAt(flow) ?? 0) >= age / 1e6) && 'max_age',
+  ] as const;
+  return limits.filter((limit) => limit !== false);
 }
 
 /** Lists everything in the stream's configuration that may have removed messages: limits, acks, TTLs and rollups. */

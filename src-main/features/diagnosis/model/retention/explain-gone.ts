@@ -3,7 +3,7 @@ import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { RecentChange } from '../background.ts';
-import { limitsAtWork } from '../balance/stream-balance.ts';
+import { deletingLimits, formatLimit, type DeletingLimit } from '../balance/stream-balance.ts';
 import { messages, timeOf } from '../format.ts';
 
 const REMOVALS = new Set<RecentChange['kind']>(['removal', 'wipe', 'memory-lost', 'damage']);
@@ -57,13 +57,14 @@ export function explainUnreadable({ config: { name }, state }: Pick<StreamDetail
  * older messages. That rules out `max_msgs` and `max_bytes`, which always delete the oldest message.
  */
 function automaticCauses({ config, state, created }: Stream, isInterior: boolean, now: number): string[] {
-  const withRemark = (limit: string): string => {
-    if (limit.startsWith('max_bytes')) return `${limit}, of which ${formatBytes(state.bytes)} are used`;
-    const isSurprise = limit.startsWith('max_msgs_per_subject') && config.discard === 'new';
+  const withRemark = (field: DeletingLimit): string => {
+    const limit = formatLimit(config, field);
+    if (field === 'max_bytes') return `${limit}, of which ${formatBytes(state.bytes)} are used`;
+    const isSurprise = field === 'max_msgs_per_subject' && config.discard === 'new';
     return isSurprise ? `${limit}, which discard new does not stop without discard_new_per_subject` : limit;
   };
   return [
-    ...limitsAtWork({ config, created: timeOf(created), second: state }, now, isInterior).map(withRemark),
+    ...deletingLimits({ config, created: timeOf(created), second: state }, now, isInterior).map(withRemark),
     config.allow_msg_ttl === true && 'a TTL of its own (allow_msg_ttl)',
     config.retention === 'workqueue' &&
       'retention workqueue, at its ack or term, or after a reset or a widened filter made its consumer skip it',

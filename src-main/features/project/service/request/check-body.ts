@@ -1,16 +1,13 @@
 import { Buffer } from 'node:buffer';
 import type { Host } from '#features/contracts.ts';
 import { schemaName } from '#features/message/model/format-schema.ts';
-import type { SchemaVerdict } from '#features/message/model/payload-schema.ts';
+import { MAX_CHECKED_BYTES, TOO_LARGE_TO_CHECK, type SchemaVerdict } from '#features/message/model/payload-schema.ts';
 import { describeTooLarge } from '#features/message/model/publish-draft.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { INEXACT } from '#features/message/service/payload/schema/decimal.ts';
 import { hasParts } from '../../model/request/json-value.ts';
 import { failed, judged, unchecked, type RequestCheck } from '../../model/request/outcome.ts';
 import type { RequestStep } from '../../model/request/request-file.ts';
-
-/** A larger body is not checked against its schema, because it does not fit into the call to the host. */
-const LARGE_BYTES = 600_000;
 
 /** Validates a body against the schema that the called service reports; `null` if it reports none. */
 export type CheckByService = (subject: string, body: Uint8Array) => SchemaVerdict | null;
@@ -27,7 +24,7 @@ export async function schemaChecks(
   base64: string,
   byService?: CheckByService,
 ): Promise<RequestCheck[]> {
-  const isLarge = Buffer.byteLength(base64, 'base64') > LARGE_BYTES;
+  const isLarge = Buffer.byteLength(base64, 'base64') > MAX_CHECKED_BYTES;
   // Send an empty body in place of a large one. The result still shows whether the subject has a schema.
   const found = await host.call('payload.check', {
     subject,
@@ -37,7 +34,7 @@ export async function schemaChecks(
   const verdict = own ?? byService?.(subject, Buffer.from(base64, 'base64')) ?? found;
   if (verdict === null) return [];
   const schema = schemaName(verdict);
-  const because = isLarge ? `it is larger than ${LARGE_BYTES / 1_000} kB` : verdict.unchecked;
+  const because = isLarge ? TOO_LARGE_TO_CHECK : verdict.unchecked;
   // An unusable schema that a service reports does not fail the call, because the user cannot fix that schema.
   // Nor does a file that may have no schema for this subject.
   if (because !== null && (isLarge || own === null || because === 'it is compressed' || because === INEXACT))
@@ -62,7 +59,7 @@ export function sentAnyway(check: RequestCheck, { at }: PublishResult): RequestC
  */
 export async function encoded(host: Host, step: RequestStep, subject: string, body: string) {
   const json = Buffer.from(body, 'base64').toString('utf8');
-  const isFields = hasParts(step.body) && json.length <= LARGE_BYTES;
+  const isFields = hasParts(step.body) && json.length <= MAX_CHECKED_BYTES;
   const made = isFields ? await host.call('payload.encode', { subject, json }) : null;
   return { body: made?.base64 ?? body, problems: made?.problems ?? [] };
 }
@@ -70,7 +67,7 @@ export async function encoded(host: Host, step: RequestStep, subject: string, bo
 /** Why the servers would refuse a body of this size; `null` if they accept it. */
 export async function tooLarge(host: Host, base64: string): Promise<string | null> {
   const bytes = Buffer.byteLength(base64, 'base64');
-  if (bytes <= LARGE_BYTES) return null;
+  if (bytes <= MAX_CHECKED_BYTES) return null;
   const { maxPayload } = await host.call('publish.place', { bytes });
   return maxPayload !== null && bytes > maxPayload ? describeTooLarge(bytes, maxPayload) : null;
 }
