@@ -41,10 +41,11 @@ export function namesIn(cell: string, line: number, found: Found): string[] {
 
 /** Reports the text outside a cell's inline code as left out. */
 function leaveOutBeside(cell: string, line: number, found: Found): void {
-  const beside = plainCell(cell.replaceAll(CODE, '…').replaceAll(/<br\s*\/?>/g, ' '));
+  const beside = plainCell(cell.replaceAll(CODE, ',').replaceAll(/<br\s*\/?>/g, ' '));
   for (const name of beside.match(DOTTED) ?? [])
     found.leftOut(name, line, 'The other names of its cell are written as code.');
-  if (!/[\p{L}\p{N}]/u.test(beside.replaceAll(DOTTED, '').replaceAll(/\b(?:and|or)\b/g, ''))) return;
+  // Any other sign can have a meaning, as in a range.
+  if (/^[\s,;/&]*\.?$/.test(beside.replaceAll(DOTTED, '').replaceAll(/\b(?:and|or)\b/g, ''))) return;
   const text = `Jetlab took only the names from “${plainCell(cell)}”.`;
   found.remarks.push({ ...leftOut(text, line), part: found.part });
 }

@@ -18,7 +18,7 @@ import {
   onlyLooks,
   type Connection,
 } from './nats-command.ts';
-import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
+import { assumed, assumedWildcard, changed, leftOut, type Remark } from './remark.ts';
 import { repeatedKey } from './repeated-keys.ts';
 import type { Command } from './script-command.ts';
 import { containerVariables, scriptsIn, TOOLS } from './scripts-in-yaml.ts';
@@ -115,7 +115,15 @@ export const importCommands: ImportFormat = (source) => {
         others.set(name, (others.get(name) ?? new Set<number>()).add(ownLine ?? line));
       continue;
     }
-    const { name, stream, config, problems, refusal, defaults = [] } = assetOf(command, outerLine, files);
+    const {
+      name,
+      stream,
+      config,
+      problems,
+      refusal,
+      defaults = [],
+      change: ofZeros,
+    } = assetOf(command, outerLine, files);
     const open = unset(name) ?? unset(stream ?? '');
     const isBucket = command.is !== 'stream' && command.is !== 'consumer';
     const typed = isBucket ? name.replace(/^(?:KV|OBJ)_/, '') : name;
@@ -156,6 +164,7 @@ export const importCommands: ImportFormat = (source) => {
       firstLine = Math.min(firstLine, outerLine);
       found.remarks.push(...commaFilters(command, line));
       taken.push(...command.options);
+      if (ofZeros) found.remarks.push(changed(ofZeros, line));
       ofTool.add(known, defaults, line);
       if (isConditional) found.remarks.push(assumed(`${shown} ${UNDER_CONDITION}`, line));
       if (is === 'consumer') consumers.push({ ...known, stream: stream ?? '' });

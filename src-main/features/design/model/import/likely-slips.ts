@@ -5,9 +5,11 @@ import type { ImportSource } from './source.ts';
 
 /* The functions in this file name what is taken as it is written, although its author probably meant something else. */
 
-/** Matches a number whose unit is only in the comment after it. */
-const UNIT_IN_COMMENT =
-  /[:=][ \t]*["']?([1-9]\d*)["']?,?[ \t]+(?:#|\/\/)[ \t]*(?:in |\1 ?)?([KMGT]i?B|(?:kilo|mega|giga)bytes?|minutes?|hours?|days?)\b/gi;
+/** Matches a field with a bare number, and captures the number and the comment after it. */
+const BARE_NUMBER = /[:=][ \t]*["']?([1-9]\d*)["']?,?[ \t]*(?:(?<=[ \t])(?:#|\/\/)(.*))?$/gm;
+/** Matches a unit, and captures the number before it too. */
+const UNIT =
+  /(?:(\d[\d.]{0,20})[ -]?|\b)([KMGT]i?B|(?:kilo|mega|giga)bytes?|minutes?|hours?|days?|weeks?|thousands|millions)\b/i;
 
 /** Reports each subject of a configuration that looks like a list. */
 export function listsAsSubjects({ streams, consumers, roles }: Design, source: ImportSource): Remark[] {
@@ -27,9 +29,14 @@ export function listsAsSubjects({ streams, consumers, roles }: Design, source: I
     });
 }
 
-/** Reports each number whose unit stands in a comment. */
+/** Reports each number whose unit stands in the comment after or above it. */
 export function unitsInComments(source: ImportSource): Remark[] {
-  return Array.from(source.text.matchAll(UNIT_IN_COMMENT), ({ 1: number, 2: unit, index }) =>
-    assumed(`Jetlab takes no unit from a comment, such as “${unit}” after ${number}.`, source.lineAt(index)),
-  );
+  return [...source.text.matchAll(BARE_NUMBER)].flatMap(({ 1: number, 2: after = '', index }) => {
+    const line = source.lineAt(index);
+    const above = /^\s*(?:#|\/\/)(.*)/.exec(source.textOf(line - 1))?.[1] ?? '';
+    const [, amount = number, unit] = UNIT.exec(after) ?? UNIT.exec(above) ?? [];
+    // With another number, as in `1048576 # 1 MiB`, the comment only converts the value.
+    if (unit === undefined || amount !== number) return [];
+    return assumed(`Jetlab takes no unit from a comment, such as “${unit}” for ${number}.`, line);
+  });
 }

@@ -14,7 +14,7 @@ import { EPHEMERAL } from './remark.ts';
 import { keysAgainIn } from './repeated-keys.ts';
 import { fileNameOf, type Command } from './script-command.ts';
 import type { ImportSource } from './source.ts';
-import { withoutUnstated } from './without-defaults.ts';
+import { leftToServer, withoutUnstated } from './without-defaults.ts';
 import { bareDurations, fieldNamed, readWritten } from './written-config.ts';
 import { misfitOf } from './wrong-values.ts';
 
@@ -26,6 +26,8 @@ interface Asset {
   problems: string[];
   /** The fields for which the `nats` command supplies a default, because the command line does not set them. */
   defaults?: string[];
+  /** What `leftToServer` says. */
+  change?: string | null;
   /** Why the command creates nothing. */
   refusal?: string;
 }
@@ -138,7 +140,8 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
       problems.push(`${field}, because the nats command refuses it without both a source and a destination`);
       delete config[field];
     }
-    return { name, config: { ...withoutUnstated(is, config, defaults), name }, problems, defaults };
+    const kept = withoutUnstated(is, config, defaults);
+    return { name, config: { ...kept, name }, problems, defaults, change: leftToServer(config, kept, defaults) };
   }
   // `nats` defaults to the ack policy `none` for a push consumer (natscli, consumer_command.go), and for a `--config`
   // file without `ack_policy`. Write `none` into the design, because a design defaults to `explicit`.
@@ -153,7 +156,15 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
   const name = String(config['durable_name'] ?? config['name'] ?? '');
   if (config['ephemeral'] === true) return { name, stream: streamIn(own), config, problems, refusal: EPHEMERAL };
   const created = at < 0 ? asCreated({ config, problems, defaults }, own) : config;
-  return { name, stream: streamIn(own), config: withoutUnstated(is, created, defaults), problems, defaults };
+  const kept = withoutUnstated(is, created, defaults);
+  return {
+    name,
+    stream: streamIn(own),
+    config: kept,
+    problems,
+    defaults,
+    change: leftToServer(created, kept, defaults),
+  };
 }
 
 /** Returns the consumer that `nats consumer add` really creates, which can differ from what its options say. */

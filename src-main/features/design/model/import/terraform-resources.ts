@@ -5,12 +5,12 @@ import { fitsText, Open, openIn, plainText, type HclObject, type HclValue } from
 import { instancesOf, keyOfInstance, type HclBlock } from './hcl.ts';
 import { fields, text } from './imported-design.ts';
 import type { Binding, Exchange } from './rabbitmq-bindings.ts';
-import { assumed, assumedWildcard, leftOut } from './remark.ts';
+import { assumed, assumedWildcard, changed, leftOut } from './remark.ts';
 import { configOf } from './terraform-config.ts';
 import { ToolDefaults } from './tool-defaults.ts';
 import { keepOfTopic, otherSettings } from './topic-keep.ts';
 import type { FieldPlace } from './unused-fields.ts';
-import { withoutUnstated } from './without-defaults.ts';
+import { leftToServer, withoutUnstated } from './without-defaults.ts';
 
 /** One of the instances that a resource's `count` or `for_each` creates. */
 interface Instance {
@@ -206,6 +206,8 @@ export class ResourceReader {
       this.found.remarks.push(assumedWildcard(subject, written, line)),
     );
     const config = withoutUnstated(kind, read.config, read.defaults);
+    const ofZeros = leftToServer(read.config, config, read.defaults);
+    if (ofZeros !== null) this.found.remarks.push(changed(ofZeros, line));
     this.toolDefaults.add(config, read.defaults, line);
     const name = plainText(values[nameField]);
     const problems = name === null ? [...read.problems, `a ${nameField}, which is not in the file`] : read.problems;

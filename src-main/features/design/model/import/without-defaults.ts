@@ -31,6 +31,12 @@ export function withoutUnstated(kind: 'stream' | 'consumer', config: Values, fil
   return Object.fromEntries(Object.entries(config).filter(([name, value]) => name in unusual || isStated(name, value)));
 }
 
+/** Says which stated fields `withoutUnstated` has dropped, because they leave the choice to the server. */
+export function leftToServer(config: Values, kept: Values, filledIn: readonly string[]): string | null {
+  const names = Object.keys(config).filter((name) => config[name] === 0 && !(name in kept) && !filledIn.includes(name));
+  return names.length === 0 ? null : `A 0 leaves ${names.join(' and ')} to the server, so the design sets no value.`;
+}
+
 function defaultsOf(kind: 'stream' | 'consumer'): Map<string, unknown> {
   const fields: readonly { name: string; default: unknown }[] = kind === 'stream' ? streamFields : consumerFields;
   return new Map(fields.map((field) => [field.name, field.default]));

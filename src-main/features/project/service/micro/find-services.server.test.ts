@@ -92,12 +92,13 @@ test('a login that may not ask for STATS gets the services without figures', asy
   expect(await findServices(connection)).toMatchObject([{ instance: { endpoints: [{ hasUnknownFigures: true }] } }]);
 });
 
-test('two services can share an id', async () => {
+test('two services can share an id, and a record with a name and an id is no service', async () => {
   await using server = await ConfiguredServer.start('authorization { user: "root", password: "root" }');
   const connection = await server.connect({ user: 'root', pass: 'root' });
+  connection.subscribe('$SRV.>', { callback: (_, asked) => void asked.respond('{"name":"lamp","id":"7"}') });
   for (const name of ['billing', 'orders'])
     connection.subscribe('$SRV.*', {
-      callback: (_, asked) => void asked.respond(JSON.stringify({ name, id: 'pod-0' })),
+      callback: (_, asked) => void asked.respond(JSON.stringify({ name, id: 'pod-0', version: '1.0.0' })),
     });
 
   const found = await findServices(connection);

@@ -15,6 +15,7 @@ const figure = z.number().min(0).nullable().catch(null);
 
 /** An answer to INFO or STATS. Any program can answer on these subjects, so only name and id must be valid. */
 const Reported = z.object({
+  type: text,
   name: z.string(),
   id: z.string(),
   version: text,
@@ -117,13 +118,18 @@ async function* reportsIn(answers: Promise<AsyncIterable<Msg>>): AsyncGenerator<
   try {
     for await (const answer of await answers) {
       const { data } = Reported.safeParse(jsonIn(answer));
-      if (!data) continue;
+      if (!data || !isOfService(data)) continue;
       hasAny = true;
       yield data;
     }
   } catch (error) {
     if (!hasAny && !isNoResponders(error)) throw error;
   }
+}
+
+/** Whether an answer has more of the services protocol than a name and an id, which any record can have. */
+function isOfService({ type, version, endpoints }: Reported): boolean {
+  return type.startsWith('io.nats.micro.') || endpoints !== undefined || /^\d+\.\d+\.\d+/.test(version);
 }
 
 function jsonIn(answer: Msg): unknown {

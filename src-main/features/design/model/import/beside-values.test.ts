@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { gapsOf, read } from './testing/read-import.ts';
+
+test.each(['…', '...', '-', '→', '−', '❌', '..', '~', '\\'])(
+  'the sign %s between two names of a cell is named',
+  (sign) => {
+    const tableWith = (between: string) => `| Subject | Publisher |\n|---|---|\n| \`b.1\` ${between} \`b.9\` | shop |`;
+
+    expect(gapsOf(tableWith(sign))).toContain('line 3');
+    expect(gapsOf(tableWith(','))).toBe('');
+  },
+);
+
+test.each([
+  ['# in megabytes\n    max_bytes: 512', true],
+  ['max_bytes: 512 # the limit (MB)', true],
+  ['max_bytes: 512 # 512MB', true],
+  ['# 1 MiB\n    max_bytes: 1048576', false],
+])('%j has its unit only in a comment: %s', (lines, isNamed) => {
+  const gaps = gapsOf(`streams:\n  - name: B\n    subjects: [b]\n    replicas: 3\n    ${lines}\n`);
+
+  expect(gaps.includes('no unit from a comment')).toBe(isNamed);
+});
+
+test('a 0 that leaves a setting to the server is named', () => {
+  expect(JSON.stringify(read('nats stream add A --subjects a --dupe-window 0').remarks)).toContain(
+    'A 0 leaves duplicate_window',
+  );
+});
