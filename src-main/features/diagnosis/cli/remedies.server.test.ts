@@ -398,3 +398,15 @@ test('the answer about a stream warns of a pause that outlasts its messages', as
 
   expect(await lab.run('why', 'SHORT')).toMatchObject({ code: 10, out: expect.stringContaining('w is paused for') });
 });
+
+test('a purge is listed with the command that undoes it', async () => {
+  await fill('UNDONE', {}, 'a', 'a');
+  await manager.consumers.add('UNDONE', { durable_name: 'w', ack_policy: 'explicit' });
+  await lab.json('stream', 'purge', 'UNDONE', '--confirm', 'UNDONE');
+
+  const [undo = ''] = /undo \S+ --replace/.exec((await lab.run('why', 'UNDONE')).out) ?? [];
+  await lab.json(...undo.split(' '), '--confirm', 'UNDONE');
+
+  expect((await manager.streams.info('UNDONE')).state.messages).toBe(2);
+  expect((await lab.run('why', 'UNDONE')).out).not.toMatch(/--replace|Consumers deleted/);
+});

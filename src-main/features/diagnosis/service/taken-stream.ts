@@ -77,6 +77,8 @@ export async function takenBy(
       read(() => hasScheduleOn(asked)),
       headers['Nats-Schedule'] ? read(() => consumersThatRemove(account, config)) : null,
     ]);
+  const workers =
+    config.retention === 'workqueue' ? await optional(interestIn(account, name, asked.subject), null) : null;
   const copying = interest?.isWanted === false ? await optional(copyingStreams(account, name), null) : undefined;
   const copiedBy = copying && namesOfCopying(copying, asked.subject);
   return {
@@ -90,6 +92,7 @@ export async function takenBy(
     lastExpected,
     isWanted: null,
     ...interest,
+    ...(workers?.isWanted === false && { hasNoWorker: true }),
     ...(copiedBy !== undefined && { copiedBy }),
     // The hidden consumer of a mirror or source may want the message.
     ...(copiedBy?.length ? { isWanted: null } : {}),

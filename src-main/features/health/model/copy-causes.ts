@@ -77,7 +77,7 @@ export const COPY_RULES: readonly Rule<StreamCase>[] = [
       const because = ({ origin }: CopyFacts): string =>
         origin.at === 'unknown'
           ? origin.because
-          : `${origin.at === 'told' ? `it is at sequence ${origin.last_seq}, and ` : ''}Jetlab could not compare their messages`;
+          : `${origin.at === 'told' ? `the origin is at sequence ${origin.last_seq}, and ` : ''}Jetlab could not compare their messages`;
       return {
         severity: 'info',
         cause: `Whether ${lower(who)} has all messages of ${formatFew(unsure.map(({ name }) => name))} is unknown.`,

@@ -146,7 +146,15 @@ function originBalance({ copies }: StreamCase): Figure[] {
 export function diagnoseSilentStream(who: string, members: Replica[], said: string, known: readonly Finding[]): Judged {
   const away = members.filter(isAway).length;
   const isLost = members.length > 0 && members.length - away <= members.length / 2;
-  const checks = [{ code: 'stream.balance', ...notChecked('Its messages and consumers', 'no leader answers') }];
+  const checks = [
+    {
+      code: 'stream.balance',
+      ...notChecked(
+        'Its messages and consumers',
+        'no leader answers. A stream in memory comes back empty if all its servers were stopped',
+      ),
+    },
+  ];
   if (known.some(({ severity }) => severity === 'critical')) return { findings: [], checks };
   const silent: Finding = {
     code: 'stream.no-leader',

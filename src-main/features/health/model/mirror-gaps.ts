@@ -29,7 +29,7 @@ export const mirrorGaps: Rule<StreamCase> = {
       cause: `${who} is past ${formatCountOf(gone, 'sequence')} of its origin for which it has no message.`,
       evidence: origin ? [{ label: origin.name, value: streamSettings(origin) }] : [],
       effect:
-        'The origin did not have them when their turn came, or they were removed here. It does not go back for them.',
+        'It does not go back for them. For example, the origin had removed them by then, or they were removed here.',
       ways: [],
     };
   },

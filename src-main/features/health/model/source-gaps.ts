@@ -3,7 +3,8 @@ import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { countSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { advice, duration } from '#features/diagnosis/model/format.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
-import { lower, type StreamCase } from './stream-case.ts';
+import { dropsReusedIds } from './compare-copy.ts';
+import type { StreamCase } from './stream-case.ts';
 
 /**
  * Finds origin sequences that a source has advanced past without storing a message. Unlike a mirror, a stream with
@@ -30,14 +31,16 @@ export const sourceGaps: Rule<StreamCase> = {
         'no counter tells how many it should have from each',
       );
     }
+    const areAllStored = copies.every(({ origin }) => origin.at === 'told' && origin.messages === origin.last_seq);
     const origins = formatFew(counted.map(({ name }) => name));
     return {
-      // Only `info`, because the origin may have removed the messages before the source was added.
-      severity: 'info',
-      cause: `${who} is past at least ${formatCountOf(passed - came, 'sequence')} of ${origins} for which it has stored no message.`,
+      // An origin that has removed messages may have done so before the source was added.
+      severity: areAllStored && !dropsReusedIds(config) ? 'warning' : 'info',
+      cause: `${who} is past at least ${formatCountOf(passed - came, 'sequence')} of ${origins} for which it has stored no message.${areAllStored ? ' Its origins still have all their messages.' : ''}`,
       evidence: toFigures({ 'Sequences passed': passed, 'Came in': came }),
-      effect: `The origin did not have them when their turn came, or ${lower(who)} dropped them, as it does for a Nats-Msg-Id that is reused within a duplicate_window. It does not go back for them.`,
-      ways: [],
+      effect:
+        'It does not go back for them, and no server records why. For example, the origin had removed them, their Nats-Msg-Id was reused, or the source began at a later time because the stream had already deleted messages.',
+      ways: [advice('If the origin still has them, read them there')],
     };
   },
 };

@@ -479,3 +479,33 @@ test('a schedule that a later message has ended is not said to fire', async () =
   await lab.connection.request('ENDED.at');
   expect(await ends()).not.toContain('schedule');
 });
+
+test('a consumer with a filter that has caught up shows that more went than it delivered', async () => {
+  const consumer = await make('CAUGHT', { max_msgs: 2 }, { filter_subject: 'CAUGHT.a' }, 50);
+  for await (const message of await consumer.fetch({ max_messages: 2 })) await message.ackAck();
+
+  expect(said(await whyConsumer('CAUGHT'))).toContain(
+    'no longer has 48 messages, and this consumer counts 2 deliveries',
+  );
+});
+
+test('an id that only the server knows does not hide that nobody wants a message', async () => {
+  await make('UNWANTED', { retention: 'interest' }, { filter_subject: 'UNWANTED.b' }, 1);
+
+  const verdict = await lab.core.call('doctor.publish', {
+    subject: 'UNWANTED.a',
+    size: 1,
+    headers: [['Nats-Msg-Id', 'new']],
+  });
+
+  expect(verdict.outcome?.at).toBe('unknown');
+  expect(warnings(verdict)).toEqual(['publish.no-interest']);
+});
+
+test('a publish to a work queue says that no consumer takes its subject', async () => {
+  await make('UNTAKEN', { retention: 'workqueue' }, { filter_subject: 'UNTAKEN.b' }, 0);
+  const ask = async (subject: string) => said(await lab.core.call('doctor.publish', { subject, size: 1 }));
+
+  expect(await ask('UNTAKEN.a')).toContain('none of its consumers takes UNTAKEN.a');
+  expect(await ask('UNTAKEN.b')).not.toContain('none of its consumers');
+});

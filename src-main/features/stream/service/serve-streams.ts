@@ -147,8 +147,9 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
         target.runOrNull?.pollNow();
         return { messages, snapshot };
       };
-      return parts.runAction({ kind: 'stream.purge', by: actor, stream: name }, run, ({ messages }) => ({
+      return parts.runAction({ kind: 'stream.purge', by: actor, stream: name }, run, ({ messages, snapshot }) => ({
         purged: messages,
+        ...(snapshot && { snapshot: snapshot.id }),
       }));
     },
     'stream.seal': ({ name, confirm }, { actor }) => {

@@ -86,6 +86,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   losses.skippedStored,
   losses.earlierFilter,
   losses.missed,
+  losses.maybeMissed,
   losses.rolledUpForIt,
   filtering.idleFilter,
   storedTwice,
@@ -135,6 +136,7 @@ const MINOR = new Set(
     repeats.movedBack,
     losses.skippedStored,
     losses.missed,
+    losses.maybeMissed,
     losses.rolledUpForIt,
     filtering.idleFilter,
     servers.copyTooLarge,
@@ -166,6 +168,7 @@ const POSSIBLE_CAUSES = new Set(
   [
     listening.cutEarlier,
     losses.missed,
+    losses.maybeMissed,
     losses.deletedUnacked,
     losses.terminated,
     repeats.recreated,
@@ -198,6 +201,7 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
       !((has(acks.poison) || has(pulling.nobodyReceives)) && code === acks.lateAcks.code) &&
       !(has(scheduled) && code === filtering.matchesNothing.code) &&
       !(has(position.lost) && code === losses.missed.code) &&
+      !((has(position.lost) || has(losses.missed)) && code === losses.maybeMissed.code) &&
       !(isTroubled && code === position.nothingLeft.code),
   );
   const isPaused = findings[0]?.code === access.paused.code;

@@ -156,6 +156,32 @@ function overtakenByLimit(context: ConsumerCase): Omit<Finding, 'code'> | null {
   };
 }
 
+/**
+ * Finds a consumer with a filter that matches all that is stored, and with fewer deliveries than messages came in. No
+ * server keeps the subjects of those that are gone, so this is only a note.
+ */
+export const maybeMissed: Rule<ConsumerCase> = {
+  code: 'consumer.maybe-missed',
+  isAside: true,
+  isFor: ({ of, config }) => of.retention === 'limits' && (config.deliver_policy ?? 'all') === 'all',
+  judge(context) {
+    const { stream, flow, of, second, filteredOut, now } = context;
+    const { takesAll, gone } = tally(context);
+    const matchesStored = of.messages === second.num_pending || filteredOut?.messages === 0;
+    if (!flow || takesAll || !matchesStored || isBucketStream(stream) || skipsSequences(flow.config)) return null;
+    const [limits, deliveries] = [limitsAtWork(flow, now), second.delivered.consumer_seq];
+    if (gone <= deliveries || limits.length === 0) return null;
+    return {
+      severity: 'info',
+      cause: `${stream} no longer has ${messages(gone)}, and this consumer counts ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`,
+      evidence: limits.map((value) => ({ label: 'Limit', value })),
+      effect:
+        'A limit removes messages read or not. No server tells which of them matched its filter, or when they went.',
+      ways: [action('stream.edit', { stream }, advice('If clients miss messages, raise the limit, or read sooner'))],
+    };
+  },
+};
+
 /** Finds messages that the stream deleted while this consumer waited for their ack. */
 export const deletedUnacked: Rule<ConsumerCase> = {
   ...deletedBeforeAck,

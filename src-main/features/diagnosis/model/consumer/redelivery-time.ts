@@ -38,3 +38,9 @@ function describeDue({ flow, config, now }: ConsumerCase, due: number): string {
     ? `Without an ack or a report of progress, what a client holds is delivered again from ${moment(due)} on, if the stream still has it.${isDelayed ? ' That is beyond ack_wait, as after a nak with a delay.' : ''}`
     : `The next redelivery is due at ${moment(due)}. If ${by} deletes the message before that, it never comes again.`;
 }
+
+/** Says, after a space, when the wait for the ack of one message ends; empty if that is unknown. */
+export function describeOwnDue({ held, now }: ConsumerCase, seq: number): string {
+  const due = held?.find((message) => message.seq === seq)?.due ?? now;
+  return due > now ? ` The server waits for it until ${moment(due)}.` : '';
+}

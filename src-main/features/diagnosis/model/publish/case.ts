@@ -29,6 +29,8 @@ const TakenStream = z.object({
   lastExpected: z.number().nullable().default(null),
   /** Whether a consumer's filter matches the subject; `null` if that does not matter. */
   isWanted: z.boolean().nullable(),
+  /** Set for a work queue if all its consumers have answered, and none takes the subject. */
+  hasNoWorker: z.literal(true).optional(),
   /** The names of the consumers of an interest stream; missing if not looked up. */
   consumerNames: z.array(z.string()).optional(),
   /** If no listed consumer wants the message: the streams that copy its subject; `null` if they are not known. */

@@ -44,6 +44,7 @@ const IN_THE_STREAM: readonly Rule<TakenCase>[] = [
   stored.unsure,
   stored.noAck,
   stored.noInterest,
+  stored.noWorker,
   stored.tooLargeToKeep,
   stored.longerTtl,
   schedules.neverFires,
@@ -54,6 +55,11 @@ const IN_THE_STREAM: readonly Rule<TakenCase>[] = [
   stored.transformed,
   stored.inboxDenied,
 ];
+
+const UNJUDGED = {
+  code: 'publish.later-checks',
+  ...notChecked('Whether a limit refuses it, or no consumer wants it', 'the outcome is unknown before these checks'),
+};
 
 /** Explains why a message on a subject is not stored, or what a stream does with it. */
 export function diagnosePublish(context: PublishCase): Verdict {
@@ -82,16 +88,30 @@ export function diagnosePublish(context: PublishCase): Verdict {
   }
   const taken = { ...context, stream, account, outcome };
   const inside = judgeBy(IN_THE_STREAM, taken);
+  const isDenied = routed.findings.some(({ code }) => code === place.denied.code);
+  const findings = [...routed.findings, ...inside.findings, ...(inside.isExplained || isDenied ? [] : [fine(taken)])];
   return verdictOf({
     ...about,
-    findings: [...routed.findings, ...inside.findings, ...(inside.isExplained ? [] : [fine(taken)])],
+    findings: [
+      ...findings,
+      ...ifIdIsNew(context, outcome).filter(({ code }) => !findings.some((one) => one.code === code)),
+    ],
     checks: [
       ...routed.checks,
       ...inside.checks,
+      ...(outcome.at === 'unknown' && !stream.mayForgetId ? [UNJUDGED] : []),
       ...deniedCheck('publish.denied-request', 'What the stream has now', stream.deniedRequest),
       ...headerGaps(context),
     ],
   });
+}
+
+/** Returns the problems that an unknown outcome would hide, if only the server knows whether the id is a duplicate. */
+function ifIdIsNew(context: PublishCase, outcome: PublishOutcome): Finding[] {
+  if (outcome.at !== 'unknown' || !context.stream?.mayForgetId) return [];
+  return diagnosePublish({ ...context, stream: { ...context.stream, mayForgetId: false } })
+    .findings.filter(({ severity }) => severity !== 'info')
+    .map((finding) => ({ ...finding, effect: `${finding.effect} That is so unless its id is a duplicate.` }));
 }
 
 function headerGaps({ unknownHeaders = [] }: PublishCase): Verdict['checks'] {

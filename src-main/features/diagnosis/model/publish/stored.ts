@@ -68,6 +68,22 @@ export const noAck: Rule<TakenCase> = {
   },
 };
 
+/** Reports a job that would stay in its work queue. */
+export const noWorker: Rule<TakenCase> = {
+  code: 'publish.no-worker',
+  isAside: true,
+  judge({ stream: { config, state, hasNoWorker }, outcome, headers }) {
+    if (!hasNoWorker || outcome.at !== 'stored' || headers['Nats-Schedule']) return null;
+    return {
+      severity: 'info',
+      cause: `${config.name} is a work queue, and none of its consumers takes ${outcome.subject}.`,
+      evidence: [{ label: 'Consumers', value: String(state.consumers) }],
+      effect: 'The message waits for one, unless another stream copies it.',
+      ways: [],
+    };
+  },
+};
+
 export const noInterest: Rule<TakenCase> = {
   code: 'publish.no-interest',
   isFor: ({ stream }) => stream.config.retention === 'interest',

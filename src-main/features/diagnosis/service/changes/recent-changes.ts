@@ -24,7 +24,7 @@ export async function recentChanges(past: Past | undefined, asked: Asked): Promi
   const all: RecentChange[] = [
     ...storageLosses(scope),
     ...restarts(scope),
-    ...assetEvents(scope),
+    ...assetEvents(scope, (await past.snapshots?.()) ?? []),
     ...(asked.consumer === undefined ? (past.losses?.(asked.stream) ?? []) : [])
       .filter(({ at }) => at > range.from)
       .map((loss) => ({ at: loss.at, text: describeKeptLoss(loss), kind: 'other' as const })),
@@ -42,11 +42,13 @@ export async function recentChanges(past: Past | undefined, asked: Asked): Promi
  * Sums up the deleted consumers of a stream in one change, because they may have delivered what a present one repeats.
  * Buckets are left out: each watch and each listing has a consumer of its own.
  */
-function deletedConsumers({ stream, consumer, isEphemeral, detail, events }: Scope): RecentChange[] {
+function deletedConsumers({ stream, consumer, isEphemeral, detail, events, restoredAt }: Scope): RecentChange[] {
   // The deletions on an interest stream are already listed one by one.
   if ((consumer !== undefined && !isEphemeral) || detail?.config.retention === 'interest') return [];
   const deleted = events
     .filter(({ facts }) => facts['advisory'] === 'consumer-deleted' && facts['stream'] === stream)
+    // A restore deletes the consumers too, and brings them back with their acks.
+    .filter(({ at }) => at > restoredAt)
     .map(({ at, facts }) => ({ at, name: String(facts['consumer']) }))
     .filter(({ name }) => !name.startsWith(OWN_READER) && !OF_COPY.test(name))
     .toReversed();

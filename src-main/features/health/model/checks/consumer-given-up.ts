@@ -20,7 +20,7 @@ export const consumerGivenUp: Check = {
     const gone = givenUp({ max_deliver: most, ack_policy }, detail);
     const { num_redelivered, num_ack_pending } = detail;
     if (gone.most === 0) return passes({ max_deliver: most, num_redelivered, num_ack_pending });
-    if (gone.least === 0) return unchecked('the counters do not tell given-up messages from those in flight');
+    if (gone.least === 0) return unchecked('the counters do not tell whether it gave up messages');
     const retention = streamIn(view, account, stream)?.config.retention;
     const advisory = `${GIVEN_UP.maxDeliveries.slice(0, -1)}${stream}.${name}`;
     const hasDeadLetters = view.streams.some(

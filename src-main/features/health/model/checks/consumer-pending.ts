@@ -21,7 +21,7 @@ export const consumerPending: Check = {
     const { at, earlier } = view;
     const { id, stream, name, config, detail } = consumer;
     const { num_pending: pending, paused, created, num_waiting, num_ack_pending, push_bound } = detail;
-    const batch = Math.max(1, config.max_batch || config.max_ack_pending || BATCH);
+    const batch = [config.max_batch, config.max_ack_pending].find((size = 0) => size > 0) ?? BATCH;
     const own = ownLimit('consumer', config, 'unprocessed-critical');
     if (pending <= batch) return passes({ num_pending: pending, Batch: batch });
     if (own > 0) return passes({ 'Replaced by unprocessed-critical': own });
