@@ -404,8 +404,8 @@ test('a purge is listed with the command that undoes it', async () => {
   await manager.consumers.add('UNDONE', { durable_name: 'w', ack_policy: 'explicit' });
   await lab.json('stream', 'purge', 'UNDONE', '--confirm', 'UNDONE');
 
-  const [undo = ''] = /undo \S+ --replace/.exec((await lab.run('why', 'UNDONE')).out) ?? [];
-  await lab.json(...undo.split(' '), '--confirm', 'UNDONE');
+  const [undo = ''] = /undo \S+ --replace --confirm UNDONE/.exec((await lab.run('why', 'UNDONE')).out) ?? [];
+  await lab.json(...undo.split(' '));
 
   expect((await manager.streams.info('UNDONE')).state.messages).toBe(2);
   expect((await lab.run('why', 'UNDONE')).out).not.toMatch(/--replace|Consumers deleted/);

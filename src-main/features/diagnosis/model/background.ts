@@ -47,6 +47,8 @@ const RecentChange = z.object({
   isLastReplica: z.boolean().optional(),
   /** For a reset among the changes of a stream: the consumer that was reset. */
   consumer: z.string().optional(),
+  /** For a purge: the id of the snapshot that Jetlab took before it. */
+  snapshot: z.string().optional(),
   /** Set if the change is a start of the whole lab. */
   isLabStart: z.literal(true).optional(),
   /** Set if the change is the deletion of the stream. */
@@ -89,6 +91,8 @@ export const Background = z.object({
   changes: z.array(RecentChange).nullable(),
   /** Set if the asset has also existed at times that `changes` does not cover. */
   hasHistoryGaps: z.literal(true).optional(),
+  /** In the lab: the newest purge of the stream that can be undone. */
+  undoablePurge: RecentChange.optional(),
   /** The other consumers that read the same subjects. */
   consumers: z
     .array(

@@ -68,8 +68,15 @@ export async function readBackground(
   );
   const taken = stream.config.retention === 'workqueue' ? otherFilters.map(({ filter }) => filter) : [];
   const isOld = Date.parse((consumer ?? stream).created) < Date.now() - RECENT_MS;
+  // Elsewhere, the login may be allowed to delete the stream, and not to restore it.
+  const kept = (isOwn && (await past?.snapshots?.())) || [];
+  const undoablePurge = changes?.find(
+    ({ kind, at, snapshot }) =>
+      kind === 'removal' && at > Date.parse(stream.created) && kept.some(({ id }) => id === snapshot),
+  );
   return {
     changes,
+    ...(undoablePurge && { undoablePurge }),
     // Only the servers of the lab never run without Jetlab.
     ...((isOld || !isOwn) && { hasHistoryGaps: true }),
     consumers: others?.filter(({ filters }) => overlaps(filters)) ?? null,

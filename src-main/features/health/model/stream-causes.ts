@@ -18,6 +18,7 @@ import { lastEmptying, lastRestart, wentBack } from '#features/diagnosis/model/e
 import { advice } from '#features/diagnosis/model/format.ts';
 import { editStream } from '#features/diagnosis/model/publish/facts.ts';
 import { acksRemedy } from '#features/diagnosis/model/publish/stored.ts';
+import { purged } from '#features/diagnosis/model/purged.ts';
 import {
   IF_MAJORITY_RUNS,
   isAway,
@@ -263,6 +264,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       };
     },
   },
+  purged,
   {
     code: 'stream.quiet',
     judge({ who, bucket, stream: { config, state }, flow, background, copies }) {

@@ -149,7 +149,7 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
       };
       return parts.runAction({ kind: 'stream.purge', by: actor, stream: name }, run, ({ messages, snapshot }) => ({
         purged: messages,
-        ...(snapshot && { snapshot: snapshot.id }),
+        ...(snapshot && { snapshot }),
       }));
     },
     'stream.seal': ({ name, confirm }, { actor }) => {

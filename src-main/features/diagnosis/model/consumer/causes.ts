@@ -11,6 +11,7 @@ import { memoryLost, wiped } from '../emptied.ts';
 import type { Finding, Verdict } from '../finding.ts';
 import { ago, command } from '../format.ts';
 import { withNoCauseLast } from '../no-cause.ts';
+import { purged } from '../purged.ts';
 import { judgeBy, verdictOf, type Rule } from '../rule.ts';
 import { consumerSettings, streamSettings } from '../settings.ts';
 import { accountFull, serverFull } from '../storage-full.ts';
@@ -92,6 +93,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   storedTwice,
   wiped,
   memoryLost,
+  purged,
   unreadable,
   damaged,
   streamFull,
@@ -143,6 +145,7 @@ const MINOR = new Set(
     storedTwice,
     wiped,
     memoryLost,
+    purged,
     unreadable,
     damaged,
     streamFull,
@@ -179,6 +182,7 @@ const POSSIBLE_CAUSES = new Set(
     filtering.idleFilter,
     gaveUp,
     memoryLost,
+    purged,
     damaged,
     subjectsFull,
     scheduled,

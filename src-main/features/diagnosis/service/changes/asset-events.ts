@@ -2,7 +2,6 @@ import { isTerminatedByDeletion } from '#domain/lab/advisory.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';
-import type { Snapshot } from '#features/stream/model/snapshot.ts';
 import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import type { RecentChange } from '../../model/background.ts';
 import { endOf, isRestore, LAB_RESTORES, type Scope } from './scope.ts';
@@ -34,7 +33,7 @@ const STREAM_DELETIONS = new Set(['stream.remove', 'stream-deleted']);
 const OF_ORIGIN = new Set([...STREAM_DELETIONS, 'stream.restore', 'stream.purge']);
 
 /** The actions, advisories, elections and moves on the timeline that concern the stream, its consumers or its origins. */
-export function assetEvents(scope: Scope, snapshots: readonly Snapshot[]): RecentChange[] {
+export function assetEvents(scope: Scope): RecentChange[] {
   const { stream, consumer, restoredAt } = scope;
   return scope.events.flatMap((event): RecentChange | [] => {
     const kind = kindOf(event, scope);
@@ -45,7 +44,10 @@ export function assetEvents(scope: Scope, snapshots: readonly Snapshot[]): Recen
       at: isRestore(event, stream) ? endOf(event) : at,
       // A later restore can have undone the change, so the counters may no longer reflect it.
       kind: at <= restoredAt ? 'other' : kind,
-      text: withCounts(event) + (kind === 'removal' && at > restoredAt ? describeUndo(event, snapshots) : ''),
+      text: withCounts(event),
+      ...(event.kind === 'stream.purge' &&
+        Number(facts['purged']) > 0 &&
+        typeof facts['snapshot'] === 'string' && { snapshot: facts['snapshot'] }),
       ...(STREAM_DELETIONS.has(nameOf(event)) && facts['stream'] === stream && { isStreamDeletion: true }),
       ...(event.kind === 'consumer.reset' && consumer === undefined && { consumer: String(facts['consumer']) }),
     };
@@ -115,14 +117,6 @@ function isListedElsewhere(event: TimelineEvent, { stream, groups, events, histo
     default:
       return false;
   }
-}
-
-/** Says, after a space, how to undo a purge; empty if Jetlab has no snapshot of it. */
-function describeUndo(event: TimelineEvent, snapshots: readonly Snapshot[]): string {
-  const own = snapshots.find(({ id }) => id === event.facts['snapshot']);
-  return own
-    ? ` To undo that, and lose the messages, acks and consumers of the time since: jetlab undo ${own.id} --replace`
-    : '';
 }
 
 function withCounts({ text, facts: { advisory, count, purged } }: TimelineEvent): string {

@@ -24,7 +24,7 @@ export async function recentChanges(past: Past | undefined, asked: Asked): Promi
   const all: RecentChange[] = [
     ...storageLosses(scope),
     ...restarts(scope),
-    ...assetEvents(scope, (await past.snapshots?.()) ?? []),
+    ...assetEvents(scope),
     ...(asked.consumer === undefined ? (past.losses?.(asked.stream) ?? []) : [])
       .filter(({ at }) => at > range.from)
       .map((loss) => ({ at: loss.at, text: describeKeptLoss(loss), kind: 'other' as const })),
