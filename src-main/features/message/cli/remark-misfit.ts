@@ -3,8 +3,8 @@ import type { Lab } from '#cli/lab.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { Host, InputOf, OutputOf } from '#features/contracts.ts';
+import { MAX_CHECKED_BYTES, TOO_LARGE_TO_CHECK } from '../model/check-limit.ts';
 import { formatMisfit } from '../model/format-schema.ts';
-import { MAX_CHECKED_BYTES, TOO_LARGE_TO_CHECK } from '../model/payload-schema.ts';
 
 interface Outgoing {
   subject: string;

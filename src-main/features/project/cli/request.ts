@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
-import { InvalidArgumentError, type Command } from 'commander';
+import type { Command } from 'commander';
 import { assistantGuard } from '#cli/assistant-guard.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
@@ -60,15 +60,20 @@ export function requestCommand(request: Command, cli: () => Cli): void {
     .command('run [paths...]')
     .description('send requests and check what they expect; without PATHS, all of the project')
     .option('--env <name>', 'an environment of jetlab.yaml: its servers and variables')
-    .option('--var <name=value>', 'a variable for the fields; can be repeated', addVariable, {})
+    .option('--var <name=value>', 'a variable for the fields; can be repeated', (text, all: string[] = []) => [
+      ...all,
+      text,
+    ])
     .option('--junit <file>', 'also write the results for a build server')
     .option('--during <experiment>', 'repeat the requests while this experiment runs: one of the catalogue, or a file')
     .option('--confirm <name>', 'repeat the name of the experiment of --during, if it deletes stored data')
     .action(async (paths: string[], _: Flags, command: Command) => {
-      const options = command.optsWithGlobals<Flags>();
+      const typed = command.optsWithGlobals<Omit<Flags, 'var'> & { var?: string[] }>();
       const { out } = cli();
-      requireReportPath(options.junit);
-      const report = new RunReport(options.junit);
+      requireReportPath(typed.junit);
+      const report = new RunReport(typed.junit);
+      // Parse these only now, so that a wrong one does not leave the report of an earlier run.
+      const options = { ...typed, var: variablesOf(typed.var ?? [], command) };
       const outcomes = await run(paths, options, cli(), report).catch((error: unknown) => {
         report.end(toErrorData(error, 'request run').message);
         throw error;
@@ -292,10 +297,14 @@ async function sendAll(
   return outcomes;
 }
 
-/** Parses one `--var total=12` and adds it to `all`. */
-function addVariable(text: string, all: Flags['var']): Flags['var'] {
-  const [, name, value] = /^([A-Za-z][\w-]*)=(.*)$/s.exec(text) ?? [];
-  if (name === undefined || value === undefined)
-    throw new InvalidArgumentError('Write a name and a value: customer=42.');
-  return { ...all, [name]: value };
+/** Parses each `--var total=12`. A wrong one ends the command with a usage error. */
+function variablesOf(texts: readonly string[], command: Command): Flags['var'] {
+  const pairs = texts.map((text) => {
+    const [, name, value = ''] = /^([A-Za-z][\w-]*)=(.*)$/s.exec(text) ?? [];
+    return [
+      name ?? command.error("error: option '--var <name=value>' is invalid. Write a name and a value: customer=42."),
+      value,
+    ] as const;
+  });
+  return Object.fromEntries(pairs);
 }

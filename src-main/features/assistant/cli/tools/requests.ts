@@ -13,6 +13,7 @@ interface Sent {
   file: string;
   outcome: {
     isMet: boolean;
+    unsent?: string[];
     steps: {
       name: string;
       answer: string | null;
@@ -95,7 +96,7 @@ export const runRequests = tool({
   },
 });
 
-function briefOf({ file, outcome: { isMet, steps } }: Sent) {
+function briefOf({ file, outcome: { isMet, steps, unsent } }: Sent) {
   const checks = steps.flatMap((step) => step.checks);
   const linesOf = (wanted: string) => {
     const lines = checks.flatMap(({ result, text, found }) => (result === wanted ? `${text}: ${found}` : []));
@@ -110,6 +111,7 @@ function briefOf({ file, outcome: { isMet, steps } }: Sent) {
     held: checks.filter(({ result }) => result === 'ruled-out').length,
     notHeld: linesOf('found'),
     notChecked: linesOf('not-checked'),
+    notSent: unsent?.length ? unsent : undefined,
     caveats: caveats.length > 0 ? caveats : undefined,
     answeredByMocks: mockNames.size > 0 ? [...mockNames] : undefined,
     lastAnswer: steps.at(-1)?.answer?.slice(0, MAX_ANSWER),

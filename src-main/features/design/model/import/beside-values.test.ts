@@ -27,3 +27,11 @@ test('a 0 that leaves a setting to the server is named', () => {
     'A 0 leaves duplicate_window',
   );
 });
+
+test.each([
+  'subjects:\n  include: [a.b]\n  exclude: [a.d]',
+  'subjects:\n  retired: [a.d]',
+  'nats:\n  ignore:\n    subjects: [a.d]',
+])('a key that can turn the meaning of its names is named: %j', (text) => {
+  expect(gapsOf(text)).toMatch(/^Assumed/);
+});

@@ -1,10 +1,11 @@
+import { formatFew } from '#domain/text/count.ts';
 import type { Design } from '../document.ts';
 import { saysSubjects } from './column-titles.ts';
 import { Found } from './found.ts';
 import { fields, type Fields, type ImportFormat } from './imported-design.ts';
 import { assumedPlaceholders, doubtOfSubject } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
-import { assumed, leftOut, type Remark } from './remark.ts';
+import { assumed, changed, leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { listRemark, type FieldPlace } from './unused-fields.ts';
 
@@ -128,7 +129,7 @@ const OF_OTHERS = /mail|smtp|tls|ssl|cert|jwt|oidc|rbac|slack|discord|schema|reg
 /** Whether the path of keys to a value shows that the value holds subjects. */
 function saysSo(path: readonly string[]): boolean {
   const key = path.at(-1) ?? '';
-  if (path.some((one) => OF_OTHERS.test(one))) return false;
+  if (path.some((one) => OF_OTHERS.test(one) || NEGATED.test(one))) return false;
   if (SHORT.test(key) || /^(?:state|command|availability)_topic$/.test(key)) return true;
   return (
     path.some((one) => OF_BROKER.test(one)) ||
@@ -216,6 +217,7 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
     const sides = Object.entries(value);
     if (sides.length > 0 && sides.every(([side]) => SIDE.test(side))) {
       for (const [side, names] of sides) take(names, value as Fields, side, source, found, base);
+      found.remarks.push(...droppedKeys(sides, line));
       return;
     }
     const leaves = namesIn(value as Fields);
@@ -239,6 +241,7 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
         found.guessed();
     }
     if (dotted.length > 0) {
+      found.remarks.push(...droppedKeys(sides, line));
       const read = new Set(dotted.map(([, , text]) => text));
       for (const [name, inner] of sides)
         if (!namesIn({ inner }).some(([, , text]) => read.has(text)))
@@ -274,6 +277,16 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
         else found.subject(name, at, factsOf(typeof inner === 'string' ? { purpose: inner } : fields(inner)));
       }
   }
+}
+
+/** Names the keys above the names. One that groups several, such as `exclude`, can change what they mean. */
+function droppedKeys(entries: readonly [string, unknown][], line: number | null): Remark[] {
+  const isDoubtful = ([key, inner]: [string, unknown]): boolean =>
+    typeof inner === 'object' ? Array.isArray(inner) && !SIDE.test(key) : /^(?:exclude|ignore|deny|skip)$/i.test(key);
+  const doubtful = entries.filter(isDoubtful).map(([key]) => key);
+  return doubtful.length > 0
+    ? [assumed(`Jetlab takes the names below ${formatFew(doubtful)} as subjects, whatever such a key means.`, line)]
+    : [changed(`The design has the names without their keys: ${formatFew(entries.map(([key]) => key))}.`, line)];
 }
 
 /** Imports the leaves of a tree below a key such as `topics`. Its keys can be tokens, or can only group the names. */

@@ -110,7 +110,7 @@ export function diagnosePublish(context: PublishCase): Verdict {
 function ifIdIsNew(context: PublishCase, outcome: PublishOutcome): Finding[] {
   if (outcome.at !== 'unknown' || !context.stream?.mayForgetId) return [];
   return diagnosePublish({ ...context, stream: { ...context.stream, mayForgetId: false } })
-    .findings.filter(({ severity }) => severity !== 'info')
+    .findings.filter(({ code }) => code !== 'publish.fine')
     .map((finding) => ({ ...finding, effect: `${finding.effect} That is so unless its id is a duplicate.` }));
 }
 

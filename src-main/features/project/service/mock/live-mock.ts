@@ -17,6 +17,8 @@ import { runMock, type AnsweringMock } from './run-mock.ts';
 
 const MAX_CALLS = 50;
 const RETRY_MS = 250;
+/** Another server addresses a request to the queue groups that it knows, and no event says when it knows a new one. */
+const HANDOVER_MS = 100;
 const CUT_OFF = 'It does not answer: it has lost its server, and tries to connect again.';
 const FILE_GONE = 'Its file is gone. It answers as before, until you stop it.';
 
@@ -92,6 +94,7 @@ export class LiveMock {
       const others = file.subject === before.subject ? this.state.others : undefined;
       this.#listener = null;
       await this.#connect(others, old).catch((error: unknown) => this.#failed(error));
+      if (old && file.queue !== before.queue) await delay(HANDOVER_MS);
       await stopListening(old);
       this.#set(about);
     });

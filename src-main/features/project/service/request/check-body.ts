@@ -1,7 +1,8 @@
 import { Buffer } from 'node:buffer';
 import type { Host } from '#features/contracts.ts';
+import { MAX_CHECKED_BYTES, TOO_LARGE_TO_CHECK } from '#features/message/model/check-limit.ts';
 import { schemaName } from '#features/message/model/format-schema.ts';
-import { MAX_CHECKED_BYTES, TOO_LARGE_TO_CHECK, type SchemaVerdict } from '#features/message/model/payload-schema.ts';
+import type { SchemaVerdict } from '#features/message/model/payload-schema.ts';
 import { describeTooLarge } from '#features/message/model/publish-draft.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { INEXACT } from '#features/message/service/payload/schema/decimal.ts';
