@@ -61,3 +61,20 @@ test('a namespace is renamed, rehearsed, taken back, discovered and compared', a
   });
   expect(await lab.run('design', 'environments', 'lab', 'nowhere')).toMatchObject({ code: 1, out: '' });
 });
+
+test('the defaults that a script states match after an apply, and differ after an edit', async () => {
+  await using lab = await CliLab.up();
+  const [script, plan] = [join(lab.workspace, 'init.sh'), join(lab.workspace, 'plan.yaml')];
+  const commands = [
+    'stream add A --subjects a --max-age=-1 --max-msgs 0 --description "" --no-deny-delete --dupe-window 2m',
+    'stream add M --mirror A --dupe-window 2m',
+    'consumer add A c --pull --no-headers-only --heartbeat=-1 --sample=-1 --bps 0 --wait 30s --max-deliver 0',
+  ];
+  writeFileSync(script, commands.map((command) => `nats ${command}\n`).join(''));
+  await lab.json('design', 'import', script, '--out', plan);
+  await lab.json('design', 'apply', plan);
+
+  expect(await lab.run('design', 'diff', plan)).toMatchObject({ code: 0 });
+  await lab.json('consumer', 'edit', 'A', 'c', 'headers_only=true');
+  expect(await lab.run('design', 'diff', plan)).toMatchObject({ code: 10 });
+});

@@ -16,7 +16,9 @@ export function diffConsumerConfig(before: ConsumerConfig, after: ConsumerConfig
   const known = consumerFields.map((field) => field.name as string);
   const others = [...new Set([...Object.keys(before), ...Object.keys(after)])].filter((name) => !known.includes(name));
   return [...known, ...others.toSorted()].flatMap((field) => {
-    if (isSameValue(from[field], to[field])) return [];
+    // The server omits `false`, 0 and an empty text.
+    if (isSameValue(from[field] || null, to[field] || null)) return [];
+    if (field === 'opt_start_time' && Date.parse(from[field] ?? '') === Date.parse(to[field] ?? '')) return [];
     const rule = Object.hasOwn(RULES, field) ? RULES[field] : undefined;
     return [{ field, from: from[field], to: to[field], ...rule?.(from, to) }];
   });

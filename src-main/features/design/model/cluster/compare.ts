@@ -152,7 +152,9 @@ function difference(field: string, plan: unknown, live: unknown): FieldDifferenc
 }
 
 function streamDifferences(plan: PlannedStream, live: PlannedStream, messages: number | null): FieldDifference[] {
-  const planned = { ...withoutServerFields(plan), subjects: [...streamSubjects(plan)] };
+  const planned: PlannedStream = { ...withoutServerFields(plan), subjects: [...streamSubjects(plan)] };
+  // nats-server 2.15 drops the window of a mirror, so no apply could end that difference.
+  if (live.mirror && !live.duplicate_window) delete planned.duplicate_window;
   return inPlan(diffStreamConfig(live, { ...live, ...planned }), planned, live).map(([change, found]) => {
     const loss = messages === 0 ? null : lossOf(change);
     const refused = found.refused ?? (change.field === 'sealed' ? 'a design cannot seal a stream' : null);
