@@ -104,8 +104,9 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
   }
   // Report surplus arguments, because one can be a shell variable that expands to more options.
   for (const word of names.slice(kind === 'stream' ? 1 : 2)) problems.push(`the argument ${word}`);
-  // Drop `--wait=-1s`: it is the option's default, and means that the server chooses the ack wait.
+  // Drop `--wait=-1s` and `--sample=-1`. They are the defaults of these options, and mean that nothing is set.
   if (values['wait'] === '-1s') delete values['wait'];
+  if (values['sample'] === '-1') delete values['sample'];
   const read = readTool(values, fields);
   const { defaults } = read;
   if (kind === 'consumer' && !('deliver_policy' in read.config)) defaults.push('deliver_policy');

@@ -35,3 +35,13 @@ test.each([
 ])('a key that can turn the meaning of its names is named: %j', (text) => {
   expect(gapsOf(text)).toMatch(/^Assumed/);
 });
+
+test.each([
+  '# Subjects\n- `jobs.a`.*\n- `a.b`',
+  '| Subject | Publisher |\n|---|---|\n| a.c[^1] | x |',
+  'disabled:\n  streams:\n    - { name: A, subjects: [a], replicas: 3 }',
+  '# all sizes in MB\nstreams:\n  - name: A\n    subjects: [a]\n    replicas: 3\n    max_bytes: 512',
+  'resource "jetstream_stream" "A" {\nname = "A"\nsubjects = ["a"]\nmax_age = 604800000 # ms\n}',
+])('what stands beside a value is a gap: %j', (text) => {
+  expect(gapsOf(text)).not.toBe('');
+});

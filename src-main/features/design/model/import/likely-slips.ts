@@ -9,7 +9,7 @@ import type { ImportSource } from './source.ts';
 const BARE_NUMBER = /[:=][ \t]*["']?([1-9]\d*)["']?,?[ \t]*(?:(?<=[ \t])(?:#|\/\/)(.*))?$/gm;
 /** Matches a unit, and captures the number before it too. */
 const UNIT =
-  /(?:(\d[\d.]{0,20})[ -]?|\b)([KMGT]i?B|(?:kilo|mega|giga)bytes?|minutes?|hours?|days?|weeks?|thousands|millions)\b/i;
+  /(?:(\d[\d.]{0,20})[ -]?|\b)([KMGT]i?B|(?:kilo|mega|giga)bytes?|ms|milliseconds?|minutes?|hours?|days?|weeks?|thousands|millions)\b/i;
 
 /** Reports each subject of a configuration that looks like a list. */
 export function listsAsSubjects({ streams, consumers, roles }: Design, source: ImportSource): Remark[] {
@@ -29,14 +29,18 @@ export function listsAsSubjects({ streams, consumers, roles }: Design, source: I
     });
 }
 
-/** Reports each number whose unit stands in the comment after or above it. */
+/** Reports each number whose unit stands in the comment after or above it, or in one about all sizes. */
 export function unitsInComments(source: ImportSource): Remark[] {
+  const ofSizes = /^[ \t]*#.{0,200}?\bsizes\b.*/im.exec(source.text)?.[0] ?? '';
   return [...source.text.matchAll(BARE_NUMBER)].flatMap(({ 1: number, 2: after = '', index }) => {
     const line = source.lineAt(index);
+    const field = source.textOf(line).split(/#|\/\//)[0] ?? '';
     const above = /^\s*(?:#|\/\/)(.*)/.exec(source.textOf(line - 1))?.[1] ?? '';
-    const [, amount = number, unit] = UNIT.exec(after) ?? UNIT.exec(above) ?? [];
+    const [, amount = number, unit] =
+      UNIT.exec(after) ?? UNIT.exec(above) ?? UNIT.exec(/bytes|size/i.test(field) ? ofSizes : '') ?? [];
     // With another number, as in `1048576 # 1 MiB`, the comment only converts the value.
-    if (unit === undefined || amount !== number) return [];
+    if (unit === undefined || amount !== number || (/^m(?:s|illis)/i.test(unit) && /ms\b|millis/i.test(field)))
+      return [];
     return assumed(`Jetlab takes no unit from a comment, such as “${unit}” for ${number}.`, line);
   });
 }

@@ -3,7 +3,7 @@ import type { Design } from '../document.ts';
 import { saysSubjects } from './column-titles.ts';
 import { Found } from './found.ts';
 import { fields, type Fields, type ImportFormat } from './imported-design.ts';
-import { assumedPlaceholders, doubtOfSubject } from './plain-names.ts';
+import { assumedPlaceholders, doubtOfSubject, isNegated } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
 import { assumed, changed, leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
@@ -21,7 +21,6 @@ const SHORT =
 /** Matches the path to a topic of Spring Cloud Stream, which joins any of these keys with dots. */
 const DESTINATION = /(?:^|\.)bindings\.[^.]+\.destination$/;
 const SEVERAL_TOKENS = /^(?![\d.]+$)[^\s.:]+(?:\.[^\s.]+)+$/;
-const NEGATED = /^(?:exclude|ignore|den(?:y|ied)|skip|blocked|blacklist|disabled|deprecated|removed|deleted)/i;
 /** Matches one name of a list. Kafka's images put its partitions, replicas and cleanup policy after it. */
 const LISTED = /^(?:[\w./*>+#-]+(?:(?::\d+)+(?::compact|:delete)?)?)?$/;
 const PREFIX = /(?<!data)base|prefix/i;
@@ -129,7 +128,7 @@ const OF_OTHERS = /mail|smtp|tls|ssl|cert|jwt|oidc|rbac|slack|discord|schema|reg
 /** Whether the path of keys to a value shows that the value holds subjects. */
 function saysSo(path: readonly string[]): boolean {
   const key = path.at(-1) ?? '';
-  if (path.some((one) => OF_OTHERS.test(one) || NEGATED.test(one))) return false;
+  if (path.some((one) => OF_OTHERS.test(one) || isNegated(one))) return false;
   if (SHORT.test(key) || /^(?:state|command|availability)_topic$/.test(key)) return true;
   return (
     path.some((one) => OF_BROKER.test(one)) ||
@@ -162,7 +161,7 @@ function walk(value: unknown, source: ImportSource, found: Found, base: string, 
       found.remarks.push(
         leftOut(`The design does not say that ${key} reads or writes its destination.`, source.lineOf(holder, key)),
       );
-    if (NAMED.test(key) && NEGATED.test(key))
+    if (NAMED.test(key) && isNegated(key))
       found.leftOut(key, source.lineOf(holder, key), 'It seems to list what is not used.');
     else if (NAMED.test(key) || SHORT.test(key)) takeChecked(holder, key, saysSo([...path, key]));
     else if (typeof inner === 'string' && DESTINATION.test([...path, key].join('.'))) takeChecked(holder, key, true);

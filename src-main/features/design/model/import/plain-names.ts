@@ -2,8 +2,8 @@ import { assumed, type Remark } from './remark.ts';
 
 const NAME = /^[\p{L}\p{N}_][\p{L}\p{N}_.-]*$/u;
 const TOKEN = /^(?:[*>]|\$?(?:[\p{L}\p{N}_-]|\{[^{}]+\})+)$/u;
-/** Matches HTML tags, which could be mistaken for placeholders in angle brackets. */
-const TAG = /<\/\w+>|<br\s*\/?>/i;
+/** Matches HTML tags and footnotes, which could be mistaken for placeholders in brackets. */
+const TAG = /<\/\w+>|<br\s*\/?>|\[\^\w+\]/i;
 
 /**
  * Matches a file name or host name by its ending. Endings that are also common last tokens of subjects, such as `json`
@@ -52,5 +52,14 @@ export function assumedPlaceholders(written: string, line: number | null): Remar
 
 /** Whether the words after a name describe its purpose. `/ logout` and `orders.paid` are more likely further names. */
 export function isPurpose(words: string): boolean {
-  return !/^(?:[/|,;&+]|(?:or|and) \S+$|[\w*{}-]{2,}(?:\.[\w*>{}-]+)+(?:$|[\s,]))/.test(words);
+  return !/^(?:[/|,;&+…]|\.\S|(?:or|and) \S+$|(?:to|through) \S*\d$|[\w*{}-]{2,}(?:\.[\w*>{}-]+)+(?:$|[\s,]))/.test(
+    words,
+  );
+}
+
+/** Whether a key seems to list what is not used. */
+export function isNegated(key: string): boolean {
+  return /^(?:exclude|ignore|den(?:y|ied)|skip|blocked|blacklist|disa(?:bled|llowed)|deprecated|removed|deleted|forbidden|unused|obsolete|retired)/i.test(
+    key,
+  );
 }

@@ -3,6 +3,7 @@ import { withTexts } from './config-texts.ts';
 import { isPlainlyDesign } from './design-text.ts';
 import { Found } from './found.ts';
 import { fields, type Fields, type ImportFormat } from './imported-design.ts';
+import { isNegated } from './plain-names.ts';
 import { assumed, assumedAckPolicy, assumedNanoseconds, EPHEMERAL } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { fieldRemarks } from './unused-fields.ts';
@@ -85,6 +86,10 @@ function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
     if (depth > 0 && holdsConsumers(key))
       for (const item of assetsIn('consumer', inner, into.source))
         into.found.leftOut(`consumer ${item.name}`, lineOfItem(inner, item, into.source), MISPLACED);
+    if (assets.length > 0 && isNegated(parent))
+      into.found.remarks.push(
+        assumed(`Jetlab takes these streams, although they are below ${parent}.`, into.source.lineOf(value, key)),
+      );
     if (depth > 0 && assets.length > 0) into.isForeign = true;
     if (assets.length > 0 && (Array.isArray(inner) || assets[0]?.isByName))
       into.lists.push(into.source.lineOf(value, key));

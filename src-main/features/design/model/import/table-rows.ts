@@ -219,6 +219,17 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
       const field = fieldNamed(kind, key);
       // Elsewhere, “none” means that the cell is empty.
       const isNoAcks = field === 'ack_policy' && /^none$/i.test(value);
+      if (
+        use === 'setting' &&
+        !isNoAcks &&
+        field !== 'filter_subjects' &&
+        !isOwnTable(table) &&
+        /^(?:none|tbd|\?)$/i.test(value)
+      )
+        found.remarks.push({
+          ...changed(`The design sets no value for “${value}” under ${title}.`, line),
+          part: found.part,
+        });
       if (use !== 'setting' || (isNothing(value) && !isNoAcks)) continue;
       if (field === null) again.push(`“${value}” under ${title}, whose title Jetlab does not understand`);
       else if (field === 'filter_subjects' && NO_FILTER.test(value))

@@ -26,7 +26,7 @@ export function withoutUnstated(kind: 'stream' | 'consumer', config: Values, fil
   const isStated = (name: string, value: unknown): boolean =>
     !filledIn.includes(name) &&
     value != null &&
-    value !== '' &&
+    (value !== '' || name === 'description') &&
     (value === usual.get(name) || value === false || (value === 0 && usual.get(name) === -1));
   return Object.fromEntries(Object.entries(config).filter(([name, value]) => name in unusual || isStated(name, value)));
 }
