@@ -12,9 +12,10 @@ export const purged: Rule<StreamContext> = {
     if (!flow || purge?.snapshot === undefined) return null;
     const { name } = flow.config;
     const text = [
-      'If that was a mistake, go back to the snapshot. That deletes all messages, acks, consumers and edits of the time since',
+      'If that was a mistake, restore the snapshot. That deletes what came after the purge: messages, acks, consumers and edits',
       'The purged messages come back',
-      ...risksOfUndo(flow.config, 1),
+      ...risksOfUndo(flow.config, flow.second.consumers),
+      'A mirror of it, or a stream with it as a source, can then skip or repeat messages',
     ].join('. ');
     return {
       severity: 'info',

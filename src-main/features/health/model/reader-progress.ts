@@ -52,7 +52,13 @@ function describeLongPause({ name, figures, nextAt }: StreamReader, { stream, no
 /** Describes messages that stayed without an ack between the samples, unless `standstill` reports the consumer. */
 function describeHeld(reader: StreamReader, { flow }: StreamCase): string | null {
   const { name, earlier, figures } = reader;
-  if (figures.num_ack_pending === 0 || earlier?.delivered.consumer_seq !== figures.delivered.consumer_seq) return null;
+  if (figures.num_ack_pending === 0 || earlier === null) return null;
+  if (earlier.delivered.consumer_seq !== figures.delivered.consumer_seq) {
+    const { stream_seq: floor } = figures.ack_floor;
+    const isNew = figures.delivered.stream_seq > earlier.delivered.stream_seq;
+    if (!isNew || earlier.num_ack_pending === 0 || earlier.ack_floor.stream_seq !== floor) return null;
+    return `${name} delivers, but its ack floor stayed at sequence ${floor} for ${formatLength(flow.apartMs)}, with ${formatCountOf(figures.num_ack_pending, 'message')} without an ack.`;
+  }
   if (standsStill(reader)) return null;
   return `${name} counts ${formatCountOf(figures.num_ack_pending, 'message')} without an ack, and no delivery in ${formatLength(flow.apartMs)}.`;
 }

@@ -38,8 +38,7 @@ export const sourceGaps: Rule<StreamCase> = {
       severity: areAllStored && !dropsReusedIds(config) ? 'warning' : 'info',
       cause: `${who} is past at least ${formatCountOf(passed - came, 'sequence')} of ${origins} for which it has stored no message.${areAllStored ? ' Its origins still have all their messages.' : ''}`,
       evidence: toFigures({ 'Sequences passed': passed, 'Came in': came }),
-      effect:
-        'It does not go back for them, and no server records why. For example, the origin had removed them, their Nats-Msg-Id was reused, or the source began at a later time because the stream had already deleted messages.',
+      effect: `It does not go back for them, and no server records why. For example, ${areAllStored ? '' : 'the origin had removed them, '}their Nats-Msg-Id was reused, the source once had a filter, or it began at a later time because the stream had already deleted messages.`,
       ways: [advice('If the origin still has them, read them there')],
     };
   },

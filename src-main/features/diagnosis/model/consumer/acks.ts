@@ -5,7 +5,7 @@ import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { describeRepeats } from '../balance/tally.ts';
 import { byConnection, formatHeard, nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
-import { action, advice, ago, command, duration, messages, waiting, type Evidence, timeOf } from '../format.ts';
+import { action, advice, ago, command, messages, waiting, type Evidence, timeOf } from '../format.ts';
 import { labLimit } from '../lab-limit.ts';
 import { inParallel } from '../risks.ts';
 import type { Cause, Rule } from '../rule.ts';
@@ -25,7 +25,7 @@ import {
 } from './case.ts';
 import { blocking, figures, repeatsMeanwhile } from './facts.ts';
 import { describeLastDelivered, lastDelivered, untilMaxDeliver } from './last-delivery.ts';
-import { isExtended, untilWhen } from './redelivery-time.ts';
+import { isExtended, redeliveryWait, untilWhen } from './redelivery-time.ts';
 import { createAgain, edit, endWithTerm, moreTime } from './remedies.ts';
 
 /**
@@ -41,13 +41,6 @@ function holders(context: ConsumerCase): Evidence {
 }
 
 const hasBackoff = ({ config }: ConsumerCase): boolean => (config.backoff ?? []).length > 0;
-
-/** Returns the setting that decides when a message is delivered again. With a backoff, the server ignores ack_wait. */
-function redeliveryWait({ config: { backoff: steps, ack_wait: wait } }: ConsumerCase): Evidence[number] {
-  return steps?.length
-    ? { label: 'backoff', value: steps.map(duration).join(', ') }
-    : { label: 'ack_wait', value: duration(wait) };
-}
 
 function inspectBlocking({ oldest, stream }: ConsumerCase): Remedy[] {
   return oldest ? [command(`Look at message ${oldest.seq}`, 'why', 'message', stream, String(oldest.seq))] : [];

@@ -24,7 +24,7 @@ import {
   type ConsumerCase,
 } from './case.ts';
 import { blocking, figures, pullers } from './facts.ts';
-import { describeOwnDue } from './redelivery-time.ts';
+import { redeliveryWait } from './redelivery-time.ts';
 import { edit, restart } from './remedies.ts';
 
 /* The rules in this file find problems with the consumer's position. */
@@ -227,14 +227,16 @@ export const busy: Rule<ConsumerCase> = {
     // One message can be stuck while the others flow.
     const stuck = hasFloorMoved || isRepeating || deliveries === 0 ? null : context.oldest;
     const left =
-      stuck && stuck.seq <= first.delivered.stream_seq
-        ? ` Message ${stuck.seq} got no ack in that time.${describeOwnDue(context, stuck.seq)}`
-        : '';
+      stuck && stuck.seq <= first.delivered.stream_seq ? ` Message ${stuck.seq} got no ack in that time.` : '';
     return {
       severity: isFallingBehind ? 'warning' : 'info',
       cause: `${seen}.${left} ${waiting(pending)}${late}.`,
       since: null,
-      evidence: [...(hasFloorMoved ? [] : blocking(context)), ...figures(context)],
+      evidence: [
+        ...(hasFloorMoved ? [] : blocking(context)),
+        ...(left ? [redeliveryWait(context)] : []),
+        ...figures(context),
+      ],
       effect:
         isPush(context) && !context.config.deliver_group
           ? 'Each subscriber of its deliver subject gets each message.'

@@ -1,7 +1,7 @@
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
 import { expiryBy } from '../expiry.ts';
-import { moment } from '../format.ts';
+import { duration, moment, type Evidence } from '../format.ts';
 import { nextOf, type ConsumerCase } from './case.ts';
 import { describeLastDelivered } from './last-delivery.ts';
 
@@ -39,8 +39,9 @@ function describeDue({ flow, config, now }: ConsumerCase, due: number): string {
     : `The next redelivery is due at ${moment(due)}. If ${by} deletes the message before that, it never comes again.`;
 }
 
-/** Says, after a space, when the wait for the ack of one message ends; empty if that is unknown. */
-export function describeOwnDue({ held, now }: ConsumerCase, seq: number): string {
-  const due = held?.find((message) => message.seq === seq)?.due ?? now;
-  return due > now ? ` The server waits for it until ${moment(due)}.` : '';
+/** Returns the setting that decides when a message is delivered again. With a backoff, the server ignores ack_wait. */
+export function redeliveryWait({ config: { backoff: steps, ack_wait: wait } }: ConsumerCase): Evidence[number] {
+  return steps?.length
+    ? { label: 'backoff', value: steps.map(duration).join(', ') }
+    : { label: 'ack_wait', value: duration(wait) };
 }

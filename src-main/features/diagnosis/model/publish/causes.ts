@@ -42,10 +42,10 @@ const IN_THE_STREAM: readonly Rule<TakenCase>[] = [
   refusals.headerInvalid,
   stored.staged,
   stored.unsure,
-  stored.noAck,
   stored.noInterest,
   stored.noWorker,
   stored.tooLargeToKeep,
+  stored.noAck,
   stored.longerTtl,
   schedules.neverFires,
   schedules.endsSchedule,
@@ -55,11 +55,6 @@ const IN_THE_STREAM: readonly Rule<TakenCase>[] = [
   stored.transformed,
   stored.inboxDenied,
 ];
-
-const UNJUDGED = {
-  code: 'publish.later-checks',
-  ...notChecked('Whether a limit refuses it, or no consumer wants it', 'the outcome is unknown before these checks'),
-};
 
 /** Explains why a message on a subject is not stored, or what a stream does with it. */
 export function diagnosePublish(context: PublishCase): Verdict {
@@ -99,7 +94,7 @@ export function diagnosePublish(context: PublishCase): Verdict {
     checks: [
       ...routed.checks,
       ...inside.checks,
-      ...(outcome.at === 'unknown' && !stream.mayForgetId ? [UNJUDGED] : []),
+      ...laterChecks(taken),
       ...deniedCheck('publish.denied-request', 'What the stream has now', stream.deniedRequest),
       ...headerGaps(context),
     ],
@@ -112,6 +107,15 @@ function ifIdIsNew(context: PublishCase, outcome: PublishOutcome): Finding[] {
   return diagnosePublish({ ...context, stream: { ...context.stream, mayForgetId: false } })
     .findings.filter(({ code }) => code !== 'publish.fine')
     .map((finding) => ({ ...finding, effect: `${finding.effect} That is so unless its id is a duplicate.` }));
+}
+
+/** Says that the forecast has stopped before the last of the server's checks. */
+function laterChecks({ outcome, stream }: TakenCase): Verdict['checks'] {
+  const gap = (text: string, because: string) => [{ code: 'publish.later-checks', ...notChecked(text, because) }];
+  if (outcome.at === 'refused')
+    return gap('What else would stop it', 'a server ends its checks at the first refusal. Ask again after a change');
+  if (outcome.at !== 'unknown' || stream.mayForgetId) return [];
+  return gap('Whether a limit refuses it, or no consumer wants it', 'the outcome is unknown before these checks');
 }
 
 function headerGaps({ unknownHeaders = [] }: PublishCase): Verdict['checks'] {

@@ -52,6 +52,8 @@ export function acksRemedy(stream: Pick<Taken, 'config'>): Remedy {
     : editStream(stream, 'Let it send acks on its subjects', 'no_ack=false');
 }
 
+const describeAck = ({ config }: Taken): string => `The publisher gets ${config.no_ack ? 'no ack (no_ack)' : 'an ack'}`;
+
 export const noAck: Rule<TakenCase> = {
   code: 'publish.no-ack',
   judge({ stream }) {
@@ -104,7 +106,7 @@ export const noInterest: Rule<TakenCase> = {
         { label: 'retention', value: 'interest' },
         { label: 'Consumers', value: String(consumers) },
       ],
-      effect: `The publisher gets an ack, and the message is deleted at once. ${unlessCopied(stream.copiedBy)}`,
+      effect: `${describeAck(stream)}, and the message is deleted at once. ${unlessCopied(stream.copiedBy)}`,
       ways: [
         action(
           'consumer.new',
@@ -136,7 +138,7 @@ export const tooLargeToKeep: Rule<TakenCase> = {
       cause: `The message needs ${formatNeeded(takenCase)}, and ${name} holds at most ${writeBytes(most)}.`,
       since: null,
       evidence: [{ label: 'max_bytes', value: writeBytes(most) }],
-      effect: 'The publisher gets an ack. Then the stream deletes all its messages, and this one.',
+      effect: `${describeAck(stream)}. Then the stream deletes all its messages, and this one.`,
       ways: [editStream(stream, 'Raise the limit', `max_bytes=${Math.max(most, neededFor(takenCase)) * 2}`)],
     };
   },
