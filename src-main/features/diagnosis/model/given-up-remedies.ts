@@ -13,10 +13,12 @@ interface GivenUpCase {
   hasDeadLetters?: boolean;
 }
 
+const ALL_AGAIN =
+  'Or deliver again what the stream still has. That includes acked messages that it keeps for other consumers';
+
 /**
  * Returns the remedies that get back the messages that a consumer gave up after `max_deliver`. A consumer reset is
- * offered only on a work-queue stream, which has deleted the acked messages. On any other stream, a reset would deliver
- * the acked messages again too.
+ * not offered with retention limits, where it would deliver all acked messages again too.
  */
 export function givenUpRemedies({ stream, consumer, retention, canReset, hasDeadLetters }: GivenUpCase): Remedy[] {
   const text = 'Correct the client, then deliver every message without an ack again';
@@ -27,6 +29,9 @@ export function givenUpRemedies({ stream, consumer, retention, canReset, hasDead
       : advice(
           'Correct the client. Unless it has finished them late, publish them again with a new message id. Other consumers of their subjects get them again too',
         ),
+    ...(canReset && retention === 'interest'
+      ? [action('consumer.reset', { stream, consumer }, command(ALL_AGAIN, ...reset))]
+      : []),
     ...(hasDeadLetters
       ? [command('List those that were captured as dead letters', 'dead-letters', 'ls', stream, consumer)]
       : []),

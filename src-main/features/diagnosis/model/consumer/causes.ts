@@ -252,12 +252,17 @@ function creation({ created, background, now }: ConsumerCase): Figure[] {
 }
 
 /** Names all who subscribe to the deliver subject of a push consumer, also with a wildcard. */
-function receivers({ config, listeners }: ConsumerCase): Figure[] {
-  const clients = (listeners ?? [])
+function receivers({ config, listeners, second }: ConsumerCase): Figure[] {
+  if (!config.deliver_subject || listeners === null) return [];
+  const clients = listeners
     .filter(({ name }) => !name?.startsWith('jetlab-'))
-    .map((one) => `${nameOfClient(one)} on ${one.subject}${one.queue === null ? '' : `, queue group ${one.queue}`}`);
-  return config.deliver_subject && clients.length > 0
-    ? [{ label: 'Deliver subject', value: formatFew(clients, 3) }]
+    .map(
+      (one) => `${nameOfClient(one)} to ${one.subject}${one.queue === null ? '' : ` in the queue group ${one.queue}`}`,
+    );
+  if (clients.length > 0) return [{ label: 'Subscribed', value: formatFew([...new Set(clients)], 3) }];
+  const value = `no client that Jetlab sees. The server also counts a stream with the subject ${config.deliver_subject}, which stores each delivery and acks none`;
+  return second.push_bound && listeners.length === 0 && config.ack_policy !== 'flow_control'
+    ? [{ label: 'Subscribed', value }]
     : [];
 }
 

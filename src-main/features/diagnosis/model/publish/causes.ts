@@ -88,8 +88,8 @@ export function diagnosePublish(context: PublishCase): Verdict {
   return verdictOf({
     ...about,
     findings: [
-      ...findings,
       ...ifIdIsNew(context, outcome).filter(({ code }) => !findings.some((one) => one.code === code)),
+      ...findings,
     ],
     checks: [
       ...routed.checks,
