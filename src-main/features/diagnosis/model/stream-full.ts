@@ -68,12 +68,16 @@ function errorCodeOf({ subjects }: StreamFlow['config']): string {
 }
 
 /**
- * Returns a sentence, with a leading space, about the messages that a full stream still accepts. Empty if it accepts
- * none.
+ * Returns a sentence, with a leading space, about what a full stream does with a message that replaces another.
+ * Empty if none does.
  */
 export function describeReplacing(config: Partial<StreamFlow['config']>): string {
   const mayReplace = (config.max_msgs_per_subject ?? 0) > 0 && config.discard_new_per_subject !== true;
-  return mayReplace ? ' One that replaces an older message of its subject can still fit.' : '';
+  if (!mayReplace) return '';
+  // See `noCapacity`.
+  return (config.num_replicas ?? 1) > 1
+    ? ' With several replicas, that can also hit one that would replace an older message of its subject.'
+    : ' One that replaces an older message of its subject can still fit.';
 }
 
 /**

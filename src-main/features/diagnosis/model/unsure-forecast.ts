@@ -10,6 +10,7 @@ export const UNREACHED = new Set([
   'consumer.no-leader',
   'consumer.no-quorum',
   'stream.no-leader',
+  'stream.late-quorum',
   'stream.replica-behind',
   'stream.replica-down',
   'publish.offline',

@@ -16,6 +16,7 @@ import { isDamaged } from '#features/diagnosis/model/damaged.ts';
 import { describeDirectMirrors } from '#features/diagnosis/model/direct-mirrors.ts';
 import { lastEmptying, lastRestart, wentBack } from '#features/diagnosis/model/emptied.ts';
 import { advice } from '#features/diagnosis/model/format.ts';
+import { lateQuorum } from '#features/diagnosis/model/late-quorum.ts';
 import { editStream } from '#features/diagnosis/model/publish/facts.ts';
 import { acksRemedy } from '#features/diagnosis/model/publish/stored.ts';
 import { purged } from '#features/diagnosis/model/purged.ts';
@@ -76,6 +77,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       };
     },
   },
+  { code: 'stream.late-quorum', judge: ({ who, members }) => lateQuorum(who, members) },
   {
     code: 'stream.replica-down',
     judge({ who, members, stream: { move } }) {

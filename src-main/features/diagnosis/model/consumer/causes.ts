@@ -40,6 +40,7 @@ import * as servers from './servers.ts';
  */
 const RULES: readonly Rule<ConsumerCase>[] = [
   servers.noQuorum,
+  servers.losesQuorum,
   access.paused,
   expiring,
   flowControlAcks,

@@ -3,6 +3,7 @@ import { causeOf } from '#features/health/model/check.ts';
 import { compareCopy } from '#features/health/model/compare-copy.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { advice } from '../format.ts';
+import { lateQuorum } from '../late-quorum.ts';
 import {
   IF_MAJORITY_RUNS,
   isAway,
@@ -19,6 +20,14 @@ import { tooLargeToCopy } from '../too-large-to-copy.ts';
 import { isCopyBehind, standsStill, type ConsumerCase } from './case.ts';
 
 /* The rules in this file find problems with the servers of the consumer or of its stream. */
+
+/** Finds a stream whose replicas have just fallen silent. */
+export const losesQuorum: Rule<ConsumerCase> = {
+  code: 'stream.late-quorum',
+  isAside: true,
+  isFor: ({ of }) => of.isLeaderless === false,
+  judge: ({ stream, of: { replicas } }) => lateQuorum(stream, replicas, replicas.length + 1),
+};
 
 export const noQuorum: Rule<ConsumerCase> = {
   code: 'consumer.no-quorum',

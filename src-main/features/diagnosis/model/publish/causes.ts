@@ -28,6 +28,7 @@ const ROUTING_RULES: readonly Rule<PublishCase>[] = [
 ];
 const IN_THE_STREAM: readonly Rule<TakenCase>[] = [
   place.offline,
+  place.losesQuorum,
   stored.traceOnly,
   place.otherStream,
   refusals.sealed,

@@ -3,6 +3,7 @@ import { formatCountOf, formatPercent } from '#domain/text/count.ts';
 import { plainName } from '#domain/text/plain-name.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, command } from '../format.ts';
+import { lateQuorum } from '../late-quorum.ts';
 import {
   isAway,
   noLeaderFor,
@@ -293,6 +294,13 @@ export const offline: Rule<TakenCase> = {
       ways: reviveAll(stream.replicas),
     };
   },
+};
+
+/** Finds a stream whose replicas have just fallen silent. */
+export const losesQuorum: Rule<TakenCase> = {
+  code: 'stream.late-quorum',
+  isAside: true,
+  judge: ({ stream: { config, replicas } }) => lateQuorum(config.name, replicas, replicas.length + 1),
 };
 
 export const otherStream: Rule<TakenCase> = {

@@ -18,7 +18,8 @@ export function restarts(scope: Scope): RecentChange[] {
       isLabStart ||
       (nodes.includes(event.node ?? '') &&
         nodes.every((node) => node === event.node || hasNotStartedSince(scope, node, ENDS_PROCESS, at)));
-    const change = { at, text: event.text, isLastReplica: true, ...(isLabStart && { isLabStart }) };
+    const text = isLabStart ? event.text : `${event.node} was started.`;
+    const change = { at, text, isLastReplica: true, ...(isLabStart && { isLabStart }) };
     if (detail?.config.storage === 'memory' && at > createdAt && wereAllDown(streamNodesAt(scope, at)))
       return { ...change, kind: 'memory-lost' };
     if (inMemory === undefined || at <= inMemory.since) return [];
