@@ -54,20 +54,15 @@ export async function duringExperiment(
     : await callOther<{ text: string }>(lab.host, 'experiment.read', { file, from: 'catalogue' });
   await callOther(lab.host, 'experiment.checkStart', { text, confirm });
   await pollLab(lab, cli);
-  const all = await valueOf(lab, 'stream.list', null);
-  const confirmFor = (written: readonly StreamSummary[]) =>
-    confirmExperiment(
-      lab,
-      cli,
-      { text, confirm },
-      written.map(({ name }) => name),
-    );
-  const named = all.filter((stream) => isNamedBy(stream, requests));
-  await confirmFor(named);
+  const named = (await valueOf(lab, 'stream.list', null)).flatMap((one) => (isNamedBy(one, requests) ? one.name : []));
+  await confirmExperiment(lab, cli, { text, confirm }, named);
   const first = await round();
-  const used = all.filter((stream) => named.includes(stream) || isReachedBy(stream, first));
-  if (used.some((stream) => !named.includes(stream) && stream.storage === 'memory' && stream.messages === 0))
-    await confirmFor(used);
+  // The requests can have created a stream.
+  await pollLab(lab, cli);
+  const all = await valueOf(lab, 'stream.list', null);
+  const used = all.filter((stream) => isNamedBy(stream, requests) || isReachedBy(stream, first));
+  const inMemory = used.flatMap(({ name, storage }) => (storage === 'memory' && !named.includes(name) ? name : []));
+  if (inMemory.length > 0) await confirmExperiment(lab, cli, { text, confirm }, inMemory);
   const consumers = await consumerLeaders(lab, requests);
   const leader = commonNode(used, consumers);
   const streams = await moveLeaders(lab, used, leader);

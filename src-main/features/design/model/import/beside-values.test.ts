@@ -45,3 +45,21 @@ test.each([
 ])('what stands beside a value is a gap: %j', (text) => {
   expect(gapsOf(text)).not.toBe('');
 });
+
+test('a queue group in default permissions is no part of a subject', () => {
+  const conf = 'authorization {\n default_permissions: {subscribe: ["jobs.* workers"]}\n users: [{user: a}]\n}';
+
+  expect(read(conf).design.subjects).toEqual([{ subject: 'jobs.*' }]);
+});
+
+test.each(["nats stream add A --subjects 'SUBJECT'", "[nats, stream, add, A, --subjects, 'SUBJECT']"])(
+  'single quotes do not keep Compose from filling in a variable: %s',
+  (command) => {
+    const fileWith = (subject: string) =>
+      `services:\n  init:\n    command: ${command.replace('SUBJECT', () => subject)}`;
+
+    expect(read(fileWith('${P:-dev}.a')).design.streams).toMatchObject([{ subjects: ['dev.a'] }]);
+    expect(gapsOf(fileWith('$JS.EVENT.>'))).toContain('Compose reads a variable');
+    expect(gapsOf(fileWith('$$JS.EVENT.>'))).not.toContain('Compose reads a variable');
+  },
+);

@@ -115,15 +115,7 @@ export const importCommands: ImportFormat = (source) => {
         others.set(name, (others.get(name) ?? new Set<number>()).add(ownLine ?? line));
       continue;
     }
-    const {
-      name,
-      stream,
-      config,
-      problems,
-      refusal,
-      defaults = [],
-      change: ofZeros,
-    } = assetOf(command, outerLine, files);
+    const { name, stream, config, problems, refusal, defaults = [], zeros } = assetOf(command, outerLine, files);
     const open = unset(name) ?? unset(stream ?? '');
     const isBucket = command.is !== 'stream' && command.is !== 'consumer';
     const typed = isBucket ? name.replace(/^(?:KV|OBJ)_/, '') : name;
@@ -164,7 +156,7 @@ export const importCommands: ImportFormat = (source) => {
       firstLine = Math.min(firstLine, outerLine);
       found.remarks.push(...commaFilters(command, line));
       taken.push(...command.options);
-      if (ofZeros) found.remarks.push(changed(ofZeros, line));
+      if (zeros) found.remarks.push(changed(zeros, line));
       ofTool.add(known, defaults, line);
       if (isConditional) found.remarks.push(assumed(`${shown} ${UNDER_CONDITION}`, line));
       if (is === 'consumer') consumers.push({ ...known, stream: stream ?? '' });

@@ -95,7 +95,7 @@ export function designOf(parts: Partial<Design> & { name: string }, others: read
       ...(role.publish?.allow ?? []),
       ...(role.subscribe?.allow ?? []).filter((item) => typeof item === 'string').map(withoutQueue),
     ]),
-    ...others,
+    ...others.filter((item) => typeof item === 'string').map(withoutQueue),
   ];
   // A value of a wrong type is reported and removed only after the import.
   const texts = named.filter((item) => typeof item === 'string');

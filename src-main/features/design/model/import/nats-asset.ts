@@ -26,8 +26,8 @@ interface Asset {
   problems: string[];
   /** The fields for which the `nats` command supplies a default, because the command line does not set them. */
   defaults?: string[];
-  /** What `leftToServer` says. */
-  change?: string | null;
+  /** A sentence about the options whose 0 sets no value. */
+  zeros?: string | null;
   /** Why the command creates nothing. */
   refusal?: string;
 }
@@ -134,14 +134,8 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
   }
   if (is === 'stream') {
     const name = String(config['name'] ?? '');
-    for (const field of at < 0 ? ['republish', 'subject_transform'] : []) {
-      const { src, dest } = fields(config[field]);
-      if (!(field in config) || (src && dest)) continue;
-      problems.push(`${field}, because the nats command refuses it without both a source and a destination`);
-      delete config[field];
-    }
-    const kept = withoutUnstated(is, config, defaults);
-    return { name, config: { ...kept, name }, problems, defaults, change: leftToServer(config, kept, defaults) };
+    const sent = at < 0 ? withoutHalves(config, problems) : config;
+    return { name, ...asStated(is, { ...sent, name }, defaults), problems };
   }
   // `nats` defaults to the ack policy `none` for a push consumer (natscli, consumer_command.go), and for a `--config`
   // file without `ack_policy`. Write `none` into the design, because a design defaults to `explicit`.
@@ -156,15 +150,24 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
   const name = String(config['durable_name'] ?? config['name'] ?? '');
   if (config['ephemeral'] === true) return { name, stream: streamIn(own), config, problems, refusal: EPHEMERAL };
   const created = at < 0 ? asCreated({ config, problems, defaults }, own) : config;
-  const kept = withoutUnstated(is, created, defaults);
-  return {
-    name,
-    stream: streamIn(own),
-    config: kept,
-    problems,
-    defaults,
-    change: leftToServer(created, kept, defaults),
-  };
+  return { name, stream: streamIn(own), ...asStated(is, created, defaults), problems };
+}
+
+function asStated(kind: 'stream' | 'consumer', given: Fields, defaults: string[]) {
+  const config = withoutUnstated(kind, given, defaults);
+  return { config, defaults, zeros: leftToServer(given, config, defaults) };
+}
+
+/** Removes a republish or a transform that lacks its source or its destination. */
+function withoutHalves(given: Fields, problems: string[]): Fields {
+  const config = { ...given };
+  for (const field of ['republish', 'subject_transform']) {
+    const { src, dest } = fields(config[field]);
+    if (!(field in config) || (src && dest)) continue;
+    problems.push(`${field}, because the nats command refuses it without both a source and a destination`);
+    delete config[field];
+  }
+  return config;
 }
 
 /** Returns the consumer that `nats consumer add` really creates, which can differ from what its options say. */

@@ -50,16 +50,18 @@ export function assumedPlaceholders(written: string, line: number | null): Remar
   );
 }
 
+/** Matches words that go on with a name, a list or a range. */
+const GOES_ON = /^(?:[/|,;&+…]|\.\S|(?:or|and) \S+$|(?:to|through) \S*\d$|[\w*{}-]{2,}(?:\.[\w*>{}-]+)+(?:$|[\s,]))/;
+
 /** Whether the words after a name describe its purpose. `/ logout` and `orders.paid` are more likely further names. */
 export function isPurpose(words: string): boolean {
-  return !/^(?:[/|,;&+…]|\.\S|(?:or|and) \S+$|(?:to|through) \S*\d$|[\w*{}-]{2,}(?:\.[\w*>{}-]+)+(?:$|[\s,]))/.test(
-    words,
-  );
+  return !GOES_ON.test(words);
 }
+
+const NEGATED =
+  /^(?:exclude|ignore|den(?:y|ied)|skip|blocked|blacklist|disa(?:bled|llowed)|deprecated|removed|deleted|forbidden|unused|obsolete|retired)/i;
 
 /** Whether a key seems to list what is not used. */
 export function isNegated(key: string): boolean {
-  return /^(?:exclude|ignore|den(?:y|ied)|skip|blocked|blacklist|disa(?:bled|llowed)|deprecated|removed|deleted|forbidden|unused|obsolete|retired)/i.test(
-    key,
-  );
+  return NEGATED.test(key);
 }

@@ -122,7 +122,19 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
     const doubt = doubtOfDocument(fields(document));
     for (const command of commands.slice(from)) command.doubts = [...(command.doubts ?? []), doubt];
   }
-  return commands;
+  return isCompose ? commands.map((command) => asComposeFills(command, source.text)) : commands;
+}
+
+/** Follows the variables with a single `$`, which Compose fills in whatever quotes are around them. */
+function asComposeFills(command: Command, file: string): Command {
+  const unescaped = file.replaceAll('$$', '');
+  const filled = (whole: string, usual: string): string => (unescaped.includes(whole) ? usual : whole);
+  const words = command.words.map((word) => word.replaceAll(/\$\{\w+:?-([^{}$]*)\}/g, filled));
+  const system = words.find(
+    (word) => /\$(?:JS|KV|O|SYS)\./.test(word) && unescaped.includes(word.replace(/^[^$]*/, '')),
+  );
+  const doubt = system && `Jetlab takes ${system} as it is written. Compose reads a variable in it. Write $$ for $.`;
+  return { ...command, words, doubts: [...(command.doubts ?? []), doubt] };
 }
 
 /** Whether a field can keep the service, job or step that has it from running. */
@@ -190,6 +202,9 @@ function replacedByCompose(script: string, line: number): Remark[] {
   return [...used]
     .filter((name) => new RegExp(String.raw`(?:^|[\s;"'])(?:${name}=|for\s+${name}\s)`).test(script))
     .map((name) =>
-      assumed(`Jetlab takes the script's value for $${name}, but Compose fills it in first. Write $$${name}.`, line),
+      assumed(
+        `Jetlab takes the script's value for $${name} if it can work that out, but Compose fills it in first. Write $$${name}.`,
+        line,
+      ),
     );
 }

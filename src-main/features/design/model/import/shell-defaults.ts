@@ -28,6 +28,8 @@ export function usedDefaults(source: ImportSource, taken: readonly string[]): Re
   const assigned = new Set(Array.from(source.text.matchAll(ASSIGNED), ([, name, ofLoop]) => name ?? ofLoop));
   const ofVariables = [...source.text.matchAll(WITH_DEFAULT)].flatMap(({ 1: name, 2: value = '', index }) => {
     if (name === undefined || ofContainers.has(name) || isSkipped(name, value)) return [];
+    // In single quotes, the import has not filled it in.
+    if (taken.some((word) => word.includes(`\${${name}:-${value}}`))) return [];
     // Do not report an empty default in a `test`, `echo` or `printf`. There it only keeps `set -u` from aborting the
     // script.
     if (value === '' && ONLY_READS.test(source.textOf(source.lineAt(index)))) return [];

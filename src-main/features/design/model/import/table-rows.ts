@@ -196,6 +196,8 @@ export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], fo
   }
 }
 
+/** Matches the words that set no value, and say more than an empty cell. */
+const NO_VALUE = /^(?:none|tbd|\?)$/i;
 /** Matches the words with which people say that a consumer gets all messages. */
 const NO_FILTER = /^(?:\(?(?:all|any|everything|no filter)\)?|\(none\))$/i;
 /** The configuration fields that are filled from the dedicated columns for names and subjects. */
@@ -219,15 +221,10 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
       const field = fieldNamed(kind, key);
       // Elsewhere, “none” means that the cell is empty.
       const isNoAcks = field === 'ack_policy' && /^none$/i.test(value);
-      if (
-        use === 'setting' &&
-        !isNoAcks &&
-        field !== 'filter_subjects' &&
-        !isOwnTable(table) &&
-        /^(?:none|tbd|\?)$/i.test(value)
-      )
+      const isUnset = use === 'setting' && field !== 'filter_subjects' && !isNoAcks && NO_VALUE.test(value);
+      if (isUnset && !isOwnTable(table))
         found.remarks.push({
-          ...changed(`The design sets no value for “${value}” under ${title}.`, line),
+          ...changed(`The design has no value for “${value}” under ${title}.`, line),
           part: found.part,
         });
       if (use !== 'setting' || (isNothing(value) && !isNoAcks)) continue;

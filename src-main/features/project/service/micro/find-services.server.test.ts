@@ -66,7 +66,8 @@ test('STATS replaces a missing INFO, and endpoints that are not reported are no 
     { name: 'pay', subject: 'pay', num_requests: 5, num_errors: 2, processing_time: 9 },
   ];
   connection.subscribe('$SRV.STATS', {
-    callback: (_, asked) => void asked.respond(JSON.stringify({ name: 'shop', id: 'one', endpoints })),
+    callback: (_, asked) =>
+      void asked.respond(JSON.stringify({ name: 'shop', id: 'one', version: '1.0.0', endpoints })),
   });
   const look = async () => ({
     name: 'shop',
