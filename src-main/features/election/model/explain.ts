@@ -10,7 +10,7 @@ export function explainElection(election: Election): string | null {
   const { messages } = election;
   const sentences = [returned(election)].filter((item) => item !== null);
   for (const vote of messages) {
-    if (vote.kind !== 'vote' || vote.granted) continue;
+    if (vote.kind !== 'vote' || vote.granted || vote.to === election.won?.leader) continue;
     const reason = refusalReason(vote as MessageOf<'vote'>, election);
     if (reason.at !== 'longer-log') continue;
     sentences.push(
