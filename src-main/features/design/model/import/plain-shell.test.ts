@@ -4,14 +4,14 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { accountOf, hasGaps } from './account.ts';
 import { importDesign } from './index.ts';
-import { gapsOf } from './testing/read-import.ts';
+import { gapsOf, read } from './testing/read-import.ts';
 
 /** Chooses among the items of a text, which `  ` separates. In an item, `§` stands for `$`. */
 const oneOf = (...lines: string[]) => fc.constantFrom(...lines.join('  ').replaceAll('§', '$').split('  '));
 
 const plainPart = oneOf(
   `x  _y  1  -  §A  §B  "§A"  "§B"  §{A}  "§{B}"  '§A'  "p q"  ''  \\§A  "§A"z  §A'z'  "§{C:?no}"  "'§B'"  x#y`,
-  `§i  "§i"  §{i}  §1  "§2"  "§{2:-d}"  "§@"  "§{L[@]}"  §{L[@]}  §L  %A%  "a;b"  "a #b"  "\\"q"  §?  §#`,
+  `"§i"z  §{A}x  §{1}x  §i  "§i"  §{i}  §1  "§2"  "§{2:-d}"  "§@"  "§{L[@]}"  §{L[@]}  §L  %A%  "a;b"  "a #b"  "\\"q"  §?  §#`,
 );
 const otherPart = oneOf(
   `§{A^^}  §{A%1}  §{#A}  §{A:1}  §{A:+z}  §{L[1]}  §((1+(2)))  §'\\x41'  §"t"  \\z  {c,d}  §*  "§(echo "a")"`,
@@ -24,6 +24,7 @@ const filled = (templates: fc.Arbitrary<string>) =>
 
 const change = filled(
   oneOf(
+    'i=p§i  A=§i  B=§A§i  for i in m n; do true; done',
     'A=WORD  B=WORD  i=WORD  export B=WORD  A=n B=WORD  A=  L=(m WORD)  A+=WORD  A=WORD true  unset A  shift',
     'set -- WORD  read A <<< WORD  declare B=WORD  echo WORD  A=WORD | true  true  A=WORD # B=c  g  g WORD',
   ),
@@ -44,7 +45,8 @@ const statements = fc.array(fc.oneof(change, add), { minLength: 1, maxLength: 3 
 const scripts = fc.tuple(change, block, statements, fc.option(add, { freq: 2 })).map(([first, around, body, last]) => {
   let count = 0;
   const main = [first, around.replace('BODY', () => body), last ?? ''].join('\n');
-  const head = '#!/bin/bash\nA=a1\nB=b1\nC=c1\ni=i1\nL=(l1 l2)\ng() { B=g$1; }';
+  const head =
+    '#!/bin/bash\nA=a1\nB=b1\nC=c1\nAz=az Ax=ax A_y=ay iz=iz ix=ix i1=ii ia1=ia\ni=i1\nL=(l1 l2)\ng() { B=g$1; }';
   return `${head}\n${main.replaceAll('NAME', () => `S${(count += 1)}`)}\n`;
 });
 
@@ -75,4 +77,13 @@ test.skipIf(process.platform !== 'linux')(
 
 test.each(['shopt -s expand_aliases', 'B=${A/1/2}', 'echo $(a $(b) | c)'])('%j is named as assumed', (line) => {
   expect(gapsOf(`A=1\n${line}\nnats stream add S --subjects s`)).toMatch(/^Assumed, line 2: .*may misread/m);
+});
+
+test.each([
+  'S=ORDERS\nS_DLQ=DEAD\nnats stream add "$S"_DLQ',
+  'P=_DLQ\nfor s in ORDERS; do nats stream add $s$P; done',
+  'for s in ORDERS; do N=$s; nats stream add ${N}_DLQ; done',
+  'f() { nats stream add $1_DLQ; }\nfor s in ORDERS; do f $s; done',
+])('the name of a variable does not run into the text after it: %j', (script) => {
+  expect(read(script).design.streams).toMatchObject([{ name: 'ORDERS_DLQ' }]);
 });

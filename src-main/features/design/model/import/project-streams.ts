@@ -121,6 +121,10 @@ function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
     const line = lineOfItem(fields(value)['consumers'], item, into.source);
     if (!stream) into.found.leftOut(item.name, line, 'The consumer has no stream.');
     else addConsumer(item, stream, into);
+    if (stream && !into.streams.some(({ name }) => name === stream))
+      into.found.remarks.push(
+        assumed(`Jetlab takes ${stream} as the name of a stream. None of the file has it.`, line),
+      );
   }
 }
 

@@ -16,6 +16,8 @@ import { ShellFlow } from './shell-flow.ts';
 import {
   handedOnCallsIn,
   hiddenCallsIn,
+  isSetIn,
+  setsVariable,
   withAlternatives,
   withArguments,
   withFunctions,
@@ -175,6 +177,7 @@ class ScriptReader {
       isCaptured: captured !== undefined,
     };
     this.#followBuiltins(statement);
+    flow.afterChange((name) => isSetIn(written.join(' '), name));
     this.#run(statement);
     if (before !== null) this.#doubtChangesInLoop(before);
     flow.endCommand(words, operator);
@@ -314,6 +317,7 @@ class ScriptReader {
 
   #addCall(called: ShellFunction, given: string[], { line, isConditional, runsOnce }: Statement): void {
     const { commands, exited } = commandsOfCall(called, given, this.#scope, runsOnce, readLines);
+    this.#flow.afterChange((name) => setsVariable(called, name));
     for (const command of commands)
       this.#commands.push({
         ...command,
@@ -321,7 +325,6 @@ class ScriptReader {
         outerLine: line,
         isConditional: isConditional || called.isConditional === true || command.isConditional === true,
       });
-    this.#flow.afterCall(called);
     this.#flow.leave(exited === 'yes' && (isConditional || !runsOnce) ? 'maybe' : exited, true);
   }
 

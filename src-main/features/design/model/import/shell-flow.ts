@@ -1,6 +1,5 @@
 import { addDoubt, type Command } from './script-command.ts';
 import { endOfUncertainBlock, mayBeCondition, templateBlocksIn, type Ending } from './shell-effects.ts';
-import { setsVariable, type ShellFunction } from './shell-functions.ts';
 import type { Scope } from './shell-scope.ts';
 import { restoreVariables, withVariable, type Variables } from './shell-variables.ts';
 
@@ -21,7 +20,7 @@ interface Loop {
   from: number;
   /** Whether the loop's body might not run once per value: the values are unknown, or it has `break` or `continue`. */
   isUncertain: boolean;
-  /** The index of the first command after the call of a function that sets the loop's variable. */
+  /** The index of the first command after a change of the loop's variable. */
   changedFrom?: number;
 }
 
@@ -178,16 +177,19 @@ export class ShellFlow {
     const { name, values, from, changedFrom = Infinity } = loop;
     for (const command of this.#commands.slice(changedFrom))
       if (command.words.some((word) => withVariable(word, name, '') !== word))
-        addDoubt(command, `A function before this command sets ${name}. Jetlab takes the value from the loop.`);
+        addDoubt(
+          command,
+          `A command or a function before this command sets ${name}. Jetlab takes the value from the loop.`,
+        );
     const body = this.#commands.splice(from);
     for (const value of values)
       for (const command of body)
         this.#commands.push({ ...command, words: command.words.map((word) => withVariable(word, name, value)) });
   }
 
-  /** Notes the open loops whose variable a called function sets. */
-  afterCall(called: ShellFunction): void {
-    for (const loop of this.#loops) if (setsVariable(called, loop.name)) loop.changedFrom ??= this.#commands.length;
+  /** Notes the open loops whose variable a command or a called function sets. */
+  afterChange(sets: (name: string) => boolean): void {
+    for (const loop of this.#loops) if (sets(loop.name)) loop.changedFrom ??= this.#commands.length;
   }
 
   /** Follows a command that may end the script (`isExit`) or the function. */

@@ -1,3 +1,4 @@
+import { CALLERS_DOLLAR, delimited } from './shell-variables.ts';
 import { commandsOf, startsAfterSemicolon, type ScriptLine } from './shell-words.ts';
 
 /** A function of a script. Its body is read at each call, because the values of its variables are known only then. */
@@ -7,12 +8,6 @@ export interface ShellFunction {
   /** Whether the definition may not run, as in a branch of an `if`. */
   isConditional?: boolean;
 }
-
-/**
- * A marker that temporarily replaces `$` in the arguments of a function call, so that the called function's variables
- * are not expanded inside those arguments.
- */
-export const CALLERS_DOLLAR = '\uE001';
 
 const HEAD = /^(\s*)(?:function\s+([\w:.-]+)\s*(?:\(\s*\))?|([\w:-]+)\s*\(\s*\))\s*(?:\{(.*))?$/;
 /** Matches a line that ends with a closing brace, or has further commands after it. */
@@ -89,9 +84,13 @@ export function scopeOf({ body }: ShellFunction): { locals: Set<string>; canRetu
 
 /** Whether a function sets a variable of its caller, by an assignment, a loop or `read`. */
 export function setsVariable(called: ShellFunction, name: string): boolean {
-  if (!/^\w+$/.test(name) || scopeOf(called).locals.has(name)) return false;
-  const sets = new RegExp(String.raw`(?:^|[\s;])(?:${name}=|(?:for|read(?: -\w+)*) ${name}\b)`);
-  return called.body.some(({ text }) => sets.test(text));
+  return !scopeOf(called).locals.has(name) && called.body.some(({ text }) => isSetIn(text, name));
+}
+
+/** Whether a command sets or unsets a variable. */
+export function isSetIn(text: string, name: string): boolean {
+  if (!/^\w+$/.test(name)) return false;
+  return new RegExp(String.raw`(?:^|[\s;])(?:${name}\+?=|(?:for|unset|read(?: -?\w+)*) ${name}\b)`).test(text);
 }
 
 /** Matches the name of a command at the start of a command substitution or a process substitution. */
@@ -134,10 +133,10 @@ export function withArguments(word: string, given: readonly string[]): string[] 
   return [
     word.replaceAll(
       /\$(\d)|\$\{(\d)(?:(:?)-((?:[^{}]|\{[^{}]*\})*)|:?\?[^{}]*)?\}/g,
-      (_, bare?: string, braced?: string, colon?: string, usual: string = '') => {
+      (use, bare?: string, braced?: string, colon?: string, usual: string = '', at: number = 0) => {
         const argument = given[Number(bare ?? braced) - 1];
         // An empty argument gets the default with `${1:-x}`, but not with `${1-x}`.
-        return (colon ? argument || undefined : argument) ?? usual;
+        return delimited((colon ? argument || undefined : argument) ?? usual, word.slice(at + use.length));
       },
     ),
   ];

@@ -1,7 +1,7 @@
 import type { Command } from './script-command.ts';
 import { forgetUsersOf, type Ending } from './shell-effects.ts';
-import { CALLERS_DOLLAR, scopeOf, type ShellFunction } from './shell-functions.ts';
-import { ASSIGNED, expanded, type Variables } from './shell-variables.ts';
+import { scopeOf, type ShellFunction } from './shell-functions.ts';
+import { ASSIGNED, CALLERS_DOLLAR, expanded, type Variables } from './shell-variables.ts';
 import { splittingOf, type ScriptLine, type Splitting } from './shell-words.ts';
 
 /** The variables, functions and arguments that are known at one line of a script. */

@@ -41,7 +41,10 @@ test.each([
   ["N=A\nssh box <<'EOF'\nnats stream add X$N\nEOF", "line 3: Jetlab takes the script's value for $N"],
   ['N=A\nfor i in 1; do\n  N=B\ndone | tee log\nnats stream add $N', 'cannot work out what $N is'],
   ['N=A\n{\n  N=B\n} &\nnats stream add $N', 'cannot work out what $N is'],
-  ['f() { for s in P; do :; done; }\nfor s in A B; do f; nats stream add $s; done', 'line 2: A function before this'],
+  [
+    'f() { for s in P; do :; done; }\nfor s in A B; do f; nats stream add $s; done',
+    'line 2: A command or a function before this',
+  ],
   ['if test -f x; then\n  add() { nats stream add B; }\nfi\nadd', 'nats stream add B may not run'],
   [`add() { nats stream add $1; }\nadd A\nls | xargs bash -c 'add $1' _`, 'line 3: Jetlab does not follow add'],
   [`${A}nats --password secret pub -s box a.b ready`, 'commands: nats pub a.b (line 2).'],

@@ -1,6 +1,14 @@
 /** The known variables of a script. An array has several values. */
 export type Variables = Map<string, string[]>;
 
+/**
+ * A marker that temporarily replaces `$` in the arguments of a function call, so that the called function's variables
+ * are not expanded inside those arguments.
+ */
+export const CALLERS_DOLLAR = '\uE001';
+
+const LAST_NAME = new RegExp(String.raw`(?<=[$${CALLERS_DOLLAR}])[A-Za-z_]\w*$`);
+
 const MAX_TURNS = 1_000;
 /** Matches an assignment, and captures its name and value. */
 export const ASSIGNED =
@@ -50,7 +58,14 @@ export function withVariable(word: string, name: string, value: string): string 
   if (name === '' || !/[$%]/.test(word)) return word;
   const uses = new RegExp(`\\$(?:env:)?(?:${name}\\b|\\{${name}(?::-([^{}]*)|-[^{}]*)?\\})|%${name}%`, 'g');
   // `${NAME:-default}` takes its default for an empty value too.
-  return word.replaceAll(uses, (_, usual: string = '') => value || usual);
+  return word.replaceAll(uses, (use, usual: string = '', at: number) =>
+    delimited(value || usual, word.slice(at + use.length)),
+  );
+}
+
+/** Puts braces around an unknown variable at the end of a value, if its name would run into the text after it. */
+export function delimited(value: string, after: string): string {
+  return /^[\w$]/.test(after) ? value.replace(LAST_NAME, '{$&}') : value;
 }
 
 /** Sets the variables back to an earlier copy, as at the end of a subshell. */

@@ -251,11 +251,20 @@ export function splittingOf(script: string): Splitting {
   return /\bIFS=(?!.*\bread\b)/.test(script) ? 'unknown' : 'at-blanks';
 }
 
+/** Marks where quotes began or ended, because that ends the name of a variable. */
+const BOUNDARY = '\uE002';
+/** Matches a variable that would run into the text after it, as in `"$NAME"_DLQ` and `$A$B`. */
+const UNDELIMITED = new RegExp(String.raw`\$([A-Za-z_]\w*)(?=${BOUNDARY}+\w|${BOUNDARY}*\$)`, 'g');
+
+/** Removes the quotes and escapes of a word. A `$` that they protect becomes a marker (see `withDollars`). */
 export function withoutQuotes(word: string): string {
   const plain = (text: string): string => text.replaceAll('$', PLAIN_DOLLAR);
-  return word.replaceAll(
+  const marked = word.replaceAll(
     /\$?'([^']*)'|"((?:[^"\\]|\\[^])*)"|\\([^A-Za-z0-9])/g,
-    (_, single?: string, double?: string, letter?: string) =>
-      double?.replaceAll(/\\(["\\$`])/g, (_, escaped: string) => plain(escaped)) ?? plain(single ?? letter ?? ''),
+    (_, single?: string, double?: string, letter?: string) => {
+      const text = double?.replaceAll(/\\(["\\$`])/g, (_, escaped: string) => plain(escaped));
+      return BOUNDARY + (text ?? plain(single ?? letter ?? '')) + BOUNDARY;
+    },
   );
+  return marked.replaceAll(UNDELIMITED, '$${$1}').replaceAll(BOUNDARY, '');
 }
