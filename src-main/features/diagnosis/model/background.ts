@@ -9,6 +9,7 @@ import { deniedCheck } from './denied-request.ts';
 import { DirectMirror } from './direct-mirrors.ts';
 import type { Verdict } from './finding.ts';
 import { advice, duration } from './format.ts';
+import { describeLoggedError, LoggedError } from './logged-error.ts';
 import { republishFact, RepublishingStream } from './republished-by.ts';
 import type { Rule } from './rule.ts';
 import { Unreadable } from './unreadable.ts';
@@ -91,6 +92,7 @@ export const Background = z.object({
   changes: z.array(RecentChange).nullable(),
   /** Set if the asset has also existed at times that `changes` does not cover. */
   hasHistoryGaps: z.literal(true).optional(),
+  loggedError: LoggedError.optional(),
   /** In the lab: the newest purge of the stream that can be undone. */
   undoablePurge: RecentChange.optional(),
   /** The other consumers that read the same subjects. */
@@ -293,4 +295,11 @@ export const rolledUp: Rule<StreamContext> = {
       ways: [advice('If readers need each message, let the publisher leave out the header')],
     };
   },
+};
+
+/** Finds a write error in the log of the stream's server. */
+export const writeFailed: Rule<StreamContext> = {
+  code: 'stream.write-failed',
+  isAside: true,
+  judge: ({ background }) => describeLoggedError(background?.loggedError),
 };

@@ -9,6 +9,7 @@ import type { Background } from '../model/background.ts';
 import { RECENT_MS, recentChanges } from './changes/recent-changes.ts';
 import { nodesOf } from './changes/scope.ts';
 import { asksForClients, subscribersOf } from './clients.ts';
+import { loggedErrorOf } from './logged-error.ts';
 import { inspectMessages } from './newest-messages.ts';
 import type { ListedConsumer } from './read-consumers.ts';
 import { copyingStreams, directMirrors, republishingStreams } from './related-streams.ts';
@@ -25,7 +26,7 @@ const MAX_NAMED = 3;
  * @param consumers all consumers of the stream, as `readConsumers` returns them
  */
 export async function readBackground(
-  { target, past, isOwn }: Pick<Sources, 'target' | 'past' | 'isOwn'>,
+  { target, past, isOwn, log = null }: Pick<Sources, 'target' | 'past' | 'isOwn' | 'log'>,
   { stream, consumer }: { stream: StreamDetail; consumer?: ConsumerDetail },
   consumers: Promise<ListedConsumer[] | null>,
 ): Promise<Omit<Background, 'remarks'>> {
@@ -33,6 +34,7 @@ export async function readBackground(
   const inMemory = consumer?.config.mem_storage
     ? { nodes: nodesOf(consumer.cluster), since: Date.parse(consumer.created) }
     : undefined;
+  const loggedError = loggedErrorOf({ target, log }, stream);
   const needsReaders = (stream.config.retention ?? 'limits') !== 'limits';
   const [listed, copying, republishing, mirrors, subscribers, messages, leaderStartedAt, fullSubjects, changes] =
     await Promise.all([
@@ -76,6 +78,7 @@ export async function readBackground(
   );
   return {
     changes,
+    loggedError: await loggedError,
     ...(undoablePurge && { undoablePurge }),
     // Only the servers of the lab never run without Jetlab.
     ...((isOld || !isOwn) && { hasHistoryGaps: true }),

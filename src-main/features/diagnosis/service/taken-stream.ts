@@ -14,6 +14,7 @@ import { namesOfCopying } from '../model/copied-by.ts';
 import { timeOf } from '../model/format.ts';
 import type { Taken } from '../model/publish/case.ts';
 import { subjectIn } from '../model/publish/predict.ts';
+import { loggedErrorOf } from './logged-error.ts';
 import { findId, lastIdIn } from './message-ids.ts';
 import { copyingStreams } from './related-streams.ts';
 import { ANSWER_MS, isCutOff, membersOf, optional, replicasOf } from './servers.ts';
@@ -27,7 +28,7 @@ import { counterOf, hasScheduleOn, lastExpectedOf, onSubjectOf, schedulerOf } fr
  */
 const MIN_ANSWER_MS = 500;
 
-export type StreamSources = Pick<Sources, 'target' | 'streams'> & { account: AccountSession };
+export type StreamSources = Pick<Sources, 'target' | 'streams' | 'log'> & { account: AccountSession };
 
 /**
  * Reads the facts that decide whether a stream stores a message on the subject.
@@ -92,6 +93,7 @@ export async function takenBy(
     lastExpected,
     isWanted: null,
     ...interest,
+    loggedError: await loggedErrorOf(options, streamDetail(info)),
     ...(workers?.isWanted === false && { hasNoWorker: true }),
     ...(copiedBy !== undefined && { copiedBy }),
     // The hidden consumer of a mirror or source may want the message.

@@ -34,6 +34,7 @@ export const PROGRESS_RULES: readonly Rule<StreamCase>[] = [
     (reader, context) => (isLate(reader, context) ? null : describeGrowth(reader, context)),
     'info',
   ),
+  ofReaders('stream.backlog-stays', 'Its clients get their messages that late.', describeLate, 'info'),
 ];
 
 /** With another retention, the rule `stream.held` reports the consumers that have not finished their messages. */
@@ -147,6 +148,14 @@ function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: Stre
     return null;
   const growth = `from ${formatCount(earlier.num_pending)} to ${formatCount(figures.num_pending)}`;
   return `The backlog of ${name} grew ${growth} in ${formatLength(flow.apartMs)}, with ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`;
+}
+
+/** Describes a consumer that delivers late, although its backlog does not grow. */
+function describeLate(reader: StreamReader, context: StreamCase): string | null {
+  const { name, earlier, figures, nextAt } = reader;
+  const delivers = figures.delivered.consumer_seq > (earlier?.delivered.consumer_seq ?? Infinity);
+  if (!delivers || !nextAt || !isLate(reader, context) || describeGrowth(reader, context) !== null) return null;
+  return `${name} delivers, and its next message was stored ${formatUptime(context.now - nextAt)} ago.`;
 }
 
 /** Whether the consumer's next message has been waiting for longer than a burst of messages can explain. */

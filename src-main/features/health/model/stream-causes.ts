@@ -3,6 +3,7 @@ import { quorumOf } from '#domain/lab/topology.ts';
 import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
+import { writeFailed } from '#features/diagnosis/model/background.ts';
 import {
   countSequences,
   deletingLimits,
@@ -155,6 +156,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       };
     },
   },
+  writeFailed,
   wentBack,
   ...COPY_RULES,
   {

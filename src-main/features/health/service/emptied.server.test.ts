@@ -35,7 +35,7 @@ test('a memory stream that a restart has emptied says so, also after new message
   expect(await answersOn('ELSEWHERE')).toEqual([0, 1].map(() => ({ isLost: false, reassures: true })));
 });
 
-test('a replicated memory stream is lost only if all its nodes were down at the same time', async () => {
+test.each(['kills', 'a fault'])('a replicated memory stream is lost only if %s had all its nodes down', async (how) => {
   await using lab = await TestCore.ready({ elections: 'quick' });
   const js = jetstream(await lab.connect(['n1', 'n2', 'n3']), { timeout: 1_000 });
   const nodes = ['n1', 'n2', 'n3'];
@@ -53,7 +53,8 @@ test('a replicated memory stream is lost only if all its nodes were down at the 
     await lab.call('node.restart', { node });
     expect(await isLost()).toBe(false);
   }
-  for (const node of nodes) await lab.call('node.kill', { node });
+  if (how === 'kills') for (const node of nodes) await lab.call('node.kill', { node });
+  else await lab.call('fault.inject', { recipe: { kind: 'cluster.kill-all' } });
   await Promise.all(nodes.map((node) => lab.call('node.start', { node })));
 
   await until('the answer names the loss', isLost, { withinMs: 60_000 });

@@ -54,7 +54,7 @@ const MAX_CLOSER = 10;
 
 /** Takes two samples of a stream and its consumers, and then reads its `Background`. */
 export async function readStreamCase(
-  sources: Pick<Sources, 'target' | 'past' | 'isOwn'>,
+  sources: Pick<Sources, 'target' | 'past' | 'isOwn' | 'log'>,
   name: string,
   watchMs: number,
 ): Promise<Omit<StreamCase, 'who' | 'bucket'>> {

@@ -68,7 +68,7 @@ export const denied: Rule<ConsumerCase> = {
       severity: 'critical',
       cause: `${nameOfUser(denial)} may not ${operation} to ${subject}, ${what}.`,
       ...proofOf(denial, context),
-      effect: `${outstanding(context)}. The log shows its last try; its permissions may have changed since.`,
+      effect: `${outstanding(context)}.`,
     };
   },
 };

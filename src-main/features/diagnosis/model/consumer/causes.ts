@@ -3,7 +3,7 @@ import { compareVersions } from '#domain/config/config-field.ts';
 import { formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { NextDelivery } from '#features/consumer/model/next-delivery.ts';
-import { backgroundFacts, backgroundGaps, hasWholeHistory, storedTwice } from '../background.ts';
+import { backgroundFacts, backgroundGaps, hasWholeHistory, storedTwice, writeFailed } from '../background.ts';
 import { consumerBalance } from '../balance/consumer-balance.ts';
 import { nameOfClient } from '../clients.ts';
 import { damaged, unreadable } from '../damaged.ts';
@@ -96,6 +96,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   memoryLost,
   purged,
   unreadable,
+  writeFailed,
   damaged,
   streamFull,
   subjectsFull,
@@ -148,6 +149,7 @@ const MINOR = new Set(
     memoryLost,
     purged,
     unreadable,
+    writeFailed,
     damaged,
     streamFull,
     subjectsFull,

@@ -3,6 +3,7 @@ import { LabLimits } from '#domain/limits/limits.ts';
 import { StreamConfig } from '#domain/stream/config/schema.ts';
 import { KeyCounts } from '#features/kv/model/key-counts.ts';
 import { Denial } from '../clients.ts';
+import { LoggedError } from '../logged-error.ts';
 import { Replica } from '../replicas.ts';
 import { UndoSnapshot } from '../undo-snapshot.ts';
 import type { PublishOutcome } from './outcome.ts';
@@ -31,6 +32,7 @@ const TakenStream = z.object({
   isWanted: z.boolean().nullable(),
   /** Set for a work queue if all its consumers have answered, and none takes the subject. */
   hasNoWorker: z.literal(true).optional(),
+  loggedError: LoggedError.optional(),
   /** The names of the consumers of an interest stream; missing if not looked up. */
   consumerNames: z.array(z.string()).optional(),
   /** If no listed consumer wants the message: the streams that copy its subject; `null` if they are not known. */

@@ -2,6 +2,7 @@ import { notChecked } from '#domain/check-result.ts';
 import { deniedCheck } from '../denied-request.ts';
 import type { Finding, Verdict } from '../finding.ts';
 import { action, advice, ago, duration } from '../format.ts';
+import { describeLoggedError } from '../logged-error.ts';
 import { isAway } from '../replicas.ts';
 import { judgeBy, verdictOf, type Rule } from '../rule.ts';
 import { PUBLISHER_CUT_OFF } from '../unsure-forecast.ts';
@@ -29,6 +30,7 @@ const ROUTING_RULES: readonly Rule<PublishCase>[] = [
 const IN_THE_STREAM: readonly Rule<TakenCase>[] = [
   place.offline,
   place.losesQuorum,
+  { code: 'stream.write-failed', isAside: true, judge: ({ stream }) => describeLoggedError(stream.loggedError) },
   stored.traceOnly,
   place.otherStream,
   refusals.sealed,
@@ -138,6 +140,7 @@ function withCaveats({ outcome, stream, account, mapped }: TakenCase): PublishOu
   if (outcome.at !== 'stored') return outcome;
   const unless = [
     stream.replicas.some((replica) => isAway(replica) && !replica.isDown) && PUBLISHER_CUT_OFF,
+    stream.loggedError !== undefined && 'its server still fails to write',
     stream.store === null && 'the server is full',
     account === null && 'the account is full',
     stream.config.retention === 'interest' && stream.isWanted === null && 'no consumer wants it',

@@ -25,7 +25,7 @@ import { refusedWith } from './facts.ts';
 
 export const denied: Rule<PublishCase> = {
   code: 'publish.denied',
-  // The log is about one user at an earlier time, so it must not hide what the stream does with a message.
+  // The log is about one user, so it must not hide what the stream does with a message.
   isAside: true,
   judge({ denied: all, subject, now }) {
     if (all === null)
@@ -39,7 +39,7 @@ export const denied: Rule<PublishCase> = {
     const { user, node, at } = denial;
     return {
       severity: 'critical',
-      cause: `${user === null ? 'A client' : `The user ${user}`} may not publish to ${subject}, unless its permissions have changed since the last try.`,
+      cause: `${user === null ? 'A client' : `The user ${user}`} may not publish to ${subject}.`,
       since: null,
       evidence: [{ label: `log of ${node}`, value: `Publish Violation, ${ago(at, now)}` }],
       effect: 'The server drops the messages of this user.',

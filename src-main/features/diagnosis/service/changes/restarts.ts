@@ -5,7 +5,7 @@ import type { RecentChange } from '../../model/background.ts';
 import { hasNotStartedSince, nodesBeforeMove, streamNodesAt, type Scope } from './scope.ts';
 
 /** The events after which a node has no process, and so nothing in memory. */
-const ENDS_PROCESS = /^(?:fault\.)?node\.(?:kill|stop|restart|wipe|crashed|stopped)$/;
+const ENDS_PROCESS = /^(?:fault\.)?node\.(?:kill|stop|restart|wipe|crashed|stopped)$|^fault\.cluster\.kill-all$/;
 
 /** The starts of a node or the lab in which the stream, or the consumer, lost what it had in memory. */
 export function restarts(scope: Scope): RecentChange[] {

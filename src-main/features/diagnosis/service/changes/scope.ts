@@ -79,10 +79,14 @@ export function nodesBeforeMove({ events }: Scope, groupId: string, time: number
 /** Whether the node had an event of one of these kinds before that time, and had not become ready again. */
 export function hasNotStartedSince({ events }: Scope, node: string, kinds: RegExp, time: number): boolean {
   const last = events.findLast(
-    ({ kind, node: own, at, severity }) =>
+    ({ kind, node: own, facts, at, severity }) =>
       at <= time &&
       severity !== 'late' &&
-      (kindInfo(kind).startsLab || (own === node && (kind === 'node.ready' || kinds.test(kind)))),
+      (kindInfo(kind).startsLab || // A fault of several nodes has them only in its facts.
+        (String(own ?? facts['nodes'])
+          .split(' ')
+          .includes(node) &&
+          (kind === 'node.ready' || kinds.test(kind)))),
   );
   return kinds.test(last?.kind ?? '');
 }

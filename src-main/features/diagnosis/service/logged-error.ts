@@ -1,0 +1,24 @@
+import type { StreamDetail } from '#features/stream/model/stream.ts';
+import { timeOf } from '../model/format.ts';
+import type { LoggedError } from '../model/logged-error.ts';
+import { keptLines } from './refusals.ts';
+import type { Sources } from './sources.ts';
+
+const WRITE_ERROR = /failed to store a msg|write error/i;
+
+/** Finds in the lab's logs the newest error in writing a stream since its last message. No API reports such errors. */
+export async function loggedErrorOf(
+  { target, log }: Pick<Sources, 'target' | 'log'>,
+  { config, state, created }: Pick<StreamDetail, 'config' | 'state' | 'created'>,
+): Promise<LoggedError | undefined> {
+  const since = Math.max(timeOf(created) ?? 0, timeOf(state.last_ts) ?? 0);
+  const name = `'${target.run.accountId} > ${config.name}'`;
+  const lines = log ? await keptLines(log) : null;
+  const last = lines?.findLast(
+    ({ level, at, text }) => level === 'ERR' && at >= since && text.includes(name) && WRITE_ERROR.test(text),
+  );
+  // A case file must not have the paths of this computer.
+  return (
+    last && { node: last.node, at: last.at, text: last.text.replace(/(?:[A-Z]:)?[\\/].*[\\/](?=streams[\\/])/, '…/') }
+  );
+}
