@@ -24,6 +24,7 @@ const filled = (templates: fc.Arbitrary<string>) =>
 
 const change = filled(
   oneOf(
+    'local B=WORD  local i  g WORD | cat  true && B=WORD  B=§(echo q)  L=WORD  A=(o WORD)  L=()  export A  shift 2',
     'i=p§i  A=§i  B=§A§i  for i in m n; do true; done',
     'A=WORD  B=WORD  i=WORD  export B=WORD  A=n B=WORD  A=  L=(m WORD)  A+=WORD  A=WORD true  unset A  shift',
     'set -- WORD  read A <<< WORD  declare B=WORD  echo WORD  A=WORD | true  true  A=WORD # B=c  g  g WORD',
@@ -38,6 +39,9 @@ const add = filled(
   ),
 );
 const block = oneOf(
+  'for i in u v; do\nfor B in §i w; do\nBODY\ndone\ndone  for i in "§{L[@]}" "p q"; do\nBODY\ndone',
+  'for i in {2..1}; do\nBODY\ndone  for i in §(seq 1 2); do\nBODY\ndone  f() {\nBODY\n}\nh() { f "§@" k; }\nh "" j\nf n',
+  'f() {\nfor i in "§@"; do\nBODY\ndone\n}\nfor i in u v; do f §i t; done',
   'BODY  BODY  for i in u v; do\nBODY\ndone  for i in §A "§B"; do\nBODY\ndone  f() {\nBODY\n}\nf "§B" §A',
   'f() {\nlocal A=§1\nBODY\n}\nfor i in u v; do f §i; done  f() {\nBODY\n}\nf "r s"  {\nBODY\n}',
 );

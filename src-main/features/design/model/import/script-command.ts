@@ -27,7 +27,7 @@ export interface Command {
    * `$(…)`.
    */
   isUnfollowed?: boolean;
-  /** Set for an entry without words, which marks a line that is not `isPlainShell`. */
+  /** Set for an entry without words, which marks a line that the reader may follow wrongly. */
   isComplex?: boolean;
   /** Whether the command is written as `NAME=$(nats …)`. */
   isCaptured?: boolean;

@@ -134,12 +134,11 @@ class ScriptReader {
     const { given, functions, variables } = this.#scope;
     const text = given === null || /\bshift\b/.test(source.text) ? source.text : withAlternatives(source.text, given);
     this.#flow.beginLine(text);
-    // The commands and assignments of an uncertain block are in doubt anyway.
-    if (!this.#flow.isUncertain && !isPlainShell(text))
-      this.#complex.push({ line: source.line, words: [], isComplex: true });
+    if (!isPlainShell(text)) this.#markComplex(source.line);
     this.#addUnfollowed(hiddenCallsIn(text, functions), source.line);
     const [, variable = '', value = ''] = ASSIGNED.exec(text) ?? [];
     const items = /^\(([^]*)\)\s*$/.exec(value)?.[1];
+    if (items !== undefined && this.#flow.isInLoop) this.#markComplex(source.line);
     if (items !== undefined) return this.#assignArray(variable, items);
     this.#hasOtherShell ||= /sh\b.*<</.test(text);
     const operators = operatorsIn(text);
@@ -179,17 +178,19 @@ class ScriptReader {
     this.#followBuiltins(statement);
     flow.afterChange((name) => isSetIn(written.join(' '), name));
     this.#run(statement);
-    if (before !== null) this.#doubtChangesInLoop(before);
+    if (before !== null) this.#doubtChangesInLoop(before, source.line);
     flow.endCommand(words, operator);
     if (ends > 0) flow.endSubshell();
   }
 
   /** Follows what `local`, `read`, `unset`, `exit` and similar commands do to the shell. */
-  #followBuiltins({ words, text, isConditional }: Statement): void {
+  #followBuiltins({ words, text, line, isConditional }: Statement): void {
     const { variables, functions, locals } = this.#scope;
     const flow = this.#flow;
     if (flow.isSure && flow.openSubshells === 0)
       for (const name of declaredBy(words)) if (!locals.has(name)) locals.set(name, variables.get(name));
+    // Outside a function, `local` is an error.
+    if (words[0] === 'local' && this.#scope.given === null) this.#markComplex(line);
     forgetChanged(words, variables);
     if (words[0] === 'unset' && words[1] === '-f' && !isConditional)
       for (const name of words.slice(2)) functions.delete(name);
@@ -223,21 +224,24 @@ class ScriptReader {
     return second === '--' && !/[$`]/.test(values.join()) ? values : null;
   }
 
-  #beginLoop({ words: [keyword, name = '', third, ...list], written }: Statement): void {
+  #beginLoop({ words: [keyword, name = '', third, ...list], written, line }: Statement): void {
     const { splitting, variables } = this.#scope;
     const isSplitKnown = splitting !== 'unknown' || !written.some((word) => UNQUOTED.test(word));
     const values =
       keyword === 'for' && third === 'in' && isSplitKnown && !written.some((word) => GLOB.test(word))
         ? loopValues(list, variables)
         : null;
+    // The values are filled in after the words of the body are split.
+    if (values?.some((value) => !/^\S+$/.test(value))) this.#markComplex(line);
     this.#forget(name);
     this.#flow.beginLoop(name, values);
   }
 
-  #doubtChangesInLoop(before: Variables): void {
+  #doubtChangesInLoop(before: Variables, line: number): void {
     for (const [name, values] of before) {
       const [earlier = ''] = values;
       if (values.join(' ') === this.#scope.variables.get(name)?.join(' ')) continue;
+      this.#markComplex(line);
       for (const command of this.#flow.loopCommands)
         if (command.words.some((word) => word.includes(earlier)))
           addDoubt(command, `The loop changes ${name}. Jetlab takes its first value for each turn.`);
@@ -347,6 +351,11 @@ class ScriptReader {
         doubts: [...(command.doubts ?? []), ...doubts],
         isConditional: isConditional || command.isConditional === true,
       });
+  }
+
+  #markComplex(line: number): void {
+    // The commands and assignments of an uncertain block are in doubt anyway.
+    if (!this.#flow.isUncertain) this.#complex.push({ line, words: [], isComplex: true });
   }
 
   #addUnfollowed(functions: readonly string[], line: number): void {

@@ -42,7 +42,7 @@ export function unfollowedConstructs(source: ImportSource): Remark[] {
   });
 }
 
-/** Names the lines of an sh script that are not `isPlainShell`, unless the account has a gap there already. */
+/** Names the lines of an sh script that may be misread, unless the account has a gap there already. */
 export function complexLines({ text }: ImportSource, commands: readonly Command[], found: Found): Remark[] {
   if (WINDOWS_ASSIGNMENT.test(text)) return [];
   const gaps = [...found.remarks.filter(({ kind }) => kind !== 'changed'), ...found.lines.filter(({ why }) => why)];
