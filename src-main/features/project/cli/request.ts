@@ -60,10 +60,7 @@ export function requestCommand(request: Command, cli: () => Cli): void {
     .command('run [paths...]')
     .description('send requests and check what they expect; without PATHS, all of the project')
     .option('--env <name>', 'an environment of jetlab.yaml: its servers and variables')
-    .option('--var <name=value>', 'a variable for the fields; can be repeated', (text, all: string[] = []) => [
-      ...all,
-      text,
-    ])
+    .option('--var <name=value>', 'a variable for the fields; can be repeated', appended)
     .option('--junit <file>', 'also write the results for a build server')
     .option('--during <experiment>', 'repeat the requests while this experiment runs: one of the catalogue, or a file')
     .option('--confirm <name>', 'repeat the name of the experiment of --during, if it deletes stored data')
@@ -296,6 +293,8 @@ async function sendAll(
   }
   return outcomes;
 }
+
+const appended = (text: string, all: string[] | undefined): string[] => [...(all ?? []), text];
 
 /** Parses each `--var total=12`. A wrong one ends the command with a usage error. */
 function variablesOf(texts: readonly string[], command: Command): Flags['var'] {

@@ -6,6 +6,7 @@ import { unreachedAnswers } from '../../model/mock/unreached-answers.ts';
 import { misleadingNames, wrongNames } from '../../model/mock/wrong-names.ts';
 import { ANY, Filler, hasPartialAny, problemOfEscapedAny } from '../../model/request/fill-in.ts';
 import { errorOfUnknown, type Unknown } from '../../model/request/ignored-fields.ts';
+import { partAt } from '../../model/request/json-value.ts';
 import { bodyUnderOtherName, indentedSection, nullBody, strayFields } from '../../model/request/misplaced-fields.ts';
 import type { Variables } from '../../model/request/request-file.ts';
 import { emptyObjects } from '../../model/request/weak-parts.ts';
@@ -104,6 +105,11 @@ function neverFilled(answers: readonly MockAnswer[], written: Variables, subject
   );
 }
 
+/** Whether a body has a field `error` in the form of an answer's own. */
+function hasErrorIn(body: MockAnswer['body']): boolean {
+  return ['code', 'description'].every((field) => partAt(body ?? null, `error.${field}`) !== undefined);
+}
+
 function errorOfField(field: Unknown): string | null {
   const { name, known } = field;
   if (known.includes('answers') && Object.hasOwn(MockAnswer.shape, name))
@@ -146,7 +152,7 @@ export function parseMock(text: string): ReadYaml<MockFile> {
       ...misleadingNames(file),
       ...file.answers.flatMap(({ when }, i) => emptyObjects(when?.body, ['answers', i, 'when', 'body'])),
       ...file.answers.flatMap(({ body, headers, error }, i) => [
-        ...(error === undefined && MockAnswer.shape.error.safeParse(Object(body).error).data
+        ...(error === undefined && hasErrorIn(body)
           ? strayFields({ body }, ['answers', i], ['error'], 'beside it')
           : []),
         ...strayFields({ body }, ['answers', i], ['delay', 'times', 'silent'], 'beside it'),

@@ -362,3 +362,12 @@ test.each([
 
   expect([problems.length, remarks.length]).toEqual(counts);
 });
+
+test('a channel whose schema is not found is a remark of the check', () => {
+  const channels = { 'a.b': { publish: { message: { $ref: '#/components/messages/missing' } } } };
+  project([{ file: 'api.json' }], { 'api.json': { asyncapi: '2.6.0', channels } });
+
+  const { remarks } = checkSchemas(readProject(join(dir, 'jetlab.yaml')), new FolderGuard(dir));
+
+  expect(remarks).toMatchObject([{ text: expect.stringContaining('a.b is not checked against api.json') }]);
+});
