@@ -63,3 +63,6 @@ export function byConnection(listeners: readonly Listener[]): Listener[] {
     same.reduce((sum, { messages }) => ({ ...sum, messages: sum.messages + messages })),
   );
 }
+
+/** Whether a subscriber is not one of Jetlab's own connections. */
+export const isApplication = ({ name }: Listener): boolean => !name?.startsWith('jetlab-');

@@ -5,8 +5,10 @@ import { keptLines } from './refusals.ts';
 import type { Sources } from './sources.ts';
 
 const WRITE_ERROR = /failed to store a msg|write error/i;
+/** Matches the folder of a store, which a case file must not have. */
+const STORE = /(?:[A-Z]:)?[\\/].*[\\/](?=streams[\\/])/;
 
-/** Finds in the lab's logs the newest error in writing a stream since its last message. No API reports such errors. */
+/** Finds in the lab's logs the newest error in writing a stream since its last message. Its info has no such errors. */
 export async function loggedErrorOf(
   { target, log }: Pick<Sources, 'target' | 'log'>,
   { config, state, created }: Pick<StreamDetail, 'config' | 'state' | 'created'>,
@@ -17,8 +19,5 @@ export async function loggedErrorOf(
   const last = lines?.findLast(
     ({ level, at, text }) => level === 'ERR' && at >= since && text.includes(name) && WRITE_ERROR.test(text),
   );
-  // A case file must not have the paths of this computer.
-  return (
-    last && { node: last.node, at: last.at, text: last.text.replace(/(?:[A-Z]:)?[\\/].*[\\/](?=streams[\\/])/, '…/') }
-  );
+  return last && { node: last.node, at: last.at, text: last.text.replace(STORE, '…/') };
 }

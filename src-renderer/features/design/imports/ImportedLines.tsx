@@ -114,4 +114,4 @@ export function ImportedLines({ title, lines }: { title: string; lines: readonly
   );
 }
 
-const NAMES: Record<Shown, string> = { all: 'All', 'left out': 'Left out whole', remarks: 'With remarks' };
+const NAMES: Record<Shown, string> = { all: 'All', 'left out': 'Items left out', remarks: 'With remarks' };

@@ -5,7 +5,7 @@ import { formatLength } from '#domain/text/elapsed.ts';
 import type { NextDelivery } from '#features/consumer/model/next-delivery.ts';
 import { backgroundFacts, backgroundGaps, hasWholeHistory, storedTwice, writeFailed } from '../background.ts';
 import { consumerBalance } from '../balance/consumer-balance.ts';
-import { nameOfClient } from '../clients.ts';
+import { isApplication, nameOfClient } from '../clients.ts';
 import { damaged, unreadable } from '../damaged.ts';
 import { memoryLost, wiped } from '../emptied.ts';
 import type { Finding, Verdict } from '../finding.ts';
@@ -258,7 +258,7 @@ function creation({ created, background, now }: ConsumerCase): Figure[] {
 function receivers({ config, listeners, second }: ConsumerCase): Figure[] {
   if (!config.deliver_subject || listeners === null) return [];
   const clients = listeners
-    .filter(({ name }) => !name?.startsWith('jetlab-'))
+    .filter(isApplication)
     .map(
       (one) => `${nameOfClient(one)} to ${one.subject}${one.queue === null ? '' : ` in the queue group ${one.queue}`}`,
     );

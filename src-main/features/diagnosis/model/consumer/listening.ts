@@ -1,5 +1,5 @@
 import { ruledOut } from '#domain/check-result.ts';
-import { nameOfClient, type Cut } from '../clients.ts';
+import { isApplication, nameOfClient, type Cut } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
 import { advice, ago, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
@@ -154,7 +154,7 @@ export const noSubscriber: Rule<ConsumerCase> = {
       evidence: [
         { label: 'deliver_subject', value: `${context.config.deliver_subject}${group}` },
         ...(context.listeners ?? [])
-          .filter(({ name }) => !name?.startsWith('jetlab-'))
+          .filter(isApplication)
           .slice(0, 1)
           .map((other) => ({ label: 'Listens', value: `${nameOfClient(other)}, on ${other.subject}` })),
         ...figures(context),

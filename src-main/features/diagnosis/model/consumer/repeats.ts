@@ -2,7 +2,7 @@ import { notChecked } from '#domain/check-result.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
 import { describeMovedBack, describeRepeats, isMovedBack, MOVED_BACK_EFFECT, type Tally } from '../balance/tally.ts';
-import { formatHeard, nameOfClient } from '../clients.ts';
+import { formatHeard, isApplication, nameOfClient } from '../clients.ts';
 import type { Finding } from '../finding.ts';
 import { advice, duration, messages } from '../format.ts';
 import { inParallel, withLongerWait } from '../risks.ts';
@@ -216,7 +216,7 @@ export const fannedOut: Rule<ConsumerCase> = {
   isAside: true,
   judge(context) {
     const { config } = context;
-    const clients = subscribers(context).filter(({ name }) => !name?.startsWith('jetlab-'));
+    const clients = subscribers(context).filter(isApplication);
     const plain = clients.filter(({ queue }) => queue === null).map(nameOfClient);
     const groups = [...new Set(clients.flatMap(({ queue }) => queue ?? []))];
     if (plain.length + groups.length < 2 || context.second.push_bound === false) return null;

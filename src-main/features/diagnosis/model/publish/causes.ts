@@ -113,10 +113,12 @@ function ifIdIsNew(context: PublishCase, outcome: PublishOutcome): Finding[] {
 }
 
 /** Says that the forecast has stopped before the last of the server's checks. */
-function laterChecks({ outcome, stream }: TakenCase): Verdict['checks'] {
+function laterChecks({ outcome, stream, denied }: TakenCase): Verdict['checks'] {
   const gap = (text: string, because: string) => [{ code: 'publish.later-checks', ...notChecked(text, because) }];
   if (outcome.at === 'refused')
     return gap('What else would stop it', 'a server ends its checks at the first refusal. Ask again after a change');
+  if (outcome.at === 'stored' && denied === null)
+    return gap('Whether the server can write it', 'Jetlab has not read its log');
   if (outcome.at !== 'unknown' || stream.mayForgetId) return [];
   return gap('Whether a limit refuses it, or no consumer wants it', 'the outcome is unknown before these checks');
 }

@@ -78,15 +78,12 @@ export function nodesBeforeMove({ events }: Scope, groupId: string, time: number
 
 /** Whether the node had an event of one of these kinds before that time, and had not become ready again. */
 export function hasNotStartedSince({ events }: Scope, node: string, kinds: RegExp, time: number): boolean {
-  const last = events.findLast(
-    ({ kind, node: own, facts, at, severity }) =>
-      at <= time &&
-      severity !== 'late' &&
-      (kindInfo(kind).startsLab || // A fault of several nodes has them only in its facts.
-        (String(own ?? facts['nodes'])
-          .split(' ')
-          .includes(node) &&
-          (kind === 'node.ready' || kinds.test(kind)))),
-  );
+  // A fault of several nodes has them only in its facts.
+  const nodesIn = ({ node: own, facts }: TimelineEvent): string[] => String(own ?? facts['nodes']).split(' ');
+  const last = events.findLast((event) => {
+    const { kind, at, severity } = event;
+    if (at > time || severity === 'late') return false;
+    return kindInfo(kind).startsLab || ((kind === 'node.ready' || kinds.test(kind)) && nodesIn(event).includes(node));
+  });
   return kinds.test(last?.kind ?? '');
 }
