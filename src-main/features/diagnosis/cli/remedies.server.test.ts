@@ -410,3 +410,14 @@ test('a purge is listed with the command that undoes it', async () => {
   expect((await manager.streams.info('UNDONE')).state.messages).toBe(2);
   expect((await lab.run('why', 'UNDONE')).out).not.toMatch(/--replace|Consumers deleted/);
 });
+
+test('a purged bucket gets no command that would delete its later keys', async () => {
+  await lab.json('kv', 'add', 'purged');
+  await lab.json('kv', 'put', 'purged', 'early', '1');
+  await lab.json('stream', 'purge', 'KV_purged', '--confirm', 'KV_purged');
+
+  const { out } = await lab.run('why', 'kv/purged');
+
+  expect(out).toContain('has a snapshot from before');
+  expect(out).not.toContain('--replace');
+});

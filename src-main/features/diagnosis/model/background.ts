@@ -92,7 +92,7 @@ export const Background = z.object({
   changes: z.array(RecentChange).nullable(),
   /** Set if the asset has also existed at times that `changes` does not cover. */
   hasHistoryGaps: z.literal(true).optional(),
-  loggedError: LoggedError.optional(),
+  loggedError: LoggedError.nullable().optional(),
   /** In the lab: the newest purge of the stream that can be undone. */
   undoablePurge: RecentChange.optional(),
   /** The other consumers that read the same subjects. */
@@ -301,5 +301,8 @@ export const rolledUp: Rule<StreamContext> = {
 export const writeFailed: Rule<StreamContext> = {
   code: 'stream.write-failed',
   isAside: true,
-  judge: ({ background }) => describeLoggedError(background?.loggedError),
+  judge: ({ background }) =>
+    background?.loggedError === null
+      ? notChecked('Whether its server fails to write', 'Jetlab has not read its log')
+      : describeLoggedError(background?.loggedError),
 };

@@ -1,7 +1,11 @@
+import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import type { StreamContext } from './background.ts';
-import { command } from './format.ts';
+import { advice, command } from './format.ts';
 import type { Rule } from './rule.ts';
 import { risksOfUndo } from './undo-snapshot.ts';
+
+const FOR_BUCKET =
+  'If that was a mistake, write the data again. A restore of the snapshot would delete all that was written to the bucket since';
 
 /** Finds a purge that Jetlab can undo. */
 export const purged: Rule<StreamContext> = {
@@ -23,7 +27,11 @@ export const purged: Rule<StreamContext> = {
       since: purge.at,
       evidence: [],
       effect: 'What was purged counts as gone.',
-      ways: [command(text, 'undo', purge.snapshot, '--replace', '--confirm', name)],
+      ways: [
+        isBucketStream(name)
+          ? advice(FOR_BUCKET)
+          : command(text, 'undo', purge.snapshot, '--replace', '--confirm', name),
+      ],
     };
   },
 };

@@ -34,7 +34,7 @@ export async function readBackground(
   const inMemory = consumer?.config.mem_storage
     ? { nodes: nodesOf(consumer.cluster), since: Date.parse(consumer.created) }
     : undefined;
-  const loggedError = optional(loggedErrorOf({ target, log }, stream), undefined);
+  const loggedError = optional(loggedErrorOf({ target, log }, stream), null);
   const needsReaders = (stream.config.retention ?? 'limits') !== 'limits';
   const [listed, copying, republishing, mirrors, subscribers, messages, leaderStartedAt, fullSubjects, changes] =
     await Promise.all([

@@ -19,7 +19,7 @@ import { readSurroundings } from './consumer-surroundings.ts';
 import { isOutsideOf, listen, type Observed } from './listen.ts';
 import { nextOf, oldestOf } from './matching-messages.ts';
 import { notRunning } from './not-running.ts';
-import { ALL_MS, ANSWER_MS, isCutOff, optional, replicasOf } from './servers.ts';
+import { ALL_MS, isCutOff, optional, replicasOf, SAMPLE_MS } from './servers.ts';
 import { notRunningCase, silentCase } from './silent-case.ts';
 import type { Sources } from './sources.ts';
 import { flowOf, readAgain, sampleStream } from './stream-flow.ts';
@@ -177,7 +177,7 @@ function hasStartedOver(before: ConsumerDetail, after: ConsumerDetail): boolean 
   return after.created !== before.created || wentBack('delivered') || wentBack('ack_floor');
 }
 
-async function takeSample({ target }: Sources, { stream, consumer }: Key, timeoutMs = ANSWER_MS): Promise<Sample> {
+async function takeSample({ target }: Sources, { stream, consumer }: Key, timeoutMs = SAMPLE_MS): Promise<Sample> {
   const context = { request: `the state of ${consumer}`, stream, consumer, timeoutMs };
   const info = await target.run.account.api.consumerInfo(stream, consumer, context);
   const detail = consumerDetail(info);

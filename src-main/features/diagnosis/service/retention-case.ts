@@ -45,7 +45,7 @@ export async function retentionCase(
     const isUnreadable = (await confirmUnreadable(account, info, [seq])) !== null;
     const reason = isUnreadable ? explainUnreadable(info) : explainGone(info, seq, Date.now());
     const changes = await optional(recentChanges(past, { stream, detail: info }), null);
-    const explanation = [reason, describeLastRemoval(changes ?? [], Date.now())].filter(Boolean).join(' ');
+    const explanation = [reason, describeLastRemoval(info, changes ?? [], Date.now())].filter(Boolean).join(' ');
     throw messageError('message-not-found', { stream, seq, explanation });
   }
   const { config, state } = info;

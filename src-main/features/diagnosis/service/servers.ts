@@ -10,6 +10,8 @@ import { REVIVE, type Replica } from '../model/replicas.ts';
 export const ANSWER_MS = 1_200;
 /** The deadline for the first answer about a consumer, and for the facts about a publish. */
 export const ALL_MS = 2_200;
+/** The timeout for a sample of counters. It is longer, because there is no diagnosis without the sample. */
+export const SAMPLE_MS = 3_000;
 
 /**
  * Wraps a request whose result is helpful but not required. Returns the fallback `unknown` if the request is refused or

@@ -9,7 +9,7 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 import { beganAt, countSequences, startOf, type StreamFlow } from '../model/balance/stream-balance.ts';
 import { timeOf } from '../model/format.ts';
 import { remarksIn } from '../model/server-remarks.ts';
-import { ANSWER_MS, optional } from './servers.ts';
+import { optional, SAMPLE_MS } from './servers.ts';
 
 const MAX_SUBJECTS = 10_000;
 const MAX_FILTERS = 20;
@@ -22,8 +22,12 @@ export interface StreamSample {
 }
 
 /** Reads a stream. `info` is the answer as the server sent it, and `remarks` has the errors in it. */
-export async function sampleStream(account: AccountSession, stream: string, timeoutMs = ANSWER_MS) {
-  const info = await account.api.streamInfo(stream, { request: `the state of ${stream}`, stream, timeoutMs });
+export async function sampleStream(account: AccountSession, stream: string) {
+  const info = await account.api.streamInfo(stream, {
+    request: `the state of ${stream}`,
+    stream,
+    timeoutMs: SAMPLE_MS,
+  });
   return { detail: streamDetail(info), at: performance.now(), info, remarks: remarksIn(info) };
 }
 

@@ -93,7 +93,7 @@ export async function takenBy(
     lastExpected,
     isWanted: null,
     ...interest,
-    loggedError: await loggedErrorOf(options, streamDetail(info)),
+    loggedError: (await loggedErrorOf(options, streamDetail(info))) ?? undefined,
     ...(workers?.isWanted === false && { hasNoWorker: true }),
     ...(copiedBy !== undefined && { copiedBy }),
     // The hidden consumer of a mirror or source may want the message.

@@ -23,7 +23,7 @@ export type HealthFinding = z.infer<typeof HealthFinding>;
  * evidence. In a diagnosis `since` means when the problem began, but a check knows only how long it has seen it.
  */
 export function withoutBeginning({ since, ...finding }: HealthFinding, at: number): Finding {
-  const seen = at - since < 1_000 ? [] : [{ label: 'Seen by a health check', value: ago(since, at) }];
+  const seen = at - since < 1_000 ? [] : [{ label: 'First seen by a health check', value: ago(since, at) }];
   return { ...finding, since: null, evidence: [...finding.evidence, ...seen] };
 }
 

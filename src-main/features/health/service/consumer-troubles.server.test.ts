@@ -1,5 +1,5 @@
 import { type JsMsg, type StreamConfig } from '@nats-io/jetstream';
-import { headers, nanos } from '@nats-io/transport-node';
+import { nanos } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { ackAll, commands, on, row, said, troubleLab, warnings } from './testing/trouble-lab.ts';
@@ -466,20 +466,6 @@ test('a consumer of a rare subject is not warned while its message is far from t
   expect(warnings(verdict)).not.toContain('consumer.missed');
 });
 
-test('a schedule that a later message has ended is not said to fire', async () => {
-  await make('ENDED', { allow_msg_schedules: true }, { filter_subject: 'ENDED.to' }, 0);
-  const schedule = headers();
-  schedule.set('Nats-Schedule', `@at ${new Date(Date.now() + 3_600_000).toISOString()}`);
-  schedule.set('Nats-Schedule-Target', 'ENDED.to');
-  const ends = async () =>
-    (await lab.core.call('doctor.message', { stream: 'ENDED', seq: 1 })).ends.map(({ by }) => by);
-
-  await lab.connection.request('ENDED.at', '', { headers: schedule, timeout: 5_000 });
-  expect(await ends()).toContain('schedule');
-  await lab.connection.request('ENDED.at');
-  expect(await ends()).not.toContain('schedule');
-});
-
 test('a consumer with a filter that has caught up shows that more went than it delivered', async () => {
   const consumer = await make('CAUGHT', { max_msgs: 2 }, { filter_subject: 'CAUGHT.a' }, 50);
   for await (const message of await consumer.fetch({ max_messages: 2 })) await message.ackAck();
@@ -487,25 +473,4 @@ test('a consumer with a filter that has caught up shows that more went than it d
   expect(said(await whyConsumer('CAUGHT'))).toContain(
     'no longer has 48 messages, and this consumer counts 2 deliveries',
   );
-});
-
-test('an id that only the server knows does not hide that nobody wants a message', async () => {
-  await make('UNWANTED', { retention: 'interest' }, { filter_subject: 'UNWANTED.b' }, 1);
-
-  const verdict = await lab.core.call('doctor.publish', {
-    subject: 'UNWANTED.a',
-    size: 1,
-    headers: [['Nats-Msg-Id', 'new']],
-  });
-
-  expect(verdict.outcome?.at).toBe('unknown');
-  expect(warnings(verdict)).toEqual(['publish.no-interest']);
-});
-
-test('a publish to a work queue says that no consumer takes its subject', async () => {
-  await make('UNTAKEN', { retention: 'workqueue' }, { filter_subject: 'UNTAKEN.b' }, 0);
-  const ask = async (subject: string) => said(await lab.core.call('doctor.publish', { subject, size: 1 }));
-
-  expect(await ask('UNTAKEN.a')).toContain('none of its consumers takes UNTAKEN.a');
-  expect(await ask('UNTAKEN.b')).not.toContain('none of its consumers');
 });

@@ -45,7 +45,6 @@ import type { StreamCase } from '../model/stream-case.ts';
 import { findReusedIds } from './reused-ids.ts';
 
 const MAX_SUBJECTS = 100_000;
-const INFO_TIMEOUT_MS = 3_000;
 /**
  * The maximum number of consumers for which an extra request is made, to read their next message or to count their
  * matching messages.
@@ -59,7 +58,7 @@ export async function readStreamCase(
   watchMs: number,
 ): Promise<Omit<StreamCase, 'who' | 'bucket'>> {
   const { run } = sources.target;
-  const sample = () => sampleStream(run.account, name, INFO_TIMEOUT_MS);
+  const sample = () => sampleStream(run.account, name);
   const first = await sample();
   const { config } = first.detail;
   const serverVersion = run.account.pick('the version of the server').info?.version;

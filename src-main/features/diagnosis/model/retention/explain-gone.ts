@@ -41,10 +41,14 @@ export function explainGone(stream: Stream, seq: number, now: number): string {
     .join(' ');
 }
 
-/** Names the newest purge, deletion or loss of storage that Jetlab saw; `null` if it saw none. */
-export function describeLastRemoval(changes: readonly RecentChange[], now: number): string | null {
-  const last = changes.find(({ kind, isLastReplica }) => REMOVALS.has(kind) && isLastReplica !== false);
-  return last === undefined ? null : `Jetlab saw this ${formatUptime(now - last.at)} ago: ${last.text}`;
+/** Names the newest purge, deletion, loss of storage or deleting term that Jetlab saw; `null` if it saw none. */
+export function describeLastRemoval({ config }: Stream, changes: readonly RecentChange[], now: number): string | null {
+  const removes = (kind: RecentChange['kind']): boolean =>
+    REMOVALS.has(kind) || (kind === 'terminated' && (config.retention ?? 'limits') !== 'limits');
+  const last = changes.find(({ kind, isLastReplica }) => removes(kind) && isLastReplica !== false);
+  return last === undefined
+    ? null
+    : `Jetlab saw this ${formatUptime(now - last.at)} ago: ${last.text} That may concern other messages.`;
 }
 
 /** Explains that the leader does not find a message which the counters of the stream include. */

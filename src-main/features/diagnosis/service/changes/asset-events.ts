@@ -17,6 +17,11 @@ const ANNOUNCED_MS = 1_000;
 const KINDS: Readonly<Record<string, Kind>> = {
   'stream.purge': 'removal',
   'message.remove': 'removal',
+  'kv.purge': 'removal',
+  'kv.markers': 'removal',
+  'kv.delete': 'other',
+  'kv.move': 'other',
+  'kv.import': 'other',
   'consumer.reset': 'reset',
   'consumer.pause': 'other',
   'consumer.resume': 'other',
