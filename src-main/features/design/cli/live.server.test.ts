@@ -74,7 +74,10 @@ test('the defaults that a script states match after an apply, and differ after a
   await lab.json('design', 'import', script, '--out', plan);
   await lab.json('design', 'apply', plan);
 
-  expect(await lab.run('design', 'diff', plan)).toMatchObject({ code: 0 });
+  expect(await lab.run('design', 'diff', plan)).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('M was compared without duplicate_window'),
+  });
   await lab.json('consumer', 'edit', 'A', 'c', 'headers_only=true');
   expect(await lab.run('design', 'diff', plan)).toMatchObject({ code: 10 });
 });

@@ -53,6 +53,8 @@ export const DesignDifference = z.object({
       loses: z.string().nullable(),
     }),
   ),
+  /** A field of the design that was not compared, and why. */
+  skipped: z.string().optional(),
 });
 
 export const DesignStep = z.object({

@@ -44,6 +44,13 @@ export function Differences({ differences, removing, onRemove }: DifferencesProp
           </tbody>
         </table>
       )}
+      {rows
+        .filter((row) => row.skipped !== undefined)
+        .map((row) => (
+          <p key={toRemove(row)} className={styles.quiet}>
+            {kindLabels[row.kind]} {row.name} was compared without {row.skipped}.
+          </p>
+        ))}
     </section>
   );
 }

@@ -87,9 +87,12 @@ export function differenceLines(
         ];
     }
   });
+  const uncompared = differences.flatMap(({ kind, name, skipped }) =>
+    skipped === undefined ? [] : `${style.late('?')} ${kind} ${style.strong(name)} was compared without ${skipped}`,
+  );
   const end =
     steps.length === 0
-      ? mappedAway.length === 0
+      ? mappedAway.length + uncompared.length === 0
         ? 'The lab matches the design.'
         : 'There is nothing to apply.'
       : `To apply the design, Jetlab needs ${formatCountOf(steps.length, 'step')}.`;
@@ -98,7 +101,7 @@ export function differenceLines(
       `${style.late('!')} After an apply, no stream stores ${subject}. Applications that still publish there lose messages.` +
       (now === null ? '' : ` To rename it while they run: ${shownCommand(site, 'design', 'rename', subject, now)}`),
   );
-  return [...lines, ...ended, ...keptLines({ renames, mappedAway }, { file, site }, style), end];
+  return [...lines, ...uncompared, ...ended, ...keptLines({ renames, mappedAway }, { file, site }, style), end];
 }
 
 /**

@@ -31,6 +31,8 @@ export interface Difference {
   name: string;
   state: 'plan-only' | 'live-only' | 'differs' | 'same' | 'silent';
   fields: FieldDifference[];
+  /** A field of the design that was not compared, and why. */
+  skipped?: string | undefined;
 }
 
 /**
@@ -65,7 +67,10 @@ function compareStreams(design: Design, live: LiveAssets): Difference[] {
       return { kind: 'stream', name: stream.name, state: isSilent ? 'silent' : 'plan-only', fields: [] };
     }
     const fields = streamDifferences(stream, other, live.messages[stream.name] ?? null);
-    return { kind: 'stream', name: stream.name, state: fields.length === 0 ? 'same' : 'differs', fields };
+    const skipped = isWindowDropped(stream, other) && {
+      skipped: 'duplicate_window, which a server can drop from a mirror. This one has none',
+    };
+    return { kind: 'stream', name: stream.name, state: fields.length === 0 ? 'same' : 'differs', fields, ...skipped };
   });
   const others = [...there.keys(), ...live.silent]
     .filter((name) => !planned.has(name) && !hasOtherOwner(name))
@@ -151,10 +156,14 @@ function difference(field: string, plan: unknown, live: unknown): FieldDifferenc
   return { field, plan: plan ?? null, live: live ?? null, refused: null, loses: null };
 }
 
+/** nats-server 2.15 drops the window of a mirror, so no apply could end that difference. */
+function isWindowDropped(plan: PlannedStream, live: PlannedStream): boolean {
+  return Boolean(plan.duplicate_window && live.mirror && !live.duplicate_window);
+}
+
 function streamDifferences(plan: PlannedStream, live: PlannedStream, messages: number | null): FieldDifference[] {
   const planned: PlannedStream = { ...withoutServerFields(plan), subjects: [...streamSubjects(plan)] };
-  // nats-server 2.15 drops the window of a mirror, so no apply could end that difference.
-  if (live.mirror && !live.duplicate_window) delete planned.duplicate_window;
+  if (isWindowDropped(plan, live)) delete planned.duplicate_window;
   return inPlan(diffStreamConfig(live, { ...live, ...planned }), planned, live).map(([change, found]) => {
     const loss = messages === 0 ? null : lossOf(change);
     const refused = found.refused ?? (change.field === 'sealed' ? 'a design cannot seal a stream' : null);
