@@ -71,7 +71,8 @@ function withReadings(document: Document): Document {
  * digits, and one that is not valid JSON, such as `007`, stays a string.
  */
 function freeValueOf(value: number | boolean, source: string): unknown {
-  if (typeof value === 'boolean' || SHORT_DECIMAL.test(source)) return value;
+  if (typeof value === 'boolean') return value;
+  if (SHORT_DECIMAL.test(source)) return freeValueOf(value, source.replace(/\.$/, '').replace('.', '0.'));
   if (!JSON_NUMBER.test(source)) return source;
   return String(value) === source ? value : exactNumber(source);
 }

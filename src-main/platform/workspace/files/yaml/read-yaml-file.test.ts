@@ -81,3 +81,9 @@ test.each(['text: "!important note"', 'text: !!str 12', 'any: { price: "12,50", 
 test('a key that YAML reads as null keeps its characters', () => {
   expect(read('any: [{ null: 1 }, { ~: null }]').file?.any).toEqual([{ null: 1 }, { '~': null }]);
 });
+
+test('a number that begins or ends with a dot keeps its digits', () => {
+  const { file } = read('any: [.50, -.12345678901234567890, 1234567890123456789.]');
+
+  expect(JSON.stringify(file?.any)).toBe('[0.50,-0.12345678901234567890,1234567890123456789]');
+});
