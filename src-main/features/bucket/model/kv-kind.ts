@@ -7,7 +7,7 @@ import { advice, error, type BucketKind, type BucketCheckContext } from './bucke
 import { checkBucketName } from './bucket-name.ts';
 
 /** The most revisions per key that NATS clients accept. The server itself accepts any number. */
-const MAX_HISTORY = 64;
+export const MAX_HISTORY = 64;
 /** The default `max_payload` of a server, in bytes. */
 const MAX_PAYLOAD = 1_048_576;
 const NO_CAPACITY = 'Write 1 byte or more, or leave it empty for no limit.';

@@ -117,6 +117,9 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     }
     remarks.push(...named.flatMap((found) => assumedPlaceholders(found, lineOf(id))));
     spellings.push(...named.map((found) => ({ part: '', line: lineOf(id), found, became: subjectOf(found) })));
+    for (const name of named)
+      if (subjectOf(name) !== name.split('/').filter(Boolean).join('.'))
+        remarks.push(changed(`The design has ${name} as ${subjectOf(name)}.`, lineOf(id)));
     if (!hasSlashes && named.some((name) => name.includes('/'))) {
       hasSlashes = true;
       remarks.push(changed('The slashes in addresses became dots.', lineOf(id)));

@@ -1,4 +1,5 @@
 import '#domain/problem-texts.ts';
+import { MAX_HISTORY } from '#features/bucket/model/kv-kind.ts';
 import { KvBucketDraft, kvStreamConfig } from '#features/kv/model/kv-config.ts';
 import { newObjectBucketDraft, objectStreamConfig } from '#features/object/model/object-bucket.ts';
 import type { PlannedStream } from '../document.ts';
@@ -19,13 +20,15 @@ interface BucketOptions {
 
 /** Describes the first option that is invalid for a key-value bucket; `null` if all are valid for `kvStream`. */
 export function faultOfKv(bucket: string, options: BucketOptions): string | null {
+  if ((options.history ?? 1) > MAX_HISTORY) return `Its history is not valid. Clients refuse more than ${MAX_HISTORY}.`;
   const [issue] = KvBucketDraft.safeParse({ bucket, ...options }).error?.issues ?? [];
   return issue === undefined ? null : `Its ${issue.path.join('.')} is not valid. ${issue.message.replace(/\.?$/, '.')}`;
 }
 
 /** The stream of a key-value bucket. */
 export function kvStream(bucket: string, options: BucketOptions): PlannedStream {
-  return kvStreamConfig(KvBucketDraft.parse({ bucket, ...options }));
+  // Clients take a history of 0 as 1. For a stream, it would mean no limit.
+  return kvStreamConfig(KvBucketDraft.parse({ bucket, ...options, history: Math.max(1, options.history ?? 1) }));
 }
 
 /** The stream of an object store. */

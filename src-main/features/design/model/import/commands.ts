@@ -1,6 +1,7 @@
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { commaFilters } from './comma-filters.ts';
 import { unset, withKnownValues } from './command-values.ts';
+import { containerVariables } from './container-variables.ts';
 import { definitionsIn } from './definitions.ts';
 import { lineInChain } from './folded-lines.ts';
 import { formatLines } from './format-lines.ts';
@@ -21,11 +22,11 @@ import {
 import { assumed, assumedWildcard, changed, leftOut, type Remark } from './remark.ts';
 import { repeatedKey } from './repeated-keys.ts';
 import type { Command } from './script-command.ts';
-import { containerVariables, scriptsIn, TOOLS } from './scripts-in-yaml.ts';
+import { scriptsIn, TOOLS } from './scripts-in-yaml.ts';
 import { commandsIn } from './shell-commands.ts';
 import { complexLines, unfollowedConstructs, unfollowedOnWindows } from './shell-constructs.ts';
 import { usedDefaults } from './shell-defaults.ts';
-import { doubtOfRunner } from './shell-doubts.ts';
+import { doubtOfArguments, doubtOfRunner } from './shell-doubts.ts';
 import { uncalledFunctions, withFunctions, type ShellFunction } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
@@ -125,7 +126,8 @@ export const importCommands: ImportFormat = (source) => {
         found.remarks.push(leftOut(`Jetlab does not fill in ${variable} from the environment of a container.`, line));
     const braces = command.options.map((word) => BRACES.exec(word)?.[0]).find(Boolean);
     if (open !== null) found.leftOut(shown, line, `Jetlab cannot work out what ${open} is.`);
-    else if (braces !== undefined) found.leftOut(shown, line, `It depends on the shell what ${braces} becomes.`);
+    else if (braces !== undefined)
+      found.leftOut(shown, line, `Jetlab does not read ${braces}, which some shells expand outside quotes.`);
     else if (/[<>]/.test(`${stream}${name}`)) found.leftOut(shown, line, 'A name with < or > is a placeholder.');
     else if (refusal !== undefined) found.leftOut(shown, line, refusal);
     else if (name === '' && command.is !== 'consumer') found.leftOut(shown, line, 'It has no name.');
@@ -146,7 +148,7 @@ export const importCommands: ImportFormat = (source) => {
             line,
           ),
         );
-      for (const doubt of [...doubts, doubtOfRunner(command.before)])
+      for (const doubt of [...doubts, doubtOfRunner(command.before), doubtOfArguments(command)])
         if (doubt !== undefined) found.remarks.push(assumed(doubt, line));
       const connection = connectionOf(command, words);
       const elsewhere = doubtOfConnection(connection, (firstConnection ??= connection));
@@ -299,7 +301,7 @@ function blanksAfterBackslash(source: ImportSource): Remark[] {
  */
 function otherServers(source: ImportSource, firstLine: number): Remark[] {
   const all = Array.from(
-    source.text.matchAll(/^[ \t]*(?:export )?NATS_(?:URL|CONTEXT)=(\S+)/gm),
+    source.text.matchAll(/(?:^|\{)[ \t-]*(?:export )?NATS_(?:URL|CONTEXT)(?:=|: +)(\S+)/gm),
     ({ 1: value, index }) => ({
       value,
       line: source.lineAt(index),

@@ -63,7 +63,7 @@ export class Found {
       this.remarks.push(assumed(`${variable} has its default, ${value}.`, line));
       return value;
     });
-    const { subject, placeholders, lost } = readName(withDefaults);
+    const { subject, placeholders, lost, hasEmptyToken } = readName(withDefaults);
     if (HTTP_ROUTE.test(name)) return this.leftOut(name, line, 'It is an HTTP route.');
     if (subject === '') return this.leftOut(name, line, 'It names no subject.');
     if (subject === '>')
@@ -79,6 +79,9 @@ export class Found {
       return this.leftOut(name, line, 'Kafka keeps its own state in it.');
     for (const [variable] of subject.matchAll(BARE_VARIABLE))
       this.remarks.push(assumed(`${variable} looks like a variable. The design has it as written.`, line));
+    // A name that loses a part gets a separate remark.
+    if (withDefaults.trim() !== subject && lost === '' && !hasEmptyToken)
+      this.#add(this.#rewritten, `${name} as ${subject}`, line);
     const known = this.#subjects.get(subject);
     this.#subjects.set(subject, known === undefined ? { ...facts, subject } : joined(known, facts));
     const used = new Set(placeholderNames(subject));
@@ -109,15 +112,6 @@ export class Found {
       this.remarks.push(
         assumed(`Jetlab takes the / in ${name} as a separator of tokens. It can also list several names.`, line),
       );
-    this.rewrote(name, added.became, line);
-  }
-
-  /** Records that a name was rewritten to form `subject`. Does nothing if the spelling is unchanged. */
-  rewrote(name: string, subject: string, line: number | null): void {
-    // Skip a name that loses a part, because it gets a separate remark.
-    const { lost, hasEmptyToken } = readName(name);
-    if (name.trim() !== subject && lost === '' && !hasEmptyToken)
-      this.#add(this.#rewritten, `${name} as ${subject}`, line);
   }
 
   /**

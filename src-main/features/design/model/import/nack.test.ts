@@ -22,3 +22,10 @@ test('a stream with a misspelt discard is left out, because the default would de
   expect(read(text).design.streams).toEqual([]);
   expect(gapsOf(text)).toContain('discrad');
 });
+
+test('the history of a bucket is that which a client would set', () => {
+  const streams = (history: number) => read(resource('KeyValue', 'bucket: a', `history: ${history}`)).design.streams;
+
+  expect(streams(0)).toMatchObject([{ max_msgs_per_subject: 1 }]);
+  expect(streams(65)).toEqual([]);
+});

@@ -149,7 +149,6 @@ function walk(value: unknown, source: ImportSource, found: Found, base: string, 
     const added = found.lines.slice(lines).filter(({ is }) => is === 'subject');
     const named = new Set(found.remarks.slice(remarks).map(({ line }) => line));
     for (const entry of added) {
-      found.rewrote(entry.found, entry.became, entry.line);
       found.remarks.push(...assumedPlaceholders(entry.found, entry.line));
       if (named.has(entry.line)) continue;
       if (isSaid) found.remarks.push(...doubtOfSubject(entry.found, entry.became, entry.line));

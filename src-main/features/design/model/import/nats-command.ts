@@ -46,6 +46,12 @@ export function natsChangeIn(words: readonly string[]): string | null {
   return command === undefined ? null : `nats ${command.is} ${command.verb}`;
 }
 
+/** The name that a command such as `nats stream info A` asks about; `undefined` for any other command. */
+export function nameAskedBy(words: readonly string[]): string | undefined {
+  const command = candidatesIn(words).find(({ verb }) => /^(?:info|state|status)$/.test(verb));
+  return command?.options.filter((word) => !word.startsWith('-'))[command.is === 'consumer' ? 1 : 0];
+}
+
 /** Matches the name of a read-only `nats` command. */
 const ONLY_LOOKS =
   /^nats(?:$| (?:rtt|account (?:info|report)|server (?:check|ping|info|ls|list|report)|\w+ (?:ls|list|info|report|state|status|find|view|get|keys|history|subjects))\b)/;
@@ -89,7 +95,7 @@ export function commandName(words: readonly string[]): string {
 export interface Connection {
   servers: string | undefined;
   login: string | undefined;
-  /** Where the command runs: the namespace or context of `kubectl`, or the host of `ssh`. */
+  /** Where the command runs: the namespace or context of `kubectl`, the container of `exec`, or the host of `ssh`. */
   place: string;
 }
 
@@ -101,7 +107,7 @@ export function connectionOf({ before }: NatsCommand, words: readonly string[]):
     place:
       before
         .join(' ')
-        .match(/(?<=(?: -n| --namespace| --context|\bssh)[ =])\S+/g)
+        .match(/(?<=(?: -n| --namespace| --context|\bssh| exec(?: -\w+)*)[ =])[^\s-]\S*/g)
         ?.join() ?? '',
     login: /(?:^| )--(?:user|creds|nkey|token|jwt)[ =](\S+)/.exec(own)?.[1],
   };

@@ -14,7 +14,10 @@ test('a user of Mosquitto gets no right that the list does not give', () => {
     { name: 'guest', publish: { deny: ['>'] }, subscribe: { deny: ['>'] } },
     { name: 'everyone', publish: { allow: ['doors.*.open'] }, subscribe: { deny: ['>'] } },
   ]);
-  expect(remarksOf(list)).toEqual([expect.stringMatching(/^Assumed, line 5: .*doors\.\*\.open/)]);
+  expect(remarksOf(list)).toEqual([
+    expect.stringMatching(/^Assumed, line 5: .*doors\.\*\.open/),
+    expect.stringMatching(/^Changed, line 5/),
+  ]);
 });
 
 test.each([

@@ -37,6 +37,7 @@ const IN_BLOCKS: readonly ImportFormat[] = [
 const CONFIGURES =
   /apiVersion|subjects|resource "|accounts|authorization|mappings|Information for|^(?:topic|pattern) (?:read|write|deny)/m;
 const FENCE = /^\s*(?:```|~~~)/;
+const DIAGRAM = /^\W*(?:mermaid|plantuml|puml|dot|graphviz|d2)\b/i;
 
 /**
  * Imports a Markdown page: its tables, and the commands and configurations in its code blocks. If it has none of these,
@@ -77,8 +78,9 @@ export const importPage: ImportFormat = (source) => {
   // Read all code blocks as one script, so that a variable set in one block is known in the next. Drop an `exit` at the
   // end of a block, because a person following the page would still run the next block.
   const isLastExit = (at: number): boolean => /^\W*exit\b/.test(lines[at] ?? '') && FENCE.test(lines[at + 1] ?? '');
+  const inDiagram = new Set(blocks.flatMap(({ from, to }) => (DIAGRAM.test(lines[from] ?? '') ? range(from, to) : [])));
   const script = lines
-    .map((line, at) => (isInside.has(at) && !FENCE.test(line) && !isLastExit(at) ? line : ''))
+    .map((line, at) => (isInside.has(at) && !inDiagram.has(at) && !FENCE.test(line) && !isLastExit(at) ? line : ''))
     .join('\n');
   const commands = importCommands(new ImportSource(script, source.name));
   if (commands !== null && 'design' in commands && hasItems(commands.design)) {

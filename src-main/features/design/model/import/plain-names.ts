@@ -13,7 +13,7 @@ const FILE = /\.(?:md|go|tsx?|js|mjs|py|rs|java|cs|sh|ya?ml|toml|html|txt|com|ex
 
 /** Matches the words that people write in place of a name. */
 const ANSWER =
-  /^(?:yes|no|true|false|all|any|anyone|everyone|nobody|none|many|multiple|several|various|others?|etc\.?|unknown|todo|tba)$/i;
+  /^(?:yes|no|true|false|all|any|anyone|everyone|nobody|none|many|multiple|several|various|others?|etc\.?|unknown|todo|tba|tbc|null|nil|nan|n[.-]a\.?)$/i;
 
 /** Whether a name of a service, a queue, a stream or a consumer has only letters, digits, `-`, `_` and `.`. */
 export function isPlainName(name: string): boolean {

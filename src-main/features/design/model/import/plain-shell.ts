@@ -27,6 +27,8 @@ const WORDS = /^[\p{L}\w\s.,:=*/@+-]*$/u;
  * more, but the ways to misread the rest cannot be listed, so the import counts it as assumed.
  */
 export function isPlainShell(line: string): boolean {
+  // The reader fills in the variables of PowerShell and batch files, which are text in sh.
+  if (/\$env:|%\w{2,}%/.test(line)) return false;
   const code = line.replaceAll(INERT, (_, comment?: string) => (comment ? '' : '_')).replaceAll(REDIRECTION, '');
   return code.split(/;|&&|\|\|?/).every((written) => {
     const command = written.trim().replace(KEYWORDS, '');

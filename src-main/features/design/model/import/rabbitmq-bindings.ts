@@ -68,7 +68,6 @@ export function addBindings(found: Found, bindings: readonly Binding[], exchange
       if (exchange !== '') entry.why += ` The binding belongs to the exchange ${exchange}.`;
       continue;
     }
-    if (subject.includes('/') && entry !== undefined) found.rewrote(subject, entry.became, line);
     if (!usesKey)
       found.remarks.push(
         changed(`The binding uses no key, so its subject has the name of the exchange ${exchange}.`, line),

@@ -1,10 +1,17 @@
+import {
+  containerVariables,
+  hostVariables,
+  interpolate,
+  isComposeFile,
+  unescapedDollars,
+} from './container-variables.ts';
 import { linesOfFolded } from './folded-lines.ts';
 import { fields, items, type Fields } from './imported-design.ts';
 import { natsCommandIn } from './nats-command.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { fileNameOf, type Command } from './script-command.ts';
 import { commandsIn } from './shell-commands.ts';
-import { doubtOfOperator } from './shell-doubts.ts';
+import { doubtOfOperator, doubtOfShellArguments } from './shell-doubts.ts';
 import { variablesIn } from './shell-variables.ts';
 import { commandsOf, quotedCommandsOf } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
@@ -12,8 +19,8 @@ import type { ImportSource } from './source.ts';
 /** Matches a text that may have commands that Jetlab imports. */
 export const TOOLS = /\b(?:nats|kafka-topics(?:\.sh)?|rpk|PartitionCount)\b/;
 
-/** Matches the keys that say what a container runs. */
-const RUNS = /^(?:command|args|entrypoint)$/;
+/** The keys that say what a container runs, in the order in which they are joined. */
+const ARGUMENT_KEYS = ['entrypoint', 'command', 'args'];
 
 /**
  * Matches the keys whose text, or list of texts, is known to be run: those of containers, CI systems and script files.
@@ -40,15 +47,18 @@ const ON_EVENT =
 export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
   const lines = source.text.split('\n');
   const commands: Command[] = [];
-  // Docker Compose hands `$$` to the shell as `$`.
-  const isCompose = source.documents.some((document) => 'services' in fields(document));
+  const isCompose = isComposeFile(source);
   const ofContainers = containerVariables(source);
   // Remove the default from `${NAME:-default}` if a container sets the variable, because the default then does not
   // apply. The import then reports the variable as unknown.
   const asRun = (script: string): string =>
-    (isCompose ? script.replaceAll('$$', '$') : script).replaceAll(/\$\{(\w+):?-[^{}]*\}/g, (whole, name: string) =>
+    (isCompose ? interpolate(script) : script).replaceAll(/\$\{(\w+):?-[^{}]*\}/g, (whole, name: string) =>
       ofContainers.has(name) ? `\${${name}}` : whole,
     );
+  const addWithoutShell = (command: Command): void => {
+    if (isCompose) remarks.push(...unescapedDollars(command.words.join(' '), command.line));
+    commands.push(isCompose ? { ...command, words: command.words.map(interpolate) } : command);
+  };
   const walk = (value: unknown, isUnderCondition: boolean, outerKey = ''): void => {
     if (value === null || typeof value !== 'object') return;
     const words = wordsIn(value, source);
@@ -57,17 +67,18 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
       hasBlocks || isUnderCondition || Object.entries(value).some(([key, inner]) => mayPrevent(key, inner));
     const isCommand = natsCommandIn(words) !== null;
     const split = splitCommandIn(fields(value), source);
+    remarks.push(...extraShellArguments(fields(value), source));
     if (split !== null)
-      commands.push({ words: split.words, line: source.lineOf(value, split.key) ?? 1, isConditional });
-    if (isCommand) commands.push({ words, line: source.lineOf(value, 0) ?? 1, isConditional });
+      addWithoutShell({ words: split.words, line: source.lineOf(value, split.key) ?? 1, isConditional });
+    if (isCommand) addWithoutShell({ words, line: source.lineOf(value, 0) ?? 1, isConditional });
     else
       for (const [key, inner] of Object.entries(value)) {
         // Compose runs an extension such as `x-init` only where a service refers to it.
         if (isCompose && key.startsWith('x-')) continue;
-        if (split !== null && RUNS.test(key)) continue;
+        if (split !== null && ARGUMENT_KEYS.includes(key)) continue;
         if (key === 'include' ? outerKey === '' : key === 'extends' && 'file' in fields(inner))
           remarks.push(leftOut(`Jetlab did not read the files of ${key}.`, source.lineOf(value, key)));
-        if (RUNS.test(key)) {
+        if (ARGUMENT_KEYS.includes(key)) {
           const line = source.lineOf(value, key) ?? 1;
           const own = commandIn(inner, source);
           if (isCompose && typeof inner === 'string' && TOOLS.test(inner) && commandsOf(inner).length > 1)
@@ -77,7 +88,7 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
           // The image's entrypoint, or another field, supplies the word `nats`.
           if (natsCommandIn(own) === null && natsCommandIn(['nats', ...own]) !== null) {
             const doubts = typeof inner === 'string' ? [doubtOfOperator(quotedCommandsOf(inner)[0] ?? [])] : [];
-            commands.push({ words: ['nats', ...own], line, isConditional, doubts });
+            addWithoutShell({ words: ['nats', ...own], line, isConditional, doubts });
             continue;
           }
           const script = own.find((word) => /^\S+\.sh$/.test(word) && !TOOLS.test(fileNameOf(word)));
@@ -89,14 +100,14 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
         else if (!TITLES.test(key) && TOOLS.test(inner)) {
           const at = source.lineOf(value, Array.isArray(value) ? Number(key) : key) ?? 1;
           const isBlock = /[|>][-+\d]*\s*$/.test(lines[at - 1] ?? '');
-          if (isCompose) remarks.push(...replacedByCompose(inner, at));
+          if (isCompose) remarks.push(...unescapedDollars(inner, at));
           const before = at - (isBlock ? 0 : 1);
           const own = Array.isArray(value) ? outerKey : key;
           const isScript = own === '' || SCRIPT_KEYS.test(own) || inner.startsWith('#!');
           const doubt = isScript ? undefined : `Jetlab takes the text of ${own} as run.`;
           const found = commandsIn(asRun(inner));
           // Compose fills in a variable with a single `$` whatever quotes are around it.
-          const filled = isCompose ? variablesIn(inner.replaceAll('$$', '')) : [];
+          const filled = isCompose ? hostVariables(inner) : [];
           const isFolded = !/\|[-+\d]*\s*$/.test(lines[at - 1] ?? '');
           const unfolded = isFolded ? linesOfFolded(found, inner, lines, before + 1) : new Map<Command, number>();
           for (const one of found) {
@@ -122,19 +133,7 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
     const doubt = doubtOfDocument(fields(document));
     for (const command of commands.slice(from)) command.doubts = [...(command.doubts ?? []), doubt];
   }
-  return isCompose ? commands.map((command) => asComposeFills(command, source.text)) : commands;
-}
-
-/** Follows the variables with a single `$`, which Compose fills in whatever quotes are around them. */
-function asComposeFills(command: Command, file: string): Command {
-  const unescaped = file.replaceAll('$$', '');
-  const filled = (whole: string, usual: string): string => (unescaped.includes(whole) ? usual : whole);
-  const words = command.words.map((word) => word.replaceAll(/\$\{\w+:?-([^{}$]*)\}/g, filled));
-  const system = words.find(
-    (word) => /\$(?:JS|KV|O|SYS)\./.test(word) && unescaped.includes(word.replace(/^[^$]*/, '')),
-  );
-  const doubt = system && `Jetlab takes ${system} as it is written. Compose reads a variable in it. Write $$ for $.`;
-  return { ...command, words, doubts: [...(command.doubts ?? []), doubt] };
+  return commands;
 }
 
 /** Whether a field can keep the service, job or step that has it from running. */
@@ -160,13 +159,21 @@ function doubtOfDocument({ version, tasks, scripts, metadata }: Fields): string 
  * `null`.
  */
 function splitCommandIn(container: Fields, source: ImportSource): { words: string[]; key: string } | null {
-  const keys = ['entrypoint', 'command', 'args'].filter((key) => key in container);
+  const keys = ARGUMENT_KEYS.filter((key) => key in container);
   const [first = [], ...later] = keys.map((key) => commandIn(container[key], source));
   const words = [...first, ...later.flat()];
   const isWholeLater = later.some((part) => natsCommandIn(['nats', ...part]) !== null);
   return words.length > first.length && !isWholeLater && natsCommandIn(words) !== null
     ? { words, key: keys[0] ?? '' }
     : null;
+}
+
+/** Reports a container whose `entrypoint`, `command` and `args` together give `sh -c` more than a script. */
+function extraShellArguments(container: Fields, source: ImportSource): Remark[] {
+  const keys = ARGUMENT_KEYS.filter((key) => key in container);
+  const words = keys.flatMap((key) => commandIn(container[key], source));
+  const doubt = words.some((word) => TOOLS.test(word)) ? doubtOfShellArguments(words) : undefined;
+  return doubt === undefined ? [] : [assumed(doubt, source.lineOf(container, keys.at(-1) ?? ''))];
 }
 
 /** The words of the first command in a text, or the words in a list. */
@@ -178,33 +185,4 @@ function commandIn(value: unknown, source: ImportSource): string[] {
 function wordsIn(list: unknown, source: ImportSource): string[] {
   const words = items(list).map((_, at) => source.writtenOf(items(list), at));
   return words.every((word) => word !== null) ? words : [];
-}
-
-/** Returns the names of the variables that a Compose file or a Kubernetes manifest sets for its containers. */
-export function containerVariables(source: ImportSource): Set<string> {
-  const namesIn = (value: unknown): string[] =>
-    typeof value !== 'object' || value === null
-      ? []
-      : Object.entries(value).flatMap(([key, inner]) => {
-          if (key !== 'env' && key !== 'environment') return namesIn(inner);
-          const listed = items(inner).map((item) => String(fields(item)['name'] ?? item).replace(/=[^]*/, ''));
-          return Array.isArray(inner) ? listed : Object.keys(fields(inner));
-        });
-  return new Set(source.documents.flatMap(namesIn));
-}
-
-/**
- * Reports the variables that a script in a Compose file sets, and then uses with a single `$`. Compose replaces those
- * before the shell runs, so they probably do not have the script's values.
- */
-function replacedByCompose(script: string, line: number): Remark[] {
-  const used = new Set(variablesIn(script.replaceAll('$$', '')));
-  return [...used]
-    .filter((name) => new RegExp(String.raw`(?:^|[\s;"'])(?:${name}=|for\s+${name}\s)`).test(script))
-    .map((name) =>
-      assumed(
-        `Jetlab takes the script's value for $${name} if it can work that out, but Compose fills it in first. Write $$${name}.`,
-        line,
-      ),
-    );
 }

@@ -1,6 +1,12 @@
 import { isPlainShell } from './plain-shell.ts';
 import { addDoubt, type Command } from './script-command.ts';
-import { doubtOfBlank, doubtOfOtherShell, doubtOfOperator, doubtOfRunner } from './shell-doubts.ts';
+import {
+  doubtOfBlank,
+  doubtOfOtherShell,
+  doubtOfOperator,
+  doubtOfRunner,
+  doubtOfShellArguments,
+} from './shell-doubts.ts';
 import {
   changesArguments,
   declaredBy,
@@ -25,6 +31,7 @@ import {
 } from './shell-functions.ts';
 import { assignForCall, commandsOfCall, isFromCall, scopeOfScript, type Scope } from './shell-scope.ts';
 import {
+  SYSTEM_PREFIX,
   ASSIGNED,
   assignmentsIn,
   COMPUTED,
@@ -54,7 +61,6 @@ import {
 const MAX_CALLED_LINES = 20_000;
 /** Matches a command inside a string argument of another command, as in `sh -c "nats stream add …"`. */
 const INNER = /(?:^|\s)(?:\S*\/)?(?:nats|rpk|kafka-topics(?:\.sh)?)\s/;
-const SYSTEM_PREFIX = /(?<!\$)\$(?:JS|KV|O|SYS)\./;
 /** Matches a command that prints its arguments, so a `nats …` among them does not run. */
 const PRINTS = /^@?(?:echo|printf|Write-Host|Write-Output)$/i;
 /** Matches a line with a pipe or a background job. An assignment there stays in a subshell. */
@@ -316,7 +322,7 @@ class ScriptReader {
     if (!onlyPrints) this.#addUnfollowed(handedOnCallsIn(words, this.#scope.functions), line);
     const inner = onlyPrints ? undefined : given.find((word) => INNER.test(word));
     if (inner === undefined) this.#commands.push({ line, words, isConditional });
-    else this.#addInnerScript(words.slice(0, words.indexOf(inner)), inner, statement);
+    else this.#addInnerScript(words, inner, statement);
   }
 
   #addCall(called: ShellFunction, given: string[], { line, isConditional, runsOnce }: Statement): void {
@@ -332,8 +338,9 @@ class ScriptReader {
     this.#flow.leave(exited === 'yes' && (isConditional || !runsOnce) ? 'maybe' : exited, true);
   }
 
-  /** Adds the commands of a script that is an argument of `runner`, as in `sh -c "…"`. */
-  #addInnerScript(runner: string[], argument: string, { line, isConditional }: Statement): void {
+  /** Adds the commands of a script that is an argument of a command, as in `sh -c "…"`. */
+  #addInnerScript(words: string[], argument: string, { line, isConditional }: Statement): void {
+    const runner = words.slice(0, words.indexOf(argument));
     const script = withDollars(argument);
     // The outer shell fills in its variables first, so quotes inside the script do not protect them.
     const outer = variablesIn(argument);
@@ -341,7 +348,11 @@ class ScriptReader {
     const { variables } = this.#scope;
     const scope = { ...this.#scope, variables: new Map(variables), locals: new Map(), isBash: false, given: null };
     const isSameShell = runner[0] === 'eval' || runner[0] === 'trap';
-    const doubts = [doubtOfRunner(runner), isSameShell ? undefined : doubtOfOtherShell(script, variables)];
+    const doubts = [
+      doubtOfRunner(runner),
+      doubtOfShellArguments(words),
+      isSameShell ? undefined : doubtOfOtherShell(script, variables),
+    ];
     for (const command of readLines(scriptLines(script), scope))
       this.#commands.push({
         ...command,

@@ -1,5 +1,5 @@
+import { containerVariables, isComposeFile } from './container-variables.ts';
 import { assumed, type Remark } from './remark.ts';
-import { containerVariables } from './scripts-in-yaml.ts';
 import { withFunctions } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
@@ -27,7 +27,9 @@ export function usedDefaults(source: ImportSource, taken: readonly string[]): Re
   const ofContainers = containerVariables(source);
   const assigned = new Set(Array.from(source.text.matchAll(ASSIGNED), ([, name, ofLoop]) => name ?? ofLoop));
   const ofVariables = [...source.text.matchAll(WITH_DEFAULT)].flatMap(({ 1: name, 2: value = '', index }) => {
-    if (name === undefined || ofContainers.has(name) || isSkipped(name, value)) return [];
+    // Compose knows neither the variables of the container nor those of the script.
+    const isOfShell = !isComposeFile(source) || source.text[index - 1] === '$';
+    if (name === undefined || (isOfShell && ofContainers.has(name)) || isSkipped(name, value)) return [];
     // In single quotes, the import has not filled it in.
     if (taken.some((word) => word.includes(`\${${name}:-${value}}`))) return [];
     // Do not report an empty default in a `test`, `echo` or `printf`. There it only keeps `set -u` from aborting the
@@ -35,9 +37,10 @@ export function usedDefaults(source: ImportSource, taken: readonly string[]): Re
     if (value === '' && ONLY_READS.test(source.textOf(source.lineAt(index)))) return [];
     // The value of an inner variable can be a password.
     const shown = value === '' ? 'which is empty' : value.replaceAll(/(\$\{\w+):?-[^{}]*\}/g, '$1}');
-    const text = assigned.has(name)
-      ? `Jetlab takes the script's value of ${name} if it can work that out, and otherwise the default, ${shown}.`
-      : `${name} has its default, ${shown}.`;
+    const text =
+      isOfShell && assigned.has(name)
+        ? `Jetlab takes the script's value of ${name} if it can work that out, and otherwise the default, ${shown}.`
+        : `${name} has its default, ${shown}.`;
     return assumed(text, source.lineAt(index));
   });
   return [...ofArguments, ...ofVariables];

@@ -1,3 +1,5 @@
+import type { NatsCommand } from './nats-command.ts';
+
 /** Matches a program that runs the command in its arguments once, and unchanged. */
 const RUNNER =
   /^(?:\S*\/)?(?:(?:ba|da|a|z)?sh|docker(?:-compose)?|podman(?:-compose)?|nerdctl|kubectl|oc|ssh|env|timeout|nohup|nice|command|call|cmd|pwsh|powershell|eval|RUN|CMD|ENTRYPOINT|&)$/;
@@ -11,6 +13,21 @@ export function doubtOfRunner(before: readonly string[]): string | undefined {
   const runner = before.find((word) => !/^\w+=/.test(word));
   if (runner === undefined || RUNNER.test(runner)) return undefined;
   return `Jetlab does not know whether and when ${runner} runs the command. It takes it as run.`;
+}
+
+/** Says if a program before a command passes on other words than those that the command has. */
+export function doubtOfArguments({ before, options }: NatsCommand): string | undefined {
+  const word = before.includes('ssh') ? options.find((option) => /[\s<>$'"]/.test(option)) : undefined;
+  if (word !== undefined)
+    return `Jetlab takes ${word} as it is written. With ssh, another shell reads it without its quotes.`;
+  return doubtOfShellArguments([...before, 'nats', ...options]);
+}
+
+/** Says if `sh -c` gets more than its script, as it does when quotes inside the script end it early. */
+export function doubtOfShellArguments(words: readonly string[]): string | undefined {
+  const at = words.findIndex((word, index) => /^-[a-z]*c[a-z]*$/.test(word) && /sh$/.test(words[index - 1] ?? ''));
+  if (at < 0 || words.length <= at + 2) return undefined;
+  return 'A shell runs only the first argument after -c, and this one has more. Compare the design with the command.';
 }
 
 /**

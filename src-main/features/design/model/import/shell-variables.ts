@@ -9,6 +9,9 @@ export const CALLERS_DOLLAR = '\uE001';
 
 const LAST_NAME = new RegExp(String.raw`(?<=[$${CALLERS_DOLLAR}])[A-Za-z_]\w*$`);
 
+/** Matches a prefix of NATS that looks like a variable. */
+export const SYSTEM_PREFIX = /(?<!\$)\$(?:JS|KV|O|SYS)\./;
+
 const MAX_TURNS = 1_000;
 /** Matches an assignment, and captures its name and value. */
 export const ASSIGNED =

@@ -60,7 +60,7 @@ export function readSubjects(
   /** The ambiguities that are already reported. Each kind is reported only once per column. */
   const doubted = new Set<string>();
   const last = rows.findLast(({ cells }) => cells.some((cell) => cell !== ''))?.line;
-  const areLong = rows.some(({ cells }) => cells.length > 1 && /\w[./]\w/.test(cells[uses.indexOf('subject')] ?? ''));
+  const hasTokens = rows.some(({ cells }) => /\w[./]\w/.test(cells[uses.indexOf('subject')] ?? ''));
   for (const row of rows) {
     const { cells, line } = row;
     const facts: Partial<PlannedSubject> = {};
@@ -120,7 +120,11 @@ export function readSubjects(
     } else if (!isNothing(cells[policy] ?? '') && !/delete/i.test(cells[policy] ?? ''))
       wrong.push(`${heads[policy]}: left out ${cells[policy]}.`);
     // A row with a single word is a heading between groups of rows.
-    const isHeading = areLong && cells.filter((cell) => cell !== '').length === 1 && /^[\w-]+$/.test(cells.join(''));
+    const isHeading =
+      hasTokens &&
+      heads.length > 1 &&
+      cells.filter((cell) => cell !== '').length === 1 &&
+      /^[\w-]+$/.test(cells.join(''));
     const names = uses.flatMap((use, i) =>
       use === 'subject' && !isHeading ? namesIn(cells[i] ?? '', line, found) : [],
     );
@@ -139,6 +143,11 @@ export function readSubjects(
         found.leftOut(whole, line, 'Another subject is the same for the server.');
       else {
         found.written(whole, line, kept.facts, [...wrong, kept.why].join(' ').trim());
+        if (hasTokens && /^\p{Lu}\p{Ll}+$|^(?:subject|topic|string)$/u.test(whole))
+          addOnce({
+            ...assumed(`Jetlab takes “${whole}” as a subject, and not as a title for the rows below.`, line),
+            part: found.part,
+          });
         if (!firstLines.has(stream)) firstLines.set(stream, line);
         if (!isNothing(stream)) stored.set(stream, [...(stored.get(stream) ?? []), toPattern(subject)]);
       }
@@ -290,7 +299,9 @@ function filtersIn(cell: string, line: number, found: Found): string {
 function patternOf(name: string, line: number, found: Found): string {
   const subject = subjectOf(name);
   const pattern = toPattern(subject);
-  if (pattern === subject) found.rewrote(name, subject, line);
-  else found.remarks.push({ ...assumedWildcard(pattern, name, line), part: found.part });
+  if (pattern === name) return pattern;
+  const remark =
+    pattern === subject ? assumed(`The design has ${name} as ${subject}.`, line) : assumedWildcard(pattern, name, line);
+  found.remarks.push({ ...remark, part: found.part });
   return pattern;
 }
