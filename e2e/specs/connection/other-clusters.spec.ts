@@ -12,6 +12,9 @@ test('a user opens a context of the nats command line, and copies a stream into 
   const connection = await server.connect({ user: 'ann', pass: 's3cret' });
   await (await jetstreamManager(connection)).streams.add({ name: 'ORDERS', subjects: ['orders.*'] });
   for (const at of [1, 2, 3]) await jetstream(connection).publish(`orders.${at}`, `{"id":${at}}`);
+  await (
+    await jetstreamManager(connection)
+  ).consumers.add('ORDERS', { durable_name: 'billing', ack_policy: 'explicit', deliver_policy: 'new' });
   const login = { user: 'ann', password: 's3cret' };
   await lab.addContext('shop', { url: `nats://127.0.0.1:${server.clientPort}`, ...login, color_scheme: 'red' });
   await lab.addContext('broken', { url: '127.0.0.1', creds: '/gone.creds' });
@@ -24,6 +27,13 @@ test('a user opens a context of the nats command line, and copies a stream into 
     await page.getByRole('navigation', { name: 'Other clusters' }).getByRole('button', { name: 'shop' }).click();
     await expect(page.getByRole('row', { name: /ORDERS/ })).toBeVisible();
     expect(await clicks()).toBe(2);
+  });
+
+  await test.step('the palette finds a consumer before any screen has listed it', async () => {
+    await page.keyboard.press('ControlOrMeta+k');
+    await app.palette.getByRole('combobox').fill('diagnose billing');
+    await expect(app.palette.getByRole('option', { name: /Diagnose ORDERS\/billing/ })).toBeVisible();
+    await page.keyboard.press('Escape');
   });
 
   await test.step('and four more to a copy of one in the lab', async () => {

@@ -1,5 +1,6 @@
 import { useId, useState, type KeyboardEvent } from 'react';
 import { allOffers, isApple, useActionTools, type Offer } from '#renderer/actions/index.ts';
+import { useTopic } from '#renderer/host/use-topic.ts';
 import { useView } from '#renderer/state/view.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { copyText } from '#renderer/ui/copy-text.ts';
@@ -10,6 +11,8 @@ import { parseQuery, searchOffers } from './palette-results.ts';
 import styles from './Palette.module.css';
 import { PaletteRow } from './PaletteRow.tsx';
 import { sequenceOffers } from './sequence-offers.ts';
+
+const FOR_CONSUMERS = /\b(?:consumer|diagnose|why)\b|\//i;
 
 interface PaletteBodyProps {
   onClose: () => void;
@@ -23,6 +26,8 @@ export function PaletteBody({ onClose }: PaletteBodyProps) {
   const listId = useId();
 
   const query = parseQuery(typed);
+  // On other servers, the host lists the consumers only while somebody subscribes to them.
+  useTopic(FOR_CONSUMERS.test(query.text) ? 'consumer.list' : null, { stream: null });
   const groups =
     query.scope === 'sequence' ? sequenceOffers(query.text, tools.world) : searchOffers(allOffers(tools.world), query);
   const flat = groups.flatMap((group) => group.results.map((result) => result.offer));
