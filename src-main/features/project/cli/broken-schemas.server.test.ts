@@ -2,7 +2,8 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
-import { cloneShop } from './testing/shop.ts';
+import { until } from '#broker/testing/index.ts';
+import { cloneShop, ENTRY } from './testing/shop.ts';
 
 /* Each request here has a wrong body. No slip in the file of its schema may turn it into a pass. */
 const ID = '{ properties: { id: { type: integer } } }';
@@ -32,7 +33,7 @@ const lab = forAllTests(async () => {
   await repair();
   const jetlab = user.jetlabIn(folder);
   await jetlab('up', '--detach');
-  return { ...user, jetlab, write, repair };
+  return { ...user, folder, jetlab, write, repair };
 });
 
 const SLIPS = {
@@ -63,4 +64,16 @@ test('fields are not sent as JSON if their Protobuf file cannot be used', async 
   expect((await lab.jetlab('request', 'run')).out).toContain('cannot encode the body as Protobuf');
   expect((await lab.jetlab('messages', 'R')).out).not.toContain('r.proto');
   expect((await lab.jetlab('request', 'check')).out).toContain('cannot use the schema r.proto');
+});
+
+test('check-traffic does not pass if it could check no message', async () => {
+  await lab.repair();
+  await lab.write('r.proto', `${FILES['r.proto']} import "gone.proto";`);
+  const check = lab.start([ENTRY, 'design', 'check-traffic', '--for', '5m'], {}, lab.folder);
+  await until('it listens', () => check.output.err.includes('Listening'), { lastSeen: () => check.output.err });
+
+  await lab.jetlab('pub', 'r.proto', 'x');
+  check.child.kill('SIGINT');
+
+  expect(await check.ended).toMatchObject({ code: 1, out: expect.stringContaining('r.proto') });
 });

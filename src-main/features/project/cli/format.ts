@@ -108,7 +108,7 @@ export function duringLines(run: ExperimentEnd, all: readonly Sent[], style: Sty
     '',
     ...describeExperiment(run),
     ...describeHits(run).map(({ text, isHit }) => (isHit ? text : style.late(text))),
-    'Meanwhile:',
+    'Sent once before it, and then during it:',
     ...[...files].flatMap(([file, runs]) => {
       const wrong = runs.filter(({ outcome }) => !outcome.isMet);
       const word = wordFor(

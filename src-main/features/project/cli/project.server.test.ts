@@ -123,6 +123,13 @@ test('check-traffic counts what does not fit, by subject and field', async () =>
   expect(out).toContain('3 × total must be a number');
 });
 
+test('a --var without a value is a usage error', async () => {
+  expect(await jetlab('request', 'run', '--var', 'customer')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('Write a name and a value'),
+  });
+});
+
 test('a request of 5 MB is refused with the way out, and so is such a body', async () => {
   const large = 'x'.repeat(5_000_000);
   await writeFile(join(shop, 'large.yaml'), `jetlab: request\nsubject: a\nbody: ${large}\n`);
