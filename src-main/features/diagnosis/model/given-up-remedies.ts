@@ -57,7 +57,7 @@ export function describeGivingUp(who: string, gone: GivenUp): string {
 }
 
 export const INTEREST_MAY_DELETE =
-  'An interest stream can delete such a message once later ones are acked, so save it soon.';
+  'An interest stream can delete such a message once later ones are acked. If it is still undone, save it soon.';
 
 /** Says what becomes of messages that a consumer has given up. */
 export function describeAfterGivingUp(retention: string | undefined): string {

@@ -47,7 +47,7 @@ export const SilentCase = z.object({
   /** Set if the stream's last replica was on a removed node. */
   isStranded: z.literal(true).optional(),
   changes: Background.shape.changes.optional(),
-  /** For a missing consumer: the configuration of its stream, if it could be read. */
+  /** The configuration of its stream, if it was read. */
   streamConfig: StreamConfig.optional(),
   /** Set if the stream is missing, and Jetlab can undo a deletion of it. */
   snapshot: UndoSnapshot.optional(),

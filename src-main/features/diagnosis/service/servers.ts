@@ -68,6 +68,12 @@ export function replicasOf(target: Target, info: unknown): Replica[] {
   }));
 }
 
+/** Adds the leader that has answered to its followers, because it does not list itself. */
+export function withLeader(leader: string | null, followers: Replica[]): Replica[] {
+  if (leader === null) return followers;
+  return [{ node: leader, current: true, isDown: false, revive: null, lag: 0, silentMs: 0 }, ...followers];
+}
+
 /**
  * Returns all members of a Raft group as Jetlab last knew them, for a group that does not respond itself. Empty if the
  * target does not know the group.

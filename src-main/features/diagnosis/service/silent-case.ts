@@ -3,15 +3,15 @@ import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import { CONSUMER_OFFLINE, STREAM_OFFLINE } from '#domain/server-codes.ts';
 import { isSlip } from '#domain/subject/near-miss.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
-import { readStream } from '#features/stream/service/read-stream.ts';
 import { streamNames } from '#features/stream/service/stream-names.ts';
 import { isStranded } from '#features/target/service/stranded.ts';
 import { isTransient } from '#platform/nats/retry-during-election.ts';
 import type { SilentCase } from '../model/silence.ts';
 import { recentChanges } from './changes/recent-changes.ts';
 import { snapshotOfDeleted } from './deleted-stream.ts';
-import { membersOf, membersOfSilentStream, optional } from './servers.ts';
+import { membersOf, membersOfSilentStream, optional, replicasOf, withLeader } from './servers.ts';
 import type { Sources } from './sources.ts';
+import { sampleStream } from './stream-flow.ts';
 
 const MAX_NEAR = 3;
 
@@ -37,7 +37,15 @@ export async function silentCase(sources: Sources, { stream, consumer }: Key, er
       : await (what === 'no-stream' ? streamNames(account) : listConsumers(account, stream, 'NAMES')).catch(() => []);
   const own = what === 'no-stream' ? stream : consumer;
   const members = membersOf(target, consumerGroupId(stream, consumer));
-  const detail = what === 'no-consumer' ? await optional(readStream(account, stream), null) : null;
+  const needsMembers = what === 'silent' && members.length === 0;
+  const [sample, ofSilentStream] = await Promise.all([
+    what === 'no-consumer' || needsMembers ? optional(sampleStream(account, stream), null) : null,
+    needsMembers ? membersOfSilentStream(target, stream) : [],
+  ]);
+  const ofStream =
+    ofSilentStream.length === 0 && sample
+      ? withLeader(sample.detail.cluster.leader, replicasOf(target, sample.info))
+      : ofSilentStream;
   return {
     kind: 'silent',
     stream,
@@ -48,10 +56,10 @@ export async function silentCase(sources: Sources, { stream, consumer }: Key, er
     ...(isStranded(target, stream) && { isStranded: true }),
     ...(what === 'no-stream' && { snapshot: await snapshotOfDeleted(sources, [stream]) }),
     // Leave out the description and the metadata, because users share case files.
-    ...(detail && { streamConfig: { ...detail.config, description: undefined, metadata: undefined } }),
+    ...(sample && { streamConfig: { ...sample.detail.config, description: undefined, metadata: undefined } }),
     changes: await optional(recentChanges(past, { stream, consumer }), null),
-    replicas: what === 'silent' ? (members.length > 0 ? members : await membersOfSilentStream(target, stream)) : [],
-    ...(what === 'silent' && members.length === 0 && { areOfStream: true }),
+    replicas: what === 'silent' ? (needsMembers ? ofStream : members) : [],
+    ...(needsMembers && { areOfStream: true }),
     nearest: names.filter((name) => typeof name === 'string' && isSlip(name, own)).slice(0, MAX_NEAR) as string[],
   };
 }

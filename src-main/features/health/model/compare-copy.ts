@@ -188,7 +188,7 @@ function reconnectRemedies({ name, origin }: CopyFacts): Trouble['ways'] {
   return [
     origin.at === 'told'
       ? `Check that the servers of both reach each other, and that ${name} allows one more consumer`
-      : `Check that ${name} exists and has a leader. If it is in another domain, check that name and the leaf node connection too`,
+      : `Check that ${name} exists and has a leader. If it is in another domain, check that name and the leaf node connection too. Another account must export the consumer API, the deliveries and flow control`,
     'Wait a minute: a copy tries to connect again by itself',
   ];
 }

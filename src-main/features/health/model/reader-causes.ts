@@ -249,6 +249,17 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
     'That consumer does not try them again by itself. Its diagnosis says what becomes of them.',
     (reader) => (givenUpBy(reader).least > 0 ? describeGivingUp(reader.name, givenUpBy(reader)) : null),
   ),
+  {
+    code: 'stream.maybe-given-up',
+    judge({ consumers }) {
+      const unsure = consumers.filter((reader) => givenUpBy(reader).least === 0 && givenUpBy(reader).most !== 0);
+      if (unsure.length === 0) return null;
+      return notChecked(
+        `Whether ${formatFew(unsure.map(({ name }) => name))} gave up messages after max_deliver`,
+        'the counters do not tell',
+      );
+    },
+  },
   repeating('stream.repeats', 'warning'),
   repeating('stream.few-repeats', 'info'),
   {

@@ -52,7 +52,9 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
             : `${who} is sealed: nobody can add or change a message. Acks, and the deletion of a consumer, can still remove messages.`,
         evidence: toFigures({ sealed: 'true' }),
         effect: config.subjects?.length ? 'Each publish is refused (10109).' : 'It stores no new message.',
-        ways: [advice('A seal cannot be undone. To go on writing, copy the messages into a new stream')],
+        ways: [
+          advice('A seal cannot be undone. To go on writing, copy the messages into a new stream with other subjects'),
+        ],
       };
     },
   },

@@ -23,7 +23,7 @@ import { readBackground } from '#features/diagnosis/service/background.ts';
 import { copyFacts } from '#features/diagnosis/service/copy-facts.ts';
 import { firstAfter } from '#features/diagnosis/service/matching-messages.ts';
 import { readConsumers } from '#features/diagnosis/service/read-consumers.ts';
-import { membersOf, optional, replicasOf } from '#features/diagnosis/service/servers.ts';
+import { membersOf, optional, replicasOf, withLeader } from '#features/diagnosis/service/servers.ts';
 import type { Sources } from '#features/diagnosis/service/sources.ts';
 import { readStorageUse } from '#features/diagnosis/service/storage-use.ts';
 import {
@@ -229,7 +229,7 @@ async function matchingCounts(
 function membersWith(target: Target, { config, cluster: { leader } }: StreamDetail, followers: Replica[]): Replica[] {
   const known = membersOf(target, streamGroupId(config.name));
   if (leader === null || known.some(isAway) || !followers.some(isAway)) return known;
-  return [{ node: leader, current: true, isDown: false, revive: null, lag: 0, silentMs: 0 }, ...followers];
+  return withLeader(leader, followers);
 }
 
 async function orphansOf(

@@ -147,6 +147,8 @@ export function repeatsCaveat({ repeats, repeatsWithAnyFilter, reportedRepeats }
 /** Says in one sentence how many deliveries were repeated. Pass `consumer` if the output covers several consumers. */
 export function describeRepeats(tally: Tally, deliveries: number, consumer?: string): string {
   const all = `${formatCountOf(deliveries, 'delivery', 'deliveries')}${consumer === undefined ? '' : ` of ${consumer}`}`;
+  if (tally.repeatsWithAnyFilter === 0)
+    return `The ${all} are at least ${formatCount(tally.repeats)} more than the messages for its present filter. It has repeated messages${repeatsCaveat(tally)}.`;
   return `At least ${formatCount(tally.repeats)} of ${all} repeated a message${repeatsCaveat(tally)}.`;
 }
 

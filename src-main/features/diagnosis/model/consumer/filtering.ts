@@ -76,9 +76,9 @@ function isFree({ background }: ConsumerCase, filter: string): boolean {
   return areKnown && !otherFilters.some((other) => subjectsCollide(other.filter, filter));
 }
 
-/** Names the subjects that resemble a filter, after a space. One with a wildcard is from the stream's settings. */
-function describeNearest(nearest: readonly string[]): string {
-  const literal = nearest.filter((subject) => !hasWildcard(subject));
+/** Names the subjects that resemble a filter, after a space. One from the stream's settings may have no message. */
+function describeNearest({ of }: ConsumerCase, nearest: readonly string[]): string {
+  const literal = nearest.filter((subject) => !hasWildcard(subject) && !of.subjects.includes(subject));
   if (literal.length > 0) return ` The stream has ${literal.join(', ')}.`;
   return nearest.length === 0 ? '' : ` The stream takes ${nearest.join(', ')}.`;
 }
@@ -96,7 +96,7 @@ export const matchesNothing: Rule<ConsumerCase> = {
       return ruledOut('Its filter matches a stored message.', { sequence: context.newest.seq });
     if (context.isMatched === true) return null;
     const canMatch = mayMatch(context) !== false;
-    const near = describeNearest(context.nearest);
+    const near = describeNearest(context, context.nearest);
     // The balance shows a later sample, so the count of a changing stream would contradict it.
     const counted = context.flow && hasChanged(context.flow) ? 'messages' : messages(stored);
     const named = own.join(', ');
@@ -104,6 +104,10 @@ export const matchesNothing: Rule<ConsumerCase> = {
       context.nearest.flatMap((subject) => correctFilter(named, subject) ?? []),
     );
     const siblings = siblingsOf(context, own, context.nearest);
+    const dropped =
+      context.of.retention === 'interest'
+        ? ' The stream deletes at once what no consumer wants. Another filter does not bring that back.'
+        : '';
     const isDivided = canMatch && siblings.length > 0;
     const divided = isDivided ? ` Similar subjects have their own consumers: ${formatFew(siblings)}.` : '';
     return {
@@ -120,8 +124,8 @@ export const matchesNothing: Rule<ConsumerCase> = {
         { label: 'Matching messages', value: '0' },
       ],
       effect: canMatch
-        ? `The consumer waits for such a message.${context.flow?.config.subject_transform ? ' A filter must fit the subject after the stream’s subject_transform.' : ''}`
-        : 'With these settings, the consumer gets nothing, unless a push consumer delivers into the stream: its messages keep their subjects.',
+        ? `The consumer waits for such a message.${dropped}${context.flow?.config.subject_transform ? ' A filter must fit the subject after the stream’s subject_transform.' : ''}`
+        : `With these settings, the consumer gets nothing, unless a push consumer delivers into the stream: its messages keep their subjects.${dropped}`,
       // Offer a command only if it corrects a typo in the filter. Any other filter that Jetlab guessed could give the
       // clients messages that are not meant for them.
       ways:
@@ -133,7 +137,7 @@ export const matchesNothing: Rule<ConsumerCase> = {
                   : `If it should get some of these messages, choose a filter within ${subjects.join(', ') || 'their subjects'}`,
               ),
             ]
-          : editFilter(context, 'If it should get these messages, correct the filter', corrected),
+          : editFilter(context, 'If it should get such messages, correct the filter', corrected),
     };
   },
 };
@@ -157,7 +161,7 @@ export const idleFilter: Rule<ConsumerCase> = {
       .filter(({ nearest, isDead }) => isDead || nearest.length > 0);
     if (suspects.length === 0) return null;
     const sentences = suspects.map(({ filter, nearest, isDead }) => {
-      const near = describeNearest(nearest);
+      const near = describeNearest(context, nearest);
       return `No ${isDead ? `message that a client publishes to ${stream} now can match` : `message stored in ${stream} matches`} its filter ${filter}.${near}`;
     });
     const isDivided = suspects.every(({ filter, nearest }) => siblingsOf(context, [filter], nearest).length > 0);
@@ -176,7 +180,7 @@ export const idleFilter: Rule<ConsumerCase> = {
       ways: [
         advice(
           suspects.some(({ nearest }) => nearest.length > 0)
-            ? 'If that is a slip, read these messages with another consumer. A corrected filter does not go back to earlier ones by itself'
+            ? 'If that is a slip, read those that are still stored with another consumer. A corrected filter does not go back to earlier ones by itself'
             : 'Compare the filter with the subjects of the stream',
         ),
       ],

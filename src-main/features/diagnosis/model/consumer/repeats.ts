@@ -202,7 +202,11 @@ export const sharedSubject: Rule<ConsumerCase> = {
       cause: `${config.deliver_subject} is also the deliver subject of ${formatFew(others.map(({ name }) => name))}.`,
       evidence: [],
       effect: 'A client that subscribes to it can get a message once for each of these consumers.',
-      ways: [advice('Give each consumer a deliver subject of its own. To share work, let clients share one consumer')],
+      ways: [
+        advice(
+          'Stop the clients, then give each consumer a deliver subject of its own. To share work, let clients share one consumer',
+        ),
+      ],
     };
   },
 };

@@ -125,6 +125,7 @@ function keptBy({ config: { name, retention }, unanswered }: RetentionCase, hold
   if (retention !== 'interest' && retention !== 'workqueue')
     return [
       `${name} has retention limits, so an ack does not delete a message.`,
+      ...holders.filter(({ stage }) => stage === 'in-flight').map(describeHolder),
       ...givenUp.map(describeHolder),
       ...back,
       ...holders
