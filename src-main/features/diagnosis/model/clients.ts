@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { formatCountOf, formatFew } from '#domain/text/count.ts';
 
 /** A connection of an application, as its server names it. */
 const Connection = z.object({ node: z.string(), cid: z.number(), name: z.string().nullable() });
@@ -66,3 +67,17 @@ export function byConnection(listeners: readonly Listener[]): Listener[] {
 
 /** Whether a subscriber is not one of Jetlab's own connections. */
 export const isApplication = ({ name }: Listener): boolean => !name?.startsWith('jetlab-');
+
+/** Names the queue groups and the other subscribers of one subject; `null` unless several of them get each message. */
+export function severalReceivers(listeners: readonly Listener[]): string | null {
+  const clients = listeners.filter(isApplication);
+  const plain = clients.filter(({ queue }) => queue === null).map(nameOfClient);
+  const groups = [...new Set(clients.flatMap(({ queue }) => queue ?? []))];
+  if (plain.length + groups.length < 2) return null;
+  return [
+    groups.length > 0 && `${formatCountOf(groups.length, 'queue group')} (${formatFew(groups)})`,
+    plain.length > 0 && `${formatCountOf(plain.length, 'subscriber')} outside a queue group: ${formatFew(plain)}`,
+  ]
+    .filter(Boolean)
+    .join(' and ');
+}

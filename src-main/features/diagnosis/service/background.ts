@@ -1,4 +1,4 @@
-import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import { OF_COPY, type ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
@@ -6,6 +6,7 @@ import { forgottenAt } from '#features/stream/service/forgotten.ts';
 import { subjectCounts } from '#features/stream/service/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Background } from '../model/background.ts';
+import { filtersOverlap } from '../model/filters-overlap.ts';
 import { RECENT_MS, recentChanges } from './changes/recent-changes.ts';
 import { nodesOf } from './changes/scope.ts';
 import { asksForClients, subscribersOf } from './clients.ts';
@@ -55,8 +56,6 @@ export async function readBackground(
         isEphemeral: consumer !== undefined && !consumer.config.durable_name,
       }).catch(() => null),
     ]);
-  const overlaps = (filters: readonly string[]): boolean =>
-    own.length === 0 || filters.length === 0 || own.some((a) => filters.some((b) => subjectsCollide(a, b)));
   const others = listed
     ?.filter(({ name }) => consumer !== undefined && name !== consumer.name && !OF_COPY.test(name))
     .map(({ name, detail }) => ({
@@ -82,7 +81,7 @@ export async function readBackground(
     ...(undoablePurge && { undoablePurge }),
     // Only the servers of the lab never run without Jetlab.
     ...((isOld || !isOwn) && { hasHistoryGaps: true }),
-    consumers: others?.filter(({ filters }) => overlaps(filters)) ?? null,
+    consumers: others?.filter(({ filters }) => filtersOverlap(own, filters)) ?? null,
     ...(copying !== undefined && { copying }),
     ...(taken.length > 0 && { takenFilters: taken }),
     ...(otherFilters.length > 0 && { otherFilters }),

@@ -27,6 +27,7 @@ import { streamFull, subjectsFull } from '#features/diagnosis/model/stream-full.
 import { tooLargeToCopy } from '#features/diagnosis/model/too-large-to-copy.ts';
 import { BUCKET_RULES } from './bucket-causes.ts';
 import { mirrorGaps } from './mirror-gaps.ts';
+import { PUSH_RULES } from './push-causes.ts';
 import { READER_RULES, readerBalance } from './reader-causes.ts';
 import { SCHEDULE_RULES } from './schedule-causes.ts';
 import { reusedIds, sourceGaps, sourceSurplus } from './source-gaps.ts';
@@ -81,6 +82,7 @@ const RULES = [
   accountFull,
   serverFull,
   ...READER_RULES,
+  ...PUSH_RULES,
   ...BUCKET_RULES,
   streamFull,
   subjectsFull,

@@ -128,6 +128,7 @@ test('two push consumers with one deliver subject are named', async () => {
     });
 
   expect(warnings(await whyConsumer('EVENTS'))).toContain('consumer.shared-deliver-subject');
+  expect(warnings(await whyStream('EVENTS'))).toContain('stream.shared-deliver-subject');
 });
 
 test('a consumer that the cluster refused is not diagnosed as if it ran', async () => {

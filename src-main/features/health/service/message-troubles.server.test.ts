@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { said, troubleLab, warnings } from './testing/trouble-lab.ts';
 
-const { lab, make, whyStream } = troubleLab();
+const { lab, make, whyStream, whyConsumer } = troubleLab();
 
 test('a schedule that a later message has ended is not said to fire', async () => {
   await make('ENDED', { allow_msg_schedules: true }, { filter_subject: 'ENDED.to' }, 0);
@@ -49,4 +49,26 @@ test('the answer about a job that is gone names a term', async () => {
   await expect(lab.core.call('doctor.message', { stream: 'TERMED', seq: 1 })).rejects.toMatchObject({
     help: expect.stringContaining('bad order'),
   });
+});
+
+test('the answer about a stream names a second subscriber that gets each message too', async () => {
+  await lab.manager.streams.add({ name: 'TWICE' });
+  lab.connection.subscribe('to.twice');
+  await lab.manager.consumers.add('TWICE', { durable_name: 'w', ack_policy: 'explicit', deliver_subject: 'to.twice' });
+  expect(warnings(await whyStream('TWICE'))).toEqual([]);
+
+  lab.connection.subscribe('to.twice');
+
+  await until('it is named', async () => warnings(await whyStream('TWICE')).includes('stream.several-subscribers'));
+});
+
+test('a purge of messages in flight, which no advisory reports, is not checked', async () => {
+  const worker = await make('SWEPT', {}, {}, 1);
+  await worker.next();
+
+  await lab.manager.streams.purge('SWEPT');
+
+  expect((await whyConsumer('SWEPT')).checks).toContainEqual(
+    expect.objectContaining({ code: 'consumer.maybe-deleted-unacked', result: 'not-checked' }),
+  );
 });

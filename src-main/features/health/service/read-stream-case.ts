@@ -20,6 +20,7 @@ import { wasEmptiedSince } from '#features/diagnosis/model/emptied.ts';
 import { timeOf } from '#features/diagnosis/model/format.ts';
 import { isAway, type Replica } from '#features/diagnosis/model/replicas.ts';
 import { readBackground } from '#features/diagnosis/service/background.ts';
+import { subscribersOf } from '#features/diagnosis/service/clients.ts';
 import { copyFacts } from '#features/diagnosis/service/copy-facts.ts';
 import { firstAfter } from '#features/diagnosis/service/matching-messages.ts';
 import { readConsumers } from '#features/diagnosis/service/read-consumers.ts';
@@ -84,7 +85,9 @@ export async function readStreamCase(
   const details = (listed ?? []).flatMap(({ detail }) => detail ?? []);
   const earlier = ((await firstReading) ?? []).flatMap(({ detail }) => detail ?? []);
   const flow = withOriginStart(flowOf(first, second), origins);
-  const [entries, nextAt, firstNew, everMatching, storage, copies, reusedIds, orphans] = await Promise.all([
+  const deliverSubjects = details.flatMap((consumer) => consumer.config.deliver_subject ?? []);
+  const [listeners, entries, nextAt, firstNew, everMatching, storage, copies, reusedIds, orphans] = await Promise.all([
+    deliverSubjects.length === 0 ? null : optional(subscribersOf(sources.target, deliverSubjects), null),
     // The balance shows the second sample, so a count from before a change would contradict it.
     hasChanged(flow) ? countEntries(run.account, second.detail) : counts,
     nextMessageTimes(sources, details, earlier),
@@ -127,6 +130,7 @@ export async function readStreamCase(
         wasEmptied: wasEmptiedSince({ flow, background: seen }, timeOf(created)),
         serverVersion,
       }),
+      listeners: (listeners ?? []).filter(({ subject }) => subject === own.deliver_subject),
       nextAt: nextAt.get(consumer) ?? null,
       advisories: wasReset(consumer) ? 0 : sources.target.watch.givenUp.of(consumerGroupId(name, consumer), created),
     })),

@@ -3,6 +3,7 @@ import { isSlip } from '#domain/subject/near-miss.ts';
 import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { hasChanged } from '../balance/stream-balance.ts';
+import { filtersOverlap } from '../filters-overlap.ts';
 import { advice, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { filters, isOutside, mayMatch, owed, type ConsumerCase } from './case.ts';
@@ -16,11 +17,8 @@ export const takenByOthers: Rule<ConsumerCase> = {
   judge(context) {
     // Say "by other filters" only if no filters overlap. Even on a work queue, the consumer of a mirror or a source may
     // overlap the other consumers' filters, and its filter takes no messages away from them.
-    const orAll = (subjects: readonly string[]) => (subjects.length > 0 ? subjects : ['>']);
-    const overlaps = (theirs: readonly string[]): boolean =>
-      orAll(theirs).some((filter) => orAll(filters(context)).some((own) => subjectsCollide(filter, own)));
     const others = context.others.filter((other) => other.delivered > 0);
-    const areApart = !others.some((other) => overlaps(other.filters));
+    const areApart = !others.some((other) => filtersOverlap(filters(context), other.filters));
     const isEmpty = context.of.messages === 0 || context.isMatched === false;
     if (owed(context) > 0 || !isEmpty || context.second.delivered.consumer_seq > 0 || others.length === 0) return null;
     const own = filters(context).join(', ') || '>';

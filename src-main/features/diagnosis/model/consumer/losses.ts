@@ -191,19 +191,23 @@ export const deletedUnacked: Rule<ConsumerCase> = {
 };
 
 /**
- * Reports as "not checked" that a limit may have removed messages that clients still held. Only the lab's history could
- * show such a removal.
+ * Reports as "not checked" that messages may have been removed while clients held them. The lab's history shows that for
+ * a limit, but a server sends no advisory for a purge.
  */
 export const maybeDeletedUnacked: Rule<ConsumerCase> = {
   code: 'consumer.maybe-deleted-unacked',
   isAside: true,
-  isFor: ({ config, second, background }) =>
-    config.ack_policy !== 'none' && second.delivered.consumer_seq > 0 && !hasWholeHistory(background),
+  isFor: ({ config, second }) => config.ack_policy !== 'none' && second.delivered.consumer_seq > 0,
   judge(context) {
-    const { flow, now } = context;
-    if (flow === undefined || tally(context).gone === 0 || limitsAtWork(flow, now).length === 0) return null;
+    const { flow, of, background, now } = context;
+    if (flow === undefined || tally(context).gone === 0) return null;
+    const hasLimit = limitsAtWork(flow, now).length > 0;
+    const mayBePurged =
+      (!hasLimit && of.retention === 'limits') || background?.changes?.some(({ kind }) => kind === 'removal');
+    const removers = [hasLimit && !hasWholeHistory(background) && 'a limit', mayBePurged && 'a purge'].filter(Boolean);
+    if (removers.length === 0) return null;
     return notChecked(
-      'Whether a limit removed delivered messages before their ack',
+      `Whether ${removers.join(' or ')} removed delivered messages before their ack`,
       'the counters then look as after an ack',
     );
   },

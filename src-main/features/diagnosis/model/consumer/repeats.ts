@@ -1,8 +1,8 @@
 import { notChecked } from '#domain/check-result.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#domain/text/count.ts';
 import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
 import { describeMovedBack, describeRepeats, isMovedBack, MOVED_BACK_EFFECT, type Tally } from '../balance/tally.ts';
-import { formatHeard, isApplication, nameOfClient } from '../clients.ts';
+import { formatHeard, severalReceivers } from '../clients.ts';
 import type { Finding } from '../finding.ts';
 import { advice, duration, messages } from '../format.ts';
 import { inParallel, withLongerWait } from '../risks.ts';
@@ -220,17 +220,11 @@ export const fannedOut: Rule<ConsumerCase> = {
   isAside: true,
   judge(context) {
     const { config } = context;
-    const clients = subscribers(context).filter(isApplication);
-    const plain = clients.filter(({ queue }) => queue === null).map(nameOfClient);
-    const groups = [...new Set(clients.flatMap(({ queue }) => queue ?? []))];
-    if (plain.length + groups.length < 2 || context.second.push_bound === false) return null;
-    const receivers = [
-      groups.length > 0 && `${formatCountOf(groups.length, 'queue group')} (${formatFew(groups)})`,
-      plain.length > 0 && `${formatCountOf(plain.length, 'subscriber')} outside a queue group: ${formatFew(plain)}`,
-    ];
+    const receivers = severalReceivers(subscribers(context));
+    if (receivers === null || context.second.push_bound === false) return null;
     return {
       severity: 'warning',
-      cause: `${config.deliver_subject} has ${receivers.filter(Boolean).join(' and ')}.`,
+      cause: `${config.deliver_subject} has ${receivers}.`,
       evidence: [],
       effect: 'Each of them gets each message, and the counters show one delivery.',
       ways: [

@@ -1,0 +1,27 @@
+import { formatFew } from '#domain/text/count.ts';
+import { severalReceivers } from '#features/diagnosis/model/clients.ts';
+import { filtersOverlap } from '#features/diagnosis/model/filters-overlap.ts';
+import type { Rule } from '#features/diagnosis/model/rule.ts';
+import { ofReaders } from './reader-rule.ts';
+import type { StreamCase, StreamReader } from './stream-case.ts';
+
+const EFFECT = 'Clients can get a message several times, and no counter shows a repetition.';
+
+/** The diagnosis rules that find push consumers whose messages reach clients more than once. */
+export const PUSH_RULES: readonly Rule<StreamCase>[] = [
+  ofReaders('stream.several-subscribers', EFFECT, ({ name, config, figures, listeners = [] }) => {
+    const receivers = figures.push_bound === false ? null : severalReceivers(listeners);
+    return receivers && `${name} delivers to ${config.deliver_subject}, which has ${receivers}.`;
+  }),
+  ofReaders('stream.shared-deliver-subject', EFFECT, (reader, { consumers }) => {
+    const { deliver_subject: subject } = reader.config;
+    if (!subject) return null;
+    const others = consumers.filter(
+      (other) =>
+        other !== reader && other.config.deliver_subject === subject && filtersOverlap(reader.filters, other.filters),
+    );
+    return others.length === 0
+      ? null
+      : `${reader.name} shares its deliver subject ${subject} with ${formatFew(others.map(({ name }) => name))}.`;
+  }),
+];
