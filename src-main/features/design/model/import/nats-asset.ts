@@ -18,7 +18,8 @@ import { leftToServer, withoutUnstated } from './without-defaults.ts';
 import { bareDurations, fieldNamed, readWritten } from './written-config.ts';
 import { misfitOf } from './wrong-values.ts';
 
-interface Asset {
+/** The stream or consumer of one command. */
+export interface Asset {
   name: string;
   /** For a consumer, the name of its stream. */
   stream?: string;
@@ -45,7 +46,8 @@ interface Content {
   problems: string[];
 }
 
-interface WrittenFile {
+/** A file that a command can name with `--config`. */
+export interface WrittenFile {
   name: string;
   line: number;
   lastLine: number;

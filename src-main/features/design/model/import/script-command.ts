@@ -33,6 +33,9 @@ export interface Command {
   isCaptured?: boolean;
 }
 
+/** The end of the sentence about a command with `isConditional`. */
+export const UNDER_CONDITION = 'may not run, because of a condition, a loop or an exit. Jetlab takes it as run.';
+
 /** Adds a doubt to a command, if there is one. */
 export function addDoubt(command: Command, doubt: string | undefined): void {
   if (doubt !== undefined) command.doubts = [...(command.doubts ?? []), doubt];

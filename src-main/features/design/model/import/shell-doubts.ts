@@ -25,7 +25,9 @@ export function doubtOfArguments({ before, options }: NatsCommand): string | und
 
 /** Says if `sh -c` gets more than its script, as it does when quotes inside the script end it early. */
 export function doubtOfShellArguments(words: readonly string[]): string | undefined {
-  const at = words.findIndex((word, index) => /^-[a-z]*c[a-z]*$/.test(word) && /sh$/.test(words[index - 1] ?? ''));
+  const at = words.findIndex(
+    (word, index) => /^-[a-z]*c[a-z]*$/.test(word) && /(?:^|\/)(?:ba|da|a|z)?sh$/.test(words[index - 1] ?? ''),
+  );
   if (at < 0 || words.length <= at + 2) return undefined;
   return 'A shell runs only the first argument after -c, and this one has more. Compare the design with the command.';
 }

@@ -1,0 +1,117 @@
+import { type PlannedConsumer, type PlannedStream } from '../document.ts';
+import { commaFilters } from './comma-filters.ts';
+import { unset, withKnownValues } from './command-values.ts';
+import { containerVariables } from './container-variables.ts';
+import type { Found } from './found.ts';
+import { assetOf, type Asset, type WrittenFile } from './nats-asset.ts';
+import { connectionOf, doubtOfConnection, type Connection, type NatsCommand } from './nats-command.ts';
+import { assumed, assumedWildcard, changed, leftOut } from './remark.ts';
+import { UNDER_CONDITION, type Command } from './script-command.ts';
+import { doubtOfArguments, doubtOfRunner } from './shell-doubts.ts';
+import type { ImportSource } from './source.ts';
+import { ToolDefaults } from './tool-defaults.ts';
+
+/** Matches a here-document with a quoted delimiter, in which the shell fills in nothing. */
+const QUOTED_HERE_DOCUMENT = /<<-?[ \t]*['"](\w+)['"][^]{0,10000}?^[ \t]*\1$/gm;
+/** Matches `{a,b}` and `{1..3}`, which bash expands and sh does not. */
+const BRACES = /(?<![${])\{[\w.*>-]*(?:,|\.\.)[\w.*>,-]*\}/;
+/** Matches the options that send a command to the JetStream of another domain or account. */
+const OTHER_DOMAIN = /^--(?:js-domain|domain|js-api-prefix)(?==|$)/;
+
+/** Collects the streams, buckets and consumers that the `nats` commands of a script add. */
+export class AddedAssets {
+  readonly streams: PlannedStream[] = [];
+  readonly consumers: PlannedConsumer[] = [];
+  /** The arguments of the imported commands, without the connection options. */
+  readonly arguments: string[] = [];
+  readonly defaults = new ToolDefaults('the nats command');
+  /** The line at which the first imported command runs. */
+  firstLine = Infinity;
+  readonly #found: Found;
+  readonly #files: readonly WrittenFile[];
+  readonly #quotedDocuments: string[];
+  readonly #containerVariables: Set<string>;
+  /** The different ways to connect, in the order of their first use. */
+  readonly #connections = new Map<string, Connection>();
+
+  constructor(source: ImportSource, files: readonly WrittenFile[], found: Found) {
+    this.#found = found;
+    this.#files = files;
+    this.#quotedDocuments = source.text.match(QUOTED_HERE_DOCUMENT) ?? [];
+    this.#containerVariables = containerVariables(source);
+  }
+
+  /** Takes what a command adds, or says why it is left out. */
+  add(written: Command, command: NatsCommand, line: number): void {
+    const found = this.#found;
+    const { words, outerLine = written.line, literals = [] } = written;
+    const asset = assetOf(command, outerLine, this.#files);
+    const { name, stream, config, problems, defaults = [], zeros } = asset;
+    const shown = titleOf(command, asset);
+    for (const [, variable = ''] of command.options.join(' ').matchAll(/\$[({]?(\w+)/g))
+      if (this.#containerVariables.has(variable))
+        found.remarks.push(leftOut(`Jetlab does not fill in ${variable} from the environment of a container.`, line));
+    const reason = whyLeftOut(command, asset);
+    if (reason !== null) return found.leftOut(shown, line, reason);
+
+    const is = command.is === 'consumer' ? 'consumer' : 'stream';
+    const known = withKnownValues(
+      is,
+      config,
+      problems,
+      { words: literals, documents: this.#quotedDocuments },
+      (subject, pattern) => found.remarks.push(assumedWildcard(subject, pattern, line)),
+    );
+    const remote = words.map((word) => OTHER_DOMAIN.exec(word)?.[0]).find(Boolean);
+    if (remote !== undefined) problems.push(`${remote}, because a design has one JetStream domain`);
+    found.remarks.push(
+      ...this.#doubts(written, command, shown).map((doubt) => assumed(doubt, line)),
+      ...commaFilters(command, line),
+    );
+    if (zeros) found.remarks.push(changed(zeros, line));
+    if (written.isConditional) found.remarks.push(assumed(`${shown} ${UNDER_CONDITION}`, line));
+
+    this.firstLine = Math.min(this.firstLine, outerLine);
+    this.arguments.push(...command.options);
+    this.defaults.add(known, defaults, line);
+    if (is === 'consumer') this.consumers.push({ ...known, stream: stream ?? '' });
+    else this.streams.push({ ...known, name });
+    const became = is === 'stream' ? String(config['name'] ?? name) : `${stream}/${name}`;
+    const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
+    found.lines.push({ part: '', line, found: shown, is, became, why });
+  }
+
+  #doubts({ words, unprotected, doubts = [] }: Command, command: NatsCommand, shown: string): string[] {
+    const connection = connectionOf(command, words);
+    const key = JSON.stringify(connection);
+    const [first = connection] = this.#connections.values();
+    const elsewhere = this.#connections.has(key) ? null : doubtOfConnection(connection, first);
+    this.#connections.set(key, connection);
+    return [
+      unprotected &&
+        `Jetlab takes ${unprotected} as it is written. A shell that gets it outside single quotes reads a variable in it.`,
+      ...doubts,
+      doubtOfRunner(command.before),
+      doubtOfArguments(command),
+      elsewhere && `${shown} ${elsewhere}`,
+    ].filter((doubt) => typeof doubt === 'string');
+  }
+}
+
+/** The command with its names and without its options: `nats consumer add ORDERS billing`. */
+function titleOf({ is }: NatsCommand, { stream, name }: Asset): string {
+  const typed = is === 'kv' || is === 'object' ? name.replace(/^(?:KV|OBJ)_/, '') : name;
+  return ['nats', is, 'add', stream, typed].filter(Boolean).join(' ');
+}
+
+function whyLeftOut({ is, options }: NatsCommand, { stream, name, refusal }: Asset): string | null {
+  const open = unset(name) ?? unset(stream ?? '');
+  if (open !== null) return `Jetlab cannot work out what ${open} is.`;
+  const braces = options.map((word) => BRACES.exec(word)?.[0]).find(Boolean);
+  if (braces !== undefined) return `Jetlab does not read ${braces}, which some shells expand outside quotes.`;
+  if (/[<>]/.test(`${stream}${name}`)) return 'A name with < or > is a placeholder.';
+  if (refusal !== undefined) return refusal;
+  if (stream === '') return 'The consumer has no stream.';
+  if (name === '') return is === 'consumer' ? 'The consumer has no name.' : 'It has no name.';
+  return null;
+}

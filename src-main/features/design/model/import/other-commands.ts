@@ -1,0 +1,37 @@
+import { formatLines } from './format-lines.ts';
+import { isInJson, type WrittenFile } from './nats-asset.ts';
+import { commandName, natsCommandIn, onlyLooks } from './nats-command.ts';
+import { leftOut, type Remark } from './remark.ts';
+import type { Command } from './script-command.ts';
+
+const MAX_NAMED = 20;
+const STRAY_OPTIONS = 'These options belong to no command. The line before them may lack a backslash.';
+/**
+ * Matches the first word of a command whose name is known only at run time: `eval`, an unresolved `$variable`, or a
+ * variable that expanded to a whole `nats …` command.
+ */
+const COMPUTED_COMMAND = /^(?:eval$|\$\{?[@*]\}?$|\$\{?\w+(?:\[[@*]\])?\}?$|(?:\S*\/)?nats\s)/;
+const NOT_WORKED_OUT =
+  'Jetlab cannot work out a command that the script puts together as it runs. Streams and consumers that it adds are missing.';
+
+/** Names the commands of a script that add nothing to a design, except those that only look or print. */
+export function otherCommands(commands: readonly Command[], files: readonly WrittenFile[]): Remark[] {
+  const remarks: Remark[] = [];
+  const computed = new Set<number>();
+  const linesByName = new Map<string, Set<number>>();
+  for (const { words, line, ownLine = line } of commands) {
+    const [first = ''] = words;
+    const name = files.some((file) => isInJson(file, line)) ? '' : commandName(words);
+    const isHidden = natsCommandIn(words.map((word) => word.replace(/^[({!@-]+(?=nats$)/, ''))) !== null;
+    if (isHidden || COMPUTED_COMMAND.test(first)) computed.add(line);
+    else if (/^--\w/.test(first)) remarks.push(leftOut(STRAY_OPTIONS, line));
+    else if (first === '?') remarks.push(leftOut('Jetlab does not read the answers to prompts.', line));
+    else if (name !== '' && !onlyLooks(words))
+      linesByName.set(name, (linesByName.get(name) ?? new Set<number>()).add(ownLine));
+  }
+  for (const line of computed) remarks.push(leftOut(NOT_WORKED_OUT, line));
+  const named = [...linesByName].slice(0, MAX_NAMED).map(([name, at]) => `${name} (${formatLines(at)})`);
+  const more = linesByName.size > MAX_NAMED ? ` and ${linesByName.size - MAX_NAMED} more` : '';
+  if (named.length > 0) remarks.push(leftOut(`Jetlab left out the other commands: ${named.join(', ')}${more}.`));
+  return remarks;
+}
