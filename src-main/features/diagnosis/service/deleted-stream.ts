@@ -13,6 +13,8 @@ import type { Sources } from './sources.ts';
 
 /** The maximum number of snapshots whose configuration Jetlab reads from disk. */
 const MAX_READ = 50;
+const IF_IT_EXISTED =
+  'If it existed, it may be deleted, or lost with its storage: a single server forgets a memory stream in a restart.';
 
 /** Returns the newest snapshot from before a deletion of one of these streams. */
 export async function snapshotOfDeleted(
@@ -88,6 +90,10 @@ export async function withDeletion(
   return JetlabError.fromData({
     ...error.toData(),
     message: `${message}${seen}`,
-    help: undo ? `${undo.text}${undo.command ? `: \`jetlab undo ${snapshot.id}\`` : ''}.` : help,
+    help: undo
+      ? `${undo.text}${undo.command ? `: \`jetlab undo ${snapshot.id}\`` : ''}.`
+      : deletion
+        ? help
+        : `${help} ${IF_IT_EXISTED}`,
   });
 }

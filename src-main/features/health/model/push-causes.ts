@@ -3,7 +3,7 @@ import { severalReceivers } from '#features/diagnosis/model/clients.ts';
 import { filtersOverlap } from '#features/diagnosis/model/filters-overlap.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { ofReaders } from './reader-rule.ts';
-import type { StreamCase, StreamReader } from './stream-case.ts';
+import type { StreamCase } from './stream-case.ts';
 
 const EFFECT = 'Clients can get a message several times, and no counter shows a repetition.';
 

@@ -53,14 +53,14 @@ const sumOf = (orphans: NonNullable<StreamCase['orphans']>): number =>
 
 /**
  * Returns one row for each consumer, to show in the stream's message counts. Consumers that do not answer come first,
- * then those with the most outstanding messages. A long list is cut after `MAX_ROWS`.
+ * then those with the most given-up or outstanding messages. A long list is cut after `MAX_ROWS`.
  */
 export function readerBalance(context: StreamCase): Figure[] {
   const { consumers, silentConsumers } = context;
   const rows = [
     ...(silentConsumers ?? []).map((name) => ({ label: `Consumer ${name}`, value: 'does not answer' })),
     ...consumers
-      .toSorted((a, b) => owed(b) - owed(a))
+      .toSorted((a, b) => givenUpBy(b).least - givenUpBy(a).least || owed(b) - owed(a))
       .map((reader) => {
         const { delivered, num_pending: pending, num_ack_pending: open } = reader.figures;
         const { repeats, unread } = reader.tally;
