@@ -1,11 +1,12 @@
 import { once } from 'node:events';
-import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { createServer, type AddressInfo, type Server } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import type { ServiceView } from '../model/micro/service.ts';
 import type { RequestOutcome } from '../model/request/outcome.ts';
+import { RequestHistory } from '../service/request/request-history.ts';
 import { cloneShop, ENTRY, EXAMPLE } from './testing/shop.ts';
 
 const cloned = await cloneShop();
@@ -121,6 +122,22 @@ test('check-traffic counts what does not fit, by subject and field', async () =>
   expect(code).toBe(10);
   expect(out).toMatch(/payments\.charge +4 +3 +0 +the design shop/);
   expect(out).toContain('3 × total must be a number');
+});
+
+test('a killed run has saved the results of the files that it has finished', async () => {
+  await mkdir(join(shop, 'requests/killed'));
+  await writeFile(join(shop, 'requests/killed/1.yaml'), 'jetlab: request\nsubject: first\nhow: core\n');
+  const endless = 'expect: { keys: [{ bucket: settings, key: never, exists: false }], eventually: 1m }';
+  await writeFile(join(shop, 'requests/killed/2.yaml'), `jetlab: request\nsubject: second\nhow: core\n${endless}\n`);
+  const run = start([ENTRY, 'request', 'run', 'requests/killed']);
+
+  await until('the first has run', () => run.output.out.includes('1.yaml'), { lastSeen: () => run.output.err });
+  run.child.kill('SIGKILL');
+  await run.ended;
+  await rm(join(shop, 'requests/killed'), { recursive: true });
+
+  const [workspace = ''] = /(?<=^workspace +)\S.*/m.exec((await jetlab('status')).out) ?? [];
+  expect(new RequestHistory(workspace).of('killed/1.yaml')).toHaveLength(1);
 });
 
 test('a --var without a value is a usage error', async () => {

@@ -155,9 +155,14 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
   }));
   for (const name of unusedVariables(files, options.var))
     warn({ file: '', text: `No request uses the variable ${name}${isAssistant ? '' : ' of --var'}.` });
-  const outcomes = await withOwnedWork(targetCli, async (lab) => {
+  const save = (outcomes: Outcomes): void => {
+    if (targetCli.context === null) remember(workspaceDir, requests, outcomes, options.var);
+  };
+  return withOwnedWork(targetCli, async (lab) => {
     const print = (sent: Outcomes[number]) => {
+      // Save each result at once, because the run can be killed.
       report.add(sent);
+      save([sent]);
       out.item(sent, (style) => outcomeLines(sent, style));
     };
     if (options.during === undefined) return sendAll(lab, requests, sends, print);
@@ -173,7 +178,7 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
       { experiment: options.during, confirm: options.confirm },
       files,
       round,
-    );
+    ).finally(() => save(all));
     report.isInterrupted = end.isInterrupted;
     for (const text of describeExperiment(end)) report.note({ file: '', text });
     for (const { text } of describeHits(end)) report.note({ file: '', text });
@@ -185,8 +190,6 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
   }).catch((error: unknown) => {
     throw namingEnvironment(error, options.env, environment?.context);
   });
-  if (targetCli.context === null) remember(workspaceDir, requests, outcomes, options.var);
-  return outcomes;
 }
 
 /**
@@ -250,6 +253,7 @@ function namingEnvironment(error: unknown, name: string | undefined, context: st
 function remember(workspace: string, requests: readonly NamedRequest[], outcomes: Outcomes, typed: Flags['var']): void {
   const [folder, history] = [folderOf(workspace, 'requests'), new RequestHistory(workspace)];
   for (const [file, request] of new Map(requests.map((named) => [named.path, named]))) {
+    if (!outcomes.some((outcome) => outcome.file === file)) continue;
     const path = nameIn(folder, resolve(file));
     const unused = unusedVariables([request.file], typed);
     const typedVariables = Object.keys(typed).filter((name) => !unused.includes(name));
