@@ -63,3 +63,14 @@ test.each(["nats stream add A --subjects 'SUBJECT'", "[nats, stream, add, A, --s
     expect(gapsOf(fileWith('$$JS.EVENT.>'))).not.toContain('Compose reads a variable');
   },
 );
+
+test.each([
+  ['Max bytes (МБ)', 'Stream,Subjects,Max bytes (МБ)\nA,a.>,5\n'],
+  ['не file', 'Stream,Subjects,Storage\nA,a.>,не file\n'],
+  ['the design lacks C', 'Stream,Subjects,Replicas\nA,"mirror of B, C",3\nB,b.>,3\n'],
+  ['a.c', 'kafka-topics --create --topic a.b a.c\n'],
+  ['“NATS” as the name', '## NATS stream\n\n- Subjects: `a.>`\n'],
+  ['“OLD” as the name', '## Stream `OLD`, now `NEW`\n\n- Subjects: `a.>`\n'],
+])('the account names %s in %j', (words, text) => {
+  expect(gapsOf(text)).toContain(words);
+});

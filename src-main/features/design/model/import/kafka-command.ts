@@ -1,6 +1,8 @@
 import type { Fields } from './imported-design.ts';
 import { otherSettings } from './topic-keep.ts';
 
+const KAFKA_TOPICS = /(?:^|\/)kafka-topics(?:\.sh)?$/;
+
 /** Reads the topic settings, such as `retention.ms=604800000`, from the words of a command. */
 export function settingsIn(words: readonly string[]): Fields {
   const settings = words.flatMap((word): [string, string][] => {
@@ -26,7 +28,20 @@ export function otherOptions(words: readonly string[]): string[] {
     (word, at) => at > 0 && /^\$\{?\w+\}?$/.test(word) && /^(?!-)|^--config$/.test(words[at - 1] ?? ''),
   );
   const isRead = /^--(?:create|topic|config|topic-config|if-not-exists|bootstrap-server|zookeeper|brokers)$/;
-  return [...options.filter((option) => !isRead.test(option)), ...otherSettings(settingsIn(words)), ...unknown];
+  return [
+    ...options.filter((option) => !isRead.test(option)),
+    ...otherSettings(settingsIn(words)),
+    ...new Set([...unknown, ...strayArguments(words)]),
+  ];
+}
+
+/** The words of `kafka-topics` that belong to no option, such as a second name after `--topic`. */
+function strayArguments(words: readonly string[]): string[] {
+  const tool = words.findIndex((word) => KAFKA_TOPICS.test(word));
+  const takesValue = /^--(?!create$|if-not-exists$)[\w-]+$/;
+  return words.filter(
+    (word, at) => tool >= 0 && at > tool && !word.startsWith('-') && !takesValue.test(words[at - 1] ?? ''),
+  );
 }
 
 /** Names a command that changes or deletes a topic; `null` for any other one. */
@@ -38,7 +53,7 @@ export function topicChangeIn(words: readonly string[]): string | null {
 
 /** The topics that a command creates. */
 export function topicsIn(words: readonly string[]): string[] {
-  const tool = words.findIndex((word) => /(?:^|\/)kafka-topics(?:\.sh)?$/.test(word));
+  const tool = words.findIndex((word) => KAFKA_TOPICS.test(word));
   if (tool >= 0 && words.includes('--create'))
     return words.flatMap((word, at) =>
       word === '--topic' ? [words[at + 1] ?? ''] : (/^--topic=(.+)/.exec(word)?.slice(1) ?? []),

@@ -73,8 +73,6 @@ export const importProse: ImportFormat = (source) => {
   } of streams) {
     const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
     found.lines.push({ part: '', line, found: stream.name, is: 'stream', became: stream.name, why });
-    if (stream.name !== stream.name.toUpperCase() && !source.text.includes(`\`${stream.name}\``))
-      found.remarks.push(assumed(`Jetlab takes “${stream.name}” as the name of a stream.`, line));
   }
   const takenLines = new Set(found.lines.map(({ line }) => line));
   for (const { name, line } of passed)

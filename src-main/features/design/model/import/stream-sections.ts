@@ -1,7 +1,7 @@
 import type { PlannedStream } from '../document.ts';
 import type { Fields } from './imported-design.ts';
 import { isPlainSubject } from './plain-names.ts';
-import type { Remark } from './remark.ts';
+import { assumed, type Remark } from './remark.ts';
 import { plainCell } from './table-text.ts';
 import { assumedMeanings, assumedSizes, fieldNamed, readWritten } from './written-config.ts';
 
@@ -18,7 +18,7 @@ export interface StreamSection {
 
 const HEADING = /^#{1,6}\s.*\bstream\b/i;
 /** Matches an item such as `- **Max age**: 7d`. An indented item belongs to something else, such as a consumer. */
-const ITEM = /^ ?[-*+]\s+\W*([A-Za-z][\w ]*?)\W*?:(?:\*\*|__)?\s*(.*)$/;
+const ITEM = /^ ?[-*+]\s+[*_`]*([A-Za-z][\w ]*?)[*` ]*?:(?:\*\*|__)?\s*(.*)$/;
 
 /** The streams that a Markdown page describes, each with a list such as `- **Subjects**: orders.>`. */
 export function streamsIn(lines: readonly string[]): StreamSection[] {
@@ -52,6 +52,8 @@ export function streamsIn(lines: readonly string[]): StreamSection[] {
     // `read` has the line of the heading, and then one for each key of `given`.
     const lineOf = (key: string): number | null => read[Object.keys(given).indexOf(key) + 1] ?? null;
     const remarks = [...assumedSizes('stream', given, lineOf), ...assumedMeanings('stream', given, lineOf)];
+    if (config['name'] === undefined && !isOnlyName(heading, name))
+      remarks.push(assumed(`Jetlab takes “${name}” as the name of a stream.`, at + 1));
     return [{ stream: { ...config, name, subjects }, lines: read, problems, remarks }];
   });
 }
@@ -60,5 +62,11 @@ export function streamsIn(lines: readonly string[]): StreamSection[] {
 function nameIn(heading: string): string | null {
   const title = heading.replace(/^#+\s*/, '');
   const [, after, before] = /\bstream\b\s*[:–—-]\s*([\w-]+)|([\w-]+)\s+stream\b/i.exec(title) ?? [];
-  return /`([\w-]+)`/.exec(title)?.[1] ?? after ?? before ?? null;
+  return /`([\w-]+)`/.exec(title)?.[1] ?? /\b[Ss]tream ([A-Z][A-Z\d_-]+)\b/.exec(title)?.[1] ?? after ?? before ?? null;
+}
+
+/** Whether a heading has only the word "stream" and a name in capitals or code, unlike "NATS stream settings". */
+function isOnlyName(heading: string, name: string): boolean {
+  const isMarked = heading.includes(`\`${name}\``) || (name === name.toUpperCase() && name !== 'NATS');
+  return isMarked && !/\p{L}/u.test(heading.replace(/\bstream\b/i, '').replace(name, ''));
 }

@@ -280,6 +280,10 @@ function storedIn(cell: string, line: number, found: Found): Partial<PlannedStre
   const origins = of.split(',').map((name) => ({ name: unescapeMarkdown(name.trim()) }));
   const names = namesIn(how === undefined ? cell : cell.replace(/^[^`]*/, ''), line, found);
   if (names.length === 0 && how === undefined) return null;
+  const named = origins.map(({ name }) => name).filter(Boolean);
+  if (how === 'mirror of' && named.length > 1)
+    found.remarks.push(leftOut(`A mirror has one origin, so the design lacks ${named.slice(1).join(', ')}.`, line));
+  found.remarks.push(...named.flatMap((name) => (/\s/.test(name) ? doubtOfName(name, 'stream', line) : [])));
   found.remarks.push(...names.flatMap((name) => doubtOfSubject(name, subjectOf(name), line)));
   return {
     ...(names.length === 0 ? {} : { subjects: names.map((name) => patternOf(name, line, found)) }),

@@ -132,7 +132,7 @@ function plainName(name: string): string {
   return name
     .toLowerCase()
     .replace(/^default\s+/, '')
-    .replaceAll(/[^a-z0-9]/g, '');
+    .replaceAll(/[\s_.,:*`'?()/-]/g, '');
 }
 
 /** Returns the wire name of the field that a column title or a key refers to; `null` if there is no such field. */
@@ -376,7 +376,7 @@ function wireOf(field: KnownField, value: unknown): unknown {
   if (unit === 'choice') {
     // Match the first word against the choices, then the first two, and so on, because people append words of their
     // own: `limits-based (default)`.
-    const words = (text ?? '').split(/[^a-z0-9]+/i);
+    const words = (text ?? '').split(/[^\p{L}\p{N}]+/u);
     const starts = words.map((_, at) => plainName(words.slice(0, at + 1).join('')).replace(/(?:policy|storage)$/, ''));
     const choiceOf = (start: string): string | undefined =>
       field.choices?.find((choice) =>
