@@ -74,3 +74,24 @@ test.each([
 ])('the account names %s in %j', (words, text) => {
   expect(gapsOf(text)).toContain(words);
 });
+
+const TOPIC_COMMANDS = [
+  'kafka-topics --create --topic a.b ',
+  'kafka-topics --topic a.b --create ',
+  'kafka-topics --create --topic a.b --config ',
+  'kafka-topics --create --topic a.b --config=',
+  'rpk topic create a.b -c ',
+  'rpk topic create a.b ',
+];
+
+test.each(TOPIC_COMMANDS)('an unknown value after %j is named', (command) => {
+  for (const value of ['$MORE', '${MORE[@]}', '${MORE#x}', '$(more)'])
+    expect(gapsOf(`${command}"${value}"\n`)).toContain(value);
+});
+
+test('a function passes on the rest of its arguments', () => {
+  const script =
+    'make() {\n  kafka-topics --create --topic "$1" "${@:2}"\n}\nmake a.b --config retention.ms=86400000\n';
+
+  expect(read(script).design.subjects).toEqual([{ subject: 'a.b', keep: '1d' }]);
+});

@@ -2,6 +2,8 @@ import type { Fields } from './imported-design.ts';
 import { otherSettings } from './topic-keep.ts';
 
 const KAFKA_TOPICS = /(?:^|\/)kafka-topics(?:\.sh)?$/;
+/** Matches two words of which the second has an unknown value in place of a setting, or of further options. */
+const HIDES_SETTING = /^(?:[^-]\S*|-c|--(?:topic-)?config) [$`]| --(?:topic-)?config=[$`]/;
 
 /** Reads the topic settings, such as `retention.ms=604800000`, from the words of a command. */
 export function settingsIn(words: readonly string[]): Fields {
@@ -22,10 +24,8 @@ export function repeatedSettings(words: readonly string[]): string[] {
 /** Returns the options and settings of a topic-creating command that a design has no field for. */
 export function otherOptions(words: readonly string[]): string[] {
   const options = words.flatMap((word) => /^--[\w-]+|^-[pr]$/.exec(word)?.[0] ?? []);
-  // Also report unresolved variables that can hide something. A variable that is not the value of an option can hold
-  // more options, and a variable after `--config` can hold a setting.
   const unknown = words.filter(
-    (word, at) => at > 0 && /^\$\{?\w+\}?$/.test(word) && /^(?!-)|^--config$/.test(words[at - 1] ?? ''),
+    (word, at) => at > 0 && !KAFKA_TOPICS.test(word) && HIDES_SETTING.test(`${words[at - 1]} ${word}`),
   );
   const isRead = /^--(?:create|topic|config|topic-config|if-not-exists|bootstrap-server|zookeeper|brokers)$/;
   return [

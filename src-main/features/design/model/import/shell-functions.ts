@@ -130,6 +130,8 @@ export function handedOnCallsIn(words: readonly string[], functions: ReadonlyMap
 /** Substitutes a function's arguments for `$1`, `$@` and the like in a word. */
 export function withArguments(word: string, given: readonly string[]): string[] {
   if (word === '$@' || word === '$*') return [...given];
+  const slice = /^\$\{@(?::([1-9]))?\}$/.exec(word);
+  if (slice !== null) return given.slice(Number(slice[1] ?? 1) - 1);
   return [
     word.replaceAll(
       /\$(\d)|\$\{(\d)(?:(:?)-((?:[^{}]|\{[^{}]*\})*)|:?\?[^{}]*)?\}/g,
