@@ -1,10 +1,11 @@
 import { unset } from './command-values.ts';
 import type { Found } from './found.ts';
 import type { Fields } from './imported-design.ts';
-import { otherOptions, repeatedSettings, settingsIn, topicsIn } from './kafka-command.ts';
+import { settingIn, type TopicCommand } from './kafka-command.ts';
 import { assumed, type Remark } from './remark.ts';
 import { repeatedKey } from './repeated-keys.ts';
 import { UNDER_CONDITION, type Command } from './script-command.ts';
+import { doubtOfRunner } from './shell-doubts.ts';
 import { keepOfTopic, otherSettings } from './topic-keep.ts';
 import { listRemark, type FieldPlace } from './unused-fields.ts';
 
@@ -15,22 +16,28 @@ export class AddedTopics {
   readonly #found: Found;
   /** The settings that a design has no field for. */
   readonly #unused: FieldPlace[] = [];
+  readonly #brokers = new Set<string>();
 
   constructor(found: Found) {
     this.#found = found;
   }
 
   /** Takes the topics that a command creates. */
-  add({ words, doubts = [], isConditional }: Command, line: number): void {
+  add({ doubts = [], isConditional }: Command, command: TopicCommand, line: number): void {
     const found = this.#found;
-    for (const topic of topicsIn(words)) {
-      addTopic(found, topic, line, settingsIn(words));
-      this.names.push(topic);
-    }
-    for (const option of otherOptions(words)) this.#unused.push([option, line]);
-    for (const doubt of [...doubts, isConditional && `The command ${UNDER_CONDITION}`])
+    const settings = Object.fromEntries(command.settings);
+    for (const topic of command.topics) addTopic(found, topic, line, settings);
+    this.names.push(...command.topics);
+    for (const word of [...command.unread, ...otherSettings(settings)]) this.#unused.push([word, line]);
+    for (const doubt of [
+      ...doubts,
+      doubtOfRunner(command.runner),
+      this.#doubtOfBrokers(command),
+      isConditional && `The command ${UNDER_CONDITION}`,
+    ])
       if (doubt) found.remarks.push(assumed(doubt, line));
-    for (const setting of repeatedSettings(words)) found.remarks.push(repeatedKey(setting, line));
+    for (const [name, value] of command.settings)
+      if (value !== settings[name]) found.remarks.push(repeatedKey(name, line));
   }
 
   /** Takes the topics in the output of `kafka-topics --describe`. */
@@ -38,11 +45,25 @@ export class AddedTopics {
     for (const [at, line] of lines.entries()) {
       const [, topic, configs = ''] = /^Topic:\s*(\S+)\s.*PartitionCount:(?:.*Configs:\s*(\S+))?/.exec(line) ?? [];
       if (topic === undefined) continue;
-      const settings = settingsIn(configs.split(/,(?=[\w.]+=)/));
+      const settings = Object.fromEntries(
+        configs
+          .split(/,(?=[\w.]+=)/)
+          .map(settingIn)
+          .filter((setting) => setting !== null),
+      );
       addTopic(this.#found, topic, at + 1, settings);
       for (const setting of [...(line.match(/PartitionCount|ReplicationFactor/g) ?? []), ...otherSettings(settings)])
         this.#unused.push([setting, at + 1]);
     }
+  }
+
+  #doubtOfBrokers({ runner, brokers: named }: TopicCommand): string | false {
+    const brokers = [...runner.filter((word) => !word.startsWith('-')), named].join(' ');
+    const isOther = this.#brokers.size > 0 && !this.#brokers.has(brokers);
+    this.#brokers.add(brokers);
+    return (
+      isOther && 'The command may reach other brokers than an earlier one. The design has all topics in one cluster.'
+    );
   }
 
   /** Names the settings that are left out. */
@@ -60,6 +81,8 @@ function addTopic(found: Found, topic: string, line: number, settings: Fields): 
   const unknown = `Jetlab cannot work out what ${open} is.`;
   if (open === topic || /\$(?!\{)|`/.test(topic)) return found.leftOut(`topic ${topic}`, line, unknown);
   if (open !== null) found.remarks.push(assumed(`${unknown} The subject has a placeholder for it.`, line));
+  else if (!/^[\w.-]*$/.test(topic))
+    found.remarks.push(assumed(`Jetlab takes “${topic}” as one topic. Kafka would refuse that name.`, line));
   const { facts, why } = keepOfTopic(settings);
   const earlier = found.lines.find((read) => read.found === topic);
   const keep = earlier && found.subjects.find(({ subject }) => subject === earlier.became)?.keep;

@@ -98,8 +98,8 @@ export function ignoredFields(root: Fields, isVersion2: boolean, lineOf: LineOf)
     ...(isOwn && areNamedById ? ['components/messages/*/name'] : []),
     ...(isOwn && areTitlesDerived ? ['operations/*/title'] : []),
   ];
-  const ids = areTitlesDerived
-    ? []
-    : [changed('The design has the operations without their ids, and no info.version.', lineOf(root, 'operations'))];
+  const hasIds = !areTitlesDerived || (!isOwn && (!isVersion2 || messages.length > 0));
+  const text = 'The design has channels, messages and operations without their ids, and no info.version.';
+  const ids = hasIds ? [changed(text, lineOf(root, 'operations') ?? lineOf(root, 'channels'))] : [];
   return [...unusedFields([root], [...usedFields(isVersion2), ...implied], lineOf), ...ids];
 }

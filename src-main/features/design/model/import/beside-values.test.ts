@@ -66,6 +66,13 @@ test.each(["nats stream add A --subjects 'SUBJECT'", "[nats, stream, add, A, --s
 
 test.each([
   ['Max bytes (МБ)', 'Stream,Subjects,Max bytes (МБ)\nA,a.>,5\n'],
+  ['Cleanup policy', 'Stream,Subjects,Cleanup policy\nA,a.>,compact\n'],
+  ['in east', '| From | To |\n|---|---|\n| a.b | `a.c` in east 20% |\n'],
+  ['no column Subscribe', '| Role | Publish |\n|---|---|\n| r | `a.c` |\n'],
+  ['as a list of subjects', 'streams: [{ name: A, subjects: a.> except a.b, replicas: 3 }]\n'],
+  ['takes orders.paid only as', 'Subjects:\norders.paid\n  billing\n  shipping\n'],
+  ['takes shop only as', 'Subjects:\nshop\n  orders.paid\n  users.new\n'],
+  ['takes a.b only as', 'Subjects:\na.b\n  a.b.c\n  a.b.d\n'],
   ['не file', 'Stream,Subjects,Storage\nA,a.>,не file\n'],
   ['the design lacks C', 'Stream,Subjects,Replicas\nA,"mirror of B, C",3\nB,b.>,3\n'],
   ['a.c', 'kafka-topics --create --topic a.b a.c\n'],
@@ -75,23 +82,6 @@ test.each([
   expect(gapsOf(text)).toContain(words);
 });
 
-const TOPIC_COMMANDS = [
-  'kafka-topics --create --topic a.b ',
-  'kafka-topics --topic a.b --create ',
-  'kafka-topics --create --topic a.b --config ',
-  'kafka-topics --create --topic a.b --config=',
-  'rpk topic create a.b -c ',
-  'rpk topic create a.b ',
-];
-
-test.each(TOPIC_COMMANDS)('an unknown value after %j is named', (command) => {
-  for (const value of ['$MORE', '${MORE[@]}', '${MORE#x}', '$(more)'])
-    expect(gapsOf(`${command}"${value}"\n`)).toContain(value);
-});
-
-test('a function passes on the rest of its arguments', () => {
-  const script =
-    'make() {\n  kafka-topics --create --topic "$1" "${@:2}"\n}\nmake a.b --config retention.ms=86400000\n';
-
-  expect(read(script).design.subjects).toEqual([{ subject: 'a.b', keep: '1d' }]);
+test('nanoseconds in a field of seconds are too large', () => {
+  expect(gapsOf('resource "jetstream_stream" "a" {\nname = "A"\nmax_age = 604800000000000\n}\n')).toContain('64 bits');
 });

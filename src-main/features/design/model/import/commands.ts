@@ -5,7 +5,7 @@ import { definitionsIn } from './definitions.ts';
 import { lineInChain } from './folded-lines.ts';
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
-import { topicChangeIn, topicsIn } from './kafka-command.ts';
+import { topicChangeIn, topicCommandIn, topicsIn } from './kafka-command.ts';
 import { namesBesideCommands } from './named-values.ts';
 import { filesIn } from './nats-asset.ts';
 import { natsChangeIn, natsCommandIn } from './nats-command.ts';
@@ -43,6 +43,7 @@ export const importCommands: ImportFormat = (source) => {
     const { words, ownLine, isUnfollowed, isUnreached } = written;
     const line = lineInChain(written, lines);
     const command = natsCommandIn(words);
+    const ofKafka = topicCommandIn(words);
     const change = command === null ? (natsChangeIn(words) ?? topicChangeIn(words)) : null;
     if (ownLine !== undefined && (command ?? change) !== null) followed.push(ownLine);
     if (isUnfollowed) {
@@ -58,7 +59,7 @@ export const importCommands: ImportFormat = (source) => {
       const at = ownLine === undefined ? lineOfChange(source, line, change) : line;
       found.remarks.push(leftOut(`Jetlab does not follow ${change}. The design lacks what it changes.`, at));
     } else if (command !== null) assets.add(written, command, line);
-    else if (topicsIn(words).length > 0) topics.add(written, line);
+    else if (ofKafka !== null) topics.add(written, ofKafka, line);
     else others.push({ ...written, line });
   }
   topics.addDescribed(lines);

@@ -28,7 +28,15 @@ export function optionsIn(source: ImportSource): ReturnType<typeof readConf> | n
   const inYaml = source.documents.map((document) => accountsIn(document, 0)).find((fields) => fields !== null);
   return inYaml === undefined
     ? conf
-    : { value: inYaml as ConfMap, includes: [], open: new Set(), used: new Set(), repeated: [], offsets: new Map() };
+    : {
+        value: inYaml as ConfMap,
+        includes: [],
+        open: new Set(),
+        used: new Set(),
+        unquoted: [],
+        repeated: [],
+        offsets: new Map(),
+      };
 }
 
 /** The part of a YAML file that has the options of the server, such as the values of a Helm chart. */

@@ -14,6 +14,8 @@ interface Conf {
   open: Set<string>;
   /** The names of the variables that the text both defines and uses. */
   used: Set<string>;
+  /** The offsets of unquoted subjects such as `$JS.API.>`, which the server takes for variables. */
+  unquoted: number[];
   /** The keys that replace an earlier key of the same map. */
   repeated: { key: string; offset: number }[];
   /** For each map in `value`, the offsets of its keys in the text. Each key can also be looked up in lower case. */
@@ -34,7 +36,15 @@ export function includedName(text: string, { start, value }: ConfBlock['entries'
 export function readConf(text: string): Conf | TextProblem {
   const file = parseConf(text);
   if ('offset' in file) return file;
-  const conf: Conf = { value: {}, includes: [], open: new Set(), used: new Set(), repeated: [], offsets: new Map() };
+  const conf: Conf = {
+    value: {},
+    includes: [],
+    open: new Set(),
+    used: new Set(),
+    unquoted: [],
+    repeated: [],
+    offsets: new Map(),
+  };
   // Caches the value of each syntax node, so that a variable is evaluated only once, however often it is used.
   const values = new Map<ConfNode, ConfValue>();
 
@@ -47,6 +57,7 @@ export function readConf(text: string): Conf | TextProblem {
   function convert(node: ConfNode): ConfValue {
     if (node.kind === 'map') return mapOf(node);
     if (node.kind === 'list') return node.items.map(valueOf);
+    if (node.kind === 'text' && /^\$\w+\./.test(text.slice(node.start, node.end))) conf.unquoted.push(node.start);
     if (node.kind !== 'variable') return node.value;
     if (node.target === null) conf.open.add(`$${node.name}`);
     else conf.used.add(node.name);

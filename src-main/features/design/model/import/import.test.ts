@@ -37,6 +37,7 @@ components:
   expect(remarks).toMatchObject([
     { kind: 'changed', text: 'The slashes in addresses became dots.' },
     { kind: 'assumed', text: expect.stringContaining('{streetId} can be anything here') },
+    { kind: 'changed', text: expect.stringContaining('without their ids') },
   ]);
   expect(design.subjects).toEqual([
     { subject: 'light.{streetId}.measured', purpose: 'How bright it is', subscribers: ['Lamps'], schema: 's' },
@@ -62,7 +63,7 @@ test('AsyncAPI of FastStream: takes subjects and queue groups from the NATS bind
     "components": { "messages": { "orders.{id}.paid:Message": { "payload": { "type": "string" } } } }
   }`);
 
-  expect(notes).toEqual([]);
+  expect(notes).toEqual([expect.stringContaining('without their ids')]);
   expect(design.subjects).toEqual([
     { subject: 'orders.{id}.paid', subscribers: [{ name: 'shop', queue: 'billing' }], schema: { type: 'string' } },
     { subject: 'orders.{id}.billed', publishers: ['shop'], schema: { type: 'object' } },
@@ -120,8 +121,8 @@ test('notes each subject that the server would refuse or read differently', () =
     '{"asyncapi":"3.0.0","channels":{"a":{"address":"shop-{env}-orders.v1"},"b":{"address":"a..b"}}}',
   );
 
-  expect(notes).toHaveLength(2);
-  expect(notes[0]).toContain('shop-{env}-orders');
+  expect(notes).toHaveLength(3);
+  expect(notes[1]).toContain('shop-{env}-orders');
 });
 
 test.each([null, 5, [], {}, { asyncapi: 1, channels: 5 }, { channels: {} }])(

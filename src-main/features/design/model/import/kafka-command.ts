@@ -1,66 +1,75 @@
-import type { Fields } from './imported-design.ts';
-import { otherSettings } from './topic-keep.ts';
-
-const KAFKA_TOPICS = /(?:^|\/)kafka-topics(?:\.sh)?$/;
-/** Matches two words of which the second has an unknown value in place of a setting, or of further options. */
-const HIDES_SETTING = /^(?:[^-]\S*|-c|--(?:topic-)?config) [$`]| --(?:topic-)?config=[$`]/;
-
-/** Reads the topic settings, such as `retention.ms=604800000`, from the words of a command. */
-export function settingsIn(words: readonly string[]): Fields {
-  const settings = words.flatMap((word): [string, string][] => {
-    const [, key, value = ''] = /^(?:--(?:topic-)?config=)?([\w.]+)=([^]*)/.exec(word) ?? [];
-    return key === undefined ? [] : [[key, value]];
-  });
-  return Object.fromEntries(settings);
+/** A command that creates Kafka topics. Each of its words is in one of the fields, unless it only selects the action. */
+export interface TopicCommand {
+  /** The words before the tool, such as `docker exec kafka`. */
+  runner: string[];
+  topics: string[];
+  /** The settings of the topics, such as `retention.ms`, in the order in which they are given. */
+  settings: [name: string, value: string][];
+  brokers: string;
+  /** The options that a design has no field for, and the words that Jetlab does not understand. */
+  unread: string[];
 }
 
-/** The settings that a command gives more than once, with different values. */
-export function repeatedSettings(words: readonly string[]): string[] {
-  const last = settingsIn(words);
-  const all = words.flatMap((word) => Object.entries(settingsIn([word])));
-  return [...new Set(all.filter(([key, value]) => value !== last[key]).map(([key]) => key))];
-}
+const KAFKA_TOPICS = /(?:^|\/)kafka-topics(?:\.sh)?$|kafka-topics\.bat$/;
+const RPK = /(?:^|\/)rpk$/;
+/** Matches an option, and captures its name and a value in the same word: `--topic=a`, `-p3`. */
+const OPTION = /^(--[\w-]+|-\w)=?([^]+)?$/;
+const WITHOUT_EFFECT = new Set(['--create', '--if-not-exists', '--verbose', '-v']);
+const WITHOUT_VALUE = new Set(['--compact', '--dry', '-d', '--force', '--help', '-h']);
 
-/** Returns the options and settings of a topic-creating command that a design has no field for. */
-export function otherOptions(words: readonly string[]): string[] {
-  const options = words.flatMap((word) => /^--[\w-]+|^-[pr]$/.exec(word)?.[0] ?? []);
-  const unknown = words.filter(
-    (word, at) => at > 0 && !KAFKA_TOPICS.test(word) && HIDES_SETTING.test(`${words[at - 1]} ${word}`),
+/** Parses a command of `kafka-topics` or `rpk` that creates topics; `null` for any other one. */
+export function topicCommandIn(words: readonly string[]): TopicCommand | null {
+  const tool = words.findIndex((word, at) =>
+    KAFKA_TOPICS.test(word)
+      ? words.includes('--create')
+      : RPK.test(word) && words[at + 1] === 'topic' && words[at + 2] === 'create',
   );
-  const isRead = /^--(?:create|topic|config|topic-config|if-not-exists|bootstrap-server|zookeeper|brokers)$/;
-  return [
-    ...options.filter((option) => !isRead.test(option)),
-    ...otherSettings(settingsIn(words)),
-    ...new Set([...unknown, ...strayArguments(words)]),
-  ];
+  if (tool < 0) return null;
+  const isRpk = RPK.test(words[tool] ?? '');
+  const command: TopicCommand = { runner: words.slice(0, tool), topics: [], settings: [], brokers: '', unread: [] };
+  const rest = words.slice(tool + (isRpk ? 3 : 1)).filter((word) => !WITHOUT_EFFECT.has(word));
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    const [, option, joined] = OPTION.exec(word) ?? [];
+    if (option === undefined) {
+      (isRpk ? command.topics : command.unread).push(word);
+      continue;
+    }
+    const hasValue = !WITHOUT_VALUE.has(option) && !/^-\D/.test(rest[0] ?? '');
+    addOption(command, option, joined ?? (hasValue ? rest.shift() : undefined) ?? '');
+  }
+  return command.topics.length === 0 ? null : command;
 }
 
-/** The words of `kafka-topics` that belong to no option, such as a second name after `--topic`. */
-function strayArguments(words: readonly string[]): string[] {
-  const tool = words.findIndex((word) => KAFKA_TOPICS.test(word));
-  const takesValue = /^--(?!create$|if-not-exists$)[\w-]+$/;
-  return words.filter(
-    (word, at) => tool >= 0 && at > tool && !word.startsWith('-') && !takesValue.test(words[at - 1] ?? ''),
-  );
+function addOption(command: TopicCommand, option: string, value: string): void {
+  if (option === '--topic') (command.topics.length === 0 ? command.topics : command.unread).push(value);
+  else if (
+    /^--(?:bootstrap-server|zookeeper|brokers)$/.test(option) ||
+    (option === '-X' && value.startsWith('brokers='))
+  )
+    command.brokers = value;
+  else if (/^(?:-c|--config|--topic-config)$/.test(option)) {
+    const setting = settingIn(value);
+    if (setting === null) command.unread.push(value || option);
+    else command.settings.push(setting);
+  } else command.unread.push(option);
 }
 
-/** Names a command that changes or deletes a topic; `null` for any other one. */
-export function topicChangeIn(words: readonly string[]): string | null {
-  const tool = words.map((word) => /(?:^|\/)(kafka-(?:topics|configs)|rpk)(?:\.sh)?$/.exec(word)?.[1]).find(Boolean);
-  const verb = words.find((word) => /^(?:--alter|--delete|alter-config|delete)$/.test(word));
-  return tool && verb && topicsIn(words).length === 0 ? `${tool} ${verb}` : null;
+/** Splits a text such as `retention.ms=604800000`; `null` if it is no setting. */
+export function settingIn(text: string): [name: string, value: string] | null {
+  const [, name, value = ''] = /^([\w.]+)=([^]*)/.exec(text) ?? [];
+  return name === undefined ? null : [name, value];
 }
 
 /** The topics that a command creates. */
 export function topicsIn(words: readonly string[]): string[] {
-  const tool = words.findIndex((word) => KAFKA_TOPICS.test(word));
-  if (tool >= 0 && words.includes('--create'))
-    return words.flatMap((word, at) =>
-      word === '--topic' ? [words[at + 1] ?? ''] : (/^--topic=(.+)/.exec(word)?.slice(1) ?? []),
-    );
-  const rpk = words.findIndex((word, at) => /(?:^|\/)rpk$/.test(word) && words[at + 1] === 'topic');
-  if (rpk < 0 || words[rpk + 2] !== 'create') return [];
-  const rest = words.slice(rpk + 3);
-  const takesValue = /^-(?!-if-not-exists$|-verbose$|v$)(?:-[\w-]+|\w)$/;
-  return rest.filter((word, at) => !word.startsWith('-') && !takesValue.test(rest[at - 1] ?? '') && !/[<>]/.test(word));
+  return topicCommandIn(words)?.topics ?? [];
+}
+
+/** Names a command that changes or deletes a topic; `null` for any other one. */
+export function topicChangeIn(words: readonly string[]): string | null {
+  const tool = words
+    .map((word) => /(?:^|\/)(kafka-(?:topics|configs)|rpk)(?:\.sh|\.bat)?$/.exec(word)?.[1])
+    .find(Boolean);
+  const verb = words.find((word) => /^(?:--alter|--delete|alter-config|delete)$/.test(word));
+  return tool && verb && topicsIn(words).length === 0 ? `${tool} ${verb}` : null;
 }

@@ -116,8 +116,9 @@ test('names a number of a schema that loses its zeros, and keeps those of a para
   expect(remarksOf(api('007, 1.10'))).toEqual([
     expect.stringMatching(/^Assumed, line 6: .*007/),
     expect.stringMatching(/^Changed, line 6: .*1\.10/),
+    expect.stringContaining('without their ids'),
   ]);
-  expect(remarksOf(api("'007', 7"))).toEqual([]);
+  expect(remarksOf(api("'007', 7"))).toEqual([expect.stringContaining('without their ids')]);
 });
 
 test('a design names a duration without a unit, and a field that the server calls otherwise', () => {

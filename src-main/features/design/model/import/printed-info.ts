@@ -6,6 +6,8 @@ import { withoutUnstated } from './without-defaults.ts';
 import { fieldNamed, readWritten } from './written-config.ts';
 
 const HEAD = /^\s*Information for (Stream|Consumer) (\S+)(?: > (\S+))?(?: created .*)?$/;
+/** Matches the start of another output, such as that about a bucket, or the command before it. */
+const OTHER_HEAD = /^\s*(?:Information for |Account Information|(?:\S*[$>%#] )?nats )/;
 const SECTION = /^\s*([A-Z][\w ]+):\s*$/;
 /** Sections that describe the state of the asset, not its configuration. */
 const PRESENT = /^(?:State|Cluster Information|Mirror Information|Source Information)$/;
@@ -25,13 +27,20 @@ export const importPrintedInfo: ImportFormat = (source) => {
   const found = new Found();
   const streams: PlannedStream[] = [];
   const consumers: PlannedConsumer[] = [];
+  const read: number[] = [];
   for (const [i, start] of heads.entries()) {
     const [, is, stream = '', name = ''] = HEAD.exec(lines[start] ?? '') ?? [];
     const kind = is === 'Stream' ? 'stream' : 'consumer';
     const given: Fields = {};
     const left: string[] = [];
     let section = '';
-    for (const [at, text] of lines.slice(start + 1, heads[i + 1]).entries()) {
+    const below = lines.slice(start + 1, heads[i + 1]);
+    const end = below.findIndex((text) => OTHER_HEAD.test(text));
+    const rows = end < 0 ? below : below.slice(0, end);
+    read.push(start + 1, ...rows.map((_, at) => start + at + 2));
+    if (kind === 'consumer' && !rows.some((text) => text.includes('Durable Name:')))
+      found.remarks.push(assumed(`Jetlab takes ${name} as durable. The output does not say whether it is.`, start + 1));
+    for (const [at, text] of rows.entries()) {
       section = SECTION.exec(text)?.[1] ?? section;
       if (section === 'Metadata') {
         // Skip the metadata that the server adds, whose keys begin with `_nats`.
@@ -59,6 +68,7 @@ export const importPrintedInfo: ImportFormat = (source) => {
       else if (label === 'Deliver Policy' && startSeq)
         Object.assign(given, { deliver_policy: 'by_start_sequence', opt_start_seq: startSeq });
       else if (REDUNDANT.test(label)) continue;
+      else if (label in given) left.push(`a second ${label}, ${value}`);
       else if (fieldNamed(kind, label) !== null && !DESCRIBED.has(fieldNamed(kind, label) ?? '')) given[label] = value;
       else left.push(`${label} ${value}`);
     }
@@ -71,6 +81,7 @@ export const importPrintedInfo: ImportFormat = (source) => {
     const became = kind === 'stream' ? stream : `${stream}/${name}`;
     found.lines.push({ part: '', line: start + 1, found: (lines[start] ?? '').trim(), is: kind, became, why });
   }
+  found.addUnnamedLines(source.text, read);
   found.remarks.push(leftOut('The design has the configurations, and not what the streams and consumers were doing.'));
   return found.withConfigs('Output of the nats command', source.name, streams, consumers);
 };

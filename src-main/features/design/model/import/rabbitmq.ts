@@ -62,6 +62,13 @@ export const importRabbitMq: ImportFormat = (source) => {
     if (bindings.length === 0) found.subject(name, lineOf(queue, 'name'), { subscribers: [name] });
     else leaveOutIfUnbound('queue', queue);
   }
+  if (bindings.length === 0 && queues[0])
+    found.remarks.push(
+      assumed(
+        'The file has no bindings, so Jetlab takes the name of each queue as its subject.',
+        lineOf(queues[0], 'name'),
+      ),
+    );
   for (const exchange of exchanges) leaveOutIfUnbound('exchange', exchange);
   if (hosts.size > 1)
     found.remarks.push(

@@ -8,6 +8,9 @@ import { plainCell, type TextTable } from './table-text.ts';
 
 export type Reference = Pick<Design, 'placeholders' | 'streams' | 'consumers' | 'mappings' | 'roles'>;
 
+/** Matches a destination of a mapping, in code or with dots, and its weight. */
+const DESTINATION = /(?:`([^`]+)`|([^\s,;`%]+\.[^\s,;`]+))(?:\s*(\d+(?:\.\d+)?)%)?/g;
+
 /**
  * Reads a table of mappings, roles or placeholders in the form of Jetlab's Markdown export. Returns `false` for any
  * other table.
@@ -38,10 +41,18 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
       `Columns “${heads[from]}” and “${heads[to]}” are read as mappings of subjects.`,
       rows[0]?.line ?? null,
     );
+  if (!isPlaceholders && !isMappings && subscribe < 0)
+    remark(
+      assumed,
+      'The table has no column Subscribe, so its roles may subscribe to every subject.',
+      rows[0]?.line ?? null,
+    );
   for (const { cells, line } of rows) {
     const cell = (at: number): string => plainCell(cells[at] ?? '');
     const put = (is: ReadLine['is'], name: string): void =>
       void found.lines.push({ part: found.part, line, found: name, is, became: name, why: '' });
+    for (const extra of cells.filter((text, at) => text !== '' && !heads[at]))
+      remark(leftOut, `“${extra}” is in no column.`, line);
     if (isPlaceholders) {
       const [, word = '', form = ''] = /^(\w+)(?: `(.*)`)?$/.exec(cells[1] ?? '') ?? [];
       const type = PLACEHOLDER_TYPES.find((type) => type === word) ?? 'string';
@@ -56,15 +67,17 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
         ...distinct,
       });
     } else if (isMappings) {
-      const targets = [...(cells[to] ?? '').matchAll(/`([^`]+)`(?:\s*(\d+(?:\.\d+)?)%)?|([^\s,;`%]+\.[^\s,;`]+)/g)];
+      const targets = [...(cells[to] ?? '').matchAll(DESTINATION)];
       const subject = cell(from);
       into.mappings.push({
         subject,
-        to: targets.map(([, target, weight, plain = '']) => ({
+        to: targets.map(([, target, plain = '', weight]) => ({
           subject: unescapeMarkdown(target ?? plain),
           ...(weight === undefined || weight === '100' ? {} : { weight: Number(weight) }),
         })),
       });
+      if (/[^\s,;]/.test((cells[to] ?? '').replaceAll(DESTINATION, '')))
+        remark(leftOut, `Jetlab took only destinations, and weights right after them, from “${cell(to)}”.`, line);
       put('mapping', subject);
     } else {
       const read = readRole({ cells, line }, heads, { role, publish, subscribe }, found);

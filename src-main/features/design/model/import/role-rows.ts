@@ -2,6 +2,7 @@ import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import type { Design } from '../document.ts';
 import { REPLIES, UNRESTRICTED } from '../export/unrestricted.ts';
 import type { Found } from './found.ts';
+import { doubtOfName } from './plain-names.ts';
 import { assumed } from './remark.ts';
 import { plainCell, type TableRow } from './table-text.ts';
 
@@ -48,6 +49,7 @@ export function readRole(
       assumptions.push(`${title} of ${role.name} denies ${subject}, like the subject before it.`);
   }
   found.remarks.push(...assumptions.map((text) => ({ ...assumed(text, line), part: found.part })));
+  if (/[\s,;/]/.test(role.name)) found.remarks.push(...doubtOfName(role.name, 'role', line));
   return role;
 }
 

@@ -7,6 +7,7 @@ import {
 } from './container-variables.ts';
 import { linesOfFolded } from './folded-lines.ts';
 import { fields, items, type Fields } from './imported-design.ts';
+import { topicCommandIn } from './kafka-command.ts';
 import { natsCommandIn } from './nats-command.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { fileNameOf, type Command } from './script-command.ts';
@@ -65,7 +66,7 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
     const hasBlocks = words.some((item) => !TOOLS.test(item) && ENDS_BLOCK.test(item));
     const isConditional =
       hasBlocks || isUnderCondition || Object.entries(value).some(([key, inner]) => mayPrevent(key, inner));
-    const isCommand = natsCommandIn(words) !== null;
+    const isCommand = addsSomething(words);
     const split = splitCommandIn(fields(value), source);
     remarks.push(...extraShellArguments(fields(value), source));
     if (split !== null)
@@ -136,6 +137,10 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
   return commands;
 }
 
+function addsSomething(words: readonly string[]): boolean {
+  return (natsCommandIn(words) ?? topicCommandIn(words)) !== null;
+}
+
 /** Whether a field can keep the service, job or step that has it from running. */
 function mayPrevent(key: string, value: unknown): boolean {
   if (key === 'deploy') return Object.entries(fields(value)).some(([inner, one]) => mayPrevent(inner, one));
@@ -155,17 +160,15 @@ function doubtOfDocument({ version, tasks, scripts, metadata }: Fields): string 
 }
 
 /**
- * Returns a container's `nats` command if the command is split across `entrypoint`, `command` and `args`; otherwise
+ * Returns a container's command if the command is split across `entrypoint`, `command` and `args`; otherwise
  * `null`.
  */
 function splitCommandIn(container: Fields, source: ImportSource): { words: string[]; key: string } | null {
   const keys = ARGUMENT_KEYS.filter((key) => key in container);
   const [first = [], ...later] = keys.map((key) => commandIn(container[key], source));
   const words = [...first, ...later.flat()];
-  const isWholeLater = later.some((part) => natsCommandIn(['nats', ...part]) !== null);
-  return words.length > first.length && !isWholeLater && natsCommandIn(words) !== null
-    ? { words, key: keys[0] ?? '' }
-    : null;
+  const isWholeLater = later.some((part) => natsCommandIn(['nats', ...part]) !== null || topicCommandIn(part) !== null);
+  return words.length > first.length && !isWholeLater && addsSomething(words) ? { words, key: keys[0] ?? '' } : null;
 }
 
 /** Reports a container whose `entrypoint`, `command` and `args` together give `sh -c` more than a script. */

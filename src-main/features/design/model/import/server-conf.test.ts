@@ -28,3 +28,10 @@ test.each(['authorization { BODY }', 'accounts { SHOP { BODY } }'])(
     );
   },
 );
+
+test('a subject that the server would read as a variable is assumed', () => {
+  const text = (subject: string) => `authorization { users: [{ user: a, permissions: { publish: [${subject}] } }] }`;
+
+  expect(gapsOf(text('$JS.API.>'))).toContain('reads it as a variable');
+  expect(gapsOf(text('"$JS.API.>"'))).toBe('');
+});

@@ -7,7 +7,7 @@ import { besideOptions, hasConfText, hasInside, optionsIn, PLANNED } from './con
 import { removeOpenSubjects } from './conf-variables.ts';
 import { conform } from './conform.ts';
 import { designOf, fields, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
-import { changed, leftOut, type Remark } from './remark.ts';
+import { assumed, changed, leftOut, type Remark } from './remark.ts';
 import { repeatedKey } from './repeated-keys.ts';
 import type { ImportSource } from './source.ts';
 import { unusedFields } from './unused-fields.ts';
@@ -77,6 +77,12 @@ export const importServerConf: ImportFormat = (source) => {
     ...twice,
     ...misfits,
     ...open,
+    ...read.unquoted.map((offset) =>
+      assumed(
+        'Jetlab takes a name with $ and dots as it is written. Without quotes, the server reads it as a variable.',
+        source.lineAt(offset),
+      ),
+    ),
     ...read.repeated.map(({ key, offset }) => repeatedKey(key, source.lineAt(offset))),
   );
   const owners = [root['authorization'], ...taken.map(([, account]) => account)];

@@ -7,6 +7,12 @@ const service = (fields: string): string => `services:\n  init: {${fields}}\n`;
 test.each([
   ['may not run', `nats stream info A || ${B}`, `nats stream info B || ${B}`],
   ['another place', `docker exec -it a ${A}\ndocker exec b ${B}`, `docker exec -it a ${A}\ndocker exec a ${B}`],
+  [
+    'other brokers',
+    'rpk topic create a --brokers x\nrpk topic create b --brokers y',
+    'rpk topic create a --brokers x\nrpk topic create b --brokers x',
+  ],
+  ['whether and when', 'log kafka-topics --create --topic a', 'docker exec k kafka-topics --create --topic a'],
   ['With ssh', `ssh host ${A}'.>'`, `ssh host ${A}`],
   ['after -c', `sh -c ${A}`, `sh -c '${A}' 2>&1`],
   ['after -c', `sh -c "${A} --description "a b""`, `sh -c "${A} --description 'a b'"`],

@@ -1,3 +1,4 @@
+import { topicCommandIn } from './kafka-command.ts';
 import { natsCommandIn } from './nats-command.ts';
 
 /** Matches a builtin that sets variables to values which only running the script would show. */
@@ -115,8 +116,8 @@ export function mayBeCondition(words: readonly string[], operator = ''): boolean
   if (name === undefined || PREPARES.test(name)) return operator === '||';
   if (!words.some((word) => TOOL.test(word))) return true;
   return operator === '||'
-    ? natsCommandIn(words) !== null
-    : / (?:stream|str|consumer|con|kv) info /.test(words.join(' '));
+    ? (natsCommandIn(words) ?? topicCommandIn(words)) !== null
+    : / (?:stream|str|consumer|con|kv) info | (?:--)?describe /.test(words.join(' '));
 }
 
 /**

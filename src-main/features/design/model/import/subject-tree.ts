@@ -2,10 +2,13 @@ import { saysSubjects } from './column-titles.ts';
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
 import { underSubjects } from './name-places.ts';
+import { assumed } from './remark.ts';
 
 /** Matches the branch lines that programs such as `tree` draw: `├── created`. */
 const DRAWN = /^[\s│┃|]*[├└┣┗+`][─━-]+\s*/;
 const REMARK = /^(?:[-–—=]+>?|→|←|:|#|\/\/|\()\s*/;
+/** Matches a name that looks like a whole subject, or like a heading, rather than like a token. */
+const WHOLE_OR_HEADING = /\w\.[\w*>-]+$|^\p{Lu}/u;
 
 interface TreeLine {
   line: number;
@@ -15,6 +18,8 @@ interface TreeLine {
   remark: string;
   /** Whether other names are nested below it, so that it is no subject itself. */
   isBranch?: boolean;
+  /** A name above it that can also be a heading, or a subject of its own. */
+  doubtfulParent?: string | undefined;
 }
 
 /**
@@ -48,6 +53,14 @@ export const importSubjectTree: ImportFormat = (source) => {
     if (!isSaid(line)) found.guessed();
   }
   if (found.subjects.length === 0) return null;
+  for (const [parent, [first]] of Map.groupBy(read, ({ doubtfulParent }) => doubtfulParent))
+    if (parent !== undefined)
+      found.remarks.push(
+        assumed(
+          `Jetlab takes ${parent} only as the beginning of the names below it, as in ${first?.name}.`,
+          first?.line,
+        ),
+      );
   const own = drawn >= 2 ? drawnLines(lines) : null;
   found.addUnnamedLines(
     source.text,
@@ -68,18 +81,22 @@ function lineOf(text: string, line: number): TreeLine | null {
 
 /** Nests the lines by the columns of their names. Returns the leaves, and the branches that have a remark. */
 function nested(lines: readonly TreeLine[]): TreeLine[] {
-  const open: TreeLine[] = [];
+  const open: (TreeLine & { isDoubtfulPrefix: boolean })[] = [];
   return lines.flatMap((line, at) => {
     while ((open.at(-1)?.column ?? -1) >= line.column) open.pop();
     const above = (open.at(-1)?.name ?? '').replace(/[/.]+$/, '');
     const own = line.name.replace(/^[/.]+/, '');
     // A line can have its whole name, as when a list is only grouped.
     const isWhole = above === '' || own.startsWith(`${above}.`) || own.startsWith(`${above}/`);
+    const parent = open.at(-1);
+    const isDoubtful =
+      parent !== undefined && (isWhole ? /\w[./]\w/.test(above) : parent.isDoubtfulPrefix || /\w\.\w/.test(own));
     const whole = {
       ...line,
+      doubtfulParent: isDoubtful ? above : parent?.doubtfulParent,
       name: isWhole ? own : `${above}${`${above}${line.name}`.includes('/') ? '/' : '.'}${own}`,
     };
-    open.push(whole);
+    open.push({ ...whole, isDoubtfulPrefix: WHOLE_OR_HEADING.test(line.name) });
     const next = lines[at + 1];
     const isBranch = next !== undefined && next.column > line.column;
     return isBranch && line.remark === '' ? [] : [{ ...whole, isBranch }];

@@ -34,3 +34,12 @@ test('the words beside a filter are no filters in silence', () => {
 test.each(['Topic,Team', 'Payments,-'])('the row %s can be a title', (row) => {
   expect(gapsOf(`Subject,Owner\na.b,shop\n${row}\na.c,shop\n`)).toContain('Assumed, line 3');
 });
+
+test('a mapping keeps the weights of destinations that are not written as code', () => {
+  const { mappings } = read('| From | To |\n|---|---|\n| a.b | a.c 80%, a.d 20% |\n').design;
+
+  expect(mappings[0]?.to).toEqual([
+    { subject: 'a.c', weight: 80 },
+    { subject: 'a.d', weight: 20 },
+  ]);
+});

@@ -224,9 +224,8 @@ function readTable(given: TextTable, form: TableForm, reference: Reference, foun
     if (cells.some((cell) => cell !== '')) found.leftOut(shown(cells), line, 'It stands above the table.');
   const others = heads.flatMap((head, at) => {
     const isFilled = rows.some(({ cells }) => (cells[at] ?? '') !== '');
-    return form.uses[at] === 'ignore' && at !== storedColumn(table) && !CLEANUP.test(head) && (head !== '' || isFilled)
-      ? [head || `number ${at + 1}`]
-      : [];
+    const isRead = at === storedColumn(table) || (form.is === 'subjects' && CLEANUP.test(head));
+    return form.uses[at] === 'ignore' && !isRead && (head !== '' || isFilled) ? [head || `number ${at + 1}`] : [];
   });
   if (others.length > 0)
     found.remarks.push({

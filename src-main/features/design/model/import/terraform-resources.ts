@@ -177,6 +177,8 @@ export class ResourceReader {
     const { facts, why } = keepOfTopic(config);
     if (fitsText(name)) this.found.subject(String(name), line, facts, why);
     else this.#leaveOut(instance, 'It has no name.');
+    if (!/kafka|redpanda/.test(type))
+      this.found.remarks.push(assumed(`Jetlab reads ${type} ${label} like a topic of Kafka.`, line));
     for (const open of openIn(name))
       this.found.remarks.push(
         assumed(`Jetlab cannot work out what ${open} is. The subject has a placeholder for it.`, line),

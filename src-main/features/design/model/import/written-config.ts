@@ -252,6 +252,9 @@ export function assumedMeanings(
     const doubts = [
       UNCERTAIN.test(plainName(key)) && own[0] === config[field] && `Jetlab reads “${key}” as ${field}.`,
       field === 'max_age' && /\d ?(?:years?|yrs?)\b/i.test(text) && `Jetlab reads “${text}” with years of 365 days.`,
+      field.endsWith('subjects') &&
+        /(?:^|\s)[^\s.,;]+\s|[^,;\s]\s+[^\s.]+$/.test(text.trim()) &&
+        `Jetlab reads “${text}” as a list of subjects.`,
       field === 'filter_subjects' &&
         /^(?:all|any|none|everything)$/i.test(text) &&
         `Jetlab takes “${text}” under ${key} as a subject. Remove it for no filter.`,

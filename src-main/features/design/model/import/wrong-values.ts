@@ -54,6 +54,8 @@ interface Misfit {
 
 /** Finds the first value that the server cannot read in a field of a stream or consumer in wire format. */
 export function misfitOf(kind: 'stream' | 'consumer', field: string, value: unknown): Misfit | undefined {
+  if (typeof value === 'number' && value > 2 ** 64)
+    return { path: field, value, expected: 'a number that fits 64 bits' };
   const expected = expectedInstead(kind, field, value);
   return expected === null ? misfitIn(kind, field, value) : { path: field, value, expected };
 }
