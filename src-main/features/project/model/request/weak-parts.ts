@@ -84,6 +84,10 @@ export function nullTokens({ subject }: RequestStep, path: readonly PropertyKey[
 
 /** Returns the names of the fields in a text whose value is `null`. */
 export function nullFieldsIn(text: string, variables: Variables): string[] {
-  const names = Array.from(text.matchAll(/\{\{\s*([^{}\s]+)\s*\}\}/g), ([, name = '']) => name);
-  return names.filter((name) => partAt(variables, name) === null);
+  return fieldsIn(text).filter((name) => partAt(variables, name) === null);
+}
+
+/** Returns the names of the `{{…}}` fields in a text. */
+export function fieldsIn(text: string): string[] {
+  return Array.from(text.matchAll(/\{\{\s*([^{}\s]+)\s*\}\}/g), ([, name = '']) => name);
 }

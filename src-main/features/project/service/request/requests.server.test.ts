@@ -333,6 +333,21 @@ steps:
   expect(steps[1]?.checks[0]).toMatchObject({ result: 'not-checked', found: 'parcel.id is null' });
 });
 
+test.each([
+  ['"*"', "subject: 'parcels.{{id}}'"],
+  ['{}', "subject: parcels.other, body: '{{id}}'"],
+])('a kept %s, which fits other values too, is no pass', async (value, expected) => {
+  lab.connection.subscribe('loose', { max: 1, callback: (_, message) => void message.respond(`{"id":${value}}`) });
+  await lab.connection.flush();
+
+  const { steps } = await run(`jetlab: request
+steps:
+  - { subject: loose, how: request, keep: { id: answer.id } }
+  - { subject: parcels.other, body: { a: 1 }, expect: { stored: [{ stream: PARCELS, ${expected} }] } }`);
+
+  expect(steps[1]?.checks.map(({ result }) => result)).toContain('not-checked');
+});
+
 test('variables are filled into the names of headers', async () => {
   const head = 'jetlab: request\nvariables: { k: ate }\n';
 

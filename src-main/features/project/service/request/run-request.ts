@@ -7,7 +7,8 @@ import type { TemplateSources } from '#features/message/model/message-template.t
 import { optionHeaders, type PublishDraft } from '#features/message/model/publish-draft.ts';
 import { ANY, Filler, withoutFields, type FillProblem } from '../../model/request/fill-in.ts';
 import { textOf, type Json } from '../../model/request/json-value.ts';
-import { failed, unchecked, type RequestOutcome, type StepOutcome } from '../../model/request/outcome.ts';
+import { nullChecks, patternChecks } from '../../model/request/loose-values.ts';
+import { failed, type RequestOutcome, type StepOutcome } from '../../model/request/outcome.ts';
 import {
   EVENTUALLY_MS,
   TIMEOUT_MS,
@@ -17,7 +18,6 @@ import {
   type Variables,
 } from '../../model/request/request-file.ts';
 import { valueToKeep } from '../../model/request/value-to-keep.ts';
-import { nullFieldsIn } from '../../model/request/weak-parts.ts';
 import { findValue, type OutsideValues } from '../outside/outside-values.ts';
 import { checksAfter, positionsOf } from './check-after.ts';
 import { unfilledFields } from './check-body-file.ts';
@@ -148,6 +148,7 @@ async function runStep(
           [expect.keys.map(({ key }) => key), expect.stored.map((item) => item.subject)],
           { ...variables, ...kept },
         ),
+        ...patternChecks(expect, kept),
       );
       const ack = result.at === 'acked' && !result.ack.isUnconfirmed ? { ...result.ack, subject } : undefined;
       outcome.checks.push(...(await checksAfter(options.host, after, before, ack, waitedMs)));
@@ -179,13 +180,6 @@ function recordOutsideValues(draft: PublishDraft, { hidden, outsideValues, name 
     const subjects = hasSecretSubject ? null : location.subjects;
     outsideValues.add({ source, usedBy: `the request ${name}`, subjects, parts: location.parts });
   }
-}
-
-/** Returns a "not checked" for each field in `written` that becomes the text `null`. */
-function nullChecks(what: string, written: unknown, variables: Variables) {
-  return nullFieldsIn(JSON.stringify(written), variables).map((name) =>
-    unchecked(`Whether ${what} is the intended one`, `${name} is null`),
-  );
 }
 
 function withFailure(outcome: StepOutcome, text: string, found: string): StepOutcome {

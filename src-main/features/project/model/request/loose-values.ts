@@ -1,0 +1,25 @@
+import { hasWildcard } from '#domain/subject/subject.ts';
+import { hasAny } from './fill-in.ts';
+import { partAt, textOf } from './json-value.ts';
+import { unchecked } from './outcome.ts';
+import type { Expectation, Variables } from './request-file.ts';
+import { fieldsIn, nullFieldsIn } from './weak-parts.ts';
+
+/** Returns a "not checked" for each field in `written` that becomes the text `null`. */
+export function nullChecks(what: string, written: unknown, variables: Variables) {
+  return nullFieldsIn(JSON.stringify(written), variables).map((name) =>
+    unchecked(`Whether ${what} is the intended one`, `${name} is null`),
+  );
+}
+
+/** Returns a "not checked" for each kept value that an expectation takes as a pattern, so that other values fit too. */
+export function patternChecks({ answer, stored, keys }: Expectation, kept: Variables) {
+  const valuesIn = (written: unknown) =>
+    fieldsIn(JSON.stringify(written)).map((name) => ({ name, value: partAt(kept, name) ?? null }));
+  const inSubjects = valuesIn(stored.map(({ subject }) => subject));
+  const inBodies = valuesIn([answer, stored.map(({ body }) => body), keys.map(({ value }) => value)]);
+  return [
+    ...inSubjects.filter(({ value }) => hasWildcard(textOf(value))),
+    ...inBodies.filter(({ value }) => textOf(value) === '{}' || hasAny(value)),
+  ].map(({ name, value }) => unchecked(`Whether it has the value of ${name}`, `${textOf(value)} fits others too`));
+}
