@@ -430,7 +430,7 @@ test.for(['limits', 'workqueue'] as const)(
 test('a corrected filter is offered under a condition, and only if no other filter overlaps it', async () => {
   await fill('TYPO', {}, 'orders.new');
   await addConsumer('TYPO', 'w', { filter_subject: 'TYPO.order.*' });
-  expect((await whyAs('app', 'TYPO/w')).out).toContain('If it should get these messages, correct the filter');
+  expect((await whyAs('app', 'TYPO/w')).out).toContain('If it should get such messages, correct the filter');
 
   await addConsumer('TYPO', 'other', { filter_subject: 'TYPO.*.old' });
 

@@ -21,7 +21,12 @@ export function needsAccount({ findings }: Verdict): boolean {
 /** Appends a note that the account's limits are unknown to each remedy that those limits could affect. */
 export function forUnknownAccount(verdict: Verdict): Verdict {
   return withWays(verdict, (remedy) =>
-    isLimited(remedy) ? { ...remedy, text: `${remedy.text} (the limits of the account could not be read)` } : remedy,
+    isLimited(remedy)
+      ? {
+          ...remedy,
+          text: `${remedy.text} (not checked against the account, whose limits or streams Jetlab could not all read)`,
+        }
+      : remedy,
   );
 }
 

@@ -1,9 +1,7 @@
 import { notChecked, toFigures, type Figure } from '#domain/check-result.ts';
-import { isSlip } from '#domain/subject/near-miss.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
-import { addConsumer } from '#features/diagnosis/model/add-consumer.ts';
-import { isOvertaken, OVERTAKEN_EFFECT } from '#features/diagnosis/model/balance/overtaken.ts';
+import { describeOvertaking, OVERTAKEN_EFFECT } from '#features/diagnosis/model/balance/overtaken.ts';
 import {
   countSequences,
   limitsAtWork,
@@ -21,24 +19,19 @@ import { severityOfUnread } from '#features/diagnosis/model/consumer/losses.ts';
 import { severityOfRepeats } from '#features/diagnosis/model/consumer/repeats.ts';
 import { skippedMeanwhile } from '#features/diagnosis/model/consumer/unread.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
-import { advice, timeOf } from '#features/diagnosis/model/format.ts';
+import { advice } from '#features/diagnosis/model/format.ts';
 import { countGivenUp, describeGivingUp } from '#features/diagnosis/model/given-up-remedies.ts';
 import { IF_CUT_OFF } from '#features/diagnosis/model/replicas.ts';
-import { describeUnacked } from '#features/diagnosis/model/retention/explain-retention.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
-import { ACTIVE_MS, isStalled, missingSubscriber, PROGRESS_RULES } from './reader-progress.ts';
-import { askWhy, MAX_ASKED, ofReaders } from './reader-rule.ts';
+import { HELD_RULES } from './held-causes.ts';
+import { PROGRESS_RULES } from './reader-progress.ts';
+import { askWhy, givenUpBy, MAX_ASKED, MAX_ROWS, ofReaders, owed } from './reader-rule.ts';
 import { lower, type StreamCase, type StreamReader } from './stream-case.ts';
 
-const MAX_ROWS = 5;
-const MAX_ORPHANS = 10;
 const UNKNOWN_AFTER_RESET = notChecked(
   'Whether messages were gone before a consumer got them',
   'after a reset, its counters no longer show the acks that removed messages',
 );
-
-const owed = ({ figures }: StreamReader): number => figures.num_pending + figures.num_ack_pending;
-const givenUpBy = ({ config, figures, advisories }: StreamReader) => givenUp(config, figures, advisories);
 
 /** Whether a known reset has made the consumer's counters forget the acks that removed messages from the stream. */
 function hasForgottenAcks({ name, created }: StreamReader, { stream, background }: StreamCase): boolean {
@@ -47,9 +40,6 @@ function hasForgottenAcks({ name, created }: StreamReader, { stream, background 
     ({ kind, consumer, at }) => kind === 'reset' && consumer === name && at > (created ?? 0),
   );
 }
-
-const sumOf = (orphans: NonNullable<StreamCase['orphans']>): number =>
-  orphans.reduce((sum, [, count]) => sum + count, 0);
 
 /**
  * Returns one row for each consumer, to show in the stream's message counts. Consumers that do not answer come first,
@@ -111,23 +101,6 @@ function repeating(code: string, severity: Finding['severity']): Rule<StreamCase
   return ofReaders(code, 'The diagnosis of the consumer shows whether that goes on.', describe, severity);
 }
 
-/**
- * Returns a lower bound for the number of stored messages that no consumer has pending or in flight. Counts only
- * messages that the stream had in both samples. Any other message may have been acked between the read of the stream
- * and the read of its consumers.
- */
-function unclaimedOf(held: number, { flow: { first, second }, consumers }: StreamCase): number {
-  const isOldestAmong = held === second.messages && second.first_seq <= first.last_seq;
-  const stayed = Math.max(held - (second.last_seq - first.last_seq), isOldestAmong ? 1 : 0);
-  const owedEarlier = consumers.map(({ earlier }) => (earlier ? earlier.num_pending + earlier.num_ack_pending : held));
-  return stayed - owedEarlier.reduce((sum, count) => sum + count, 0);
-}
-
-function describeOwed(reader: StreamReader): string {
-  const { num_pending: pending, num_ack_pending: open } = reader.figures;
-  return [`${pending} not delivered`, `${open} without an ack`, missingSubscriber(reader)].filter(Boolean).join(', ');
-}
-
 /** The diagnosis rules that look for problems in a stream's consumers. */
 export const READER_RULES: readonly Rule<StreamCase>[] = [
   {
@@ -159,10 +132,10 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   unread('stream.unread', 'warning'),
   unread('stream.unread-earlier', 'info'),
   ofReaders('stream.overtaken', OVERTAKEN_EFFECT, ({ name, tally, created, earlier, figures, nextAt }, context) => {
-    const { who, flow, now } = context;
-    if (tally.takesAll || !earlier || !isOvertaken({ first: earlier, second: figures, nextAt }, flow, now)) return null;
+    const { flow, now } = context;
+    if (tally.takesAll || !earlier) return null;
     const isLoss = severityOfUnread({ ...tally, lost: 1 }, { ...context, consumer: name, created }) === 'warning';
-    return isLoss ? `${who} is removing messages that ${name} has not reached.` : null;
+    return isLoss ? describeOvertaking(name, { first: earlier, second: figures, nextAt }, flow, now) : null;
   }),
   {
     code: 'stream.unwanted',
@@ -262,91 +235,5 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   },
   repeating('stream.repeats', 'warning'),
   repeating('stream.few-repeats', 'info'),
-  {
-    code: 'stream.orphaned',
-    isFor: ({ orphans }) => orphans !== null,
-    judge({ who, stream: { config, state }, consumers, orphans }) {
-      const [first] = orphans ?? [];
-      if (orphans === null || first === undefined) return null;
-      const count = formatCountOf(sumOf(orphans), 'message');
-      const covered = orphans.slice(0, MAX_ORPHANS).map(([subject]) => subject);
-      const left = orphans.length - covered.length;
-      const similar = consumers.filter(
-        ({ filters, figures }) =>
-          figures.delivered.consumer_seq === 0 &&
-          filters.some((filter) => covered.some((subject) => isSlip(subject, filter))),
-      );
-      return {
-        severity: 'warning',
-        cause: `${who} is a work queue, and no consumer takes the ${count} on ${formatFew(orphans.map(([subject]) => subject))}.`,
-        evidence: orphans
-          .slice(0, MAX_ORPHANS)
-          .map(([label, messages]) => ({ label, value: formatCountOf(messages, 'message') })),
-        effect: `Nobody does this work. ${describeUnacked(config)}`,
-        ways: [
-          ...similar.slice(0, MAX_ASKED).map(({ name }) => ({
-            ...askWhy(config.name, name),
-            text: `First look at ${name}, which has a similar filter and counts no delivery`,
-          })),
-          addConsumer(
-            { config, count: state.consumers, names: consumers.map(({ name }) => name) },
-            left === 0
-              ? 'Create a consumer for them'
-              : `Create a consumer for these ${covered.length} subjects. That leaves ${formatCountOf(left, 'subject')} without one, so ask again afterwards. If a wildcard fits them, use that instead: this consumer would overlap with it`,
-            { name: covered.length > 1 ? 'remaining' : first[0], subjects: covered },
-          ),
-          advice('Correct the subject in the publisher, if it is a slip'),
-        ],
-      };
-    },
-  },
-  {
-    code: 'stream.held',
-    isFor: ({ stream: { config }, silentConsumers }) =>
-      (config.retention === 'interest' || config.retention === 'workqueue') && silentConsumers?.length === 0,
-    judge(context) {
-      const { who, stream, consumers, orphans, schedules, now } = context;
-      const { config, state } = stream;
-      const given = consumers.reduce((sum, reader) => sum + givenUpBy(reader).least, 0);
-      const stored = state.messages - sumOf(orphans ?? []) - schedules.schedules.length;
-      // In an interest stream, a message that one consumer has given up can still wait for another.
-      const mostOwed = config.retention === 'interest' ? Math.max(0, ...consumers.map(owed)) : 0;
-      const held = Math.max(stored - given, Math.min(stored, mostOwed));
-      if (held <= 0) return null;
-      const holding = consumers.filter((reader) => owed(reader) > 0).toSorted((a, b) => owed(b) - owed(a));
-      const unclaimed = unclaimedOf(held, context);
-      if (holding.length === 0 && (unclaimed <= 0 || schedules.unread > 0)) return null;
-      const isActive = ({ figures }: StreamReader) => now - (timeOf(figures.ack_floor.last_active) ?? 0) < ACTIVE_MS;
-      // A busy stream always has some messages in flight.
-      const isBusy = holding.every((reader) => isActive(reader) && reader.figures.num_pending === 0);
-      const rest =
-        unclaimed > 0 && schedules.unread === 0 && !context.background.copying?.length
-          ? ` It has at least ${formatCount(unclaimed)} more that no consumer counts as waiting or in flight.`
-          : '';
-      if (holding.length > 0 && isBusy && rest === '') return null;
-      const isStuck =
-        holding.length > 0
-          ? holding.some((reader) => !isActive(reader) && isStalled(reader, context))
-          : !consumers.some(isActive);
-      // Count only the messages that consumers still have to ack. The stream can also hold others.
-      const awaited = Math.min(
-        held,
-        holding.reduce((sum, reader) => sum + owed(reader), 0),
-      );
-      // The consumers of an interest stream can wait for the same messages, so their sum is only an upper bound.
-      const least = Math.min(awaited, mostOwed || awaited);
-      const kept = `${least < awaited ? 'at least ' : ''}${formatCountOf(least, 'message that waits', 'messages that wait')}`;
-      const asked = holding.length > 0 ? holding.slice(0, 1) : consumers.slice(0, MAX_ASKED);
-      return {
-        severity: isStuck ? 'warning' : 'info',
-        cause:
-          holding.length === 0
-            ? `${who} has ${unclaimed < held ? 'at least ' : ''}${formatCountOf(unclaimed + given, 'message')} that no consumer counts as waiting or in flight.`
-            : `${who} has ${kept} for ${holding.some((reader) => reader.config.ack_policy === 'none') ? '' : 'an ack of '}${formatFew(holding.map(({ name }) => name))}.${rest}`,
-        evidence: holding.slice(0, MAX_ROWS).map((reader) => ({ label: reader.name, value: describeOwed(reader) })),
-        effect: describeUnacked(config),
-        ways: asked.map(({ name }) => askWhy(config.name, name)),
-      };
-    },
-  },
+  ...HELD_RULES,
 ];

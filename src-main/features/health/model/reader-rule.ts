@@ -1,4 +1,5 @@
 import { formatFew } from '#domain/text/count.ts';
+import { givenUp } from '#features/consumer/model/given-up.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { diagnosis, duration } from '#features/diagnosis/model/format.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
@@ -6,6 +7,15 @@ import type { StreamCase, StreamReader } from './stream-case.ts';
 
 /** The maximum number of consumers or origins that get a remedy of their own. */
 export const MAX_ASKED = 3;
+
+/** The maximum number of consumers that get a row of their own. */
+export const MAX_ROWS = 5;
+
+/** How many messages a consumer has not finished. */
+export const owed = ({ figures }: StreamReader): number => figures.num_pending + figures.num_ack_pending;
+
+/** How many messages a consumer has given up after `max_deliver`. */
+export const givenUpBy = ({ config, figures, advisories }: StreamReader) => givenUp(config, figures, advisories);
 
 /** Returns the remedy that diagnoses one consumer. */
 export const askWhy = (stream: string, consumer: string) => diagnosis(`Diagnose ${consumer}`, stream, consumer);

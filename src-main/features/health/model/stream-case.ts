@@ -60,7 +60,7 @@ export interface StreamCase {
   /** The stored schedules, the number of subjects on which Jetlab has not looked for one, and why. */
   schedules: { schedules: readonly PendingSchedule[]; unread: number; problem?: string };
   /**
-   * For a work queue: the subjects that no filter matches, with their message counts, largest first; `null` if not
+   * For a work queue or an interest stream: the subjects that no filter matches, with their message counts, largest first; `null` if not
    * counted.
    */
   orphans: readonly (readonly [subject: string, messages: number])[] | null;

@@ -141,3 +141,14 @@ test('a bucket with a subject transform finds the keys of its source', async () 
   await until('it has copied', async () => (await stored('KV_second')) === 1);
   expect((await (await buckets.open('second')).get('key'))?.string()).toBe('value');
 });
+
+test('a purge of the subjects without a consumer leaves the other messages of an interest stream', async () => {
+  await make('LEFT', {}, { filter_subject: 'LEFT.b' }, 3);
+  await lab.js.publish('LEFT.b');
+  await lab.manager.streams.update('LEFT', { retention: 'interest' } as StreamConfig);
+  await untilAdvised('purge only these subjects', () => whyStream('LEFT'));
+
+  await lab.manager.streams.purge('LEFT', { filter: 'LEFT.a' });
+
+  expect(await stored('LEFT')).toBe(1);
+});

@@ -241,7 +241,11 @@ async function orphansOf(
   { config, state }: StreamDetail,
   consumers: readonly ConsumerDetail[],
 ): Promise<StreamCase['orphans']> {
-  if (config.retention !== 'workqueue' || state.subjects > MAX_SUBJECTS || consumers.length < state.consumers)
+  if (
+    (config.retention ?? 'limits') === 'limits' ||
+    state.subjects > MAX_SUBJECTS ||
+    consumers.length < state.consumers
+  )
     return null;
   const filters = consumers.map((consumer) => filtersOf(consumer.config));
   if (state.messages === 0 || filters.some((own) => own.length === 0)) return [];

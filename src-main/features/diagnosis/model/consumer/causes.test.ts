@@ -135,6 +135,15 @@ test('a consumer that catches up with new messages meanwhile is well', () => {
   expect(verdict(later, {}, figures)).toEqual(['consumer.behind info']);
 });
 
+test('a client that has emptied its backlog during a long watch does not fall behind', () => {
+  const later = { num_pending: 20, delivered: at(40, 40, 10), ack_floor: at(40, 40, 10) };
+  const withNext = (ageMs: number) =>
+    verdict(later, { apartMs: 20_000, next: { seq: 41, at: NOW - ageMs, size: 1 } }, { num_pending: 10 });
+
+  expect(withNext(10_000)).toEqual(['consumer.behind info']);
+  expect(withNext(30_000)).toEqual(['consumer.behind warning']);
+});
+
 test('says so when nothing fits', () => {
   const waiting = { num_pending: 3, num_waiting: 1, delivered: at(7, 7, 60), ack_floor: at(7, 7, 60) };
 

@@ -3,7 +3,7 @@ import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { hasWholeHistory, rolledUp, type Background } from '../background.ts';
-import { isOvertaken, OVERTAKEN_EFFECT } from '../balance/overtaken.ts';
+import { describeOvertaking, OVERTAKEN_EFFECT } from '../balance/overtaken.ts';
 import { limitsAtWork, skipsSequences, type StreamFlow } from '../balance/stream-balance.ts';
 import { unreadCaveat, type Tally } from '../balance/tally.ts';
 import { isDamaged } from '../damaged.ts';
@@ -141,11 +141,12 @@ export const missed: Rule<ConsumerCase> = {
 /** Finds a consumer with a filter whose stream is removing messages that the consumer has not reached. */
 function overtakenByLimit(context: ConsumerCase): Omit<Finding, 'code'> | null {
   const { stream, flow, first, second, now } = context;
-  if (flow === undefined || !isOvertaken({ first, second, nextAt: context.next?.at }, flow, now)) return null;
+  const cause = flow && describeOvertaking('this consumer', { first, second, nextAt: context.next?.at }, flow, now);
+  if (!cause) return null;
   const severity = severityOfUnread({ ...tally(context), lost: 1 }, context);
   return {
     severity,
-    cause: `${stream} is removing messages that this consumer has not reached.`,
+    cause,
     evidence: [
       { label: 'Position', value: `sequence ${second.delivered.stream_seq}` },
       { label: 'Oldest stored', value: `sequence ${flow.second.first_seq}` },

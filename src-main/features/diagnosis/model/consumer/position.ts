@@ -201,6 +201,8 @@ export const onlyNew: Rule<ConsumerCase> = {
 
 /** A message that has waited this long for its first delivery counts as late. */
 const LATE_MS = 5_000;
+/** A client may work on a batch for this long before it asks again. */
+const BATCH_MS = 60_000;
 
 export const busy: Rule<ConsumerCase> = {
   code: 'consumer.behind',
@@ -217,12 +219,14 @@ export const busy: Rule<ConsumerCase> = {
     // because its messages have the origin's timestamps.
     const storedAt = pending > 0 && context.of.mirror === null ? context.next?.at : null;
     const lateMs = storedAt ? context.now - Math.max(storedAt, context.created ?? 0) : 0;
-    const isFallingBehind = pending > first.num_pending && lateMs > LATE_MS;
+    // A client that works in batches has a growing backlog too, but has taken all that waited at the first sample.
+    const isFallingBehind =
+      pending > first.num_pending && lateMs > (deliveries > 0 ? Math.max(LATE_MS, apartMs) : BATCH_MS);
     const isRepeating = deliveries > 0 && second.delivered.stream_seq === first.delivered.stream_seq;
     const late = lateMs > LATE_MS ? `, the next for ${formatUptime(lateMs)}` : '';
     const seen =
       deliveries > 0
-        ? `${isRepeating ? 'It only delivers earlier messages again' : isFallingBehind ? 'It falls behind' : 'It moves'}: ${counted}`
+        ? `${isRepeating ? 'It only delivers earlier messages again' : isFallingBehind ? `Its backlog grew from ${first.num_pending} to ${pending}` : 'It moves'}: ${counted}`
         : `${hasFloorMoved ? 'Its ack floor has moved' : 'A client has just asked'}, and it counts no new delivery in ${formatLength(apartMs)}`;
     // One message can be stuck while the others flow.
     const stuck = hasFloorMoved || isRepeating || deliveries === 0 ? null : context.oldest;

@@ -135,10 +135,10 @@ function headerGaps({ unknownHeaders = [] }: PublishCase): Verdict['checks'] {
 }
 
 /**
- * Adds `unless` to a `stored` prediction: the possible obstacles that could not be checked, because a figure is
- * missing.
+ * Adds `unless` to a prediction: what can make it wrong, and could not be checked.
  */
 function withCaveats({ outcome, stream, account, mapped }: TakenCase): PublishOutcome {
+  if (outcome.at === 'duplicate') return { ...outcome, unless: ['its duplicate_window was shorter before'] };
   if (outcome.at !== 'stored') return outcome;
   const unless = [
     stream.replicas.some((replica) => isAway(replica) && !replica.isDown) && PUBLISHER_CUT_OFF,

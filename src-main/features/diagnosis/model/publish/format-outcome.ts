@@ -7,7 +7,7 @@ export function formatOutcome(outcome: PublishOutcome): string {
     case 'stored':
       return formatStored(outcome);
     case 'duplicate':
-      return `${outcome.stream} acks it as a duplicate of message ${outcome.seq}, and stores nothing.`;
+      return `${outcome.stream} acks it as a duplicate of message ${outcome.seq}, and stores nothing.${caveatOf(outcome)}`;
     case 'refused':
       return `${outcome.stream} refuses it: ${outcome.text.trim()} (${outcome.code}).${outcome.isFatal ? ' Do not publish it: the stream would never take another message.' : ''}`;
     case 'staged':
@@ -22,7 +22,7 @@ export function formatOutcome(outcome: PublishOutcome): string {
 function formatStored(outcome: Extract<PublishOutcome, { at: 'stored' }>): string {
   const { subject, seq, value, ttl, maxAge, goneFor, republished, isAcked, deletes, unless } = outcome;
   const stream = outcome.edge === undefined ? outcome.stream : `${outcome.stream} of the edge ${outcome.edge}`;
-  const caveat = unless === undefined ? '' : ` Not checked: whether ${unless.join(', or ')}.`;
+  const caveat = caveatOf(outcome);
   if (goneFor === 'no-interest')
     return `${stream} acks it and deletes it at once, because no consumer wants it.${caveat}`;
   if (goneFor === 'max-bytes')
@@ -41,4 +41,8 @@ function formatStored(outcome: Extract<PublishOutcome, { at: 'stored' }>): strin
     '.',
     caveat,
   ].join('');
+}
+
+function caveatOf({ unless }: { unless?: string[] | undefined }): string {
+  return unless === undefined ? '' : ` Not checked: whether ${unless.join(', or ')}.`;
 }

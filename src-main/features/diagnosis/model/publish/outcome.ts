@@ -37,7 +37,13 @@ export const PublishOutcome = z.discriminatedUnion('at', [
     unless: z.array(z.string()).optional(),
   }),
   /** The ack has the sequence of the first message with this id, and nothing is stored. */
-  z.object({ at: z.literal('duplicate'), stream: z.string(), seq: z.number() }),
+  z.object({
+    at: z.literal('duplicate'),
+    stream: z.string(),
+    seq: z.number(),
+    /** Conditions that Jetlab could not check, and under which the server has forgotten the id. */
+    unless: z.array(z.string()).optional(),
+  }),
   z.object({
     at: z.literal('refused'),
     stream: z.string(),
