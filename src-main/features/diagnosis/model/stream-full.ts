@@ -21,14 +21,14 @@ export const streamFull: Rule<{ flow?: StreamFlow | undefined }> = {
     const [limit] = reached;
     const { first, second } = flow;
     const came = second.last_seq - first.last_seq;
-    // A stream that both took and removed messages during the watch keeps making room.
-    if (limit === undefined || (came > 0 && second.messages - first.messages < came)) return null;
+    if (limit === undefined) return null;
+    const makesRoom = came > 0 && second.messages - first.messages < came;
     return {
-      severity: 'warning',
+      severity: makesRoom ? 'info' : 'warning',
       cause: `${flow.config.name} is full: it has ${reached.map(({ used }) => used).join(' and has ')}, and discard is new.`,
       since: null,
       evidence: [],
-      effect: `It refuses ${limit.refused}${errorCodeOf(flow.config)}.${describeReplacing(flow.config)}`,
+      effect: `${makesRoom ? 'It takes messages as others go. In between, it' : 'It'} refuses ${limit.refused}${errorCodeOf(flow.config)}.${describeReplacing(flow.config)}`,
       ways: [raiseLimit(flow, 'Raise the limit', ...reached.map(({ raised }) => raised))],
     };
   },

@@ -82,12 +82,19 @@ export function readerBalance(context: StreamCase): Figure[] {
 function unread(code: string, severity: Finding['severity']): Rule<StreamCase> {
   const describe = (reader: StreamReader, context: StreamCase): string | null => {
     const { name, tally, created, config, earlier, figures } = reader;
-    if (tally.unread === 0 || context.bucket !== null || hasForgottenAcks(reader, context)) return null;
+    if (
+      !tally.takesAll ||
+      skipsSequences(context.stream.config) ||
+      context.bucket !== null ||
+      hasForgottenAcks(reader, context)
+    )
+      return null;
     const skipped = skippedMeanwhile({ config, first: earlier ?? figures, second: figures, of: context.stream.state });
-    const counted = { ...tally, lost: tally.lost + skipped };
+    const counted = { ...tally, unread: Math.max(tally.unread, skipped), lost: tally.lost + skipped };
+    if (counted.unread === 0) return null;
     if (severityOfUnread(counted, { ...context, consumer: name, created }) !== severity) return null;
     const doubt = unreadCaveat(tally, context.stream.config.mirror != null);
-    return `At least ${formatCountOf(tally.unread, 'message')} went without a delivery to ${name}${doubt}.`;
+    return `At least ${formatCountOf(counted.unread, 'message')} went without a delivery to ${name}${doubt}.`;
   };
   return ofReaders(code, 'The stream does not have them now.', describe, severity);
 }

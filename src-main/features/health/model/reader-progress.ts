@@ -10,6 +10,8 @@ import type { StreamCase, StreamReader } from './stream-case.ts';
 
 /** A consumer counts as active if it got an ack within this time. */
 export const ACTIVE_MS = 60_000;
+/** A delay from which a steady backlog is worth a note. */
+const NOTABLE_MS = 10_000;
 
 /** The diagnosis rules that find the consumers of a stream that stand still or fall behind. */
 export const PROGRESS_RULES: readonly Rule<StreamCase>[] = [
@@ -154,12 +156,13 @@ function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: Stre
 function describeLate(reader: StreamReader, context: StreamCase): string | null {
   const { name, earlier, figures, nextAt } = reader;
   const delivers = figures.delivered.consumer_seq > (earlier?.delivered.consumer_seq ?? Infinity);
-  if (!delivers || !nextAt || !isLate(reader, context) || describeGrowth(reader, context) !== null) return null;
+  if (!delivers || !nextAt || !isLate(reader, context, NOTABLE_MS) || describeGrowth(reader, context) !== null)
+    return null;
   return `${name} delivers, and its next message was stored ${formatUptime(context.now - nextAt)} ago.`;
 }
 
-/** Whether the consumer's next message has been waiting for longer than a burst of messages can explain. */
-function isLate({ nextAt, created }: StreamReader, { stream, now }: StreamCase): boolean {
+/** Whether the consumer's next message has waited that long: by default, for longer than a burst of messages can explain. */
+function isLate({ nextAt, created }: StreamReader, { stream, now }: StreamCase, afterMs = ACTIVE_MS): boolean {
   // The messages of a mirror keep the origin's timestamps, which do not show when they arrived.
-  return stream.config.mirror == null && now - Math.max(nextAt ?? now, created ?? now) > ACTIVE_MS;
+  return stream.config.mirror == null && now - Math.max(nextAt ?? now, created ?? now) > afterMs;
 }

@@ -15,43 +15,34 @@ interface Reader {
   nextAt: number | null | undefined;
 }
 
-/** Says that a limit is removing messages before a consumer gets them, or nearly so; otherwise `null`. */
-export function describeOvertaking(who: string, reader: Reader, flow: StreamFlow, now: number): string | null {
-  const { name } = flow.config;
-  if (isOvertaken(reader, flow, now)) return `${name} is removing messages that ${who} has not reached.`;
-  return staysAtOldest(reader, flow, now)
-    ? `${name} is removing its oldest messages, and ${who} is barely ahead of that.`
-    : null;
-}
-
-/** Each delivery puts an overtaken consumer just ahead of the limit, so its position does not always show the loss. */
-function staysAtOldest({ first, second, nextAt }: Reader, flow: StreamFlow, now: number): boolean {
-  if ((flow.config.retention ?? 'limits') !== 'limits' || limitsAtWork(flow, now).length === 0) return false;
-  const removed = flow.second.first_seq - flow.first.first_seq;
-  const lead = second.delivered.stream_seq - flow.second.first_seq;
-  return (
-    removed > 0 && lead < removed && first.num_pending > 0 && second.num_pending > 0 && isAmongOldest(nextAt, flow, now)
-  );
-}
-
-function isAmongOldest(storedAt: Reader['nextAt'], flow: StreamFlow, now: number): boolean {
-  return now - (storedAt ?? now) > NEARLY_EXPIRED * (now - (timeOf(flow.second.first_ts) ?? now));
-}
-
 /**
- * Whether a limit is removing messages that a consumer has not reached. With a filter that is all that the counters
+ * Says that a limit is removing messages before a consumer gets them, or nearly so; otherwise `null`. With a filter that is all that the counters
  * show of a loss, because no server keeps the subjects of removed messages.
  */
-function isOvertaken({ first, second, nextAt }: Reader, flow: StreamFlow, now: number): boolean {
-  const { retention = 'limits', max_age: age = 0 } = flow.config;
+export function describeOvertaking(who: string, reader: Reader, flow: StreamFlow, now: number): string | null {
+  const { first, second } = reader;
+  const { name, retention = 'limits' } = flow.config;
   const { first_seq: oldest } = flow.second;
-  const isBehind = first.num_pending > 0 && second.num_pending > 0 && second.delivered.stream_seq < oldest - 1;
-  if (!isBehind || oldest <= flow.first.first_seq || limitsAtWork(flow, now).length === 0) return false;
-  const waitedMs = now - (nextAt ?? now);
-  // With another retention, the acks of other consumers remove the oldest messages too.
-  if (retention !== 'limits') return age > 0 && waitedMs > (NEARLY_EXPIRED * age) / 1e6;
-  // A consumer of a rare subject is always behind the oldest message, so only its own next message shows a risk.
+  const removed = oldest - flow.first.first_seq;
+  if (removed <= 0 || first.num_pending === 0 || second.num_pending === 0 || limitsAtWork(flow, now).length === 0)
+    return null;
+  const lead = second.delivered.stream_seq + 1 - oldest;
   const deliveries = second.delivered.consumer_seq - first.delivered.consumer_seq;
-  const areEarlierGone = deliveries < first.num_pending && oldest > flow.first.last_seq;
-  return areEarlierGone || isAmongOldest(nextAt, flow, now);
+  const areEarlierGone =
+    retention === 'limits' && lead < 0 && deliveries < first.num_pending && oldest > flow.first.last_seq;
+  // A consumer of a rare subject is always behind the oldest message, so only its own next message shows a risk.
+  if (!areEarlierGone && !isNextAtRisk(reader, flow, now)) return null;
+  if (lead < 0) return `${name} is removing messages that ${who} has not reached.`;
+  // Each delivery puts an overtaken consumer just ahead of the limit again.
+  return lead <= removed ? `${name} is removing its oldest messages, and ${who} is barely ahead of that.` : null;
+}
+
+/** Whether the consumer's next message is among those that a limit removes next. */
+function isNextAtRisk({ nextAt }: Reader, { config, second }: StreamFlow, now: number): boolean {
+  const { retention = 'limits', discard, max_age: age = 0, max_msgs: most = -1 } = config;
+  const waitedMs = now - (nextAt ?? now);
+  const isFull = discard !== 'new' && most > 0 && second.messages >= most;
+  if (retention === 'limits' || isFull) return waitedMs > NEARLY_EXPIRED * (now - (timeOf(second.first_ts) ?? now));
+  // With another retention, acks remove the oldest messages too.
+  return age > 0 && waitedMs > (NEARLY_EXPIRED * age) / 1e6;
 }

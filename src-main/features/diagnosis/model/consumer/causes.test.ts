@@ -144,6 +144,30 @@ test('a client that has emptied its backlog during a long watch does not fall be
   expect(withNext(30_000)).toEqual(['consumer.behind warning']);
 });
 
+test('messages that arrive while a client works on its batch are no warning', () => {
+  const held = { num_ack_pending: 3, delivered: at(10, 10, 2), ack_floor: at(7, 7, 3) };
+
+  expect(verdict({ ...held, num_pending: 2 }, {}, { ...held, num_waiting: 1 })).toEqual(['consumer.unknown info']);
+});
+
+test('max_waiting is a warning only with more requests than have ended', () => {
+  const pull = {
+    client: null,
+    batch: 1,
+    expires: 30_000,
+    maxBytes: null,
+    noWait: false,
+    group: null,
+    minPending: null,
+    minAckPending: null,
+  };
+  const later = { num_waiting: 1, delivered: at(11, 11, 0), ack_floor: at(11, 11, 0) };
+  const config = { ...explicit, max_waiting: 1 };
+
+  expect(verdict(later, { config, pulls: [pull] }, { num_waiting: 1 })).toContain('consumer.crowded info');
+  expect(verdict(later, { config, pulls: [pull, pull] }, { num_waiting: 1 })).toContain('consumer.crowded warning');
+});
+
 test('says so when nothing fits', () => {
   const waiting = { num_pending: 3, num_waiting: 1, delivered: at(7, 7, 60), ack_floor: at(7, 7, 60) };
 

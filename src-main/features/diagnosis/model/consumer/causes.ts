@@ -295,9 +295,12 @@ const SHORT_PAUSE =
 
 function standstill(context: ConsumerCase): Finding {
   const canPause = context.serverVersion === undefined || compareVersions(context.serverVersion, '2.11') >= 0;
+  // A client that works in batches has no request open when the next messages arrive.
+  const isBetweenBatches =
+    context.first.num_pending === 0 && context.second.num_pending > 0 && !hasWaitingClient(context);
   return {
     code: 'consumer.unknown',
-    severity: 'warning',
+    severity: isBetweenBatches ? 'info' : 'warning',
     cause: `No cause found. ${outstanding(context)}, and none was delivered in ${formatLength(context.apartMs)}.`,
     since: null,
     evidence: figures(context),

@@ -288,7 +288,7 @@ export const crowded: Rule<ConsumerCase> = {
     const { max_waiting: most = 0 } = context.config;
     const { num_waiting: requests } = context.second;
     if (requests < most) return ruledOut('More requests may wait.', { num_waiting: requests, max_waiting: most });
-    const isRefusing = (context.pulls ?? []).length > 0;
+    const isRefusing = (context.pulls ?? []).length > endedRequests(context);
     return {
       severity: isRefusing ? 'warning' : 'info',
       cause: `${formatCountOf(context.second.num_waiting, 'request')} wait${context.second.num_waiting === 1 ? 's' : ''}. That is the limit, so the server refuses any other client.`,
@@ -304,6 +304,15 @@ export const crowded: Rule<ConsumerCase> = {
     };
   },
 };
+
+/** Estimates how many requests can have ended during the watch, by a delivery or by expiry. Each made room for another. */
+function endedRequests({ first, second, pulls, apartMs }: ConsumerCase): number {
+  const shortest = Math.min(...(pulls ?? []).map(({ expires }) => expires || Infinity));
+  const expired = shortest > apartMs ? 0 : second.num_waiting * Math.ceil(apartMs / shortest);
+  return (
+    second.delivered.consumer_seq - first.delivered.consumer_seq + expired + second.num_waiting - first.num_waiting
+  );
+}
 
 /** A pull request with a shorter expiry can end before a message arrives. */
 const SHORT_MS = 100;
