@@ -10,11 +10,10 @@ test('a user opens a context of the nats command line, and copies a stream into 
 }, info) => {
   await using server = await ConfiguredServer.start('authorization { user: "ann", password: "s3cret" }');
   const connection = await server.connect({ user: 'ann', pass: 's3cret' });
-  await (await jetstreamManager(connection)).streams.add({ name: 'ORDERS', subjects: ['orders.*'] });
+  const manager = await jetstreamManager(connection);
+  await manager.streams.add({ name: 'ORDERS', subjects: ['orders.*'] });
   for (const at of [1, 2, 3]) await jetstream(connection).publish(`orders.${at}`, `{"id":${at}}`);
-  await (
-    await jetstreamManager(connection)
-  ).consumers.add('ORDERS', { durable_name: 'billing', ack_policy: 'explicit', deliver_policy: 'new' });
+  await manager.consumers.add('ORDERS', { durable_name: 'billing', ack_policy: 'explicit', deliver_policy: 'new' });
   const login = { user: 'ann', password: 's3cret' };
   await lab.addContext('shop', { url: `nats://127.0.0.1:${server.clientPort}`, ...login, color_scheme: 'red' });
   await lab.addContext('broken', { url: '127.0.0.1', creds: '/gone.creds' });

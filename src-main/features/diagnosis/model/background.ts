@@ -92,6 +92,7 @@ export const Background = z.object({
   changes: z.array(RecentChange).nullable(),
   /** Set if the asset has also existed at times that `changes` does not cover. */
   hasHistoryGaps: z.literal(true).optional(),
+  /** `null` if the logs were not read. */
   loggedError: LoggedError.nullable().optional(),
   /** In the lab: the newest purge of the stream that can be undone. */
   undoablePurge: RecentChange.optional(),

@@ -24,7 +24,7 @@ export function forUnknownAccount(verdict: Verdict): Verdict {
     isLimited(remedy)
       ? {
           ...remedy,
-          text: `${remedy.text} (not checked against the account, whose limits or streams Jetlab could not all read)`,
+          text: `${remedy.text} (not checked against the account, because Jetlab could not read its limits or all its streams)`,
         }
       : remedy,
   );

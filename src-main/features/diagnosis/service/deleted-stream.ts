@@ -39,8 +39,8 @@ function undoOf({ id, messages, takenAt, consumers }: Snapshot, config: Partial<
 }
 
 /**
- * Finds the stream that captured the subject until Jetlab deleted it. Skips the names of the `present` streams, because an undo
- * does not replace an existing stream.
+ * Finds the stream that captured the subject until Jetlab deleted it. Skips the names of the `present` streams, because
+ * an undo does not replace an existing stream.
  */
 export async function deletedStreamOn(
   past: Past | undefined,
@@ -86,14 +86,11 @@ export async function withDeletion(
   const now = Date.now();
   const seen = deletion ? ` Jetlab saw its deletion ${formatUptime(now - deletion.at)} ago.` : '';
   const { message, help } = describeMissing(error, asked);
+  const withoutUndo = deletion ? help : `${help} ${IF_IT_EXISTED}`;
   const undo = snapshot && undoRemedy(snapshot, now);
   return JetlabError.fromData({
     ...error.toData(),
     message: `${message}${seen}`,
-    help: undo
-      ? `${undo.text}${undo.command ? `: \`jetlab undo ${snapshot.id}\`` : ''}.`
-      : deletion
-        ? help
-        : `${help} ${IF_IT_EXISTED}`,
+    help: undo ? `${undo.text}${undo.command ? `: \`jetlab undo ${snapshot.id}\`` : ''}.` : withoutUndo,
   });
 }

@@ -8,7 +8,10 @@ const WRITE_ERROR = /failed to store a msg|write error/i;
 /** Matches the folder of a store, which a case file must not have. */
 const STORE = /(?:[A-Z]:)?[\\/].*[\\/](?=streams[\\/])/;
 
-/** Finds in the lab's logs the newest error in writing a stream since its last message. Its info has no such errors. `null` if the logs were not read. */
+/**
+ * Finds in the lab's logs the newest error in writing a stream since its last message. Its info has no such errors.
+ * `null` if the logs were not read.
+ */
 export async function loggedErrorOf(
   { target, log }: Pick<Sources, 'target' | 'log'>,
   { config, state, created }: Pick<StreamDetail, 'config' | 'state' | 'created'>,

@@ -161,7 +161,10 @@ function describeLate(reader: StreamReader, context: StreamCase): string | null 
   return `${name} delivers, and its next message was stored ${formatUptime(context.now - nextAt)} ago.`;
 }
 
-/** Whether the consumer's next message has waited that long: by default, for longer than a burst of messages can explain. */
+/**
+ * Whether the consumer's next message has waited that long: by default, for longer than a burst of messages can
+ * explain.
+ */
 function isLate({ nextAt, created }: StreamReader, { stream, now }: StreamCase, afterMs = ACTIVE_MS): boolean {
   // The messages of a mirror keep the origin's timestamps, which do not show when they arrived.
   return stream.config.mirror == null && now - Math.max(nextAt ?? now, created ?? now) > afterMs;

@@ -60,8 +60,8 @@ export interface StreamCase {
   /** The stored schedules, the number of subjects on which Jetlab has not looked for one, and why. */
   schedules: { schedules: readonly PendingSchedule[]; unread: number; problem?: string };
   /**
-   * For a work queue or an interest stream: the subjects that no filter matches, with their message counts, largest first; `null` if not
-   * counted.
+   * For a work queue or an interest stream: the subjects that no filter matches, with their message counts, largest
+   * first; `null` if not counted.
    */
   orphans: readonly (readonly [subject: string, messages: number])[] | null;
   /** The stream's replicas, as Jetlab last saw them. */

@@ -1,4 +1,4 @@
-import { readConf, type ConfMap } from './conf-reader.ts';
+import { plainConf, readConf, type ConfMap } from './conf-reader.ts';
 import { fields, type Fields } from './imported-design.ts';
 import type { ImportSource } from './source.ts';
 import type { LineOf } from './unused-fields.ts';
@@ -26,17 +26,7 @@ export function optionsIn(source: ImportSource): ReturnType<typeof readConf> | n
   )
     return conf;
   const inYaml = source.documents.map((document) => accountsIn(document, 0)).find((fields) => fields !== null);
-  return inYaml === undefined
-    ? conf
-    : {
-        value: inYaml as ConfMap,
-        includes: [],
-        open: new Set(),
-        used: new Set(),
-        unquoted: [],
-        repeated: [],
-        offsets: new Map(),
-      };
+  return inYaml === undefined ? conf : plainConf(inYaml as ConfMap);
 }
 
 /** The part of a YAML file that has the options of the server, such as the values of a Helm chart. */

@@ -32,19 +32,16 @@ export function includedName(text: string, { start, value }: ConfBlock['entries'
   return value.kind === 'text' ? value.value : text.slice(value.start, value.end);
 }
 
+/** Wraps options that have no includes or variables. */
+export function plainConf(value: ConfMap): Conf {
+  return { value, includes: [], open: new Set(), used: new Set(), unquoted: [], repeated: [], offsets: new Map() };
+}
+
 /** Reads a nats-server.conf as plain values. Replaces variables that the text defines. */
 export function readConf(text: string): Conf | TextProblem {
   const file = parseConf(text);
   if ('offset' in file) return file;
-  const conf: Conf = {
-    value: {},
-    includes: [],
-    open: new Set(),
-    used: new Set(),
-    unquoted: [],
-    repeated: [],
-    offsets: new Map(),
-  };
+  const conf = plainConf({});
   // Caches the value of each syntax node, so that a variable is evaluated only once, however often it is used.
   const values = new Map<ConfNode, ConfValue>();
 

@@ -22,3 +22,9 @@ describe.each([
     expect(gapsOf(compose('$JS.EVENT.a'))).toContain('Compose reads');
   });
 });
+
+test('a job of GitLab CI with services is not read as Compose', () => {
+  const job = 'services: [nats]\ninit:\n  script: |\n    R=3\n    nats stream add A --subjects a --replicas ${R:-1}\n';
+
+  expect(read(job).design.streams).toMatchObject([{ num_replicas: 3 }]);
+});

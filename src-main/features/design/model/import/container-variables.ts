@@ -8,10 +8,13 @@ const INTERPOLATED = /\$\$|\$\{\w+:?-([^{}$]*)\}/g;
 
 /** Whether Docker Compose fills in the variables of this file. */
 export function isComposeFile({ documents }: ImportSource): boolean {
-  return documents.some((document) => 'services' in fields(document));
+  // The files of GitLab CI and Travis have a list under `services`.
+  return documents.some((document) => Object.keys(fields(fields(document)['services'])).length > 0);
 }
 
-/** Fills in a text as Compose does before a shell sees it, whatever quotes it has. A variable without a default stays. */
+/**
+ * Fills in a text as Compose does before a shell sees it, whatever quotes it has. A variable without a default stays.
+ */
 export function interpolate(text: string): string {
   return text.replaceAll(INTERPOLATED, (_, fallback?: string) => fallback ?? '$');
 }

@@ -1,4 +1,6 @@
-/** A command that creates Kafka topics. Each of its words is in one of the fields, unless it only selects the action. */
+/**
+ * A command that creates Kafka topics. Each of its words is in one of the fields, unless it only selects the action.
+ */
 export interface TopicCommand {
   /** The words before the tool, such as `docker exec kafka`. */
   runner: string[];

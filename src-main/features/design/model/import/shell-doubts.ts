@@ -47,7 +47,9 @@ export function doubtOfOtherShell(text: string, variables: ReadonlyMap<string, u
 /** Matches the parts of a word in which a shell reads no operators. */
 const PROTECTED = /'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]|\$\{[^{}]*\}/g;
 
-/** Returns a warning if a word has an unquoted `>`, as in `orders.>`, or `&`, because a shell reads that as an operator. */
+/**
+ * Returns a warning if a word has an unquoted `>`, as in `orders.>`, or `&`, because a shell reads that as an operator.
+ */
 export function doubtOfOperator(written: readonly string[]): string | undefined {
   for (const word of written) {
     const [operator] = /(?<=[.=,])>|^>$|(?<=\w)&/.exec(word.replaceAll(PROTECTED, '_')) ?? [];

@@ -18,7 +18,7 @@ export interface StreamSection {
 
 const HEADING = /^#{1,6}\s.*\bstream\b/i;
 /** Matches an item such as `- **Max age**: 7d`. An indented item belongs to something else, such as a consumer. */
-const ITEM = /^ ?[-*+]\s+[*_`]*([A-Za-z][\w ]*?)[*` ]*?:(?:\*\*|__)?\s*(.*)$/;
+const ITEM = /^ ?[-*+]\s+[^\p{L}\p{N}❌✗]*([A-Za-z][\w ]*?)[*` ]*?:(?:\*\*|__)?\s*(.*)$/u;
 
 /** The streams that a Markdown page describes, each with a list such as `- **Subjects**: orders.>`. */
 export function streamsIn(lines: readonly string[]): StreamSection[] {

@@ -16,8 +16,8 @@ interface Reader {
 }
 
 /**
- * Says that a limit is removing messages before a consumer gets them, or nearly so; otherwise `null`. With a filter that is all that the counters
- * show of a loss, because no server keeps the subjects of removed messages.
+ * Says that a limit is removing messages before a consumer gets them, or nearly so; otherwise `null`. With a filter
+ * that is all that the counters show of a loss, because no server keeps the subjects of removed messages.
  */
 export function describeOvertaking(who: string, reader: Reader, flow: StreamFlow, now: number): string | null {
   const { first, second } = reader;

@@ -192,8 +192,8 @@ export const deletedUnacked: Rule<ConsumerCase> = {
 };
 
 /**
- * Reports as "not checked" that messages may have been removed while clients held them. The lab's history shows that for
- * a limit, but a server sends no advisory for a purge.
+ * Reports as "not checked" that messages may have been removed while clients held them. The lab's history shows that
+ * for a limit, but a server sends no advisory for a purge.
  */
 export const maybeDeletedUnacked: Rule<ConsumerCase> = {
   code: 'consumer.maybe-deleted-unacked',

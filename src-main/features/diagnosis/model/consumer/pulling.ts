@@ -305,7 +305,9 @@ export const crowded: Rule<ConsumerCase> = {
   },
 };
 
-/** Estimates how many requests can have ended during the watch, by a delivery or by expiry. Each made room for another. */
+/**
+ * Estimates how many requests can have ended during the watch, by a delivery or by expiry. Each made room for another.
+ */
 function endedRequests({ first, second, pulls, apartMs }: ConsumerCase): number {
   const shortest = Math.min(...(pulls ?? []).map(({ expires }) => expires || Infinity));
   const expired = shortest > apartMs ? 0 : second.num_waiting * Math.ceil(apartMs / shortest);

@@ -134,9 +134,7 @@ function headerGaps({ unknownHeaders = [] }: PublishCase): Verdict['checks'] {
   ];
 }
 
-/**
- * Adds `unless` to a prediction: what can make it wrong, and could not be checked.
- */
+/** Adds `unless` to a prediction: what can make it wrong, and could not be checked. */
 function withCaveats({ outcome, stream, account, mapped }: TakenCase): PublishOutcome {
   if (outcome.at === 'duplicate') return { ...outcome, unless: ['its duplicate_window was shorter before'] };
   if (outcome.at !== 'stored') return outcome;

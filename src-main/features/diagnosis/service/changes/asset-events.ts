@@ -37,7 +37,9 @@ const STREAM_DELETIONS = new Set(['stream.remove', 'stream-deleted']);
 /** The changes of an origin that can make its mirrors and sources skip or repeat messages. */
 const OF_ORIGIN = new Set([...STREAM_DELETIONS, 'stream.restore', 'stream.purge']);
 
-/** The actions, advisories, elections and moves on the timeline that concern the stream, its consumers or its origins. */
+/**
+ * The actions, advisories, elections and moves on the timeline that concern the stream, its consumers or its origins.
+ */
 export function assetEvents(scope: Scope): RecentChange[] {
   const { stream, consumer, restoredAt } = scope;
   return scope.events.flatMap((event): RecentChange | [] => {
