@@ -76,7 +76,8 @@ export function severalReceivers(listeners: readonly Listener[]): string | null 
   if (plain.length + groups.length < 2) return null;
   return [
     groups.length > 0 && `${formatCountOf(groups.length, 'queue group')} (${formatFew(groups)})`,
-    plain.length > 0 && `${formatCountOf(plain.length, 'subscriber')} outside a queue group: ${formatFew(plain)}`,
+    plain.length > 0 &&
+      `${formatCountOf(plain.length, 'subscriber')} outside a queue group: ${formatFew([...new Set(plain)])}`,
   ]
     .filter(Boolean)
     .join(' and ');

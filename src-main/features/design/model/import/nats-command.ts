@@ -46,10 +46,15 @@ export function natsChangeIn(words: readonly string[]): string | null {
   return command === undefined ? null : `nats ${command.is} ${command.verb}`;
 }
 
-/** The name that a command such as `nats stream info A` asks about; `undefined` for any other command. */
-export function nameAskedBy(words: readonly string[]): string | undefined {
+/** The asset that a command such as `nats stream info A` asks about; `undefined` for any other command. */
+export function assetAskedBy(words: readonly string[]): string | undefined {
   const command = candidatesIn(words).find(({ verb }) => /^(?:info|state|status)$/.test(verb));
-  return command?.options.filter((word) => !word.startsWith('-'))[command.is === 'consumer' ? 1 : 0];
+  return command && assetNamedBy(command);
+}
+
+/** The kind of asset and the first arguments of a command, which usually are its names: `consumer A c`. */
+export function assetNamedBy({ is, options }: NatsCommand): string {
+  return [is, ...options.filter((word) => !word.startsWith('-')).slice(0, is === 'consumer' ? 2 : 1)].join(' ');
 }
 
 /** Matches the name of a read-only `nats` command. */

@@ -4,7 +4,8 @@ import { KUSTOMIZE } from './kubernetes.ts';
 import type { ImportSource } from './source.ts';
 import { unusedConfigs } from './unused-configs.ts';
 
-const SERVER_CONF = 'It looks like a configuration of nats-server, but has no accounts, permissions or mappings.';
+const SERVER_CONF =
+  'It looks like a configuration of nats-server, but Jetlab finds no accounts, permissions or mappings.';
 
 /**
  * Known kinds of file that have nothing to import. Each entry has a function that recognizes the kind, and the
@@ -15,7 +16,7 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
   [
     (_, { services }) =>
       Object.values(fields(services)).some((own) => 'image' in fields(own) || 'build' in fields(own)),
-    'It is a Docker Compose file without topics.',
+    'It is a Docker Compose file in which Jetlab finds no streams or topics.',
   ],
   [
     (_, { type, fields: of }) => type === 'record' && Array.isArray(of),
@@ -33,17 +34,20 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
   ],
   [
     (_, { apiVersion, kind }) => typeof apiVersion === 'string' && typeof kind === 'string',
-    'It has Kubernetes resources, but none of NACK, and no topics.',
+    'It has Kubernetes resources, but Jetlab finds none of NACK, and no topics.',
   ],
   [
     ({ text }) => /^\s*(?:resource|module|variable|provider)\s+"/m.test(text),
-    'It is a Terraform file without streams, consumers or topics.',
+    'It is a Terraform file without the resources that Jetlab reads: jetstream_stream, jetstream_consumer, jetstream_kv_bucket, rabbitmq_binding and topics.',
   ],
   [
     (_, first) => 'server_id' in first && ('account_details' in first || 'reserved_storage' in first),
     'It is the page /jsz without configurations. Ask for /jsz?accounts=true&streams=true&consumers=true&config=true, without an offset.',
   ],
-  [({ text }) => /^\s*syntax\s*=\s*"proto\d"/m.test(text), 'It is a Protobuf file. A schema has no subjects.'],
+  [
+    ({ text }) => /^\s*syntax\s*=\s*"proto\d"/m.test(text),
+    'It is a Protobuf file. Jetlab reads no subjects from a schema.',
+  ],
   [
     ({ text }) => /^\s*(?:port|listen|jetstream|leafnodes|cluster|server_name|http_port)\s*[:={ ]/m.test(text),
     SERVER_CONF,

@@ -98,7 +98,7 @@ export const importPage: ImportFormat = (source) => {
     );
   }
   const [first] = parts;
-  if (first === undefined) return importProse(source);
+  if (first === undefined) return importProse(source) ?? commands;
   let design = emptyDesign(source.name);
   const conflicts: Remark[] = [];
   for (const part of parts) {

@@ -5,7 +5,7 @@ const [A, B] = ['nats stream add A --subjects a', 'nats stream add B --subjects 
 const service = (fields: string): string => `services:\n  init: {${fields}}\n`;
 
 test.each([
-  ['may not run', `nats stream info A || ${B}`, `nats stream info B || ${B}`],
+  ['may not run', `nats stream info A || ${B} --source A`, `nats stream info B || ${B}`],
   ['another place', `docker exec -it a ${A}\ndocker exec b ${B}`, `docker exec -it a ${A}\ndocker exec a ${B}`],
   [
     'other brokers',

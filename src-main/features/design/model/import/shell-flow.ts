@@ -1,4 +1,4 @@
-import { nameAskedBy, natsCommandIn } from './nats-command.ts';
+import { assetAskedBy, assetNamedBy, natsCommandIn } from './nats-command.ts';
 import { addDoubt, type Command } from './script-command.ts';
 import { endOfUncertainBlock, mayBeCondition, templateBlocksIn, type Ending } from './shell-effects.ts';
 import type { Scope } from './shell-scope.ts';
@@ -49,8 +49,8 @@ export class ShellFlow {
   #isChained = false;
   /** Whether an earlier command of the chain is a condition. */
   #isAfterTest = false;
-  /** After `nats stream info A ||`: the name. Only a command that adds that name has the same result either way. */
-  #missingName: string | undefined;
+  /** After `nats stream info A ||`: that asset. Only a command that adds it has the same result either way. */
+  #missing: string | undefined;
 
   constructor(commands: Command[], scope: Scope) {
     this.#commands = commands;
@@ -132,8 +132,8 @@ export class ShellFlow {
       this.#mayHaveEnded ||= word === 'exec' && /^[\w./$-]+$/.test(next);
     }
     if (words[0] === 'fi' || words[0] === 'esac') this.#conditions = Math.max(0, this.#conditions - 1);
-    if (this.#missingName !== undefined && natsCommandIn(words) !== null)
-      isConditional ||= !words.includes(this.#missingName);
+    const added = this.#missing === undefined ? null : natsCommandIn(words);
+    isConditional ||= added !== null && assetNamedBy(added) !== this.#missing;
     return { words, isConditional };
   }
 
@@ -145,7 +145,7 @@ export class ShellFlow {
     // A block before a pipe or in the background runs in a subshell, so its assignments may end with it.
     if (before !== undefined && (operator === '|' || operator === '&'))
       for (const [name, values] of variables) if (before.get(name) !== values) variables.delete(name);
-    this.#missingName = operator === '||' ? nameAskedBy(words) : undefined;
+    this.#missing = operator === '||' ? assetAskedBy(words) : undefined;
     this.#isChained = operator === '&&' || operator === '||';
     this.#isAfterTest = (this.#isChained || operator === '|') && (this.#isAfterTest || mayBeCondition(words, operator));
   }
