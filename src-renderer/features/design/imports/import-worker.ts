@@ -1,5 +1,5 @@
 import { toErrorData } from '#domain/to-error-data.ts';
-import { importFiles, isDesignFile } from '#features/design/model/import/files.ts';
+import { importFiles, opensAsDesign } from '#features/design/model/import/files.ts';
 import type { ImportAnswer, ImportAsk } from './read-given.ts';
 
 /*
@@ -12,7 +12,7 @@ addEventListener('message', ({ data }: MessageEvent<ImportAsk>) => void answer(d
 async function answer({ ask, name, files, only, columns, isOpening }: ImportAsk): Promise<void> {
   const notify = (message: ImportAnswer): void => postMessage(message);
   try {
-    if (isOpening && isDesignFile(files, TextDecoder)) notify({ ask, is: 'design' });
+    if (isOpening && opensAsDesign(files, TextDecoder)) notify({ ask, is: 'design' });
     else notify({ ask, is: 'read', result: await importFiles(files, name, only, TextDecoder, columns) });
   } catch (error) {
     notify({ ask, is: 'failed', error: toErrorData(error, 'design') });

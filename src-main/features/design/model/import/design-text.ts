@@ -4,8 +4,8 @@ import { parseDesign } from '../text/parse.ts';
 import { fields, items, type Fields, type ImportFormat } from './imported-design.ts';
 import { assumed, assumedNanoseconds, leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
-import { assumedSizes, bareDurations, fieldNamed } from './written-config.ts';
-import { misfitOf } from './wrong-values.ts';
+import { assumedSizes, bareDurations, fieldNamed, readWritten } from './written-config.ts';
+import { misfitOf, unknownIn } from './wrong-values.ts';
 
 /** Matches the beginning of a design as Jetlab writes it, perhaps after comments. */
 const WRITTEN = /^(?:[ \t]*(?:#.*)?\r?\n)*(?:\{\s*)?"?version"?: *\d+,?\s+"?name"?:/;
@@ -94,38 +94,48 @@ function unknownPermissions({ roles }: Design, source: ImportSource): Remark[] {
   );
 }
 
-/**
- * Reports two things that are valid in a design but are probably mistakes: a duration without a unit, and a field name
- * from another tool. A file without a version may be in a project's own format, so for such a file it also reports how
- * the units of sizes were read.
- */
+/** Whether a text says that it is a design. Any other one may be in a project's own format. */
+export function isDeclaredDesign(source: ImportSource): boolean {
+  return isPlainlyDesign(source.text) || typeof fields(source.documents[0])['version'] === 'number';
+}
+
+/** Reports what is valid in the streams or consumers of a design, and in their environments, but is probably a mistake. */
 function configRemarks(kind: 'stream' | 'consumer', source: ImportSource): Remark[] {
-  const isOwn = isPlainlyDesign(source.text) || typeof fields(source.documents[0])['version'] === 'number';
+  const isDeclared = isDeclaredDesign(source);
   return items(fields(source.documents[0])[`${kind}s`])
     .map(fields)
-    .flatMap((config) => {
-      const name = [config['stream'], config['durable_name'] ?? config['name']].filter(Boolean).join('/');
-      // Do not report `filter_subject` as a misspelling of `filter_subjects`, because the server has both fields.
-      const misnamed = Object.keys(config).filter(
-        (key) => key !== 'filter_subject' && (fieldNamed(kind, key) ?? key) !== key,
+    .flatMap((own) => {
+      const name = [own['stream'], own['durable_name'] ?? own['name']].filter(Boolean).join('/');
+      return [own, ...Object.values(fields(own['environments'])).map(fields)].flatMap((config) =>
+        Object.keys(config).flatMap((key) => {
+          const line = source.lineOf(config, key);
+          const field = fieldNamed(kind, key) ?? key;
+          // The server has both `filter_subject` and `filter_subjects`.
+          if (field !== key && key !== 'filter_subject')
+            return leftOut(`${key} of ${name} has no effect. A design calls it ${field}.`, line);
+          const unknown = unknownIn(kind, key, config[key]).map((path) =>
+            assumed(`Jetlab does not know ${path} of ${name}, and a server may refuse it. The design keeps it.`, line),
+          );
+          if (bareDurations(kind, { [key]: config[key] }).length > 0)
+            return [...unknown, assumedNanoseconds(key, name, line)];
+          return [
+            ...unknown,
+            ...(isDeclared ? [] : doubtsOfAmount(kind, key, source.writtenOf(config, key) ?? '', line)),
+          ];
+        }),
       );
-      // Check only sizes that end in `B`, because a design does not accept a bare unit such as `G`.
-      const taken = Object.entries(config).filter(
-        ([key, value]) => !misnamed.includes(key) && /b$/i.test(String(value)),
-      );
-      return [
-        ...(isOwn ? [] : assumedSizes(kind, Object.fromEntries(taken), (key) => source.lineOf(config, key))),
-        ...bareDurations(kind, config)
-          .filter((key) => !misnamed.includes(key))
-          .map((key) => assumedNanoseconds(key, name, source.lineOf(config, key))),
-        ...misnamed.map((key) =>
-          leftOut(
-            `${key} of ${name} has no effect. A design calls it ${fieldNamed(kind, key)}.`,
-            source.lineOf(config, key),
-          ),
-        ),
-      ];
     });
+}
+
+/** Reports an amount that a project's own format may mean otherwise than a design does. */
+function doubtsOfAmount(kind: 'stream' | 'consumer', key: string, written: string, line: number | null): Remark[] {
+  if (!/^\d+\D/.test(written)) return [];
+  const { problems } = readWritten(kind, { [key]: written }, 'program');
+  return [
+    ...problems.map((problem) => assumed(`${problem}. Jetlab reads it by the rules of a design.`, line)),
+    // A design does not accept a bare unit such as `G`.
+    ...(/b$/i.test(written) ? assumedSizes(kind, { [key]: written }, () => line) : []),
+  ];
 }
 
 /**

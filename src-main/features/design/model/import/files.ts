@@ -3,8 +3,10 @@ import { fileText, savedText, type Decoder } from '#domain/text/file-text.ts';
 import { emptyDesign, type Design } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
 import { mergeDesign } from '../edit/merge.ts';
+import { accountOf, hasGaps } from './account.ts';
 import { archivedConsumers } from './backup-archive.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
+import { isDeclaredDesign } from './design-text.ts';
 import { catalogPage, faultOfPage, importCatalog, type CatalogPage } from './event-catalog.ts';
 import { FolderLinks } from './folder-links.ts';
 import { withMovedLines } from './format-lines.ts';
@@ -15,7 +17,7 @@ import { importDesign, isDesignText, type ImportResult } from './index.ts';
 import { mergeRemarks } from './merge-remarks.ts';
 import { binaryKind, tooLarge } from './other-kinds.ts';
 import { assumed, leftOut as leftOutRemark, type Remark } from './remark.ts';
-import type { Surroundings } from './source.ts';
+import { ImportSource, type Surroundings } from './source.ts';
 
 /** Matches a Terraform override file. Its resources change those of the same address in the other files. */
 const OVERRIDE = /(?:^|[/_])override\.tf(?:\.json)?$/;
@@ -69,6 +71,16 @@ export function isDesignFile([first, ...others]: readonly GivenFile[], Text: Dec
   if (first?.bytes == null || others.length > 0 || first.bytes[0] === 0x50 || binaryKind(first.bytes) !== null)
     return false;
   return isDesignText(savedText(first.path, first.bytes, Text).text);
+}
+
+/** Whether the files are a design that opens without the account of an import, because Jetlab need not guess at it. */
+export function opensAsDesign(files: readonly GivenFile[], Text: Decoder): boolean {
+  const [first] = files;
+  if (first?.bytes == null || !isDesignFile(files, Text)) return false;
+  const { text } = savedText(first.path, first.bytes, Text);
+  if (isDeclaredDesign(new ImportSource(text, ''))) return true;
+  const { imported } = importDesign(text, '');
+  return imported === null || !hasGaps(accountOf(imported));
 }
 
 async function importFile(

@@ -44,3 +44,10 @@ export function unitsInComments(source: ImportSource): Remark[] {
     return assumed(`Jetlab takes no unit from a comment, such as “${unit}” for ${number}.`, line);
   });
 }
+
+/** Reports each duration such as `6m` whose comment speaks of months. */
+export function monthsInComments(source: ImportSource): Remark[] {
+  return Array.from(source.text.matchAll(/\b(\d+m)["',]* +(?:#|\/\/).{0,80}?month/g), ({ 1: duration, index }) =>
+    assumed(`The comment speaks of months, but ${duration} means minutes.`, source.lineAt(index)),
+  );
+}

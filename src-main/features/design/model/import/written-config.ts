@@ -295,10 +295,14 @@ function isNanos({ name }: KnownField, value: number): boolean {
   return value === 0 || (name === 'max_age' ? value > 0 && value % 1e9 === 0 : value >= MIN_NANOS);
 }
 
-/** The fields of a configuration that are durations, and are written as a number without a unit. */
+/** The fields of a configuration that are or contain a duration written as a number without a unit. */
 export function bareDurations(kind: Kind, values: Record<string, unknown>): string[] {
-  const isDuration = (key: string): boolean => FIELDS[kind].get(plainName(key))?.unit === 'nanos';
-  return Object.keys(values).filter((key) => isDuration(key) && typeof values[key] === 'number' && values[key] > 0);
+  return Object.entries(values).flatMap(([key, value]) => {
+    const field = FIELDS[kind].get(plainName(key));
+    if (field === undefined || value === null) return [];
+    const durations = field.unit === 'nanos' ? [value] : innerDurations(field, value);
+    return durations.some((one) => typeof one === 'number' && one > 0) ? key : [];
+  });
 }
 
 /** Reports the sizes that `readWritten` takes from a configuration, and whose unit can be decimal or binary. */

@@ -36,7 +36,7 @@ export function withoutWrongValues(design: Design, lines: readonly ReadLine[]): 
 }
 
 /** The paths of the fields inside a field, such as `mirror.filterSubject`, that no server knows. */
-function unknownIn(owner: Owner, field: string, value: unknown, path = field): string[] {
+export function unknownIn(owner: Owner, field: string, value: unknown, path = field): string[] {
   if (UNITS[owner][field] !== 'object' && UNITS[owner][field] !== 'objects') return [];
   const part = partIn(field);
   const entries = [value].flat().flatMap((item) => Object.entries(fields(item)));

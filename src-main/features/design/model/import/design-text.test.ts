@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { opensAsDesign } from './files.ts';
+import { gapsOf } from './testing/read-import.ts';
+
+const stream = (field: string): string => `streams:\n- name: A\n  subjects: [a]\n  ${field}\n`;
+const opens = (text: string) => opensAsDesign([{ path: 'a.yaml', bytes: new TextEncoder().encode(text) }], TextDecoder);
+
+test.each([
+  ['max_msgs: 100.000', '100.000'],
+  ['max_bytes: 1.500 MB', '1.500 MB'],
+  ['max_bytes: 512 # MB', 'MB'],
+  ['max_age: 6m # 6 months', 'months'],
+  ['sources: [{ name: B, filterSubject: b }]', 'sources.filterSubject'],
+  ['consumer_limits: { inactive_threshold: 3600 }', 'consumer_limits'],
+])('%s is named, whether the file is read as a design or as that of a project', (field, words) => {
+  expect(gapsOf(stream(field))).toContain(words);
+  expect(gapsOf(`${stream(field)}  replicas: 3\n`)).toContain(words);
+  expect(opens(stream(field))).toBe(false);
+});
+
+test.each([
+  [stream('environments: { prod: { max_age: 604800000 } }'), 'max_age'],
+  ['consumers: [{ stream: A, durable_name: w, backoff: [1000, 5000] }]', 'backoff'],
+])('an inner duration without a unit is assumed: %j', (text, field) => {
+  expect(gapsOf(`version: 1\nname: x\nenvironments: [{ name: prod }]\n${text}`)).toContain(field);
+});
+
+test('a design without a doubt opens at once', () => {
+  expect(opens(stream('max_age: 7d'))).toBe(true);
+});
