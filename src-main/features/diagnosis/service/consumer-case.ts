@@ -122,6 +122,7 @@ async function caseOf(
     const isBehindPrefix = isOutsideOf(connection, account.endpoint.apiPrefix);
     const theirs = observed.pulls?.length === 0 && isBehindPrefix ? null : observed.pulls && [...observed.pulls];
     const [naks, { acks, inProgress }] = [[...observed.naks], observed];
+    const repeatsHeard = observed.repeats.size;
     const isUncounted = mayBeUncounted(second.detail, around.of);
     const [pulls, held, next, later, givenUpSeqs] = await Promise.all([
       theirs && namedPulls(options.target, theirs),
@@ -161,6 +162,7 @@ async function caseOf(
       ...(observed.areNaksDenied && { areNaksDenied: true }),
       acks,
       ...(inProgress > 0 && { inProgress }),
+      ...(repeatsHeard > 0 && { repeatsHeard }),
       limits: options.target.run.limits,
       serverVersion: connection.info?.version,
     };

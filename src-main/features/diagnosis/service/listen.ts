@@ -1,4 +1,4 @@
-import type { NatsConnection } from '@nats-io/transport-node';
+import type { Msg, NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
 import { apiSubjects } from '#domain/api-subjects.ts';
 import { MAX_HEARD } from '../model/clients.ts';
@@ -36,6 +36,8 @@ export interface Observed {
   acks: number | null;
   /** The number of observed in-progress acks. */
   inProgress: number;
+  /** The ack subjects of the repeated deliveries that clients have answered. Each delivery has its own. */
+  repeats: Set<string>;
   stop(): void;
 }
 
@@ -51,16 +53,17 @@ export function listen(connection: NatsConnection, stream: string, consumer: str
     naks: [],
     acks: withAcks ? 0 : null,
     inProgress: 0,
+    repeats: new Set(),
     stop: () => subscriptions.forEach((subscription) => subscription.unsubscribe()),
   };
-  const on = (subject: string, take: (text: string, reply: string) => void, refused: () => void) =>
+  const on = (subject: string, take: (text: string, message: Msg) => void, refused: () => void) =>
     connection.subscribe(subject, {
-      callback: (error, message) => (error ? refused() : take(message.string(), message.reply ?? '')),
+      callback: (error, message) => (error ? refused() : take(message.string(), message)),
     });
   const subscriptions = [
     on(
       apiSubjects.nextMessage(stream, consumer),
-      (text, reply) => {
+      (text, { reply = '' }) => {
         if (observed.pulls !== null && observed.pulls.length < MAX_HEARD)
           observed.pulls.push({ reply, at: performance.now(), body: requestOf(text) });
       },
@@ -79,7 +82,9 @@ export function listen(connection: NatsConnection, stream: string, consumer: str
       ? [
           on(
             `$JS.ACK.${stream}.${consumer}.>`,
-            (text) => {
+            (text, { subject }) => {
+              const deliveryCount = Number(subject.split('.')[4]);
+              if (deliveryCount > 1 && observed.repeats.size < MAX_HEARD) observed.repeats.add(subject);
               if (observed.acks !== null && (text === '' || text.startsWith('+ACK'))) observed.acks += 1;
               if (text.startsWith('+WPI')) observed.inProgress += 1;
             },

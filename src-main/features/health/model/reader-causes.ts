@@ -169,9 +169,12 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
         // The severity is only `info`, because a consumer that was deleted since may have read these messages.
         severity: 'info',
         cause: `At least ${formatCountOf(gone - deliveries, 'message')} of ${lower(who)} went without a delivery that its present consumers count.`,
-        evidence: toFigures({ Gone: gone, Deliveries: deliveries, Filters: formatFew(filters) }),
+        evidence: [
+          ...toFigures({ Gone: gone, Deliveries: deliveries, Filters: formatFew(filters) }),
+          ...limitsAtWork(context.flow, context.now).map((value) => ({ label: 'Limit', value })),
+        ],
         effect:
-          'It deletes at once a message that matches no filter, and the publisher gets an ack. The counters look the same after a purge, or if a consumer was deleted or reset.',
+          'It deletes at once a message that matches no filter, and the publisher gets an ack. The counters look the same after a limit or a purge has removed messages, or if a consumer was deleted or reset.',
         ways: [advice('Compare the subjects of the publishers with the filters: jetlab why publish, and the subject')],
       };
     },
@@ -229,6 +232,18 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
     'That consumer does not try them again by itself. Its diagnosis says what becomes of them.',
     (reader) => (givenUpBy(reader).least > 0 ? describeGivingUp(reader.name, givenUpBy(reader)) : null),
   ),
+  {
+    code: 'stream.filtered-readers',
+    isFor: ({ bucket, flow, now }) => bucket === null && limitsAtWork(flow, now).length > 0,
+    judge({ consumers }) {
+      const names = consumers.filter(({ tally }) => !tally.takesAll && tally.gone > 0).map(({ name }) => name);
+      if (names.length === 0) return null;
+      return notChecked(
+        `How many messages ${formatFew(names)} missed or got twice`,
+        'no server tells which of those that are gone matched a filter',
+      );
+    },
+  },
   {
     code: 'stream.maybe-given-up',
     judge({ consumers }) {

@@ -221,9 +221,10 @@ async function onStream(examiner: Examiner, asked: string): Promise<Verdict> {
     // If the bucket's delete markers were counted, drop the health checks' suggestion to compact the bucket, which is
     // only a guess. The diagnosis rule about markers suggests compacting if the count justifies it.
     const isKept = (remedy: Remedy): boolean => looked.keyCounts === null || remedy.action?.id !== COMPACT_ACTION;
+    const again = command('', 'why', name).command;
     const others = found
       .filter((item) => !isDuplicate(item))
-      .map((item) => ({ ...item, ways: item.ways.filter(isKept) }));
+      .map((item) => ({ ...item, ways: item.ways.filter((way) => isKept(way) && way.command !== again) }));
     // Drop a rule's finding only once the health check that replaces it (`REPLACED_BY`) has a finding, which takes some
     // seconds.
     const findings = causes.findings.filter(

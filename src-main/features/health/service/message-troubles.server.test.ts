@@ -72,3 +72,27 @@ test('a purge of messages in flight, which no advisory reports, is not checked',
     expect.objectContaining({ code: 'consumer.maybe-deleted-unacked', result: 'not-checked' }),
   );
 });
+
+test('the acks show repetitions that a filter and a limit hide in the counters', async () => {
+  const worker = await make('HIDDEN', { max_msgs: 5 }, { filter_subject: 'HIDDEN.b', ack_wait: 1e8 }, 1_000);
+  await worker.consume({ callback: (message) => void (message.redelivered && message.ack()) });
+  const publisher = setInterval(() => {
+    for (const token of 'baa') lab.connection.publish(`HIDDEN.${token}`);
+  }, 300);
+
+  const ask = () => lab.core.call('doctor.consumer', { stream: 'HIDDEN', consumer: 'w', watchMs: 2_000 });
+  const isShown = async () => warnings(await ask()).includes('consumer.repeats');
+  await until('they are shown', isShown).finally(() => clearInterval(publisher));
+
+  expect((await whyStream('HIDDEN')).checks.map(({ code }) => code)).toContain('stream.filtered-readers');
+});
+
+test('the answer about a stream shows the finished repetitions of a consumer with a filter', async () => {
+  const worker = await make('AGAIN', {}, { filter_subject: 'AGAIN.b' }, 10);
+  await lab.js.publish('AGAIN.b');
+
+  (await worker.next())?.nak();
+  await (await worker.next())?.ackAck();
+
+  expect(said(await whyStream('AGAIN'))).toContain('2 deliveries of w are at least 1 more');
+});

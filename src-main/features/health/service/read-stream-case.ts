@@ -211,8 +211,8 @@ async function firstNewSequences(
 }
 
 /**
- * Counts the stream's messages that match the filter, for each consumer that has a filter and reports a redelivery.
- * Without this count, its redeliveries cannot be computed from its sequences, which include other subjects.
+ * Counts the stream's messages that match the filter, first for the consumers that report redeliveries.
+ * Without this count, redeliveries cannot be computed from a consumer's sequences, which include other subjects.
  */
 async function matchingCounts(
   account: AccountSession,
@@ -220,7 +220,8 @@ async function matchingCounts(
   consumers: readonly ConsumerDetail[],
 ): Promise<Map<string, number | null | undefined>> {
   const counts = consumers
-    .filter(({ config, figures }) => figures.num_redelivered > 0 && filtersOf(config).length > 0)
+    .filter(({ config, figures }) => figures.delivered.consumer_seq > 1 && filtersOf(config).length > 0)
+    .toSorted((a, b) => b.figures.num_redelivered - a.figures.num_redelivered)
     .slice(0, MAX_CLOSER)
     .map(async (consumer) => [consumer.name, (await readAgain(account, sample, consumer)).everMatching] as const);
   return new Map(await Promise.all(counts));

@@ -23,6 +23,8 @@ export function describeOvertaking(who: string, reader: Reader, flow: StreamFlow
   const { first, second } = reader;
   const { name, retention = 'limits' } = flow.config;
   const { first_seq: oldest } = flow.second;
+  if (staysAtSubjectLimit(reader, flow))
+    return `${name} is removing messages of full subjects, and the backlog of ${who} stays at ${second.num_pending} although it delivers.`;
   const removed = oldest - flow.first.first_seq;
   if (removed <= 0 || first.num_pending === 0 || second.num_pending === 0 || limitsAtWork(flow, now).length === 0)
     return null;
@@ -37,11 +39,26 @@ export function describeOvertaking(who: string, reader: Reader, flow: StreamFlow
   return lead <= removed ? `${name} is removing its oldest messages, and ${who} is barely ahead of that.` : null;
 }
 
+/**
+ * Whether `max_msgs_per_subject` seems to cap a backlog. Older messages on other subjects then keep the stream's first
+ * sequence from moving.
+ */
+function staysAtSubjectLimit({ first, second }: Reader, flow: StreamFlow): boolean {
+  const { max_msgs_per_subject: each = -1, discard_new_per_subject: refuses, retention = 'limits' } = flow.config;
+  if (each <= 1 || refuses || retention !== 'limits') return false;
+  const removed = flow.second.last_seq - flow.first.last_seq - (flow.second.messages - flow.first.messages);
+  const deliveries = second.delivered.consumer_seq - first.delivered.consumer_seq;
+  const isSteady =
+    Math.abs(second.num_pending - first.num_pending) <= 1 && Math.max(first.num_pending, second.num_pending) >= each;
+  return isSteady && deliveries > 1 && removed > deliveries;
+}
+
 /** Whether the consumer's next message is among those that a limit removes next. */
 function isNextAtRisk({ nextAt }: Reader, { config, second }: StreamFlow, now: number): boolean {
-  const { retention = 'limits', discard, max_age: age = 0, max_msgs: most = -1 } = config;
+  const { retention = 'limits', discard, max_age: age = 0, max_msgs: most = -1, max_bytes: bytes = -1 } = config;
   const waitedMs = now - (nextAt ?? now);
-  const isFull = discard !== 'new' && most > 0 && second.messages >= most;
+  const lacksBytes = bytes > 0 && bytes - second.bytes < second.bytes / second.messages;
+  const isFull = discard !== 'new' && (lacksBytes || (most > 0 && second.messages >= most));
   if (retention === 'limits' || isFull) return waitedMs > NEARLY_EXPIRED * (now - (timeOf(second.first_ts) ?? now));
   // With another retention, acks remove the oldest messages too.
   return age > 0 && waitedMs > (NEARLY_EXPIRED * age) / 1e6;

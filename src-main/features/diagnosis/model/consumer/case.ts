@@ -149,6 +149,8 @@ export const ConsumerCase = z.object({
   acks: z.number().nullable().optional(),
   /** The number of in-progress acks between the two samples; missing if Jetlab heard none. */
   inProgress: z.number().optional(),
+  /** How many repeated deliveries the clients answered between the two samples; missing if Jetlab heard none. */
+  repeatsHeard: z.number().optional(),
   /** The titles of the lab's active faults that cut nodes or clients off; missing if there is none. */
   cutOffBy: z.array(z.string()).optional(),
   /** The limits that the user has set in the lab. */
@@ -367,11 +369,11 @@ export function tally(context: ConsumerCase): Tally {
 }
 
 /** A lower bound for the redeliveries that the server has reported before the second sample. */
-function repeatsSeen({ config, first, second, naks }: ConsumerCase): number {
+function repeatsSeen({ config, first, second, naks, repeatsHeard = 0 }: ConsumerCase): number {
   const wasReset = second.delivered.consumer_seq < first.delivered.consumer_seq;
   if (wasReset || config.ack_policy === 'none' || config.max_deliver === 1) return 0;
   const refusedAgain = new Set(naks.filter((nak) => nak.deliveries > 1).map((nak) => `${nak.seq} ${nak.deliveries}`));
-  return Math.max(first.num_redelivered, refusedAgain.size);
+  return Math.max(first.num_redelivered, refusedAgain.size, repeatsHeard);
 }
 
 /** Whether the counters show that messages were finished between the two samples. */

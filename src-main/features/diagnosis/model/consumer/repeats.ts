@@ -68,7 +68,7 @@ export const repeated: Rule<ConsumerCase> = {
   isAside: true,
   isFor: ({ second }) => second.delivered.consumer_seq > 0,
   judge(context) {
-    const { config, first, second, naks, held } = context;
+    const { config, first, second, naks, held, repeatsHeard = 0 } = context;
     const counted = tally(context);
     const deliveries = second.delivered.consumer_seq;
     const isRefusing = naks.length > 1 && config.max_deliver !== 1;
@@ -83,7 +83,7 @@ export const repeated: Rule<ConsumerCase> = {
     const isStuck = holdsFloor(counted, first, second);
     const floor = ` The ack floor stays at sequence ${second.ack_floor.stream_seq}, and the server counts ${messages(second.num_redelivered)} as redelivered.`;
     return {
-      severity: failing || isRefusing ? 'warning' : severityOfRepeats(counted, first, second),
+      severity: failing || isRefusing || repeatsHeard > 1 ? 'warning' : severityOfRepeats(counted, first, second),
       cause:
         counted.repeats === 0
           ? `Clients refused ${formatHeard(naks)} deliveries (nak) while Jetlab listened.`

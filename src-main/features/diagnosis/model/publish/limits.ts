@@ -140,7 +140,7 @@ export const full: Rule<TakenCase> = {
     const refused = isSubject
       ? 'Each publish on this subject'
       : refusal.text.includes('bytes')
-        ? `A publish that adds more than the ${formatBytes(Math.max(0, bytes - state.bytes))} that are left`
+        ? `A publish that needs more than the ${formatBytes(Math.max(0, bytes - state.bytes))} that are left`
         : 'A publish that adds a message';
     // Do not call the stream full if it still has room for smaller messages.
     const hasRoom = limit === ofBytes && others.length === 0 && state.bytes * 2 < bytes;

@@ -102,7 +102,7 @@ function predictAt(context: PublishCase): PublishOutcome {
   if (end !== null) return end;
   if (isByChance && (stream.config.max_msgs_per_subject ?? -1) > 0 && stream.config.discard === 'new')
     return unknown('the stream draws lots for the subject, and one of them may be full');
-  const deletes = goneFor(arrival) === null ? room.deletedBy(arrival) : null;
+  const deletes = goneFor(arrival) === 'no-interest' ? null : room.deletedBy(arrival);
   const [ttl, maxAge] = [ttlOf(arrival), (stream.config.max_age ?? 0) / 1e9];
   return {
     at: 'stored',
