@@ -3,7 +3,6 @@ import { fileText, savedText, type Decoder } from '#domain/text/file-text.ts';
 import { emptyDesign, type Design } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
 import { mergeDesign } from '../edit/merge.ts';
-import { accountOf, hasGaps } from './account.ts';
 import { archivedConsumers } from './backup-archive.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { isDeclaredDesign } from './design-text.ts';
@@ -80,7 +79,8 @@ export function opensAsDesign(files: readonly GivenFile[], Text: Decoder): boole
   const { text } = savedText(first.path, first.bytes, Text);
   if (isDeclaredDesign(new ImportSource(text, ''))) return true;
   const { imported } = importDesign(text, '');
-  return imported === null || !hasGaps(accountOf(imported));
+  // The editor itself shows the errors of a design.
+  return imported === null || imported.remarks.every(({ kind }) => kind !== 'assumed');
 }
 
 async function importFile(

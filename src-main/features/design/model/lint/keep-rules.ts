@@ -54,18 +54,24 @@ export function checkKeep(
 
 /** Reports a short `max_age` that is a whole number of hours if its nanoseconds are read as milliseconds. */
 export function checkAgeUnits(streams: readonly PlannedStream[]): RuleResult[] {
-  return streams.flatMap(({ name, max_age: age }): RuleResult[] => {
-    // A whole number of tenths of a second, such as 9s, was probably written with its unit.
-    if (typeof age !== 'number' || age <= 0 || age > 60e9 || age % 3_600_000 !== 0 || age % 1e8 === 0) return [];
-    const meant = nanosFromWire(age * 1e6);
-    const fix: Fix = {
-      title: `Keep ${name} for ${formatAge(meant)}`,
-      safe: false,
-      change: (design) => changeStream(design, name, () => ({ max_age: meant })),
-    };
-    const text = `${name} keeps a message for ${age / 1e9} s. As milliseconds, its max_age ${age} would be ${formatAge(meant)}.`;
-    return [{ rule: 'age-without-unit', target: { is: 'stream', stream: name }, text, fixes: [fix] }];
-  });
+  return streams.flatMap(({ name, max_age: age, environments = {} }) => [
+    ...checkAgeUnit(name, age, null),
+    ...Object.entries(environments).flatMap(([environment, own]) => checkAgeUnit(name, own['max_age'], environment)),
+  ]);
+}
+
+function checkAgeUnit(name: string, age: unknown, environment: string | null): RuleResult[] {
+  // A whole number of tenths of a second, such as 9s, was probably written with its unit.
+  if (typeof age !== 'number' || age <= 0 || age > 60e9 || age % 3_600_000 !== 0 || age % 1e8 === 0) return [];
+  const meant = nanosFromWire(age * 1e6);
+  const fix: Fix = {
+    title: `Keep ${name} for ${formatAge(meant)}`,
+    safe: false,
+    change: (design) => changeStream(design, name, () => ({ max_age: meant })),
+  };
+  const [place, fixes] = environment === null ? ['', [fix]] : [` in ${environment}`, []];
+  const text = `${name} keeps a message for ${age / 1e9} s${place}. As milliseconds, its max_age ${age} would be ${formatAge(meant)}.`;
+  return [{ rule: 'age-without-unit', target: { is: 'stream', stream: name }, text, fixes }];
 }
 
 /** Returns a fix that asks `adviseDesign` to propose streams, and accepts its first proposal. */
