@@ -36,11 +36,14 @@ export const streamReplicas: Check = {
     );
     if (worst === undefined)
       return copies.length < (group?.replicas ?? 0) ? unreported(view, 'its replica') : passes(evidence);
+    const isEmpty = ahead.every(({ detail }) => detail.state.messages === 0);
     const behind = highest - worst.detail.state.last_seq;
     return {
       cause: `${name} is ${formatPercent((100 * behind) / highest)} behind on ${late.map(({ node }) => node).join(', ')}.`,
       evidence,
-      effect: 'Reads from this replica miss the newest messages.',
+      effect: isEmpty
+        ? 'The replica that is ahead stores no message now, so this one lacks only sequences.'
+        : 'Reads from this replica can miss the newest messages.',
       ways: ['Wait if its server has just started', 'Check the disk and the network of this server'],
     };
   }),
