@@ -123,11 +123,14 @@ function withChecks<T>(
  * loses the remedy that only asks for this diagnosis again.
  */
 function asPartOf({ about, next, at }: Verdict, finding: Finding): Finding {
-  const again = command('', 'why', about).command;
   return {
     ...(next ? withForecast(finding, next, at) : finding),
-    ways: finding.ways.filter((remedy) => remedy.command !== again),
+    ways: finding.ways.filter((remedy) => !asksAbout(remedy, about)),
   };
+}
+
+function asksAbout(remedy: Remedy, name: string): boolean {
+  return remedy.command !== null && remedy.command === command('', 'why', name).command;
 }
 
 function verdict(
@@ -221,10 +224,9 @@ async function onStream(examiner: Examiner, asked: string): Promise<Verdict> {
     // If the bucket's delete markers were counted, drop the health checks' suggestion to compact the bucket, which is
     // only a guess. The diagnosis rule about markers suggests compacting if the count justifies it.
     const isKept = (remedy: Remedy): boolean => looked.keyCounts === null || remedy.action?.id !== COMPACT_ACTION;
-    const again = command('', 'why', name).command;
     const others = found
       .filter((item) => !isDuplicate(item))
-      .map((item) => ({ ...item, ways: item.ways.filter((way) => isKept(way) && way.command !== again) }));
+      .map((item) => ({ ...item, ways: item.ways.filter((way) => isKept(way) && !asksAbout(way, name)) }));
     // Drop a rule's finding only once the health check that replaces it (`REPLACED_BY`) has a finding, which takes some
     // seconds.
     const findings = causes.findings.filter(
