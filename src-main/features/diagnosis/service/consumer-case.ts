@@ -1,10 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isJetlabError } from '#domain/errors.ts';
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
-import { natsError } from '#domain/nats-errors.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
-import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { requireAssetName } from '#features/stream/service/require-up.ts';
 import { hasChanged, withOriginStart } from '../model/balance/stream-balance.ts';
 import { isCopyBehind, type ConsumerCase } from '../model/consumer/case.ts';
@@ -15,14 +13,16 @@ import type { SilentCase } from '../model/silence.ts';
 import { factsDelayMs, SETTLE_MS, WATCH_MS } from '../model/watch-time.ts';
 import { namedPulls } from './clients.ts';
 import { heldMessages, storedGivenUp } from './consumer-record.ts';
+import { hasStartedOver, sampleConsumer, type Key, type Sample } from './consumer-sample.ts';
 import { readSurroundings } from './consumer-surroundings.ts';
 import { isOutsideOf, listen, type Observed } from './listen.ts';
 import { nextOf, oldestOf } from './matching-messages.ts';
 import { notRunning } from './not-running.ts';
-import { ALL_MS, isCutOff, optional, replicasOf, SAMPLE_MS } from './servers.ts';
+import { ALL_MS, optional, replicasOf } from './servers.ts';
 import { notRunningCase, silentCase } from './silent-case.ts';
 import type { Sources } from './sources.ts';
 import { flowOf, readAgain, sampleStream } from './stream-flow.ts';
+import { watchFiltered } from './watch-filtered.ts';
 
 /**
  * The longest time after the first sample that the diagnosis waits for the next pull request of a recently active
@@ -30,18 +30,6 @@ import { flowOf, readAgain, sampleStream } from './stream-flow.ts';
  */
 const LONGER_MS = 1_700;
 const RECENT_MS = 60_000;
-
-interface Key {
-  stream: string;
-  consumer: string;
-}
-
-interface Sample {
-  detail: ConsumerDetail;
-  /** The answer as the server sent it. */
-  info: Record<string, unknown>;
-  at: number;
-}
 
 /**
  * Samples a consumer twice, and reads its stream and its clients in between.
@@ -74,9 +62,9 @@ export async function consumerCase(
 }
 
 async function countersCase(options: Sources, key: Key, watchMs: number, deniedRequest: string): Promise<CountersCase> {
-  const first = await takeSample(options, key, ALL_MS);
+  const first = await sampleConsumer(options, key, ALL_MS);
   await delay(watchMs);
-  const second = await takeSample(options, key);
+  const second = await sampleConsumer(options, key);
   const { description: _, metadata: __, ...config } = second.detail.config;
   return {
     kind: 'counters',
@@ -97,15 +85,17 @@ async function caseOf(
   isRetry = false,
 ): Promise<ConsumerCase | SilentCase> {
   const { account } = options.target.run;
-  const first = await takeSample(options, key, ALL_MS);
+  const first = await sampleConsumer(options, key, ALL_MS);
   if ((await notRunning(account, [first.detail])).length > 0) return notRunningCase(key);
   const connection = account.pick('requests for messages');
   const observed = listen(connection, key.stream, key.consumer, options.isOwn);
   const ending = new AbortController();
   try {
-    const readFacts = async () => readSurroundings(options, (await takeSample(options, key)).detail);
-    const [atStart, early] = await Promise.all([
-      sampleStream(account, key.stream),
+    const readFacts = async () => readSurroundings(options, (await sampleConsumer(options, key)).detail);
+    const starting = sampleStream(account, key.stream);
+    const [atStart, watched, early] = await Promise.all([
+      starting,
+      starting.then(({ detail }) => watchFiltered(options, detail, first.detail, watchMs)),
       delay(factsDelayMs(watchMs), undefined, { signal: ending.signal }).then(readFacts),
       waitFor(first, observed, watchMs),
     ]);
@@ -114,8 +104,7 @@ async function caseOf(
       !hasChanged(flowOf(atStart, early.stream)) &&
       hasChanged(flowOf(early.stream, await sampleStream(account, key.stream)));
     const [{ stream, origins, ...around }] = isStale ? await Promise.all([readFacts(), delay(SETTLE_MS)]) : [early];
-    const second = await takeSample(options, key);
-    // The counters of a consumer that was reset or created again cannot be compared with the earlier ones.
+    const second = await sampleConsumer(options, key);
     if (!isRetry && hasStartedOver(first.detail, second.detail))
       return await caseOf(options, key, Math.min(watchMs, WATCH_MS), true);
     const { figures, config, cluster } = second.detail;
@@ -163,6 +152,7 @@ async function caseOf(
       acks,
       ...(inProgress > 0 && { inProgress }),
       ...(repeatsHeard > 0 && { repeatsHeard }),
+      ...(watched && { watched }),
       limits: options.target.run.limits,
       serverVersion: connection.info?.version,
     };
@@ -170,22 +160,6 @@ async function caseOf(
     observed.stop();
     ending.abort();
   }
-}
-
-function hasStartedOver(before: ConsumerDetail, after: ConsumerDetail): boolean {
-  const wentBack = (of: 'delivered' | 'ack_floor'): boolean =>
-    after.figures[of].consumer_seq < before.figures[of].consumer_seq ||
-    after.figures[of].stream_seq < before.figures[of].stream_seq;
-  return after.created !== before.created || wentBack('delivered') || wentBack('ack_floor');
-}
-
-async function takeSample({ target }: Sources, { stream, consumer }: Key, timeoutMs = SAMPLE_MS): Promise<Sample> {
-  const context = { request: `the state of ${consumer}`, stream, consumer, timeoutMs };
-  const info = await target.run.account.api.consumerInfo(stream, consumer, context);
-  const detail = consumerDetail(info);
-  if (isCutOff(target, consumerGroupId(stream, consumer), detail.cluster.leader))
-    throw natsError('no-leader', { asset: `${stream}/${consumer}` });
-  return { detail, info, at: performance.now() };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { notChecked, toFigures, type Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
+import { describeLost, LOST_EFFECT } from '#features/diagnosis/model/balance/filter-count.ts';
 import { describeOvertaking, OVERTAKEN_EFFECT } from '#features/diagnosis/model/balance/overtaken.ts';
 import {
   countSequences,
@@ -15,7 +16,7 @@ import {
   MOVED_BACK_EFFECT,
   unreadCaveat,
 } from '#features/diagnosis/model/balance/tally.ts';
-import { severityOfUnread } from '#features/diagnosis/model/consumer/losses.ts';
+import { replacesValues, severityOfUnread } from '#features/diagnosis/model/consumer/losses.ts';
 import { severityOfRepeats } from '#features/diagnosis/model/consumer/repeats.ts';
 import { skippedMeanwhile } from '#features/diagnosis/model/consumer/unread.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
@@ -101,8 +102,10 @@ function unread(code: string, severity: Finding['severity']): Rule<StreamCase> {
 
 /** Creates a rule that reports, at the given severity, the consumers that have delivered messages again. */
 function repeating(code: string, severity: Finding['severity']): Rule<StreamCase> {
-  const describe = ({ name, tally, earlier, figures, config }: StreamReader): string | null =>
-    tally.repeats > 0 && givenUp(config, figures).least === 0 && severityOfRepeats(tally, earlier, figures) === severity
+  const describe = ({ name, tally, earlier, figures, config, watched }: StreamReader): string | null =>
+    tally.repeats > 0 &&
+    givenUp(config, figures).least === 0 &&
+    severityOfRepeats(tally, earlier, figures, watched) === severity
       ? describeRepeats(tally, figures.delivered.consumer_seq, name)
       : null;
   return ofReaders(code, 'The diagnosis of the consumer shows whether that goes on.', describe, severity);
@@ -138,9 +141,13 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   ),
   unread('stream.unread', 'warning'),
   unread('stream.unread-earlier', 'info'),
-  ofReaders('stream.overtaken', OVERTAKEN_EFFECT, ({ name, tally, created, earlier, figures, nextAt }, context) => {
+  ofReaders('stream.unread-now', LOST_EFFECT, ({ name, tally, watched }, { flow }) =>
+    watched?.lost && !tally.takesAll && !replacesValues(flow) ? describeLost(name, watched.lost) : null,
+  ),
+  ofReaders('stream.overtaken', OVERTAKEN_EFFECT, (reader, context) => {
+    const { name, tally, created, earlier, figures, nextAt, watched } = reader;
     const { flow, now } = context;
-    if (tally.takesAll || !earlier) return null;
+    if (tally.takesAll || !earlier || watched?.lost) return null;
     const isLoss = severityOfUnread({ ...tally, lost: 1 }, { ...context, consumer: name, created }) === 'warning';
     return isLoss ? describeOvertaking(name, { first: earlier, second: figures, nextAt }, flow, now) : null;
   }),

@@ -12,7 +12,8 @@ export const MAX_ASKED = 3;
 export const MAX_ROWS = 5;
 
 /** How many messages a consumer has not finished. */
-export const owed = ({ figures }: StreamReader): number => figures.num_pending + figures.num_ack_pending;
+export const owed = ({ figures }: Pick<StreamReader, 'figures'>): number =>
+  figures.num_pending + figures.num_ack_pending;
 
 /** How many messages a consumer has given up after `max_deliver`. */
 export const givenUpBy = ({ config, figures, advisories }: StreamReader) => givenUp(config, figures, advisories);

@@ -1,5 +1,6 @@
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import type { Background } from '#features/diagnosis/model/background.ts';
+import type { FilterCount } from '#features/diagnosis/model/balance/filter-count.ts';
 import type { StreamFlow } from '#features/diagnosis/model/balance/stream-balance.ts';
 import type { Tally } from '#features/diagnosis/model/balance/tally.ts';
 import type { Listener } from '#features/diagnosis/model/clients.ts';
@@ -18,8 +19,10 @@ export interface StreamReader extends Pick<ConsumerDetail, 'name' | 'config' | '
   /** The consumer's counters at the time of the stream's first sample; `null` if the consumer did not answer then. */
   earlier: ConsumerDetail['figures'] | null;
   tally: Tally;
-  /** The clients that were seen to subscribe to its deliver subject. */
-  listeners?: readonly Listener[];
+  /** The clients that were seen to subscribe to its deliver subject; `null` if Jetlab cannot see them. */
+  listeners?: readonly Listener[] | null;
+  /** Counted only for a few consumers with a filter. */
+  watched?: FilterCount | undefined;
   /** When the next undelivered message was stored. Read only if the consumer delivered nothing, or its backlog grew. */
   nextAt?: number | null;
   /** How many advisories about `max_deliver` Jetlab has seen since the consumer's last known reset. */

@@ -35,6 +35,7 @@ import {
   sampleStream,
   type StreamSample,
 } from '#features/diagnosis/service/stream-flow.ts';
+import { watchFiltered } from '#features/diagnosis/service/watch-filtered.ts';
 import { countKeysOfStream } from '#features/kv/service/count-keys.ts';
 import { listSchedules } from '#features/message/service/read-schedules.ts';
 import { countUnusedChunks } from '#features/object/service/leftovers.ts';
@@ -42,6 +43,7 @@ import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { readStream, subjectCounts } from '#features/stream/service/read-stream.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
+import { owed } from '../model/reader-rule.ts';
 import type { StreamCase } from '../model/stream-case.ts';
 import { findReusedIds } from './reused-ids.ts';
 
@@ -51,6 +53,8 @@ const MAX_SUBJECTS = 100_000;
  * matching messages.
  */
 const MAX_CLOSER = 10;
+/** The maximum number of consumers with a filter that are sampled throughout the watch. */
+const MAX_WATCHED = 5;
 
 /** Takes two samples of a stream and its consumers, and then reads its `Background`. */
 export async function readStreamCase(
@@ -63,8 +67,9 @@ export async function readStreamCase(
   const first = await sample();
   const { config } = first.detail;
   const serverVersion = run.account.pick('the version of the server').info?.version;
-  const firstReading = readConsumers(run.account, name);
-  const sampling = Promise.all([firstReading, delay(watchMs)]).then(sample);
+  const firstReading = readConsumers(run.account, name).then((all) => all?.flatMap(({ detail }) => detail ?? []) ?? []);
+  const watching = firstReading.then((all) => filterCounts(sources, first, all, watchMs));
+  const sampling = Promise.all([watching, delay(watchMs)]).then(sample);
   const denial: { deniedConsumers?: string } = {};
   const reading = sampling.then(() =>
     readConsumers(run.account, name, (subject) => (denial.deniedConsumers = subject)),
@@ -83,7 +88,7 @@ export async function readStreamCase(
       }),
   ]);
   const details = (listed ?? []).flatMap(({ detail }) => detail ?? []);
-  const earlier = ((await firstReading) ?? []).flatMap(({ detail }) => detail ?? []);
+  const [earlier, watched] = await Promise.all([firstReading, watching]);
   const flow = withOriginStart(flowOf(first, second), origins);
   const deliverSubjects = details.flatMap((consumer) => consumer.config.deliver_subject ?? []);
   const [listeners, entries, nextAt, firstNew, everMatching, storage, copies, reusedIds, orphans] = await Promise.all([
@@ -129,8 +134,10 @@ export async function readStreamCase(
         everMatching: everMatching.get(consumer) ?? null,
         wasEmptied: wasEmptiedSince({ flow, background: seen }, timeOf(created)),
         serverVersion,
+        repeatsSeen: watched.get(consumer)?.repeats,
       }),
-      listeners: (listeners ?? []).filter(({ subject }) => subject === own.deliver_subject),
+      watched: watched.get(consumer),
+      listeners: listeners?.filter(({ subject }) => subject === own.deliver_subject) ?? null,
       nextAt: nextAt.get(consumer) ?? null,
       advisories: wasReset(consumer) ? 0 : sources.target.watch.givenUp.of(consumerGroupId(name, consumer), created),
     })),
@@ -153,6 +160,22 @@ export async function readStreamCase(
     schedules,
     now: Date.now(),
   };
+}
+
+/** Watches the consumers with a filter that have the most unfinished messages, until `watchMs` after the sample. */
+async function filterCounts(
+  sources: Pick<Sources, 'target'>,
+  { detail, at }: StreamSample,
+  consumers: readonly ConsumerDetail[],
+  watchMs: number,
+) {
+  const leftMs = Math.max(0, at + watchMs - performance.now());
+  const counts = consumers
+    .filter(({ config }) => filtersOf(config).length > 0)
+    .toSorted((a, b) => owed(b) - owed(a))
+    .slice(0, MAX_WATCHED)
+    .map(async (consumer) => [consumer.name, await watchFiltered(sources, detail, consumer, leftMs)] as const);
+  return new Map(await Promise.all(counts));
 }
 
 /** Counts the keys of a key-value bucket, or the objects and chunks of an object store. */

@@ -82,7 +82,9 @@ function waiting({ first, second, next, now, apartMs }: ConsumerCase): string {
 
 function unread(context: ConsumerCase, counted: Tally): string {
   const found = unreadOf(context);
-  if ('unknown' in found) return `unknown: ${found.unknown}`;
+  const lost = context.watched?.lost ?? 0;
+  if ('unknown' in found)
+    return `${lost > 0 ? `at least ${formatCount(lost)} while Jetlab watched; before that ` : ''}unknown: ${found.unknown}`;
   if (found.least === 0)
     return context.lost?.length ? 'unknown: the counters lack what a change of the consumer deleted' : NONE_SHOWN;
   return `at least ${formatCount(found.least)}${unreadCaveat(counted, context.of.mirror !== null)}`;

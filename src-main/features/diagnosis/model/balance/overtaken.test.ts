@@ -29,15 +29,3 @@ test.each([
 
   expect(describeOvertaking('c', { first, second, nextAt: NOW - seconds * 1_000 }, flow, NOW)).toBe(sentence);
 });
-
-test('a limit for each subject is seen although the oldest message stays', () => {
-  const config = { ...flow.config, max_msgs_per_subject: 50 };
-  const capped = { ...flow, config, second: { ...flow.second, first_seq: flow.first.first_seq } };
-  const withPending = (num_pending: number) => {
-    const first = { ...figures, num_pending };
-    return describeOvertaking('c', { first, second: { ...first, delivered: at(15, 270) }, nextAt: NOW }, capped, NOW);
-  };
-
-  expect(withPending(50)).toContain('the backlog of c stays at 50');
-  expect(withPending(10)).toBeNull();
-});

@@ -17,14 +17,12 @@ interface Reader {
 
 /**
  * Says that a limit is removing messages before a consumer gets them, or nearly so; otherwise `null`. With a filter
- * that is all that the counters show of a loss, because no server keeps the subjects of removed messages.
+ * that is all that two samples show of a loss, because no server keeps the subjects of removed messages.
  */
 export function describeOvertaking(who: string, reader: Reader, flow: StreamFlow, now: number): string | null {
   const { first, second } = reader;
   const { name, retention = 'limits' } = flow.config;
   const { first_seq: oldest } = flow.second;
-  if (staysAtSubjectLimit(reader, flow))
-    return `${name} is removing messages of full subjects, and the backlog of ${who} stays at ${second.num_pending} although it delivers.`;
   const removed = oldest - flow.first.first_seq;
   if (removed <= 0 || first.num_pending === 0 || second.num_pending === 0 || limitsAtWork(flow, now).length === 0)
     return null;
@@ -37,20 +35,6 @@ export function describeOvertaking(who: string, reader: Reader, flow: StreamFlow
   if (lead < 0) return `${name} is removing messages that ${who} has not reached.`;
   // Each delivery puts an overtaken consumer just ahead of the limit again.
   return lead <= removed ? `${name} is removing its oldest messages, and ${who} is barely ahead of that.` : null;
-}
-
-/**
- * Whether `max_msgs_per_subject` seems to cap a backlog. Older messages on other subjects then keep the stream's first
- * sequence from moving.
- */
-function staysAtSubjectLimit({ first, second }: Reader, flow: StreamFlow): boolean {
-  const { max_msgs_per_subject: each = -1, discard_new_per_subject: refuses, retention = 'limits' } = flow.config;
-  if (each <= 1 || refuses || retention !== 'limits') return false;
-  const removed = flow.second.last_seq - flow.first.last_seq - (flow.second.messages - flow.first.messages);
-  const deliveries = second.delivered.consumer_seq - first.delivered.consumer_seq;
-  const isSteady =
-    Math.abs(second.num_pending - first.num_pending) <= 1 && Math.max(first.num_pending, second.num_pending) >= each;
-  return isSteady && deliveries > 1 && removed > deliveries;
 }
 
 /** Whether the consumer's next message is among those that a limit removes next. */

@@ -39,6 +39,8 @@ export interface TallyInput {
   wasEmptied: boolean;
   /** The version of the server, if it is known. */
   serverVersion: string | null | undefined;
+  /** Redeliveries that were seen before `figures` was read. They may all be acked by then. */
+  repeatsSeen?: number | undefined;
 }
 
 /**
@@ -88,6 +90,7 @@ export function tallyOf(input: TallyInput): Tally {
   const wasMovedBack = wasEmptied || isMovedBack(figures);
   const neverRepeats = config.ack_policy === 'none';
   const aboveFloor = repeatsAboveFloor(config, figures);
+  const seen = neverRepeats || config.max_deliver === 1 ? 0 : Math.min(input.repeatsSeen ?? 0, deliveries);
   const beyond = (distinct: number): number =>
     Math.max(0, aboveFloor, wasMovedBack || neverRepeats ? 0 : deliveries - Math.max(distinct, 1));
   const repeats = beyond(mostDistinct);
@@ -97,9 +100,9 @@ export function tallyOf(input: TallyInput): Tally {
     isByPresentSubjects: filters.length > 0 && !covers('>'),
     isStartUnknown: start === null,
     gone,
-    repeats,
-    repeatsWithAnyFilter: beyond(mostPassed),
-    reportedRepeats,
+    repeats: Math.max(repeats, seen),
+    repeatsWithAnyFilter: Math.max(beyond(mostPassed), seen),
+    reportedRepeats: Math.max(reportedRepeats, seen),
   };
   if (!takesAll || stream.skipsSequences) return { ...counted, unread: 0, lost: 0 };
 

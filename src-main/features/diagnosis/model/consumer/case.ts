@@ -12,6 +12,7 @@ import { PendingSchedule } from '#features/message/model/pending-schedule.ts';
 import { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { StreamCopy } from '#features/stream/model/stream.ts';
 import { Background, type RecentChange } from '../background.ts';
+import { FilterCount } from '../balance/filter-count.ts';
 import { beganAt, skipsSequences, startOfFlow, StreamFlow } from '../balance/stream-balance.ts';
 import { tallyOf, type Tally } from '../balance/tally.ts';
 import { Cut, Denial, Listener, Pull } from '../clients.ts';
@@ -151,6 +152,8 @@ export const ConsumerCase = z.object({
   inProgress: z.number().optional(),
   /** How many repeated deliveries the clients answered between the two samples; missing if Jetlab heard none. */
   repeatsHeard: z.number().optional(),
+  /** Counted only for a consumer with a filter. */
+  watched: FilterCount.optional(),
   /** The titles of the lab's active faults that cut nodes or clients off; missing if there is none. */
   cutOffBy: z.array(z.string()).optional(),
   /** The limits that the user has set in the lab. */
@@ -240,7 +243,7 @@ export const subscribers = ({ listeners, config }: ConsumerCase): Listener[] =>
  * Whether the consumer's replay policy or rate limit can delay a message. The server counts a delayed message as
  * neither pending nor delivered.
  */
-export const isPaced = ({ config }: ConsumerCase): boolean =>
+export const isPaced = ({ config }: Pick<ConsumerCase, 'config'>): boolean =>
   config.replay_policy === 'original' || (config.rate_limit_bps ?? 0) > 0;
 
 export const deliversAll = ({ config }: ConsumerCase): boolean => (config.deliver_policy ?? 'all') === 'all';
@@ -342,7 +345,7 @@ export const filters = ({ config }: ConsumerCase): string[] => filtersOf(config)
 export function tally(context: ConsumerCase): Tally {
   const { config, second: figures, of, flow, firstNewSeq, everMatching } = context;
   const isOpen = of.isOpen ?? (of.mirror !== null || of.sources.length > 0);
-  const counted = tallyOf({
+  return tallyOf({
     config,
     figures,
     stream: {
@@ -357,23 +360,16 @@ export function tally(context: ConsumerCase): Tally {
     everMatching: everMatching ?? null,
     wasEmptied: wasEmptiedSince(context, context.created),
     serverVersion: context.serverVersion,
+    repeatsSeen: repeatsSeen(context),
   });
-  // Also count the redeliveries seen earlier, because all of them may already be acked in the second sample.
-  const seen = Math.min(repeatsSeen(context), figures.delivered.consumer_seq);
-  return {
-    ...counted,
-    repeats: Math.max(counted.repeats, seen),
-    repeatsWithAnyFilter: Math.max(counted.repeatsWithAnyFilter, seen),
-    reportedRepeats: Math.max(counted.reportedRepeats, seen),
-  };
 }
 
 /** A lower bound for the redeliveries that the server has reported before the second sample. */
-function repeatsSeen({ config, first, second, naks, repeatsHeard = 0 }: ConsumerCase): number {
+function repeatsSeen({ first, second, naks, repeatsHeard = 0, watched }: ConsumerCase): number {
   const wasReset = second.delivered.consumer_seq < first.delivered.consumer_seq;
-  if (wasReset || config.ack_policy === 'none' || config.max_deliver === 1) return 0;
+  if (wasReset) return 0;
   const refusedAgain = new Set(naks.filter((nak) => nak.deliveries > 1).map((nak) => `${nak.seq} ${nak.deliveries}`));
-  return Math.max(first.num_redelivered, refusedAgain.size, repeatsHeard);
+  return Math.max(first.num_redelivered, refusedAgain.size, repeatsHeard, watched?.repeats ?? 0);
 }
 
 /** Whether the counters show that messages were finished between the two samples. */

@@ -39,7 +39,7 @@ export function repeatsMeanwhile(context: ConsumerCase): Figure {
   // a redelivery from before the first sample.
   const earlier = Math.min(first.num_redelivered, first.num_ack_pending);
   const refused = naks.filter((nak) => nak.deliveries > 1).length - earlier;
-  const least = Math.max(counted, Math.min(deliveries, refused));
+  const least = Math.max(counted, Math.min(deliveries, refused), context.watched?.repeats ?? 0);
   const mayBeHidden = deliveries > 0 && !tally(context).takesAll;
   return {
     label: `Repeated in ${formatLength(apartMs)}`,

@@ -3,6 +3,7 @@ import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { hasWholeHistory, rolledUp, type Background } from '../background.ts';
+import { describeLost, LOST_EFFECT } from '../balance/filter-count.ts';
 import { describeOvertaking, OVERTAKEN_EFFECT } from '../balance/overtaken.ts';
 import { limitsAtWork, skipsSequences, type StreamFlow } from '../balance/stream-balance.ts';
 import { unreadCaveat, type Tally } from '../balance/tally.ts';
@@ -40,16 +41,20 @@ export function severityOfUnread(
 ): Finding['severity'] {
   if (lost === 0) return 'info';
   if (flow === undefined) return 'warning';
-  // Report only `info` for a bucket, or a stream that keeps one message per subject: they are meant to replace old
-  // values.
-  const { name, max_msgs_per_subject: each, discard, retention = 'limits' } = flow.config;
-  if (isBucketStream(name) || (each === 1 && discard !== 'new' && retention !== 'workqueue')) return 'info';
+  if (replacesValues(flow)) return 'info';
+  const { retention = 'limits' } = flow.config;
   const changes = (background?.changes ?? []).filter(({ at }) => at > (created ?? Infinity));
   if (changes.some((change) => change.kind === 'reset' && (change.consumer ?? consumer) === consumer)) return 'info';
   // For a work queue or an interest stream, warn only if something other than acks may have removed messages. After a
   // reset that Jetlab did not see, the messages that acks have removed count as unread.
   const hasOtherRemover = limitsAtWork(flow, now).length > 0 || changes.some(({ kind }) => kind === 'removal');
   return retention === 'limits' || hasOtherRemover ? 'warning' : 'info';
+}
+
+/** Whether a stream is meant to replace old values: a bucket, or one that keeps one message for each subject. */
+export function replacesValues({ config }: StreamFlow): boolean {
+  const { name, max_msgs_per_subject: each, discard, retention } = config;
+  return isBucketStream(name) || (each === 1 && discard !== 'new' && retention !== 'workqueue');
 }
 
 interface UnreadContext {
@@ -96,6 +101,8 @@ export const rolledUpForIt: Rule<ConsumerCase> = {
   isFor: ({ background, created }) => (background?.newest?.rollup?.at ?? 0) > (created ?? 0),
 };
 
+const raiseLimit = (stream: string) => action('stream.edit', { stream }, advice('Raise the limit, or read sooner'));
+
 const WHETHER_MISSED = 'Whether messages were gone before it got them';
 
 /** Finds messages that the stream removed before they were delivered. */
@@ -119,7 +126,11 @@ export const missed: Rule<ConsumerCase> = {
       const hint =
         of.retention === 'limits' ? '' : `. The diagnosis of ${stream} compares their number with the deliveries`;
       const by = limits.length === 0 ? '' : `, and ${limits.join(' or ')} removes them read or not`;
-      return overtakenByLimit(context) ?? notChecked(WHETHER_MISSED, `${unread.unknown}${by}${hint}`);
+      return (
+        lostWhileWatched(context) ??
+        overtakenByLimit(context) ??
+        notChecked(WHETHER_MISSED, `${unread.unknown}${by}${hint}`)
+      );
     }
     const { least, meanwhile: skipped } = unread;
     if (least === 0) return null;
@@ -130,13 +141,24 @@ export const missed: Rule<ConsumerCase> = {
       cause: `At least ${messages(least)} of ${stream} went without a delivery to this consumer${meanwhile}${unreadCaveat(counted, of.mirror !== null)}.`,
       evidence: limits.map((value) => ({ label: 'Limit', value })),
       effect: `The stream does not have them now.${of.retention === 'limits' || severity !== 'info' ? '' : ' It deletes a message at its ack, so work from before a reset, or of an earlier consumer, counts here too.'}${of.retention === 'interest' && severity === 'info' ? ' So does a message that came while no consumer wanted it.' : ''}`,
-      ways:
-        severity === 'info' || limits.length === 0
-          ? []
-          : [action('stream.edit', { stream }, advice('Raise the limit, or read sooner'))],
+      ways: severity === 'info' || limits.length === 0 ? [] : [raiseLimit(stream)],
     };
   },
 };
+
+/** Reports the losses that Jetlab has counted for a consumer with a filter. */
+function lostWhileWatched({ stream, flow, watched, now }: ConsumerCase): Omit<Finding, 'code'> | null {
+  if (!flow || !watched?.lost) return null;
+  const limits = [...limitsAtWork(flow, now), ...(flow.config.allow_msg_ttl ? ['the Nats-TTL of a message'] : [])];
+  const isMeant = replacesValues(flow);
+  return {
+    severity: isMeant ? 'info' : 'warning',
+    cause: describeLost('this consumer', watched.lost),
+    evidence: limits.map((value) => ({ label: 'Limit', value })),
+    effect: LOST_EFFECT,
+    ways: isMeant || limits.length === 0 ? [] : [raiseLimit(stream)],
+  };
+}
 
 /** Finds a consumer with a filter whose stream is removing messages that the consumer has not reached. */
 function overtakenByLimit(context: ConsumerCase): Omit<Finding, 'code'> | null {
@@ -153,7 +175,7 @@ function overtakenByLimit(context: ConsumerCase): Omit<Finding, 'code'> | null {
       ...limitsAtWork(flow, now).map((value) => ({ label: 'Limit', value })),
     ],
     effect: OVERTAKEN_EFFECT,
-    ways: severity === 'info' ? [] : [action('stream.edit', { stream }, advice('Raise the limit, or read sooner'))],
+    ways: severity === 'info' ? [] : [raiseLimit(stream)],
   };
 }
 

@@ -1,6 +1,7 @@
 import { notChecked } from '#domain/check-result.ts';
 import { formatFew } from '#domain/text/count.ts';
 import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
+import type { FilterCount } from '../balance/filter-count.ts';
 import { describeMovedBack, describeRepeats, isMovedBack, MOVED_BACK_EFFECT, type Tally } from '../balance/tally.ts';
 import { formatHeard, severalReceivers } from '../clients.ts';
 import type { Finding } from '../finding.ts';
@@ -54,8 +55,13 @@ export function severityOfRepeats(
   tally: Tally,
   first: ConsumerFigures | null,
   second: ConsumerFigures,
+  watched: FilterCount | undefined,
 ): Finding['severity'] {
-  if (tally.repeats > 0 && (repeatsNow(first, second) || holdsFloor(tally, first, second))) return 'warning';
+  if (
+    tally.repeats > 0 &&
+    ((watched?.repeats ?? 0) > 1 || repeatsNow(first, second) || holdsFloor(tally, first, second))
+  )
+    return 'warning';
   const deliveries = second.delivered.consumer_seq;
   // If the server reports no redelivered message, apparent repeats may just come from a filter change. In that case use
   // the count that holds even if the filter was changed.
@@ -83,7 +89,10 @@ export const repeated: Rule<ConsumerCase> = {
     const isStuck = holdsFloor(counted, first, second);
     const floor = ` The ack floor stays at sequence ${second.ack_floor.stream_seq}, and the server counts ${messages(second.num_redelivered)} as redelivered.`;
     return {
-      severity: failing || isRefusing || repeatsHeard > 1 ? 'warning' : severityOfRepeats(counted, first, second),
+      severity:
+        failing || isRefusing || repeatsHeard > 1
+          ? 'warning'
+          : severityOfRepeats(counted, first, second, context.watched),
       cause:
         counted.repeats === 0
           ? `Clients refused ${formatHeard(naks)} deliveries (nak) while Jetlab listened.`

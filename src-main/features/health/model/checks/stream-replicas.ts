@@ -39,6 +39,7 @@ export const streamReplicas: Check = {
     const isEmpty = ahead.every(({ detail }) => detail.state.messages === 0);
     const behind = highest - worst.detail.state.last_seq;
     return {
+      ...(isEmpty && { severity: 'warning' }),
       cause: `${name} is ${formatPercent((100 * behind) / highest)} behind on ${late.map(({ node }) => node).join(', ')}.`,
       evidence,
       effect: isEmpty

@@ -1,0 +1,40 @@
+import { consumerGroupId } from '#domain/lab/raft-view.ts';
+import { natsError } from '#domain/nats-errors.ts';
+import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { consumerDetail } from '#features/stream/service/consumer-info.ts';
+import { isCutOff, SAMPLE_MS } from './servers.ts';
+import type { Sources } from './sources.ts';
+
+export interface Key {
+  stream: string;
+  consumer: string;
+}
+
+export interface Sample {
+  detail: ConsumerDetail;
+  /** The answer as the server sent it. */
+  info: Record<string, unknown>;
+  at: number;
+}
+
+/** Whether a consumer was reset or created again, so that its counters cannot be compared. */
+export function hasStartedOver(before: ConsumerDetail, after: ConsumerDetail): boolean {
+  const wentBack = (of: 'delivered' | 'ack_floor'): boolean =>
+    after.figures[of].consumer_seq < before.figures[of].consumer_seq ||
+    after.figures[of].stream_seq < before.figures[of].stream_seq;
+  return after.created !== before.created || wentBack('delivered') || wentBack('ack_floor');
+}
+
+/** Reads a consumer. Throws `no-leader` if the answer comes from a leader that is cut off. */
+export async function sampleConsumer(
+  { target }: Pick<Sources, 'target'>,
+  { stream, consumer }: Key,
+  timeoutMs = SAMPLE_MS,
+): Promise<Sample> {
+  const context = { request: `the state of ${consumer}`, stream, consumer, timeoutMs };
+  const info = await target.run.account.api.consumerInfo(stream, consumer, context);
+  const detail = consumerDetail(info);
+  if (isCutOff(target, consumerGroupId(stream, consumer), detail.cluster.leader))
+    throw natsError('no-leader', { asset: `${stream}/${consumer}` });
+  return { detail, info, at: performance.now() };
+}
