@@ -2,9 +2,9 @@ import { natsError } from '#domain/nats-errors.ts';
 import { SUBJECT_KINDS } from '../document.ts';
 import { columnNamed } from '../table/columns.ts';
 import { columnTitle, saysSubjects } from './column-titles.ts';
+import { fieldNamed } from './field-names.ts';
 import { isFileOrHost, subjectOf } from './read-name.ts';
 import { plainCell, TOTAL, type TextTable } from './table-text.ts';
-import { fieldNamed } from './written-config.ts';
 
 /** The possible meanings of a table column, with their labels. */
 export const COLUMN_USES = {

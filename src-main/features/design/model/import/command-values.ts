@@ -1,6 +1,6 @@
 import { writeDuration, type Nanos } from '#domain/text/duration.ts';
+import { fieldNamed } from './field-names.ts';
 import type { Fields } from './imported-design.ts';
-import { fieldNamed } from './written-config.ts';
 
 /**
  * Returns the first unresolved part of a text: a variable that the script does not set, such as `$STREAM`, or a command

@@ -1,7 +1,7 @@
 import { partIn, UNITS, type Owner } from '#features/codegen/model/config/field-units.ts';
+import { fieldNamed } from './field-names.ts';
 import { fields, type Fields } from './imported-design.ts';
 import type { ImportSource } from './source.ts';
-import { fieldNamed } from './written-config.ts';
 
 const TEXTS = /^(?:texts?|subjects?)$/;
 

@@ -2,12 +2,14 @@ import { configIn } from '#features/config/model/config-in.ts';
 import { withoutServerFields } from '../cluster/live.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { NANOS_FIELDS } from '../text/read-design.ts';
+import { assumedSizes } from './config-doubts.ts';
 import { withTexts } from './config-texts.ts';
+import { fieldNamed } from './field-names.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { missingItems } from './missing-items.ts';
 import { assumed, changed, leftOut, leftOutItems, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
-import { assumedSizes, fieldNamed, readWritten } from './written-config.ts';
+import { readWritten } from './written-config.ts';
 
 /**
  * Imports one JSON configuration of a stream or consumer, or a list of them: as `nats stream add --config` reads them,

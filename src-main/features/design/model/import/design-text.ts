@@ -1,10 +1,12 @@
 import { PermissionList } from '#domain/access/roles.ts';
 import { consumerName, DESIGN_LISTS, isServerField, type Design, type DesignList } from '../document.ts';
 import { parseDesign } from '../text/parse.ts';
+import { assumedSizes, bareDurations } from './config-doubts.ts';
+import { fieldNamed } from './field-names.ts';
 import { fields, items, type Fields, type ImportFormat } from './imported-design.ts';
 import { assumed, assumedNanoseconds, leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
-import { assumedSizes, bareDurations, fieldNamed, readWritten } from './written-config.ts';
+import { readWritten } from './written-config.ts';
 import { misfitOf, unknownIn } from './wrong-values.ts';
 
 /** Matches the beginning of a design as Jetlab writes it, perhaps after comments. */

@@ -7,6 +7,8 @@ import {
 import { configIn } from '#features/config/model/config-in.ts';
 import { roundedNumbers } from '../text/rounded-numbers.ts';
 import { faultOfKv, kvStream, objectStream } from './buckets.ts';
+import { bareDurations } from './config-doubts.ts';
+import { fieldNamed } from './field-names.ts';
 import { withoutIgnored } from './ignored-by-tools.ts';
 import { fields, items, text, type Fields } from './imported-design.ts';
 import { natsCommandIn, type NatsCommand } from './nats-command.ts';
@@ -15,7 +17,7 @@ import { keysAgainIn } from './repeated-keys.ts';
 import { fileNameOf, type Command } from './script-command.ts';
 import type { ImportSource } from './source.ts';
 import { leftToServer, withoutUnstated } from './without-defaults.ts';
-import { bareDurations, fieldNamed, readWritten } from './written-config.ts';
+import { readWritten } from './written-config.ts';
 import { misfitOf } from './wrong-values.ts';
 
 /** The stream or consumer of one command. */

@@ -1,9 +1,10 @@
 import type { PlannedConsumer, PlannedStream } from '../document.ts';
+import { fieldNamed } from './field-names.ts';
 import { Found } from './found.ts';
 import type { Fields, ImportFormat } from './imported-design.ts';
 import { assumed, leftOut } from './remark.ts';
 import { withoutUnstated } from './without-defaults.ts';
-import { fieldNamed, readWritten } from './written-config.ts';
+import { readWritten } from './written-config.ts';
 
 const HEAD = /^\s*Information for (Stream|Consumer) (\S+)(?: > (\S+))?(?: created .*)?$/;
 /** Matches the start of another output, such as that about a bucket, or the command before it. */

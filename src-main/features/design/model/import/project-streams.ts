@@ -1,13 +1,15 @@
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
+import { assumedMeanings, assumedSizes, bareDurations } from './config-doubts.ts';
 import { withTexts } from './config-texts.ts';
 import { isPlainlyDesign } from './design-text.ts';
+import { fieldNamed } from './field-names.ts';
 import { Found } from './found.ts';
 import { fields, type Fields, type ImportFormat } from './imported-design.ts';
 import { isNegated } from './plain-names.ts';
 import { assumed, assumedAckPolicy, assumedNanoseconds, EPHEMERAL } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { fieldRemarks } from './unused-fields.ts';
-import { assumedMeanings, assumedSizes, bareDurations, fieldNamed, isAnswer, readWritten } from './written-config.ts';
+import { isAnswer, readWritten } from './written-config.ts';
 
 const STREAMS = /(?:^|[._-]|(?<=[a-z]))streams?$/i;
 const CONSUMERS = /(?:^|[._-]|(?<=[a-z]))(?:consumers?|durables?)$/i;

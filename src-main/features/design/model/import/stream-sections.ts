@@ -1,9 +1,11 @@
 import type { PlannedStream } from '../document.ts';
+import { assumedMeanings, assumedSizes } from './config-doubts.ts';
+import { fieldNamed } from './field-names.ts';
 import type { Fields } from './imported-design.ts';
 import { isPlainSubject } from './plain-names.ts';
 import { assumed, type Remark } from './remark.ts';
 import { plainCell } from './table-text.ts';
-import { assumedMeanings, assumedSizes, fieldNamed, readWritten } from './written-config.ts';
+import { readWritten } from './written-config.ts';
 
 /** A stream that a Markdown page describes with a heading and a list below it. */
 export interface StreamSection {

@@ -6,6 +6,8 @@ import { BARE } from './amounts.ts';
 import { namesIn } from './cell-names.ts';
 import { readingOfCell } from './column-doubts.ts';
 import { isNothing, type ColumnUse, type TableForm } from './column-uses.ts';
+import { assumedMeanings, assumedSizes } from './config-doubts.ts';
+import { fieldNamed } from './field-names.ts';
 import type { Found } from './found.ts';
 import type { Fields } from './imported-design.ts';
 import { hasNumbers, ownColumn, servicesIn } from './own-columns.ts';
@@ -17,7 +19,7 @@ import { assumedSize } from './size-units.ts';
 import { doubtsOfServices, isOwnTable } from './table-cells.ts';
 import { plainCell, TOTAL, type TableRow, type TextTable } from './table-text.ts';
 import { keepByKey, lostCompaction } from './topic-keep.ts';
-import { assumedMeanings, assumedSizes, fieldNamed, readWritten } from './written-config.ts';
+import { readWritten } from './written-config.ts';
 
 const MAX_NOTES = 100;
 /** Matches a retention in months: `6 months`, `P6M`, or a number followed by a column title such as `Keep (months)`. */

@@ -1,8 +1,8 @@
 import { partIn, UNITS, type Owner } from '#features/codegen/model/config/field-units.ts';
 import { consumerName, type Design } from '../document.ts';
+import { expectedInstead } from './field-values.ts';
 import { fields, type ReadLine } from './imported-design.ts';
 import { leftOut, type Remark } from './remark.ts';
-import { expectedInstead } from './written-config.ts';
 
 /**
  * Removes any values of the wrong type that an importer has left in streams and consumers, such as `three` for the

@@ -1,0 +1,58 @@
+import { fieldNamed, knownField, plainName, type Kind } from './field-names.ts';
+import { amountOf, innerDurations } from './field-values.ts';
+import { assumed, type Remark } from './remark.ts';
+import { assumedSize } from './size-units.ts';
+import { readWritten } from './written-config.ts';
+
+/** Matches the field aliases that are ambiguous. For example, `age` can also mean how old a stream is. */
+const UNCERTAIN = /^(?:age|keep|ttl|r|replica|duplicates|maxsize|wait|target|maxpending)$/;
+
+/** Reports the ambiguous keys and values that `readWritten` accepts from a configuration. */
+export function assumedMeanings(
+  kind: Kind,
+  values: Record<string, unknown>,
+  lineOf: (key: string) => number | null,
+): Remark[] {
+  const { config } = readWritten(kind, values, 'program');
+  return Object.entries(values).flatMap(([key, value]) => {
+    const field = fieldNamed(kind, key);
+    const own = Object.values(readWritten(kind, { [key]: value }, 'program').config);
+    if (field === null || own.length === 0) return [];
+    const text = typeof value === 'string' ? value : '';
+    const doubts = [
+      UNCERTAIN.test(plainName(key)) && own[0] === config[field] && `Jetlab reads “${key}” as ${field}.`,
+      field === 'max_age' && /\d ?(?:years?|yrs?)\b/i.test(text) && `Jetlab reads “${text}” with years of 365 days.`,
+      field.endsWith('subjects') &&
+        /(?:^|\s)[^\s.,;]+\s|[^,;\s]\s+[^\s.]+$/.test(text.trim()) &&
+        `Jetlab reads “${text}” as a list of subjects.`,
+      field === 'filter_subjects' &&
+        /^(?:all|any|none|everything)$/i.test(text) &&
+        `Jetlab takes “${text}” under ${key} as a subject. Remove it for no filter.`,
+    ];
+    return doubts.flatMap((doubt) => (doubt === false ? [] : assumed(doubt, lineOf(key))));
+  });
+}
+
+/** The fields of a configuration that are or contain a duration written as a number without a unit. */
+export function bareDurations(kind: Kind, values: Record<string, unknown>): string[] {
+  return Object.entries(values).flatMap(([key, value]) => {
+    const field = knownField(kind, key);
+    if (field === undefined || value === null) return [];
+    const durations = field.unit === 'nanos' ? [value] : innerDurations(field, value);
+    return durations.some((one) => typeof one === 'number' && one > 0) ? key : [];
+  });
+}
+
+/** Reports the sizes that `readWritten` takes from a configuration, and whose unit can be decimal or binary. */
+export function assumedSizes(
+  kind: Kind,
+  values: Record<string, unknown>,
+  lineOf: (key: string) => number | null,
+): Remark[] {
+  return Object.entries(values).flatMap(([key, value]) => {
+    const field = knownField(kind, key);
+    if (field?.unit !== 'bytes' || typeof value !== 'string') return [];
+    const amount = amountOf(field, key, value, 'program');
+    return 'value' in amount ? assumedSize(value, amount.value, lineOf(key)) : [];
+  });
+}
