@@ -59,6 +59,9 @@ export function requireNodeForLabs({ node } = process.versions): void {
   if (Number.parseInt(node) < 22) throw labError('node-too-old', { version: node });
 }
 
+/** `timeout` signals both its command and its process group. Signals within this time count as one. */
+const SAME_SIGNAL_MS = 200;
+
 /**
  * Handles Ctrl C. A command that must clean up calls `requested` to be told of it. If no command has done so, the
  * process exits at once. A second Ctrl C always exits.
@@ -66,6 +69,7 @@ export function requireNodeForLabs({ node } = process.versions): void {
 export class Interrupt {
   #end: (() => void) | null = null;
   #endsWithReader = false;
+  #signalledAt = -Infinity;
   readonly #exit: () => void;
 
   constructor(exit: () => void) {
@@ -91,7 +95,9 @@ export class Interrupt {
     return this.#endsWithReader;
   }
 
-  signalled(): void {
+  signalled(now = performance.now()): void {
+    if (now - this.#signalledAt < SAME_SIGNAL_MS) return;
+    this.#signalledAt = now;
     const end = this.#end;
     this.#end = null;
     if (end) end();
