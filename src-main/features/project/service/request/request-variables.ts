@@ -28,6 +28,11 @@ export class KeptValues {
     Object.assign(this.values, kept);
   }
 
+  /** The kept values that no variable of a file overrides. */
+  inEffect(variables: Variables): Variables {
+    return Object.fromEntries(Object.entries(this.values).filter(([name, value]) => variables[name] === value));
+  }
+
   /** Appends the cause to a `Filler` problem, if the missing value is one that an earlier request failed to keep. */
   explain({ text: problem, variable: name = '' }: FillProblem): string {
     const request = this.#missing.get(name);

@@ -148,7 +148,7 @@ async function runStep(
           [expect.keys.map(({ key }) => key), expect.stored.map((item) => item.subject)],
           { ...variables, ...kept },
         ),
-        ...patternChecks(expect, kept),
+        ...patternChecks(expect, { ...options.kept?.inEffect(variables), ...kept }),
       );
       const ack = result.at === 'acked' && !result.ack.isUnconfirmed ? { ...result.ack, subject } : undefined;
       outcome.checks.push(...(await checksAfter(options.host, after, before, ack, waitedMs)));
