@@ -23,10 +23,11 @@ export function Differences({ differences, removing, onRemove }: DifferencesProp
   const rows = differences.toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
   const same = rows.filter((row) => row.state === 'same');
   const shown = rows.filter((row) => row.state !== 'same');
+  const none = rows.some((row) => row.skipped) ? 'No differences in what was compared' : 'No differences';
   return (
     <section className={styles.block} aria-label="Differences">
       <header className={styles.head}>
-        <h2>{shown.length === 0 ? 'No differences' : counted(shown.length, 'difference')}</h2>
+        <h2>{shown.length === 0 ? none : counted(shown.length, 'difference')}</h2>
         <span className={cx(styles.end, styles.quiet)}>{same.length > 0 && `${same.length} without differences`}</span>
       </header>
       {shown.length > 0 && (

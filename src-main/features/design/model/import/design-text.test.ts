@@ -28,3 +28,7 @@ test.each([
 test('a design without a doubt opens at once', () => {
   expect(opens(stream('max_age: 7d'))).toBe(true);
 });
+
+test('a file with only a mirror is read', () => {
+  expect(gapsOf('streams:\n- name: M\n  mirror: { name: B, domian: hub }\n')).toContain('mirror.domian');
+});

@@ -141,18 +141,18 @@ function doubtsOfAmount(kind: 'stream' | 'consumer', key: string, written: strin
 }
 
 /**
- * For each list of a design, a field that its items have and that items in other file formats lack. Used to recognize a
+ * For each list of a design, fields that its items have and that items in other file formats lack. Used to recognize a
  * design.
  */
-const IDENTIFYING_FIELDS: Record<DesignList, string> = {
-  placeholders: 'type',
-  subjects: 'subject',
-  schemas: 'schema',
-  streams: 'subjects',
-  consumers: 'stream',
-  mappings: 'to',
-  roles: 'publish',
-  notes: 'on',
+const IDENTIFYING_FIELDS: Record<DesignList, readonly string[]> = {
+  placeholders: ['type'],
+  subjects: ['subject'],
+  schemas: ['schema'],
+  streams: ['subjects', 'mirror', 'sources'],
+  consumers: ['stream'],
+  mappings: ['to'],
+  roles: ['publish'],
+  notes: ['on'],
 };
 
 function isDesign(first: Fields | undefined, text: string): boolean {
@@ -163,6 +163,9 @@ function isDesign(first: Fields | undefined, text: string): boolean {
   return lists.some((list) =>
     items(first[list])
       .map(fields)
-      .some((fields) => IDENTIFYING_FIELDS[list] in fields || (isNamed && typeof fields['name'] === 'string')),
+      .some(
+        (fields) =>
+          IDENTIFYING_FIELDS[list].some((field) => field in fields) || (isNamed && typeof fields['name'] === 'string'),
+      ),
   );
 }

@@ -40,6 +40,10 @@ export const LINT_RULES = {
     'Age without a unit',
     'A number without a unit is read as nanoseconds. A time in milliseconds or seconds then deletes each message almost at once.',
   ),
+  'wait-without-unit': warning(
+    'Wait without a unit',
+    'A number without a unit is read as nanoseconds. The server then repeats each message, or deletes the consumer, almost at once.',
+  ),
   'filter-matches-nothing': warning(
     'Filter matches nothing',
     'The server accepts a filter that matches no subject of the stream, and does not warn you. The consumer then never gets a message.',

@@ -21,6 +21,7 @@ import { checkStorage } from './storage-rules.ts';
 import { checkStreams } from './stream-rules.ts';
 import { checkSubjectPlan, type SubjectContext } from './subject-rules.ts';
 import { toViolation, type RuleResult, type Violation } from './violation.ts';
+import { checkWaitUnits } from './wait-rules.ts';
 
 const NONE: readonly RuleResult[] = [];
 /** Marks the violations of a rule that the design has turned off. */
@@ -112,7 +113,7 @@ export class LintSession {
     }
     if (changed('streams', 'consumers')) {
       reported.streams = checkStreams(design);
-      reported.configs = checkConfigs(design);
+      reported.configs = [...checkConfigs(design), ...checkWaitUnits(design.consumers)];
     }
     if (changed('streams', 'consumers', 'subjects', 'limits')) reported.labLimits = checkLabLimits(design, labLimits);
     if (changed('streams', 'consumers', 'environments'))

@@ -181,6 +181,13 @@ const CASES: Record<LintRuleId, { broken: Part; says: string; fix?: string; hous
     says: 'A keeps a message for 31.536 s. As milliseconds, its max_age 31536000000 would be 1 year.',
     fix: 'Keep A for 1 year',
   },
+  'wait-without-unit': {
+    broken: {
+      streams: [{ name: 'A', subjects: ['a.>'] }],
+      consumers: [{ stream: 'A', durable_name: 'w', ack_policy: 'explicit', ack_wait: 30_000 }],
+    },
+    says: 'ack_wait of w has 30000 ns, which is less than a millisecond.',
+  },
   'partial-wildcard': {
     broken: { subjects: [subject('a.b*')] },
     says: 'The server reads token 2 of a.b*, b*, as a literal.',
