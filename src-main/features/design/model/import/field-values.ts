@@ -81,8 +81,8 @@ function wireOf(field: KnownField, value: unknown): unknown {
   if (unit === 'nanos') return parsed(parseDuration, text ?? '');
   if (unit === 'bytes') {
     if (text === null) return typeof value === 'number' ? value : undefined;
-    // The NATS tools read a bare `K`, `M`, `G` or `T` as a power of 1,024, so do the same.
-    return parsed(parseBytes, text.replace(/(\d\s*[KMGT])$/i, '$1iB'));
+    // The NATS tools read a bare `K`, `M`, `G` or `T` as a power of 1,024, as Kubernetes reads `Gi`.
+    return parsed(parseBytes, text.replace(/(\d\s*[KMGT])i?$/i, '$1iB'));
   }
   if (unit === 'count' || unit === 'sequence' || unit === 'bits-per-second') {
     const number = text === null ? value : countOf(text);

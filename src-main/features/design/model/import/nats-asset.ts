@@ -124,6 +124,8 @@ export function isInJson({ content, line: first, lastLine }: WrittenFile, line: 
 
 /** The stream or consumer that the `nats` command in this line creates. */
 export function assetOf({ is, options }: NatsCommand, line: number, files: readonly WrittenFile[]): Asset {
+  if (options.includes('--'))
+    return { name: '', config: {}, problems: [], refusal: 'After --, the nats command reads no options.' };
   if (is === 'kv' || is === 'object') return bucketOf(is, options);
   const dry = options.map((word) => /^--(?:validate|output|help)(?==|$)/.exec(word)?.[0]).find(Boolean);
   if (dry !== undefined) return { name: '', config: {}, problems: [], refusal: `With ${dry}, it creates nothing.` };
@@ -181,6 +183,7 @@ function asCreated({ config: given, problems, defaults }: ToolConfig, options: r
     problems.push('--replay original, which the nats command ignores for a push consumer with --defaults');
     delete config['replay_policy'];
   }
+  if (config['deliver_subject'] && options.includes('--pull')) problems.push('--pull, which contradicts --target');
   if (config['max_ack_pending'] === -1) {
     problems.push('--max-pending -1, which the nats command takes as not set');
     delete config['max_ack_pending'];

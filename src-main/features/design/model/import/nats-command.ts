@@ -164,5 +164,8 @@ export function withoutGlobalOptions(words: readonly string[]): string[] {
 function commandOf(words: readonly string[], before: string[]): Candidate | null {
   const [kind = '', verb = '', ...options] = withoutGlobalOptions(words);
   const is = KINDS.find(([, pattern]) => pattern.test(kind))?.[0];
-  return is === undefined ? null : { is, verb, before, options: options.filter((word) => word !== '--') };
+  // Before plain arguments, `--` changes nothing.
+  const matters = (word: string, at: number): boolean =>
+    word !== '--' || options.slice(at + 1).some((later) => later.startsWith('--'));
+  return is === undefined ? null : { is, verb, before, options: options.filter(matters) };
 }

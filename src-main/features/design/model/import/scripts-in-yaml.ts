@@ -68,7 +68,7 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
       hasBlocks || isUnderCondition || Object.entries(value).some(([key, inner]) => mayPrevent(key, inner));
     const isCommand = addsSomething(words);
     const split = splitCommandIn(fields(value), source);
-    remarks.push(...extraShellArguments(fields(value), source));
+    remarks.push(...doubtsOfContainer(fields(value), source));
     if (split !== null)
       addWithoutShell({ words: split.words, line: source.lineOf(value, split.key) ?? 1, isConditional });
     if (isCommand) addWithoutShell({ words, line: source.lineOf(value, 0) ?? 1, isConditional });
@@ -171,12 +171,19 @@ function splitCommandIn(container: Fields, source: ImportSource): { words: strin
   return words.length > first.length && !isWholeLater && addsSomething(words) ? { words, key: keys[0] ?? '' } : null;
 }
 
-/** Reports a container whose `entrypoint`, `command` and `args` together give `sh -c` more than a script. */
-function extraShellArguments(container: Fields, source: ImportSource): Remark[] {
+/** Reports a container whose `entrypoint`, `command` and `args` together may not run its commands. */
+function doubtsOfContainer(container: Fields, source: ImportSource): Remark[] {
   const keys = ARGUMENT_KEYS.filter((key) => key in container);
   const words = keys.flatMap((key) => commandIn(container[key], source));
-  const doubt = words.some((word) => TOOLS.test(word)) ? doubtOfShellArguments(words) : undefined;
+  if (!words.some((word) => TOOLS.test(word))) return [];
+  const doubt = doubtOfShellArguments(words) ?? (keys.length > 1 ? doubtOfProgram(words) : undefined);
   return doubt === undefined ? [] : [assumed(doubt, source.lineOf(container, keys.at(-1) ?? ''))];
+}
+
+/** Says that a container gives a command as arguments to a program that is not known to run it. */
+function doubtOfProgram([program = '']: readonly string[]): string | undefined {
+  if (TOOLS.test(program) || /^(?:(?:ba|da|a|z)?sh|env|tini|dumb-init|)$/.test(fileNameOf(program))) return undefined;
+  return `The container gives this to ${program} as arguments. Jetlab takes it as run.`;
 }
 
 /** The words of the first command in a text, or the words in a list. */
