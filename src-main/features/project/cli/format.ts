@@ -30,10 +30,13 @@ interface Problem {
  * each answer of a mock.
  */
 export function outcomeLines({ file, outcome }: Sent, style: Style): string[] {
-  const { name, tookMs, steps } = outcome;
-  const wrong = steps.flatMap((step) =>
-    notesOf(step).map((text) => `       ${steps.length > 1 ? `${step.name}: ` : ''}${text}`),
-  );
+  const { name, tookMs, steps, unsent = [] } = outcome;
+  const names = [...steps.map((step) => step.name), ...unsent];
+  const wrong = steps.flatMap((step, at) => {
+    const isShared = names.indexOf(step.name) !== names.lastIndexOf(step.name);
+    const label = isShared ? `${step.name} (step ${at + 1}): ` : steps.length > 1 ? `${step.name}: ` : '';
+    return notesOf(step).map((text) => `       ${label}${text}`);
+  });
   return [
     `${wordFor([outcome], style)} ${style.strong(name)}  ${style.faint(`${file}, ${formatLength(tookMs)}`)}`,
     ...wrong,
