@@ -277,6 +277,13 @@ test('a waiting schedule is named for its stream, its message and the consumer o
   expect((await lab.core.call('doctor.message', { stream: 'LATER', seq: 1 })).keeps[0]).toContain('@every 1h');
 });
 
+test('the consumer of its target learns that an interest stream can have dropped a schedule', async () => {
+  await make('UNKEPT', { allow_msg_schedules: true, retention: 'interest' }, { filter_subject: 'UNKEPT.due' }, 0);
+  await lab.js.publish('UNKEPT.plan', 'x', { schedule: { specification: '@every 1h', target: 'UNKEPT.due' } });
+
+  expect(said(await whyConsumer('UNKEPT'))).toContain('Its interest retention can remove one before it fires.');
+});
+
 test('the marker of a deleted key is named as one, and a value is not', async () => {
   const bucket = await new Kvm(lab.js).create('marked', { history: 2, placement: on('n1') });
   await bucket.put('key', 'x');

@@ -31,7 +31,7 @@ import * as losses from './losses.ts';
 import * as position from './position.ts';
 import * as pulling from './pulling.ts';
 import * as repeats from './repeats.ts';
-import { scheduled } from './scheduled.ts';
+import { scheduled, scheduleRemoved } from './scheduled.ts';
 import * as servers from './servers.ts';
 
 /**
@@ -103,6 +103,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   accountFull,
   serverFull,
   scheduled,
+  scheduleRemoved,
   // `passedOver` and `lost` can both match. `passedOver` must come first, because only its finding offers a remedy.
   position.passedOver,
   position.lost,
@@ -156,6 +157,7 @@ const MINOR = new Set(
     accountFull,
     serverFull,
     scheduled,
+    scheduleRemoved,
   ].map(({ code }) => code),
 );
 /**
@@ -189,6 +191,7 @@ const POSSIBLE_CAUSES = new Set(
     damaged,
     subjectsFull,
     scheduled,
+    scheduleRemoved,
   ].map(({ code }) => code),
 );
 

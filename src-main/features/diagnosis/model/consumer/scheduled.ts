@@ -3,7 +3,7 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { command } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { scheduleFacts } from '../schedule-facts.ts';
-import type { ConsumerCase } from './case.ts';
+import { tally, type ConsumerCase } from './case.ts';
 
 /** Finds stored schedules whose target matches the consumer's filters. */
 export const scheduled: Rule<ConsumerCase> = {
@@ -19,6 +19,24 @@ export const scheduled: Rule<ConsumerCase> = {
       evidence: [...scheduleFacts(schedules), ...losses.slice(0, 1)],
       effect: 'A schedule puts a message on its target each time it fires, and none before.',
       ways: [command('List the schedules', 'schedule', 'list', stream)],
+    };
+  },
+};
+
+/** Notes that a stream without a schedule for the consumer may have removed one, which leaves no trace. */
+export const scheduleRemoved: Rule<ConsumerCase> = {
+  code: 'consumer.schedule-removed',
+  isAside: true,
+  isFor: (context) => context.schedules?.length === 0 && tally(context).gone > 0,
+  judge({ stream, flow, of }) {
+    if (flow?.config.allow_msg_schedules !== true || (of.retention === 'limits' && !flow.config.max_age)) return null;
+    const remover = of.retention === 'limits' ? 'max_age' : `${of.retention} retention`;
+    return {
+      severity: 'info',
+      cause: `${stream} has no schedule with a target that the consumer reads. Its ${remover} can remove one before it fires.`,
+      evidence: [],
+      effect: 'The publisher gets an ack, and a removed schedule leaves no trace.',
+      ways: [command('If a scheduled message is missing, diagnose the stream', 'why', stream)],
     };
   },
 };
