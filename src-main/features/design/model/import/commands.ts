@@ -106,13 +106,14 @@ export function onlyUncalled(source: ImportSource): string | null {
   const places = definitionsIn(source.text, false);
   const has = ({ body }: ShellFunction, line: number): boolean =>
     line >= (body[0]?.line ?? 0) && line <= (body.at(-1)?.line ?? 0);
-  const functions = neverCalled(source, commandsIn(source.text)).filter(
+  const uncalled = neverCalled(source, commandsIn(source.text));
+  const functions = uncalled.filter(
     (one) =>
       places.some(({ line }) => has(one, line)) || one.body.some(({ text }) => topicsIn(text.split(/\s+/)).length > 0),
   );
   if (functions.length === 0 || !places.every(({ line }) => functions.some((one) => has(one, line)))) return null;
-  const named = functions.slice(0, MAX_NAMED).map(({ name, body }) => `${name} (line ${body[0]?.line})`);
-  return `The script never calls ${named.join(', ')}, and adds nothing elsewhere. Add a call at its end, and import it again.`;
+  const named = uncalled.slice(0, MAX_NAMED).map(({ name, body }) => `${name} (line ${body[0]?.line})`);
+  return `The script never calls ${named.join(', ')}. Add a call at its end, and import it again.`;
 }
 
 const MAX_NAMED = 20;

@@ -7,6 +7,7 @@ const opens = (text: string) => opensAsDesign([{ path: 'a.yaml', bytes: new Text
 
 test.each([
   ['max_msgs: 100.000', '100.000'],
+  ['max_msgs: 0100', 'octal'],
   ['max_bytes: 1.500 MB', '1.500 MB'],
   ['max_bytes: 512 # MB', 'MB'],
   ['max_age: 6m # 6 months', 'months'],

@@ -10,7 +10,7 @@ import { missingPart, type ImportedDesign, type ImportFormat, type ReadLine } fr
 import { IMPORTS } from './imports.ts';
 import { importKafka } from './kafka.ts';
 import { isTemplate, KUSTOMIZE, RENDER } from './kubernetes.ts';
-import { listsAsSubjects, monthsInComments, unitsInComments } from './likely-slips.ts';
+import { listsAsSubjects, monthsInComments, octalNumbers, unitsInComments } from './likely-slips.ts';
 import { importMosquitto } from './mosquitto.ts';
 import { importNack } from './nack.ts';
 import { importNamedValues } from './named-values.ts';
@@ -134,6 +134,7 @@ export function importDesign(
       ...listsAsSubjects(design, source),
       ...unitsInComments(source),
       ...monthsInComments(source),
+      ...octalNumbers(source),
       ...(isForeign || isPlainlyDesign(text) ? [] : openVariables(design, source)),
       ...refusedIn(design).map((text) => changed(text)),
     ];

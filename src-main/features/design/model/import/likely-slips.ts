@@ -51,3 +51,12 @@ export function monthsInComments(source: ImportSource): Remark[] {
     assumed(`The comment speaks of months, but ${duration} means minutes.`, source.lineAt(index)),
   );
 }
+
+/** Reports each value such as `0100`, which Kubernetes and other readers of YAML 1.1 take as octal. */
+export function octalNumbers(source: ImportSource): Remark[] {
+  return Array.from(
+    source.text.matchAll(/\b(?:max|first|opt)\w+: +(0+[1-7][0-7]+)(?=[\s,}]|$)/g),
+    ({ 1: written, index }) =>
+      assumed(`Jetlab does not read ${written} as an octal number. Other readers of YAML do.`, source.lineAt(index)),
+  );
+}

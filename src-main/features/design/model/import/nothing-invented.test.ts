@@ -36,11 +36,11 @@ test("a tool's own default is named, unless the file has the value", () => {
   const consumer = 'resource "jetstream_consumer" "w" {\n durable_name = "w"\n deliver_all = true\n}';
 
   expect(remarksOf('nats s add A --subjects a\nnats s add B --subjects b')).toEqual([
-    'Changed, line 1: allow_direct: true is written out, as the default of the nats command. Also at line 2.',
+    'Changed, line 1: allow_direct: true is implied here, as the default of the nats command. Also at line 2.',
   ]);
   expect(remarksOf('nats s add A --subjects a --allow-direct')).toEqual([]);
   expect(remarksOf(consumer)).toContain(
-    'Changed, line 1: max_ack_pending: 20000 is written out, as the default of the Terraform provider.',
+    'Changed, line 1: max_ack_pending: 20000 is implied here, as the default of the Terraform provider.',
   );
 });
 

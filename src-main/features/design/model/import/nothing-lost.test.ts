@@ -167,7 +167,7 @@ test("a bucket of Terraform has the provider's history", () => {
   const { design, notes } = read('resource "jetstream_kv_bucket" "k" {\n  name = "settings"\n}\n');
 
   expect(design.streams).toMatchObject([{ max_msgs_per_subject: 5 }]);
-  expect(notes).toContain('history: 5 is written out, as the default of the Terraform provider.');
+  expect(notes).toContain('history: 5 is implied here, as the default of the Terraform provider.');
 });
 
 test('a printed consumer keeps the sequence at which it starts', () => {

@@ -34,7 +34,7 @@ export class ToolDefaults {
     return [...this.#lines].map(([setting, [first, ...others]]) => {
       const more = others.length > MAX_NAMED ? ` and ${others.length - MAX_NAMED} more` : '';
       const also = others.length === 0 ? '' : ` Also at line ${others.slice(0, MAX_NAMED).join(', ')}${more}.`;
-      return changed(`${setting} is written out, as the default of ${this.#tool}.${also}`, first);
+      return changed(`${setting} is implied here, as the default of ${this.#tool}.${also}`, first);
     });
   }
 }

@@ -72,5 +72,5 @@ export function unreadDefinitions(text: string): string | null {
   if (places.length === 0) return null;
   const named = places.slice(0, MAX_NAMED).map(({ words, line }) => `${words} (line ${line})`);
   const more = places.length > MAX_NAMED ? ` and ${places.length - MAX_NAMED} more` : '';
-  return `It seems to add or change streams, consumers or buckets in a form that Jetlab does not read: ${named.join(', ')}${more}.`;
+  return `It seems to add or change streams, consumers or buckets in a form that Jetlab does not read: ${named.join(', ')}${more}. There can be more.`;
 }

@@ -19,7 +19,7 @@ export const MockAnswer = z.object({
   headers: Headers.default({}),
   error: z
     .object({
-      code: WrittenText.regex(/^0*[1-9]\d*$/, 'write a code of digits, such as 404'),
+      code: WrittenText.regex(/^0*[1-9]\d*$/, 'write a whole number above 0, such as 404'),
       description: z.string().min(1),
     })
     .optional()
