@@ -52,6 +52,19 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
     },
   },
   {
+    code: 'bucket.broken-links',
+    judge({ who, unusedChunks: counted }) {
+      if (!counted?.brokenLinks) return null;
+      return {
+        severity: 'warning',
+        cause: `${who} has a link to an object that it no longer has.`,
+        evidence: counted.brokenLinks.map((value) => ({ label: 'Link', value })),
+        effect: 'The link is listed, but a get of it finds no content.',
+        ways: [advice('Put the object again, or delete the link')],
+      };
+    },
+  },
+  {
     code: 'bucket.unused-chunks',
     isFor: ({ bucket, stream }) => bucket === 'object' && stream.state.messages > 0,
     judge({ who, stream, unusedChunks: unused, now }) {
@@ -227,7 +240,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
         severity: 'info',
         cause: `${who} deletes each ${bucket === 'kv' ? `key ${age} after it was last written` : `chunk and each entry of an object ${age} after it was written`}.${config.allow_msg_ttl === true ? ' A TTL of its own can only shorten that, unless it is never: then a restart can still delete it.' : ''}`,
         evidence: toFigures({ TTL: age }),
-        effect: `What nobody writes again disappears, and readers do not find it.${(config.subject_delete_marker_ttl ?? 0) > 0 ? '' : ' Watchers are not notified, because the bucket has no subject_delete_marker_ttl.'}`,
+        effect: `What nobody writes again disappears, and readers do not find it.${(config.subject_delete_marker_ttl ?? 0) > 0 ? ' The server then writes an empty marker, which an older client can take for a put.' : ' Watchers are not notified, because the bucket has no subject_delete_marker_ttl.'}`,
         ways: [advice('Write it again before that, or raise the TTL')],
       };
     },

@@ -293,3 +293,15 @@ test('the marker of a deleted key is named as one, and a value is not', async ()
   expect(await kind(1)).not.toContain('marker');
   expect(await kind(2)).toBe('It is a delete marker (KV-Operation: DEL).');
 });
+
+test('a link to a deleted object is found until the object is back', async () => {
+  const store = await new Objm(lab.js).create('linked', { placement: on('n1') });
+  const put = () => store.putBlob({ name: 'v1' }, new Uint8Array(3));
+  await store.link('latest', await put());
+  await store.delete('v1');
+  expect(said(await whyStream('OBJ_linked'))).toContain('has a link to an object that it no longer has');
+
+  await put();
+  expect(await store.getBlob('latest')).toHaveLength(3);
+  expect(said(await whyStream('OBJ_linked'))).not.toContain('has a link');
+});

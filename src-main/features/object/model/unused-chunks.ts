@@ -16,6 +16,8 @@ export const UnusedChunks = z.object({
   markers: z.number().optional(),
   /** The objects with missing chunks: how many there are, and the names of the first few. */
   incomplete: z.object({ count: z.number(), names: z.array(z.string()) }).optional(),
+  /** The names of the first few links to an object that this bucket no longer has. */
+  brokenLinks: z.array(z.string()).optional(),
 });
 export type UnusedChunks = z.infer<typeof UnusedChunks>;
 

@@ -52,6 +52,7 @@ export async function countUnusedChunks(account: AccountSession, bucket: string)
   const all = await listEntries(account, bucket, 'leader');
   const objects = all.filter(({ deleted }) => !deleted);
   const incomplete = await confirmIncomplete(account, bucket, objects.filter(lacksChunks(counts)));
+  const brokenLinks = brokenLinksIn(bucket, objects).slice(0, MAX_NAMED);
   for (const { entry } of objects) counts.delete(entry.nuid);
   return {
     chunks: [...counts.values()].reduce((sum, count) => sum + count, 0),
@@ -60,7 +61,16 @@ export async function countUnusedChunks(account: AccountSession, bucket: string)
     markers: all.length - objects.length,
     objectBytes: objects.reduce((sum, { entry }) => sum + entry.size, 0),
     incomplete: { count: incomplete.length, names: incomplete.slice(0, MAX_NAMED).map(({ entry }) => entry.name) },
+    ...(brokenLinks.length > 0 && { brokenLinks }),
   };
+}
+
+/** The names of the links to an object of the same bucket that is not among `objects`. */
+function brokenLinksIn(bucket: string, objects: readonly Entry[]): string[] {
+  const names = new Set(objects.map(({ entry }) => entry.name));
+  return objects.flatMap(({ entry: { name, link } }) =>
+    link?.bucket === bucket && link.name && !names.has(link.name) ? name : [],
+  );
 }
 
 function lacksChunks(counts: ReadonlyMap<string, number>): (object: Entry) => boolean {
