@@ -26,4 +26,6 @@ export const diagnosis = {
   }),
   /** The servers' raw facts about a consumer or a publish, to be diagnosed here or on another machine. */
   'doctor.case': command({ effect: 'read', input: z.union([OnConsumer, OnPublish]), output: DiagnosisCase }),
+  /** Diagnoses such facts, with ways out that fit these servers and this login. */
+  'doctor.judge': command({ effect: 'read', input: DiagnosisCase, output: Verdict }),
 };

@@ -5,7 +5,7 @@ import { jetstream, jetstreamManager, type ConsumerConfig, type StreamConfig } f
 import { Kvm } from '@nats-io/kv';
 import { expect, test, vi } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
-import { ConfiguredServer } from '#broker/testing/index.ts';
+import { ConfiguredServer, until } from '#broker/testing/index.ts';
 import { CliLab } from '#cli/testing/run-cli.ts';
 import type { ShownVerdict } from '../model/for-target.ts';
 
@@ -41,6 +41,7 @@ const lab = forAllTests(async () => {
   const connection = await server.connect({ user: 'root', pass: 'secret' });
   return {
     cli,
+    caseFile: join(config, 'case.json'),
     js: jetstream(connection),
     manager: await jetstreamManager(connection),
     [Symbol.asyncDispose]: () => ends.disposeAsync(),
@@ -126,6 +127,31 @@ test('a login that may not ack is told so, and one that may answer what it recei
   expect(await answerFor('no_ack')).toContain('may not publish to $JS.ACK.UNACKED.w.>');
   expect(await answerFor('replies')).toContain('max_ack_pending');
   expect(await answerFor('replies')).not.toContain('may not publish to $JS.ACK');
+});
+
+test('--save changes no way out, and its file keeps that the login may not ack', async () => {
+  const [consumer = ''] = (await PROBLEMS['held']?.('SAVED')) ?? [];
+  const waysFor = async (user: string, ...more: string[]) => {
+    const { out } = await lab.cli.run('why', consumer, '--for', '300ms', '--context', user, '--json', ...more);
+    return (JSON.parse(out) as ShownVerdict).findings.flatMap(({ ways }) => ways.map(({ command }) => command));
+  };
+
+  for (const user of ['CONSUMER_CREATE', 'no_ack'])
+    expect(await waysFor(user, '--save', lab.caseFile)).toEqual(await waysFor(user));
+  expect((await lab.cli.run('why', '--from', lab.caseFile)).out).toContain('may not publish to $JS.ACK.SAVED.w.>');
+});
+
+test('a login that may not read messages learns from the counters that a mirror is stuck', async () => {
+  await make('LARGE', {});
+  await lab.js.publish('LARGE.a', new Uint8Array(900));
+  await lab.manager.streams.add({ name: 'STUCK', mirror: { name: 'LARGE' }, max_msg_size: 200 });
+
+  const out = await until('it warns', async () => {
+    const answer = await lab.cli.run('why', 'STUCK', '--context', 'STREAM_MSG_GET');
+    return answer.code === 10 && answer.out;
+  });
+
+  expect(out).toContain('lacks 1 message');
 });
 
 test('a login that may list the consumers, but not their names, sees them', async () => {

@@ -51,6 +51,12 @@ export function whyCommand(why: Command, cli: () => Cli): void {
       const [what, subject, seq, options, command] = given;
       if (what !== 'publish' && (options.size !== undefined || headersOf(options).length > 0))
         cli().out.remark('The size and the headers of a message are ignored: they count only after publish.');
+      if (options.save !== undefined && (what === 'message' || options.from !== undefined))
+        cli().out.remark('Nothing is saved: --save works for a question about a consumer or a publish.');
+      if (options.from !== undefined && what !== undefined)
+        cli().out.remark(
+          what === 'message' ? '--from is ignored after message.' : `The answer is about the file, not ${what}.`,
+        );
       if (what === 'message') {
         const retention = await withLab(cli(), ({ host }) =>
           host.call('doctor.message', messageOf(subject, seq, command)),
@@ -64,7 +70,9 @@ export function whyCommand(why: Command, cli: () => Cli): void {
       const verdict = forTarget(result, cli().site, to);
       cli().out.answer(verdict, (style) => verdictLines(verdict, style, cli().out.isVerbose));
       if (options.from !== undefined && verdict.findings.some(({ ways }) => ways.some((way) => way.command !== null)))
-        cli().out.remark('The file does not name its servers. The commands act on the lab unless they have --context.');
+        cli().out.remark(
+          'The file does not name its servers. The commands act on the lab unless they have --context, and are not checked against a login or an account.',
+        );
       if (verdict.findings.some(({ severity }) => severity !== 'info')) process.exitCode = EXIT.fail;
       // Also exit with an error if permissions prevented the diagnosis, so that a script does not read it as healthy.
       else if (verdict.findings.some(({ code }) => code === 'stream.not-permitted')) process.exitCode = EXIT.refused;
@@ -131,9 +139,11 @@ function headersOf({ header: own = [], messageId, expectedStream, expectedLastSe
 
 /** Reads the facts for a diagnosis from the servers, saves them to a case file, and diagnoses exactly those facts. */
 async function saved(cli: Cli, question: Question, file: string): Promise<OnServers<Verdict>> {
-  const { judgeCase, writeCase } = await import('../model/case-file.ts');
-  const { result: found, to } = await askServers(cli, (host) => host.call('doctor.case', question));
-  writeTextFile(file, writeCase(found));
-  cli.out.remark(`Wrote ${file}.`);
-  return { result: judgeCase(found), to };
+  const { writeCase } = await import('../model/case-file.ts');
+  return askServers(cli, async (host) => {
+    const found = await host.call('doctor.case', question);
+    writeTextFile(file, writeCase(found));
+    cli.out.remark(`Wrote ${file}.`);
+    return host.call('doctor.judge', found);
+  });
 }

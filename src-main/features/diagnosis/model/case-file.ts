@@ -4,6 +4,7 @@ import { diagnoseCounters } from './consumer/counters-only.ts';
 import { DiagnosisCase } from './diagnosis-case.ts';
 import { diagnosisError } from './errors.ts';
 import type { Verdict } from './finding.ts';
+import { withDeniedAcks } from './for-login.ts';
 import { diagnosePublish } from './publish/causes.ts';
 import { namesOfOldCase } from './publish/server-headers.ts';
 import { diagnoseSilence } from './silence.ts';
@@ -13,8 +14,10 @@ import '#domain/problem-texts.ts';
 /** Applies the rules of its kind to a case. */
 export function judgeCase(context: DiagnosisCase): Verdict {
   switch (context.kind) {
-    case 'consumer':
-      return withoutUnsureForecast(diagnoseConsumer(context), context.cutOffBy);
+    case 'consumer': {
+      const verdict = withoutUnsureForecast(diagnoseConsumer(context), context.cutOffBy);
+      return context.areAcksDenied ? withDeniedAcks(verdict, context) : verdict;
+    }
     case 'counters':
       return diagnoseCounters(context);
     case 'silent':

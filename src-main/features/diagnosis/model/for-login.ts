@@ -60,22 +60,21 @@ export function forLogin(verdict: Verdict, permissions: Permissions | null): Ver
 }
 
 const MISSING_ACKS = new Set(
-  ['poison', 'full', 'late-acks', 'backoff', 'waits-for-acks'].map((code) => `consumer.${code}`),
+  ['poison', 'full', 'late-acks', 'backoff', 'waits-for-acks', 'repeats'].map((code) => `consumer.${code}`),
 );
 
-/**
- * Adds a fact and a remedy if the login may not ack the messages of a consumer. It is no finding, because the
- * consumer's clients can have other logins.
- */
-export function withAckPermission(
-  verdict: Verdict,
-  permissions: Permissions | null,
-  { stream, consumer }: { stream: string; consumer: string },
-): Verdict {
+/** Whether a login may ack the messages of a consumer. */
+export function mayAck(permissions: Permissions, { stream, consumer }: { stream: string; consumer: string }): boolean {
   // Newer servers can put a domain and an account hash before the stream's name.
   const subjects = ['', '_.hash.'].map((prefix) => `$JS.ACK.${prefix}${stream}.${consumer}.1.1.1.1.0`);
-  if (permissions === null || subjects.some((subject) => mayPublish(permissions, subject, true).allowed))
-    return verdict;
+  return subjects.some((subject) => mayPublish(permissions, subject, true).allowed);
+}
+
+/**
+ * Adds a fact and a remedy for a login that may not ack the messages of a consumer. It is no finding, because the
+ * consumer's clients can have other logins.
+ */
+export function withDeniedAcks(verdict: Verdict, { stream, consumer }: { stream: string; consumer: string }): Verdict {
   const value = `may not publish to $JS.ACK.${stream}.${consumer}.>, so the server refuses the acks of a client with the same login`;
   const grant = advice(`If its clients use this login, first let it publish to $JS.ACK.${stream}.${consumer}.>`);
   const findings = verdict.findings.map((finding) =>

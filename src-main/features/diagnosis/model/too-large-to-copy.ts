@@ -1,13 +1,11 @@
 import { formatCount } from '#domain/text/count.ts';
-import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
+import { COPY_LATE_MS, type CopyFacts } from '#features/stream/model/copy-facts.ts';
 import type { StreamFlow } from './balance/stream-balance.ts';
 import { editStream } from './publish/facts.ts';
 import type { Rule } from './rule.ts';
 
 /** A generous size for the header `Nats-Stream-Source`, which a source adds to each message. */
 const SOURCE_HEADER_BYTES = 512;
-/** A mirror or source normally copies a message within this time. */
-const LATE_MS = 3_000;
 
 /** Finds a mirror or source that lacks a message that is over its `max_msg_size`. */
 export const tooLargeToCopy: Rule<{ flow?: StreamFlow | undefined; copies?: readonly CopyFacts[] | undefined }> = {
@@ -18,7 +16,7 @@ export const tooLargeToCopy: Rule<{ flow?: StreamFlow | undefined; copies?: read
     if (flow === undefined || most <= 0 || flow.config.sealed === true) return null;
     const [stuck] = copies.flatMap(({ name, isMirror, lacks }) => {
       if (!lacks || lacks.bytes === undefined) return [];
-      const mayBeOver = !isMirror && lacks.forMs > LATE_MS && lacks.bytes + SOURCE_HEADER_BYTES > most;
+      const mayBeOver = !isMirror && lacks.forMs > COPY_LATE_MS && lacks.bytes + SOURCE_HEADER_BYTES > most;
       return lacks.bytes > most || mayBeOver ? { name, bytes: lacks.bytes } : [];
     });
     if (stuck === undefined) return null;

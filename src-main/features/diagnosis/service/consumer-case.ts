@@ -7,6 +7,7 @@ import { requireAssetName } from '#features/stream/service/require-up.ts';
 import { hasChanged, withOriginStart } from '../model/balance/stream-balance.ts';
 import { isCopyBehind, type ConsumerCase } from '../model/consumer/case.ts';
 import type { CountersCase } from '../model/consumer/counters-only.ts';
+import { mayAck } from '../model/for-login.ts';
 import { timeOf } from '../model/format.ts';
 import { remarksIn } from '../model/server-remarks.ts';
 import type { SilentCase } from '../model/silence.ts';
@@ -15,6 +16,7 @@ import { namedPulls } from './clients.ts';
 import { heldMessages, storedGivenUp } from './consumer-record.ts';
 import { hasStartedOver, sampleConsumer, type Key, type Sample } from './consumer-sample.ts';
 import { readSurroundings } from './consumer-surroundings.ts';
+import { permissionsOf } from './fit-to-login.ts';
 import { isOutsideOf, listen, type Observed } from './listen.ts';
 import { nextOf, oldestOf } from './matching-messages.ts';
 import { notRunning } from './not-running.ts';
@@ -113,12 +115,13 @@ async function caseOf(
     const [naks, { acks, inProgress }] = [[...observed.naks], observed];
     const repeatsHeard = observed.repeats.size;
     const isUncounted = mayBeUncounted(second.detail, around.of);
-    const [pulls, held, next, later, givenUpSeqs] = await Promise.all([
+    const [pulls, held, next, later, givenUpSeqs, permissions] = await Promise.all([
       theirs && namedPulls(options.target, theirs),
       options.isOwn || figures.num_ack_pending === 0 ? heldMessages(options.target, second.detail) : null,
       isUncounted || figures.num_pending > 0 ? optional(nextOf(options, second.detail), undefined) : undefined,
       readAgain(account, atStart, second.detail),
       options.isOwn ? optional(storedGivenUp(options.target, second.detail), []) : [],
+      !options.isOwn && figures.num_ack_pending + figures.num_redelivered > 0 ? permissionsOf(options.target) : null,
     ]);
     const { description: _, metadata: __, ...own } = config;
     return {
@@ -150,6 +153,7 @@ async function caseOf(
       naks,
       ...(observed.areNaksDenied && { areNaksDenied: true }),
       acks,
+      ...(permissions && !mayAck(permissions, key) && { areAcksDenied: true }),
       ...(inProgress > 0 && { inProgress }),
       ...(repeatsHeard > 0 && { repeatsHeard }),
       ...(watched && { watched }),

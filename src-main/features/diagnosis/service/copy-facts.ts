@@ -5,7 +5,7 @@ import { toErrorData } from '#domain/to-error-data.ts';
 import { copiedAs } from '#features/consumer/model/republish.ts';
 import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { DirectQuery, StoredMessage } from '#features/message/service/stored-message.ts';
-import { originsIn, ownFacts, type CopyFacts } from '#features/stream/model/copy-facts.ts';
+import { COPY_LATE_MS, originsIn, ownFacts, type CopyFacts } from '#features/stream/model/copy-facts.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
@@ -76,9 +76,25 @@ async function compared(account: Servers, copy: StreamDetail, from: StreamSource
     return await comparedByMessages(account, copy, { from, reported, state: told, now }, own);
   } catch (error) {
     if (!isJetlabError(error, 'not-permitted')) throw error;
-    const isWhole = own.isMirror && copy.state.last_seq === last_seq && !mayBeOfEarlierOrigin(copy, reported);
-    return { origin: told, position: own.isMirror ? copy.state.last_seq : null, lacks: isWhole ? false : null };
+    if (!own.isMirror) return { origin: told, position: null, lacks: null };
+    const copiesAll = own.filters.length === 0 && own.startSeq <= last_seq && !from.opt_start_time;
+    return { origin: told, position: copy.state.last_seq, lacks: lackByCounters(copy, reported, copiesAll, now) };
   }
+}
+
+/** What the counters alone show about the messages that a mirror lacks. They do not have the size of the next one. */
+function lackByCounters(
+  mirror: StreamDetail,
+  origin: StreamDetail,
+  copiesAll: boolean,
+  now: number,
+): CopyFacts['lacks'] {
+  if (mayBeOfEarlierOrigin(mirror, origin)) return null;
+  const { messages, first_seq: first, last_seq: last, last_ts: lastAt } = origin.state;
+  if (mirror.state.last_seq === last) return false;
+  const hasLast = messages > 0 && messages === last - first + 1;
+  const forMs = now - Math.max(Date.parse(lastAt), Date.parse(mirror.created));
+  return copiesAll && hasLast && mirror.state.last_seq < last && forMs > COPY_LATE_MS ? { forMs } : null;
 }
 
 async function comparedByMessages(

@@ -33,11 +33,13 @@ export async function readCase(sources: Sources, question: Question): Promise<Di
 
 /** Reads the facts about a consumer or a publish, and applies the rules to them. */
 export async function diagnose(sources: Sources, question: Question): Promise<Verdict> {
-  const found = await readCase(sources, question);
+  return judgeOnServers(sources, await readCase(sources, question));
+}
+
+/** Applies the rules to a case, and fits the ways out to the faults, the account and the login of its servers. */
+export async function judgeOnServers(sources: Sources, found: DiagnosisCase): Promise<Verdict> {
   const verdict = await fitToAccount(sources.target, withFaults(judgeCase(found), sources.past?.faults?.()));
-  if (sources.isOwn) return verdict;
-  const isUnacked = found.kind === 'consumer' && found.second.num_ack_pending + found.second.num_redelivered > 0;
-  return fitToLogin(sources.target, verdict, isUnacked ? found : undefined);
+  return sources.isOwn ? verdict : fitToLogin(sources.target, verdict);
 }
 
 /** Says what keeps a message in its stream, and what will delete it. */

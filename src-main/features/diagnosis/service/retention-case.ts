@@ -68,7 +68,7 @@ export async function retentionCase(
     readers: await Promise.all((found?.infos ?? []).map((item) => readerOf(target, consumerDetail(item), seq))),
     unanswered:
       found === null
-        ? 'its consumers could not be listed'
+        ? 'the state of its consumers could not be read'
         : found.missing.length === 0
           ? null
           : `${found.missing.join(' and ')} did not answer`,

@@ -12,5 +12,6 @@ export function serveDiagnosis(sources: Sources): Served<typeof diagnosis> {
     'doctor.publish': async (question) => (await rules()).diagnose(sources, question),
     'doctor.message': async (message) => (await rules()).explainMessage(sources, message),
     'doctor.case': async (question) => (await rules()).readCase(sources, question),
+    'doctor.judge': async (found) => (await rules()).judgeOnServers(sources, found),
   });
 }

@@ -6,15 +6,10 @@ import { formatUptime } from '#domain/text/elapsed.ts';
 import { stopsWhenFull } from '#features/diagnosis/model/full-mirror.ts';
 import { RESTART_LOSS } from '#features/diagnosis/model/replicas.ts';
 import { COPY_DELETION } from '#features/diagnosis/model/risks.ts';
-import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
+import { COPY_LATE_MS, type CopyFacts } from '#features/stream/model/copy-facts.ts';
 import type { Trouble } from './check.ts';
 import { lower } from './stream-case.ts';
 
-/**
- * A mirror or source counts as late if it has lacked a message or contact for this long. Normally it gets a message
- * within milliseconds, and has contact with its origin every second.
- */
-const LATE_MS = 3_000;
 /** The largest lag, in messages, that messages in transit can explain. */
 const MAX_LAG = 1_000;
 
@@ -102,7 +97,7 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number, c
         : [startOver(stream, name)],
     };
   }
-  const isLate = copy.lacks ? copy.lacks.forMs > LATE_MS : copy.lacks === null && copy.lag > MAX_LAG;
+  const isLate = copy.lacks ? copy.lacks.forMs > COPY_LATE_MS : copy.lacks === null && copy.lag > MAX_LAG;
   if (isLate) return behind(stream, copy, evidence, copier);
   if (!isSilent) return null;
   return {
@@ -128,7 +123,7 @@ function startOver(stream: string, origin: string): string {
 
 function behind(stream: string, copy: CopyFacts, evidence: Trouble['evidence'], copier: Copier): Trouble {
   const { name, origin, activeMs, position, lag } = copy;
-  const hasContact = activeMs !== null && activeMs < LATE_MS;
+  const hasContact = activeMs !== null && activeMs < COPY_LATE_MS;
   const reported = origin.at === 'told' && position !== null ? { origin, position } : null;
   const missing = reported
     ? missingOf(copy, reported.origin, reported.position)

@@ -90,7 +90,7 @@ export const sourceSurplus: Rule<StreamCase> = {
       cause: `${who} has used ${formatCountOf(came - had, 'sequence')} more than its present origins together.`,
       evidence: toFigures({ 'Came in': came, 'Sequences of its origins': had }),
       effect:
-        'It may have copied messages twice, as after an undo or a restore of an origin. Earlier sources, subjects or origins leave the same figures.',
+        'An origin that was created again leaves such figures, and so do earlier sources or subjects. Otherwise it may have copied messages twice, as after an undo or a restore of an origin.',
       ways: [],
     };
   },

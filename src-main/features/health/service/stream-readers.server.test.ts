@@ -195,3 +195,18 @@ test('one repetition among many deliveries is a note', async () => {
   expect(verdict.findings.map(({ code }) => code)).toContain('stream.few-repeats');
   expect(warnings(verdict)).toEqual([]);
 });
+
+test('the sequences before the start of a mirror are no loss for its consumer', async () => {
+  await make('FAR', {}, {}, 0);
+  await make('FROM_50', { subjects: [], mirror: { name: 'FAR', opt_start_seq: 50 } }, {}, 0);
+  for (let count = 0; count < 55; count += 1) await lab.js.publish('FAR.a');
+  await until('it has copied', async () => (await lab.manager.streams.info('FROM_50')).state.last_seq === 55);
+
+  expect(row(await whyStream('FROM_50'), 'Consumer w')).not.toContain('gone unread');
+});
+
+test('the only consumer of an interest stream learns that messages went beside its filter', async () => {
+  await make('BESIDE', { retention: 'interest' }, { filter_subject: 'BESIDE.b' }, 10);
+
+  expect(said(await whyConsumer('BESIDE'))).toContain('no longer has 10 messages, and this consumer counts 0');
+});

@@ -87,3 +87,9 @@ export function ownFacts(
 export function renamesSubjects(origin: StreamSource | null | undefined): boolean {
   return (origin?.subject_transforms ?? []).some(({ dest }) => dest);
 }
+
+/**
+ * A mirror or source counts as late if it has lacked a message or contact for this long. Normally it gets a message
+ * within milliseconds, and has contact with its origin every second.
+ */
+export const COPY_LATE_MS = 3_000;

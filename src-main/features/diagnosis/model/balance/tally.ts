@@ -107,7 +107,8 @@ export function tallyOf(input: TallyInput): Tally {
   if (!takesAll || stream.skipsSequences) return { ...counted, unread: 0, lost: 0 };
 
   const distinct = deliveries - repeats;
-  const overtaken = Math.max(0, stream.first_seq - 1 - position);
+  // The consumer of a new mirror can be far before the mirror's start.
+  const overtaken = Math.max(0, stream.first_seq - Math.max(stream.start, position + 1));
   const newer = firstNewSeq === null ? 0 : stream.last_seq - firstNewSeq + 1;
   const mayStartLater = config.deliver_policy === 'by_start_sequence' || config.deliver_policy === 'by_start_time';
   const skipped = mayStartLater ? 0 : Math.min(between, newer - distinct - figures.num_pending);

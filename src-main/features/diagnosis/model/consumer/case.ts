@@ -143,6 +143,8 @@ export const ConsumerCase = z.object({
   naks: z.array(z.object({ seq: z.number(), deliveries: z.number() })),
   /** Set if `naks` is empty because the login may not subscribe to their advisories. */
   areNaksDenied: z.literal(true).optional(),
+  /** Set if messages lack an ack, and the login that read these facts may not ack them. */
+  areAcksDenied: z.literal(true).optional(),
   /**
    * The number of acks between the two samples; `null` if Jetlab did not subscribe to them. Missing in case files from
    * older versions.

@@ -24,7 +24,7 @@ export const takenByOthers: Rule<ConsumerCase> = {
     const own = filters(context).join(', ') || '>';
     return {
       severity: 'info',
-      cause: `${context.stream} is a work queue with no message for this consumer. ${others.map(({ name }) => name).join(', ')} took messages${areApart ? ' by other filters' : ''}.`,
+      cause: `${context.stream} is a work queue with no message for this consumer; ${others.map(({ name }) => name).join(', ')} took messages${areApart ? ' by other filters' : ''}.`,
       since: null,
       evidence: [
         { label: `filter of ${context.consumer}`, value: own },
@@ -78,7 +78,7 @@ function isFree({ background }: ConsumerCase, filter: string): boolean {
 function describeNearest({ of }: ConsumerCase, nearest: readonly string[]): string {
   const literal = nearest.filter((subject) => !hasWildcard(subject) && !of.subjects.includes(subject));
   if (literal.length > 0) return ` The stream has ${literal.join(', ')}.`;
-  return nearest.length === 0 ? '' : ` The stream takes ${nearest.join(', ')}.`;
+  return nearest.length === 0 ? '' : ` The stream stores messages as ${nearest.join(', ')}.`;
 }
 
 export const matchesNothing: Rule<ConsumerCase> = {

@@ -205,6 +205,26 @@ export const maybeMissed: Rule<ConsumerCase> = {
   },
 };
 
+/** Finds the only consumer of an interest stream, if it has a filter and more messages are gone than it delivered. */
+export const unwanted: Rule<ConsumerCase> = {
+  code: 'consumer.unwanted',
+  isAside: true,
+  isFor: ({ of, flow }) => of.retention === 'interest' && of.mirror === null && flow?.second.consumers === 1,
+  judge(context) {
+    const { takesAll, gone } = tally(context);
+    const deliveries = context.second.delivered.consumer_seq;
+    if (takesAll || gone <= deliveries || lastStartOver(context) || context.watched?.lost) return null;
+    return {
+      severity: 'info',
+      cause: `${context.stream} no longer has ${messages(gone)}, and this consumer counts ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`,
+      evidence: [{ label: 'Filter', value: filters(context).join(', ') }],
+      effect:
+        'An interest stream deletes at once a message that matches no filter. The counters look the same after a limit, a purge, or the work of an earlier consumer or a copy.',
+      ways: [advice('If clients miss messages, compare the subjects of the publishers with the filter')],
+    };
+  },
+};
+
 /** Finds messages that the stream deleted while this consumer waited for their ack. */
 export const deletedUnacked: Rule<ConsumerCase> = {
   ...deletedBeforeAck,

@@ -18,6 +18,7 @@ import {
   lastStartOver,
   mayMatch,
   nextOf,
+  lastDelivery,
   owed,
   standsStill,
   tally,
@@ -224,17 +225,21 @@ export const busy: Rule<ConsumerCase> = {
       pending > first.num_pending && lateMs > (deliveries > 0 ? Math.max(LATE_MS, apartMs) : BATCH_MS);
     const isRepeating = deliveries > 0 && second.delivered.stream_seq === first.delivered.stream_seq;
     const late = lateMs > LATE_MS ? `, the next for ${formatUptime(lateMs)}` : '';
+    const stillMs = context.now - (lastDelivery(context) ?? context.now);
+    const hasStopped = deliveries > 0 && pending > 0 && stillMs > LATE_MS;
+    const moves = hasStopped ? 'It has moved' : 'It moves';
     const seen =
       deliveries > 0
-        ? `${isRepeating ? 'It only delivers earlier messages again' : isFallingBehind ? `Its backlog grew from ${first.num_pending} to ${pending}` : 'It moves'}: ${counted}`
+        ? `${isRepeating ? 'It only delivers earlier messages again' : isFallingBehind ? `Its backlog grew from ${first.num_pending} to ${pending}` : moves}: ${counted}`
         : `${hasFloorMoved ? 'Its ack floor has moved' : 'A client has just asked'}, and it counts no new delivery in ${formatLength(apartMs)}`;
+    const lately = hasStopped ? `, but none in the last ${formatLength(stillMs)}` : '';
     // One message can be stuck while the others flow.
     const stuck = hasFloorMoved || isRepeating || deliveries === 0 ? null : context.oldest;
     const left =
       stuck && stuck.seq <= first.delivered.stream_seq ? ` Message ${stuck.seq} got no ack in that time.` : '';
     return {
       severity: isFallingBehind ? 'warning' : 'info',
-      cause: `${seen}.${left} ${waiting(pending)}${late}.`,
+      cause: `${seen}${lately}.${left} ${waiting(pending)}${late}.`,
       since: null,
       evidence: [
         ...(hasFloorMoved ? [] : blocking(context)),

@@ -98,7 +98,7 @@ export function diagnosePublish(context: PublishCase): Verdict {
       ...routed.checks,
       ...inside.checks,
       ...laterChecks(taken),
-      ...deniedCheck('publish.denied-request', 'What the stream has now', stream.deniedRequest),
+      ...deniedCheck('publish.denied-request', 'What depends on a denied request', stream.deniedRequest),
       ...headerGaps(context),
     ],
   });

@@ -92,7 +92,8 @@ export const noInterest: Rule<TakenCase> = {
   judge({ stream, outcome }) {
     if (stream.copiedBy?.length && outcome.at === 'stored')
       return { severity: 'info', since: null, ...describeCopiedBy(stream.config.name, stream.copiedBy) };
-    if (stream.isWanted === null) return notChecked('Whether a consumer wants it', 'not all consumers answered');
+    if (stream.isWanted === null)
+      return notChecked('Whether a consumer wants it', 'Jetlab could not read all consumers');
     if (stream.isWanted) return ruledOut('The filter of a consumer matches it.', { Consumers: stream.state.consumers });
     if (outcome.at !== 'stored') return null;
     const { subject } = outcome;

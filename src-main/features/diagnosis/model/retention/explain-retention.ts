@@ -248,6 +248,8 @@ function* byHand({ config }: RetentionCase): Generator<End> {
   if (sealed === true) return;
   if (rollup === true && !mirror && noPurge !== true)
     yield endBy('rollup', 'A message with the header Nats-Rollup: sub on its subject, or all on any.');
+  if (rollup === true && mirror && noPurge !== true)
+    yield endBy('rollup', 'A rollup that it copies from its origin, such as the purge of a key.');
   if (noDelete !== true) yield endBy('delete', 'Somebody deletes it.');
   if (noPurge !== true) yield endBy('purge', 'Somebody purges the stream, or its subject.');
 }
