@@ -155,10 +155,14 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
     ...diagnosis,
     ...health.served,
     ...serve(
-      { 'doctor.consumer': diagnosisPart['doctor.consumer'] },
+      { 'doctor.consumer': diagnosisPart['doctor.consumer'], 'doctor.judge': diagnosisPart['doctor.judge'] },
       {
         'doctor.consumer': async (question, caller) =>
           health.withGoneMembers(await diagnosis['doctor.consumer'].handler(question, caller), question.stream),
+        'doctor.judge': async (found, caller) => {
+          const verdict = await diagnosis['doctor.judge'].handler(found, caller);
+          return found.kind === 'publish' ? verdict : health.withGoneMembers(verdict, found.stream);
+        },
       },
     ),
     ...consumers.served,
