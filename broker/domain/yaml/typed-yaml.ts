@@ -4,9 +4,8 @@ import { parseYaml } from './parse-yaml.ts';
 /** A template field such as `{{orderId}}`. Without quotes, YAML would read it as a map inside a map. */
 const FIELD = /\{\{ *[A-Za-z$][^{}\n'"\\]*\}\}/g;
 const SYNTAX = /[{}[\],:#]/g;
-/** While the text is parsed, private-use characters stand in for the syntax characters of a field. */
-const HIDDEN = /[\ue000-\ue07f]/g;
-const OFFSET = 0xe000;
+/** During the parse, private-use characters of one of these blocks stand in for the syntax of a field. */
+const BLOCKS = Array.from({ length: 16 }, (_, at) => `e${at.toString(16)}`);
 
 /**
  * Parses YAML that a person has typed. A lone carriage return ends a line. A template field such as `{{orderId}}` is
@@ -16,10 +15,12 @@ export function parseTypedYaml(given: string, lineCounter?: LineCounter): Docume
   const text = given.replaceAll(/\r(?!\n)/g, '\n');
   // Compare keys as they are written, because long numbers can have the same value after rounding.
   const options = { ...(lineCounter && { lineCounter }), keyOf: ({ source }: Scalar) => source };
-  if (!text.includes('{{') || text.search(HIDDEN) !== -1) return parseYaml(text, options);
-  const masked = text.replaceAll(FIELD, (field) => shift(field, SYNTAX, OFFSET));
+  const block = text.includes('{{') ? BLOCKS.find((one) => !usesBlock(text, one)) : undefined;
+  if (block === undefined) return parseYaml(text, options);
+  const [offset, hidden] = [Number.parseInt(`${block}00`, 16), charactersOf(block)];
+  const masked = text.replaceAll(FIELD, (field) => shift(field, SYNTAX, offset));
   const document = parseYaml(masked, options);
-  const restore = (part: string): string => shift(part, HIDDEN, -OFFSET);
+  const restore = (part: string): string => shift(part, hidden, -offset);
   const restoreComments = (node: { comment?: string | null; commentBefore?: string | null }): void => {
     node.comment &&= restore(node.comment);
     node.commentBefore &&= restore(node.commentBefore);
@@ -33,6 +34,15 @@ export function parseTypedYaml(given: string, lineCounter?: LineCounter): Docume
     },
   });
   return document;
+}
+
+function charactersOf(block: string): RegExp {
+  return new RegExp(`[\\u${block}00-\\u${block}7f]`, 'g');
+}
+
+/** Whether a text has a character of the block, as itself or as an escape. */
+function usesBlock(text: string, block: string): boolean {
+  return charactersOf(block).test(text) || new RegExp(String.raw`\\u(?:0000)?${block}`, 'i').test(text);
 }
 
 function shift(text: string, characters: RegExp, by: number): string {
