@@ -147,7 +147,7 @@ function splitDescription(item: string): [names: string, description: string] {
 
 function cellsOf(text: string): string[] {
   return text
-    .split(/[\t,;]/)
+    .split(/[\t;]|,(?![^{}]{0,200}\})/)
     .map((cell) => cell.trim().replaceAll(/^["'`]+|["'`]+$/g, ''))
     .filter((cell) => cell !== '');
 }
