@@ -104,6 +104,7 @@ test('a user writes a mock, changes it while it runs, and sends a folder', async
   await app.open('Requests');
   await places.getByRole('link', { name: /^Mocks/ }).click();
   await page.getByRole('button', { name: 'New mock' }).click();
+  await dialog.getByLabel('File name').fill('payments');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await page.getByText('Payments', { exact: true }).click();
   await expect(page.getByRole('switch', { name: 'Payments' })).toBeChecked();
@@ -117,7 +118,7 @@ test('a user writes a mock, changes it while it runs, and sends a folder', async
 
   await places.getByRole('link', { name: /^Mocks/ }).click();
   await page.getByRole('button', { name: 'Edit Payments' }).click();
-  await dialog.getByRole('textbox').fill(PAYMENTS);
+  await dialog.getByRole('textbox', { name: 'Text of payments.yaml' }).fill(PAYMENTS);
   await meetsAA(page, 'mock editor');
   const [file = ''] = await readdir(join(lab.workspace, 'mocks'));
   await appendFile(join(lab.workspace, 'mocks', file), '# from another editor\n');
@@ -166,8 +167,8 @@ test('one press saves a new request under the typed name, and a refused name sav
   await create('other');
   for (const [typed, reason] of [
     ['good', 'There is a request good.yaml already'],
-    ['../../out/new.yaml', 'must be in the folder of requests'],
-    ['../x.yaml', 'must be in the folder of requests'],
+    ['../../out/new.yaml', 'must stay in its folder'],
+    ['../x.yaml', 'must stay in its folder'],
     ['.hidden', 'begin with a dot'],
     ['a//b', 'A folder needs a name'],
   ] as const) {

@@ -1,13 +1,17 @@
 import { useState, type KeyboardEvent } from 'react';
+import { checkRequestName } from '#features/project/model/request/request-name.ts';
 import { matches } from '#renderer/actions/index.ts';
 import { YamlEditor } from '#renderer/features/files/YamlEditor.tsx';
 import { useAnswer, useCall } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
+import { Field } from '#renderer/ui/Field.tsx';
+import { Input } from '#renderer/ui/Input.tsx';
 import { ConflictDialog } from './ConflictDialog.tsx';
 import { useMockDrafts } from './drafts.ts';
 import styles from './MocksView.module.css';
+import { typedPath } from './new-request.ts';
 
 const CHECK_AFTER_MS = 250;
 
@@ -15,13 +19,19 @@ interface MockDialogProps {
   path: string;
   /** Whether the mock has been saved as a file. A new mock exists only as a draft. */
   isFile: boolean;
+  /** The paths that a new mock cannot take. */
+  taken: readonly string[];
   onClose: () => void;
 }
 
 /** Edits the file of a mock. Closing the dialog keeps an unsaved text as a draft. */
-export function MockDialog({ path, isFile, onClose }: MockDialogProps) {
+export function MockDialog({ path, isFile, taken, onClose }: MockDialogProps) {
   const { drafts, change, drop } = useMockDrafts();
   const draft = drafts[path];
+  const [name, setName] = useState(path);
+  const wanted = typedPath(name) ?? path;
+  const clash = taken.includes(wanted) ? `There is a mock ${wanted} already. Choose another name.` : null;
+  const nameProblem = wanted === path ? null : (checkRequestName(wanted) ?? clash);
   const [refusals, setRefusals] = useState(0);
   // Read the file again after a refused save, because another program may have changed or created it.
   const read = useAnswer('mock.read', isFile || refusals > 0 ? { path } : undefined, { again: refusals });
@@ -34,10 +44,10 @@ export function MockDialog({ path, isFile, onClose }: MockDialogProps) {
     onClose();
   };
   const write = async (written = text, over = base) => {
-    if (written === null) return;
+    if (written === null || nameProblem !== null) return;
     if (written !== text) change(path, { text: written, base: over });
-    if ((await save.call({ path, text: written, base: over?.version ?? null })) !== undefined) finish();
-    else setRefusals((count) => count + 1);
+    if ((await save.call({ path: wanted, text: written, base: over?.version ?? null })) !== undefined) finish();
+    else if (wanted === path) setRefusals((count) => count + 1);
   };
   const theirs = refusals > 0 && read.isCurrent && read.answer?.version !== base?.version ? read.answer : null;
   const onKeyDown = (event: KeyboardEvent) => {
@@ -62,7 +72,7 @@ export function MockDialog({ path, isFile, onClose }: MockDialogProps) {
   return (
     <Dialog
       onClose={onClose}
-      title={`Edit ${path}`}
+      title={isFile ? `Edit ${path}` : 'New mock'}
       icon="file"
       size="xl"
       leave="Close"
@@ -71,13 +81,24 @@ export function MockDialog({ path, isFile, onClose }: MockDialogProps) {
           <Button size="lg" isDisabled={!draft} onPress={finish}>
             Discard
           </Button>
-          <Button size="lg" variant="primary" busy={save.isBusy} isDisabled={!draft} onPress={() => void write()}>
+          <Button
+            size="lg"
+            variant="primary"
+            busy={save.isBusy}
+            isDisabled={!draft || nameProblem !== null}
+            onPress={() => void write()}
+          >
             Save
           </Button>
         </>
       }
     >
       {error && <ErrorNote error={error} />}
+      {!isFile && (
+        <Field label="File name" error={nameProblem}>
+          {(ids) => <Input {...ids} mono value={name} onChange={setName} />}
+        </Field>
+      )}
       <div className={styles.editor} role="presentation" onKeyDown={onKeyDown}>
         {text !== null && (
           <YamlEditor

@@ -32,9 +32,10 @@ export function MocksView({ tabs }: { tabs: ReactNode }) {
   const drafts = useMockDrafts((state) => state.drafts);
   const isFile = (path: string) => files.some((file) => file.path === path);
   const unsaved = Object.keys(drafts).filter((path) => found && !isFile(path));
+  const taken = [...files.map(({ path }) => path), ...unsaved];
   const edit = (path: string) =>
-    openDialog((close) => <MockDialog path={path} isFile={isFile(path)} onClose={close} />);
-  const create = () => edit(newMock([...files.map(({ path }) => path), ...unsaved]));
+    openDialog((close) => <MockDialog path={path} isFile={isFile(path)} taken={taken} onClose={close} />);
+  const create = () => edit(newMock(taken));
   const entries = [
     ...files,
     ...unsaved

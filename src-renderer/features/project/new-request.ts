@@ -28,6 +28,13 @@ export function newMock(taken: readonly string[]): string {
   return path;
 }
 
+/** The path for a name that the user has typed, with or without its extension; `null` if it is empty. */
+export function typedPath(text: string): string | null {
+  const name = text.trim();
+  if (name === '') return null;
+  return /\.ya?ml$/i.test(name) ? name : `${name}.yaml`;
+}
+
 function freePath(taken: readonly string[], name: string): string {
   let path = `${name}.yaml`;
   for (let n = 2; taken.includes(path); n += 1) path = `${name}-${n}.yaml`;

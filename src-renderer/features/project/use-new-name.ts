@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { checkRequestName } from '#features/project/model/request/request-name.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { useDrafts } from './drafts.ts';
+import { typedPath } from './new-request.ts';
 import { pathOfRequest } from './request-paths.ts';
 
 /**
@@ -11,8 +12,7 @@ import { pathOfRequest } from './request-paths.ts';
  */
 export function useNewName(path: string, files: readonly string[], onRename: (path: string) => void) {
   const [edited, setEdited] = useState<string | null>(null);
-  const typed = edited?.trim() ?? '';
-  const wanted = typed === '' ? path : /\.ya?ml$/i.test(typed) ? typed : `${typed}.yaml`;
+  const wanted = typedPath(edited ?? '') ?? path;
   const isDraft = useDrafts(({ drafts }) => Object.hasOwn(drafts, wanted));
   const taken = isDraft || files.includes(wanted) ? `There is a request ${wanted} already. Choose another name.` : null;
   const problem = wanted === path || files.includes(path) ? null : (checkRequestName(wanted) ?? taken);

@@ -79,7 +79,7 @@ export function describeHits({ streams, consumers }: ExperimentEnd): { text: str
     const missed =
       leader === null
         ? `${name} had no known leader at the start.`
-        : `They did not hit the leader of ${name} at the start, ${leader}.`;
+        : `No fault hit the leader of ${name} at the start, ${leader}.`;
     return {
       isHit,
       text: isHit ? `They hit ${isOnlyLinks ? 'one or more links of ' : ''}${leader}, the leader of ${name}.` : missed,

@@ -1,12 +1,12 @@
 const MAX_NAME_LENGTH = 1_000;
 
 /**
- * Checks the path of a new request, relative to the folder of requests. Returns the problem as a sentence, or `null`.
+ * Checks the path of a new request or mock, relative to its folder. Returns the problem as a sentence, or `null`.
  */
 export function checkRequestName(path: string): string | null {
   const parts = path.split('/');
   if (path.startsWith('/') || parts.includes('..'))
-    return 'The file must be in the folder of requests. Write a name without .. and without / at its start.';
+    return 'The file must stay in its folder. Write a name without .. and without / at its start.';
   if (/[\\:\p{Cc}]/u.test(path)) return 'A name cannot have \\, : or control characters. Write / between folders.';
   if (parts.includes('')) return 'A folder needs a name. Write only one / after it.';
   if (parts.some((part) => part.startsWith('.') || part === 'node_modules'))
