@@ -37,7 +37,7 @@ export interface Asset {
 
 /** Matches a here-document that `cat` writes to a file. The file can be before or after the `<<`. */
 const WRITTEN = /cat\s*(?:>\s*(\S+)\s*)?<<-?\s*['"]?(\w+)['"]?(?:[ \t]*>[ \t]*([^\s>]+))?\n([^]*?)\n\s*\2\n/g;
-const NO_FILE = 'its file is not in the script, and Jetlab cannot tell which other file it is';
+const NO_FILE = 'its file is not one that Jetlab finds in the script or beside it';
 /** Matches a program that can change or replace a file that its arguments name. */
 const EDITS = /^(?:sed|perl|yq|jq|awk|mv|cp|tee|sponge|python3?|node)$/;
 

@@ -15,9 +15,10 @@ const CODE =
 const CONSTANT =
   /^_*[A-Z][A-Z\d_]*(?:: \w+)? = f?["']|^\w+(?:: [\w[\], .]+)? = [[({]\s*(?:\w+: )?f?["']|^(?:module\.)?exports\b[\w.]* = /m;
 /**
- * Matches a Python function. In a file that has one, a line that begins with `#` is a comment, not a Markdown heading.
+ * Matches a function, an import or a constant of Python. In a file that has one, a line that begins with `#` is a
+ * comment, not a Markdown heading.
  */
-const PYTHON = /^\s*def \w+\(.*:\s*$/m;
+const PYTHON = /^\s*def \w+\(.*:\s*$|^from [\w.]+ import |^import [\w.]+$|^[A-Z][A-Z\d_]*(?:: \w+)? = f?["']/m;
 const OTHER = /^#!.*sh\b|^```|^\s*\||^\s*syntax\s*=/m;
 /** Matches identifiers of constants, types and functions that contain a word such as subject, topic or channel. */
 const ABOUT = /(?:[Ss]ubj(?:ect)?|[Tt]opic|[Cc]hannel|[Rr]outing_?[Kk]ey)s?(?![a-z])|SUBJ|TOPIC|CHANNEL|ROUTING_?KEY/;
@@ -63,7 +64,8 @@ const TEXT = /(["'`])((?:\$?\{[^{}"'`]*\}|(?!\1)[^\\\s])*)\1/g;
  */
 export const importSourceCode: ImportFormat = (source) => {
   const isProgram = /;\s*$|^def \w+\(/m.test(source.text) || typeof source.documents[0] !== 'object';
-  if (!isProgram || OTHER.test(source.text) || !(CODE.test(source.text) || CONSTANT.test(source.text))) return null;
+  if (!isProgram || OTHER.test(source.text) || ![CODE, CONSTANT, PYTHON].some((sign) => sign.test(source.text)))
+    return null;
   if (/^#{1,6}\s/m.test(source.text) && !PYTHON.test(source.text)) return null;
   const found = new Found();
   const code = withoutBlockComments(source.text);
