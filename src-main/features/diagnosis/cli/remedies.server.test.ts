@@ -125,7 +125,7 @@ test('a limit for each subject deletes in spite of discard new: both diagnoses s
   await publish('CMDS.a');
 
   expect(verdict.outcome).toMatchObject({ at: 'stored', deletes: 'max_msgs_per_subject' });
-  expect(gone.err).toContain('4 sequences, and has a message for 2');
+  expect(gone.err).toContain('4 sequences, and has 2 messages');
   expect(gone.err).toContain('this one deletes such a message: max_msgs_per_subject 2');
   expect(await countsIn('CMDS')).toEqual({ 'CMDS.a': 3 });
 });

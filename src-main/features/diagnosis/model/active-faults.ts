@@ -3,7 +3,7 @@ import { formatUptime } from '#domain/text/elapsed.ts';
 import type { Finding, Verdict } from './finding.ts';
 import { wordsOf } from './for-login.ts';
 import { command } from './format.ts';
-import { START_SERVERS } from './replicas.ts';
+import { START_ORIGIN, START_SERVERS } from './replicas.ts';
 import { UNREACHED, withoutUnsureForecast } from './unsure-forecast.ts';
 
 /**
@@ -22,6 +22,7 @@ export function withFaults(verdict: Verdict, faults: readonly Injection[] = []):
 
 /** The findings that a client on the other side of a cut would also cause. */
 const NO_CLIENT = new Set(['consumer.nobody-pulls', 'consumer.nobody-listens']);
+const HALTS = new Set(['node.kill', 'node.stop', 'node.pause']);
 const CUTS_OFF = new Set(['link.cut', 'link.black-hole', 'link.hold', 'split', 'split.hub', 'node.pause']);
 
 /** The titles of the active faults that can keep a connected client from reaching a leader. */
@@ -39,7 +40,12 @@ export function withClearing(findings: readonly Finding[], faults: readonly Inje
   const clear = faults
     .filter(cutsRoutes)
     .map(({ id, title }) => command(`Clear the fault “${title}”`, 'fault', 'clear', id));
+  const ofOrigin = faults
+    .filter((fault) => cutsRoutes(fault) || (fault.endedAt === null && HALTS.has(fault.recipe.kind)))
+    .map(({ id, title }) => command(`Clear the fault “${title}”, if it hits the origin`, 'fault', 'clear', id));
   return findings.map((finding) => {
+    if (ofOrigin.length > 0 && finding.ways[0]?.text === START_ORIGIN)
+      return { ...finding, ways: [...ofOrigin, ...finding.ways.slice(1)] };
     if (NO_CLIENT.has(finding.code))
       return {
         ...finding,

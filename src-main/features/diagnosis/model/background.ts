@@ -223,6 +223,13 @@ export function backgroundGaps(background: Background): Verdict['checks'] {
       ? gap('background.mirrors', 'Which mirrors answer its gets', NO_STREAM_LIST)
       : []),
     ...(republishing === null ? gap('background.republishing', 'Which streams republish to it', NO_STREAM_LIST) : []),
+    ...(republishing?.length
+      ? gap(
+          'background.republished',
+          'Whether every republished message was stored',
+          'a refusal leaves no trace, and a copy can keep headers such as Nats-Expected-Stream',
+        )
+      : []),
     ...(copying?.length
       ? gap(
           'background.copies',

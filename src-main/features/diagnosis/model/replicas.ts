@@ -148,3 +148,6 @@ export function sinceSilent(replicas: readonly Replica[], now: number): number |
   const silent = replicas.filter(isAway).flatMap(({ silentMs }) => silentMs ?? []);
   return silent.length === 0 ? null : now - Math.min(...silent);
 }
+
+/** The advice for a copy whose origin does not answer. In the lab, `withClearing` replaces it with commands. */
+export const START_ORIGIN = 'If servers of the origin are down, start them';

@@ -7,6 +7,7 @@ import { operationOf } from '#features/kv/service/kv-message.ts';
 import { messageError } from '#features/message/model/errors.ts';
 import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { StoredMessage } from '#features/message/service/stored-message.ts';
+import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { findConsumers } from '#features/stream/service/consumer-requests.ts';
 import { subjectCounts } from '#features/stream/service/read-stream.ts';
@@ -19,6 +20,7 @@ import type { Reader } from '../model/retention/readers.ts';
 import type { Retention } from '../model/retention/retention.ts';
 import { recentChanges } from './changes/recent-changes.ts';
 import { readRecord } from './consumer-record.ts';
+import { readConsumers } from './read-consumers.ts';
 import { optional } from './servers.ts';
 import type { Sources } from './sources.ts';
 import { confirmUnreadable } from './unreadable.ts';
@@ -54,18 +56,14 @@ export async function retentionCase(
   const isSchedule = config.allow_msg_schedules === true && headers.some(([name]) => name === 'Nats-Schedule');
   const isOverwritten =
     isSchedule && (await readFromLeader(account, stream, { seq: seq + 1, next_by_subj: subject })) !== null;
-  const listing = findConsumers(account, stream);
-  // With `limits` retention, consumers do not affect how long the message stays, so wait only briefly for their list.
-  const found = await ((config.retention ?? 'limits') === 'limits'
-    ? optional(listing, null)
-    : listing.catch(() => null));
+  const found = await consumersOf(account, info);
   return {
     config,
     state,
     message: { seq, subject, at: Date.parse(time), headers: serverHeaders(headers, null), marker, isOverwritten },
     older: state.deleted === 0 || seq === state.first_seq ? seq - state.first_seq : null,
     onSubject: (config.max_msgs_per_subject ?? -1) > 0 ? await onSubject(account, stream, { seq, subject }) : null,
-    readers: await Promise.all((found?.infos ?? []).map((item) => readerOf(target, consumerDetail(item), seq))),
+    readers: await Promise.all((found?.details ?? []).map((detail) => readerOf(target, detail, seq))),
     unanswered:
       found === null
         ? 'the state of its consumers could not be read'
@@ -156,4 +154,18 @@ async function onSubject(
     next = found.seq + 1;
   }
   return { messages, older };
+}
+
+/** Reads the consumers of a stream, and the names of those that do not answer; `null` without a list. */
+async function consumersOf(account: AccountSession, { config }: StreamDetail) {
+  // With another retention, every consumer can keep the message, so wait for the server's whole list.
+  const whole =
+    (config.retention ?? 'limits') === 'limits' ? null : await findConsumers(account, config.name).catch(() => null);
+  if (whole !== null) return { details: whole.infos.map(consumerDetail), missing: whole.missing };
+  const listed = await readConsumers(account, config.name);
+  if (listed === null) return null;
+  return {
+    details: listed.flatMap(({ detail }) => detail ?? []),
+    missing: listed.flatMap(({ name, detail }) => (detail ? [] : name)),
+  };
 }

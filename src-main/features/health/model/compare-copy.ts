@@ -5,6 +5,7 @@ import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
 import { stopsWhenFull } from '#features/diagnosis/model/full-mirror.ts';
 import { RESTART_LOSS } from '#features/diagnosis/model/replicas.ts';
+import { START_ORIGIN } from '#features/diagnosis/model/replicas.ts';
 import { COPY_DELETION } from '#features/diagnosis/model/risks.ts';
 import { COPY_LATE_MS, type CopyFacts } from '#features/stream/model/copy-facts.ts';
 import type { Trouble } from './check.ts';
@@ -181,6 +182,7 @@ function missingOf(
 
 function reconnectRemedies({ name, origin }: CopyFacts): Trouble['ways'] {
   return [
+    ...(origin.at === 'unknown' ? [START_ORIGIN] : []),
     origin.at === 'told'
       ? `Check that the servers of both reach each other, and that ${name} allows one more consumer`
       : `Check that ${name} exists and has a leader. If it is in another domain, check that name and the leaf node connection too. Another account must export the consumer API, the deliveries and flow control`,

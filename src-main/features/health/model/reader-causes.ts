@@ -66,7 +66,7 @@ export function readerBalance(context: StreamCase): Figure[] {
           unread > 0 &&
             (hasForgottenAcks(reader, context)
               ? 'gone unread: unknown since its reset'
-              : `at least ${formatCount(unread)} gone unread by its counters`),
+              : `at least ${formatCount(unread)} gone unread${context.stream.config.mirror ? ' or never copied' : ''} by its counters`),
         ];
         const filter = reader.filters.length === 0 ? '' : `${formatFew(reader.filters, 2)}: `;
         return { label: `Consumer ${reader.name}`, value: filter + parts.filter(Boolean).join(', ') };

@@ -145,7 +145,8 @@ export function removersOf(flow: StreamFlow, now: number): string[] {
     hasTtl === true && 'their own TTL',
     hasRollups === true && 'a rollup',
     flow.config.allow_msg_schedules === true && 'the end of a schedule',
-    mirror != null && 'not being copied (deleted at the origin, or filtered out)',
+    mirror != null &&
+      `not being copied (${mirror.opt_start_time ? 'before its opt_start_time, ' : ''}deleted at the origin, or filtered out)`,
   ];
   return [...limitsAtWork(flow, now), ...others.filter((remover) => remover !== false)];
 }

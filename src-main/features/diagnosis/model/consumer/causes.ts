@@ -87,6 +87,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   repeats.movedBack,
   losses.skippedStored,
   losses.earlierFilter,
+  losses.pacedLoss,
   losses.missed,
   losses.maybeMissed,
   losses.unwanted,

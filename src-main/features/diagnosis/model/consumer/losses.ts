@@ -16,6 +16,7 @@ import type { Rule } from '../rule.ts';
 import {
   filters,
   isCopyBehind,
+  isPaced,
   isPush,
   lastStartOver,
   standsStill,
@@ -93,6 +94,18 @@ export const earlierFilter: Rule<ConsumerCase> = {
     filters(context).length > 0 && (context.second.delivered.stream_seq > 0 || context.isMatched === true),
   judge: () =>
     notChecked('Whether it passed messages under an earlier filter', 'no server reports that a filter was changed'),
+};
+
+/** Reports as "not checked" that a paced consumer may have dropped the message that it held back. */
+export const pacedLoss: Rule<ConsumerCase> = {
+  code: 'consumer.paced-loss',
+  isAside: true,
+  isFor: (context) => isPush(context) && isPaced(context) && context.second.delivered.consumer_seq > 0,
+  judge: () =>
+    notChecked(
+      'Whether a message that it held back for its pace was lost when a subscriber left',
+      'no counter shows that',
+    ),
 };
 
 /** Finds a rollup that was stored while the consumer existed. */

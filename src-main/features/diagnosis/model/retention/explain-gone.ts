@@ -19,7 +19,9 @@ export function explainGone(stream: Stream, seq: number, now: number): string {
   if (seq < start) return `It never had one: its sequences begin at ${formatCount(start)} (first_seq).`;
   const used = state.last_seq - Math.max(1, start) + 1;
   const held =
-    state.messages === 0 ? 'none' : `${formatCount(state.messages)}, from ${formatCount(state.first_seq)} on`;
+    state.messages === 0
+      ? 'no message'
+      : `${formatCountOf(state.messages, 'message')}, from sequence ${formatCount(state.first_seq)} on`;
   const isInterior = state.messages > 0 && seq > state.first_seq;
   // The sequence may never have had a message: a purge up to a sequence beyond the stream's end skips the sequences in
   // between.
@@ -30,7 +32,7 @@ export function explainGone(stream: Stream, seq: number, now: number): string {
   return [
     mirror
       ? `It is gone, or this mirror never copied it. ${name} is at sequence ${formatCount(state.last_seq)}, and has ${held}.`
-      : `It is gone${mayBeSkipped ? ', unless a purge skipped this sequence' : ''}. ${name} has given out ${formatCountOf(used, 'sequence')}, and has a message for ${held}.`,
+      : `It is gone${mayBeSkipped ? ', unless a purge skipped this sequence' : ''}. ${name} has given out ${formatCountOf(used, 'sequence')}, and has ${held}.`,
     isInterior && 'Older ones are still there.',
     causes.length === 0
       ? 'Its present settings and figures point to no limit.'
