@@ -51,7 +51,7 @@ test.each([
   ['Subject,Throughput (MB/s)\na.b,5', 'left out the columns Throughput'],
   ['Stream,Subjects,Retention\nA,a.>,6m', 'minutes or months'],
   [`${ASYNCAPI}    description: one\n    summary: two`, 'has a summary'],
-  [`${ASYNCAPI}    parameters: { id: {} }`, 'line 6: The parameter id is not in the subject'],
+  [`${ASYNCAPI}    parameters: { id: {} }`, 'line 6: The parameter id is no placeholder in the subject'],
   [`${ASYNCAPI.replace('a.b', 'a.{id}')}    parameters: { id: { schema: { type: number } } }`, 'not number'],
   ['mappings { a: [{ destination: b, wieght: 50% }] }', 'mappings.*.wieght'],
   ['nats stream add A --subjects "$JS.EVENT.>"', 'Assumed, line 1: Jetlab takes $JS.EVENT.> as it is written'],

@@ -13,6 +13,7 @@ import { ToolDefaults } from './tool-defaults.ts';
 
 /** Matches a here-document with a quoted delimiter, in which the shell fills in nothing. */
 const QUOTED_HERE_DOCUMENT = /<<-?[ \t]*['"](\w+)['"][^]{0,10000}?^[ \t]*\1$/gm;
+const EXPANDED_HERE_DOCUMENT = /<<-?[ \t]*(\w+)[^]{0,10000}?^[ \t]*\1$/gm;
 /** Matches `{a,b}` and `{1..3}`, which bash expands and sh does not. */
 const BRACES = /(?<![${])\{[\w.*>-]*(?:,|\.\.)[\w.*>,-]*\}/;
 /** Matches the options that send a command to the JetStream of another domain or account. */
@@ -30,6 +31,7 @@ export class AddedAssets {
   readonly #found: Found;
   readonly #files: readonly WrittenFile[];
   readonly #quotedDocuments: string[];
+  readonly #expandedDocuments: string[];
   readonly #containerVariables: Set<string>;
   /** The different ways to connect, in the order of their first use. */
   readonly #connections = new Map<string, Connection>();
@@ -38,6 +40,7 @@ export class AddedAssets {
     this.#found = found;
     this.#files = files;
     this.#quotedDocuments = source.text.match(QUOTED_HERE_DOCUMENT) ?? [];
+    this.#expandedDocuments = source.text.match(EXPANDED_HERE_DOCUMENT) ?? [];
     this.#containerVariables = containerVariables(source);
   }
 
@@ -55,11 +58,13 @@ export class AddedAssets {
     if (reason !== null) return found.leftOut(shown, line, reason);
 
     const is = command.is === 'consumer' ? 'consumer' : 'stream';
+    // A command without `literals` does not go through a shell.
+    const expanded = written.literals ? words.filter((word) => !literals.includes(word)) : [];
     const known = withKnownValues(
       is,
       config,
       problems,
-      { words: literals, documents: this.#quotedDocuments },
+      { words: literals, documents: this.#quotedDocuments, expanded: [...expanded, ...this.#expandedDocuments] },
       (subject, pattern) => found.remarks.push(assumedWildcard(subject, pattern, line)),
     );
     const remote = words.map((word) => OTHER_DOMAIN.exec(word)?.[0]).find(Boolean);

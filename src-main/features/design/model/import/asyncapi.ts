@@ -159,7 +159,10 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     const names = planned.flatMap((item) => placeholderNames(item.subject));
     for (const name of Object.keys(fields(channel['parameters'])).filter((name) => !names.includes(name)))
       remarks.push(
-        leftOut(`The parameter ${name} is not in the subject of ${id}.`, lineIn(channel['parameters'], name)),
+        leftOut(
+          `The parameter ${name} is no placeholder in the subject that the design has for ${id}.`,
+          lineIn(channel['parameters'], name),
+        ),
       );
     for (const name of names) {
       const parameter = resolve(root, fields(channel['parameters'])[name]);

@@ -2,6 +2,9 @@ import { writeDuration, type Nanos } from '#domain/text/duration.ts';
 import { fieldNamed } from './field-names.ts';
 import type { Fields } from './imported-design.ts';
 
+/** Matches a function in the destination of a transform, such as `{{wildcard(1)}}`. */
+export const MAPPING_FUNCTION = /\{\{\s*\w+\s*\([^)]*\)\s*\}\}/g;
+
 /**
  * Returns the first unresolved part of a text: a variable that the script does not set, such as `$STREAM`, or a command
  * substitution. `null` if there is none.
@@ -12,28 +15,31 @@ export function unset(text: string): string | null {
 
 /**
  * Like `unset`, but searches the nested value of a field. `$1` and `{{wildcard(1)}}` in the destination of a subject
- * transform are NATS syntax, and do not count as variables.
+ * transform are NATS syntax, unless the destination is in one of the texts that the shell expands.
  */
-function unsetIn(value: unknown): string | null {
+function unsetIn(value: unknown, expanded: readonly string[]): string | null {
   if (typeof value === 'string') return /^\$(?:JS|KV|O|SYS)\./.test(value) ? null : unset(value);
   if (value === null || typeof value !== 'object') return null;
-  const inner = Object.entries(value as Fields).map(([key, item]) =>
-    key === 'dest' ? String(item).replaceAll(/\$\d+|\{\{\s*\w+\s*\([^)]*\)\s*\}\}/g, '*') : item,
-  );
-  return inner.map(unsetIn).find((open) => open !== null) ?? null;
+  const inner = Object.entries(value as Fields).map(([key, item]) => {
+    if (key !== 'dest') return item;
+    const plain = String(item).replaceAll(MAPPING_FUNCTION, '*');
+    return expanded.some((text) => text.includes(String(item))) ? plain : plain.replaceAll(/\$\d+/g, '*');
+  });
+  return inner.map((item) => unsetIn(item, expanded)).find((open) => open !== null) ?? null;
 }
 
 /**
  * Replaces each subject token that depends on an unset variable with `*`. Drops the other fields that depend on an
  * unset variable, and the options that only the `nats` command has. Reports each of these changes in `problems`.
  *
- * @param literals the command's words and the script's here-documents in which the shell fills in no variable
+ * @param literals the command's words and the script's here-documents in which the shell fills in no variable.
+ *   `expanded` has the others
  */
 export function withKnownValues(
   kind: 'stream' | 'consumer',
   config: Fields,
   problems: string[],
-  literals: Record<'words' | 'documents', readonly string[]>,
+  literals: Record<'words' | 'documents' | 'expanded', readonly string[]>,
   onWildcard: (subject: string, written: string) => void,
 ): Fields {
   const quoted = new Set(literals.words.flatMap((word) => word.split(/[=,\s]/)));
@@ -53,7 +59,7 @@ export function withKnownValues(
     const isLiteral =
       field === 'description' &&
       [...literals.words, ...literals.documents].some((text) => text.includes(String(value)));
-    const open = isLiteral ? null : unsetIn(value);
+    const open = isLiteral ? null : unsetIn(value, literals.expanded);
     const isOfTool = fieldNamed(kind, field) === null || (field === 'backoff' && !Array.isArray(value));
     if (open === null && !isOfTool) continue;
     const isDuration = /^backoff_m(?:in|ax)$/.test(field) && typeof value === 'number';

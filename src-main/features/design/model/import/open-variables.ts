@@ -1,5 +1,5 @@
 import { consumerName, type Design } from '../document.ts';
-import { fields } from './imported-design.ts';
+import { MAPPING_FUNCTION } from './command-values.ts';
 import { assumed, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 
@@ -11,6 +11,9 @@ const VARIABLE = /\$\{[^{}]+\}|\$\([^()]+\)|\{\{[^{}]+\}\}|<[\w-]+>|(__|%|@)[A-Z
 /** Matches a variable without braces, as Kotlin, PHP and shells write it, but not a prefix of NATS such as `$KV`. */
 export const BARE_VARIABLE = /\$(?!(?:SYS|JSC?|KV|O|SRV|NRG|MQTT)\b)[A-Za-z_]\w*/g;
 
+/** The fields of a stream that have names and subjects inside. */
+const NESTED = ['mirror', 'sources', 'republish', 'subject_transform', 'placement', 'metadata'];
+
 /**
  * Names each variable, such as `${PREFIX}`, that is still in a name or a subject of an imported design. The tool that
  * reads the original file would fill it in.
@@ -20,7 +23,8 @@ export function openVariables({ streams, consumers, roles, mappings }: Design, s
   const subjects = [
     ...streams.flatMap((stream) => stream.subjects ?? []),
     ...consumers.flatMap((consumer) => consumer.filter_subjects ?? consumer.filter_subject ?? []),
-    ...streams.flatMap(({ mirror, sources }) => [mirror, sources].flat().map((origin) => fields(origin)['name'])),
+    ...streams.flatMap((stream) => NESTED.flatMap((field) => textsIn(stream[field]))),
+    ...mappings.flatMap(textsIn),
     ...consumers.flatMap((consumer) => [consumer.stream, consumer['deliver_subject'], consumer['deliver_group']]),
   ].filter((value) => typeof value === 'string');
   const variables = [
@@ -36,6 +40,12 @@ export function openVariables({ streams, consumers, roles, mappings }: Design, s
       source.lineWith(variable) ?? lineWithPart(source, variable),
     ),
   );
+}
+
+/** The texts in a value at any depth, without the functions of subject transforms. */
+function textsIn(value: unknown): string[] {
+  if (typeof value === 'string') return [value.replaceAll(MAPPING_FUNCTION, '*')];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
 }
 
 function lineWithPart(source: ImportSource, part: string): number | null {
