@@ -97,6 +97,12 @@ async function runStep(
     if (filler.problems.length > 0) return unfilled(outcome, filler.unfilled, options);
     if (expect && hasRandomField(expect, { ...variables, ...kept, ...step.keep }, sources))
       return unfilled(outcome, [{ text: RANDOM_EXPECTED }], options);
+    if ('any' in { ...variables, ...kept, ...step.keep } && JSON.stringify(expect ?? null).includes(ANY))
+      return unfilled(
+        outcome,
+        [{ text: `In an expectation, ${ANY} matches anything. Rename the variable any.` }],
+        options,
+      );
     const { body, problems } = await encoded(options.host, step, subject, written.body);
     if (problems.length > 0)
       return withFailure(outcome, 'Jetlab cannot encode the body as Protobuf', problems.join('; '));
