@@ -5,9 +5,9 @@ import { waitForAck } from '#features/consumer/model/config/redeliveries.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import { givenUp as givenUpBy } from '#features/consumer/model/given-up.ts';
 import type { HeldMessage } from '#features/consumer/model/next-delivery.ts';
-import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { timeOf } from '../model/format.ts';
+import { readStored } from './read-stored.ts';
 
 /** A consumer's delivery state from its state file. No API request returns it. */
 export interface ConsumerRecord {
@@ -98,9 +98,7 @@ export async function heldMessages(target: Target, consumer: ConsumerDetail): Pr
   const lastDelivery = timeOf(figures.delivered.last_active) ?? 0;
   const isFew = record.held.length <= MAX_SEARCHED;
   const all = record.held.map(async ({ seq, deliveries, at }): Promise<HeldMessage | null> => {
-    const message = isFew
-      ? await readFromLeader(target.run.account, stream, { seq }).catch(() => undefined)
-      : undefined;
+    const message = isFew ? await readStored(target.run.account, stream, { seq }).catch(() => undefined) : undefined;
     const wait = waitForAck(deliveries, config.ack_wait ?? 0, config.backoff ?? []) / 1e6;
     const held = { seq, deliveries, ...(message === null && { isGone: true }) };
     // The server keeps delivery times only in memory, so `at` in the state file may be the time when the message was
@@ -129,7 +127,7 @@ export async function storedGivenUp(target: Target, consumer: ConsumerDetail): P
   const { stream, config, figures } = consumer;
   if (givenUpBy(config, figures).most === 0) return [];
   const seqs = ((await readRecord(target, consumer))?.givenUp ?? []).toSorted((a, b) => a - b).slice(0, MAX_NAMED);
-  const stored = await Promise.all(seqs.map((seq) => readFromLeader(target.run.account, stream, { seq })));
+  const stored = await Promise.all(seqs.map((seq) => readStored(target.run.account, stream, { seq })));
   return stored.flatMap((message) => message?.seq ?? []);
 }
 

@@ -3,21 +3,18 @@ import type { StreamSource } from '#domain/stream/config/schema.ts';
 import { storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import { copiedAs } from '#features/consumer/model/republish.ts';
-import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { DirectQuery, StoredMessage } from '#features/message/service/stored-message.ts';
 import { COPY_LATE_MS, originsIn, ownFacts, type CopyFacts } from '#features/stream/model/copy-facts.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
-import type { AccountSession } from '#platform/nats/account-session.ts';
-import { ANSWER_MS } from './servers.ts';
+import { readStored, type Servers } from './read-stored.ts';
+import { ANSWER_MS, optional } from './servers.ts';
 import { checkSourceStart, originSeqOf, SKEW_MS } from './source-start.ts';
 
 const MAX_ORIGINS = 10;
 const MAX_FILTERS = 10;
 /** How many of a stream's newest messages to read when looking for the last one that it sourced from a given origin. */
 const MAX_READ = 20;
-
-type Servers = Pick<AccountSession, 'api'>;
 
 /**
  * Compares a stream with each origin that it mirrors or sources. Each origin is read after the stream, so if a mirror
@@ -50,7 +47,7 @@ type Told = Extract<CopyFacts['origin'], { at: 'told' }>;
 type Position = Pick<CopyFacts, 'position'> & Pick<Told, 'earlierSeq'>;
 type Own = Pick<CopyFacts, 'isMirror' | 'filters' | 'startSeq'>;
 
-/** Reads the origin's state, which stays in the answer even if the login may not read messages. */
+/** Reads the origin's state, which stays in the answer even if its messages cannot be read. */
 async function compared(account: Servers, copy: StreamDetail, from: StreamSource, own: Own): Promise<Compared> {
   const context = { request: `the state of ${from.name}`, stream: from.name, timeoutMs: ANSWER_MS };
   const info = await reaching(account, from).api.streamInfo(from.name, context);
@@ -72,35 +69,48 @@ async function compared(account: Servers, copy: StreamDetail, from: StreamSource
     ...(Date.parse(reported.created) > Date.parse(copy.created) && { isYounger: true }),
   };
   const now = Date.parse(String(info['ts'])) || Date.now();
+  const origin = { from, reported, state: told, now };
   try {
-    return await comparedByMessages(account, copy, { from, reported, state: told, now }, own);
+    return await comparedByMessages(account, copy, origin, own);
   } catch (error) {
-    if (!isJetlabError(error, 'not-permitted')) throw error;
-    if (!own.isMirror) return { origin: told, position: null, lacks: null };
-    const copiesAll = own.filters.length === 0 && own.startSeq <= last_seq && !from.opt_start_time;
-    return { origin: told, position: copy.state.last_seq, lacks: lackByCounters(copy, reported, copiesAll, now) };
+    if (!isJetlabError(error, 'not-permitted') && !isJetlabError(error, 'read-unsafe')) throw error;
+    return comparedByCounters(account, copy, origin, own);
   }
 }
 
-/** What the counters alone show about the messages that a mirror lacks. They do not have the size of the next one. */
-function lackByCounters(
-  mirror: StreamDetail,
-  origin: StreamDetail,
-  copiesAll: boolean,
-  now: number,
-): CopyFacts['lacks'] {
-  if (mayBeOfEarlierOrigin(mirror, origin)) return null;
-  const { messages, first_seq: first, last_seq: last, last_ts: lastAt } = origin.state;
-  if (mirror.state.last_seq === last) return false;
+interface Origin {
+  from: StreamSource;
+  reported: StreamDetail;
+  state: Told;
+  now: number;
+}
+
+/** What the origin's counters alone show about the messages that a copy lacks. */
+async function comparedByCounters(
+  account: Servers,
+  copy: StreamDetail,
+  { from, reported, state, now }: Origin,
+  { isMirror, filters, startSeq }: Own,
+): Promise<Compared> {
+  const { messages, first_seq: first, last_seq: last, last_ts: lastAt } = reported.state;
+  const { position, ...earlier } = isMirror
+    ? { position: copy.state.last_seq }
+    : await optional(positionOf(account, copy, from, { newest: undefined, reported }), { position: null });
+  const unknown = { origin: { ...state, ...earlier }, position, lacks: null };
+  if (position === null || (isMirror && mayBeOfEarlierOrigin(copy, reported))) return unknown;
+  if (position >= last) return isMirror && position === last ? { ...unknown, lacks: false } : unknown;
+  // A stream with several inputs can have dropped the message as a duplicate.
+  const isOnlyInput = originsIn(copy.config).length + (copy.config.subjects?.length ?? 0) === 1;
+  const wantsLast = isOnlyInput && filters.length === 0 && startSeq <= last && !from.opt_start_time;
   const hasLast = messages > 0 && messages === last - first + 1;
-  const forMs = now - Math.max(Date.parse(lastAt), Date.parse(mirror.created));
-  return copiesAll && hasLast && mirror.state.last_seq < last && forMs > COPY_LATE_MS ? { forMs } : null;
+  const forMs = now - Math.max(Date.parse(lastAt), Date.parse(copy.created));
+  return wantsLast && hasLast && forMs > COPY_LATE_MS ? { ...unknown, lacks: { forMs } } : unknown;
 }
 
 async function comparedByMessages(
   account: Servers,
   copy: StreamDetail,
-  { from, reported, state, now }: { from: StreamSource; reported: StreamDetail; state: Told; now: number },
+  { from, reported, state, now }: Origin,
   { isMirror, filters, startSeq }: Own,
 ): Promise<Compared> {
   const there = reaching(account, from);
@@ -110,7 +120,7 @@ async function comparedByMessages(
     return { origin: told, position: isMirror ? copy.state.last_seq : null, lacks: null };
   const read = async (query: (filter: string) => DirectQuery): Promise<StoredMessage[]> => {
     const all = await Promise.all(
-      (filters.length > 0 ? filters : ['>']).map((item) => readFromLeader(there, from.name, query(item))),
+      (filters.length > 0 ? filters : ['>']).map((item) => readStored(there, from.name, query(item))),
     );
     return all.flatMap((message) => message ?? []).toSorted((a, b) => a.seq - b.seq);
   };
@@ -152,11 +162,11 @@ async function differenceOf(
   [there, origin]: [Servers, StreamDetail],
 ): Promise<{ differsAt?: number }> {
   if (!mayBeOfEarlierOrigin(mirror, origin)) return {};
-  const own = await readFromLeader(here, mirror.config.name, {
+  const own = await readStored(here, mirror.config.name, {
     seq: Math.max(1, origin.state.first_seq),
     next_by_subj: '>',
   });
-  const theirs = own && (await readFromLeader(there, origin.config.name, { seq: own.seq }));
+  const theirs = own && (await readStored(there, origin.config.name, { seq: own.seq }));
   return own && theirs && own.time !== theirs.time ? { differsAt: own.seq } : {};
 }
 
@@ -174,7 +184,9 @@ function mayBeOfEarlierOrigin({ state }: StreamDetail, origin: StreamDetail): bo
 
 /** Returns the API that reaches a source's origin. The API of another domain or account has another prefix. */
 export function reaching(account: Servers, { external }: StreamSource): Servers {
-  return external?.api ? { api: account.api.at(external.api) } : account;
+  if (!external?.api) return account;
+  const endpoint = { ...account.endpoint, apiPrefix: external.api };
+  return { api: account.api.at(external.api), pick: (request) => account.pick(request), endpoint };
 }
 
 /**
@@ -205,7 +217,7 @@ async function positionOf(
     return isCreatedLater || isAhead || isOther ? { position: 0, earlierSeq: seq } : { position: seq };
   };
   const subject = newest && !config.subject_transform ? copiedAs(from, newest.subject) : null;
-  const same = subject === null ? null : await readFromLeader(account, config.name, { last_by_subj: subject });
+  const same = subject === null ? null : await readStored(account, config.name, { last_by_subj: subject });
   const likely = same && positionIn(same);
   if (likely !== null && likely.position >= (newest?.seq ?? 0)) return likely;
   // Give up in two cases. `Nats-Stream-Source` does not reliably distinguish two sources with the same name. And if the
@@ -220,7 +232,7 @@ async function positionOf(
     return { position: null };
   for (let seq = state.last_seq; seq > state.last_seq - MAX_READ; seq -= 1) {
     if (seq === 0) return { position: 0 };
-    const message = await readFromLeader(account, config.name, { seq });
+    const message = await readStored(account, config.name, { seq });
     if (message === null) break;
     const found = positionIn(message);
     if (found !== null) return found;

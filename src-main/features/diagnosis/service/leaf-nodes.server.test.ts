@@ -15,6 +15,7 @@ const servers = forAllTests(async () => {
   });
   const opened = await openWith({
     hub: { url: `127.0.0.1:${hub.clientPort}`, jetstream_domain: 'hub' },
+    shop: { url: `127.0.0.1:${leaf.clientPort}` },
     leaf: { url: `127.0.0.1:${leaf.clientPort}`, jetstream_domain: 'hub' },
   });
   const connection = await hub.connect();
@@ -25,6 +26,7 @@ const servers = forAllTests(async () => {
   return {
     core: opened.core,
     connection,
+    atLeaf: await leaf.connect(),
     manager,
     async [Symbol.asyncDispose]() {
       for (const part of [opened, leaf, hub]) await part[Symbol.asyncDispose]();
@@ -68,4 +70,43 @@ test('deliveries to an inbox without a subscriber are no progress, and no reason
   const { findings } = await why('hub', 'unread');
 
   expect(findings.map(({ code }) => code)).toEqual(['consumer.nobody-receives']);
+});
+
+test('no question closes the leaf node connection by reading a large message', async () => {
+  const { manager, connection, atLeaf, core } = servers;
+  await manager.streams.add({ name: 'IMG', subjects: ['img'], max_msgs: 9, allow_msg_schedules: true });
+  await manager.consumers.add('IMG', { durable_name: 'w', ack_policy: 'explicit', filter_subject: 'img' });
+  await manager.jetstream().publish('img', new Uint8Array(900_000));
+  const { streams } = await jetstreamManager(atLeaf);
+  await streams.add({ name: 'MIRROR', mirror: { name: 'IMG', domain: 'hub' } });
+  await streams.add({ name: 'SOURCED', sources: [{ name: 'IMG', domain: 'hub' }] });
+  const probes = connection.subscribe('probe', { callback: (_, message) => void message.respond() });
+  await until('the leaf node reaches the hub', () => atLeaf.request('probe'));
+  const [outside, inside] = [core.hostFor('cli', 'context/leaf'), core.hostFor('cli', 'context/shop')];
+  const ofStream = (stream: string) => ({ kind: 'stream', stream, watchMs: 300 }) as const;
+
+  for (const ask of [
+    () => outside.call('doctor.thing', ofStream('IMG')),
+    () => outside.call('doctor.consumer', { stream: 'IMG', consumer: 'w', watchMs: 500 }),
+    () => outside.call('doctor.publish', { subject: 'img', size: 1, headers: [['Nats-Msg-Id', 'a']] }),
+    () => outside.call('doctor.message', { stream: 'IMG', seq: 1 }).catch(() => null),
+    () => inside.call('doctor.thing', ofStream('MIRROR')),
+    () => inside.call('doctor.thing', ofStream('SOURCED')),
+  ]) {
+    const before = probes.getReceived();
+    let sent = 0;
+    const timer = setInterval(() => atLeaf.publish('probe', String((sent += 1))), 20);
+    await ask().finally(() => clearInterval(timer));
+    await atLeaf.request('probe');
+    expect(probes.getReceived() - before, String(ask)).toBe(sent + 1);
+  }
+});
+
+test('from outside the domain, small streams are read, and the size limit is not checked', async () => {
+  const host = servers.core.hostFor('cli', 'context/leaf');
+
+  expect((await host.call('doctor.message', { stream: 'JOBS', seq: 1 })).subject).toBe('jobs');
+  expect((await host.call('doctor.publish', { subject: 'jobs', size: 1 })).checks).toContainEqual(
+    expect.objectContaining({ code: 'publish.over-max-payload', result: 'not-checked' }),
+  );
 });

@@ -4,12 +4,11 @@ import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
-import { readFromLeader } from '#features/message/service/leader-get.ts';
-import { listSchedules } from '#features/message/service/read-schedules.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { subjectCounts } from '#features/stream/service/read-stream.ts';
 import type { ConsumerCase } from '../model/consumer/case.ts';
 import { timeOf } from '../model/format.ts';
+import { readSchedules, readStored } from './read-stored.ts';
 import type { Sources } from './sources.ts';
 import { countMatching } from './stream-flow.ts';
 
@@ -22,7 +21,7 @@ const MAX_FILTERS = 20;
 
 /** The stored schedules whose target matches the filters; `null` if the stream has too many subjects to read them. */
 export async function schedulesFor({ target }: Sources, { config }: StreamDetail, filters: readonly string[]) {
-  const { schedules, unread } = await listSchedules(target.run.account, config);
+  const { schedules, unread } = await readSchedules(target.run.account, config);
   if (unread > 0) return null;
   return schedules.filter(
     (one) => filters.length === 0 || filters.some((filter) => subjectsCollide(one.target, filter)),
@@ -53,7 +52,7 @@ export async function newestFor({ target }: Sources, { config, state }: StreamDe
   if (state.messages === 0) return null;
   if (filters.length === 0) return { seq: state.last_seq, at: timeOf(state.last_ts) };
   const found = await Promise.all(
-    filters.map((filter) => readFromLeader(target.run.account, config.name, { last_by_subj: filter })),
+    filters.map((filter) => readStored(target.run.account, config.name, { last_by_subj: filter })),
   );
   const [last] = found.flatMap((message) => message ?? []).toSorted((a, b) => b.seq - a.seq);
   return last === undefined ? null : { seq: last.seq, at: timeOf(last.time) };
@@ -87,7 +86,7 @@ export async function oldestOf(options: Sources, detail: ConsumerDetail, held: C
   const isFloorSure = policy === 'all' || (policy !== 'last_per_subject' && floor.consumer_seq > 0);
   if (first === undefined && (!isFloorSure || givenUp(config, figures).most !== 0)) return null;
   const found = await (first
-    ? readFromLeader(options.target.run.account, detail.stream, { seq: first.seq })
+    ? readStored(options.target.run.account, detail.stream, { seq: first.seq })
     : firstAfter(options, detail, floor.stream_seq));
   return found && found.seq <= delivered.stream_seq ? { seq: found.seq, subject: found.subject } : null;
 }
@@ -96,7 +95,7 @@ export async function oldestOf(options: Sources, detail: ConsumerDetail, held: C
 export async function firstAfter({ target }: Pick<Sources, 'target'>, { stream, config }: ConsumerDetail, seq: number) {
   const found = await Promise.all(
     (filtersOf(config).length === 0 ? ['>'] : filtersOf(config)).map((filter) =>
-      readFromLeader(target.run.account, stream, { seq: seq + 1, next_by_subj: filter }),
+      readStored(target.run.account, stream, { seq: seq + 1, next_by_subj: filter }),
     ),
   );
   return found

@@ -1,9 +1,9 @@
 import { readBatch } from '#features/message/service/direct-get.ts';
-import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { StoredMessage } from '#features/message/service/stored-message.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Taken } from '../model/publish/case.ts';
+import { readStored, requireSafeRead } from './read-stored.ts';
 
 /** How long to look for an id among the newest messages, and how many to read at a time. */
 const SEARCH_MS = 1_000;
@@ -46,7 +46,7 @@ export async function lastIdIn(
   { config, state }: Pick<StreamDetail, 'config' | 'state'>,
 ): Promise<string | null> {
   if (state.last_seq === 0) return '';
-  const last = await readFromLeader(account, config.name, { seq: state.last_seq });
+  const last = await readStored(account, config.name, { seq: state.last_seq });
   return last === null ? null : (idOf(last.headers) ?? '');
 }
 
@@ -56,9 +56,10 @@ async function readRange(
   { seq, end }: { seq: number; end: number },
 ): Promise<readonly StoredMessage[]> {
   if (seq === end) {
-    const message = await readFromLeader(account, stream, { seq });
+    const message = await readStored(account, stream, { seq });
     return message === null ? [] : [message];
   }
+  await requireSafeRead(account, stream);
   const { messages } = await readBatch(account, stream, { seq }, { count: end - seq + 1, silenceMs: SEARCH_MS });
   return messages.filter((message) => message.seq <= end);
 }

@@ -2,12 +2,12 @@ import { createHash } from 'node:crypto';
 import { isJetlabError } from '#domain/errors.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
-import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { StoredMessage } from '#features/message/service/stored-message.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Background, NewestMessages } from '../model/background.ts';
 import { idOf } from './message-ids.ts';
+import { readStored, type Servers } from './read-stored.ts';
 import { confirmUnreadable } from './unreadable.ts';
 
 const MAX_ID_LENGTH = 80;
@@ -16,14 +16,14 @@ const MAX_NEWEST_BYTES = 2 ** 21;
 
 /** Reads the messages of the newest 30 sequences, fewer if they are large. `missing` has the sequences without one. */
 export async function readNewestMessages(
-  account: Pick<AccountSession, 'api'>,
+  account: Servers,
   { config, state }: StreamDetail,
 ): Promise<{ messages: StoredMessage[]; missing: number[] }> {
   if (state.messages === 0) return { messages: [], missing: [] };
   const affordable = Math.floor((MAX_NEWEST_BYTES * state.messages) / state.bytes);
   const length = Math.min(MAX_NEWEST, affordable, state.last_seq - state.first_seq + 1);
   const seqs = Array.from({ length }, (_, at) => state.last_seq - length + 1 + at);
-  const read = await Promise.all(seqs.map((seq) => readFromLeader(account, config.name, { seq })));
+  const read = await Promise.all(seqs.map((seq) => readStored(account, config.name, { seq })));
   return { messages: read.filter((message) => message !== null), missing: seqs.filter((_, at) => read[at] === null) };
 }
 
@@ -38,10 +38,16 @@ export async function inspectMessages(
   try {
     if (!isBucketStream(config.name)) return { newest: await inspectNewest(account, stream, filters) };
     // For a bucket, only check the read permission, by asking for a message that does not exist.
-    await readFromLeader(account, config.name, { seq: Number.MAX_SAFE_INTEGER });
+    await readStored(account, config.name, { seq: Number.MAX_SAFE_INTEGER });
     return { newest: null };
   } catch (error) {
     if (isJetlabError(error, 'not-permitted')) return { newest: null, deniedRead: error.details.subject };
+    if (isJetlabError(error, 'read-unsafe'))
+      return {
+        newest: null,
+        readError:
+          'a large one would close any leaf node connection on its way. Connect to the account and the servers of the stream',
+      };
     return { newest: null, readError: `the answer was “${isJetlabError(error) ? error.message : String(error)}”` };
   }
 }

@@ -18,6 +18,7 @@ import { streamNameFor } from '../model/publish/routing-checks.ts';
 import { headerBlockBytes, serverHeaders, unknownHeaders } from '../model/publish/server-headers.ts';
 import { listenersOn } from './clients.ts';
 import { deletedStreamOn } from './deleted-stream.ts';
+import { mayCrossLeaf } from './read-stored.ts';
 import { refusals } from './refusals.ts';
 import { ALL_MS, ANSWER_MS, optional } from './servers.ts';
 import type { Sources } from './sources.ts';
@@ -80,6 +81,7 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
     minor,
     now,
     maxPayload,
+    ...(mayCrossLeaf(account) && { isRelayed: true }),
     receivers: listeners && countReceivers(listeners),
     nearest: nearSubjects(others, subject),
     ...(isUntaken && { isNameTaken: others.some(({ name }) => name === streamNameFor(subject)) }),

@@ -5,7 +5,6 @@ import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
 import { operationOf } from '#features/kv/service/kv-message.ts';
 import { messageError } from '#features/message/model/errors.ts';
-import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { StoredMessage } from '#features/message/service/stored-message.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
@@ -21,6 +20,7 @@ import type { Retention } from '../model/retention/retention.ts';
 import { recentChanges } from './changes/recent-changes.ts';
 import { readRecord } from './consumer-record.ts';
 import { readConsumers } from './read-consumers.ts';
+import { readStored } from './read-stored.ts';
 import { optional } from './servers.ts';
 import type { Sources } from './sources.ts';
 import { confirmUnreadable } from './unreadable.ts';
@@ -41,7 +41,7 @@ export async function retentionCase(
   const context = { request: `the state of ${stream}`, stream };
   const [info, message] = await Promise.all([
     account.api.streamInfo(stream, context).then(streamDetail),
-    readFromLeader(account, stream, { seq }),
+    readStored(account, stream, { seq }),
   ]);
   if (message === null) {
     const isUnreadable = (await confirmUnreadable(account, info, [seq])) !== null;
@@ -55,7 +55,7 @@ export async function retentionCase(
   const marker = markerHeader(stream, headers);
   const isSchedule = config.allow_msg_schedules === true && headers.some(([name]) => name === 'Nats-Schedule');
   const isOverwritten =
-    isSchedule && (await readFromLeader(account, stream, { seq: seq + 1, next_by_subj: subject })) !== null;
+    isSchedule && (await readStored(account, stream, { seq: seq + 1, next_by_subj: subject })) !== null;
   const found = await consumersOf(account, info);
   return {
     config,
@@ -92,7 +92,7 @@ export async function uncheckedRetention(
     return { stream, seq, subject, at: Date.now(), keeps: [text], ends: [], isUnchecked: true };
   };
   const [message, detail] = await Promise.all([
-    readFromLeader(account, stream, { seq }).catch(unlessDenied),
+    readStored(account, stream, { seq }).catch(unlessDenied),
     account.api.streamInfo(stream, { request: `the state of ${stream}`, stream }).then(streamDetail, unlessDenied),
   ]);
   if (message === null) throw notFound(`The reason ${because}`);
@@ -149,7 +149,7 @@ async function onSubject(
   if (messages > MAX_COUNTED) return null;
   let older = 0;
   for (let next = 1; next < seq; older += 1) {
-    const found = await readFromLeader(account, stream, { seq: next, next_by_subj: subject });
+    const found = await readStored(account, stream, { seq: next, next_by_subj: subject });
     if (found === null || found.seq >= seq) break;
     next = found.seq + 1;
   }

@@ -1,11 +1,10 @@
 import type { StreamSource } from '#domain/stream/config/schema.ts';
-import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { StoredMessage } from '#features/message/service/stored-message.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
-import type { AccountSession } from '#platform/nats/account-session.ts';
 import { startOf } from '../model/balance/stream-balance.ts';
 import { idOf } from './message-ids.ts';
+import { readStored, type Servers } from './read-stored.ts';
 
 /** How many messages to read on each side of the origin's new beginning. */
 const MAX_READ = 20;
@@ -13,8 +12,6 @@ const MAX_READ = 20;
 export const SKEW_MS = 5_000;
 /** How far they differ if they are synchronized. */
 const USUAL_SKEW_MS = 100;
-
-type Servers = Pick<AccountSession, 'api'>;
 
 interface Origin {
   servers: Servers;
@@ -58,7 +55,7 @@ async function checkAfterLoss(account: Servers, copy: StreamDetail, from: Stream
   const since = await firstStoredSince(account, copy, Date.parse(oldest.time));
   const before = await nearestOf(account, copy, from, since - 1, -1);
   if (before === null || before.originSeq < oldest.seq) return null;
-  const present = await readFromLeader(servers, from.name, { seq: before.originSeq });
+  const present = await readStored(servers, from.name, { seq: before.originSeq });
   const earlierMs = Date.parse((present ?? oldest).time) - Date.parse(before.message.time);
   // A counter stream stores its own total in place of the origin's payload.
   const canCompare = present !== null && copy.config.allow_msg_counter !== true;
@@ -94,7 +91,7 @@ async function checkAfterCreation(
  */
 async function nearestOf(account: Servers, { config }: StreamDetail, from: StreamSource, first: number, step: 1 | -1) {
   for (let seq = first; seq > 0 && Math.abs(seq - first) < MAX_READ; seq += step) {
-    const message = await readFromLeader(account, config.name, { seq });
+    const message = await readStored(account, config.name, { seq });
     if (message === null) return null;
     const originSeq = originSeqOf(message, from);
     if (originSeq !== null) return { message, originSeq };
@@ -111,7 +108,7 @@ async function firstStoredSince(account: Servers, { config, state }: StreamDetai
   let [low, high] = [Math.max(1, state.first_seq), state.last_seq + 1];
   while (low < high) {
     const seq = Math.floor((low + high) / 2);
-    const message = await readFromLeader(account, config.name, { seq, next_by_subj: '>' });
+    const message = await readStored(account, config.name, { seq, next_by_subj: '>' });
     if (message !== null && Date.parse(message.time) < time) low = message.seq + 1;
     else high = seq;
   }

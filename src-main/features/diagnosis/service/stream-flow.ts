@@ -1,7 +1,6 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
-import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { readStream, subjectCounts } from '#features/stream/service/read-stream.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
@@ -9,6 +8,7 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 import { beganAt, countSequences, startOf, type StreamFlow } from '../model/balance/stream-balance.ts';
 import { timeOf } from '../model/format.ts';
 import { remarksIn } from '../model/server-remarks.ts';
+import { readStored } from './read-stored.ts';
 import { optional, SAMPLE_MS } from './servers.ts';
 
 const MAX_SUBJECTS = 10_000;
@@ -81,7 +81,7 @@ export async function firstSeqSince(account: AccountSession, { config, state, cr
   if (config.mirror != null || beganAt({ created: timeOf(created), second: state }) === null) return null;
   if (state.messages === 0 || Date.parse(state.last_ts) < Date.parse(time)) return state.last_seq + 1;
   if (Date.parse(state.first_ts) > Date.parse(time)) return state.first_seq;
-  return (await readFromLeader(account, config.name, { start_time: time }))?.seq ?? state.last_seq + 1;
+  return (await readStored(account, config.name, { start_time: time }))?.seq ?? state.last_seq + 1;
 }
 
 /** The configurations of the streams that this stream mirrors or sources, recursively. */

@@ -47,7 +47,7 @@ export const SCHEDULE_RULES: readonly Rule<StreamCase>[] = [
     isFor: hasSchedules,
     judge({ stream: { config }, schedules: { unread, problem } }) {
       if (unread === 0) return null;
-      if (problem !== undefined) return notChecked('Its schedules', `the answer was “${problem}”`);
+      if (problem !== undefined) return notChecked('Its schedules', `the reading ended with “${problem}”`);
       return {
         severity: 'info',
         cause: `Jetlab has not looked for schedules on ${formatCountOf(unread, 'subject')} of ${config.name}.`,

@@ -24,6 +24,7 @@ import { subscribersOf } from '#features/diagnosis/service/clients.ts';
 import { copyFacts } from '#features/diagnosis/service/copy-facts.ts';
 import { firstAfter } from '#features/diagnosis/service/matching-messages.ts';
 import { readConsumers } from '#features/diagnosis/service/read-consumers.ts';
+import { readSchedules } from '#features/diagnosis/service/read-stored.ts';
 import { membersOf, optional, replicasOf, withLeader } from '#features/diagnosis/service/servers.ts';
 import type { Sources } from '#features/diagnosis/service/sources.ts';
 import { readStorageUse } from '#features/diagnosis/service/storage-use.ts';
@@ -37,7 +38,6 @@ import {
 } from '#features/diagnosis/service/stream-flow.ts';
 import { watchFiltered } from '#features/diagnosis/service/watch-filtered.ts';
 import { countKeysOfStream } from '#features/kv/service/count-keys.ts';
-import { listSchedules } from '#features/message/service/read-schedules.ts';
 import { countUnusedChunks } from '#features/object/service/leftovers.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { readStream, subjectCounts } from '#features/stream/service/read-stream.ts';
@@ -81,7 +81,7 @@ export async function readStreamCase(
     optional(originsOf(run.account, config), new Map<string, StreamDetail['config']>()),
     countEntries(run.account, first.detail),
     sampling
-      .then(({ detail }) => listSchedules(run.account, detail.config))
+      .then(({ detail }) => readSchedules(run.account, detail.config))
       .catch((error: unknown) => {
         if (!isJetlabError(error)) throw error;
         return { schedules: [], unread: first.detail.state.subjects, problem: error.message };

@@ -96,6 +96,8 @@ export const PublishCase = z.object({
   now: z.number(),
   /** The server's `max_payload`; `null` if it is not reported. */
   maxPayload: z.number().nullable(),
+  /** Set if the stream can be behind a leaf node connection, whose limits and permissions are unknown. */
+  isRelayed: z.literal(true).optional(),
   /** The number of clients that subscribe to the subject; `null` if Jetlab cannot see them. */
   receivers: z.number().nullable(),
   /** For a subject that no stream captures: the streams whose subjects differ from it by a typo. */

@@ -135,7 +135,7 @@ function headerGaps({ unknownHeaders = [] }: PublishCase): Verdict['checks'] {
 }
 
 /** Adds `unless` to a prediction: what can make it wrong, and could not be checked. */
-function withCaveats({ outcome, stream, account, mapped }: TakenCase): PublishOutcome {
+function withCaveats({ outcome, stream, account, mapped, isRelayed }: TakenCase): PublishOutcome {
   if (outcome.at === 'duplicate') return { ...outcome, unless: ['its duplicate_window was shorter before'] };
   if (outcome.at !== 'stored') return outcome;
   const unless = [
@@ -145,6 +145,7 @@ function withCaveats({ outcome, stream, account, mapped }: TakenCase): PublishOu
     account === null && 'the account is full',
     stream.config.retention === 'interest' && stream.isWanted === null && 'no consumer wants it',
     mapped === null && 'a mapping moves it',
+    isRelayed === true && 'a leaf node connection refuses its subject or its size',
   ].filter((clause) => clause !== false);
   return unless.length === 0 ? outcome : { ...outcome, unless };
 }

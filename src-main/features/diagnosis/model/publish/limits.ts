@@ -24,10 +24,15 @@ import {
 
 export const overMaxPayload: Rule<PublishCase> = {
   code: 'publish.over-max-payload',
-  judge({ size, headerBytes, maxPayload, limits }) {
+  judge({ size, headerBytes, maxPayload, limits, isRelayed }) {
     if (maxPayload === null)
       return notChecked('Whether it is over max_payload', 'the server did not report that limit');
     if (size === null) return notChecked(`Whether it is over max_payload (${writeBytes(maxPayload)})`, NO_SIZE);
+    if (size + headerBytes <= maxPayload && isRelayed)
+      return notChecked(
+        'Whether it is over the max_payload of the stream’s server',
+        'Jetlab may be connected to another one',
+      );
     if (size + headerBytes <= maxPayload)
       return ruledOut('The server accepts its size.', { bytes: size + headerBytes, max_payload: maxPayload });
     const own = labLimit(limits, 'max_payload', maxPayload);
