@@ -2,6 +2,8 @@ import { writeDuration, type Nanos } from '#domain/text/duration.ts';
 import { fieldNamed } from './field-names.ts';
 import type { Fields } from './imported-design.ts';
 
+/** Matches the first token of a subject of NATS itself, which is no variable. */
+const OF_NATS = /^\$(?:JS|KV|O|SYS)\./;
 /** Matches a function in the destination of a transform, such as `{{wildcard(1)}}`. */
 export const MAPPING_FUNCTION = /\{\{\s*\w+\s*\([^)]*\)\s*\}\}/g;
 
@@ -18,10 +20,10 @@ export function unset(text: string): string | null {
  * transform are NATS syntax, unless the destination is in one of the texts that the shell expands.
  */
 function unsetIn(value: unknown, expanded: readonly string[]): string | null {
-  if (typeof value === 'string') return /^\$(?:JS|KV|O|SYS)\./.test(value) ? null : unset(value);
+  if (typeof value === 'string') return unset(value.replace(OF_NATS, ''));
   if (value === null || typeof value !== 'object') return null;
   const inner = Object.entries(value as Fields).map(([key, item]) => {
-    if (key !== 'dest') return item;
+    if (key !== 'dest') return unset(key) ?? item;
     const plain = String(item).replaceAll(MAPPING_FUNCTION, '*');
     return expanded.some((text) => text.includes(String(item))) ? plain : plain.replaceAll(/\$\d+/g, '*');
   });
@@ -44,13 +46,15 @@ export function withKnownValues(
 ): Fields {
   const quoted = new Set(literals.words.flatMap((word) => word.split(/[=,\s]/)));
   const known = (subject: string): string => {
-    const open = /^\$(?:JS|KV|O|SYS)\./.test(subject) ? null : unset(subject);
+    const [prefix = ''] = OF_NATS.exec(subject) ?? [];
+    const rest = subject.slice(prefix.length);
+    const open = unset(rest);
     // Quotes do not protect `${A}`, `$(A)` or `{{a}}` from the tools that fill in a script before it runs.
     if (open === null || (quoted.has(subject) && unset(subject.replaceAll(/\$(?=\w)/g, '')) === null)) return subject;
     problems.push(`the value of ${open}, which Jetlab cannot work out`);
-    const widened = subject.replaceAll(/(?:[^.$%{]|\{\{.*?\}\}|\$\{[^}]*\}|[$%{])+/g, (token) =>
-      unset(token) === null ? token : '*',
-    );
+    const widened =
+      prefix +
+      rest.replaceAll(/(?:[^.$%{]|\{\{.*?\}\}|\$\{[^}]*\}|[$%{])+/g, (token) => (unset(token) === null ? token : '*'));
     onWildcard(widened, subject);
     return widened;
   };

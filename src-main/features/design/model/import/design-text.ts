@@ -156,7 +156,9 @@ const IDENTIFYING_FIELDS: Record<DesignList, readonly string[]> = {
 };
 
 function isDesign(first: Fields | undefined, text: string): boolean {
-  if (first === undefined) return /^(?:subjects|placeholders|streams|consumers|schemas|roles|notes):/m.test(text);
+  // `subjects: list = …` is Python.
+  if (first === undefined)
+    return /^(?:subjects|placeholders|streams|consumers|schemas|roles|notes):(?! \w\S* = )/m.test(text);
   const lists = DESIGN_LISTS.filter((list) => Array.isArray(first[list]));
   const isNamed = typeof first['name'] === 'string';
   if (typeof first['version'] === 'number' && (isNamed || lists.length > 0)) return true;

@@ -38,7 +38,7 @@ export const importMosquitto: ImportFormat = (source) => {
       );
     else if (topic !== rule)
       found.remarks.push(assumed(`${name} has ${subject}, but Mosquitto fills in ${rule} only in a pattern.`, at + 1));
-    if (/(?:^|[./])(?:[*>]|\{[^{}]*\})(?:[./]|$)/.test(rule))
+    if (/(?:^|[./])(?:[*>]|\$?\{[^{}]*\})(?:[./]|$)/.test(rule))
       found.remarks.push(assumed(`${name} has ${subject}, but ${rule} has no such wildcard for Mosquitto.`, at + 1));
     // In MQTT, `a/#` matches `a` too.
     const subjects = rule.endsWith('/#') && subject !== '>' ? [subject, subject.slice(0, -'.>'.length)] : [subject];

@@ -1,4 +1,4 @@
-import { consumerName, type Design } from '../document.ts';
+import type { Design } from '../document.ts';
 import { MAPPING_FUNCTION } from './command-values.ts';
 import { assumed, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
@@ -11,26 +11,30 @@ const VARIABLE = /\$\{[^{}]+\}|\$\([^()]+\)|\{\{[^{}]+\}\}|<[\w-]+>|(__|%|@)[A-Z
 /** Matches a variable without braces, as Kotlin, PHP and shells write it, but not a prefix of NATS such as `$KV`. */
 export const BARE_VARIABLE = /\$(?!(?:SYS|JSC?|KV|O|SRV|NRG|MQTT)\b)[A-Za-z_]\w*/g;
 
-/** The fields of a stream that have names and subjects inside. */
-const NESTED = ['mirror', 'sources', 'republish', 'subject_transform', 'placement', 'metadata'];
+/** Matches a value that is only a variable as `envsubst` reads it. A name such as `$MQTT_msgs` is literal. */
+const WHOLE_VARIABLE = /^\$(?!(?:SYS|G)$)[A-Z][A-Z\d_]*$/;
 
 /**
- * Names each variable, such as `${PREFIX}`, that is still in a name or a subject of an imported design. The tool that
+ * Names each variable, such as `${PREFIX}`, that is still in a name, a subject or a setting of an imported design. The tool that
  * reads the original file would fill it in.
  */
-export function openVariables({ streams, consumers, roles, mappings }: Design, source: ImportSource): Remark[] {
-  const names = [...streams, ...roles].map(({ name }) => name).concat(consumers.map(consumerName));
-  const subjects = [
-    ...streams.flatMap((stream) => stream.subjects ?? []),
-    ...consumers.flatMap((consumer) => consumer.filter_subjects ?? consumer.filter_subject ?? []),
-    ...streams.flatMap((stream) => NESTED.flatMap((field) => textsIn(stream[field]))),
-    ...mappings.flatMap(textsIn),
-    ...consumers.flatMap((consumer) => [consumer.stream, consumer['deliver_subject'], consumer['deliver_group']]),
-  ].filter((value) => typeof value === 'string');
+export function openVariables(
+  { subjects, streams, consumers, roles, mappings }: Design,
+  source: ImportSource,
+): Remark[] {
+  const configs = [...streams, ...consumers];
+  const texts = textsIn([
+    configs.map(({ description: _, ...config }) => config),
+    roles.map(({ name, publish, subscribe }) => [name, publish, subscribe]),
+    subjects.map(({ publishers, subscribers }) => [publishers, subscribers]),
+    mappings,
+  ]);
   const variables = [
-    ...[...names, ...subjects].flatMap((text) => text.match(VARIABLE) ?? []),
-    ...subjects.filter((text) => text.includes('.')).flatMap((text) => text.match(BARE_VARIABLE) ?? []),
-    // In a name, `$NAME` counts as a variable only as a whole user name or destination: `$MQTT_msgs` is literal.
+    ...texts.flatMap((text) => text.match(VARIABLE) ?? []),
+    ...texts.flatMap((text) => text.match(text.includes('.') ? BARE_VARIABLE : WHOLE_VARIABLE) ?? []),
+    // A description can have `<id>` or `$5` as plain text.
+    ...textsIn(configs.map((config) => config['description'])).flatMap((text) => text.match(/\$\{\w+\}/g) ?? []),
+    // The configuration of a server also has variables in lower case.
     ...roles.flatMap(({ name }) => name.match(/^\$\w+$/) ?? []),
     ...mappings.flatMap(({ to }) => to.flatMap(({ subject }) => subject.match(/^\$[A-Za-z_]\w*$/) ?? [])),
   ];
@@ -42,10 +46,10 @@ export function openVariables({ streams, consumers, roles, mappings }: Design, s
   );
 }
 
-/** The texts in a value at any depth, without the functions of subject transforms. */
+/** The keys and texts in a value at any depth, without the functions of subject transforms. */
 function textsIn(value: unknown): string[] {
   if (typeof value === 'string') return [value.replaceAll(MAPPING_FUNCTION, '*')];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
+  return typeof value === 'object' && value !== null ? Object.entries(value).flat().flatMap(textsIn) : [];
 }
 
 function lineWithPart(source: ImportSource, part: string): number | null {

@@ -26,7 +26,7 @@ export function otherCommands(commands: readonly Command[], files: readonly Writ
     if (isHidden || COMPUTED_COMMAND.test(first)) computed.add(line);
     else if (/^--\w/.test(first)) remarks.push(leftOut(STRAY_OPTIONS, line));
     else if (first === '?') remarks.push(leftOut('Jetlab does not read the answers to prompts.', line));
-    else if (name !== '' && !onlyLooks(words))
+    else if (/\D/.test(name) && !onlyLooks(words))
       linesByName.set(name, (linesByName.get(name) ?? new Set<number>()).add(ownLine));
   }
   for (const line of computed) remarks.push(leftOut(NOT_WORKED_OUT, line));

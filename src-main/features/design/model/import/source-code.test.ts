@@ -77,3 +77,11 @@ test.each([
 ])('what %j says besides its subject is named', (text, detail) => {
   expect(gapsOf(`${text}\n`)).toContain(`a detail of subject orders.paid: ${detail}`);
 });
+
+test.each([
+  '"""Names."""\nfrom typing import Final\nsubjects: Final = []\n# Paid\npaid_subject = "orders.paid"',
+  '# Subjects\nPAID = "orders.paid"',
+  'paid_subject = "orders.paid"',
+])('a Python module without a function is read: %j', (text) => {
+  expect(subjectsOf(text)).toEqual(['orders.paid']);
+});

@@ -13,7 +13,7 @@ const CODE =
  * or the exports of CommonJS. A shell variable has no spaces around the `=`.
  */
 const CONSTANT =
-  /^_*[A-Z][A-Z\d_]*(?:: \w+)? = f?["']|^\w+(?:: [\w[\], .]+)? = [[({]\s*(?:\w+: )?f?["']|^(?:module\.)?exports\b[\w.]* = /m;
+  /^_*[A-Z][A-Z\d_]*(?:: \w+)? = f?["']|^\w+_(?:subject|topic) = f?["']|^\w+(?:: [\w[\], .]+)? = [[({]\s*(?:\w+: )?f?["']|^(?:module\.)?exports\b[\w.]* = /m;
 /**
  * Matches a function, an import or a constant of Python. In a file that has one, a line that begins with `#` is a
  * comment, not a Markdown heading.

@@ -71,6 +71,8 @@ export function readSubjects(
       const cell = plainCell(cells[i] ?? '');
       if (column?.id === 'keep' && /^none$/i.test(cell))
         wrong.push(`${heads[i] ?? ''}: left out ${cell}, which can mean no limit or no storage.`);
+      if (column !== null && /^(?:tbd|\?)$/i.test(cell))
+        addOnce(changed(`The design has no value for “${cell}” under ${heads[i] ?? ''}.`, line));
       if (column === null || isNothing(cell)) continue;
       const isServices = column.id === 'publishers' || column.id === 'subscribers';
       const { names, others } = isServices ? servicesIn(cell) : { names: cell, others: [] };

@@ -28,3 +28,14 @@ test.each(['republish: { src: a, dest: "$(ENV).a" }', 'placement: { cluster: "{{
     expect(gapsOf(`streams:\n- name: A\n  subjects: [a]\n  replicas: 3\n  ${field}`)).toContain('cannot work out');
   },
 );
+
+test.each([
+  ['{"name":"$STREAM","subjects":["a"]}', '$STREAM'],
+  ['{"name":"A","subjects":["$SUBJECTS"]}', '$SUBJECTS'],
+  ['{"stream_name":"A","config":{"durable_name":"w","ack_policy":"none","metadata":{"a":"$(ENV)"}}}', '$(ENV)'],
+  ['authorization { users: [{ user: a, permissions: { publish: ["__ENV__.a"] } }] }', '__ENV__'],
+  [String.raw`nats stream add A --subjects "\$JS.EVENT.$1.x" --defaults`, '$1'],
+  [`${ADD} --metadata "$K=v"`, '$K'],
+])('a variable is named wherever it stands: %s', (text, variable) => {
+  expect(gapsOf(text)).toContain(variable);
+});
