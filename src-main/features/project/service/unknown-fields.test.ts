@@ -13,6 +13,7 @@ test.each([
   'result',
   'want',
   'ensure',
+  'maxLatency',
   'postconditions',
   'post_condition',
 ])('a request with %s in place of expect is refused', (field) => {

@@ -177,6 +177,7 @@ const EXPECT = {
     'want',
     'ensure',
     'equals',
+    'maxLatency',
     'must',
     'validate',
     'matches',
