@@ -37,6 +37,10 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
     'It has Kubernetes resources, but Jetlab finds none of NACK, and no topics.',
   ],
   [
+    ({ text }) => /\b(?:kubectl|oc) /.test(text) && /^\s*kind: *KafkaTopic\b/m.test(text),
+    'It has Kubernetes resources inside a script. Save them as a YAML file, and import that.',
+  ],
+  [
     ({ text }) => /^\s*(?:resource|module|variable|provider)\s+"/m.test(text),
     'It is a Terraform file without the resources that Jetlab reads: jetstream_stream, jetstream_consumer, jetstream_kv_bucket, rabbitmq_binding and topics.',
   ],

@@ -20,16 +20,19 @@ const CONSTRUCTS: readonly (readonly [RegExp, string])[] = [
 
 /** Matches an assignment in PowerShell or a batch file. */
 const WINDOWS_ASSIGNMENT = /^[ \t]*(?:\$[\w:]+[ \t]*=|@?set +"?\w+=)/im;
-/** Matches the lines of these languages that are certainly read right: a plain assignment, a print or a tool's call. */
+/** Matches the lines of these languages that Jetlab follows: a plain assignment, a print or a tool's call. */
 const WINDOWS_PLAIN =
   /^\s*(?:$|\$(?:env:)?\w+\s*=\s*(?:"[^"`(]*"|'[^']*'|\d+)\s*(?:#.*)?$|@?set +"?\w+=[^&|^]*$|@?(?:echo|Write-\w+|nats|rpk)\b[^;&]*$)/i;
 
-/** Names the lines of a PowerShell or batch script that may change its variables. The reader knows only sh well. */
+const AS_SH =
+  'This is PowerShell or a batch file. Jetlab reads its quotes, escapes and variables much as sh does, so values can be wrong or missing. Compare the design with the script.';
+
+/** Says that a PowerShell or batch script may be misread, and names the lines that may change its variables. */
 export function unfollowedOnWindows({ text }: ImportSource): Remark[] {
   if (!WINDOWS_ASSIGNMENT.test(text)) return [];
   const lines = scriptLines(text).flatMap((one) => (WINDOWS_PLAIN.test(one.text) ? [] : one.line));
   const sentence = `In PowerShell and batch files, Jetlab follows only plain assignments. A value can be wrong if it is changed in ${formatLines(new Set(lines))}.`;
-  return lines.length === 0 ? [] : [assumed(sentence, lines[0])];
+  return [assumed(AS_SH), ...(lines.length === 0 ? [] : [assumed(sentence, lines[0])])];
 }
 
 /** Returns a remark for each kind of construct in a script that the reader does not follow. */

@@ -39,3 +39,13 @@ test.each([
 ])('a variable is named wherever it stands: %s', (text, variable) => {
   expect(gapsOf(text)).toContain(variable);
 });
+
+test.each([
+  'set A=1\nnats stream add A --subjects a.^> --defaults',
+  "set A=1\nnats stream add A --subjects 'a.b' --defaults",
+  '$env:N = "A"\n$N = "B"\nnats stream add $env:N --subjects a',
+  'set A=1\nnats stream add A --subjects %1.a --defaults',
+  `$A = 1\n${ADD} --description 'it''s'`,
+])('the quotes and escapes of Windows are named: %j', (script) => {
+  expect(gapsOf(script)).toContain('much as sh does');
+});
