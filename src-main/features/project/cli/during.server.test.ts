@@ -49,3 +49,9 @@ test('a subject that is known only when it is sent leads to its stream', async (
 
   expect(out.match(/(?<=They hit n\d, the leader of )\w+/g)).toEqual(['JOBS']);
 }, 120_000);
+
+test('the step-down of another stream is no hit', async () => {
+  const { out } = await lab.during('storage-limit-leader');
+
+  expect(out).toContain('No fault hit the leader of NOTES');
+}, 180_000);

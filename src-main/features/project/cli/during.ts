@@ -8,7 +8,7 @@ import { isJetlabError } from '#domain/errors.ts';
 import type { ExperimentRun } from '#domain/experiment/experiment.ts';
 import type { Injection } from '#domain/lab/fault.ts';
 import type { NodeName } from '#domain/lab/node.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
+import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import type { RequestOutcome } from '../model/request/outcome.ts';
 import type { RequestFile } from '../model/request/request-file.ts';
@@ -92,10 +92,10 @@ export async function duringExperiment(
     if (outcomes.some(({ isMet }) => !isMet)) await delay(RETRY_MS);
   } while (!isOver && !isInterrupted);
   const { name, verdict, steps, findings, failure } = (await Promise.race([over, lab.lost]).finally(stop)).run;
-  const nodes = new Set([...faults.values()].flatMap((fault) => fault.nodes));
-  const targets = new Set([...faults.values()].flatMap((fault) => fault.resolved));
   const withHit = (own: (typeof streams)[number]) => {
-    const isHit = nodes.has(own.leader ?? '');
+    const hits = [...faults.values()].filter((fault) => hitsLeader(fault, own));
+    const isHit = hits.length > 0;
+    const targets = new Set(hits.flatMap((fault) => fault.resolved));
     return { ...own, isHit, ...(isHit && !targets.has(own.leader ?? '') && { isOnlyLinks: true as const }) };
   };
   return {
@@ -110,6 +110,17 @@ export async function duringExperiment(
     streams: [...streams, ...Array.from(later, (one) => ({ name: one.name, leader: one.leader }))].map(withHit),
     consumers: consumers.map(withHit),
   };
+}
+
+/** Whether a fault hit the leader of a stream or consumer. A step-down leaves the node's other leaders alone. */
+function hitsLeader(
+  { recipe, nodes }: Injection,
+  { name, leader }: { name: string; leader: NodeName | null },
+): boolean {
+  if (!nodes.includes(leader ?? '')) return false;
+  const [stream = '', consumer] = name.split('/');
+  const group = consumer === undefined ? streamGroupId(stream) : consumerGroupId(stream, consumer);
+  return recipe.kind !== 'leader.step-down' || recipe.group === group;
 }
 
 /**

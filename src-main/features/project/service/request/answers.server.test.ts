@@ -4,6 +4,7 @@ import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { junitText } from '../../model/request/junit.ts';
 import { verdictOf } from '../../model/request/outcome.ts';
 import { parseRequest, requireValid } from './parse-request.ts';
+import { KeptValues } from './request-variables.ts';
 import { runRequest } from './run-request.ts';
 import { NO_SECRETS } from './secrets.ts';
 import { parcelLab } from './testing/parcel-lab.ts';
@@ -228,4 +229,30 @@ test('silence proves nothing if the servers do not respond', async () => {
   for (const node of nodes) await lab.core.call('node.resume', { node });
 
   expect(seen).toEqual([expect.stringContaining('Jetlab cannot check whether a service answered')]);
+});
+
+test('a variable that is named any cannot pass for its value', async () => {
+  const request = 'jetlab: request\nsubject: quotes\nhow: request\nvariables: { any: 1 }\nexpect: { answer: {{any}} }';
+
+  expect(await reasons(request)).toEqual([expect.stringContaining('Rename the variable any')]);
+});
+
+test('a wildcard that an earlier file has kept makes an expected subject not checked', async () => {
+  const kept = new KeptValues();
+  kept.values['id'] = '*';
+  const file = requireValid(
+    'a',
+    "jetlab: request\nsubject: parcels.7\nexpect: { stored: [{ stream: PARCELS, subject: 'parcels.{{id}}' }] }",
+  );
+
+  const outcome = await runRequest(file, {
+    host: lab.core.host,
+    name: 'a',
+    variables: {},
+    folder: '',
+    secrets: NO_SECRETS,
+    kept,
+  });
+
+  expect(JSON.stringify(outcome.steps)).toContain('* fits others too');
 });
