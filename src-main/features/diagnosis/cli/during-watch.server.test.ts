@@ -65,7 +65,7 @@ const CHANGES: Change[] = [
     consumer: { filter_subject: 'OVERRUN.new' },
     stored: 5,
     act: publish(30),
-    says: /is removing messages that w has not reached/,
+    says: /that waited for w went without a delivery|is removing messages that w has not reached/,
   },
   {
     name: 'ANEW',

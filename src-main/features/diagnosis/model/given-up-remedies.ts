@@ -52,7 +52,7 @@ export function countGivenUp(gone: GivenUp): string {
 /** Says in one sentence that the consumer `who` gave messages up. */
 export function describeGivingUp(who: string, gone: GivenUp): string {
   return mayBeAckedLate(gone)
-    ? `${who} got no ack in time for ${describeGivenUp(gone)}, and max_deliver is 1: clients have dropped the work, or acked it late.`
+    ? `${who} got no ack in time for ${describeGivenUp(gone)}, and max_deliver is 1: clients have refused or dropped the work, or acked it late.`
     : `${who} gave up ${describeGivenUp(gone)} after max_deliver.`;
 }
 

@@ -210,3 +210,29 @@ test('the only consumer of an interest stream learns that messages went beside i
 
   expect(said(await whyConsumer('BESIDE'))).toContain('no longer has 10 messages, and this consumer counts 0');
 });
+
+test('a message that was given up under an earlier max_deliver of 1 is no repetition and no loss', async () => {
+  const consumer = await make('ONCE', { retention: 'workqueue' }, { max_deliver: 1 }, 3);
+  (await consumer.next())?.nak();
+  await ackAll(consumer, 2);
+  await until('it is given up', async () => (await consumer.info()).num_ack_pending === 0);
+  await lab.manager.consumers.update('ONCE', 'w', { max_deliver: -1 });
+
+  const verdict = await whyConsumer('ONCE');
+
+  expect(`${row(verdict, 'Repeated')} ${row(verdict, 'Gone unread')}`).not.toContain('at least');
+});
+
+test.each(['limits', 'workqueue'] as const)(
+  '%s: a purge above the ack floor invents no repetition',
+  async (retention) => {
+    const name = `CUT_${retention}`;
+    const consumer = await make(name, { retention }, { ack_wait: nanos(600_000) }, 100);
+    for await (const message of await consumer.fetch({ max_messages: 100 }))
+      if (message.seq > 1 && message.seq <= 95) await message.ackAck();
+    await lab.manager.streams.purge(name, { keep: 5 });
+
+    for (const verdict of [await whyStream(name), await whyConsumer(name)])
+      expect(said(verdict)).not.toMatch(/repeated|without a delivery|again and again/);
+  },
+);

@@ -275,6 +275,10 @@ test('a waiting schedule is named for its stream, its message and the consumer o
     value: 'LATER.plan (@every 1h, to LATER.due)',
   });
   expect((await lab.core.call('doctor.message', { stream: 'LATER', seq: 1 })).keeps[0]).toContain('@every 1h');
+  const second = Object.entries({ 'Nats-Schedule': '@every 2h', 'Nats-Schedule-Target': 'LATER.due' });
+  expect(said(await lab.core.call('doctor.publish', { subject: 'LATER.plan', size: 1, headers: second }))).toContain(
+    'this one replaces it',
+  );
 });
 
 test('the consumer of its target learns that an interest stream can have dropped a schedule', async () => {

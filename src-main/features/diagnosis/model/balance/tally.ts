@@ -89,7 +89,7 @@ export function tallyOf(input: TallyInput): Tally {
   // messages would look like redeliveries.
   const wasMovedBack = wasEmptied || isMovedBack(figures);
   const neverRepeats = config.ack_policy === 'none';
-  const aboveFloor = repeatsAboveFloor(config, figures);
+  const aboveFloor = repeatsAboveFloor(config, figures, stream);
   const seen = neverRepeats || config.max_deliver === 1 ? 0 : Math.min(input.repeatsSeen ?? 0, deliveries);
   const beyond = (distinct: number): number =>
     Math.max(0, aboveFloor, wasMovedBack || neverRepeats ? 0 : deliveries - Math.max(distinct, 1));
@@ -203,9 +203,23 @@ function startOf(config: ConsumerConfig, stream: TallyInput['stream'], firstNewS
  * Returns a lower bound for the number of redeliveries, computed from the messages above the ack floor. The bound holds
  * whatever the consumer's filter and start sequence are.
  */
-function repeatsAboveFloor(config: ConsumerConfig, figures: ConsumerFigures): number {
-  const { delivered, ack_floor: floor, num_redelivered: redelivered } = figures;
+function repeatsAboveFloor(config: ConsumerConfig, figures: ConsumerFigures, stream: Sequences): number {
+  const { delivered, ack_floor: floor } = figures;
   if (config.ack_policy === 'none' || config.max_deliver === 1) return 0;
-  const above = delivered.consumer_seq - floor.consumer_seq - (delivered.stream_seq - floor.stream_seq);
-  return Math.min(delivered.consumer_seq, Math.max(above, redelivered));
+  // A purge moves the floor's stream sequence without its consumer sequence. So its message must be stored.
+  const isFloorSound =
+    floor.stream_seq === 0 ||
+    (floor.stream_seq >= stream.first_seq && stream.messages > 0 && countSequences(stream, 1).between === 0);
+  const above = isFloorSound
+    ? delivered.consumer_seq - floor.consumer_seq - (delivered.stream_seq - floor.stream_seq)
+    : 0;
+  return Math.min(delivered.consumer_seq, Math.max(above, redeliveredInFlight(figures)));
+}
+
+/**
+ * The part of `num_redelivered` that can be in flight. The rest was given up, perhaps under an earlier `max_deliver`
+ * of 1, and so proves no repetition.
+ */
+export function redeliveredInFlight(figures: ConsumerFigures): number {
+  return Math.min(figures.num_redelivered, figures.num_ack_pending);
 }

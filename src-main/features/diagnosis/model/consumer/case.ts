@@ -14,7 +14,7 @@ import { StreamCopy } from '#features/stream/model/stream.ts';
 import { Background, type RecentChange } from '../background.ts';
 import { FilterCount } from '../balance/filter-count.ts';
 import { beganAt, skipsSequences, startOfFlow, StreamFlow } from '../balance/stream-balance.ts';
-import { tallyOf, type Tally } from '../balance/tally.ts';
+import { redeliveredInFlight, tallyOf, type Tally } from '../balance/tally.ts';
 import { Cut, Denial, Listener, Pull } from '../clients.ts';
 import { wasEmptiedSince } from '../emptied.ts';
 import { expiryBy } from '../expiry.ts';
@@ -309,7 +309,7 @@ export function isCopyBehind({ replicas }: Pick<ConsumerCase['of'], 'replicas'>,
   return replicas.some(({ node, current, lag }) => node === leader && (!current || lag > 0));
 }
 
-/** Returns a lower bound for the number of redeliveries among the messages above the ack floor. */
+/** Estimates the redeliveries among the messages above the ack floor. After a purge, that can be too high. */
 export function repeats({ second: { delivered, ack_floor: floor } }: ConsumerCase): number {
   return delivered.consumer_seq - floor.consumer_seq - (delivered.stream_seq - floor.stream_seq);
 }
@@ -371,7 +371,7 @@ function repeatsSeen({ first, second, naks, repeatsHeard = 0, watched }: Consume
   const wasReset = second.delivered.consumer_seq < first.delivered.consumer_seq;
   if (wasReset) return 0;
   const refusedAgain = new Set(naks.filter((nak) => nak.deliveries > 1).map((nak) => `${nak.seq} ${nak.deliveries}`));
-  return Math.max(first.num_redelivered, refusedAgain.size, repeatsHeard, watched?.repeats ?? 0);
+  return Math.max(redeliveredInFlight(first), refusedAgain.size, repeatsHeard, watched?.repeats ?? 0);
 }
 
 /** Whether the counters show that messages were finished between the two samples. */

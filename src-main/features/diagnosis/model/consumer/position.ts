@@ -233,13 +233,16 @@ export const busy: Rule<ConsumerCase> = {
         ? `${isRepeating ? 'It only delivers earlier messages again' : isFallingBehind ? `Its backlog grew from ${first.num_pending} to ${pending}` : moves}: ${counted}`
         : `${hasFloorMoved ? 'Its ack floor has moved' : 'A client has just asked'}, and it counts no new delivery in ${formatLength(apartMs)}`;
     const lately = hasStopped ? `, but none in the last ${formatLength(stillMs)}` : '';
+    const { max_ack_pending: most = 0 } = context.config;
+    const isFull = pending > 0 && most > 0 && Math.min(first.num_ack_pending, second.num_ack_pending) >= most;
+    const full = isFull ? ` It is at its max_ack_pending of ${most}.` : '';
     // One message can be stuck while the others flow.
     const stuck = hasFloorMoved || isRepeating || deliveries === 0 ? null : context.oldest;
     const left =
       stuck && stuck.seq <= first.delivered.stream_seq ? ` Message ${stuck.seq} got no ack in that time.` : '';
     return {
       severity: isFallingBehind ? 'warning' : 'info',
-      cause: `${seen}${lately}.${left} ${waiting(pending)}${late}.`,
+      cause: `${seen}${lately}.${left} ${waiting(pending)}${late}.${full}`,
       since: null,
       evidence: [
         ...(hasFloorMoved ? [] : blocking(context)),

@@ -2,7 +2,14 @@ import { notChecked } from '#domain/check-result.ts';
 import { formatFew } from '#domain/text/count.ts';
 import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
 import type { FilterCount } from '../balance/filter-count.ts';
-import { describeMovedBack, describeRepeats, isMovedBack, MOVED_BACK_EFFECT, type Tally } from '../balance/tally.ts';
+import {
+  describeMovedBack,
+  describeRepeats,
+  isMovedBack,
+  MOVED_BACK_EFFECT,
+  redeliveredInFlight,
+  type Tally,
+} from '../balance/tally.ts';
 import { formatHeard, severalReceivers } from '../clients.ts';
 import type { Finding } from '../finding.ts';
 import { advice, duration, messages } from '../format.ts';
@@ -30,11 +37,10 @@ const FEW = { repeats: 10, share: 0.4 };
  */
 function repeatsNow(first: ConsumerFigures | null, second: ConsumerFigures): boolean {
   if (second.paused) return false;
-  const inFlight = (sample: ConsumerFigures): number => Math.min(sample.num_redelivered, sample.num_ack_pending);
-  if (first === null) return inFlight(second) > 1;
+  if (first === null) return redeliveredInFlight(second) > 1;
   const passed = second.delivered.stream_seq - first.delivered.stream_seq;
   const meanwhile = passed < 0 ? 0 : second.delivered.consumer_seq - first.delivered.consumer_seq - passed;
-  return Math.max(inFlight(first), inFlight(second), meanwhile) > 1;
+  return Math.max(redeliveredInFlight(first), redeliveredInFlight(second), meanwhile) > 1;
 }
 
 /** With this many repetitions, a redelivered message that holds the ack floor back is more than a normal retry. */
@@ -43,7 +49,7 @@ const STUCK_REPEATS = 5;
 /** Whether the ack floor stays behind a redelivered message. That shows one failing message among many that succeed. */
 function holdsFloor({ repeats }: Tally, first: ConsumerFigures | null, second: ConsumerFigures): boolean {
   if (first?.ack_floor.stream_seq !== second.ack_floor.stream_seq || second.paused) return false;
-  const isRetried = [first, second].every((sample) => Math.min(sample.num_redelivered, sample.num_ack_pending) > 0);
+  const isRetried = [first, second].every((sample) => redeliveredInFlight(sample) > 0);
   return isRetried && Math.min(repeats, second.delivered.consumer_seq - second.ack_floor.consumer_seq) >= STUCK_REPEATS;
 }
 

@@ -23,9 +23,11 @@ export const deletesOlder: Rule<TakenCase> = {
     }
     const { max_msgs = -1, max_bytes = -1, max_msgs_per_subject = -1, discard = 'old' } = stream.config;
     const { state, onSubject, config } = stream;
-    // Skip schedules, because they replace the previous schedule on purpose. Skip counters, because their stored size
+    if (headers['Nats-Schedule-Next'])
+      return notChecked(WHETHER, 'Nats-Schedule-Next: purge deletes any schedule on the subject in Nats-Scheduler');
+    // Skip schedules, because `endsSchedule` says which one they replace. Skip counters, because their stored size
     // differs from the published size.
-    if (headers['Nats-Schedule'] || headers['Nats-Schedule-Next'] || headers['Nats-Incr']) return null;
+    if (headers['Nats-Schedule'] || headers['Nats-Incr']) return null;
     const isUncounted = onSubject === null || subjectIn(config, taken.subject).isByChance;
     if ((max_msgs_per_subject > 0 || headers['Nats-Rollup']) && isUncounted)
       return notChecked(WHETHER, 'the messages on its subject could not be counted');

@@ -36,13 +36,25 @@ export const neverFires: Rule<TakenCase> = {
   },
 };
 
-/** Finds a plain message that would end the schedule on its subject. */
+/** Finds a message that would end or replace the schedule on its subject. */
 export const endsSchedule: Rule<TakenCase> = {
   code: 'publish.ends-schedule',
   isAside: true,
-  isFor: (taken) => !isSchedule(taken) && taken.outcome.at === 'stored' && taken.stream.hasSchedule !== null,
-  judge({ outcome, stream: { config, hasSchedule } }) {
+  isFor: (taken) => taken.outcome.at === 'stored' && taken.stream.hasSchedule !== null,
+  judge(taken) {
+    const { outcome } = taken;
+    const { config, hasSchedule } = taken.stream;
     if (outcome.at !== 'stored' || hasSchedule !== true) return null;
+    if (isSchedule(taken))
+      return {
+        // That is also the way to change a schedule.
+        severity: 'info',
+        cause: `${outcome.subject} has a schedule, and this one replaces it.`,
+        since: null,
+        evidence: [],
+        effect: 'The earlier schedule is deleted, and never fires again.',
+        ways: [advice('To keep both, give each schedule a subject of its own')],
+      };
     return {
       severity: 'warning',
       cause: `${outcome.subject} has a schedule, and a plain message on this subject ends it.`,

@@ -26,6 +26,8 @@ export const consumerDeliveries: Check = {
       return filtersOf(config).length > 0 && detail.num_redelivered > 0
         ? inconclusive('with a filter, the sequences do not show how many messages were delivered')
         : passes({ Deliveries: deliveries, Sequences: messages, num_redelivered: detail.num_redelivered });
+    if (detail.num_redelivered === 0)
+      return inconclusive('no message counts as redelivered, and a purge leaves such sequences too');
     const ofStream = streamIn(view, account, stream)?.config;
     return {
       // The text gives only a count, because the counters do not tell which messages were repeated. Some may be below
