@@ -9,7 +9,7 @@ import { isOutsideOf } from './listen.ts';
 /*
  * A server closes a leaf node connection over which it gets more than its max_payload, and other clients then lose
  * messages. The answer to STREAM.MSG.GET is in base64, so it can exceed a limit that the message itself keeps. A
- * diagnosis must do no harm, so it reads stored messages only through this file.
+ * diagnosis must do no harm, so it calls `requireSafeRead` before it reads a payload.
  */
 
 /** The JetStream API of an account or of another domain, and the connections over which its answers come. */

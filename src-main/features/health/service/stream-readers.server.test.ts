@@ -212,13 +212,17 @@ test('the only consumer of an interest stream learns that messages went beside i
 });
 
 test('a message that was given up under an earlier max_deliver of 1 is no repetition and no loss', async () => {
-  const consumer = await make('ONCE', { retention: 'workqueue' }, { max_deliver: 1 }, 3);
+  const consumer = await make('RAISED', { retention: 'workqueue' }, { max_deliver: 1 }, 3);
   (await consumer.next())?.nak();
   await ackAll(consumer, 2);
-  await until('it is given up', async () => (await consumer.info()).num_ack_pending === 0);
-  await lab.manager.consumers.update('ONCE', 'w', { max_deliver: -1 });
+  // The server gives a message up only while a request waits.
+  await until('it is given up', async () => {
+    await consumer.next({ expires: 1_000 });
+    return (await consumer.info()).num_ack_pending === 0;
+  });
+  await lab.manager.consumers.update('RAISED', 'w', { max_deliver: -1 });
 
-  const verdict = await whyConsumer('ONCE');
+  const verdict = await whyConsumer('RAISED');
 
   expect(`${row(verdict, 'Repeated')} ${row(verdict, 'Gone unread')}`).not.toContain('at least');
 });

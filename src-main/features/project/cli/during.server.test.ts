@@ -50,8 +50,22 @@ test('a subject that is known only when it is sent leads to its stream', async (
   expect(out.match(/(?<=They hit n\d, the leader of )\w+/g)).toEqual(['JOBS']);
 }, 120_000);
 
-test('the step-down of another stream is no hit', async () => {
-  const { out } = await lab.during('storage-limit-leader');
+const STEP_DOWN = `name: Step down
+hypothesis: Another node takes over
+stream: { name: EXP_S, subjects: [exp.s.>], num_replicas: 3 }
+publishers: [{ name: web, subjects: [exp.s.o], rate: 20 }]
+steps:
+  - { do: wait, for: steady, within: 30s }
+  - { do: inject, id: k, fault: { kind: leader.step-down, group: stream/EXP_S } }
+  - { do: pause, for: 4s }
+`;
 
+test('the step-down of another stream is no hit', async () => {
+  const file = join(lab.cli.workspace, 'step-down.yaml');
+  writeFileSync(file, STEP_DOWN);
+
+  const { out } = await lab.during(file);
+
+  expect(out).toContain('stepdown');
   expect(out).toContain('No fault hit the leader of NOTES');
 }, 180_000);

@@ -131,7 +131,7 @@ export function fieldNamed(kind: Kind, name: string): string | null {
   return knownField(kind, name)?.name ?? null;
 }
 
-/** Looks up a field by its wire name, its label or an alias. The name begins with `!` if the alias means the opposite. */
+/** Looks up a field by its wire name, its label or an alias. Its name begins with `!` for an opposite alias. */
 export function knownField(kind: Kind, name: string): KnownField | undefined {
   return FIELDS[kind].get(plainName(name));
 }

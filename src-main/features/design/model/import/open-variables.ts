@@ -15,7 +15,7 @@ export const BARE_VARIABLE = /\$(?!(?:SYS|JSC?|KV|O|SRV|NRG|MQTT)\b)[A-Za-z_]\w*
 const WHOLE_VARIABLE = /^\$(?!(?:SYS|G)$)[A-Z][A-Z\d_]*$/;
 
 /**
- * Names each variable, such as `${PREFIX}`, that is still in a name, a subject or a setting of an imported design. The tool that
+ * Names each variable, such as `${PREFIX}`, that is still in a text of an imported design. The tool that
  * reads the original file would fill it in.
  */
 export function openVariables(
