@@ -14,7 +14,7 @@ import type { SilentCase } from '../model/silence.ts';
 import { factsDelayMs, SETTLE_MS, WATCH_MS } from '../model/watch-time.ts';
 import { namedPulls } from './clients.ts';
 import { heldMessages, storedGivenUp } from './consumer-record.ts';
-import { hasStartedOver, sampleConsumer, type Key, type Sample } from './consumer-sample.ts';
+import { hasStartedOver, sampleConsumer, sampleSettled, type Key, type Sample } from './consumer-sample.ts';
 import { readSurroundings } from './consumer-surroundings.ts';
 import { permissionsOf } from './fit-to-login.ts';
 import { isOutsideOf, listen, type Observed } from './listen.ts';
@@ -87,7 +87,7 @@ async function caseOf(
   isRetry = false,
 ): Promise<ConsumerCase | SilentCase> {
   const { account } = options.target.run;
-  const first = await sampleConsumer(options, key, ALL_MS);
+  const first = await sampleSettled(options, key, ALL_MS);
   if ((await notRunning(account, [first.detail])).length > 0) return notRunningCase(key);
   const connection = account.pick('requests for messages');
   const observed = listen(connection, key.stream, key.consumer, options.isOwn);
@@ -106,7 +106,7 @@ async function caseOf(
       !hasChanged(flowOf(atStart, early.stream)) &&
       hasChanged(flowOf(early.stream, await sampleStream(account, key.stream)));
     const [{ stream, origins, ...around }] = isStale ? await Promise.all([readFacts(), delay(SETTLE_MS)]) : [early];
-    const second = await sampleConsumer(options, key);
+    const second = await sampleSettled(options, key);
     if (!isRetry && hasStartedOver(first.detail, second.detail))
       return await caseOf(options, key, Math.min(watchMs, WATCH_MS), true);
     const { figures, config, cluster } = second.detail;

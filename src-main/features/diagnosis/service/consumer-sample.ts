@@ -1,8 +1,9 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
-import { isCutOff, SAMPLE_MS } from './servers.ts';
+import { isCutOff, optional, SAMPLE_MS } from './servers.ts';
 import type { Sources } from './sources.ts';
 
 export interface Key {
@@ -37,4 +38,21 @@ export async function sampleConsumer(
   if (isCutOff(target, consumerGroupId(stream, consumer), detail.cluster.leader))
     throw natsError('no-leader', { asset: `${stream}/${consumer}` });
   return { detail, info, at: performance.now() };
+}
+
+const TAKEN_BACK_MS = 15;
+
+/**
+ * Like `sampleConsumer`, but without redeliveries that the server takes back. It counts one for a moment even if nobody
+ * subscribes to the inbox, which would look like a late ack.
+ */
+export async function sampleSettled(sources: Pick<Sources, 'target'>, key: Key, timeoutMs?: number): Promise<Sample> {
+  const sample = await sampleConsumer(sources, key, timeoutMs);
+  const { figures } = sample.detail;
+  if (figures.num_redelivered === 0 || figures.num_ack_pending === 0) return sample;
+  await delay(TAKEN_BACK_MS);
+  const later = await optional(sampleConsumer(sources, key), sample);
+  const { num_redelivered: redelivered, num_ack_pending: open, delivered } = later.detail.figures;
+  const hasNoAck = open === figures.num_ack_pending && delivered.stream_seq === figures.delivered.stream_seq;
+  return redelivered === 0 && hasNoAck ? later : sample;
 }

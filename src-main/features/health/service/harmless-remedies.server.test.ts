@@ -158,7 +158,8 @@ test.for([1, 3])('a resume delivers to a subscriber that already waits, with %i 
   await lab.core.call('consumer.resume', { stream, name: 'w' });
 
   await until('the message arrives', () => subscription.getReceived() === 1);
-  expect((await lab.manager.consumers.info(stream, 'w')).config.pause_until).toBeUndefined();
+  // The meta leader answers before the consumer's leader has applied the change.
+  await until('the pause is removed', async () => !(await lab.manager.consumers.info(stream, 'w')).config.pause_until);
 });
 
 test.for([
