@@ -19,7 +19,7 @@ interface Asked extends Pick<StreamDetail, 'config' | 'state'> {
  * the message is a rollup.
  */
 export async function onSubjectOf({ account, config, subject, headers }: Asked): Promise<Taken['onSubject']> {
-  if ((config.max_msgs_per_subject ?? -1) <= 0 && !headers['Nats-Rollup']) return null;
+  if ((config.max_msgs_per_subject ?? -1) <= 0 && !headers['Nats-Rollup'] && !headers['Nats-Schedule']) return null;
   const [{ counts }, oldest] = await Promise.all([
     subjectCounts(account, config.name, subject),
     readStored(account, config.name, { seq: 1, next_by_subj: subject }),

@@ -119,6 +119,9 @@ export function deletedBy(arrival: Arrival): Stored['deletes'] | null {
   const rollup = headers['Nats-Rollup']?.toLowerCase();
   if ((rollup === 'all' && state.messages > 0) || (rollup === 'sub' && (onSubject?.messages ?? 0) > 0))
     return 'Nats-Rollup';
+  // The server stores a schedule as a rollup of its subject.
+  if (headers['Nats-Schedule'] && (stream.hasSchedule === true || (onSubject?.messages ?? 0) > 0))
+    return 'Nats-Schedule';
   if (each > 0 && onSubject !== null && onSubject.messages >= each) return 'max_msgs_per_subject';
   if (config.discard === 'new' || state.messages === 0) return null;
   if (most > 0 && state.messages >= most) return 'max_msgs';

@@ -17,6 +17,8 @@ export const deletesOlder: Rule<TakenCase> = {
   judge(taken) {
     const { outcome, stream, size, headers } = taken;
     if (outcome.at !== 'stored' || outcome.goneFor !== null) return null;
+    // `endsSchedule` reports that.
+    if (outcome.deletes === 'Nats-Schedule' && stream.hasSchedule) return null;
     if (outcome.deletes !== undefined) {
       const effect = 'It does so whether or not consumers have read it, and nobody gets an error.';
       return { severity: 'info', since: null, effect, ...causeOf(taken, outcome) };
@@ -25,12 +27,11 @@ export const deletesOlder: Rule<TakenCase> = {
     const { state, onSubject, config } = stream;
     if (headers['Nats-Schedule-Next'])
       return notChecked(WHETHER, 'Nats-Schedule-Next: purge deletes any schedule on the subject in Nats-Scheduler');
-    // Skip schedules, because `endsSchedule` says which one they replace. Skip counters, because their stored size
-    // differs from the published size.
-    if (headers['Nats-Schedule'] || headers['Nats-Incr']) return null;
     const isUncounted = onSubject === null || subjectIn(config, taken.subject).isByChance;
-    if ((max_msgs_per_subject > 0 || headers['Nats-Rollup']) && isUncounted)
+    if ((max_msgs_per_subject > 0 || headers['Nats-Rollup'] || headers['Nats-Schedule']) && isUncounted)
       return notChecked(WHETHER, 'the messages on its subject could not be counted');
+    // The stored size of a schedule or a counter differs from the published size.
+    if (headers['Nats-Schedule'] || headers['Nats-Incr']) return null;
     if (max_bytes > 0 && discard === 'old' && size === null && state.messages > 0) return notChecked(WHETHER, NO_SIZE);
     return ruledOut('No limit or rollup makes it delete an older message.', {
       discard,
@@ -57,6 +58,12 @@ function causeOf(taken: TakenCase, { deletes, subject }: Stored): Pick<Cause, 'c
       ways: [advice('Leave out the header to keep them')],
     };
   }
+  if (deletes === 'Nats-Schedule')
+    return {
+      cause: `The schedule deletes the ${messages(onSubject?.messages ?? 0)} on ${subject}.`,
+      evidence: [],
+      ways: [advice('To keep them, give the schedule a subject of its own')],
+    };
   if (deletes === 'max_msgs_per_subject') {
     const isBucket = isBucketStream(name);
     const isSurprise = config.discard === 'new' && !isBucket;

@@ -29,7 +29,7 @@ export const PublishOutcome = z.discriminatedUnion('at', [
     /**
      * The limit or header that makes the stream delete older messages to store this one; missing if it deletes none.
      */
-    deletes: z.enum(['max_msgs_per_subject', 'max_msgs', 'max_bytes', 'Nats-Rollup']).optional(),
+    deletes: z.enum(['max_msgs_per_subject', 'max_msgs', 'max_bytes', 'Nats-Rollup', 'Nats-Schedule']).optional(),
     /**
      * Unchecked conditions that would keep the message from being stored, such as "the account is full"; missing if
      * everything was checked.

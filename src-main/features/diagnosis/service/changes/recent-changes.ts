@@ -1,5 +1,5 @@
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { formatFew } from '#domain/text/count.ts';
+import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { OF_COPY, OWN_READER } from '#features/consumer/model/consumer.ts';
 import { describeKeptLoss } from '#features/consumer/model/retained.ts';
 import type { RecentChange } from '../../model/background.ts';
@@ -18,7 +18,11 @@ const ALWAYS_KEPT = new Set<RecentChange['kind']>(['wipe', 'restart', 'memory-lo
 export async function recentChanges(past: Past | undefined, asked: Asked): Promise<RecentChange[] | null> {
   if (past === undefined) return null;
   const range = { from: Date.now() - RECENT_MS, to: Date.now() };
-  const [report, events] = await Promise.all([past.changes({ ...range, things: groupsOf(asked) }), past.events(range)]);
+  const [report, events, snapshots = []] = await Promise.all([
+    past.changes({ ...range, things: groupsOf(asked) }),
+    past.events(range),
+    past.snapshots?.(),
+  ]);
   if (report === null) return null;
   const scope = scopeOf(asked, events, report.changes);
   const all: RecentChange[] = [
@@ -29,6 +33,13 @@ export async function recentChanges(past: Past | undefined, asked: Asked): Promi
       .filter(({ at }) => at > range.from)
       .map((loss) => ({ at: loss.at, text: describeKeptLoss(loss), kind: 'other' as const })),
     ...deletedConsumers(scope),
+    ...snapshots
+      .filter(({ stream, before, takenAt }) => stream === asked.stream && before === 'changed' && takenAt > range.from)
+      .map(({ id, messages, takenAt }) => ({
+        at: takenAt,
+        text: `Before an edit that can delete messages, Jetlab took the snapshot ${id} with ${formatCountOf(messages, 'message')}.`,
+        kind: 'other' as const,
+      })),
     ...report.changes
       .filter(({ what, thing }) => (what === 'config' || what === 'rate') && scope.groups.includes(thing))
       .map(({ at, text }) => ({ at, text, kind: 'other' as const })),
