@@ -119,9 +119,10 @@ export async function slipsOf({ target }: Sources, { config, state }: StreamDeta
   );
 }
 
-/** Finds, among several filters, those that match no stored message; `null` if there are too many to look up. */
+/** Finds the filters that match no stored message; `null` if there are too many to look up. */
 export async function idleFiltersOf(options: Sources, detail: StreamDetail, filters: readonly string[]) {
-  if (filters.length < 2) return [];
+  // A work queue deletes what is done, so even a single filter that works can leave only misspelt subjects.
+  if (filters.length < (detail.config.retention === 'workqueue' ? 1 : 2)) return [];
   if (filters.length > MAX_FILTERS) return null;
   const newest = await Promise.all(filters.map((filter) => newestFor(options, detail, [filter])));
   const idle = filters.filter((_, at) => newest[at] === null);

@@ -31,21 +31,23 @@ export async function watchFiltered(
   const samples: FilterSample[] = [{ figures: start.figures, noLongerWaiting: 0 }];
   const endsAt = performance.now() + watchMs;
   const waiting = canLose(stream, start) ? new WaitingMessages(sources, start, endsAt) : null;
-  const watch = async (): Promise<void> => {
+  const watch = async (): Promise<'whole' | 'cut-short'> => {
     for (let before = start; performance.now() + SAMPLE_EVERY_MS < endsAt;) {
       await Promise.all([waiting?.readMore(before), delay(SAMPLE_EVERY_MS)]);
       // Read the stream first. A message that an ack has removed is then among the deliveries of the sample.
       const removedUpTo = (await waiting?.removedUpTo()) ?? 0;
       const sample = await optional(sampleConsumer(sources, { stream: start.stream, consumer: start.name }), null);
       const { detail } = sample ?? {};
-      if (!detail || hasStartedOver(before, detail) || !isDeepStrictEqual(before.config, detail.config)) return;
+      if (!detail || hasStartedOver(before, detail) || !isDeepStrictEqual(before.config, detail.config))
+        return 'cut-short';
       const upTo = Math.max(removedUpTo, detail.figures.delivered.stream_seq);
       samples.push({ figures: detail.figures, noLongerWaiting: waiting?.dropUpTo(upTo) ?? 0 });
       before = detail;
     }
+    return 'whole';
   };
-  await Promise.race([watch(), delay(watchMs)]);
-  return countFiltered(samples);
+  const end = await Promise.race([watch(), delay(watchMs)]);
+  return { ...countFiltered(samples), ...(end === 'cut-short' && { isCutShort: true }) };
 }
 
 /** Whether the stream removes messages by itself, and each one that the consumer passes should be a delivery. */

@@ -54,12 +54,13 @@ export function readerBalance(context: StreamCase): Figure[] {
       .toSorted((a, b) => givenUpBy(b).least - givenUpBy(a).least || owed(b) - owed(a))
       .map((reader) => {
         const { delivered, num_pending: pending, num_ack_pending: open } = reader.figures;
-        const { repeats, unread } = reader.tally;
+        const { repeats, unread, isByRedelivered } = reader.tally;
         const parts = [
           !reader.config.durable_name && 'ephemeral',
           reader.figures.paused && 'paused',
           formatCountOf(delivered.consumer_seq, 'delivery', 'deliveries'),
-          repeats > 0 && `at least ${formatCount(repeats)} repeated by its counters`,
+          repeats > 0 &&
+            `at least ${formatCount(repeats)} repeated by its counters${isByRedelivered ? ' unless max_deliver was once 1' : ''}`,
           `${formatCount(open)} without an ack`,
           givenUpBy(reader).least > 0 && countGivenUp(givenUpBy(reader)),
           `${formatCount(pending)} waiting`,
@@ -248,6 +249,21 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       return notChecked(
         `How many messages ${formatFew(names)} missed or got twice`,
         'no server tells which of those that are gone matched a filter',
+      );
+    },
+  },
+  {
+    code: 'stream.unwatched-readers',
+    judge({ consumers }) {
+      const names = consumers
+        .filter(
+          (reader) => !reader.tally.takesAll && owed(reader) > 0 && (reader.watched?.isCutShort ?? !reader.watched),
+        )
+        .map(({ name }) => name);
+      if (names.length === 0) return null;
+      return notChecked(
+        `Whether ${formatFew(names)} missed or repeated messages just now`,
+        'Jetlab did not sample every consumer with a filter throughout the watch. Ask about the consumer itself',
       );
     },
   },

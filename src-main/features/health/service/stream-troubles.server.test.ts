@@ -309,3 +309,32 @@ test('a link to a deleted object is found until the object is back', async () =>
   expect(await store.getBlob('latest')).toHaveLength(3);
   expect(said(await whyStream('OBJ_linked'))).not.toContain('has a link');
 });
+
+test('a schedule is said to delete the plain messages on its subject, and does', async () => {
+  await make('ROLLS', { allow_msg_schedules: true }, {}, 3);
+  const schedule = Object.entries({ 'Nats-Schedule': '@every 1h', 'Nats-Schedule-Target': 'ROLLS.due' });
+
+  const verdict = await lab.core.call('doctor.publish', { subject: 'ROLLS.a', size: 1, headers: schedule });
+  await lab.js.publish('ROLLS.a', 'x', { schedule: { specification: '@every 1h', target: 'ROLLS.due' } });
+
+  expect(verdict.outcome).toMatchObject({ deletes: 'Nats-Schedule' });
+  expect(said(verdict)).toContain('deletes the 3 messages');
+  await until('they are gone', async () => (await lab.manager.streams.info('ROLLS')).state.messages === 1);
+});
+
+test('the consumer of a work queue is told of jobs on a misspelt subject, also after it has done some', async () => {
+  const consumer = await make('SLIPS', { retention: 'workqueue' }, { filter_subject: 'SLIPS.created' }, 0);
+  for (const subject of ['SLIPS.created', 'SLIPS.craeted']) await lab.js.publish(subject, 'x');
+  await (await consumer.next())?.ackAck();
+  await until('the job is gone', async () => (await lab.manager.streams.info('SLIPS')).state.messages === 1);
+
+  expect(said(await whyConsumer('SLIPS'))).toContain('The stream has SLIPS.craeted');
+});
+
+test('the snapshot before a lowered limit is among the recent changes', async () => {
+  await make('LOWERED', {}, {}, 5);
+  const { snapshot } = await lab.core.call('stream.snapshotBeforeUpdate', { name: 'LOWERED' });
+  await lab.manager.streams.update('LOWERED', { max_msgs: 1 });
+
+  expect(JSON.stringify((await whyStream('LOWERED')).facts)).toContain(`snapshot ${snapshot} with 5 messages`);
+});

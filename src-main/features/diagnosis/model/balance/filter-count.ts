@@ -7,6 +7,8 @@ export const FilterCount = z.object({
   repeats: z.number(),
   /** Matching messages that waited for the consumer, and then went without a delivery. */
   lost: z.number(),
+  /** Set if a request failed or the consumer changed, so that the numbers cover only a part of the watch. */
+  isCutShort: z.literal(true).optional(),
 });
 export type FilterCount = z.infer<typeof FilterCount>;
 

@@ -41,6 +41,10 @@ export interface TallyInput {
   serverVersion: string | null | undefined;
   /** Redeliveries that were seen before `figures` was read. They may all be acked by then. */
   repeatsSeen?: number | undefined;
+  /** `redeliveredInFlight` of an earlier sample. */
+  inFlightEarlier?: number | undefined;
+  /** How many messages in flight had several deliveries, if the consumer's state file was read. */
+  inFlightRecorded?: number | undefined;
 }
 
 /**
@@ -63,6 +67,8 @@ export interface Tally {
   repeatsWithAnyFilter: number;
   /** The part of `repeats` that needs no assumption: the server's `num_redelivered`. */
   reportedRepeats: number;
+  /** Set if `repeats` rests on `num_redelivered`, which also counts what was given up under a `max_deliver` of 1. */
+  isByRedelivered?: boolean;
   /**
    * The number of messages that the stream has removed and that this consumer never delivered. They may have been
    * removed before the consumer was created.
@@ -89,11 +95,15 @@ export function tallyOf(input: TallyInput): Tally {
   // messages would look like redeliveries.
   const wasMovedBack = wasEmptied || isMovedBack(figures);
   const neverRepeats = config.ack_policy === 'none';
-  const aboveFloor = repeatsAboveFloor(config, figures, stream);
-  const seen = neverRepeats || config.max_deliver === 1 ? 0 : Math.min(input.repeatsSeen ?? 0, deliveries);
+  const possible = (count = 0): number => (neverRepeats || config.max_deliver === 1 ? 0 : Math.min(count, deliveries));
+  const aboveFloor = possible(repeatsAboveFloor(figures, stream));
+  const inFlight = possible(Math.min(redeliveredInFlight(figures), input.inFlightRecorded ?? Infinity));
+  const proven = Math.max(possible(input.repeatsSeen), input.inFlightRecorded === undefined ? 0 : inFlight);
+  const hasFallen = (input.inFlightEarlier ?? 0) > redeliveredInFlight(figures);
+  const seen = Math.max(proven, inFlight, hasFallen ? possible(input.inFlightEarlier) : 0);
   const beyond = (distinct: number): number =>
     Math.max(0, aboveFloor, wasMovedBack || neverRepeats ? 0 : deliveries - Math.max(distinct, 1));
-  const repeats = beyond(mostDistinct);
+  const repeats = Math.max(beyond(mostDistinct), inFlight);
   const reportedRepeats = Math.min(repeats, figures.num_redelivered);
   const counted = {
     takesAll,
@@ -103,6 +113,7 @@ export function tallyOf(input: TallyInput): Tally {
     repeats: Math.max(repeats, seen),
     repeatsWithAnyFilter: Math.max(beyond(mostPassed), seen),
     reportedRepeats: Math.max(reportedRepeats, seen),
+    isByRedelivered: seen > Math.max(proven, beyond(mostDistinct)),
   };
   if (!takesAll || stream.skipsSequences) return { ...counted, unread: 0, lost: 0 };
 
@@ -140,10 +151,10 @@ export const MOVED_BACK_EFFECT =
   'The server moves a consumer back like this when the stream has lost its storage. Look at the log and the disk of its server.';
 
 /**
- * Returns the ", unless …" clause to show after the count `repeats`. Empty if the server's `num_redelivered` confirms
- * that count.
+ * Returns the ", unless …" clause to show after the count `repeats`. Empty if the count needs no assumption.
  */
-export function repeatsCaveat({ repeats, repeatsWithAnyFilter, reportedRepeats }: Tally): string {
+export function repeatsCaveat({ repeats, repeatsWithAnyFilter, reportedRepeats, isByRedelivered }: Tally): string {
+  if (isByRedelivered) return ', unless max_deliver was once 1';
   if (repeats === reportedRepeats) return '';
   return `, unless ${repeatsWithAnyFilter < repeats ? 'its filter was changed or ' : ''}the stream once lost its storage`;
 }
@@ -161,9 +172,9 @@ export function describeRepeats(tally: Tally, deliveries: number, consumer?: str
  * harmless explanations. It always includes a consumer reset, because Jetlab cannot see a reset by another client. It
  * can include a purge, because a purge beyond the stream's last sequence skips sequences that never had a message.
  */
-export function unreadCaveat({ lost, unread, isByPresentSubjects }: Tally, isMirror: boolean): string {
+export function unreadCaveat({ lost, unread, isByPresentSubjects, isByRedelivered }: Tally, isMirror: boolean): string {
   const older = lost < unread ? ', was created later or once had a filter, or a purge skipped sequences' : '';
-  return `, unless the consumer was reset${older}${isByPresentSubjects ? ', or the stream once had other subjects' : ''}${isMirror ? ', or the mirror never had them' : ''}`;
+  return `, unless the consumer was reset${older}${isByPresentSubjects ? ', or the stream once had other subjects' : ''}${isByRedelivered ? ', or max_deliver was once 1' : ''}${isMirror ? ', or the mirror never had them' : ''}`;
 }
 
 /**
@@ -203,17 +214,16 @@ function startOf(config: ConsumerConfig, stream: TallyInput['stream'], firstNewS
  * Returns a lower bound for the number of redeliveries, computed from the messages above the ack floor. The bound holds
  * whatever the consumer's filter and start sequence are.
  */
-function repeatsAboveFloor(config: ConsumerConfig, figures: ConsumerFigures, stream: Sequences): number {
-  const { delivered, ack_floor: floor } = figures;
-  if (config.ack_policy === 'none' || config.max_deliver === 1) return 0;
+export function repeatsAboveFloor(
+  { delivered, ack_floor: floor }: Record<'delivered' | 'ack_floor', { consumer_seq: number; stream_seq: number }>,
+  stream: Sequences,
+): number {
   // A purge moves the floor's stream sequence without its consumer sequence. So its message must be stored.
   const isFloorSound =
     floor.stream_seq === 0 ||
     (floor.stream_seq >= stream.first_seq && stream.messages > 0 && countSequences(stream, 1).between === 0);
-  const above = isFloorSound
-    ? delivered.consumer_seq - floor.consumer_seq - (delivered.stream_seq - floor.stream_seq)
-    : 0;
-  return Math.min(delivered.consumer_seq, Math.max(above, redeliveredInFlight(figures)));
+  const repeatsUpTo = ({ consumer_seq, stream_seq }: typeof floor): number => consumer_seq - stream_seq;
+  return isFloorSound ? Math.max(0, repeatsUpTo(delivered) - repeatsUpTo(floor)) : 0;
 }
 
 /**

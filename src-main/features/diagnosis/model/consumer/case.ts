@@ -104,8 +104,8 @@ export const ConsumerCase = z.object({
   /** Subjects of the stream that differ from a filter by a typo. */
   nearest: z.array(z.string()),
   /**
-   * For a consumer with several filters: those that match no stored message, each with the subjects that differ from it
-   * by a typo; `null` if they could not be read. Missing in case files from older versions.
+   * With several filters, or on a work queue: the filters that match no stored message, each with the subjects that
+   * differ from it by a typo; `null` if they could not be read. Missing in case files from older versions.
    */
   idleFilters: z
     .array(z.object({ filter: z.string(), nearest: z.array(z.string()) }))
@@ -345,7 +345,7 @@ export const filters = ({ config }: ConsumerCase): string[] => filtersOf(config)
 
 /** Counts the redeliveries and missed messages that follow from the consumer's counters. */
 export function tally(context: ConsumerCase): Tally {
-  const { config, second: figures, of, flow, firstNewSeq, everMatching } = context;
+  const { config, first, second: figures, held, of, flow, firstNewSeq, everMatching } = context;
   const isOpen = of.isOpen ?? (of.mirror !== null || of.sources.length > 0);
   return tallyOf({
     config,
@@ -362,16 +362,18 @@ export function tally(context: ConsumerCase): Tally {
     everMatching: everMatching ?? null,
     wasEmptied: wasEmptiedSince(context, context.created),
     serverVersion: context.serverVersion,
-    repeatsSeen: repeatsSeen(context),
+    ...(figures.delivered.consumer_seq >= first.delivered.consumer_seq && {
+      repeatsSeen: repeatsSeen(context),
+      inFlightEarlier: redeliveredInFlight(first),
+    }),
+    inFlightRecorded: standsStill(context) ? held?.filter(({ deliveries }) => deliveries > 1).length : undefined,
   });
 }
 
 /** A lower bound for the redeliveries that the server has reported before the second sample. */
-function repeatsSeen({ first, second, naks, repeatsHeard = 0, watched }: ConsumerCase): number {
-  const wasReset = second.delivered.consumer_seq < first.delivered.consumer_seq;
-  if (wasReset) return 0;
+function repeatsSeen({ naks, repeatsHeard = 0, watched }: ConsumerCase): number {
   const refusedAgain = new Set(naks.filter((nak) => nak.deliveries > 1).map((nak) => `${nak.seq} ${nak.deliveries}`));
-  return Math.max(redeliveredInFlight(first), refusedAgain.size, repeatsHeard, watched?.repeats ?? 0);
+  return Math.max(refusedAgain.size, repeatsHeard, watched?.repeats ?? 0);
 }
 
 /** Whether the counters show that messages were finished between the two samples. */

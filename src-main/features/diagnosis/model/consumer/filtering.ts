@@ -163,6 +163,7 @@ export const idleFilter: Rule<ConsumerCase> = {
       return `No ${isDead ? `message that a client publishes to ${stream} now can match` : `message stored in ${stream} matches`} its filter ${filter}.${near}`;
     });
     const isDivided = suspects.every(({ filter, nearest }) => siblingsOf(context, [filter], nearest).length > 0);
+    if (isDivided && filters(context).length === 1 && !suspects[0]?.isDead) return null;
     return {
       // Report only `info` if the filter may be correct: a correct filter also matches nothing once its messages are
       // acked or gone.

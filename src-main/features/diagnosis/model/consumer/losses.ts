@@ -14,6 +14,7 @@ import type { Finding } from '../finding.ts';
 import { action, advice, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import {
+  deliversAll,
   filters,
   isCopyBehind,
   isPaced,
@@ -192,51 +193,60 @@ function overtakenByLimit(context: ConsumerCase): Omit<Finding, 'code'> | null {
   };
 }
 
+/** Reports as "not checked" what a watch that ended early may have missed. */
+export const shortWatch: Rule<ConsumerCase> = {
+  code: 'consumer.short-watch',
+  isAside: true,
+  isFor: ({ watched }) => watched?.isCutShort === true,
+  judge: () =>
+    notChecked('Whether it missed or repeated messages just now', 'a request failed or it changed during the watch'),
+};
+
 /**
- * Finds a consumer with a filter that matches all that is stored, and with fewer deliveries than messages came in. No
- * server keeps the subjects of those that are gone, so this is only a note.
+ * Finds a consumer with a filter that counts fewer deliveries than messages are gone. No server keeps the subjects of
+ * those, so this is only a note.
  */
 export const maybeMissed: Rule<ConsumerCase> = {
   code: 'consumer.maybe-missed',
   isAside: true,
-  isFor: ({ of, config }) => of.retention === 'limits' && (config.deliver_policy ?? 'all') === 'all',
-  judge(context) {
-    const { stream, flow, of, second, filteredOut, now } = context;
-    const { takesAll, gone } = tally(context);
-    const matchesStored = of.messages === second.num_pending || filteredOut?.messages === 0;
-    if (!flow || takesAll || !matchesStored || isBucketStream(stream) || skipsSequences(flow.config)) return null;
-    const [limits, deliveries] = [limitsAtWork(flow, now), second.delivered.consumer_seq];
-    if (gone <= deliveries || limits.length === 0) return null;
-    return {
-      severity: 'info',
-      cause: `${stream} no longer has ${messages(gone)}, and this consumer counts ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`,
-      evidence: limits.map((value) => ({ label: 'Limit', value })),
-      effect:
-        'A limit removes messages read or not. No server tells which of them matched its filter, or when they went.',
-      ways: [action('stream.edit', { stream }, advice('If clients miss messages, raise the limit, or read sooner'))],
-    };
-  },
-};
-
-/** Finds the only consumer of an interest stream, if it has a filter and more messages are gone than it delivered. */
-export const unwanted: Rule<ConsumerCase> = {
-  code: 'consumer.unwanted',
-  isAside: true,
-  isFor: ({ of, flow }) => of.retention === 'interest' && of.mirror === null && flow?.second.consumers === 1,
   judge(context) {
     const { takesAll, gone } = tally(context);
     const deliveries = context.second.delivered.consumer_seq;
-    if (takesAll || gone <= deliveries || lastStartOver(context) || context.watched?.lost) return null;
-    return {
-      severity: 'info',
-      cause: `${context.stream} no longer has ${messages(gone)}, and this consumer counts ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`,
-      evidence: [{ label: 'Filter', value: filters(context).join(', ') }],
-      effect:
-        'An interest stream deletes at once a message that matches no filter. The counters look the same after a limit, a purge, or the work of an earlier consumer or a copy.',
-      ways: [advice('If clients miss messages, compare the subjects of the publishers with the filter')],
-    };
+    const reason = takesAll || gone <= deliveries ? null : (goneByLimit(context) ?? goneUnwanted(context));
+    const cause = `${context.stream} no longer has ${messages(gone)}, and this consumer counts ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`;
+    return reason && { severity: 'info', cause, ...reason };
   },
 };
+
+type Reason = Pick<Finding, 'evidence' | 'effect' | 'ways'>;
+
+/** Applies if a limit is at work, and the filter matches all that is stored. */
+function goneByLimit(context: ConsumerCase): Reason | null {
+  const { stream, flow, of, second, filteredOut, now } = context;
+  if (!flow || of.retention !== 'limits' || isBucketStream(stream) || skipsSequences(flow.config)) return null;
+  const matchesStored = of.messages === second.num_pending || filteredOut?.messages === 0;
+  const limits = limitsAtWork(flow, now);
+  if (!deliversAll(context) || !matchesStored || limits.length === 0) return null;
+  return {
+    evidence: limits.map((value) => ({ label: 'Limit', value })),
+    effect:
+      'A limit removes messages read or not. No server tells which of them matched its filter, or when they went.',
+    ways: [action('stream.edit', { stream }, advice('If clients miss messages, raise the limit, or read sooner'))],
+  };
+}
+
+/** Applies to the only consumer of an interest stream. */
+function goneUnwanted(context: ConsumerCase): Reason | null {
+  const { of, flow, watched } = context;
+  if (of.retention !== 'interest' || of.mirror !== null || flow?.second.consumers !== 1) return null;
+  if (lastStartOver(context) || watched?.lost) return null;
+  return {
+    evidence: [{ label: 'Filter', value: filters(context).join(', ') }],
+    effect:
+      'An interest stream deletes at once a message that matches no filter. The counters look the same after a limit, a purge, or the work of an earlier consumer or a copy.',
+    ways: [advice('If clients miss messages, compare the subjects of the publishers with the filter')],
+  };
+}
 
 /** Finds messages that the stream deleted while this consumer waited for their ack. */
 export const deletedUnacked: Rule<ConsumerCase> = {

@@ -1,5 +1,6 @@
 import { formatCount } from '#domain/text/count.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
+import { repeatsAboveFloor } from '#features/diagnosis/model/balance/tally.ts';
 import { withLongerWait, withTerm } from '#features/diagnosis/model/risks.ts';
 import { inconclusive, ofConsumers, passes, unchecked, type Check } from '../check.ts';
 import { ownLimit } from '../monitor-keys.ts';
@@ -28,11 +29,12 @@ export const consumerDeliveries: Check = {
         : passes({ Deliveries: deliveries, Sequences: messages, num_redelivered: detail.num_redelivered });
     if (detail.num_redelivered === 0)
       return inconclusive('no message counts as redelivered, and a purge leaves such sequences too');
-    const ofStream = streamIn(view, account, stream)?.config;
+    const { config: ofStream, detail: reported } = streamIn(view, account, stream) ?? {};
+    const isSure = reported && repeatsAboveFloor({ delivered, ack_floor: floor }, reported.state) > 0;
     return {
       // The text gives only a count, because the counters do not tell which messages were repeated. Some may be below
       // the ack floor by now.
-      cause: `At least ${formatCount(deliveries - messages)} of the last ${formatCount(deliveries)} deliveries of ${stream}/${name} repeated a message.`,
+      cause: `At least ${formatCount(deliveries - messages)} of the last ${formatCount(deliveries)} deliveries of ${stream}/${name} repeated a message${isSure ? '' : ', unless a purge has moved its ack floor'}.`,
       evidence: { Deliveries: deliveries, 'Without an ack since': `sequence ${floor.stream_seq + 1}` },
       effect: `Clients refuse a message, or do not ack it within ${(config.backoff ?? []).length > 0 ? 'the step of its backoff' : 'ack_wait'}, and so get it again${(config.max_deliver ?? -1) > 0 ? ', until it reaches max_deliver' : ''}.`,
       ways: [
