@@ -12,7 +12,7 @@ export const MAPPING_FUNCTION = /\{\{\s*\w+\s*\([^)]*\)\s*\}\}/g;
  * substitution. `null` if there is none.
  */
 export function unset(text: string): string | null {
-  return /\$\{[^}]*\}?|\$\([^)]*\)?|`[^`]*`?|\$\w+|\$[@*#?]|%\w+%|\{\{.*?\}\}/.exec(text)?.[0] ?? null;
+  return /\$\{[^}]*\}?|\$\([^)]*\)?|`[^`]*`?|\$(?:env:)?\w+|\$[@*#?]|%\w+%|\{\{.*?\}\}/.exec(text)?.[0] ?? null;
 }
 
 /**

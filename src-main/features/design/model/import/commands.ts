@@ -21,6 +21,7 @@ import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 import { isJustfile, takenTasks } from './tasks.ts';
 import { unusedConfigs } from './unused-configs.ts';
+import { withShQuotes } from './windows-syntax.ts';
 
 /**
  * Imports the commands in a script, or in a file that contains one, such as a Compose file: `nats stream add`, `nats
@@ -31,7 +32,7 @@ export const importCommands: ImportFormat = (source) => {
   if (!TOOLS.test(source.text)) return null;
   const found = new Found();
   const isYaml = typeof source.documents[0] === 'object' && !/^#!.*sh\b/.test(source.text) && !isJustfile(source);
-  const entries = isYaml ? scriptsIn(source, found.remarks) : commandsIn(source.text);
+  const entries = isYaml ? scriptsIn(source, found.remarks) : commandsIn(withShQuotes(source.text));
   const commands = entries.filter(({ isComplex }) => !isComplex);
   const files = filesIn(source, commands);
   const assets = new AddedAssets(source, files, found);

@@ -126,3 +126,9 @@ test.each([
 ])('takes the last nats command of %j as certain', (line) => {
   expect(commandsIn(line).find(({ words }) => words.includes('last'))).toMatchObject({ isConditional: false });
 });
+
+test('a comment does not end a continued instruction of a Dockerfile', () => {
+  const commands = commandsIn('FROM box\nRUN nats stream add A \\\n  # its subjects\n\n  --subjects a');
+
+  expect(commands.at(-1)?.words.slice(-3)).toEqual(['A', '--subjects', 'a']);
+});

@@ -4,6 +4,7 @@ import { assumed, type Remark } from './remark.ts';
 import type { Command } from './script-command.ts';
 import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
+import { withShQuotes } from './windows-syntax.ts';
 
 /** What can change the commands of a script in a way that the reader does not follow. */
 const CONSTRUCTS: readonly (readonly [RegExp, string])[] = [
@@ -25,11 +26,14 @@ const WINDOWS_PLAIN =
   /^\s*(?:$|\$(?:env:)?\w+\s*=\s*(?:"[^"`(]*"|'[^']*'|\d+)\s*(?:#.*)?$|@?set +"?\w+=[^&|^]*$|@?(?:echo|Write-\w+|nats|rpk)\b[^;&]*$)/i;
 
 const AS_SH =
-  'This is PowerShell or a batch file. Jetlab reads its quotes, escapes and variables much as sh does, so values can be wrong or missing. Compare the design with the script.';
+  'This is PowerShell or a batch file. Jetlab follows its quotes, escapes and plain variables, and reads the rest much as sh does, so values can be wrong or missing. Compare the design with the script.';
+
+/** Whether a script uses more of PowerShell or cmd.exe than continued lines. */
+const isForWindows = (text: string): boolean => WINDOWS_ASSIGNMENT.test(text) || withShQuotes(text) !== text;
 
 /** Says that a PowerShell or batch script may be misread, and names the lines that may change its variables. */
 export function unfollowedOnWindows({ text }: ImportSource): Remark[] {
-  if (!WINDOWS_ASSIGNMENT.test(text)) return [];
+  if (!isForWindows(text)) return [];
   const lines = scriptLines(text).flatMap((one) => (WINDOWS_PLAIN.test(one.text) ? [] : one.line));
   const sentence = `In PowerShell and batch files, Jetlab follows only plain assignments. A value can be wrong if it is changed in ${formatLines(new Set(lines))}.`;
   return [assumed(AS_SH), ...(lines.length === 0 ? [] : [assumed(sentence, lines[0])])];
@@ -47,7 +51,7 @@ export function unfollowedConstructs(source: ImportSource): Remark[] {
 
 /** Names the lines of an sh script that may be misread, unless the account has a gap there already. */
 export function complexLines({ text }: ImportSource, commands: readonly Command[], found: Found): Remark[] {
-  if (WINDOWS_ASSIGNMENT.test(text)) return [];
+  if (isForWindows(text)) return [];
   const gaps = [...found.remarks.filter(({ kind }) => kind !== 'changed'), ...found.lines.filter(({ why }) => why)];
   const named = new Set(gaps.map(({ line }) => line));
   const lines = commands.flatMap(({ isComplex, line }) => (isComplex && !named.has(line) ? line : []));

@@ -7,7 +7,7 @@ const DECLARES = /^(?:export|declare|typeset|readonly|local)$/;
 /** Matches `NAME+=…`, `NAME[1]=…`, and arithmetic in `((…))`. */
 const ALTERED = /(?:^|[\s;(])(\w+)(?:\+|\[[^\]]*\]\+?)=|\(\(([^]*)\)\)/g;
 /** Matches `$name += …`, `$name++`, and an assignment after a type or at the start of a block. */
-const ALTERED_IN_POWERSHELL = /(?:^(?=\$\w+ ?[-+*/])|[{\]] ?)\$(\w+) ?(?:[-+*/]?=|\+\+|--)/g;
+const ALTERED_IN_POWERSHELL = /(?:^(?=\$[\w:]+ ?[-+*/])|[{\]] ?)\$((?:env:)?\w+) ?(?:[-+*/]?=|\+\+|--)/g;
 /** Matches `$script:name =`, and in a batch file `set /a NAME=` or a `set` after a condition. */
 const SET_INDIRECTLY = /(?:\$(?:script|global):|\bset \/[ap] |[ (]set )(\w+) ?[-+*/]?=/gi;
 /** Matches a name in arithmetic that is assigned, incremented or decremented. */
@@ -54,7 +54,8 @@ export function declaredBy([name = '', ...given]: readonly string[]): string[] {
  * must not be expanded with its new value.
  */
 export function forgetUsersOf(name: string, variables: Map<string, string[]>): void {
-  const uses = (value: string): boolean => [...value.matchAll(/\$\{?(\w+)/g)].some(([, used]) => used === name);
+  const uses = (value: string): boolean =>
+    [...value.matchAll(/\$\{?((?:env:)?\w+)/g)].some(([, used]) => used === name);
   for (const [other, values] of variables) if (values.some(uses)) variables.delete(other);
 }
 

@@ -15,7 +15,7 @@ export const SYSTEM_PREFIX = /(?<!\$)\$(?:JS|KV|O|SYS)\./;
 const MAX_TURNS = 1_000;
 /** Matches an assignment, and captures its name and value. */
 export const ASSIGNED =
-  /^\s*(?:export\s+|local\s+|readonly\s+|set\s+|declare\s+(?:-\w+\s+)*)?\$?(?:env:)?(\w+)\s?=\s?([^]*)$/;
+  /^\s*(?:export\s+|local\s+|readonly\s+|set\s+|declare\s+(?:-\w+\s+)*)?\$?((?:env:)?\w+)\s?=\s?([^]*)$/;
 /** Matches a command substitution or an arithmetic expansion, whose value is known only when the script runs. */
 export const COMPUTED = /\$\(|`/;
 
@@ -59,7 +59,10 @@ export function expanded(word: string, variables: ReadonlyMap<string, string[]>)
 /** Fills in one variable, in the notations of sh, PowerShell and batch files. */
 export function withVariable(word: string, name: string, value: string): string {
   if (name === '' || !/[$%]/.test(word)) return word;
-  const uses = new RegExp(`\\$(?:env:)?(?:${name}\\b|\\{${name}(?::-([^{}]*)|-[^{}]*)?\\})|%${name}%`, 'g');
+  const uses = new RegExp(
+    `\\$(?:${name}\\b(?!(?<=\\$env):[A-Za-z_])|\\{${name}(?::-([^{}]*)|-[^{}]*)?\\})|%${name}%`,
+    'g',
+  );
   // `${NAME:-default}` takes its default for an empty value too.
   return word.replaceAll(uses, (use, usual: string = '', at: number) =>
     delimited(value || usual, word.slice(at + use.length)),

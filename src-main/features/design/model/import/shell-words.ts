@@ -41,6 +41,8 @@ export function withoutPrinted(text: string): string {
 export function scriptLines(text: string): ScriptLine[] {
   const lines = withoutPrinted(text).split('\n');
   const found: ScriptLine[] = [];
+  // Docker skips comments and empty lines inside a continued instruction.
+  const isDockerfile = /^FROM \S/m.test(text) && /^(?:RUN|CMD|ENTRYPOINT) /m.test(text);
   for (let at = 0; at < lines.length; at += 1) {
     const line = at + 1;
     let whole = lines[at] ?? '';
@@ -51,6 +53,7 @@ export function scriptLines(text: string): ScriptLine[] {
       const isList = /^\s*(?:\w+=)?\w+=?\($|=\([^)]*$/.test(code);
       if (!(CONTINUED.test(code) || isList) || at + 1 >= lines.length) break;
       const next = lines[(at += 1)] ?? '';
+      if (isDockerfile && /^\s*(?:#|$)/.test(next)) continue;
       const blank = continuesWord(code, next) ? '' : ' ';
       // In a pasted session, a continued line begins with the prompt `>`.
       whole = `${code.replace(CONTINUED, '')}${blank}${/^\s*\$ /.test(code) || next.startsWith('> -') ? next.replace(/^> /, '') : next}`;
