@@ -95,7 +95,7 @@ export class Filler {
     const filled = new Map<string, To>();
     for (const [key, value] of Object.entries(written)) {
       const name = this.text(key);
-      const text = `${key} is the name ${name} a second time, so one of its values would be lost.`;
+      const text = `Two fields get the name ${name}, so one of their values would be lost.`;
       if (filled.has(name)) this.#problems.set(text, { text });
       filled.set(name, fill(value));
     }

@@ -15,6 +15,7 @@ message Event {
   google.protobuf.Struct details = 4; google.protobuf.Value value = 5;
 }
 message Part { uint64 id = 1; repeated Kind kinds = 2; }
+message Stock { map<int32, int32> counts = 1; }
 enum Kind { IN = 0; OUT = 1; }`;
 
 const shapes: ProtobufShapes = { messages: {}, enums: {} };
@@ -63,5 +64,11 @@ test('the fields of a message have the types of a form', () => {
     ['part.kinds', 'json'],
     ['details', 'json'],
     ['value', 'json'],
+  ]);
+});
+
+test('two spellings of one key of a map are refused', () => {
+  expect(encodeProtobuf({ counts: { 1: 5, '01': 6 } }, 'Stock', shapes).problems).toEqual([
+    'counts has the key 1 twice',
   ]);
 });

@@ -56,7 +56,11 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
     if (item === null && !takesNull) return;
     if (field.mapKey !== null) {
       if (!isRecord(item)) return void problems.push(`${path} must be an object`);
+      const keys = new Set<string>();
       for (const [key, entry] of Object.entries(item)) {
+        const sent = INTEGER.test(field.mapKey) && fitsInteger(field.mapKey, key) ? String(BigInt(key)) : key;
+        if (keys.has(sent)) problems.push(`${path} has the key ${sent} twice`);
+        keys.add(sent);
         writer.uint32(number * 8 + WIRE_TYPES.bytes).fork();
         writeValue(1, { ...field, type: field.mapKey, of: null }, key, `the key ${key} of ${path}`);
         writeValue(2, field, entry, `${path}.${key}`);
