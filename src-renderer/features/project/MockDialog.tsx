@@ -96,7 +96,7 @@ export function MockDialog({ path, isFile, taken, onClose }: MockDialogProps) {
       {error && <ErrorNote error={error} />}
       {!isFile && (
         <Field label="File name" error={nameProblem}>
-          {(ids) => <Input {...ids} mono value={name} onChange={setName} />}
+          {(ids) => <Input {...ids} mono value={name} onChange={setName} onKeyDown={onKeyDown} />}
         </Field>
       )}
       <div className={styles.editor} role="presentation" onKeyDown={onKeyDown}>
