@@ -1,4 +1,4 @@
-import { distinct, entriesOf, fitsText, isMap, isOpen, lacks, Open, setOf } from './hcl-values.ts';
+import { asText, distinct, entriesOf, fitsText, isMap, isOpen, lacks, Open, setOf, withOneType } from './hcl-values.ts';
 import type { HclObject, HclValue } from './hcl-values.ts';
 
 /** Returns `undefined` for arguments that it cannot handle. */
@@ -21,10 +21,14 @@ const ofText =
 export const FUNCTIONS: ReadonlyMap<string, HclFunction> = new Map(
   Object.entries<HclFunction>({
     toset: ofList(setOf),
-    tolist: ofList((list) => [...list]),
-    tomap: ([map]) => (isMap(map) ? map : undefined),
+    tolist: ofList((list) => withOneType(list)),
+    tomap: ([map]) => {
+      if (!isMap(map)) return undefined;
+      const values = withOneType(Object.values(map));
+      return Object.fromEntries(Object.keys(map).map((key, at) => [key, values[at] ?? null]));
+    },
     distinct: ofList(distinct),
-    compact: ofList((list) => list.filter((value) => value !== '' && value !== null)),
+    compact: ofList((list) => list.filter((value) => value !== '' && value !== null).map(asText)),
     concat: (lists) => (lists.every((list) => Array.isArray(list)) ? lists.flat() : undefined),
     flatten: ofList(flattened),
     merge: (maps) =>
@@ -40,7 +44,8 @@ export const FUNCTIONS: ReadonlyMap<string, HclFunction> = new Map(
         ? list.map(String).join(String(separator))
         : undefined,
     lower: ofText((text) => text.toLowerCase()),
-    upper: ofText((text) => text.toUpperCase()),
+    // Terraform keeps ß, of which JavaScript makes SS.
+    upper: ofText((text) => text.replaceAll(/[^ß]+/g, (part) => part.toUpperCase())),
     tostring: ofText((text) => text),
     format: ([form, ...given]) => (typeof form === 'string' ? formatted(form, given) : undefined),
   }),
@@ -55,6 +60,7 @@ function formatted(form: string, given: HclValue[]): string | undefined {
   const verbs = [...form.matchAll(/%(?:[sdv]|0(\d)d)?/g)];
   const isKnown = verbs.every(([verb, width], at) => {
     const value = given[at];
+    if (verb.endsWith('d') && /^0\d/.test(String(value))) return false;
     if (width !== undefined) return /^\d+$/.test(String(value));
     return verb !== '%' && value !== undefined && (typeof value !== 'object' || value instanceof Open);
   });
@@ -77,9 +83,23 @@ const OF_NUMBERS: Readonly<Record<string, (a: number, b: number) => number | boo
 /** The result of an operator; `undefined` if Jetlab cannot work it out. */
 export function calculated(sign: string, a: HclValue, b: HclValue): HclValue | undefined {
   if (sign === '==' || sign === '!=') return canCompare(a, b) ? (a === b) === (sign === '==') : undefined;
-  if (typeof a === 'number' && typeof b === 'number') return OF_NUMBERS[sign]?.(a, b);
+  if (typeof a === 'number' && typeof b === 'number') return ofNumbers(sign, a, b);
   if (typeof a !== 'boolean' || typeof b !== 'boolean') return undefined;
   return sign === '&&' ? a && b : sign === '||' ? a || b : undefined;
+}
+
+/** Terraform calculates with far more digits than JavaScript, so a result that would be rounded is `undefined`. */
+function ofNumbers(sign: string, a: number, b: number): number | boolean | undefined {
+  const result = OF_NUMBERS[sign]?.(a, b);
+  if (typeof result !== 'number') return result;
+  const areWhole = Number.isInteger(a) && Number.isInteger(b);
+  if (!Number.isFinite(result) || (sign === '%' && !areWhole)) return undefined;
+  if (Number.isSafeInteger(result)) return result;
+  if (Number.isInteger(result))
+    return areWhole && sign === '*' && String(BigInt(a) * BigInt(b)) === String(result) ? result : undefined;
+  // The last digits are only noise if there are zeros before them, as in 3600 * 1.1 = 3960.0000000000005.
+  const short = Number(result.toPrecision(12));
+  return short === Number(result.toPrecision(15)) ? short : undefined;
 }
 
 /**

@@ -50,9 +50,19 @@ export function setOf(list: readonly HclValue[]): HclValue[] {
   return set;
 }
 
+/** Converts a number or a boolean to a text, and leaves other values alone. */
+export function asText(value: HclValue): HclValue {
+  return typeof value === 'object' ? value : String(value);
+}
+
+/** The items as a list, a set or a map of Terraform has them: all as texts, if one is a text. */
+export function withOneType(items: readonly HclValue[]): HclValue[] {
+  return items.some((item) => typeof item === 'string') ? items.map(asText) : [...items];
+}
+
 /** The items of a list without those that repeat an earlier one. */
 export function distinct(list: readonly HclValue[]): HclValue[] {
-  return [...new Map(list.map((item) => [JSON.stringify(item), item])).values()];
+  return [...new Map(withOneType(list).map((item) => [JSON.stringify(item), item])).values()];
 }
 
 /** The keys and values of a list, a set or a map, as a `for` gets them; `null` for any other value. */

@@ -34,6 +34,10 @@ function valueOf(expression: string): unknown {
 
 test.each([
   ['10 - 2 - 3 * 2 + 8 / 4 / 2', 3],
+  ['3600 * 1.1', 3960],
+  ['365 * 86400 * 1000000000', 31_536e12],
+  ['toset([1, "1", 10, 2])', ['1', '10', '2']],
+  ['upper("maß")', 'MAß'],
   ['1 + local.base.n * -2', -1],
   ['!false && 1 + 1 >= 2 || false ? "a" : true ? "b" : "c"', 'a'],
   ['{ for k, v in local.all : k => v.age if v.age > 60 }', { b: 3600 }],
@@ -80,3 +84,10 @@ test('neither deep nesting nor locals that double each other stop the reading', 
   expect(blocks[0]?.attributes()['l60']).toBeInstanceOf(Open);
   expect(readHcl(`locals { a = ${'['.repeat(100_000)} }`, () => {}).errorAt).not.toBeNull();
 });
+
+test.each(['1000000007 * 1000000007', '1 / 7', '1 / 0', '7 % 0.1', 'format("%d", "007")'])(
+  '%s stays open, because JavaScript would give another result',
+  (expression) => {
+    expect(valueOf(expression)).toBeInstanceOf(Open);
+  },
+);
