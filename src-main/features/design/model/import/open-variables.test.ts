@@ -26,6 +26,7 @@ test.each([
   ['{"name":"A","subjects":["$SUBJECTS"]}', '$SUBJECTS'],
   ['{"stream_name":"A","config":{"durable_name":"w","ack_policy":"none","metadata":{"a":"$(ENV)"}}}', '$(ENV)'],
   ['authorization { users: [{ user: a, permissions: { publish: ["__ENV__.a"] } }] }', '__ENV__'],
+  ['accounts { A {}, B { imports: [{ stream: { account: A, subject: a }, prefix: $P }] } }', '$P'],
   [String.raw`nats stream add A --subjects "\$JS.EVENT.$1.x" --defaults`, '$1'],
   [`${ADD} --metadata "$K=v"`, '$K'],
 ])('a variable is named wherever it stands: %s', (text, variable) => {

@@ -19,7 +19,7 @@ const WHOLE_VARIABLE = /^\$(?!(?:SYS|G)$)[A-Z][A-Z\d_]*$/;
  * reads the original file would fill it in.
  */
 export function openVariables(
-  { subjects, streams, consumers, roles, mappings }: Design,
+  { subjects, streams, consumers, roles, mappings, accounts }: Design,
   source: ImportSource,
 ): Remark[] {
   const configs = [...streams, ...consumers];
@@ -28,6 +28,7 @@ export function openVariables(
     roles.map(({ name, publish, subscribe }) => [name, publish, subscribe]),
     subjects.map(({ publishers, subscribers }) => [publishers, subscribers]),
     mappings,
+    accounts,
   ]);
   const variables = [
     ...texts.flatMap((text) => text.match(VARIABLE) ?? []),
@@ -36,6 +37,7 @@ export function openVariables(
     ...textsIn(configs.map((config) => config['description'])).flatMap((text) => text.match(/\$\{\w+\}/g) ?? []),
     // The configuration of a server also has variables in lower case.
     ...roles.flatMap(({ name }) => name.match(/^\$\w+$/) ?? []),
+    ...textsIn(accounts).flatMap((text) => text.match(/^\$[a-z]\w*$/) ?? []),
     ...mappings.flatMap(({ to }) => to.flatMap(({ subject }) => subject.match(/^\$[A-Za-z_]\w*$/) ?? [])),
   ];
   return [...new Set(variables)].map((variable) =>

@@ -38,3 +38,9 @@ test.each([
 ])('a script for Windows counts as assumed: %j', (script) => {
   expect(gapsOf(script)).toContain('much as sh does');
 });
+
+test('a block for Windows leaves the sh block of the same page alone', () => {
+  const sh = "```sh\nnats stream add $A --subjects 'a.>'\n```\n";
+
+  expect(withShQuotes(`${sh}\`\`\`bat\nnats stream add B --subjects b.^>\n\`\`\``)).toContain(sh);
+});
