@@ -69,10 +69,11 @@ async function play(made: Situation, name: string, tally: Tally, ask = predict):
   const own = JSON.parse(JSON.stringify(made).replaceAll(/\bS\b/g, name)) as Situation;
   const { connection, manager } = lab;
   await manager.streams.add({ name, subjects: [`${name}.>`], ...own.config } as StreamConfig & { name: string });
+  const copies = connection.subscribe(`copies.${name}.>`, { callback: () => undefined });
   for (const [at, { act, message }] of own.steps.entries()) {
     // Retry, because right after an election a server may not know the leader yet.
     await until(`${act} on ${name}`, () => perform(act, name, manager).then(() => true, isUnavailable));
-    const { last_seq: last } = (await manager.streams.info(name)).state;
+    const { last_seq: last, messages: older } = (await manager.streams.info(name)).state;
     const headers = await Promise.all(
       message.headers.map(async ([key, value]): Promise<[string, string]> => [
         key,
@@ -82,6 +83,7 @@ async function play(made: Situation, name: string, tally: Tally, ask = predict):
     );
     const { subject, size } = message;
     const said = await ask({ subject, size, headers });
+    const copied = copies.getReceived();
     const isSilent = own.config.no_ack === true;
     const real = isSilent
       ? await publishSilently({ ...message, headers }, name, connection)
@@ -94,6 +96,13 @@ async function play(made: Situation, name: string, tally: Tally, ask = predict):
         `${name}, message ${at + 1}\nsaid ${JSON.stringify(said)}\nreal ${JSON.stringify(real)}\n${JSON.stringify(about)}`,
       );
     }
+    if (said?.at === 'stored') {
+      const isKept = (await countUpTo(name, last)) === older;
+      const about = `\n${JSON.stringify([said, own.config, own.steps.slice(0, at + 1)])}`;
+      if (!mayExpire(own, at) && isKept !== (said.deletes === undefined))
+        tally.wrong.push(`${name}: older messages ${isKept ? 'stay' : 'go'}${about}`);
+      if (said.republished !== null) await until(`a copy is published${about}`, () => copies.getReceived() > copied);
+    }
     // Stop after a wrong expected id on a replicated stream: since nats-server 2.14, that breaks the stream
     // permanently.
     const isIdExpected = headers.some(([key, value]) => key === 'Nats-Expected-Last-Msg-Id' && value !== '');
@@ -101,7 +110,21 @@ async function play(made: Situation, name: string, tally: Tally, ask = predict):
     if (isIdExpected && !isStored && own.config.num_replicas === 3) break;
     if (at === own.steps.length - 1) tally.wrong.push(...(await tryRemedy(name, { subject, size, headers })));
   }
+  copies.unsubscribe();
   await manager.streams.delete(name);
+}
+
+/** Whether time alone can delete a message that was published before the step `at`. */
+function mayExpire({ config, steps }: Situation, at: number): boolean {
+  const headers = steps.slice(0, at).flatMap(({ message }) => message.headers);
+  return Boolean(config.max_age) || headers.some(([key]) => key === 'Nats-TTL' || key === 'Nats-Schedule');
+}
+
+/** Counts the stored messages up to a sequence. */
+async function countUpTo(name: string, last: number): Promise<number> {
+  const { state } = await lab.manager.streams.info(name, { deleted_details: true });
+  const deleted = (state.deleted ?? []).filter((seq) => seq <= last).length;
+  return state.messages === 0 ? 0 : Math.max(0, last - state.first_seq + 1 - deleted);
 }
 
 function predict(message: InputOf<'doctor.publish'>): Promise<PublishOutcome | undefined> {
@@ -145,8 +168,8 @@ async function tryRemedy(name: string, message: InputOf<'doctor.publish'>): Prom
     return [`${about}\nwas refused: ${String(error)}`];
   }
   const { messages } = (await lab.manager.streams.info(name)).state;
-  const mayExpire = Boolean(config.max_age || config.allow_msg_ttl || config.allow_msg_schedules);
-  if (messages < state.messages && !mayExpire) return [`${about}\nleft ${messages} of ${state.messages} messages`];
+  const hasExpiry = Boolean(config.max_age || config.allow_msg_ttl || config.allow_msg_schedules);
+  if (messages < state.messages && !hasExpiry) return [`${about}\nleft ${messages} of ${state.messages} messages`];
   const { findings, outcome } = await core.call('doctor.publish', message);
   // The remedy has failed only if the outcome is unchanged. The publish may still be refused, by another limit or
   // header.

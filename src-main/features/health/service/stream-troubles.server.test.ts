@@ -1,7 +1,7 @@
 import { jetstream, jetstreamManager, type JsMsg } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { Objm } from '@nats-io/obj';
-import { nanos } from '@nats-io/transport-node';
+import { headers, nanos } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
@@ -337,4 +337,20 @@ test('the snapshot before a lowered limit is among the recent changes', async ()
   await lab.manager.streams.update('LOWERED', { max_msgs: 1 });
 
   expect(JSON.stringify((await whyStream('LOWERED')).facts)).toContain(`snapshot ${snapshot} with 5 messages`);
+});
+
+test('a rollup that no consumer wants is said to delete the other messages, and does', async () => {
+  await make('UNWANTED', { retention: 'interest', allow_rollup_hdrs: true }, { filter_subject: 'UNWANTED.a' }, 3);
+  const rollup = headers();
+  rollup.set('Nats-Rollup', 'all');
+
+  const verdict = await lab.core.call('doctor.publish', {
+    subject: 'UNWANTED.b',
+    size: 1,
+    headers: [['Nats-Rollup', 'all']],
+  });
+  await lab.js.publish('UNWANTED.b', 'x', { headers: rollup });
+
+  expect(said(verdict)).toContain('deletes the 3 messages');
+  await until('they are gone', async () => (await lab.manager.streams.info('UNWANTED')).state.messages === 0);
 });

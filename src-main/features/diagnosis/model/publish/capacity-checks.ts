@@ -113,18 +113,23 @@ export const noCapacity: Check = (arrival) => {
  * figures show no such deletion.
  */
 export function deletedBy(arrival: Arrival): Stored['deletes'] | null {
-  const { stream, headers, size } = arrival;
+  const { stream, size } = arrival;
   const { config, state, onSubject } = stream;
   const { max_msgs: most = -1, max_bytes: bytes = -1, max_msgs_per_subject: each = -1 } = config;
-  const rollup = headers['Nats-Rollup']?.toLowerCase();
-  if ((rollup === 'all' && state.messages > 0) || (rollup === 'sub' && (onSubject?.messages ?? 0) > 0))
-    return 'Nats-Rollup';
-  // The server stores a schedule as a rollup of its subject.
-  if (headers['Nats-Schedule'] && (stream.hasSchedule === true || (onSubject?.messages ?? 0) > 0))
-    return 'Nats-Schedule';
+  const header = rolledUpBy(arrival);
+  if (header !== null) return header;
   if (each > 0 && onSubject !== null && onSubject.messages >= each) return 'max_msgs_per_subject';
   if (config.discard === 'new' || state.messages === 0) return null;
   if (most > 0 && state.messages >= most) return 'max_msgs';
   // If the message's size is unknown, assume an empty payload.
   return bytes > 0 && state.bytes + neededBytes({ ...arrival, size: size ?? 0 }) > bytes ? 'max_bytes' : null;
+}
+
+/** Names the header by which a message deletes older ones. It does so even if no consumer wants the message itself. */
+export function rolledUpBy({ stream, headers }: Arrival): Stored['deletes'] | null {
+  const isSubjectUsed = stream.hasSchedule === true || (stream.onSubject?.messages ?? 0) > 0;
+  const rollup = headers['Nats-Rollup']?.toLowerCase();
+  if ((rollup === 'all' && stream.state.messages > 0) || (rollup === 'sub' && isSubjectUsed)) return 'Nats-Rollup';
+  // The server stores a schedule as a rollup of its subject.
+  return headers['Nats-Schedule'] && isSubjectUsed ? 'Nats-Schedule' : null;
 }

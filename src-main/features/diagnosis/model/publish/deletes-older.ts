@@ -16,13 +16,14 @@ export const deletesOlder: Rule<TakenCase> = {
   isAside: true,
   judge(taken) {
     const { outcome, stream, size, headers } = taken;
-    if (outcome.at !== 'stored' || outcome.goneFor !== null) return null;
+    if (outcome.at !== 'stored' || outcome.goneFor === 'max-bytes') return null;
     // `endsSchedule` reports that.
     if (outcome.deletes === 'Nats-Schedule' && stream.hasSchedule) return null;
     if (outcome.deletes !== undefined) {
       const effect = 'It does so whether or not consumers have read it, and nobody gets an error.';
       return { severity: 'info', since: null, effect, ...causeOf(taken, outcome) };
     }
+    if (outcome.goneFor !== null) return null;
     const { max_msgs = -1, max_bytes = -1, max_msgs_per_subject = -1, discard = 'old' } = stream.config;
     const { state, onSubject, config } = stream;
     if (headers['Nats-Schedule-Next'])

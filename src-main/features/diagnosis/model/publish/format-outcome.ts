@@ -23,10 +23,11 @@ function formatStored(outcome: Extract<PublishOutcome, { at: 'stored' }>): strin
   const { subject, seq, value, ttl, maxAge, goneFor, republished, isAcked, deletes, unless } = outcome;
   const stream = outcome.edge === undefined ? outcome.stream : `${outcome.stream} of the edge ${outcome.edge}`;
   const caveat = caveatOf(outcome);
+  const older = deletes === undefined ? '' : `. It deletes older messages for it (${deletes})`;
   if (goneFor === 'no-interest')
-    return `${stream} acks it and deletes it at once, because no consumer wants it.${caveat}`;
+    return `${stream} acks it and deletes it at once, because no consumer wants it${older}.${caveat}`;
   if (goneFor === 'max-bytes')
-    return `${stream} acks it and deletes it at once, because it is larger than max_bytes.${caveat}`;
+    return `${stream} acks it and deletes it at once, because it is larger than max_bytes${older}.${caveat}`;
   return [
     unless === undefined
       ? `${stream} stores it as ${subject}`
@@ -37,7 +38,7 @@ function formatStored(outcome: Extract<PublishOutcome, { at: 'stored' }>): strin
     maxAge === undefined ? '' : ' (max_age ends it before its TTL)',
     republished === null ? '' : `, and publishes a copy on ${republished}`,
     isAcked ? '' : '. It sends no ack',
-    deletes === undefined ? '' : `. It deletes older messages for it (${deletes})`,
+    older,
     '.',
     caveat,
   ].join('');

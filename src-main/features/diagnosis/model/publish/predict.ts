@@ -102,7 +102,8 @@ function predictAt(context: PublishCase): PublishOutcome {
   if (end !== null) return end;
   if (isByChance && (stream.config.max_msgs_per_subject ?? -1) > 0 && stream.config.discard === 'new')
     return unknown('the stream draws lots for the subject, and one of them may be full');
-  const deletes = goneFor(arrival) === 'no-interest' ? null : room.deletedBy(arrival);
+  const isUnwanted = goneFor(arrival) === 'no-interest';
+  const deletes = isUnwanted ? room.rolledUpBy(arrival) : room.deletedBy(arrival);
   const [ttl, maxAge] = [ttlOf(arrival), (stream.config.max_age ?? 0) / 1e9];
   return {
     at: 'stored',
@@ -114,7 +115,7 @@ function predictAt(context: PublishCase): PublishOutcome {
     value: room.countedTo(arrival),
     ttl,
     ...(maxAge > 0 && maxAge < (ttl ?? 0) && { maxAge }),
-    republished: republishedTo(stream.config, subject),
+    republished: isUnwanted ? null : republishedTo(stream.config, subject),
     ...(deletes !== null && { deletes }),
   };
 }

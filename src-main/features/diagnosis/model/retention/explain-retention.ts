@@ -247,7 +247,10 @@ function* byHand({ config }: RetentionCase): Generator<End> {
   const endBy = (by: End['by'], text: string): End => ({ by, at: null, after: null, text });
   if (sealed === true) return;
   if (rollup === true && !mirror && noPurge !== true)
-    yield endBy('rollup', 'A message with the header Nats-Rollup: sub on its subject, or all on any.');
+    yield endBy(
+      'rollup',
+      `A message with the header Nats-Rollup: sub on its subject, or all on any.${config.allow_msg_schedules ? ' So does a new schedule on its subject, or the cancellation of one there.' : ''}`,
+    );
   if (rollup === true && mirror && noPurge !== true)
     yield endBy('rollup', 'A rollup that it copies from its origin, such as the purge of a key.');
   if (noDelete !== true) yield endBy('delete', 'Somebody deletes it.');
