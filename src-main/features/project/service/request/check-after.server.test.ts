@@ -260,5 +260,27 @@ expect:
 
   const { steps } = await lab.core.call('request.run', { path: 'a.yaml', text, environment: null });
 
-  expect(steps[0]?.checks.at(-1)).toMatchObject({ isMet: false, found: expect.stringContaining('a second time') });
+  expect(steps[0]?.checks.at(-1)).toMatchObject({
+    isMet: false,
+    found: expect.stringContaining('Two fields get the name'),
+  });
 });
+
+test.each([
+  { history: 5, isPut: true, result: expect.stringContaining('for a moment') as unknown },
+  { history: 1, isPut: true, result: CANNOT },
+  { history: 2, isPut: false, result: true },
+])(
+  'a key that should stay missing is deleted before Jetlab looks: $history, $isPut',
+  async ({ history, isPut, result }) => {
+    const name = `brief${history}`;
+    const bucket = await new Kvm(lab.js).create(name, { history });
+    await until('Jetlab can read it', () => lab.core.call('kv.get', { bucket: name, key: 'a', from: 'leader' }));
+    const end = await begin({ keys: [{ bucket: name, key: 'a', exists: false }] });
+
+    await bucket.put(isPut ? 'a' : 'other', '1');
+    await bucket.delete('a');
+
+    expect(await end()).toEqual([result]);
+  },
+);

@@ -5,13 +5,10 @@ import type { StoredAck } from '#features/message/model/publish.ts';
 import { cannotCheck, type RequestCheck } from '../../model/request/outcome.ts';
 import { EVENTUALLY_MS, type Expectation } from '../../model/request/request-file.ts';
 import { checkConsumer, consumerBefore, whetherGets, type ConsumerPosition } from './check-consumer.ts';
-import { checkKey, revisionBefore, whetherKey, type KeyPosition } from './check-key.ts';
+import { checkKey, keyBefore, whetherKey, type KeyPosition } from './check-key.ts';
 import { checkStored, whetherStored } from './check-stored.ts';
+import { StepWaits } from './step-waits.ts';
 import { streamPosition, type StreamPosition } from './stream-since.ts';
-
-const POLL_MS = 50;
-/** How long an expectation must keep holding once it is met, if its result could still change. */
-const STEADY_MS = 500;
 
 /** The positions of streams, consumers and keys before a step, in the same order as in the step's expectation. */
 export interface Positions {
@@ -23,7 +20,7 @@ export interface Positions {
 /** Reads what `checksAfter` compares with. Call it before the step's message is sent. */
 export async function positionsOf(host: Host, { stored, keys, consumers }: Expectation): Promise<Positions> {
   return {
-    keys: await Promise.all(keys.map((key) => revisionBefore(host, key))),
+    keys: await Promise.all(keys.map((key) => keyBefore(host, key))),
     streams: await Promise.all(stored.map(({ stream }) => streamPosition(host, stream))),
     consumers: await Promise.all(consumers.map((item) => consumerBefore(host, item))),
   };
@@ -44,21 +41,20 @@ export function checksAfter(
   waitedMs = 0,
 ): Promise<RequestCheck[]> {
   const { stored, keys, consumers, eventually = EVENTUALLY_MS } = expect;
-  const polling = { timeoutMs: Math.max(0, eventually - waitedMs), everyMs: POLL_MS };
-  const waits = { polling, steady: { timeoutMs: Math.min(eventually, STEADY_MS), everyMs: POLL_MS } };
-  const forAbsence = { ...waits, polling: { ...polling, timeoutMs: eventually } };
+  const step = new StepWaits();
+  const waits = step.within(Math.max(0, eventually - waitedMs));
   return Promise.all([
     ...paired(stored, before.streams).map(([item, position]) =>
-      orReason(whetherStored(item), checkStored(host, item, position, polling)),
+      orReason(whetherStored(item), checkStored(host, item, position, waits)),
     ),
-    ...paired(keys, before.keys).map(([key, revision]) =>
+    ...paired(keys, before.keys).map(([key, position]) =>
       orReason(
         whetherKey(key),
         checkKey(
           host,
           key,
-          revision,
-          key.exists === false ? forAbsence : waits,
+          position,
+          key.exists === false ? step.within(eventually) : waits,
           ack?.subject === subjectOfKey(key.bucket, key.key) ? ack.seq : 0,
         ),
       ),

@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from 'node:util';
-import { pollUntil, type Polling } from '#broker/wait/index.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
@@ -8,6 +7,7 @@ import type { Host } from '#features/contracts.ts';
 import { countGets, type Bounds } from '../../model/request/count-gets.ts';
 import { cannotCheck, judged, type RequestCheck } from '../../model/request/outcome.ts';
 import type { Expectation } from '../../model/request/request-file.ts';
+import type { Waits } from './step-waits.ts';
 import {
   deletedAfter,
   isOtherStream,
@@ -20,7 +20,6 @@ import {
 type Gets = Expectation['consumers'][number];
 /** The number of new messages that a consumer has got, or the reason why they cannot be counted. */
 type Count = Bounds | string;
-type Waits = Record<'polling' | 'steady', Polling>;
 
 /** The maximum number of times that a consumer and its stream are read to get consistent figures. */
 const READS = 3;
@@ -75,9 +74,8 @@ export async function consumerBefore(host: Host, wanted: Gets): Promise<Consumer
 }
 
 /**
- * Waits until a consumer has received the expected number of new messages, then keeps watching it for the time in
- * `steady`. Otherwise `gets: 1` could pass just before a second message arrives. For `gets: 0`, it watches until
- * `polling` times out.
+ * Waits until a consumer has received the expected number of new messages, then keeps watching it until the step
+ * ends. Otherwise `gets: 1` could pass just before a second message arrives. `gets: 0` takes the whole wait.
  *
  * @param ackedSeq the sequence of the step's own message, if the consumer's stream has acked it
  */
@@ -142,15 +140,15 @@ async function comparedWithStream(
   return own.length > gets ? doubt(`it counts ${gets}, but ${stream} has ${formatCount(own.length)} for it`) : check;
 }
 
-async function watchCount(host: Host, wanted: Gets, before: ConsumerPosition, { polling, steady }: Waits) {
+async function watchCount(host: Host, wanted: Gets, before: ConsumerPosition, waits: Waits) {
   const seen = new Set<number>();
   const look = () => countOf(host, wanted, before, seen);
   const isTooMany = (count: Count): boolean => typeof count === 'string' || count[0] > wanted.gets;
-  if (wanted.gets === 0) return verdict(wanted, await pollUntil(look, isTooMany, polling));
-  const count = await pollUntil(look, (now) => typeof now === 'string' || verdict(wanted, now).isMet, polling);
+  if (wanted.gets === 0) return verdict(wanted, await waits.until(look, isTooMany));
+  const count = await waits.until(look, (now) => typeof now === 'string' || verdict(wanted, now).isMet);
   // End the watch early only if the count is too high. A low count can be temporary: during a delivery, a message can
   // be missing from both the pending count and the delivered count.
-  return verdict(wanted, verdict(wanted, count).isMet ? await pollUntil(look, isTooMany, steady) : count);
+  return verdict(wanted, verdict(wanted, count).isMet ? await waits.holding(look, isTooMany) : count);
 }
 
 function verdict(wanted: Gets, count: Count): RequestCheck {

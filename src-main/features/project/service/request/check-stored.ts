@@ -1,4 +1,3 @@
-import { pollUntil, type Polling } from '#broker/wait/index.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import type { Host } from '#features/contracts.ts';
 import type { WholeMessage } from '#features/message/model/message.ts';
@@ -6,6 +5,7 @@ import { compareBody, headerDifferences } from '../../model/request/differences.
 import { cannotCheck, failed, held, type RequestCheck } from '../../model/request/outcome.ts';
 import type { Expectation } from '../../model/request/request-file.ts';
 import { textIn } from './payload-text.ts';
+import type { Waits } from './step-waits.ts';
 import { deletedAfter, isOtherStream, messagesIn, streamPosition, type StreamPosition } from './stream-since.ts';
 
 type Stored = Expectation['stored'][number];
@@ -19,7 +19,7 @@ export async function checkStored(
   host: Host,
   wanted: Stored,
   before: StreamPosition,
-  polling: Polling,
+  waits: Waits,
 ): Promise<RequestCheck> {
   const { stream, subject } = wanted;
   let newest: WholeMessage | undefined;
@@ -30,7 +30,7 @@ export async function checkStored(
     for await (const message of messagesIn(host, range, subject)) if (!isMarker(message)) newest = message;
     return newest && compare(wanted, newest);
   };
-  const check = await pollUntil(look, (seen) => seen === null || seen?.isMet === true, polling);
+  const check = await waits.until(look, (seen) => seen === null || seen?.isMet === true);
   if (check === null)
     return cannotCheck(whetherStored(wanted), 'the stream was created again, or has lost its last sequences');
   if (check?.isMet) return check;
