@@ -90,6 +90,8 @@ export type NewestMessages = z.infer<typeof NewestMessages>;
 export const Background = z.object({
   /** Recent changes of the stream or consumer, newest first. */
   changes: z.array(RecentChange).nullable(),
+  /** Outside the lab: the newest change of each kind that advisories reported during the watch. */
+  heard: z.array(RecentChange).optional(),
   /** Set if the asset has also existed at times that `changes` does not cover. */
   hasHistoryGaps: z.literal(true).optional(),
   /** `null` if the logs were not read. */
@@ -143,6 +145,11 @@ export type Background = z.infer<typeof Background>;
 /** Whether Jetlab would know of an event that the servers announce, however long ago it was. */
 export function hasWholeHistory(background: Background | undefined): boolean {
   return Boolean(background?.changes) && !background?.hasHistoryGaps;
+}
+
+/** The changes after a time that Jetlab has just heard or has recorded. */
+export function changesSince(background: Background | undefined, time: number | null | undefined): RecentChange[] {
+  return [...(background?.heard ?? []), ...(background?.changes ?? []).filter(({ at }) => at > (time ?? 0))];
 }
 
 /** The input of the rules that apply to both streams and consumers. */

@@ -1,4 +1,4 @@
-import type { StreamContext } from './background.ts';
+import { changesSince, type StreamContext } from './background.ts';
 import { limitsAtWork } from './balance/stream-balance.ts';
 import { advice } from './format.ts';
 import type { Rule } from './rule.ts';
@@ -14,7 +14,7 @@ export const deletedBeforeAck: Rule<StreamContext & { now: number }> = {
   code: 'stream.deleted-unacked',
   isAside: true,
   judge({ flow, background, now }) {
-    const changes = (background?.changes ?? []).filter(({ at }) => at > (flow?.created ?? 0));
+    const changes = changesSince(background, flow?.created);
     const deletions = changes.filter(({ kind }) => kind === 'unacked');
     if (deletions.length === 0) return null;
     const isByUser = (time: number) =>

@@ -17,6 +17,7 @@ import { heldMessages, storedGivenUp } from './consumer-record.ts';
 import { hasStartedOver, sampleConsumer, sampleSettled, type Key, type Sample } from './consumer-sample.ts';
 import { readSurroundings } from './consumer-surroundings.ts';
 import { permissionsOf } from './fit-to-login.ts';
+import { hearTerminations } from './hear-terminations.ts';
 import { isOutsideOf, listen, type Observed } from './listen.ts';
 import { nextOf, oldestOf } from './matching-messages.ts';
 import { notRunning } from './not-running.ts';
@@ -91,6 +92,7 @@ async function caseOf(
   if ((await notRunning(account, [first.detail])).length > 0) return notRunningCase(key);
   const connection = account.pick('requests for messages');
   const observed = listen(connection, key.stream, key.consumer, options.isOwn);
+  using terminations = hearTerminations(options, key.stream, key.consumer);
   const ending = new AbortController();
   try {
     const readFacts = async () => readSurroundings(options, (await sampleConsumer(options, key)).detail);
@@ -138,7 +140,11 @@ async function caseOf(
       ...around,
       ...later,
       ...(later.flow && { flow: withOriginStart(later.flow, origins) }),
-      background: { ...around.background, remarks: [...stream.remarks, ...remarksIn(second.info)] },
+      background: {
+        ...around.background,
+        ...terminations.facts(),
+        remarks: [...stream.remarks, ...remarksIn(second.info)],
+      },
       givenUp: options.target.watch.givenUp.of(consumerGroupId(key.stream, key.consumer), second.detail.created),
       ...(givenUpSeqs.length > 0 && { givenUpSeqs }),
       lost: options.losses.of(key.stream, key.consumer),

@@ -110,7 +110,8 @@ export function requestOf(text: string): ObservedPull['body'] {
   return Request.safeParse(typeof json === 'number' ? { batch: json } : json).data ?? Request.parse({});
 }
 
-function jsonOf(text: string): unknown {
+/** Parses what a client or a server has sent; `undefined` if it is no JSON. */
+export function jsonOf(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -29,6 +29,7 @@ export function inTime<T, U>(answer: Promise<T>, late: U): Promise<T | U> {
 /** The schema of the replica list in a stream's or consumer's info. The leader does not list itself. */
 const Cluster = z.object({
   cluster: z.object({
+    leader: z.string().optional(),
     replicas: z.array(
       z.object({
         name: z.string(),
@@ -54,8 +55,11 @@ const Leaderless = z.object({
  * @param info the leader's response to a stream or consumer info request
  */
 export function replicasOf(target: Target, info: unknown): Replica[] {
-  const replicas = Cluster.safeParse(info).data?.cluster.replicas ?? [];
+  const { leader, replicas = [] } = Cluster.safeParse(info).data?.cluster ?? {};
   const named = replicas.map((replica) => ({ ...replica, name: knownName(target, replica.name) }));
+  // Without a leader, a server reports a time without contact even for itself.
+  const isLeaderless = !leader && replicas.length > 0;
+  const reached = isLeaderless ? target.run.account.pick('the name of the server').info?.server_name : undefined;
   return named.map(({ name: node, current, offline, lag, active }) => ({
     node,
     current,
@@ -64,7 +68,7 @@ export function replicasOf(target: Target, info: unknown): Replica[] {
     ...standing(target, node),
     lag,
     // The server reports 0 for a replica with which it has had no contact.
-    silentMs: active === undefined || (active === 0 && !current) ? null : active / 1e6,
+    silentMs: node === reached ? 0 : active === undefined || (active === 0 && !current) ? null : active / 1e6,
   }));
 }
 

@@ -1,6 +1,7 @@
 import { notChecked, toFigures, type Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
+import { changesSince, hasWholeHistory } from '#features/diagnosis/model/background.ts';
 import { describeLost, LOST_EFFECT } from '#features/diagnosis/model/balance/filter-count.ts';
 import { describeOvertaking, OVERTAKEN_EFFECT } from '#features/diagnosis/model/balance/overtaken.ts';
 import {
@@ -229,7 +230,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.terminated',
     judge({ background, flow }) {
-      const last = background.changes?.find(({ kind, at }) => kind === 'terminated' && at > (flow.created ?? 0));
+      const last = changesSince(background, flow.created).find(({ kind }) => kind === 'terminated');
       if (last === undefined) return null;
       const effect = 'The counters treat a terminated message as acked.';
       return { severity: 'info', cause: last.text, since: last.at, evidence: [], effect, ways: [] };
@@ -240,6 +241,18 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
     'That consumer does not try them again by itself. Its diagnosis says what becomes of them.',
     (reader) => (givenUpBy(reader).least > 0 ? describeGivingUp(reader.name, givenUpBy(reader)) : null),
   ),
+  {
+    code: 'stream.maybe-unacked',
+    isFor: ({ background, consumers }) =>
+      !hasWholeHistory(background) &&
+      background.heard === undefined &&
+      consumers.some(({ config, figures }) => config.ack_policy !== 'none' && figures.delivered.consumer_seq > 0),
+    judge: () =>
+      notChecked(
+        'Whether a term, a limit or a purge ended deliveries before their ack',
+        'the counters then look as after an ack',
+      ),
+  },
   {
     code: 'stream.filtered-readers',
     isFor: ({ bucket, flow, now }) => bucket === null && limitsAtWork(flow, now).length > 0,

@@ -22,6 +22,7 @@ import { isAway, type Replica } from '#features/diagnosis/model/replicas.ts';
 import { readBackground } from '#features/diagnosis/service/background.ts';
 import { subscribersOf } from '#features/diagnosis/service/clients.ts';
 import { copyFacts } from '#features/diagnosis/service/copy-facts.ts';
+import { hearTerminations } from '#features/diagnosis/service/hear-terminations.ts';
 import { firstAfter } from '#features/diagnosis/service/matching-messages.ts';
 import { readConsumers } from '#features/diagnosis/service/read-consumers.ts';
 import { readSchedules } from '#features/diagnosis/service/read-stored.ts';
@@ -66,6 +67,7 @@ export async function readStreamCase(
   const sample = () => sampleStream(run.account, name);
   const first = await sample();
   const { config } = first.detail;
+  using terminations = hearTerminations(sources, name);
   const serverVersion = run.account.pick('the version of the server').info?.version;
   const firstReading = readConsumers(run.account, name).then((all) => all?.flatMap(({ detail }) => detail ?? []) ?? []);
   const watching = firstReading.then((all) => filterCounts(sources, first, all, watchMs));
@@ -113,7 +115,7 @@ export async function readStreamCase(
     isMirror: config.mirror != null,
     createdAt: beganAt(flow),
   };
-  const seen = { ...background, ...denial, remarks: second.remarks };
+  const seen = { ...background, ...denial, ...terminations.facts(), remarks: second.remarks };
   const wasReset = (consumer: string) => background.changes?.some((change) => change.consumer === consumer);
   return {
     stream: second.detail,

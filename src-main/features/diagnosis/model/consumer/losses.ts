@@ -2,7 +2,7 @@ import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { hasWholeHistory, rolledUp, type Background } from '../background.ts';
+import { changesSince, hasWholeHistory, rolledUp, type Background } from '../background.ts';
 import { describeLost, LOST_EFFECT } from '../balance/filter-count.ts';
 import { describeOvertaking, OVERTAKEN_EFFECT } from '../balance/overtaken.ts';
 import { limitsAtWork, skipsSequences, type StreamFlow } from '../balance/stream-balance.ts';
@@ -252,8 +252,7 @@ function goneUnwanted(context: ConsumerCase): Reason | null {
 export const deletedUnacked: Rule<ConsumerCase> = {
   ...deletedBeforeAck,
   code: 'consumer.deleted-unacked',
-  isFor: ({ background, created }) =>
-    (background?.changes ?? []).some(({ kind, at }) => kind === 'unacked' && at > (created ?? 0)),
+  isFor: ({ background, created }) => changesSince(background, created).some(({ kind }) => kind === 'unacked'),
 };
 
 /**
@@ -267,6 +266,7 @@ export const maybeDeletedUnacked: Rule<ConsumerCase> = {
   judge(context) {
     const { flow, of, background, now } = context;
     if (flow === undefined || tally(context).gone === 0) return null;
+    if (background?.heard?.some(({ kind }) => kind === 'unacked')) return null;
     const hasLimit = limitsAtWork(flow, now).length > 0;
     const mayBePurged =
       (!hasLimit && of.retention === 'limits') || background?.changes?.some(({ kind }) => kind === 'removal');
@@ -284,7 +284,7 @@ export const terminated: Rule<ConsumerCase> = {
   code: 'consumer.terminated',
   isAside: true,
   judge({ background, created, of, config, second }) {
-    const last = background?.changes?.find(({ kind, at }) => kind === 'terminated' && at > (created ?? 0));
+    const last = changesSince(background, created).find(({ kind }) => kind === 'terminated');
     if (
       last === undefined &&
       !hasWholeHistory(background) &&
