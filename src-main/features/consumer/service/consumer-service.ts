@@ -4,6 +4,7 @@ import {
   nameOf,
   pauseConsumer,
   readConsumer,
+  readUnchanged,
   removeConsumer,
   requireResettable,
   resetConsumer,
@@ -37,8 +38,8 @@ import { consumerSummaries } from './consumer-summaries.ts';
 import { interestLosses } from './interest-losses.ts';
 import type { LossLog } from './loss-log.ts';
 import { nakSource } from './nak-source.ts';
+import { resumeConsumer, whilePaused } from './pauses.ts';
 import { requireNoOverlap } from './require-no-overlap.ts';
-import { resumeConsumer } from './resume-consumer.ts';
 
 type ConsumerActionKind = Extract<TimelineAction, { consumer: string }>['kind'];
 
@@ -90,12 +91,18 @@ export class ConsumerService {
           await requireNoOverlap(account, stream, config);
           const update = () => updateConsumer(account, stream, config, revision);
           if (!keepsMessages) return this.#losses.during(account, stream, change, update);
+          const key = { stream, name };
           // An update without its reset would lose the messages that it is meant to keep.
-          await requireResettable(account, { stream, name });
+          await requireResettable(account, key);
+          // The pause changes the revision, so compare it before.
+          await readUnchanged(account, key, revision);
           this.#losses.markOwn(stream, change);
-          await update();
-          await resetConsumer(account, { stream, name }, { at: 'first' });
-          return readConsumer(account, { stream, name });
+          // What the consumer delivered between the two steps would come twice.
+          await whilePaused(account, key, async () => {
+            await updateConsumer(account, stream, config, null);
+            await this.#on('consumer.reset', key, actor, () => resetConsumer(account, key, { at: 'first' }));
+          });
+          return readConsumer(account, key);
         };
         return this.#runAction(action, edit, (updated) => editFacts(revision, updated));
       },

@@ -80,6 +80,7 @@ export function whyCommand(why: Command, cli: () => Cli): void {
 }
 
 function watchTime(text: string): number {
+  if (/^0+[a-z]*$/.test(text)) throw new InvalidArgumentError('Write a time above 0, such as 10s.');
   const ms = Math.round(millis(text));
   if (ms > MAX_WATCH_MS) throw new InvalidArgumentError(`The longest time is ${MAX_WATCH_MS / 1_000}s.`);
   return ms;

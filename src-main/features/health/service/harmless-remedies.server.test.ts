@@ -262,3 +262,40 @@ test('a sealed interest stream is not said to keep its messages', async () => {
 
   expect(said(await whyStream('CLOSED'))).toContain('can still remove messages');
 });
+
+test.each([1, 3])(
+  'a filter that is corrected under traffic delivers each job once, with %i replicas',
+  async (replicas) => {
+    const stream = `TRAFFIC${replicas}`;
+    await lab.manager.streams.add({
+      name: stream,
+      subjects: [`${stream}.*`],
+      retention: 'workqueue',
+      num_replicas: replicas,
+    });
+    await lab.manager.consumers.add(stream, {
+      durable_name: 'w',
+      ack_policy: 'explicit',
+      filter_subject: `${stream}.b`,
+    });
+    const got: number[] = [];
+    const worker = await (
+      await lab.js.consumers.get(stream, 'w')
+    ).consume({ callback: ({ seq }) => void got.push(seq) });
+    const { config, revision } = await until('Jetlab can read it', () =>
+      lab.core.call('consumer.get', { stream, name: 'w' }),
+    );
+    const sent = [lab.js.publish(`${stream}.a`)];
+    const timer = setInterval(() => sent.length < 900 && sent.push(lab.js.publish(`${stream}.a`)), 1);
+
+    const corrected = { ...config, filter_subject: `${stream}.a` };
+    const edit = lab.core.call('consumer.update', { stream, config: corrected, revision, keepsMessages: true });
+    const { figures } = await edit.finally(() => clearInterval(timer));
+    await Promise.all(sent);
+    await until('every job has come', () => new Set(got).size === sent.length);
+    worker.stop();
+
+    expect([got.length, figures.paused]).toEqual([sent.length, false]);
+    expect(said(await whyConsumer(stream))).toContain('was reset');
+  },
+);

@@ -55,16 +55,21 @@ export async function updateConsumer(
   config: ConsumerConfig,
   revision: string | null,
 ): Promise<ConsumerDetail> {
-  const name = nameOf(config);
-  const now = await readConsumer(account, { stream, name });
-  const fields = revision === null ? [] : changedFields(revision, now.revision);
-  if (fields.length > 0) throw streamError('changed-meanwhile', { what: name, fields });
+  const now = await readUnchanged(account, { stream, name: nameOf(config) }, revision);
   return write(
     account,
     stream,
     { ...config, ...everyInsteadOfNone(filtersOf(config), filtersOf(now.config)) },
     'update',
   );
+}
+
+/** @throws JetlabError `changed-meanwhile` if the consumer no longer has this revision */
+export async function readUnchanged(account: AccountSession, key: ConsumerKey, revision: string | null) {
+  const now = await readConsumer(account, key);
+  const fields = revision === null ? [] : changedFields(revision, now.revision);
+  if (fields.length > 0) throw streamError('changed-meanwhile', { what: key.name, fields });
+  return now;
 }
 
 async function write(

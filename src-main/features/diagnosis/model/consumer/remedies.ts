@@ -68,10 +68,17 @@ export function editFilter(context: ConsumerCase, text: string, filter: string):
   if (isResettable(context))
     return isLimits
       ? [
-          edit(context, `${text}, as the first of two steps`, change),
+          edit(context, `${text}, as the first of two steps. What clients get between them comes twice`, change),
           restart(context, 'Then let it go back to the stored messages'),
         ]
-      : [edit(context, text, change, '--keep-messages')];
+      : [
+          edit(
+            context,
+            `${text}. That also resets the consumer: what it delivers before the reset can come twice`,
+            change,
+            '--keep-messages',
+          ),
+        ];
   return [
     createAgain(context, `${text}: create the consumer again with the filter ${filter} and deliver_policy all`),
     ...(isLimits ? [edit(context, ONLY_FUTURE, change)] : []),

@@ -286,6 +286,9 @@ export const recreated: Rule<ConsumerCase> = {
       evidence,
       effect: 'A new consumer knows no earlier acks, and starts where its deliver_policy says.',
       ways: [
+        ...(config.inactive_threshold
+          ? [advice('If its clients pause for longer than inactive_threshold, raise that')]
+          : []),
         advice(
           'Some clients delete a consumer that they created when they unsubscribe. Create it apart, and bind to it',
         ),
