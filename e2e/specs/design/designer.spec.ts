@@ -194,7 +194,9 @@ test('imports a table, adds pasted subjects with a stream, and shows what an edi
   };
 
   await open('notes.txt', 'Call the shop tomorrow.');
-  await expect(page.getByText('Jetlab cannot make a design from notes.txt. It is none of these')).toBeVisible();
+  await expect(
+    page.getByText('Jetlab cannot make a design from notes.txt. Jetlab finds nothing to import'),
+  ).toBeVisible();
   await expect(page.getByText('No designs yet')).toBeVisible();
 
   await open('topics.csv', 'Topic;Owner;Partitions\norders/{id}/paid;billing;3\n');

@@ -109,7 +109,7 @@ test('imports files of other tools as designs, and refuses a file that is not on
   expect(streams).toMatchObject({ code: 0, err: 'JetStream configurations: 2 items taken.\n' });
   expect(readFileSync(out, 'utf8')).toContain('- name: ORDERS');
   expect(prose).toMatchObject({ code: 1, out: '' });
-  expect(prose.err).toContain('notes.txt. It is none of these: AsyncAPI');
+  expect(prose.err).toContain('notes.txt. Jetlab finds nothing to import in it. It reads AsyncAPI');
 });
 
 test('an import names a setting that it has lost, and --strict ends with 10', async () => {

@@ -98,7 +98,8 @@ export function unusedComponents(root: Fields): [part: string, name: string][] {
     if (typeof value !== 'object' || value === null) return;
     const [, place, part, name = ''] = text(fields(value)['$ref'])?.split('/') ?? [];
     if (place === 'components') used.add(`${part} ${keyIn(name)}`);
-    Object.values(value).forEach(walk);
+    // The import takes no message from a binding.
+    for (const [key, inner] of Object.entries(value)) if (key !== 'bindings') walk(inner);
   };
   walk(root);
   return ['channels', 'operations', 'messages', 'parameters'].flatMap((part) =>

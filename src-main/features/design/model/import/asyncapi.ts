@@ -247,7 +247,10 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
   remarks.push(...missingTargets(root, referring, lineIn), ...lostTargets(root, payloads, lineIn));
   for (const [part, name] of unusedComponents(root))
     remarks.push(
-      leftOut(`Nothing refers to components.${part}.${name}.`, lineIn(fields(root['components'])[part], name)),
+      leftOut(
+        `Nothing refers to components.${part}.${name}, as far as Jetlab reads the file.`,
+        lineIn(fields(root['components'])[part], name),
+      ),
     );
   remarks.push(
     ...droppedSlashes(spellings),

@@ -366,7 +366,9 @@ test('reads pasted words without dots as subjects of one token', () => {
 
 test('says why it refuses a text, and where a broken text has its error', () => {
   expect(importDesign('', 'x').fault).toBe('It is empty.');
-  expect(importDesign('Dear team,\nplease read this.', 'x').fault).toMatch(/^It is none of these: AsyncAPI/);
+  expect(importDesign('Dear team,\nplease read this.', 'x').fault).toMatch(
+    /^Jetlab finds nothing to import in it. It reads AsyncAPI/,
+  );
   expect(importDesign('openapi: 3.1.0', 'x').fault).toBe('It is an OpenAPI document. HTTP has no subjects.');
   expect(importDesign('asyncapi: 3.0.0', 'x').fault).toBe('Line 1, column 1: The AsyncAPI document has no channels.');
   expect(importDesign('asyncapi: 3.0.0\nchannels: [', 'x').fault).toMatch(/^Line 2, column \d+: /);
@@ -394,5 +396,5 @@ test('recognizes a design, even with errors, and does not mistake other formats 
 test('imports a list of subjects in JSON or YAML, and no other list', () => {
   for (const text of ['["orders.created", "orders.paid"]', '- orders.created\n- orders.paid\n'])
     expect(subjectsOf(read(text).design)).toEqual(['orders.created', 'orders.paid']);
-  expect(importDesign('[\n  "topic",\n  "a.b"\n]', 'x').fault).toMatch(/^It is none of these/);
+  expect(importDesign('[\n  "topic",\n  "a.b"\n]', 'x').fault).toMatch(/^Jetlab finds nothing to import/);
 });

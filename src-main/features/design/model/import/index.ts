@@ -153,7 +153,7 @@ export function importDesign(
   if (unread !== null) return fault(unread);
   const unclear = plainColumns(source);
   if (unclear.length > 0) return askForColumns(unclear);
-  return { imported: null, fault: `It is none of these: ${IMPORTS}.`, isUnknown: true };
+  return { imported: null, fault: `Jetlab finds nothing to import in it. It reads ${IMPORTS}.`, isUnknown: true };
 }
 
 /**
@@ -184,12 +184,13 @@ function namesAsSubjects({ streams }: Design, source: ImportSource, lines: reado
       .filter(({ is, why }) => is === 'stream' && /subject|mirror|source|its file|argument/.test(why))
       .map(({ became }) => became),
   );
+  const hasPrompts = /^\s*\? Subjects/m.test(source.text);
   const lineOf = (name: string): number | null =>
     lines.find(({ is, became }) => is === 'stream' && became === name)?.line ?? source.lineWith(name);
   return streams
     .filter((stream) => !stream.subjects?.length && streamSubjects(stream).includes(stream.name))
     .map(({ name }) =>
-      partlyRead.has(name)
+      partlyRead.has(name) || hasPrompts
         ? assumed(`Jetlab found no subjects of ${name}, so the design has its name as its subject.`, lineOf(name))
         : changed(
             `${name} has no subjects, so the design has its name as its subject, as the server would.`,

@@ -37,9 +37,11 @@ export interface Asset {
 
 /** Matches a here-document that `cat` writes to a file. The file can be before or after the `<<`. */
 const WRITTEN = /cat\s*(?:>\s*(\S+)\s*)?<<-?\s*['"]?(\w+)['"]?(?:[ \t]*>[ \t]*([^\s>]+))?\n([^]*?)\n\s*\2\n/g;
+/** Matches the file to which a command's output goes. Also matches comments, to skip them. */
+const REDIRECTED = /(?<!\S)#.*|>[ \t]*["']?([^\s"';|&>]+)/g;
 const NO_FILE = 'its file is not one that Jetlab finds in the script or beside it';
 /** Matches a program that can change or replace a file that its arguments name. */
-const EDITS = /^(?:sed|perl|yq|jq|awk|mv|cp|tee|sponge|python3?|node)$/;
+const EDITS = /^(?:sed|perl|yq|jq|awk|mv|cp|tee|sponge|python3?|node|curl|wget|ln|install|Out-File|Set-Content)$/;
 
 /** The configuration in a JSON file. */
 interface Content {
@@ -51,6 +53,7 @@ interface Content {
 /** A file that a command can name with `--config`. */
 export interface WrittenFile {
   name: string;
+  path: string;
   line: number;
   lastLine: number;
   /** Whether the script always writes the file, and not only in a branch or a function. */
@@ -69,24 +72,27 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
   const sure = new Set(
     commands.filter(({ isConditional }) => !isConditional).map(({ line, outerLine = line }) => outerLine),
   );
+  const redirected = new Set(
+    Array.from(source.text.replaceAll(WRITTEN, '\n').matchAll(REDIRECTED), ([, path = '']) => fileNameOf(path)),
+  );
   const editorOf = (name: string): string | undefined =>
     commands.find(({ words }) => EDITS.test(words[0] ?? '') && words.some((word) => fileNameOf(word) === name))
-      ?.words[0];
+      ?.words[0] ?? (redirected.has(name) ? 'a redirection' : undefined);
   const written = Array.from(
     source.text.matchAll(WRITTEN),
     ({ 0: whole, 1: before, 3: after, 4: inner = '', index }) => {
-      const path = before ?? after ?? '';
+      const path = (before ?? after ?? '').replaceAll(/["']/g, '');
       const line = source.lineAt(index);
-      const name = fileNameOf(path.replaceAll(/["']/g, ''));
+      const name = fileNameOf(path);
       const lastLine = source.lineAt(index + whole.length - 1);
-      return { name, line, lastLine, isSure: sure.has(line), editor: editorOf(name), content: jsonIn(inner) };
+      return { name, path, line, lastLine, isSure: sure.has(line), editor: editorOf(name), content: jsonIn(inner) };
     },
   );
   const paths = new Set(commands.flatMap(({ words }) => configPathIn(natsCommandIn(words)?.options ?? []) ?? []));
   const beside = [...paths].flatMap((path): WrittenFile | [] => {
     const name = fileNameOf(path);
     if (written.some((file) => file.name === name)) return [];
-    const [place, editor] = [{ name, line: 0, lastLine: 0, isSure: true }, editorOf(name)];
+    const [place, editor] = [{ name, path, line: 0, lastLine: 0, isSure: true }, editorOf(name)];
     if (editor !== undefined) return { ...place, editor, content: null };
     const isShared = [...paths].some((other) => other !== path && fileNameOf(other) === name);
     const json = isShared ? null : source.around.configFile(path);
@@ -117,9 +123,9 @@ function configPathIn(options: readonly string[]): string | undefined {
   return at < 0 ? undefined : (options[at]?.split('=')[1] ?? options[at + 1]);
 }
 
-/** Whether a line is a part of the JSON that a script writes to a file, and so is no command. */
+/** Whether a line is in the JSON that a script writes to a file, or ends a here-document, and so is no command. */
 export function isInJson({ content, line: first, lastLine }: WrittenFile, line: number): boolean {
-  return content !== null && line > first && line <= lastLine;
+  return line > first && (content === null ? line === lastLine : line <= lastLine);
 }
 
 /** The stream or consumer that the `nats` command in this line creates. */
@@ -200,12 +206,15 @@ function asCreated({ config: given, problems, defaults }: ToolConfig, options: r
  */
 function contentOf(path: string, line: number, files: readonly WrittenFile[]): Content | string {
   if (/^(?:-$|\/dev\/|\/proc\/)/.test(path)) return 'its file is the standard input or the output of a command';
-  const versions = files.filter(({ name }) => name !== '' && name === fileNameOf(path));
-  if (versions.length > 1 && !versions.every(({ isSure }) => isSure))
+  const named = files.filter(({ name }) => name !== '' && name === fileNameOf(path));
+  // A command in a container reaches a file by another path, so the path counts only among files of one name.
+  const plain = (written: string): string => written.replace(/^\.\//, '');
+  const versions = named.filter((file) => named.length === 1 || plain(file.path) === plain(path));
+  if (named.length > 1 && (versions.length === 0 || !versions.every(({ isSure }) => isSure)))
     return 'its file, which the script writes in several places';
   const file = versions.findLast((version) => versions.length === 1 || version.line <= line);
   if (file?.editor !== undefined) return `its file, which ${file.editor} may change`;
-  return file === undefined ? NO_FILE : (file.content ?? 'its file is not JSON');
+  return file === undefined ? NO_FILE : (file.content ?? 'its file is not JSON as it is written');
 }
 
 /**
