@@ -32,7 +32,10 @@ export async function checkStored(
   };
   const check = await waits.until(look, (seen) => seen === null || seen?.isMet === true);
   if (check === null)
-    return cannotCheck(whetherStored(wanted), 'the stream was created again, or has lost its last sequences');
+    return cannotCheck(
+      whetherStored(wanted),
+      'the stream was created again, or has lost its last sequences, or an outdated replica has answered',
+    );
   if (check?.isMet) return check;
   // Check for deleted messages: the stream may have removed the expected one before Jetlab read it, as a work queue
   // does.

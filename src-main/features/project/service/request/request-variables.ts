@@ -1,3 +1,4 @@
+import { parseTemplate } from '#features/message/model/message-template.ts';
 import type { YamlProblem } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 import { Filler, type FillProblem } from '../../model/request/fill-in.ts';
 import { textOf } from '../../model/request/json-value.ts';
@@ -31,6 +32,15 @@ export class KeptValues {
   /** The kept values that no variable of a file overrides. */
   inEffect(variables: Variables): Variables {
     return Object.fromEntries(Object.entries(this.values).filter(([name, value]) => variables[name] === value));
+  }
+
+  /** Returns a problem for each missing value that a generated field of its name, such as `{{uuid}}`, would replace. */
+  replacedIn(text: string, variables: readonly string[]): FillProblem[] {
+    return [...this.#missing.keys()]
+      .filter(
+        (name) => !variables.includes(name) && uses(text, name) && parseTemplate(`{{${name}}}`).problems.length === 0,
+      )
+      .map((name) => ({ text: `{{${name}}} would get a generated value.`, variable: name }));
   }
 
   /** Appends the cause to a `Filler` problem, if the missing value is one that an earlier request failed to keep. */
@@ -98,6 +108,10 @@ export function withHiddenKept<Request extends { file: RequestFile; remarks: Yam
   });
 }
 
+function uses(text: string, name: string): boolean {
+  return new RegExp(String.raw`\{\{\s*${name}(?:[.[][^{}\s]+)?\s*\}\}`).test(text);
+}
+
 function keptNames({ steps }: RequestFile): string[] {
   return steps.flatMap(({ keep }) => Object.keys(keep));
 }
@@ -111,7 +125,7 @@ function usedVariablesOf(file: RequestFile, given: Variables) {
   const seen = new Set<string>();
   const usedIn = (text: string): typeof all =>
     all.flatMap(([name, value]) => {
-      if (seen.has(name) || !new RegExp(String.raw`\{\{\s*${name}(?:[.[][^{}\s]+)?\s*\}\}`).test(text)) return [];
+      if (seen.has(name) || !uses(text, name)) return [];
       seen.add(name);
       return [...usedIn(JSON.stringify(value)), [name, value]];
     });
@@ -129,7 +143,7 @@ export async function variablesOf(
 ) {
   const { used, text } = usedVariablesOf(file, given);
   const variables: Variables = {};
-  const problems: FillProblem[] = [];
+  const problems = kept.replacedIn(text, [...used.map(([name]) => name), ...keptNames(file)]);
   for (const name of fieldNamesIn(text, 'env')) {
     const value = secrets.env[name];
     if (typeof value === 'string') variables[`env.${name}`] = value;

@@ -321,6 +321,15 @@ test('after a file has failed to keep a value, no later file sends the earlier o
   ]);
 });
 
+test('a value that could not be kept is not replaced by the generated field of its name', async () => {
+  lab.write('requests/random/1.yaml', 'jetlab: request\nsubject: nobody\nhow: request\nkeep: { uuid: answer.id }');
+  lab.write('requests/random/2.yaml', 'jetlab: request\nsubject: parcels.cancel.{{uuid}}');
+
+  const { sent } = await lab.core.call('request.runFolder', { folder: 'random/', environment: null });
+
+  expect(sent[1]?.outcome.steps.flatMap(failures)).toEqual([expect.stringContaining('should have kept uuid')]);
+});
+
 test('a kept null in a subject is no pass', async () => {
   lab.connection.subscribe('nulls', { max: 1, callback: (_, message) => void message.respond('{"id":null}') });
   await lab.connection.flush();
