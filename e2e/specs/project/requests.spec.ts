@@ -106,6 +106,7 @@ test('a user writes a mock, changes it while it runs, and sends a folder', async
   await page.getByRole('button', { name: 'New mock' }).click();
   await dialog.getByLabel('File name').fill('payments');
   await dialog.getByRole('button', { name: 'Save' }).click();
+  await expect(dialog).toHaveCount(0);
   await page.getByText('Payments', { exact: true }).click();
   await expect(page.getByRole('switch', { name: 'Payments' })).toBeChecked();
 
@@ -126,6 +127,15 @@ test('a user writes a mock, changes it while it runs, and sends a folder', async
   await dialog.getByRole('button', { name: 'Overwrite with my text' }).click();
   await expect(dialog).toHaveCount(0);
   expect(await readFile(join(lab.workspace, 'mocks', file), 'utf8')).toBe(PAYMENTS);
+
+  await test.step('a draft can be saved after its file is gone', async () => {
+    await page.getByRole('button', { name: /^Edit / }).click();
+    await dialog.getByRole('textbox').fill(`${PAYMENTS}\n# draft`);
+    await rename(join(lab.workspace, 'mocks', file), join(lab.workspace, 'stashed.txt'));
+    await dialog.getByLabel('File name').press('ControlOrMeta+s');
+    await expect(dialog).toHaveCount(0);
+    expect(await readFile(join(lab.workspace, 'mocks', file), 'utf8')).toContain('# draft');
+  });
   await places.getByRole('link', { name: /^Services/ }).click();
   await expect(page.getByRole('row', { name: /payments.*1\.0\.0/ })).toBeVisible();
   await sendFolder();

@@ -2,7 +2,7 @@ import { useState, type KeyboardEvent } from 'react';
 import { checkRequestName } from '#features/project/model/request/request-name.ts';
 import { matches } from '#renderer/actions/index.ts';
 import { YamlEditor } from '#renderer/features/files/YamlEditor.tsx';
-import { useAnswer, useCall } from '#renderer/host/index.ts';
+import { useAnswer, useCall, useTopic } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -17,26 +17,26 @@ const CHECK_AFTER_MS = 250;
 
 interface MockDialogProps {
   path: string;
-  /** Whether the mock has been saved as a file. A new mock exists only as a draft. */
-  isFile: boolean;
   /** The paths that a new mock cannot take. */
   taken: readonly string[];
   onClose: () => void;
 }
 
 /** Edits the file of a mock. Closing the dialog keeps an unsaved text as a draft. */
-export function MockDialog({ path, isFile, taken, onClose }: MockDialogProps) {
+export function MockDialog({ path, taken, onClose }: MockDialogProps) {
   const { drafts, change, drop } = useMockDrafts();
   const draft = drafts[path];
+  // A new mock exists only as a draft, and so does one whose file was removed meanwhile.
+  const isFile = useTopic('mock.files', null)?.files.some((file) => file.path === path) ?? draft?.base !== null;
   const [name, setName] = useState(path);
-  const wanted = typedPath(name) ?? path;
+  const wanted = isFile && name === path ? path : (typedPath(name) ?? path);
   const clash = taken.includes(wanted) ? `There is a mock ${wanted} already. Choose another name.` : null;
   const nameProblem = wanted === path ? null : (checkRequestName(wanted) ?? clash);
   const [refusals, setRefusals] = useState(0);
   // Read the file again after a refused save, because another program may have changed or created it.
   const read = useAnswer('mock.read', isFile || refusals > 0 ? { path } : undefined, { again: refusals });
   const text = draft?.text ?? read.answer?.text ?? null;
-  const base = draft ? draft.base : read.answer;
+  const base = isFile ? (draft ? draft.base : read.answer) : null;
   const checked = useAnswer('mock.check', text === null ? undefined : { text }, { quietMs: CHECK_AFTER_MS });
   const save = useCall('mock.save');
   const finish = () => {
@@ -94,7 +94,7 @@ export function MockDialog({ path, isFile, taken, onClose }: MockDialogProps) {
       }
     >
       {error && <ErrorNote error={error} />}
-      {!isFile && (
+      {(!isFile || name !== path) && (
         <Field label="File name" error={nameProblem}>
           {(ids) => <Input {...ids} mono value={name} onChange={setName} onKeyDown={onKeyDown} />}
         </Field>

@@ -33,8 +33,7 @@ export function MocksView({ tabs }: { tabs: ReactNode }) {
   const isFile = (path: string) => files.some((file) => file.path === path);
   const unsaved = Object.keys(drafts).filter((path) => found && !isFile(path));
   const taken = [...files.map(({ path }) => path), ...unsaved];
-  const edit = (path: string) =>
-    openDialog((close) => <MockDialog path={path} isFile={isFile(path)} taken={taken} onClose={close} />);
+  const edit = (path: string) => openDialog((close) => <MockDialog path={path} taken={taken} onClose={close} />);
   const create = () => edit(newMock(taken));
   const entries = [
     ...files,
