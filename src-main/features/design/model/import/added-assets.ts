@@ -44,6 +44,11 @@ export class AddedAssets {
     this.#containerVariables = containerVariables(source);
   }
 
+  /** The different ways in which the commands connect. */
+  get connections(): Connection[] {
+    return [...this.#connections.values()];
+  }
+
   /** Takes what a command adds, or says why it is left out. */
   add(written: Command, command: NatsCommand, line: number): void {
     const found = this.#found;

@@ -22,6 +22,11 @@ export class AddedTopics {
     this.#found = found;
   }
 
+  /** The different brokers that the commands name. */
+  get brokers(): string[] {
+    return [...this.#brokers];
+  }
+
   /** Takes the topics that a command creates. */
   add({ doubts = [], isConditional }: Command, command: TopicCommand, line: number): void {
     const found = this.#found;

@@ -46,3 +46,27 @@ export function routingKeysOf(channel: Fields, root: Fields): string[] {
   });
   return [...new Set(keys)];
 }
+
+/**
+ * Replaces each binding of one protocol that is a `$ref` by its target, in place. Its fields are then checked and
+ * reported like those of any binding, wherever the target stands.
+ */
+export function inlineBindings(root: Fields): void {
+  const all = (part: string) => Object.values(fields(root[part])).map((item) => resolve(root, item));
+  const owners = [
+    ...all('operations'),
+    ...all('channels').flatMap((channel) => [channel, fields(channel['publish']), fields(channel['subscribe'])]),
+  ];
+  const inlined = new Set<Fields>();
+  for (const bindings of owners.map((owner) => resolve(root, owner['bindings'])))
+    for (const [protocol, binding] of Object.entries(bindings)) {
+      const target = resolve(root, binding);
+      if (target === binding || Object.keys(target).length === 0 || Object.keys(fields(binding)).length > 1) continue;
+      inlined.add((bindings[protocol] = target));
+    }
+  for (const part of ['channelBindings', 'operationBindings']) {
+    const components = fields(fields(root['components'])[part]);
+    const names = Object.keys(components).filter((name) => inlined.has(resolve(root, components[name])));
+    for (const name of names) delete components[name];
+  }
+}

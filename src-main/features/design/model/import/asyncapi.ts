@@ -3,7 +3,7 @@ import { OWN_PARTS } from '../export/asyncapi.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { readDesign } from '../text/read-design.ts';
 import { placeholderNames } from '../tokens.ts';
-import { addressesOf, destinationsOf, queueOf, routingKeysOf } from './asyncapi-bindings.ts';
+import { addressesOf, destinationsOf, inlineBindings, queueOf, routingKeysOf } from './asyncapi-bindings.ts';
 import {
   addFacts,
   addOperations2,
@@ -40,6 +40,7 @@ export const importAsyncApiText: ImportFormat = (source) => {
   if (channels === undefined) return { offset: 0, text: 'The AsyncAPI document has no channels' };
   if (Array.isArray(channels))
     return { offset: 0, text: 'The channels of an AsyncAPI document must be a map, and not a list' };
+  inlineBindings(fields(document));
   const misfits = conform(source, usedFields(String(asyncapi).startsWith('2')), {
     documents: [document],
     takesNumbers: true,

@@ -1,6 +1,8 @@
+import { fnv1a } from '#domain/subject/transform/partition.ts';
 import { consumerName } from '../document.ts';
 import { AddedAssets } from './added-assets.ts';
 import { AddedTopics } from './added-topics.ts';
+import { connectionVariables, switchedConnections } from './connection-variables.ts';
 import { definitionsIn } from './definitions.ts';
 import { lineInChain } from './folded-lines.ts';
 import { Found } from './found.ts';
@@ -16,7 +18,7 @@ import { scriptsIn, TOOLS } from './scripts-in-yaml.ts';
 import { commandsIn } from './shell-commands.ts';
 import { complexLines, unfollowedConstructs, unfollowedOnWindows } from './shell-constructs.ts';
 import { usedDefaults } from './shell-defaults.ts';
-import { uncalledFunctions, withFunctions, type ShellFunction } from './shell-functions.ts';
+import { uncalledFunctions, type ShellFunction } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 import { isJustfile, takenTasks } from './tasks.ts';
@@ -74,7 +76,7 @@ export const importCommands: ImportFormat = (source) => {
     ...usedDefaults(source, [...assets.arguments, ...topics.names]),
     ...unfollowedConstructs(source),
     ...unfollowedOnWindows(source),
-    ...otherServers(source, assets.firstLine),
+    ...switchedConnections(source, assets.firstLine, isYaml),
     ...blanksAfterBackslash(source),
     ...assets.defaults.remarks(),
   );
@@ -84,11 +86,13 @@ export const importCommands: ImportFormat = (source) => {
   }
   found.remarks.push(...topics.remarks(), ...otherCommands(others, files));
   found.remarks.push(...complexLines(source, entries, found));
+  const variables = connectionVariables(source).map(({ name, value }) => [name, value]);
   const read = found.withConfigs('Commands', source.name, streams, consumers);
   return {
     ...read,
     remarks: [...(read.remarks ?? []), ...(isYaml ? namesBesideCommands(source, read.design) : [])],
     followed,
+    connection: fnv1a(JSON.stringify([assets.connections, topics.brokers, variables])),
   };
 };
 
@@ -155,29 +159,6 @@ function lineOfChange(source: ImportSource, first: number, change: string): numb
 function blanksAfterBackslash(source: ImportSource): Remark[] {
   const text = 'Jetlab takes the line as continued. A shell does not, because there is a blank after the backslash.';
   return Array.from(source.text.matchAll(/\\[ \t]+\n[ \t]*-/g), ({ index }) => assumed(text, source.lineAt(index)));
-}
-
-/**
- * Reports the lines at which a script switches the `nats` command to different servers.
- *
- * @param firstLine the line at which the first command runs. A variable that is set before this line, outside any
- *   function, applies to all commands and is not a switch
- */
-function otherServers(source: ImportSource, firstLine: number): Remark[] {
-  const all = Array.from(
-    source.text.matchAll(/(?:^|\{)[ \t-]*(?:export )?NATS_(?:URL|CONTEXT)(?:=|: +)(\S+)/gm),
-    ({ 1: value, index }) => ({
-      value,
-      line: source.lineAt(index),
-    }),
-  );
-  if (all.length === 0) return [];
-  const inFunctions = withFunctions(scriptLines(source.text)).flatMap((part) => ('body' in part ? part.body : []));
-  const isLater = ({ line }: { line: number }): boolean =>
-    line > firstLine || inFunctions.some((one) => one.line === line);
-  const first = all.findLast((one) => !isLater(one)) ?? all[0];
-  const text = 'The script names other servers from here on. The design has everything in one cluster.';
-  return all.filter((one) => isLater(one) && one.value !== first?.value).map(({ line }) => assumed(text, line));
 }
 
 /** Imports the commands in the strings of a YAML file, such as a Compose file. */

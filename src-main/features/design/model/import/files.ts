@@ -175,7 +175,7 @@ async function importFolder(
   }
   /** Maps each AsyncAPI title, which is the name of the document's service, to the first file with that title. */
   const titles = new Map<string, string>();
-  for (const { path, place, read } of results) {
+  for (const [at, { path, place, read }] of results.entries()) {
     // Skip a file that a script reads with `--config`: its content was already imported with that command.
     if (links.usedFiles.has(path)) continue;
     if (read.imported === null) {
@@ -187,6 +187,11 @@ async function importFolder(
       const first = titles.get(title);
       if (first === undefined) titles.set(title, path);
       else remarks.push({ ...assumed(`${first} has the title ${title} too. Both are one service.`), part: path });
+    }
+    const other = results.slice(0, at).find((earlier) => isForOthers(earlier.read, read));
+    if (other !== undefined) {
+      const text = `It names other servers, logins or accounts than ${other.path}. The design has both in one account.`;
+      remarks.push({ ...assumed(text), part: path });
     }
     parts.push(path);
     kinds.add(read.imported.kind);
@@ -217,6 +222,13 @@ async function importFolder(
     columns: understood,
   };
   return { imported, fault: null };
+}
+
+/** Whether two files both say where they belong, and differ in that. */
+function isForOthers({ imported: one }: ImportResult, { imported: other }: ImportResult): boolean {
+  return (['account', 'connection'] as const).some(
+    (field) => one?.[field] !== undefined && other?.[field] !== undefined && one[field] !== other[field],
+  );
 }
 
 function missingFile(only: string, files: readonly string[]): string {

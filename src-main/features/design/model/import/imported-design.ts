@@ -21,6 +21,8 @@ export interface ImportedDesign {
   columns?: ReadColumn[];
   /** The input's only account, if the design keeps it only as its own name. */
   account?: string;
+  /** Equal for two scripts that name the same servers and logins. It is a hash, because those can hold a secret. */
+  connection?: number;
 }
 
 /** Whether the file has entries, but the import left all of them out and found no subject. */

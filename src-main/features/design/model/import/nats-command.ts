@@ -104,17 +104,24 @@ export interface Connection {
   place: string;
 }
 
+/** Matches the value of an option that chooses the login, or of such a variable before the command. */
+const LOGIN =
+  /(?<=(?:^| )(?:--(?:user|creds|nkey|seed|token|jwt|tlscert|certstore-match|env-file)[ =]|NATS_(?:USER|CREDS|NKEY|JWT|TOKEN|CERT)=))\S+/g;
+
 /** Reads the options of a `nats` command that choose its servers and its account. */
 export function connectionOf({ before }: NatsCommand, words: readonly string[]): Connection {
   const own = words.slice(before.length).join(' ');
   return {
-    servers: /(?:^| )(?:--context|--server|-s)[ =](\S+)/.exec(own)?.[1],
+    servers: (
+      own.match(/(?<=(?:^| )(?:--context|--server|-s)[ =])\S+/g) ??
+      before.join(' ').match(/(?<=NATS_(?:URL|CONTEXT)=)\S+/g)
+    )?.join(),
     place:
       before
         .join(' ')
-        .match(/(?<=(?: -n| --namespace| --context|\bssh| exec(?: -\w+)*)[ =])[^\s-]\S*/g)
+        .match(/(?<=(?: -n| --namespace| --context| --network|\bssh| exec(?: -\w+)*)[ =])[^\s-]\S*/g)
         ?.join() ?? '',
-    login: /(?:^| )--(?:user|creds|nkey|token|jwt)[ =](\S+)/.exec(own)?.[1],
+    login: words.join(' ').match(LOGIN)?.join(),
   };
 }
 
