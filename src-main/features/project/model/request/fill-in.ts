@@ -151,8 +151,10 @@ export class Filler {
   }
 }
 
+/** Whether a text with fields is one JSON document, or has one on each line. */
 function isJsonTemplate(text: string): boolean {
-  return text.includes('{{') && hasParts(jsonOr(fieldsAsDigits(text)));
+  const isJson = (part: string): boolean => hasParts(jsonOr(fieldsAsDigits(part)));
+  return text.includes('{{') && (isJson(text) || text.trim().split(/\n+/).every(isJson));
 }
 
 /** Escapes every `{{…}}` in a text, so that a template (message-template.ts) reproduces the text unchanged. */

@@ -103,3 +103,9 @@ test('a report for build servers is XML whatever the messages contain', () => {
 </testsuites>
 `);
 });
+
+test('a value is escaped in each line of NDJSON', () => {
+  const lines = new Filler({ name: 'a"b' }, SOURCES).body('{"n":"{{name}}"}\n{"n":"{{name}}"}\n').trim().split('\n');
+
+  expect(lines.map((line): unknown => JSON.parse(line))).toEqual([{ n: 'a"b' }, { n: 'a"b' }]);
+});

@@ -217,7 +217,9 @@ function respond(message: Msg, how: MockAnswer, filler: Filler, name: string): A
     return { did: `refused with 400. ${problem}`, error: `400 ${problem}` };
   }
   send(message, payload, [...pairs, ...refusal], name);
-  if (error === undefined) return { did: 'answered' };
+  const hasBreak = pairs.some(([, value]) => /[\r\n]/.test(value));
+  if (error === undefined)
+    return { did: hasBreak ? 'answered, with a space for each line break in a header' : 'answered' };
   return { did: `refused with ${error.code}`, error: refusal.map(([, value]) => value).join(' ') };
 }
 
