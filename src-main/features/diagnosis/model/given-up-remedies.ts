@@ -14,7 +14,7 @@ interface GivenUpCase {
 }
 
 const ALL_AGAIN =
-  'Or deliver again what the stream still has. That includes acked messages that it keeps for other consumers';
+  'Deliver again what the stream still has. That includes acked messages that it keeps for other consumers';
 
 /**
  * Returns the remedies that get back the messages that a consumer gave up after `max_deliver`. A consumer reset is

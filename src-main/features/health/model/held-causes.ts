@@ -1,6 +1,7 @@
 import { isSlip } from '#domain/subject/near-miss.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { addConsumer } from '#features/diagnosis/model/add-consumer.ts';
+import { hasChanged } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { advice, timeOf } from '#features/diagnosis/model/format.ts';
 import { describeUnacked } from '#features/diagnosis/model/retention/explain-retention.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
@@ -94,7 +95,7 @@ export const HELD_RULES: readonly Rule<StreamCase>[] = [
       const isStuck =
         holding.length > 0
           ? holding.some((reader) => !isActive(reader) && isStalled(reader, context))
-          : !consumers.some(isActive);
+          : !consumers.some(isActive) || (config.retention === 'workqueue' && rest !== '' && !hasChanged(context.flow));
       // Count only the messages that consumers still have to ack. The stream can also hold others.
       const awaited = Math.min(
         held,
@@ -111,7 +112,7 @@ export const HELD_RULES: readonly Rule<StreamCase>[] = [
             ? `${who} has ${unclaimed < held ? 'at least ' : ''}${formatCountOf(unclaimed + given, 'message')} that no consumer counts as waiting or in flight.`
             : `${who} has ${kept} for ${holding.some((reader) => reader.config.ack_policy === 'none') ? '' : 'an ack of '}${formatFew(holding.map(({ name }) => name))}.${rest}`,
         evidence: holding.slice(0, MAX_ROWS).map((reader) => ({ label: reader.name, value: describeOwed(reader) })),
-        effect: describeUnacked(config),
+        effect: `${describeUnacked(config)}${holding.length === 0 || rest !== '' ? ' The server can delete at any time what the consumers have gone past.' : ''}`,
         ways: asked.map(({ name }) => askWhy(config.name, name)),
       };
     },

@@ -17,8 +17,10 @@ import {
   MOVED_BACK_EFFECT,
   unreadCaveat,
 } from '#features/diagnosis/model/balance/tally.ts';
+import { isPaced } from '#features/diagnosis/model/consumer/case.ts';
 import { replacesValues, severityOfUnread } from '#features/diagnosis/model/consumer/losses.ts';
 import { severityOfRepeats } from '#features/diagnosis/model/consumer/repeats.ts';
+import { countPassedStored } from '#features/diagnosis/model/consumer/skipped.ts';
 import { skippedMeanwhile } from '#features/diagnosis/model/consumer/unread.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { advice } from '#features/diagnosis/model/format.ts';
@@ -139,6 +141,19 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       earlier !== null && earlier.delivered.stream_seq > state.last_seq
         ? `${name} goes on after sequence ${earlier.delivered.stream_seq}, and the stream ends at ${state.last_seq}.`
         : null,
+    'info',
+  ),
+  ofReaders(
+    'stream.consumer-skipped',
+    'A widened filter leaves such counters, and so does a reset, which forgets earlier deliveries.',
+    ({ name, config, earlier, tally }, { stream }) => {
+      const wantsAll = tally.takesAll && (config.deliver_policy ?? 'all') === 'all' && !isPaced({ config });
+      const count =
+        wantsAll && earlier && stream.config.retention === 'limits' ? countPassedStored(earlier, stream.state) : 0;
+      return count === 0
+        ? null
+        : `${name} is past at least ${formatCountOf(count, 'stored message')} for which it counts no delivery.`;
+    },
     'info',
   ),
   unread('stream.unread', 'warning'),

@@ -475,3 +475,36 @@ test('a consumer with a filter that has caught up shows that more went than it d
     'no longer has 48 messages, and this consumer counts 2 deliveries',
   );
 });
+
+test('jobs that a widened filter has skipped do not count as gone, and are said to be in danger', async () => {
+  const consumer = await make('PAST', { retention: 'workqueue' }, { filter_subject: 'PAST.b' }, 3);
+  await lab.js.publish('PAST.b');
+  await (await consumer.next())?.ackAck();
+  await lab.manager.consumers.update('PAST', 'w', { filter_subject: 'PAST.*' });
+
+  const [{ ends }, verdict] = await Promise.all([
+    lab.core.call('doctor.message', { stream: 'PAST', seq: 1 }),
+    whyStream('PAST'),
+  ]);
+
+  expect(ends.map(({ by }) => by)).toContain('no-interest');
+  expect(said(verdict)).not.toContain('went without a delivery');
+});
+
+test('the answer about a stream names the stored messages that a widened filter has skipped', async () => {
+  const consumer = await make('SKIPS', {}, { filter_subject: 'SKIPS.b' }, 3);
+  await lab.js.publish('SKIPS.b');
+  await (await consumer.next())?.ackAck();
+  await lab.manager.consumers.update('SKIPS', 'w', { filter_subject: 'SKIPS.*' });
+
+  expect(said(await whyStream('SKIPS'))).toContain('w is past at least 3 stored messages');
+});
+
+test('a message that was given up under max_deliver 1 is no repetition beside one in flight', async () => {
+  const consumer = await make('ONCE_ONE', {}, { max_deliver: 1 }, 2);
+  (await consumer.next())?.nak();
+  await until('it is given up', async () => (await consumer.next({ expires: 1_000 })) === null);
+  await lab.manager.consumers.update('ONCE_ONE', 'w', { max_deliver: 5 });
+
+  expect(row(await whyConsumer('ONCE_ONE'), 'Repeated')).toMatch(/^unknown|unless max_deliver was once 1$/);
+});

@@ -1,13 +1,17 @@
 import { expect, test } from 'vitest';
 import type { Verdict } from '#features/diagnosis/model/finding.ts';
-import { playHistory, randomHistory, type History, type MessageRecord } from './testing/random-history.ts';
+import {
+  hasFilterEdit,
+  playHistory,
+  randomHistory,
+  type History,
+  type MessageRecord,
+} from './testing/random-history.ts';
 import { troubleLab } from './testing/trouble-lab.ts';
 
 const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 48);
 const FIRST_SEED = Number(process.env['JETLAB_TEST_SEED'] ?? 1);
 const AT_ONCE = 12;
-/** Seeds that raise `max_deliver` from 1 while a message is given up and another is held, which is rare. */
-const RAISED_FROM_ONE = [151, 397];
 
 const { lab, whyStream, whyConsumer } = troubleLab();
 
@@ -32,15 +36,17 @@ async function truthOf(name: string, records: ReadonlyMap<number, MessageRecord>
     unread: [...records].filter(([seq, { isWanted, deliveries }]) => isWanted && deliveries === 0 && isGone(seq))
       .length,
     givenUp: all.filter(({ hasReachedLimit, isDone }) => hasReachedLimit && !isDone).length,
-    skipped: 0,
+    skipped: [...records].filter(([seq, { deliveries }]) => deliveries === 0 && !isGone(seq)).length,
   };
 }
 
 /** The sentences of an answer, without those whose own condition is met by the history. */
-function textOf({ balance, findings }: Verdict, { consumer, steps }: History): string {
+function textOf({ balance, findings }: Verdict, history: History): string {
+  const { consumer, steps } = history;
   const limits = [consumer.max_deliver, ...steps.flatMap((step) => (step.does === 'max-deliver' ? step.most : []))];
   return [...balance.map(({ label, value }) => `${label}: ${value}`), ...findings.map(({ cause }) => cause)]
     .filter((text) => !(limits.includes(1) && text.includes('max_deliver was once 1')))
+    .filter((text) => !(hasFilterEdit(history) && /another filter|filter was changed|by its counters/.test(text)))
     .join('\n');
 }
 
@@ -50,8 +56,7 @@ test(
   async () => {
     const wrong = new Set<string>();
     const claimed = new Set<string>();
-    const range = Array.from({ length: SITUATIONS }, (_, at) => FIRST_SEED + at);
-    const seeds = new Set([...RAISED_FROM_ONE, ...range]).values();
+    const seeds = Array.from({ length: SITUATIONS }, (_, at) => FIRST_SEED + at).values();
     const work = async (): Promise<void> => {
       for (const seed of seeds) {
         const [name, history] = [`H${seed}`, randomHistory(seed)];

@@ -113,6 +113,7 @@ export async function readStreamCase(
     subjects: storedSubjects(config, origins),
     skipsSequences: skipsSequences(config),
     isMirror: config.mirror != null,
+    retention: config.retention,
     createdAt: beganAt(flow),
   };
   const seen = { ...background, ...denial, ...terminations.facts(), remarks: second.remarks };

@@ -22,6 +22,7 @@ export interface TallyInput {
     skipsSequences: boolean;
     /** A mirror also skips the sequences that its origin no longer has. */
     isMirror: boolean;
+    retention?: string | undefined;
     /** When the stream was created, in milliseconds since the epoch. */
     createdAt?: number | null | undefined;
   };
@@ -118,19 +119,27 @@ export function tallyOf(input: TallyInput): Tally {
   if (!takesAll || stream.skipsSequences) return { ...counted, unread: 0, lost: 0 };
 
   const distinct = deliveries - repeats;
+  // Passed without a delivery, as under an earlier filter, and still stored: these are not gone.
+  const left = leftInWorkQueue(input);
   // The consumer of a new mirror can be far before the mirror's start.
   const overtaken = Math.max(0, stream.first_seq - Math.max(stream.start, position + 1));
   const newer = firstNewSeq === null ? 0 : stream.last_seq - firstNewSeq + 1;
   const mayStartLater = config.deliver_policy === 'by_start_sequence' || config.deliver_policy === 'by_start_time';
-  const skipped = mayStartLater ? 0 : Math.min(between, newer - distinct - figures.num_pending);
+  const skipped = mayStartLater ? 0 : Math.min(between, newer - distinct - left - figures.num_pending);
   const passedBy = Math.max(overtaken, skipped);
   // Until its first delivery, a consumer reports the position given by `opt_start_seq`, even if that message was
   // removed before the consumer was created. So that position is no proof of a loss.
   const isAtStart = config.deliver_policy === 'by_start_sequence' && deliveries === 0;
   const lost = isAtStart || stream.isMirror ? 0 : passedBy;
   const ahead = Math.min(overtaken + between, Math.max(0, stream.last_seq - position - figures.num_pending));
-  const unread = start === null ? 0 : Math.min(gone, Math.max(0, passed - distinct) + ahead);
+  const unread = start === null ? 0 : Math.min(gone, Math.max(0, passed - distinct - left) + ahead);
   return { ...counted, unread: Math.max(unread, passedBy), lost };
+}
+
+/** The jobs of a work queue that its only consumer counts neither as waiting, nor in flight, nor given up. */
+function leftInWorkQueue({ stream, figures }: TallyInput): number {
+  const counted = figures.num_pending + Math.max(figures.num_ack_pending, figures.num_redelivered);
+  return stream.retention === 'workqueue' ? Math.max(0, stream.messages - counted) : 0;
 }
 
 /**
@@ -169,11 +178,14 @@ export function describeRepeats(tally: Tally, deliveries: number, consumer?: str
 
 /**
  * Returns an ", unless …" clause for a finding about messages that were removed before delivery. The clause lists
- * harmless explanations. It always includes a consumer reset, because Jetlab cannot see a reset by another client. It
- * can include a purge, because a purge beyond the stream's last sequence skips sequences that never had a message.
+ * harmless explanations. It always includes a reset and a changed filter, which no server reports. It can include a
+ * purge, because a purge beyond the stream's last sequence skips sequences that never had a message.
  */
 export function unreadCaveat({ lost, unread, isByPresentSubjects, isByRedelivered }: Tally, isMirror: boolean): string {
-  const older = lost < unread ? ', was created later or once had a filter, or a purge skipped sequences' : '';
+  const older =
+    lost < unread
+      ? ', was created later or once had another filter, or a purge skipped sequences'
+      : ' or once had another filter';
   return `, unless the consumer was reset${older}${isByPresentSubjects ? ', or the stream once had other subjects' : ''}${isByRedelivered ? ', or max_deliver was once 1' : ''}${isMirror ? ', or the mirror never had them' : ''}`;
 }
 

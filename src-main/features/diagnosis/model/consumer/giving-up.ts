@@ -45,7 +45,11 @@ export const gaveUp: Rule<ConsumerCase> = {
         ...(context.config.max_deliver === 1 ? [advice('If clients ack late, raise ack_wait for later messages')] : []),
         ...(isEmptyQueue
           ? []
-          : givenUpRemedies({ ...context, retention: context.of.retention, canReset: isResettable(context) })),
+          : givenUpRemedies({
+              ...context,
+              retention: context.of.retention,
+              canReset: isResettable(context) && context.of.messages > 0,
+            })),
         findGivenUp(context),
       ],
     };

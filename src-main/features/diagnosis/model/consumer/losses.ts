@@ -92,7 +92,7 @@ export const earlierFilter: Rule<ConsumerCase> = {
   code: 'consumer.earlier-filter',
   isAside: true,
   isFor: (context) =>
-    filters(context).length > 0 && (context.second.delivered.stream_seq > 0 || context.isMatched === true),
+    filters(context).length > 0 && (context.second.delivered.stream_seq > 0 || context.isMatched !== false),
   judge: () =>
     notChecked('Whether it passed messages under an earlier filter', 'no server reports that a filter was changed'),
 };

@@ -1,5 +1,6 @@
 import { subjectsCollide } from '#domain/subject/subject.ts';
-import { countSequences, startOf } from '../balance/stream-balance.ts';
+import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
+import { countSequences, startOf, type Sequences } from '../balance/stream-balance.ts';
 import { deliversAll, filters, isCopyBehind, isPaced, standsStill, type ConsumerCase } from './case.ts';
 
 /**
@@ -15,7 +16,7 @@ export function countSkipped(context: ConsumerCase): number {
   // because it was already deleted.
   const { messages, last_seq: last } = flow.second;
   const own = filters(context);
-  if (own.length === 0) return position > last ? 0 : Math.max(0, messages - (last - position) - deliveries);
+  if (own.length === 0) return countPassedStored(second, flow.second);
 
   // `everMatching` comes from a separate request, and counts a message once for each filter that matches it. So use it
   // only if the counters were the same in both samples, and the filters do not overlap.
@@ -28,4 +29,10 @@ export function countSkipped(context: ConsumerCase): number {
   if (everMatching == null || !isStill || overlaps || isCopyBehind(of, leader)) return 0;
   const matching = everMatching - countSequences(flow.second, startOf(flow.config)).gone;
   return Math.max(0, matching - second.num_pending - deliveries);
+}
+
+/** Like `countSkipped` for a consumer that takes every message. The stream must have been read after the consumer. */
+export function countPassedStored({ delivered }: ConsumerFigures, { messages, last_seq: last }: Sequences): number {
+  const ahead = last - delivered.stream_seq;
+  return ahead < 0 ? 0 : Math.max(0, messages - ahead - delivered.consumer_seq);
 }

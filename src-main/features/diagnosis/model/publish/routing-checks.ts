@@ -141,14 +141,17 @@ export const unanswered: Rule<PublishCase> = {
 export const noStream: Rule<PublishCase> = {
   code: 'publish.no-stream',
   isFor: ({ mapped: targets, subject }) => targets?.every((target) => target.subject === subject) ?? true,
-  judge({ subject, stream, edges, nearest, receivers, mapped: targets, isNameTaken = false, deleted, now }) {
+  judge({ subject, stream, edges, nearest, receivers, mapped: targets, isNameTaken = false, deleted, now, headers }) {
     const taker = (stream ?? edges[0]?.stream)?.config;
     if (taker !== undefined) return ruledOut('A stream takes the subject.', { stream: taker.name });
     const near = nearest.map((item) => `${item.stream} takes ${item.subject}`).join(', ');
     const [first] = nearest;
     // Jetlab knows the edges and mappings only if the target is the lab.
     const isLab = targets !== null;
-    const create = createFor(subject, isNameTaken);
+    const expected = headers['Nats-Expected-Stream'];
+    const create = expected
+      ? advice(`The publisher expects ${expected}, so add the subject to a stream of that name`)
+      : createFor(subject, isNameTaken);
     const risk = receivers === 0 ? '' : `. ${ACK_AS_ANSWER}`;
     return {
       severity: 'critical',

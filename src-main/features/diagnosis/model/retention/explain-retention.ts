@@ -222,6 +222,12 @@ function* byReaders(
     ...waiting.map(({ name }) => name),
     ...(unanswered === null ? [] : ['all consumers that want it among those that Jetlab could not read']),
   ].join(' and ');
+  const mayBePassed = holders.some(({ stage }) => stage === 'passed' || stage === 'maybe-given-up');
+  if (mayBePassed || (retention === 'interest' && waiting.every(({ stage }) => stage === 'given-up'))) {
+    const text =
+      'The server itself, at any time or at a restart, if no consumer waits for it. If you need it, save it now.';
+    yield { by: 'no-interest', at: null, after: null, text };
+  }
   if (names === '') return;
   const again = waiting.some(({ stage }) => stage === 'given-up') ? ', if it is delivered again' : '';
   const open = waiting.some(({ stage }) => stage === 'in-flight-or-acked' || stage === 'maybe-given-up')

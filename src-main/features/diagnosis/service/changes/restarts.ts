@@ -7,7 +7,7 @@ import { hasNotStartedSince, nodesBeforeMove, streamNodesAt, type Scope } from '
 /** The events after which a node has no process, and so nothing in memory. */
 const ENDS_PROCESS = /^(?:fault\.)?node\.(?:kill|stop|restart|wipe|crashed|stopped)$|^fault\.cluster\.kill-all$/;
 
-/** The starts of a node or the lab in which the stream, or the consumer, lost what it had in memory. */
+/** The starts that ended an outage of the stream, or in which it or the consumer lost what it had in memory. */
 export function restarts(scope: Scope): RecentChange[] {
   const { stream, consumer = '', detail, inMemory, createdAt } = scope;
   return scope.events.filter(isStart).flatMap((event): RecentChange | [] => {
@@ -22,9 +22,11 @@ export function restarts(scope: Scope): RecentChange[] {
     const change = { at, text, isLastReplica: true, ...(isLabStart && { isLabStart }) };
     if (detail?.config.storage === 'memory' && at > createdAt && wereAllDown(streamNodesAt(scope, at)))
       return { ...change, kind: 'memory-lost' };
-    if (inMemory === undefined || at <= inMemory.since) return [];
+    const outage: RecentChange | [] =
+      !isLabStart && at > createdAt && wereAllDown(streamNodesAt(scope, at)) ? { at, text, kind: 'other' } : [];
+    if (inMemory === undefined || at <= inMemory.since) return outage;
     const nodes = nodesBeforeMove(scope, consumerGroupId(stream, consumer), at) ?? inMemory.nodes;
-    return wereAllDown(nodes) ? { ...change, kind: 'restart' } : [];
+    return wereAllDown(nodes) ? { ...change, kind: 'restart' } : outage;
   });
 }
 

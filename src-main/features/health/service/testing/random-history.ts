@@ -36,6 +36,7 @@ const History = fc.record({
       step('delete', 1, fc.record({ at: some(6) })),
       step('purge', 2, fc.oneof(fc.record({ keep: some(4) }), fc.record({ token }), fc.constant({}))),
       step('limit', 1, fc.record({ field: fc.constantFrom('max_msgs', 'max_msgs_per_subject'), most: some(5) })),
+      step('filter', 1, fc.record({ token: fc.constantFrom('a', 'b', '*') })),
       step('lift-limits', 1, fc.constant({})),
       step('max-deliver', 2, fc.record({ most: fc.constantFrom(-1, 1, 2, 5) })),
     ),
@@ -48,6 +49,8 @@ export type History = typeof History extends fc.Arbitrary<infer Value> ? Value :
 export function randomHistory(seed: number): History {
   return fc.sample(History, { seed, numRuns: 1, unbiased: true })[0] as History;
 }
+
+export const hasFilterEdit = ({ steps }: History): boolean => steps.some(({ does }) => does === 'filter');
 
 /** What the clients have written down about one message. */
 export interface MessageRecord {
@@ -85,7 +88,7 @@ export async function playHistory({ connection, manager }: Clients, name: string
       for (const to of next.tokens) {
         const { seq } = (await connection.request(`${name}.${to}`, `${records.size}`, TIMEOUT)).json<{ seq: number }>();
         records.set(seq, {
-          isWanted: filter !== 'a' || to === 'a',
+          isWanted: filter !== 'a' || to === 'a' || hasFilterEdit(history),
           deliveries: 0,
           isDone: false,
           hasReachedLimit: false,
@@ -125,6 +128,8 @@ async function change({ streams, consumers }: JetStreamManager, name: string, ne
       return streams.update(name, { [next.field]: next.most });
     case 'lift-limits':
       return streams.update(name, { max_msgs: -1, max_msgs_per_subject: -1 });
+    case 'filter':
+      return consumers.update(name, 'w', { filter_subject: `${name}.${next.token}` });
     case 'max-deliver':
       return consumers.update(name, 'w', { max_deliver: next.most });
   }
