@@ -12,6 +12,7 @@ import { troubleLab } from './testing/trouble-lab.ts';
 const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 48);
 const FIRST_SEED = Number(process.env['JETLAB_TEST_SEED'] ?? 1);
 const AT_ONCE = 12;
+const MAX_ASKED = 12;
 
 const { lab, whyStream, whyConsumer } = troubleLab();
 
@@ -50,6 +51,26 @@ function textOf({ balance, findings }: Verdict, history: History): string {
     .join('\n');
 }
 
+/** What `why message` can say of the consumer, and when that is true. */
+const STAGES: Readonly<Record<string, (record: MessageRecord) => boolean>> = {
+  'w has not reached it': ({ deliveries }) => deliveries === 0,
+  'w has received it': ({ deliveries }) => deliveries > 0,
+  'w gave it up': ({ hasReachedLimit, isDone }) => hasReachedLimit && !isDone,
+};
+
+async function wrongStages(stream: string, records: ReadonlyMap<number, MessageRecord>): Promise<string[]> {
+  const wrong: string[] = [];
+  for (const [seq, record] of [...records].slice(0, MAX_ASKED)) {
+    if ((await lab.manager.streams.getMessage(stream, { seq })) === null) continue;
+    const { keeps } = await lab.core.call('doctor.message', { stream, seq });
+    const sure = keeps.filter((text) => record.deliveries > 0 || !text.includes('skipped it'));
+    for (const [claim, isTrue] of Object.entries(STAGES))
+      if (sure.some((text) => text.startsWith(claim)) && !isTrue(record))
+        wrong.push(`${seq}: "${claim}", but ${JSON.stringify(record)}`);
+  }
+  return wrong;
+}
+
 test(
   'after purges, edits and acks out of order, no count exceeds the records of the clients',
   { timeout: 300_000 + SITUATIONS * 1_000 },
@@ -69,6 +90,7 @@ test(
             claimed.add(figure);
             if (Number(first ?? second) > truth[figure]) wrong.add(`seed ${seed}: "${claim}", but ${truth[figure]}`);
           }
+        for (const problem of await wrongStages(name, records)) wrong.add(`seed ${seed}: ${problem}`);
         await lab.manager.streams.delete(name);
       }
     };

@@ -317,7 +317,13 @@ export const acksAll: Rule<ConsumerCase> = {
       (clients > 1 && `${clients} clients share it`) ||
       (naks.length > 0 && 'clients refuse messages') ||
       (clients === 0 && Boolean(context.config.deliver_group) && 'its queue group lets several clients share it');
-    if (sign === false && idle < 2) return null;
+    if (sign === false && idle < 2)
+      return second.ack_floor.consumer_seq === 0
+        ? null
+        : notChecked(
+            'Whether an ack has covered an unfinished earlier message',
+            'with ack_policy all, no counter shows that',
+          );
     return {
       // Waiting requests alone prove nothing, because one `consume()` can keep two of them open.
       severity: sign === false ? 'info' : 'warning',

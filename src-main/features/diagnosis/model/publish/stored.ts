@@ -107,7 +107,7 @@ export const noInterest: Rule<TakenCase> = {
         { label: 'retention', value: 'interest' },
         { label: 'Consumers', value: String(consumers) },
       ],
-      effect: `${describeAck(stream)}, and the message is deleted at once. ${unlessCopied(stream.copiedBy)}`,
+      effect: `${describeAck(stream)}, and the message is deleted at once${stream.config.republish ? ', and not republished' : ''}. ${unlessCopied(stream.copiedBy)}`,
       ways: [
         action(
           'consumer.new',

@@ -30,6 +30,8 @@ const WORDS = {
 export interface Holder {
   name: string;
   stage: keyof typeof WORDS;
+  /** Whether a delivery only follows from the counters, which do not show a skipped message. */
+  isInferred: boolean;
 }
 
 /**
@@ -50,7 +52,8 @@ export function holdersOf(
   const isUnacked = isKeptByReaders && matching.length === 1;
   return matching.flatMap((reader) => {
     const stage = stageOf(reader, message.seq, isUnacked);
-    return stage === null ? [] : { name: reader.name, stage };
+    const isInferred = reader.recorded === null && (stage === 'given-up' || stage === 'in-flight');
+    return stage === null ? [] : { name: reader.name, stage, isInferred };
   });
 }
 
@@ -64,4 +67,5 @@ function stageOf(reader: Reader, seq: number, isUnacked: boolean): Holder['stage
   return isUnacked ? 'passed' : null;
 }
 
-export const describeHolder = ({ name, stage }: Holder): string => `${name} ${WORDS[stage]}.`;
+export const describeHolder = ({ name, stage, isInferred }: Holder): string =>
+  `${name} ${WORDS[stage]}.${isInferred ? ' Or it skipped it, under another filter or in a reset.' : ''}`;
