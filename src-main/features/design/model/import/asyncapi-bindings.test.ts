@@ -12,3 +12,9 @@ components:
   expect(gaps).toContain('bindings.*.queue.durable');
   expect(gaps).not.toContain('.name');
 });
+
+test('a binding that refers to its own channel does not stop the import', () => {
+  expect(
+    gapsOf("asyncapi: 2.6.0\nservers: {}\nchannels: { a: { bindings: { amqp: { $ref: '#/channels/a' } } } }"),
+  ).toContain('servers');
+});

@@ -1,4 +1,5 @@
 import { resolve } from './asyncapi-references.ts';
+import { hasInside } from './conf-options.ts';
 import { fields, text, type Fields } from './imported-design.ts';
 
 /**
@@ -62,7 +63,10 @@ export function inlineBindings(root: Fields): void {
     for (const [protocol, binding] of Object.entries(bindings)) {
       const target = resolve(root, binding);
       if (target === binding || Object.keys(target).length === 0 || Object.keys(fields(binding)).length > 1) continue;
-      inlined.add((bindings[protocol] = target));
+      // A reference to what holds the binding would make a cycle.
+      if (hasInside(target, bindings)) continue;
+      bindings[protocol] = target;
+      inlined.add(target);
     }
   for (const part of ['channelBindings', 'operationBindings']) {
     const components = fields(fields(root['components'])[part]);

@@ -38,7 +38,7 @@ export type OnLoss = (sentence: string) => void;
 export function addFacts(planned: PlannedSubject, channel: Fields, root: Fields, onLoss: OnLoss): void {
   const purpose = text(channel['description']) ?? text(channel['summary']) ?? text(channel['title']);
   if (purpose !== undefined && purpose !== (planned.purpose ?? purpose))
-    onLoss('has several descriptions, and the design has the first one.');
+    onLoss('has several descriptions, and the design has only one.');
   if (purpose !== undefined) planned.purpose ??= purpose;
   for (const field of ['summary', 'title'])
     if ((text(channel[field]) ?? purpose) !== purpose) onLoss(`has a ${field} beside the text that the design has.`);
@@ -72,11 +72,11 @@ function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss
   else if (payload !== undefined && payload !== null) onLoss('has a payload that is no JSON Schema.');
   if (earlier !== undefined && JSON.stringify(earlier) !== JSON.stringify(planned.schema)) {
     planned.schema = earlier;
-    const kept = typeof earlier === 'string' ? earlier : 'the first one';
+    const kept = typeof earlier === 'string' ? earlier : 'one of them';
     return onLoss(`has several payloads, and the design has only ${kept}.`);
   }
   const [example, ...others] = items(message['examples']);
-  if (others.length > 0) onLoss('has several examples, and the design has the first one.');
+  if (others.length > 0) onLoss('has several examples, and the design has only one.');
   const shown = message['x-example'] ?? fields(resolve(root, example))['payload'];
   if (shown === undefined) return;
   const rivals = [planned.example, fields(resolve(root, example))['payload']];

@@ -45,5 +45,5 @@ test('of two channels with one address, the design has the payload of the first'
   const text = version3({ a: channel('string'), b: channel('number') });
 
   expect(read(text).design.subjects).toMatchObject([{ schema: { type: 'string' } }]);
-  expect(gapsOf(text)).toContain('x has several payloads, and the design has only the first one');
+  expect(gapsOf(text)).toContain('x has several payloads, and the design has only one of them');
 });

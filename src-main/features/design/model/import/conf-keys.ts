@@ -40,6 +40,7 @@ export function normalizeOptions(root: unknown, variables: ReadonlySet<string>, 
       map[key.toLowerCase()] ??= map[key];
       delete map[key];
     }
+    if (!hasNames && map !== root) renameAliases(map, variables);
     for (const names of SYNONYMS) {
       const [first, second] = hasNames ? [] : names.filter((name) => name in map && !variables.has(name));
       if (second === undefined) continue;
@@ -52,6 +53,15 @@ export function normalizeOptions(root: unknown, variables: ReadonlySet<string>, 
   };
   walk(root, false);
   return remarks;
+}
+
+/** Gives the rarer names of permissions their usual ones, so that their users stay restricted. */
+function renameAliases(map: Record<string, unknown>, variables: ReadonlySet<string>): void {
+  const isUser = ['user', 'username', 'nkey'].some((key) => key in map);
+  const [alias, usual] = isUser ? ['authorization', 'permissions'] : ['default_permission', 'default_permissions'];
+  if (!(alias in map) || usual in map || variables.has(alias)) return;
+  map[usual] = map[alias];
+  delete map[alias];
 }
 
 function oddValues(map: Record<string, unknown>, lineOf: LineOf): Remark[] {

@@ -21,7 +21,7 @@ const ofText =
 export const FUNCTIONS: ReadonlyMap<string, HclFunction> = new Map(
   Object.entries<HclFunction>({
     toset: ofList(setOf),
-    tolist: ofList((list) => withOneType(list)),
+    tolist: ofList(withOneType),
     tomap: ([map]) => {
       if (!isMap(map)) return undefined;
       const values = withOneType(Object.values(map));

@@ -75,7 +75,7 @@ export function addBindings(found: Found, bindings: readonly Binding[], exchange
     else if (needsExchange)
       found.remarks.push(changed(`The key ${key} has the name of its exchange ${exchange} before it.`, line));
     else if (exchange !== '' && !dropped.has(exchange)) dropped.set(exchange, line);
-    const doubt = usesKey ? doubtOfKey(key, type) : null;
+    const doubt = type === 'fanout' || type === 'headers' ? null : doubtOfKey(key, type);
     if (doubt !== null) found.remarks.push(assumed(doubt, line));
     if (isToExchange)
       found.remarks.push(leftOut(`The design does not pass ${subject} on to the exchange ${destination}.`, line));
@@ -99,7 +99,7 @@ function typesIn(vhost: string | undefined, named: readonly Exchange[]): string[
 /** Explains why a binding's key may match differently than the subject made from it; `null` if both match alike. */
 function doubtOfKey(key: string, type = 'topic'): string | null {
   if (type !== 'topic' && type !== 'direct')
-    return `Jetlab does not know exchanges of the type ${type}. It takes ${key} as a routing key.`;
+    return `Jetlab does not know exchanges of the type ${type}. It takes ${key === '' ? 'each queue as a subscriber' : `${key} as a routing key`}.`;
   const plain = key.split(/[./]/).find((token) => (type === 'direct' ? /^[*#+>]$/ : /^[+>]$/).test(token));
   return plain === undefined ? null : `The design has a wildcard for ${plain} in ${key}. A ${type} exchange does not.`;
 }
