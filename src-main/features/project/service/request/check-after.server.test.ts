@@ -267,20 +267,20 @@ expect:
 });
 
 test.each([
-  { history: 5, isPut: true, result: expect.stringContaining('for a moment') as unknown },
-  { history: 1, isPut: true, result: CANNOT },
-  { history: 2, isPut: false, result: true },
-])(
-  'a key that should stay missing is deleted before Jetlab looks: $history, $isPut',
-  async ({ history, isPut, result }) => {
-    const name = `brief${history}`;
-    const bucket = await new Kvm(lab.js).create(name, { history });
-    await until('Jetlab can read it', () => lab.core.call('kv.get', { bucket: name, key: 'a', from: 'leader' }));
-    const end = await begin({ keys: [{ bucket: name, key: 'a', exists: false }] });
+  [5, 'a', /but had it during the step/],
+  [1, 'a', /may have had a value/],
+  [2, 'other', /has no key a$/],
+])('a missing key that was deleted before Jetlab looked: history %i, after a put of %s', async (history, key, text) => {
+  const name = `brief${history}`;
+  const bucket = await new Kvm(lab.js).create(name, { history });
+  await until('Jetlab can read it', () => lab.core.call('kv.get', { bucket: name, key: 'a', from: 'leader' }));
+  const expected = Expectation.parse({ eventually: '1ms', keys: [{ bucket: name, key: 'a', exists: false }] });
+  const before = await positionsOf(lab.core.host, expected);
 
-    await bucket.put(isPut ? 'a' : 'other', '1');
-    await bucket.delete('a');
+  await bucket.put(key, '1');
+  await bucket.delete('a');
 
-    expect(await end()).toEqual([result]);
-  },
-);
+  expect(await checksAfter(lab.core.host, expected, before)).toMatchObject([
+    { isMet: true, text: expect.stringMatching(text) },
+  ]);
+});

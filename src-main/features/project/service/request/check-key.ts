@@ -70,8 +70,11 @@ export async function checkKey(
     return cannotCheck(whetherKey(wanted), `the server that answers does not have the acked revision ${ackedSeq}`);
   const check = compare(wanted, entry);
   const { bucketSeq } = before;
-  if (!exists && check.isMet && wasMissing && bucketSeq !== null && newest > bucketSeq + 1)
-    return (await briefValue(host, wanted, bucketSeq)) ?? check;
+  if (!exists && check.isMet && wasMissing && bucketSeq !== null && newest > bucketSeq + 1) {
+    // The step still passes, because a lock that is taken and released is as expected.
+    const clause = await briefValue(host, wanted, bucketSeq);
+    if (clause !== null) return { ...check, text: `${check.text} now, but ${clause}`, hasCaveat: true };
+  }
   const isOld = entry?.revision === before.revision;
   return isOld ? { ...check, found: `${check.found}, and nothing has written the key since the step began` } : check;
 }
@@ -87,19 +90,16 @@ async function watchKey(wanted: Key, before: KeyPosition['revision'], waits: Wai
   return { entry: fits(entry) ? entry : await waits.until(read, fits), wasMissing };
 }
 
-/** Looks for a value that came and went between two reads of a key that should stay missing. */
-async function briefValue(host: Host, wanted: Key, after: number): Promise<RequestCheck | null> {
+/** Describes a value that came and went between two reads of a missing key; `null` if there was none. */
+async function briefValue(host: Host, wanted: Key, after: number): Promise<string | null> {
   const { bucket, key } = wanted;
   const stream = streamOf(wanted);
   const now = await streamPosition(host, stream);
   for await (const { seq, headers } of messagesIn(host, { stream, after, last: now.last }, subjectOfKey(bucket, key)))
     if (!headers.some(([name]) => name === 'KV-Operation' || name === 'Nats-Marker-Reason'))
-      return failed(`${bucket} had the key ${key} for a moment, and should not`, `revision ${seq}`);
-  if ((await deletedAfter(host, stream, after, now)) === 0) return null;
-  return cannotCheck(
-    whetherKey(wanted),
-    'it was deleted during the step, and the bucket no longer shows whether it had a value before that',
-  );
+      return `had it during the step (revision ${seq})`;
+  const mayHaveHad = (await deletedAfter(host, stream, after, now)) > 0;
+  return mayHaveHad ? 'it was deleted during the step, and may have had a value before that' : null;
 }
 
 function compare({ bucket, key, value, exists }: Key, entry: Entry): RequestCheck {
