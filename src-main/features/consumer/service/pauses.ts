@@ -44,7 +44,11 @@ export async function whilePaused(
     if (isJetlabError(error, 'not-permitted')) return change();
     throw error;
   }
-  await change().finally(() => resumeConsumer(account, key));
+  try {
+    await change();
+  } finally {
+    await resumeConsumer(account, key);
+  }
 }
 
 /** Reads a consumer's figures. `after` gives a later time by the server's clock, which can differ from this one. */

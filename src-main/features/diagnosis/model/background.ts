@@ -50,6 +50,8 @@ const RecentChange = z.object({
   consumer: z.string().optional(),
   /** For a purge: the id of the snapshot that Jetlab took before it. */
   snapshot: z.string().optional(),
+  /** Set for an election, or a start that lost nothing. One restart causes several. */
+  isFailover: z.literal(true).optional(),
   /** Set if the change is a start of the whole lab. */
   isLabStart: z.literal(true).optional(),
   /** Set if the change is the deletion of the stream. */
@@ -159,6 +161,7 @@ export interface StreamContext {
 }
 
 const MAX_CHANGES = 4;
+const MAX_FAILOVERS = 2;
 const MAX_STORAGE_LOSSES = 5;
 const NO_STREAM_LIST = 'the list of streams is incomplete: one did not answer in time, or this login may not list them';
 const CORE_ONLY = 'a core subscription gets what is sent while it is open, and does not read the stream';
@@ -188,14 +191,29 @@ export function backgroundFacts(
 }
 
 /**
- * Returns the newest changes, each labelled with its age. A storage loss, such as a wipe or a reset of the lab, is
- * included even if it is older than those changes.
+ * Returns the newest changes, each labelled with its age, and counts the rest. Failovers and storage losses have places
+ * of their own, so that no kind displaces another.
  */
 export function changeFacts(changes: readonly RecentChange[], now: number): Figure[] {
-  const losses = changes.filter(({ isStorageLoss }) => isStorageLoss).slice(0, MAX_STORAGE_LOSSES);
-  return changes
-    .filter((change, index) => index < MAX_CHANGES || losses.includes(change))
-    .map(({ at, text }) => ({ label: `${formatUptime(now - at)} ago`, value: text }));
+  const shown = new Set([
+    ...changes.filter(({ isFailover }) => !isFailover).slice(0, MAX_CHANGES),
+    ...changes.filter(({ isFailover }) => isFailover).slice(0, MAX_FAILOVERS),
+    ...changes.filter(({ isStorageLoss }) => isStorageLoss).slice(0, MAX_STORAGE_LOSSES),
+  ]);
+  const more = changes.length - shown.size;
+  return [
+    ...changes
+      .filter((change) => shown.has(change))
+      .map(({ at, text }) => ({ label: `${formatUptime(now - at)} ago`, value: text })),
+    ...(more === 0
+      ? []
+      : [
+          {
+            label: 'Not shown',
+            value: `at least ${formatCountOf(more, 'more change')}; see the timeline and the history`,
+          },
+        ]),
+  ];
 }
 
 function describeNewest({ count, withId, lastId, copies }: NewestMessages): string {

@@ -1,7 +1,7 @@
 import { notChecked, toFigures, type Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
-import { changesSince, hasWholeHistory } from '#features/diagnosis/model/background.ts';
+import { changesSince } from '#features/diagnosis/model/background.ts';
 import { describeLost, LOST_EFFECT } from '#features/diagnosis/model/balance/filter-count.ts';
 import { describeOvertaking, OVERTAKEN_EFFECT } from '#features/diagnosis/model/balance/overtaken.ts';
 import {
@@ -28,6 +28,7 @@ import { countGivenUp, describeGivingUp } from '#features/diagnosis/model/given-
 import { IF_CUT_OFF } from '#features/diagnosis/model/replicas.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { HELD_RULES } from './held-causes.ts';
+import { READER_GAPS } from './reader-gaps.ts';
 import { PROGRESS_RULES } from './reader-progress.ts';
 import { askWhy, givenUpBy, MAX_ASKED, MAX_ROWS, ofReaders, owed } from './reader-rule.ts';
 import { lower, type StreamCase, type StreamReader } from './stream-case.ts';
@@ -256,56 +257,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
     'That consumer does not try them again by itself. Its diagnosis says what becomes of them.',
     (reader) => (givenUpBy(reader).least > 0 ? describeGivingUp(reader.name, givenUpBy(reader)) : null),
   ),
-  {
-    code: 'stream.maybe-unacked',
-    isFor: ({ background, consumers }) =>
-      !hasWholeHistory(background) &&
-      background.heard === undefined &&
-      consumers.some(({ config, figures }) => config.ack_policy !== 'none' && figures.delivered.consumer_seq > 0),
-    judge: () =>
-      notChecked(
-        'Whether a term, a limit or a purge ended deliveries before their ack',
-        'the counters then look as after an ack',
-      ),
-  },
-  {
-    code: 'stream.filtered-readers',
-    isFor: ({ bucket, flow, now }) => bucket === null && limitsAtWork(flow, now).length > 0,
-    judge({ consumers }) {
-      const names = consumers.filter(({ tally }) => !tally.takesAll && tally.gone > 0).map(({ name }) => name);
-      if (names.length === 0) return null;
-      return notChecked(
-        `How many messages ${formatFew(names)} missed or got twice`,
-        'no server tells which of those that are gone matched a filter',
-      );
-    },
-  },
-  {
-    code: 'stream.unwatched-readers',
-    judge({ consumers }) {
-      const names = consumers
-        .filter(
-          (reader) => !reader.tally.takesAll && owed(reader) > 0 && (reader.watched?.isCutShort ?? !reader.watched),
-        )
-        .map(({ name }) => name);
-      if (names.length === 0) return null;
-      return notChecked(
-        `Whether ${formatFew(names)} missed or repeated messages just now`,
-        'Jetlab did not sample every consumer with a filter throughout the watch. Ask about the consumer itself',
-      );
-    },
-  },
-  {
-    code: 'stream.maybe-given-up',
-    judge({ consumers }) {
-      const unsure = consumers.filter((reader) => givenUpBy(reader).least === 0 && givenUpBy(reader).most !== 0);
-      if (unsure.length === 0) return null;
-      return notChecked(
-        `Whether ${formatFew(unsure.map(({ name }) => name))} gave up messages after max_deliver`,
-        'the counters do not tell',
-      );
-    },
-  },
+  ...READER_GAPS,
   repeating('stream.repeats', 'warning'),
   repeating('stream.few-repeats', 'info'),
   ...HELD_RULES,

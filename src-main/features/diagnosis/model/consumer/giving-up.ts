@@ -50,7 +50,7 @@ export const gaveUp: Rule<ConsumerCase> = {
               retention: context.of.retention,
               canReset: isResettable(context) && context.of.messages > 0,
             })),
-        findGivenUp(context),
+        ...(seqs.length > 0 || (context.config.max_deliver ?? -1) > 0 ? [findGivenUp(context)] : []),
       ],
     };
   },

@@ -252,7 +252,7 @@ export const busy: Rule<ConsumerCase> = {
       effect:
         isPush(context) && !context.config.deliver_group
           ? 'Each subscriber of its deliver subject gets each message.'
-          : 'Each message goes to one of the clients of this consumer.',
+          : `Each message goes to one of the clients of ${isPush(context) ? 'its queue group, and to each other subscriber of its deliver subject' : 'this consumer'}.`,
       ways: pending === 0 || isRepeating ? [] : [advice(howToBeFaster(context))],
     };
   },

@@ -52,6 +52,7 @@ export function assetEvents(scope: Scope): RecentChange[] {
       // A later restore can have undone the change, so the counters may no longer reflect it.
       kind: at <= restoredAt ? 'other' : kind,
       text: withCounts(event),
+      ...(event.kind === 'leader.elected' && { isFailover: true }),
       ...(event.kind === 'stream.purge' &&
         Number(facts['purged']) > 0 &&
         typeof facts['snapshot'] === 'string' && { snapshot: facts['snapshot'] }),

@@ -35,7 +35,19 @@ test('later changes do not displace a reset of the lab', async () => {
 
   const facts = changeFacts((await recentChanges(past, { stream: 'ORDERS' })) ?? [], now);
 
-  expect(facts.at(-1)?.value).toBe('lab.reset');
+  expect(facts.slice(-2)).toMatchObject([{ value: 'lab.reset' }, { label: 'Not shown' }]);
+});
+
+test('elections do not displace an edit', async () => {
+  const now = Date.now();
+  const election = { kind: 'leader.elected', at: now, group: 'stream/ORDERS', facts: { from: 'n1' }, text: 'election' };
+  const edit = { kind: 'stream.update', at: now - 5_000, severity: 'info', facts: { stream: 'ORDERS' }, text: 'edit' };
+  const events = [edit, ...Array.from({ length: 30 }, () => election)];
+  const past = { changes: async () => ({ changes: [] }), events: async () => events } as unknown as Past;
+
+  const facts = changeFacts((await recentChanges(past, { stream: 'ORDERS' })) ?? [], now);
+
+  expect(facts.slice(0, 3).map(({ value }) => value)).toEqual(['election', 'election', 'edit']);
 });
 
 test.each([

@@ -44,9 +44,11 @@ export async function recentChanges(past: Past | undefined, asked: Asked): Promi
       .filter(({ what, thing }) => (what === 'config' || what === 'rate') && scope.groups.includes(thing))
       .map(({ at, text }) => ({ at, text, kind: 'other' as const })),
   ];
-  return all
-    .toSorted((a, b) => b.at - a.at)
-    .filter(({ kind, isStorageLoss }, at) => at < MAX_KEPT || ALWAYS_KEPT.has(kind) || isStorageLoss === true);
+  const sorted = all.toSorted((a, b) => b.at - a.at);
+  const newest = [...Map.groupBy(sorted, ({ isFailover }) => isFailover).values()].flatMap((same) =>
+    same.slice(0, MAX_KEPT),
+  );
+  return sorted.filter((change) => newest.includes(change) || ALWAYS_KEPT.has(change.kind) || change.isStorageLoss);
 }
 
 /**

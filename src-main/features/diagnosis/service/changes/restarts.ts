@@ -23,7 +23,9 @@ export function restarts(scope: Scope): RecentChange[] {
     if (detail?.config.storage === 'memory' && at > createdAt && wereAllDown(streamNodesAt(scope, at)))
       return { ...change, kind: 'memory-lost' };
     const outage: RecentChange | [] =
-      !isLabStart && at > createdAt && wereAllDown(streamNodesAt(scope, at)) ? { at, text, kind: 'other' } : [];
+      !isLabStart && at > createdAt && wereAllDown(streamNodesAt(scope, at))
+        ? { at, text, kind: 'other', isFailover: true }
+        : [];
     if (inMemory === undefined || at <= inMemory.since) return outage;
     const nodes = nodesBeforeMove(scope, consumerGroupId(stream, consumer), at) ?? inMemory.nodes;
     return wereAllDown(nodes) ? { ...change, kind: 'restart' } : outage;
