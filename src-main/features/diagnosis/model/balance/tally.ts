@@ -79,17 +79,33 @@ export interface Tally {
   lost: number;
 }
 
+/** Derives the repetitions and losses of a consumer from its counters. */
 export function tallyOf(input: TallyInput): Tally {
-  const { config, figures, stream, firstNewSeq, everMatching, wasEmptied } = input;
-  const { consumer_seq: deliveries, stream_seq: position } = figures.delivered;
+  const { config, stream, firstNewSeq } = input;
   const filters = filtersOf(config);
   const covers = (subject: string): boolean => filters.some((filter) => isSubset(subject, filter));
   const takesAll = filters.length === 0 || (stream.subjects ?? ['>']).every(covers);
-  const { gone, between } = countSequences(stream, stream.start);
   const start = startOf(config, stream, firstNewSeq);
-  const passedFrom = (first: number): number => Math.max(0, position - first + 1);
-  const passed = passedFrom(start ?? stream.start);
-  const mostPassed = mayHaveBegunEarlier(input) ? passedFrom(stream.start) : passed;
+  const repeated = countRepeats(input, start, takesAll);
+  return {
+    takesAll,
+    isByPresentSubjects: filters.length > 0 && !covers('>'),
+    isStartUnknown: start === null,
+    gone: countSequences(stream, stream.start).gone,
+    ...repeated.counts,
+    ...(takesAll && !stream.skipsSequences ? countLosses(input, start, repeated.distinct) : { unread: 0, lost: 0 }),
+  };
+}
+
+/** The number of sequences from `first` up to the consumer's position. */
+const passedFrom = ({ delivered }: ConsumerFigures, first: number): number =>
+  Math.max(0, delivered.stream_seq - first + 1);
+
+/** Counts the repetitions. `distinct` is an upper bound for the number of different messages that were delivered. */
+function countRepeats(input: TallyInput, start: number | null, takesAll: boolean) {
+  const { config, figures, stream, everMatching, wasEmptied } = input;
+  const deliveries = figures.delivered.consumer_seq;
+  const mostPassed = passedFrom(figures, start === null || mayHaveBegunEarlier(input) ? stream.start : start);
   const mostDistinct =
     takesAll || everMatching === null ? mostPassed : Math.min(mostPassed, everMatching - figures.num_pending);
   // If the stream has lost its storage, do not derive redeliveries from the delivery count: the deliveries of the lost
@@ -106,19 +122,20 @@ export function tallyOf(input: TallyInput): Tally {
     Math.max(0, aboveFloor, wasMovedBack || neverRepeats ? 0 : deliveries - Math.max(distinct, 1));
   const repeats = Math.max(beyond(mostDistinct), inFlight);
   const reportedRepeats = Math.min(repeats, figures.num_redelivered);
-  const counted = {
-    takesAll,
-    isByPresentSubjects: filters.length > 0 && !covers('>'),
-    isStartUnknown: start === null,
-    gone,
+  const counts = {
     repeats: Math.max(repeats, seen),
     repeatsWithAnyFilter: Math.max(beyond(mostPassed), seen),
     reportedRepeats: Math.max(reportedRepeats, seen),
     isByRedelivered: seen > Math.max(proven, beyond(mostDistinct)),
   };
-  if (!takesAll || stream.skipsSequences) return { ...counted, unread: 0, lost: 0 };
+  return { counts, distinct: deliveries - repeats };
+}
 
-  const distinct = deliveries - repeats;
+/** Counts the messages that are gone without a delivery, for a consumer whose filter matches all. */
+function countLosses(input: TallyInput, start: number | null, distinct: number): Pick<Tally, 'unread' | 'lost'> {
+  const { config, figures, stream, firstNewSeq } = input;
+  const { consumer_seq: deliveries, stream_seq: position } = figures.delivered;
+  const { gone, between } = countSequences(stream, stream.start);
   // Passed without a delivery, as under an earlier filter, and still stored: these are not gone.
   const left = leftInWorkQueue(input);
   // The consumer of a new mirror can be far before the mirror's start.
@@ -132,8 +149,8 @@ export function tallyOf(input: TallyInput): Tally {
   const isAtStart = config.deliver_policy === 'by_start_sequence' && deliveries === 0;
   const lost = isAtStart || stream.isMirror ? 0 : passedBy;
   const ahead = Math.min(overtaken + between, Math.max(0, stream.last_seq - position - figures.num_pending));
-  const unread = start === null ? 0 : Math.min(gone, Math.max(0, passed - distinct - left) + ahead);
-  return { ...counted, unread: Math.max(unread, passedBy), lost };
+  const unread = start === null ? 0 : Math.min(gone, Math.max(0, passedFrom(figures, start) - distinct - left) + ahead);
+  return { unread: Math.max(unread, passedBy), lost };
 }
 
 /** The jobs of a work queue that its only consumer counts neither as waiting, nor in flight, nor given up. */
