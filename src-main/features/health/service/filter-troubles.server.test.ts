@@ -1,0 +1,116 @@
+import { expect, test } from 'vitest';
+import { ackAll, commands, row, said, troubleLab, warnings } from './testing/trouble-lab.ts';
+
+/* Reproduces problems with filters that users have reported, and checks Jetlab's diagnosis of each. */
+const { lab, make, whyStream, whyConsumer } = troubleLab();
+
+test('a consumer with a filter is warned while a limit removes messages that it has not reached', async () => {
+  await make('OUTRUN', { max_msgs: 5 }, { filter_subject: 'OUTRUN.a' }, 10);
+  const publisher = setInterval(() => lab.connection.publish('OUTRUN.a'), 20);
+
+  const verdict = await whyConsumer('OUTRUN').finally(() => clearInterval(publisher));
+
+  expect(warnings(verdict)).toContain('consumer.missed');
+});
+
+test('a filter outside the stream gets no command that would widen it', async () => {
+  await make('TICKETS', {}, { filter_subject: 'help.TICKETS.closed' }, 1);
+
+  const [first] = (await whyConsumer('TICKETS')).findings;
+
+  expect(first?.code).toBe('consumer.matches-nothing');
+  expect(first?.ways.flatMap(({ command }) => command ?? [])).toEqual([]);
+});
+
+test('a changed filter is not taken for repetitions', async () => {
+  const consumer = await make('MOVED', {}, { filter_subject: 'MOVED.a' }, 10);
+  await ackAll(consumer, 10);
+  await lab.manager.consumers.update('MOVED', 'w', { filter_subject: 'MOVED.b' });
+  await lab.js.publish('MOVED.b');
+  await ackAll(consumer, 1);
+
+  const verdict = await whyConsumer('MOVED');
+
+  expect(row(verdict, 'Repeated')).toContain('unless its filter was changed');
+  expect(verdict.checks).toContainEqual(
+    expect.objectContaining({ code: 'consumer.earlier-filter', result: 'not-checked' }),
+  );
+  expect(warnings(verdict)).toEqual([]);
+});
+
+test('messages that a mirror has filtered out are no loss of its consumer', async () => {
+  await make('WHOLE', {}, {}, 0);
+  const consumer = await make('PART', { subjects: [], mirror: { name: 'WHOLE', filter_subject: 'WHOLE.a' } }, {}, 0);
+  for (const subject of ['b', 'a', 'b', 'a']) await lab.js.publish(`WHOLE.${subject}`);
+  await ackAll(consumer, 2);
+
+  const verdicts = await Promise.all([whyConsumer('PART'), whyStream('PART')]);
+
+  expect(JSON.stringify(verdicts)).not.toContain('went without a delivery');
+  expect(row(verdicts[0], 'Gone unread')).toMatch(/^unknown/);
+});
+
+test('messages that a wider filter has skipped are counted', async () => {
+  const consumer = await make('WIDER', {}, { filter_subject: 'WIDER.b' }, 3);
+  await lab.js.publish('WIDER.b');
+  await ackAll(consumer, 1);
+  expect(said(await whyConsumer('WIDER'))).toContain('No cause found');
+
+  await lab.manager.consumers.update('WIDER', 'w', { filter_subject: 'WIDER.*' });
+
+  expect(said(await whyConsumer('WIDER'))).toContain('past at least 3 stored messages');
+});
+
+test('no filter is proposed that another consumer of the work queue has', async () => {
+  await make('SLIP', { retention: 'workqueue' }, { filter_subject: 'SLIP.order' }, 0);
+  await lab.manager.consumers.add('SLIP', { durable_name: 'o', ack_policy: 'explicit', filter_subject: 'SLIP.orders' });
+  await lab.js.publish('SLIP.orders', 'x');
+
+  const verdict = await whyConsumer('SLIP');
+
+  expect(commands(verdict).join()).not.toContain('filter_subject');
+  expect(JSON.stringify(verdict.findings)).toContain('have their own consumers: o (SLIP.orders)');
+});
+
+test('repetitions that a wider filter hides are not counted as 0', async () => {
+  const consumer = await make('HIDDEN', {}, { filter_subject: 'HIDDEN.b' }, 1);
+  await lab.js.publish('HIDDEN.b');
+  (await consumer.next())?.nak();
+  await ackAll(consumer, 1);
+  await lab.manager.consumers.update('HIDDEN', 'w', { filter_subject: 'HIDDEN.*' });
+
+  expect(row(await whyConsumer('HIDDEN'), 'Repeated')).toMatch(/^unknown/);
+});
+
+test('a consumer with a filter that has caught up shows that more went than it delivered', async () => {
+  const consumer = await make('CAUGHT', { max_msgs: 2 }, { filter_subject: 'CAUGHT.a' }, 50);
+  for await (const message of await consumer.fetch({ max_messages: 2 })) await message.ackAck();
+
+  expect(said(await whyConsumer('CAUGHT'))).toContain(
+    'no longer has 48 messages, and this consumer counts 2 deliveries',
+  );
+});
+
+test('jobs that a widened filter has skipped do not count as gone, and are said to be in danger', async () => {
+  const consumer = await make('PAST', { retention: 'workqueue' }, { filter_subject: 'PAST.b' }, 3);
+  await lab.js.publish('PAST.b');
+  await (await consumer.next())?.ackAck();
+  await lab.manager.consumers.update('PAST', 'w', { filter_subject: 'PAST.*' });
+
+  const [{ ends }, verdict] = await Promise.all([
+    lab.core.call('doctor.message', { stream: 'PAST', seq: 1 }),
+    whyStream('PAST'),
+  ]);
+
+  expect(ends.map(({ by }) => by)).toContain('no-interest');
+  expect(said(verdict)).not.toContain('went without a delivery');
+});
+
+test('the answer about a stream names the stored messages that a widened filter has skipped', async () => {
+  const consumer = await make('SKIPS', {}, { filter_subject: 'SKIPS.b' }, 3);
+  await lab.js.publish('SKIPS.b');
+  await (await consumer.next())?.ackAck();
+  await lab.manager.consumers.update('SKIPS', 'w', { filter_subject: 'SKIPS.*' });
+
+  expect(said(await whyStream('SKIPS'))).toContain('w is past at least 3 stored messages');
+});
