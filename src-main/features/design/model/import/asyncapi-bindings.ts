@@ -1,6 +1,5 @@
 import { resolve } from './asyncapi-references.ts';
-import { hasInside } from './conf-options.ts';
-import { fields, text, type Fields } from './imported-design.ts';
+import { fields, hasInside, text, type Fields } from './imported-design.ts';
 
 /**
  * Returns the queue group from the NATS binding. AsyncAPI defines that field for operations, but the FastStream

@@ -1,5 +1,5 @@
 import { plainConf, readConf, type ConfMap } from './conf-reader.ts';
-import { fields, type Fields } from './imported-design.ts';
+import { fields, hasInside, type Fields } from './imported-design.ts';
 import type { ImportSource } from './source.ts';
 import type { LineOf } from './unused-fields.ts';
 
@@ -55,9 +55,4 @@ export function besideOptions(value: unknown, options: unknown, lineOf: LineOf, 
 export function hasConfText(document: unknown): boolean {
   if (typeof document !== 'object' || document === null) return false;
   return Object.values(document).some((item) => (typeof item === 'string' ? PLANNED.test(item) : hasConfText(item)));
-}
-
-/** Whether a YAML value is the options, or has them inside. */
-export function hasInside(value: unknown, options: unknown): boolean {
-  return value === options || Object.values(fields(value)).some((item) => hasInside(item, options));
 }

@@ -16,9 +16,22 @@ test.each(['URL', 'CONTEXT', 'USER', 'CREDS', 'NKEY', 'TOKEN', 'CERT'])('a chang
     `docker run -e ${name}=a box ${add('A')}\ndocker run -e ${name}=b box ${add('B')}`,
     `${name}=a ${add('A')}\n${add('B')}`,
     `services:\n${service('a')}\n${service('b')}`,
+    `services:\n${service('a')}\n  b:\n    command: ${add('b')}`,
   ])
     expect(gapsOf(text), text).toMatch(SWITCH);
   expect(gapsOf(`export ${name}=a\n${add('A')}\necho "$${name}: done"\n${add('B')}`)).not.toMatch(SWITCH);
+});
+
+test.each([
+  (id: string) => `env_file: ${id}.env`,
+  (id: string) => `envFrom: [{ secretRef: { name: ${id} } }]`,
+  (id: string) => `env: [{ name: NATS_USER, valueFrom: { secretKeyRef: { name: ${id} } } }]`,
+])('containers whose environments come from different places are named (%#)', (environment) => {
+  const gaps = (...ids: string[]) =>
+    gapsOf(`containers:\n${ids.map((id, at) => `- command: ${add(`S${at}`)}\n  ${environment(id)}\n`).join('')}`);
+
+  expect(gaps('a', 'b')).toMatch(SWITCH);
+  expect(gaps('a', 'a')).not.toMatch(SWITCH);
 });
 
 test('another certificate is another login', () => {

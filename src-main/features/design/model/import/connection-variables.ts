@@ -1,14 +1,19 @@
+import { fields, items, type Fields } from './imported-design.ts';
+import { LOGIN_VARIABLES } from './nats-command.ts';
 import { assumed, type Remark } from './remark.ts';
 import { withFunctions } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 
+const VARIABLE = String.raw`\bNATS_(URL|CONTEXT|${LOGIN_VARIABLES})\b`;
 /**
  * Matches a place that sets or unsets a variable with the servers or the login of the `nats` command, in a script or in
  * the environment of a container. Also matches comments, to skip them.
  */
-const SETTING =
-  /(?<!\S)#.*|(?<!\$\{?)\bNATS_(URL|CONTEXT|USER|CREDS|NKEY|JWT|TOKEN|CERT)\b(?:(?:=| = |"?: +|,?\s+value: +)(\S+)|(?<=\bunset [\w ]+))/g;
+const SETTING = new RegExp(
+  String.raw`(?<!\S)#.*|(?<!\$\{?)${VARIABLE}(?:(?:=| = |"?: +|,?\s+value: +)(\S+)|(?<=\bunset [\w ]+))`,
+  'g',
+);
 
 /** The settings of these variables, in the order of the text. An `unset` has no value. */
 export function connectionVariables(source: ImportSource) {
@@ -37,4 +42,26 @@ export function switchedConnections(source: ImportSource, firstLine: number, isY
       : 'The script has another login from here on, perhaps of another account. The design has everything in one account.';
     return own.filter((one) => isLater(one) && one.value !== first?.value).map(({ line }) => assumed(text, line));
   });
+}
+
+/**
+ * Describes the part of a container's or a step's environment that can choose its servers and login. It has only the
+ * names of variables, because `switchedConnections` compares their values.
+ */
+export function connectionEnvironment({ env, environment, env_file: files, envFrom }: Fields): string[] {
+  const names = JSON.stringify([env, environment]).match(new RegExp(VARIABLE, 'g')) ?? [];
+  const references = items(env)
+    .filter((one) => names.some((name) => name === fields(one)['name']))
+    .map((one) => fields(one)['valueFrom']);
+  return [...names, ...[files, envFrom, references].flat().flatMap((one) => (one ? JSON.stringify(one) : []))];
+}
+
+/** Reports the first `nats` command of each container whose environment can lead elsewhere than that of the first. */
+export function otherEnvironments(commands: readonly { line: number; environment: readonly string[] }[]): Remark[] {
+  const text =
+    'This command has another environment than the first, perhaps with other servers or another login. The design has everything in one account.';
+  const [, ...others] = Map.groupBy(commands, ({ environment }) =>
+    [...new Set(environment)].toSorted().join(),
+  ).values();
+  return others.map(([first]) => assumed(text, first?.line));
 }

@@ -147,3 +147,8 @@ export function lostAccountName({ account }: Pick<ImportedDesign, 'account'>, de
 export function missingPart(only: string, parts: readonly string[]): string {
   return `It has no account, sheet or file ${only}. ${parts.length > 0 ? `Choose one of these: ${parts.join(', ')}.` : 'Import it as a whole.'}`;
 }
+
+/** Whether a value is `part`, or has it in one of its maps at any depth. */
+export function hasInside(value: unknown, part: unknown): boolean {
+  return value === part || Object.values(fields(value)).some((item) => hasInside(item, part));
+}

@@ -76,7 +76,8 @@ function importJulie(source: ImportSource): PartialImport | null {
       });
   for (const topic of items(root['special_topics']).map(fields)) add(topic, [], {});
   found.remarks.push(...furtherDocuments(source));
-  found.remarks.push(leftOut('Jetlab took the declared topics, and not those that only have access rights.'));
+  if (items(root['projects']).some((project) => WITH_RIGHTS.some((key) => key in fields(project))))
+    found.remarks.push(leftOut('Jetlab took the declared topics, and not those that only have access rights.'));
   addUnused(found, source, used);
   return found.imported('JulieOps descriptor', source.name);
 }
@@ -103,6 +104,8 @@ const OF_TOPICS = [
   ...['config', 'configs'].flatMap((item) => [`${item}/retention.ms`, `${item}/cleanup.policy[]?`]),
 ];
 const RESOURCES = resourceFields(OF_TOPICS);
+/** The fields of a JulieOps project that give rights to topics which it need not declare. */
+const WITH_RIGHTS = ['streams', 'connectors', 'ksql'];
 const SERVICES = ['producers[]/principal', 'consumers[]/principal'];
 const DESCRIPTOR = [
   'context',

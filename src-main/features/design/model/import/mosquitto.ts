@@ -30,7 +30,7 @@ export const importMosquitto: ImportFormat = (source) => {
     const name = kind === 'pattern' ? freeName('everyone') : user;
     // The full wildcard and `$SYS` topics go only into the role's permissions. They do not become planned subjects.
     if (subject === '>' || subject.startsWith('$SYS.'))
-      found.lines.push({ part: '', line: at + 1, found: name, is: 'role', became: name, why: '' });
+      found.lines.push({ part: '', line: at + 1, found: rule, is: 'role', became: name, why: '' });
     else found.subject(topic, at + 1);
     if (kind === 'pattern')
       found.remarks.push(

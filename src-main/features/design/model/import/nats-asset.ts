@@ -73,7 +73,9 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
     commands.filter(({ isConditional }) => !isConditional).map(({ line, outerLine = line }) => outerLine),
   );
   const redirected = new Set(
-    Array.from(source.text.replaceAll(WRITTEN, '\n').matchAll(REDIRECTED), ([, path = '']) => fileNameOf(path)),
+    [...source.text.replaceAll(WRITTEN, '\n').matchAll(REDIRECTED)].flatMap(([, path = '']) =>
+      namesBehind(path, source.text),
+    ),
   );
   const editorOf = (name: string): string | undefined =>
     commands.find(({ words }) => EDITS.test(words[0] ?? '') && words.some((word) => fileNameOf(word) === name))
@@ -99,6 +101,13 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
     return json === null ? [] : { ...place, editor, content: jsonIn(json) };
   });
   return [...written, ...beside];
+}
+
+/** The name of the file in a path and, if that is a variable, of each file that the script assigns to it. */
+function namesBehind(path: string, script: string): string[] {
+  const [, variable] = /^\$\{?(\w+)\}?$/.exec(fileNameOf(path)) ?? [];
+  const values = variable ? script.match(new RegExp(String.raw`(?<=\b${variable}=["']?)[^\s"';}]+`, 'g')) : null;
+  return [path, ...(values ?? [])].map(fileNameOf);
 }
 
 function jsonIn(json: string): Content | null {

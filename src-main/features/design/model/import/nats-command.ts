@@ -104,9 +104,13 @@ export interface Connection {
   place: string;
 }
 
+/** The endings of the `NATS_` variables that choose the login, as alternatives for a pattern. */
+export const LOGIN_VARIABLES = 'USER|CREDS|NKEY|JWT|TOKEN|CERT';
 /** Matches the value of an option that chooses the login, or of such a variable before the command. */
-const LOGIN =
-  /(?<=(?:^| )(?:--(?:user|creds|nkey|seed|token|jwt|tlscert|certstore-match|env-file)[ =]|NATS_(?:USER|CREDS|NKEY|JWT|TOKEN|CERT)=))\S+/g;
+const LOGIN = new RegExp(
+  String.raw`(?<=(?:^| )(?:--(?:user|creds|nkey|seed|token|jwt|tlscert|certstore-match|env-file)[ =]|NATS_(?:${LOGIN_VARIABLES})=))\S+`,
+  'g',
+);
 
 /** Reads the options of a `nats` command that choose its servers and its account. */
 export function connectionOf({ before }: NatsCommand, words: readonly string[]): Connection {

@@ -83,6 +83,9 @@ export const importPrintedInfo: ImportFormat = (source) => {
     found.lines.push({ part: '', line: start + 1, found: (lines[start] ?? '').trim(), is: kind, became, why });
   }
   found.addUnnamedLines(source.text, read);
-  found.remarks.push(leftOut('The design has the configurations, and not what the streams and consumers were doing.'));
+  if (lines.some((text) => PRESENT.test(SECTION.exec(text)?.[1] ?? '')))
+    found.remarks.push(
+      leftOut('The design has the configurations, and not what the streams and consumers were doing.'),
+    );
   return found.withConfigs('Output of the nats command', source.name, streams, consumers);
 };

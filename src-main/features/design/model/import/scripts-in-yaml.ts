@@ -1,3 +1,4 @@
+import { connectionEnvironment, otherEnvironments } from './connection-variables.ts';
 import {
   containerVariables,
   hostVariables,
@@ -48,6 +49,7 @@ const ON_EVENT =
 export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
   const lines = source.text.split('\n');
   const commands: Command[] = [];
+  const environments = new Map<Command, string[]>();
   const isCompose = isComposeFile(source);
   const ofContainers = containerVariables(source);
   // Remove the default from `${NAME:-default}` if a container sets the variable, because the default then does not
@@ -62,6 +64,7 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
   };
   const walk = (value: unknown, isUnderCondition: boolean, outerKey = ''): void => {
     if (value === null || typeof value !== 'object') return;
+    const start = commands.length;
     const words = wordsIn(value, source);
     const hasBlocks = words.some((item) => !TOOLS.test(item) && ENDS_BLOCK.test(item));
     const isConditional =
@@ -127,6 +130,9 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
           }
         }
       }
+    const environment = commands.length > start ? connectionEnvironment(fields(value)) : [];
+    for (const command of commands.slice(start))
+      environments.set(command, [...(environments.get(command) ?? []), ...environment]);
   };
   for (const document of source.documents) {
     const from = commands.length;
@@ -134,6 +140,10 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
     const doubt = doubtOfDocument(fields(document));
     for (const command of commands.slice(from)) command.doubts = [...(command.doubts ?? []), doubt];
   }
+  const adding = commands.filter(({ words }) => natsCommandIn(words) !== null);
+  remarks.push(
+    ...otherEnvironments(adding.map((one) => ({ line: one.line, environment: environments.get(one) ?? [] }))),
+  );
   return commands;
 }
 

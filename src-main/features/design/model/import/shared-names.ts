@@ -6,7 +6,9 @@ const MAX_NAMED = 10;
 
 /** Reports the entries that the input writes differently, and that have one name in the design. */
 export function sharedNames(taken: readonly ReadLine[]): Remark[] {
-  return [...Map.groupBy(taken, ({ is, became }) => `${is} ${became}`)].flatMap(([name, lines]) => {
+  // Several lines of a role are its permissions, and not names of it.
+  const all = taken.filter(({ is }) => is !== 'role');
+  return [...Map.groupBy(all, ({ is, became }) => `${is} ${became}`)].flatMap(([name, lines]) => {
     const entries = [...Map.groupBy(lines, ({ found }) => found).values()].flatMap((same) => same.slice(0, 1));
     const [, second] = entries;
     if (second === undefined) return [];
