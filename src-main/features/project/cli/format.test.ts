@@ -35,6 +35,6 @@ test('an experiment says that it was interrupted, and why it is invalid', () => 
   } as ExperimentEnd;
 
   expect(describeExperiment(end).join('\n')).toMatch(
-    /was interrupted: invalid.*\n +Kill: failed. No leader.\n +n2 killed/,
+    /was interrupted.*: invalid.*\n +Kill: failed. No leader.\n +n2 killed/,
   );
 });

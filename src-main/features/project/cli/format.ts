@@ -62,7 +62,7 @@ export function describeExperiment(end: ExperimentEnd): string[] {
   const { name, verdict, isInterrupted, faults, hasLinkFault } = end;
   const reason = verdict === null || verdict.word === 'pass' ? '' : ` ${verdict.because}`;
   return [
-    `The experiment “${name}” ${isInterrupted ? 'was interrupted' : 'ended'}: ${verdict?.word ?? 'without a verdict'}.${reason}`,
+    `The experiment “${name}” ${isInterrupted ? 'was interrupted' : 'ended'}. Its own verdict, apart from the requests: ${verdict?.word ?? 'none'}.${reason}`,
     ...causesOf(end).map((text) => `  ${text}`),
     `Faults: ${faults.join(', ') || 'none on the servers'}.`,
     ...(hasLinkFault

@@ -70,9 +70,10 @@ export async function checkKey(
     return cannotCheck(whetherKey(wanted), `the server that answers does not have the acked revision ${ackedSeq}`);
   const check = compare(wanted, entry);
   const { bucketSeq } = before;
-  if (!exists && check.isMet && wasMissing && bucketSeq !== null && newest > bucketSeq + 1) {
+  if (!exists && check.isMet && wasMissing && newest > (bucketSeq ?? 0) + 1) {
     // The step still passes, because a lock that is taken and released is as expected.
-    const clause = await briefValue(host, wanted, bucketSeq);
+    const clause =
+      bucketSeq === null ? 'it was deleted, perhaps during the step' : await briefValue(host, wanted, bucketSeq);
     if (clause !== null) return { ...check, text: `${check.text} now, but ${clause}`, hasCaveat: true };
   }
   const isOld = entry?.revision === before.revision;
