@@ -7,6 +7,7 @@ test.each([
   ['Orders.new', 'orders.*'],
   ['orders_new', 'orders.new'],
   ['oredrs.new', 'orders.new'],
+  ['shop.piad', 'shop.paid'],
   ['shop.payed', 'shop.paid'],
   ['orders.eu.new', 'orders.*'],
   ['orders', 'orders.*'],

@@ -69,6 +69,6 @@ function isTypo(token: string, other: string): boolean {
   if (length < 3 || /\d/.test(a + b)) return false;
   if (a.length + b.length === 1) return true;
   if (a.length + b.length === 3 && start > 1 && end > 0) return true;
-  if (length < 5) return false;
-  return (a.length === 1 && b.length === 1) || (a.length === 2 && a === [...b].toReversed().join(''));
+  if (a.length === 2 && a === [...b].toReversed().join('')) return length > 3;
+  return length > 4 && a.length === 1 && b.length === 1;
 }

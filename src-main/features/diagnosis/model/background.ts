@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { notChecked, type Figure } from '#domain/check-result.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
-import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import { formatUptime } from '#domain/text/elapsed.ts';
 import { countSequences, startOfFlow, type StreamFlow } from './balance/stream-balance.ts';
 import { nameOfClient, Listener } from './clients.ts';
 import { CopyingStream, namesOfCopying } from './copied-by.ts';
 import { deniedCheck } from './denied-request.ts';
 import { DirectMirror } from './direct-mirrors.ts';
 import type { Verdict } from './finding.ts';
-import { advice, duration } from './format.ts';
+import { advice } from './format.ts';
 import { describeLoggedError, LoggedError } from './logged-error.ts';
 import { republishFact, RepublishingStream } from './republished-by.ts';
 import type { Rule } from './rule.ts';
@@ -50,6 +50,8 @@ const RecentChange = z.object({
   consumer: z.string().optional(),
   /** For a purge: the id of the snapshot that Jetlab took before it. */
   snapshot: z.string().optional(),
+  /** Set for the snapshot before an edit that can delete messages. */
+  isLossyEdit: z.literal(true).optional(),
   /** Set for an election, or a start that lost nothing. One restart causes several. */
   isFailover: z.literal(true).optional(),
   /** Set if the change is a start of the whole lab. */
@@ -69,6 +71,8 @@ const NewestMessages = z.object({
   lastId: z.string().optional(),
   /** How many of these messages repeat the subject and payload of an earlier one. */
   copies: z.number(),
+  /** The newest such pair on the diagnosed subjects, unless its payload looks like a constant. */
+  equal: z.object({ subject: z.string(), seqs: z.tuple([z.number(), z.number()]), apartMs: z.number() }).optional(),
   /** The newest message with `Nats-Rollup` that concerns the diagnosed subjects. */
   rollup: z.object({ seq: z.number(), at: z.number(), subject: z.string(), isAll: z.boolean() }).optional(),
   unreadable: Unreadable.optional(),
@@ -272,46 +276,6 @@ function whyNoClients({ isClientsAsked }: Background): string {
     ? 'not all servers listed their connections in time'
     : 'Jetlab did not ask for the connections. It does that only in the lab, or with a second login for the system account';
 }
-
-/** Finds two stored messages with one id: a retry after the duplicate window, or an id that is not unique. */
-export const storedTwice: Rule<StreamContext> = {
-  code: 'stream.stored-twice',
-  isAside: true,
-  judge({ flow, background }) {
-    const same = background?.newest?.sameId;
-    if (!flow || !same) return null;
-    const { mirror, duplicate_window: window } = flow.config;
-    const isLongEnough = !mirror && (window ?? 0) / 1e6 > same.apartMs;
-    const cause = `${flow.config.name} has the id ${same.id} at least twice: as ${same.seqs.join(' and ')}, stored ${formatLength(same.apartMs)} apart.`;
-    const evidence = window ? [{ label: 'duplicate_window', value: duration(window) }] : [];
-    if (same.differs)
-      return {
-        // Without a window, as is usual for a stream with sources, equal ids do no harm.
-        severity: window ? 'warning' : 'info',
-        cause: `${cause} Their subjects or payloads differ.`,
-        evidence,
-        effect: 'Within a duplicate_window, a stream drops the second message with an id, whatever it contains.',
-        ways: [
-          advice(
-            'If they are different messages, give each its own id. Only if the second is a retry, lengthen the window',
-          ),
-        ],
-      };
-    return {
-      severity: 'warning',
-      cause,
-      evidence,
-      effect: 'For consumers, these are two messages.',
-      ways: [
-        advice(
-          isLongEnough
-            ? 'The present duplicate_window is longer than that. Look whether it was shorter then'
-            : `${mirror ? `Its origin ${mirror.name}` : 'The stream'} knows an id only for its duplicate_window. If the second is a retry, make that longer than the retries take. It then drops every message that reuses an id in that time`,
-        ),
-      ],
-    };
-  },
-};
 
 /** Finds a stored rollup in a stream that has lost messages. */
 export const rolledUp: Rule<StreamContext> = {

@@ -16,6 +16,8 @@ export const NEAR = 0.9;
 export const StorageUse = z.object({
   account: z.object({ used: z.number(), most: z.number().nullable() }).nullable(),
   server: z.object({ node: z.string(), used: z.number(), most: z.number() }).nullable(),
+  /** If the account is nearly full: the largest other streams that answered, with the bytes of one replica. */
+  largest: z.array(z.object({ name: z.string(), bytes: z.number(), replicas: z.number() })).optional(),
 });
 export type StorageUse = z.infer<typeof StorageUse>;
 
@@ -47,10 +49,16 @@ export const accountFull: Rule<StorageContext> = {
     const mayRoll =
       !isBucketStream(config.name) && config.discard !== 'new' && (config.max_bytes ?? -1) > 0 && state.messages > 0;
     const own = `${formatBytes(state.bytes)}${replicas > 1 ? `, which counts ${replicas} times, once for each replica` : ''}`;
+    const others = (storage.largest ?? []).map(
+      (one) => `${one.name} ${one.replicas > 1 ? `${one.replicas} × ` : ''}${formatBytes(one.bytes)}`,
+    );
     return {
       severity: 'warning',
       cause: `The account uses ${figures.used} of its ${figures.limit} of ${config.storage ?? 'file'} storage.`,
-      evidence: toFigures({ [`Of ${config.name}`]: own }),
+      evidence: toFigures({
+        [`Of ${config.name}`]: own,
+        ...(others.length > 0 && { 'Among its other streams': others.join(', ') }),
+      }),
       effect: 'A message that does not fit is refused (10002).',
       ways: [
         advice('Delete what is not needed, in any stream of the account, or ask for a higher limit'),

@@ -88,7 +88,9 @@ export async function oldestOf(options: Sources, detail: ConsumerDetail, held: C
   const found = await (first
     ? readStored(options.target.run.account, detail.stream, { seq: first.seq })
     : firstAfter(options, detail, floor.stream_seq));
-  return found && found.seq <= delivered.stream_seq ? { seq: found.seq, subject: found.subject } : null;
+  return found && found.seq <= delivered.stream_seq
+    ? { seq: found.seq, subject: found.subject, at: Date.parse(found.time) }
+    : null;
 }
 
 /** Reads the first message after `seq` that matches the consumer's filters. */

@@ -12,6 +12,9 @@ import { confirmUnreadable } from './unreadable.ts';
 
 const MAX_ID_LENGTH = 80;
 const MAX_NEWEST = 30;
+const MAX_TRIES = 4;
+/** The headers of counter values and scheduled messages, whose payloads the server writes. */
+const BY_SERVER = new Set(['Nats-Incr', 'Nats-Scheduler']);
 const MAX_NEWEST_BYTES = 2 ** 21;
 
 /** Reads the messages of the newest 30 sequences, fewer if they are large. `missing` has the sequences without one. */
@@ -60,9 +63,29 @@ function lastRollup(messages: readonly StoredMessage[], filters: readonly string
     if (!kind || headers.some(([name]) => name === 'Nats-Schedule' || name === 'Nats-Marker-Reason')) return [];
     return { seq, at: Date.parse(time), subject, isAll: kind === 'all' };
   });
-  return rollups.findLast(
-    ({ subject, isAll }) => isAll || filters.length === 0 || filters.some((filter) => subjectMatches(subject, filter)),
+  return rollups.findLast(({ subject, isAll }) => isAll || isWithin(subject, filters));
+}
+
+const isWithin = (subject: string, filters: readonly string[]): boolean =>
+  filters.length === 0 || filters.some((filter) => subjectMatches(subject, filter));
+
+/**
+ * Returns the newest two messages with the same subject and payload. Heartbeats and states repeat on purpose, so it
+ * skips a payload that is empty, frequent, or the only one.
+ */
+function lastEqual(messages: readonly StoredMessage[], filters: readonly string[]): NewestMessages['equal'] {
+  const own = messages.filter(
+    ({ subject, data, headers }) =>
+      data.length > 0 && isWithin(subject, filters) && !headers.some(([name]) => BY_SERVER.has(name)),
   );
+  if (new Set(own.map(({ data }) => contentOf({ subject: '', data }))).size < 2) return undefined;
+  const [earlier, later] =
+    [...Map.groupBy(own, contentOf).values()].findLast(({ length }) => length > 1 && length <= MAX_TRIES) ?? [];
+  return earlier && later && { subject: later.subject, ...pairOf(earlier, later) };
+}
+
+function pairOf(earlier: StoredMessage, later: StoredMessage): { seqs: [number, number]; apartMs: number } {
+  return { seqs: [earlier.seq, later.seq], apartMs: Date.parse(later.time) - Date.parse(earlier.time) };
 }
 
 /**
@@ -81,8 +104,10 @@ async function inspectNewest(
   const [id = '', [earlier, later] = []] = [...byId].findLast(([key, same]) => key !== '' && same.length > 1) ?? [];
   const lastId = messages.map(({ headers }) => idOf(headers)).findLast(Boolean);
   const rollup = stream.config.allow_rollup_hdrs === true ? lastRollup(messages, filters) : undefined;
+  const equal = lastEqual(messages, filters);
   return {
     count: messages.length,
+    ...(equal && { equal }),
     ...(rollup && { rollup }),
     ...(unreadable && { unreadable }),
     ...(lastId && { lastId: lastId.slice(0, MAX_ID_LENGTH) }),
@@ -92,14 +117,13 @@ async function inspectNewest(
       earlier && later
         ? {
             id,
-            seqs: [earlier.seq, later.seq],
-            apartMs: Date.parse(later.time) - Date.parse(earlier.time),
+            ...pairOf(earlier, later),
             ...(contentOf(earlier) !== contentOf(later) && { differs: true }),
           }
         : null,
   };
 }
 
-function contentOf({ subject, data }: StoredMessage): string {
+function contentOf({ subject, data }: Pick<StoredMessage, 'subject' | 'data'>): string {
   return createHash('sha256').update(`${subject} `).update(data).digest('hex');
 }

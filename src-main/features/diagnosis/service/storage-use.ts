@@ -1,9 +1,13 @@
 import type { StreamDetail } from '#features/stream/model/stream.ts';
+import { streamDetail } from '#features/stream/service/stream-info.ts';
 import { accountFacts } from '#features/target/service/account-facts.ts';
+import { findStreams } from '#features/target/service/find-streams.ts';
 import type { PublishCase } from '../model/publish/case.ts';
-import type { StorageUse } from '../model/storage-full.ts';
+import { NEAR, type StorageUse } from '../model/storage-full.ts';
 import { optional } from './servers.ts';
 import type { Sources } from './sources.ts';
+
+const MAX_NAMED = 3;
 
 /** Reads how full the account of a stream is, and the server of its leader. */
 export async function readStorageUse(
@@ -15,7 +19,20 @@ export async function readStorageUse(
     optional(accountFacts(sources.target.run.account).then(quotasOf), null),
     optional(storeOf(sources, cluster.leader, kind), null),
   ]);
-  return { account: quotas?.[kind] ?? null, server };
+  const account = quotas?.[kind] ?? null;
+  if (account === null || account.used < (account.most ?? Infinity) * NEAR) return { account, server };
+  return { account, server, largest: await optional(largestBeside(sources, config), []) };
+}
+
+/** Lists the other streams that use most of the same kind of storage. */
+async function largestBeside({ target }: Pick<Sources, 'target'>, own: StreamDetail['config']) {
+  const { infos } = await findStreams(target.run.account);
+  return infos
+    .map((info) => streamDetail(info))
+    .filter(({ config, state }) => config.name !== own.name && config.storage === own.storage && state.bytes > 0)
+    .map(({ config, state }) => ({ name: config.name, bytes: state.bytes, replicas: config.num_replicas ?? 1 }))
+    .toSorted((a, b) => b.bytes * b.replicas - a.bytes * a.replicas)
+    .slice(0, MAX_NAMED);
 }
 
 /** The storage limits of an account; `null` with tiers, which have a limit for each number of replicas. */

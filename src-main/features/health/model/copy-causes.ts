@@ -1,5 +1,6 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { formatCount, formatFew } from '#domain/text/count.ts';
+import { formatUptime } from '#domain/text/elapsed.ts';
 import { advice, command } from '#features/diagnosis/model/format.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
@@ -81,7 +82,10 @@ export const COPY_RULES: readonly Rule<StreamCase>[] = [
       return {
         severity: 'info',
         cause: `Whether ${lower(who)} has all messages of ${formatFew(unsure.map(({ name }) => name))} is unknown.`,
-        evidence: unsure.map((item) => ({ label: item.name, value: `lag ${item.lag}; ${because(item)}` })),
+        evidence: unsure.map((item) => ({
+          label: item.name,
+          value: `lag ${item.lag}${item.activeMs === null ? '' : `, last contact ${formatUptime(item.activeMs)} ago`}; ${because(item)}`,
+        })),
         effect: 'Its own lag does not show that: it is 0 without contact too.',
         ways: dropsReusedIds(config) && background.newest?.withId ? [advice(COMPARE_IDS)] : [],
       };

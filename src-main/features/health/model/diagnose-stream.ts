@@ -1,7 +1,7 @@
 import { notChecked, type Figure } from '#domain/check-result.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatFew } from '#domain/text/count.ts';
-import { backgroundFacts, backgroundGaps, rolledUp, storedTwice } from '#features/diagnosis/model/background.ts';
+import { backgroundFacts, backgroundGaps, rolledUp } from '#features/diagnosis/model/background.ts';
 import { hasChanged, streamBalance } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { damaged, isDamaged, unreadable } from '#features/diagnosis/model/damaged.ts';
 import { deletedBeforeAck } from '#features/diagnosis/model/deleted-unacked.ts';
@@ -23,6 +23,7 @@ import { judgeByAll, type Judged, type Rule } from '#features/diagnosis/model/ru
 import { scheduleFacts } from '#features/diagnosis/model/schedule-facts.ts';
 import { streamSettings } from '#features/diagnosis/model/settings.ts';
 import { accountFull, serverFull } from '#features/diagnosis/model/storage-full.ts';
+import { equalMessages, storedTwice } from '#features/diagnosis/model/stored-twice.ts';
 import { streamFull, subjectsFull } from '#features/diagnosis/model/stream-full.ts';
 import { tooLargeToCopy } from '#features/diagnosis/model/too-large-to-copy.ts';
 import { BUCKET_RULES } from './bucket-causes.ts';
@@ -66,6 +67,12 @@ const serverError: Rule<StreamCase> = {
   },
 };
 
+const refusedPublishes: Rule<StreamCase> = {
+  code: 'stream.refused-publishes',
+  isFor: ({ flow }) => Boolean(flow.config.subjects?.length),
+  judge: () => notChecked('Publishes that it refused or dropped', 'no counter of the stream has them'),
+};
+
 const RULES = [
   wiped,
   memoryLost,
@@ -87,9 +94,11 @@ const RULES = [
   streamFull,
   subjectsFull,
   storedTwice,
+  equalMessages,
   rolledUp,
   deletedBeforeAck,
   ...SCHEDULE_RULES,
+  refusedPublishes,
 ];
 
 /** Diagnoses a stream or bucket: its message counts (the balance), the causes that explain them, and related facts. */

@@ -12,11 +12,10 @@ export const READER_GAPS: readonly Rule<StreamCase>[] = [
     code: 'stream.maybe-unacked',
     isFor: ({ background, consumers }) =>
       !hasWholeHistory(background) &&
-      background.heard === undefined &&
       consumers.some(({ config, figures }) => config.ack_policy !== 'none' && figures.delivered.consumer_seq > 0),
-    judge: () =>
+    judge: ({ background: { heard } }) =>
       notChecked(
-        'Whether a term, a limit or a purge ended deliveries before their ack',
+        `Whether a term, a limit or a purge ended ${heard ? 'other ' : ''}deliveries before their ack`,
         'the counters then look as after an ack',
       ),
   },

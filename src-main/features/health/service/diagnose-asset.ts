@@ -49,7 +49,7 @@ const REPLACED_BY: Readonly<Record<string, readonly string[]>> = {
   'stream.no-leader': ['JETSTREAM_008', 'JETLAB_LEADER'],
 };
 /** Findings that are true of many healthy streams. They come after the others, and do not count as a cause. */
-const NOTES = new Set(['stream.quiet']);
+const NOTES = new Set(['stream.equal-messages', 'stream.quiet']);
 const BUCKET = /^(?:KV|OBJ)_/;
 
 export interface Examiner {

@@ -81,6 +81,8 @@ test('a stream names the limit of its account, against which each replica counts
   await limited.call('limits.write', { values: { max_storage: 1_000_000 }, origin: { from: 'hand' } });
   const connection = await limited.connect(['n1']);
   await (await jetstreamManager(connection)).streams.add({ name: 'BIG', subjects: ['big'], num_replicas: 3 });
+  await (await jetstreamManager(connection)).streams.add({ name: 'OTHER', subjects: ['other'] });
+  await jetstream(connection).publish('other', 'x');
   const isRefused = () =>
     jetstream(connection)
       .publish('big', new Uint8Array(50_000))
@@ -98,6 +100,7 @@ test('a stream names the limit of its account, against which each replica counts
   });
 
   expect(full.evidence[0]?.value).toContain('counts 3 times');
+  expect(full.evidence[1]?.value).toMatch(/^OTHER \d+ B$/);
 });
 
 test('max_bytes is raised only as far as the account can reserve', async () => {

@@ -60,14 +60,15 @@ function repeated(context: ConsumerCase, counted: Tally): string {
 }
 
 function acked(context: ConsumerCase): Figure {
-  const { config, second, now } = context;
+  const { config, second, oldest, now } = context;
   if (config.ack_policy === 'none') return { label: 'Done', value: 'unknown: the consumer takes no acks' };
   const { ack_floor: floor, num_ack_pending: open } = second;
   const gone = givenUpOf(context);
+  const age = oldest?.at ? `, among them one stored ${formatUptime(now - oldest.at)} ago` : '';
   // Do not say "acked": the ack floor also moves past a message that was terminated, given up, deleted or skipped.
   const parts = [
     `ack floor at sequence ${floor.stream_seq}${lastActive(timeOf(floor.last_active), now)}`,
-    `${formatCount(open)} without an ack`,
+    `${formatCount(open)} without an ack${age}`,
     ...(gone.least > 0 ? [countGivenUp(gone)] : gone.most === 0 ? [] : ['given up: unknown']),
   ];
   return { label: 'Done', value: parts.join('; ') };

@@ -88,7 +88,7 @@ export const ConsumerCase = z.object({
    * The oldest message without an ack; `null` if there is none, or if it is unknown. Missing in case files from older
    * versions.
    */
-  oldest: z.object({ seq: z.number(), subject: z.string() }).nullable().optional(),
+  oldest: z.object({ seq: z.number(), subject: z.string(), at: z.number().optional() }).nullable().optional(),
   /**
    * The unacked messages from the consumer's state file; `null` if Jetlab cannot read it. Missing in case files from
    * older versions.

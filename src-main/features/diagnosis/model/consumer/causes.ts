@@ -3,7 +3,7 @@ import { compareVersions } from '#domain/config/config-field.ts';
 import { formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { NextDelivery } from '#features/consumer/model/next-delivery.ts';
-import { backgroundFacts, backgroundGaps, hasWholeHistory, storedTwice, writeFailed } from '../background.ts';
+import { backgroundFacts, backgroundGaps, hasWholeHistory, writeFailed } from '../background.ts';
 import { consumerBalance } from '../balance/consumer-balance.ts';
 import { isApplication, nameOfClient } from '../clients.ts';
 import { damaged, unreadable } from '../damaged.ts';
@@ -15,6 +15,7 @@ import { purged } from '../purged.ts';
 import { judgeBy, verdictOf, type Rule } from '../rule.ts';
 import { consumerSettings, streamSettings } from '../settings.ts';
 import { accountFull, serverFull } from '../storage-full.ts';
+import { equalMessages, storedTwice } from '../stored-twice.ts';
 import { streamFull, subjectsFull } from '../stream-full.ts';
 import { withForecast } from '../unsure-forecast.ts';
 import * as access from './access.ts';
@@ -94,6 +95,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   losses.rolledUpForIt,
   filtering.idleFilter,
   storedTwice,
+  equalMessages,
   wiped,
   memoryLost,
   purged,
@@ -148,6 +150,7 @@ const MINOR = new Set(
     filtering.idleFilter,
     servers.copyTooLarge,
     storedTwice,
+    equalMessages,
     wiped,
     memoryLost,
     purged,
@@ -287,7 +290,7 @@ function forecast(context: ConsumerCase): NextDelivery {
     return { gets: 'unknown', because: 'the server may wait for its subscriber to answer flow control' };
   const hasRivals = next.gets === 'messages' && (hasWaitingClient(context) || !standsStill(context));
   const isTransient = !standsStill(context) && isWaiting(context, 'held', 'window');
-  if (hasRivals || isTransient) return { gets: 'unknown', because: 'other clients are asking for its messages too' };
+  if (hasRivals || isTransient) return { gets: 'unknown', because: 'other clients have asked for its messages too' };
   if (context.second.push_bound && !group && isWaiting(context, 'nothing-left', 'held'))
     return { gets: 'unknown', because: 'it has a subscriber and no deliver_group, so client libraries refuse to bind' };
   return next.gets === 'messages' && groups?.length ? { ...next, groups } : next;

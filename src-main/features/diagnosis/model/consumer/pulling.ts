@@ -139,15 +139,24 @@ function refusal(
   const beyondConsumer = over(size, bytes)
     ? `Leave max_bytes out of the request, or raise it in both the consumer and the request: the next message has at least ${size} bytes`
     : undefined;
-  if (over(pull.batch, batch)) return { asked: `batch ${pull.batch}`, because: `max_batch is ${batch}` };
-  if (over((pull.expires ?? 0) * 1e6, expires))
-    return { asked: `expires ${pull.expires} ms`, because: `max_expires is ${duration(expires)}` };
-  if (over(pull.maxBytes, bytes))
-    return { asked: `max_bytes ${pull.maxBytes}`, because: `max_bytes is ${bytes}`, way: beyondConsumer };
-  if ((groups ?? []).length > 0 && !groups?.includes(pull.group ?? ''))
+  const broken = [
+    over(pull.batch, batch) && { asked: `batch ${pull.batch}`, because: `max_batch is ${batch}` },
+    over((pull.expires ?? 0) * 1e6, expires) && {
+      asked: `expires ${pull.expires} ms`,
+      because: `max_expires is ${duration(expires)}`,
+    },
+    over(pull.maxBytes, bytes) && { asked: `max_bytes ${pull.maxBytes}`, because: `max_bytes is ${bytes}` },
+    (groups ?? []).length > 0 &&
+      !groups?.includes(pull.group ?? '') && {
+        asked: pull.group === null ? 'no group' : `group ${pull.group}`,
+        because: `the groups are ${groups?.join(', ')}`,
+      },
+  ].filter((limit) => limit !== false);
+  if (broken.length > 0)
     return {
-      asked: pull.group === null ? 'no group' : `group ${pull.group}`,
-      because: `the groups are ${groups?.join(', ')}`,
+      asked: broken.map(({ asked }) => asked).join(' and '),
+      because: broken.map(({ because }) => because).join(' and '),
+      way: broken.length === 1 && over(pull.maxBytes, bytes) ? beyondConsumer : undefined,
     };
   if (!over(size, pull.maxBytes ?? 0)) return null;
   const because = `the next message has at least ${size} bytes with its subject and ack subject`;

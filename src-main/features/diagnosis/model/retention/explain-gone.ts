@@ -43,11 +43,13 @@ export function explainGone(stream: Stream, seq: number, now: number): string {
     .join(' ');
 }
 
-/** Names the newest purge, deletion, loss of storage or deleting term that Jetlab saw; `null` if it saw none. */
+/** Names the newest change that can have deleted messages and that Jetlab saw; `null` if it saw none. */
 export function describeLastRemoval({ config }: Stream, changes: readonly RecentChange[], now: number): string | null {
   const removes = (kind: RecentChange['kind']): boolean =>
     REMOVALS.has(kind) || (kind === 'terminated' && (config.retention ?? 'limits') !== 'limits');
-  const last = changes.find(({ kind, isLastReplica }) => removes(kind) && isLastReplica !== false);
+  const last = changes.find(
+    ({ kind, isLastReplica, isLossyEdit }) => isLossyEdit || (removes(kind) && isLastReplica !== false),
+  );
   return last === undefined
     ? null
     : `Jetlab saw this ${formatUptime(now - last.at)} ago: ${last.text} That may concern other messages.`;

@@ -51,7 +51,7 @@ export function assetEvents(scope: Scope): RecentChange[] {
       at: isRestore(event, stream) ? endOf(event) : at,
       // A later restore can have undone the change, so the counters may no longer reflect it.
       kind: at <= restoredAt ? 'other' : kind,
-      text: withCounts(event),
+      text: withDetails(event),
       ...(event.kind === 'leader.elected' && { isFailover: true }),
       ...(event.kind === 'stream.purge' &&
         Number(facts['purged']) > 0 &&
@@ -102,6 +102,11 @@ function kindInStream(event: TimelineEvent, { consumer, detail }: Scope): Kind |
 /** Whether another event, or the history with the changed values, stands for the same change. */
 function isListedElsewhere(event: TimelineEvent, { stream, groups, events, history }: Scope): boolean {
   const isNear = (time: number, withinMs: number) => Math.abs(time - event.at) < withinMs;
+  // A restore deletes the stream that it replaces, and updates the new one.
+  const isDuring = (other: TimelineEvent) =>
+    isRestore(other, stream) && other.at <= event.at && event.at <= endOf(other);
+  if (/^stream-(?:deleted|updated)$/.test(nameOf(event)) && event.facts['stream'] === stream && events.some(isDuring))
+    return true;
   switch (nameOf(event)) {
     // A server can stop a stream before it has sent the advisory of its deletion. Jetlab's own action then stands for it.
     case 'stream.remove':
@@ -127,7 +132,8 @@ function isListedElsewhere(event: TimelineEvent, { stream, groups, events, histo
   }
 }
 
-function withCounts({ text, facts: { advisory, count, purged } }: TimelineEvent): string {
+function withDetails({ text, facts: { advisory, count, purged, changed } }: TimelineEvent): string {
+  if (typeof changed === 'string' && changed !== '') return `${text} Changed: ${changed.replaceAll(' ', ', ')}.`;
   if (typeof purged === 'number') return `${text} That removed ${formatCountOf(purged, 'message')}.`;
   // A server can announce one update several times.
   return Number(count) > 1 && advisory !== 'stream-updated' ? `${text} (the first of ${count} or more)` : text;

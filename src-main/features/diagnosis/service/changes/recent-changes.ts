@@ -38,6 +38,7 @@ export async function recentChanges(past: Past | undefined, asked: Asked): Promi
       .map(({ id, messages, takenAt }) => ({
         at: takenAt,
         text: `Before an edit that can delete messages, Jetlab took the snapshot ${id} with ${formatCountOf(messages, 'message')}.`,
+        isLossyEdit: true as const,
         kind: 'other' as const,
       })),
     ...report.changes

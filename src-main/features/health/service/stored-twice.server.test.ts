@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { said, troubleLab } from './testing/trouble-lab.ts';
+
+const { lab, make, whyStream, whyConsumer } = troubleLab();
+const EQUAL = 'have the same subject and payload';
+
+test('a retry without an id is named for the stream, and for the consumers of its subject', async () => {
+  await make('RETRY', {}, {}, 0);
+  await lab.manager.consumers.add('RETRY', { durable_name: 'b', ack_policy: 'explicit', filter_subject: 'RETRY.b' });
+  for (const payload of ['1', '2', '3', '2']) await lab.js.publish('RETRY.a', payload);
+
+  expect(said(await whyStream('RETRY'))).toContain(`Messages 2 and 4 of RETRY ${EQUAL}`);
+  expect(said(await whyConsumer('RETRY'))).toContain(EQUAL);
+  expect(said(await whyConsumer('RETRY', 'b'))).not.toContain(EQUAL);
+});
+
+test.each([
+  ['BEAT', ['up', 'up', 'up']],
+  ['EMPTY', ['', '1', '2', '']],
+  ['STATE', ['on', 'on', 'off', 'on', 'on', 'on']],
+])('the constant payloads of %s are not taken for retries', async (stream, payloads) => {
+  await make(stream, {}, {}, 0);
+  for (const payload of payloads) await lab.js.publish(`${stream}.a`, payload);
+
+  expect(said(await whyStream(stream))).not.toContain(EQUAL);
+});
