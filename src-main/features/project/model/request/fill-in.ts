@@ -48,9 +48,12 @@ export class Filler {
   readonly #sources: TemplateSources;
   readonly #problems = new Map<string, FillProblem>();
 
-  constructor(variables: Variables, sources: TemplateSources) {
+  /** @param originals the texts from which variables were parsed, to be inserted into a text unchanged */
+  constructor(variables: Variables, sources: TemplateSources, originals: ReadonlyMap<string, string> = new Map()) {
     this.#variables = variables;
-    this.#texts = new Map(Object.entries(variables).map(([name, value]) => [name, textOf(value)]));
+    this.#texts = new Map(
+      Object.entries(variables).map(([name, value]) => [name, originals.get(name) ?? textOf(value)]),
+    );
     this.#sources = sources;
   }
 

@@ -18,7 +18,7 @@ import type { MockAnswer, MockFile } from '../../model/mock/mock-file.ts';
 import type { MockCall } from '../../model/mock/mock.ts';
 import { FALLBACK_HEADER, MOCK_HEADER } from '../../model/mock/who-answered.ts';
 import { ANY, Filler } from '../../model/request/fill-in.ts';
-import { jsonOr } from '../../model/request/json-value.ts';
+import { hasParts, jsonOr } from '../../model/request/json-value.ts';
 import type { SecretMask } from '../request/mask-secrets.ts';
 
 const SHOWN_CHARACTERS = 500;
@@ -189,6 +189,7 @@ function takeAnswer({ file, used }: Script, asked: AskedMock, message: Msg) {
   const filler = new Filler(
     { ...file.variables, ...variablesOf(asked, how) },
     { index, now: Date.now(), random: Math.random },
+    new Map(hasParts(asked.body) ? [['request', asked.text]] : []),
   );
   // A request that the answer cannot be filled in for must not use up `times`. That must be known before the delay,
   // because the next request may come during it.

@@ -147,3 +147,32 @@ test.each([
 
   expect(checks.every((check) => check.isMet)).toBe(isMet);
 });
+
+test.for(['17', '-17', '+17', '4.04'])('the code %s is not looked for in the text of an error', (error) => {
+  const check = (code: string, expected = error) =>
+    checksOf(
+      { how: 'request', expect: { error: expected } },
+      {
+        at: 'replied',
+        tookMs: 1,
+        subject: 'a',
+        headers: [['Nats-Service-Error-Code', code]],
+        payload: '',
+        error: `E${error} GONE`,
+      },
+      '',
+    ).at(-1);
+
+  expect([check(error)?.isMet, check('500')?.isMet]).toEqual([true, false]);
+  expect(check('500', 'GONE')).toMatchObject({ isMet: true, hasCaveat: true });
+});
+
+test('a duplicate ack fails a request, unless its answer expects that', () => {
+  const ack = { at: 'replied' as const, tookMs: 1, subject: 'a', headers: [], payload: '', error: null, ackOf: 'A' };
+  const holds = (answer: Record<string, string | boolean>) =>
+    checksOf({ how: 'request', expect: { answer } }, ack, '{"stream":"A","seq":1,"duplicate":true}').every(
+      ({ isMet }) => isMet,
+    );
+
+  expect([holds({ stream: 'A' }), holds({ duplicate: true })]).toEqual([false, true]);
+});

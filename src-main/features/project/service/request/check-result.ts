@@ -8,7 +8,7 @@ import { FALLBACK_HEADER } from '../../model/mock/who-answered.ts';
 import { compareBody, headerDifferences } from '../../model/request/differences.ts';
 import { apiErrorIn, hasErrorField, type ApiError } from '../../model/request/error-in-body.ts';
 import { ANY } from '../../model/request/fill-in.ts';
-import { textOf } from '../../model/request/json-value.ts';
+import { jsonOr, partAt, textOf } from '../../model/request/json-value.ts';
 import { cannotCheck, failed, held, judged, unchecked, type RequestCheck } from '../../model/request/outcome.ts';
 import type { Expectation, RequestStep } from '../../model/request/request-file.ts';
 
@@ -68,6 +68,18 @@ export function checksOf({ how, expect = {} }: Asked, result: PublishResult, ans
     const why = `${describeResult(result)}. Use a new id, or expect duplicate: true`;
     checks.push(failed('The stream did not store the message', why));
   }
+  if (
+    result.at === 'replied' &&
+    hasOnlyAcks(result) &&
+    isDuplicate(answer) &&
+    !textOf(expect.answer ?? '').includes('"duplicate"')
+  )
+    checks.push(
+      failed(
+        'The stream did not store the message',
+        'it has the message id already. Use a new id, or expect duplicate: true in answer',
+      ),
+    );
   if (result.at === 'replied') checks.push(...answerChecks(expect, result, answer));
   if (within !== undefined) {
     const [what, limit] = [how === 'request' ? 'The answer' : 'The ack', formatLength(within)];
@@ -81,6 +93,8 @@ export function checksOf({ how, expect = {} }: Asked, result: PublishResult, ans
   }
   return checks;
 }
+
+const isDuplicate = (ack: string | null): boolean => partAt(jsonOr(ack ?? ''), 'duplicate') === true;
 
 /** Checks that the message was stored, answered or refused, as the step expects. */
 function arrivalCheck(how: Asked['how'], expect: Expected, result: PublishResult): RequestCheck {
@@ -183,7 +197,7 @@ function mayHaveOnlyAcks({ ackOf, others = 0, otherAcks = 0, possibleAcks = 0 }:
   return possibleAcks > 0 && Number(ackOf !== undefined) + otherAcks + possibleAcks === 1 + others;
 }
 
-const isCode = (text: string): boolean => /^\d+$/.test(text);
+const isCode = (text: string): boolean => /^[-+]?\d[\d.]*$/.test(text);
 
 /**
  * Whether a refusal has the expected reason. A numeric reason must equal the server's error code; any other must occur
@@ -228,7 +242,10 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
     const check = judged(isMet, texts, reported === '' ? 'it sent no error' : `it sent ${reported}`);
     const isFallback = isMet && result.headers.some(([name]) => name === FALLBACK_HEADER);
     const caveat = { text: `The error is not in the file of the mock: ${reported}`, hasCaveat: true };
-    checks.push(isFallback ? { ...check, ...caveat } : check);
+    // A word such as NOT_FOUND or E12 can be meant as a code.
+    const isOnlyInText = isMet && /^[A-Z\d_.-]+$/.test(error) && !codes.includes(error);
+    const inText = { text: `The text of the error has ${error}, which is not its code: ${reported}`, hasCaveat: true };
+    checks.push({ ...check, ...(isOnlyInText && inText), ...(isFallback && caveat) });
   }
   if (error === undefined && !textOf(answer ?? '').includes('"error"') && hasErrorField(text))
     checks.push(unchecked(IS_ERROR, 'it has a field error, and the step does not compare it'));
