@@ -181,7 +181,11 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
                 />
               </div>
             )}
-            <ImportedLines title={`${sumsOf(design)} · ${imported.kind}`} lines={imported.lines} />
+            <ImportedLines
+              title={`${sumsOf(design)} · ${imported.kind}`}
+              lines={imported.lines}
+              remarks={imported.remarks}
+            />
             {proposals.length > 0 && <ProposedPlaceholders proposals={proposals} taken={taken} onChange={setTaken} />}
             <Field label="Name">{(ids) => <Input {...ids} value={title} onChange={setName} />}</Field>
           </>

@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react';
 import type { ReadLine } from '#features/design/model/import/imported-design.ts';
+import type { Remark } from '#features/design/model/import/remark.ts';
 import { DataTable, type Column } from '#renderer/ui/DataTable.tsx';
 import { count } from '#renderer/ui/figures.ts';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
@@ -76,15 +77,37 @@ const partColumn: Column<Row> = {
   cell: (row) => <SafeText text={row.part} />,
 };
 
+/** Adds to each line the remarks of the import about that line. */
+function rowsOf(lines: readonly ReadLine[], remarks: readonly Remark[]): Row[] {
+  const placeOf = ({ part, line }: ReadLine | Remark): string => `${line} ${part}`;
+  const byPlace = Map.groupBy(
+    remarks.filter(({ line, isRepeat }) => line !== null && !isRepeat),
+    placeOf,
+  );
+  const linesByPlace = Map.groupBy(lines, placeOf);
+  return lines.map((line, at) => {
+    // If a line has several items, a remark can be about any of them.
+    const own = linesByPlace.get(placeOf(line))?.length === 1 ? byPlace.get(placeOf(line)) : undefined;
+    const texts = new Set([line.why, ...(own ?? []).map(({ text }) => text)]);
+    return { ...line, why: [...texts].join(' ').trim(), key: String(at) };
+  });
+}
+
+interface Props {
+  title: string;
+  lines: readonly ReadLine[];
+  remarks: readonly Remark[];
+}
+
 /** A table that shows what was imported from each line of the file, and which lines were left out and why. */
-export function ImportedLines({ title, lines }: { title: string; lines: readonly ReadLine[] }) {
+export function ImportedLines({ title, lines, remarks }: Props) {
   const [shown, setShown] = useState<Shown>('all');
   const [selected, setSelected] = useState<string | null>(null);
-  const all = useMemo(() => lines.map((line, at): Row => ({ ...line, key: String(at) })), [lines]);
-  const hasRemarks = lines.some((line) => line.why !== '');
+  const all = useMemo(() => rowsOf(lines, remarks), [lines, remarks]);
+  const hasRemarks = all.some((line) => line.why !== '');
   const hasParts = lines.some((line) => line.part !== '');
   const options = (['all', 'left out', 'remarks'] as const)
-    .map((id) => ({ id, sum: lines.filter(IS[id]).length }))
+    .map((id) => ({ id, sum: all.filter(IS[id]).length }))
     .filter(({ id, sum }) => id === 'all' || sum > 0)
     .map(({ id, sum }) => ({ id, label: `${NAMES[id]} ${count(sum)}` }));
   const isChosen = options.some(({ id }) => id === shown);

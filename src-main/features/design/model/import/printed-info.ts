@@ -13,7 +13,7 @@ const SECTION = /^\s*([A-Z][\w ]+):\s*$/;
 /** Sections that describe the state of the asset, not its configuration. */
 const PRESENT = /^(?:State|Cluster Information|Mirror Information|Source Information)$/;
 const ROW = /^\s*([A-Z][\w /-]*?):\s+(\S.*?)\s*$/;
-/** Labels to skip, because the output has the same information elsewhere. */
+/** Labels whose values the output usually has elsewhere too. */
 const REDUNDANT = /^(?:Pull Mode|Name|Durable Name)$/;
 /** Fields that are lists or objects, and that the output describes in words. */
 const DESCRIBED = new Set(['sources', 'mirror', 'subject_transform', 'republish', 'backoff']);
@@ -68,7 +68,8 @@ export const importPrintedInfo: ImportFormat = (source) => {
       else if (value === 'New Per Subject') Object.assign(given, { discard: 'new', discard_new_per_subject: true });
       else if (label === 'Deliver Policy' && startSeq)
         Object.assign(given, { deliver_policy: 'by_start_sequence', opt_start_seq: startSeq });
-      else if (REDUNDANT.test(label)) continue;
+      else if (REDUNDANT.test(label) && [name || stream, 'true'].includes(value)) continue;
+      else if (REDUNDANT.test(label)) left.push(`${label} ${value}`);
       else if (label in given) left.push(`a second ${label}, ${value}`);
       else if (fieldNamed(kind, label) !== null && !DESCRIBED.has(fieldNamed(kind, label) ?? '')) given[label] = value;
       else left.push(`${label} ${value}`);
