@@ -1,11 +1,12 @@
 import { isSlip } from '#domain/subject/near-miss.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
+import { formatLength } from '#domain/text/elapsed.ts';
 import { addConsumer } from '#features/diagnosis/model/add-consumer.ts';
 import { hasChanged } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { advice, timeOf } from '#features/diagnosis/model/format.ts';
 import { describeUnacked } from '#features/diagnosis/model/retention/explain-retention.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
-import { ACTIVE_MS, isStalled, missingSubscriber } from './reader-progress.ts';
+import { ACTIVE_MS, isStalled, missingSubscriber, standsStill } from './reader-progress.ts';
 import { askWhy, givenUpBy, MAX_ASKED, MAX_ROWS, owed } from './reader-rule.ts';
 import type { StreamCase, StreamReader } from './stream-case.ts';
 
@@ -111,7 +112,9 @@ export const HELD_RULES: readonly Rule<StreamCase>[] = [
           holding.length === 0
             ? `${who} has ${unclaimed < held ? 'at least ' : ''}${formatCountOf(unclaimed + given, 'message')} that no consumer counts as waiting or in flight.`
             : `${who} has ${kept} for ${holding.some((reader) => reader.config.ack_policy === 'none') ? '' : 'an ack of '}${formatFew(holding.map(({ name }) => name))}.${rest}`,
-        evidence: holding.slice(0, MAX_ROWS).map((reader) => ({ label: reader.name, value: describeOwed(reader) })),
+        evidence: holding
+          .slice(0, MAX_ROWS)
+          .map((reader) => ({ label: reader.name, value: describeOwed(reader, context) })),
         effect: `${describeUnacked(config)}${holding.length === 0 || rest !== '' ? ' The server can delete at any time what the consumers have gone past.' : ''}`,
         ways: asked.map(({ name }) => askWhy(config.name, name)),
       };
@@ -134,7 +137,11 @@ function unclaimedOf(held: number, { flow: { first, second }, consumers }: Strea
   return stayed - owedEarlier.reduce((sum, count) => sum + count, 0);
 }
 
-function describeOwed(reader: StreamReader): string {
+function describeOwed(reader: StreamReader, { flow }: StreamCase): string {
   const { num_pending: pending, num_ack_pending: open } = reader.figures;
-  return [`${pending} not delivered`, `${open} without an ack`, missingSubscriber(reader)].filter(Boolean).join(', ');
+  const growth = pending - (reader.earlier?.num_pending ?? pending);
+  const still = `no delivery${growth > 0 ? ` and ${formatCount(growth)} more waiting` : ''} in ${formatLength(flow.apartMs)}`;
+  return [`${pending} not delivered`, `${open} without an ack`, missingSubscriber(reader), standsStill(reader) && still]
+    .filter(Boolean)
+    .join(', ');
 }

@@ -1,6 +1,7 @@
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
+import { redeliveredInFlight } from '#features/diagnosis/model/balance/tally.ts';
 import { reachesMaxAge } from '#features/diagnosis/model/expiry.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { timeOf } from '#features/diagnosis/model/format.ts';
@@ -13,9 +14,17 @@ export const ACTIVE_MS = 60_000;
 /** A delay from which a steady backlog is worth a note. */
 const NOTABLE_MS = 10_000;
 
+/** With this many deliveries for each message in flight, it is more than a normal retry. */
+const MANY_TRIES = 3;
+
 /** The diagnosis rules that find the consumers of a stream that stand still or fall behind. */
 export const PROGRESS_RULES: readonly Rule<StreamCase>[] = [
   ofReaders('stream.pause-outlasts', 'It never gets a message that expires during the pause.', describeLongPause),
+  ofReaders(
+    'stream.consumer-blocked',
+    'It delivers no new message until one in flight is finished or given up.',
+    describeBlocked,
+  ),
   standstill('stream.consumer-stalled', 'warning'),
   standstill('stream.consumer-idle', 'info'),
   {
@@ -36,7 +45,7 @@ export const PROGRESS_RULES: readonly Rule<StreamCase>[] = [
     (reader, context) => (isLate(reader, context) ? null : describeGrowth(reader, context)),
     'info',
   ),
-  ofReaders('stream.backlog-stays', 'Its clients get their messages that late.', describeLate, 'info'),
+  ofReaders('stream.backlog-stays', 'That message comes at least that late.', describeLate, 'info'),
 ];
 
 /** With another retention, the rule `stream.held` reports the consumers that have not finished their messages. */
@@ -50,6 +59,19 @@ function describeLongPause({ name, figures, nextAt }: StreamReader, { stream, no
   if (!paused || left === null || pending === 0 || !reachesMaxAge(stream.config, now + left - (nextAt ?? now)))
     return null;
   return `${name} is paused for another ${formatUptime(left)}. Before then, max_age can delete messages that wait for it.`;
+}
+
+/** Describes a consumer whose places are all taken by messages that it delivers again. It is active, but stuck. */
+function describeBlocked({ name, config, earlier, figures }: StreamReader, { flow }: StreamCase): string | null {
+  const { max_ack_pending: most = 0 } = config;
+  const { delivered, ack_floor: floor, num_pending: pending } = figures;
+  if (most <= 0 || pending === 0 || figures.paused || earlier?.delivered.stream_seq !== delivered.stream_seq)
+    return null;
+  // `num_redelivered` also counts messages that were given up.
+  const mayBeGivenUp = (config.max_deliver ?? -1) > 0 && delivered.consumer_seq === earlier.delivered.consumer_seq;
+  const isFull = [earlier, figures].every((sample) => redeliveredInFlight(sample) >= most);
+  if (!isFull || mayBeGivenUp || delivered.consumer_seq - floor.consumer_seq < MANY_TRIES * most) return null;
+  return `${name} is at its max_ack_pending of ${formatCount(most)}, and counts ${formatCountOf(figures.num_redelivered, 'message')} as redelivered. It delivered none of its ${formatCountOf(pending, 'waiting message')} in ${formatLength(flow.apartMs)}.`;
 }
 
 /** Describes messages that stayed without an ack between the samples, unless `standstill` reports the consumer. */
@@ -67,7 +89,7 @@ function describeHeld(reader: StreamReader, { flow }: StreamCase): string | null
 }
 
 /** Whether messages waited for the consumer at both samples, and it neither delivered one nor got an ack in between. */
-function standsStill({ earlier, figures }: StreamReader): boolean {
+export function standsStill({ earlier, figures }: StreamReader): boolean {
   return (
     earlier !== null &&
     Math.min(earlier.num_pending, figures.num_pending) > 0 &&
@@ -115,7 +137,7 @@ export function isStalled(reader: StreamReader, context: StreamCase): boolean {
 /** Creates a rule that reports the consumers that deliver nothing although messages wait. */
 function standstill(code: string, severity: Finding['severity']): Rule<StreamCase> {
   const describe = (reader: StreamReader, context: StreamCase): string | null => {
-    if (!standsStill(reader)) return null;
+    if (!standsStill(reader) || describeBlocked(reader, context) !== null) return null;
     const { name, figures } = reader;
     const isLong = isStalled(reader, context);
     if (isLong !== (severity === 'warning')) return null;
@@ -155,7 +177,10 @@ function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: Stre
 /** Describes a consumer that delivers late, although its backlog does not grow. */
 function describeLate(reader: StreamReader, context: StreamCase): string | null {
   const { name, earlier, figures, nextAt } = reader;
-  const delivers = figures.delivered.consumer_seq > (earlier?.delivered.consumer_seq ?? Infinity);
+  const delivers =
+    earlier !== null &&
+    figures.delivered.consumer_seq > earlier.delivered.consumer_seq &&
+    figures.delivered.stream_seq > earlier.delivered.stream_seq;
   if (!delivers || !nextAt || !isLate(reader, context, NOTABLE_MS) || describeGrowth(reader, context) !== null)
     return null;
   return `${name} delivers, and its next message was stored ${formatUptime(context.now - nextAt)} ago.`;

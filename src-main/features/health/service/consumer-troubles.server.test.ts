@@ -397,3 +397,28 @@ test('a message that was given up under max_deliver 1 is no repetition beside on
 
   expect(row(await whyConsumer('ONCE_ONE'), 'Repeated')).toMatch(/^unknown|unless max_deliver was once 1$/);
 });
+
+test.each(['limits', 'workqueue', 'interest'] as const)(
+  'a refused message that blocks a consumer is a warning, and gets no longer wait (%s)',
+  async (retention) => {
+    const stream = `REFUSED_${retention}`;
+    const consumer = await make(stream, { retention }, { max_ack_pending: 1 }, 3);
+    for (const delayMs of [0, 0, 0, 600_000]) (await consumer.next())?.nak(delayMs);
+    const waiting = await consumer.consume({ callback: () => undefined });
+
+    const verdict = await whyConsumer(stream);
+
+    expect(warnings(verdict)).toContain('consumer.poison');
+    expect(commands(verdict).join()).not.toContain('ack_wait');
+    expect(warnings(await whyStream(stream))).toContain('stream.consumer-blocked');
+    await waiting.close();
+  },
+);
+
+test('jobs that their TTL deleted unread are a warning', async () => {
+  await make('SHORT_LIVED', { retention: 'workqueue', allow_msg_ttl: true }, {}, 0);
+  await lab.js.publish('SHORT_LIVED.a', 'x', { ttl: '1s' });
+  await until('the job has expired', async () => (await lab.manager.streams.info('SHORT_LIVED')).state.messages === 0);
+
+  expect(warnings(await whyStream('SHORT_LIVED'))).toContain('stream.unread');
+});

@@ -131,6 +131,6 @@ test('a node: stopped by whom, paused, and a stream that lost its only replica',
   expect((await why({ kind: 'node', node: 'n3' })).text).toBe('n3 was killed by you.');
   expect(await why({ kind: 'stream', stream: 'ALONE' })).toMatchObject({
     codes: ['JETSTREAM_008'],
-    text: 'ALONE has 0 of 1 replicas that it needs.',
+    text: 'ALONE has 0 of 1 replicas that it needs for a quorum.',
   });
 });

@@ -114,3 +114,18 @@ test('the answer about a stream names the stored messages that a widened filter 
 
   expect(said(await whyStream('SKIPS'))).toContain('w is past at least 3 stored messages');
 });
+
+test('a job that comes again and again is a warning in a work queue with other jobs too', async () => {
+  const consumer = await make('SHARED_JOBS', { retention: 'workqueue' }, { filter_subject: 'SHARED_JOBS.b' }, 20);
+  await lab.manager.consumers.add('SHARED_JOBS', {
+    durable_name: 'a',
+    ack_policy: 'explicit',
+    filter_subject: 'SHARED_JOBS.a',
+  });
+  await ackAll(await lab.js.consumers.get('SHARED_JOBS', 'a'), 20);
+  for (const job of ['good', 'bad']) await lab.js.publish('SHARED_JOBS.b', job);
+  await ackAll(consumer, 1);
+  for (let tries = 0; tries < 8; tries += 1) (await consumer.next())?.nak();
+
+  expect(warnings(await whyStream('SHARED_JOBS'))).toContain('stream.repeats');
+});

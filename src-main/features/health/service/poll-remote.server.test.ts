@@ -68,7 +68,7 @@ test('a stream whose only server is down is a finding, with and without the syst
       );
     };
     const finding = await until(`the lost stream, for ${id}`, found, { withinMs: 150_000 });
-    expect(finding.cause).toBe(`${placed.name} has 0 of 1 replicas that it needs.`);
+    expect(finding.cause).toBe(`${placed.name} has 0 of 1 replicas that it needs for a quorum.`);
   }
 });
 

@@ -25,7 +25,7 @@ import {
 } from './case.ts';
 import { blocking, figures, repeatsMeanwhile } from './facts.ts';
 import { describeLastDelivered, lastDelivered, untilMaxDeliver } from './last-delivery.ts';
-import { isExtended, redeliveryWait, untilWhen } from './redelivery-time.ts';
+import { isExtended, isSoonerThanWait, redeliveryWait, untilWhen } from './redelivery-time.ts';
 import { createAgain, edit, endWithTerm, moreTime } from './remedies.ts';
 
 /**
@@ -100,6 +100,8 @@ export const poison: Rule<ConsumerCase> = {
     const acked = second.ack_floor.stream_seq - first.ack_floor.stream_seq;
     if (naks.length === 0 && (acked > failing || (standsStill(context) && isAcking(context)))) return null;
     const [nak] = naks;
+    const isSooner = nak === undefined && isSoonerThanWait(context);
+    const mayNeedTime = nak === undefined && !isSooner;
     const which =
       context.oldest && second.num_ack_pending === 1
         ? `Message ${context.oldest.seq} on ${context.oldest.subject}`
@@ -124,6 +126,9 @@ export const poison: Rule<ConsumerCase> = {
         nak === undefined
           ? redeliveryWait(context)
           : { label: 'Refused (nak)', value: `sequence ${nak.seq}, at its delivery ${nak.deliveries}` },
+        ...(isSooner
+          ? [{ label: 'Deliveries', value: 'more often than that, as after naks or under a shorter wait' }]
+          : []),
         ...blocking(context),
         repeatsMeanwhile(context),
         ...figures(context),
@@ -134,13 +139,13 @@ export const poison: Rule<ConsumerCase> = {
       ways: [
         isOver
           ? advice(AFTER_LAST_DELIVERY)
-          : nak === undefined
+          : mayNeedTime
             ? moreTime(
                 context,
                 `If the work takes longer, give it more time${hasLimit ? '. That brings back no message that has reached max_deliver' : ''}`,
               )
             : endWithTerm(context),
-        ...(failing > 1 && nak === undefined
+        ...(failing > 1 && mayNeedTime
           ? [advice('Let clients take fewer messages at a time: the wait also runs in their buffer')]
           : []),
         ...(second.ack_floor.consumer_seq === 0 ? [advice('Check that the client acks at all')] : []),

@@ -371,9 +371,10 @@ export function tally(context: ConsumerCase): Tally {
 }
 
 /** A lower bound for the redeliveries that the server has reported before the second sample. */
-function repeatsSeen({ naks, repeatsHeard = 0, watched }: ConsumerCase): number {
+function repeatsSeen({ naks, repeatsHeard = 0, watched, held }: ConsumerCase): number {
+  const recorded = (held ?? []).reduce((sum, { deliveries }) => sum + deliveries - 1, 0);
   const refusedAgain = new Set(naks.filter((nak) => nak.deliveries > 1).map((nak) => `${nak.seq} ${nak.deliveries}`));
-  return Math.max(refusedAgain.size, repeatsHeard, watched?.repeats ?? 0);
+  return Math.max(refusedAgain.size, recorded, repeatsHeard, watched?.repeats ?? 0);
 }
 
 /** Whether the counters show that messages were finished between the two samples. */

@@ -26,7 +26,9 @@ export const expiring: Rule<ConsumerCase> = {
       ways: [
         canStay
           ? edit(context, 'If it should stay without a client, remove the threshold', 'inactive_threshold=0')
-          : advice('If it should stay, keep a client running'),
+          : advice(
+              `If it should stay, keep a client running${config.durable_name ? `. Or raise inactive_threshold, first in the consumer_limits of ${stream}` : ''}`,
+            ),
       ],
     };
   },

@@ -49,7 +49,9 @@ export function severityOfUnread(
   if (changes.some((change) => change.kind === 'reset' && (change.consumer ?? consumer) === consumer)) return 'info';
   // For a work queue or an interest stream, warn only if something other than acks may have removed messages. After a
   // reset that Jetlab did not see, the messages that acks have removed count as unread.
-  const hasOtherRemover = limitsAtWork(flow, now).length > 0 || changes.some(({ kind }) => kind === 'removal');
+  const hasTtls = flow.config.allow_msg_ttl === true && flow.config.allow_msg_schedules !== true;
+  const hasOtherRemover =
+    hasTtls || limitsAtWork(flow, now).length > 0 || changes.some(({ kind }) => kind === 'removal');
   return retention === 'limits' || hasOtherRemover ? 'warning' : 'info';
 }
 
@@ -244,7 +246,11 @@ function goneUnwanted(context: ConsumerCase): Reason | null {
     evidence: [{ label: 'Filter', value: filters(context).join(', ') }],
     effect:
       'An interest stream deletes at once a message that matches no filter. The counters look the same after a limit, a purge, or the work of an earlier consumer or a copy.',
-    ways: [advice('If clients miss messages, compare the subjects of the publishers with the filter')],
+    ways: [
+      advice(
+        `If clients miss messages, compare the subjects ${flow.config.subject_transform ? 'after the subject_transform' : 'of the publishers'} with the filter`,
+      ),
+    ],
   };
 }
 

@@ -1,5 +1,6 @@
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
+import { repeatsAboveFloor } from '../balance/tally.ts';
 import { expiryBy } from '../expiry.ts';
 import { duration, moment, type Evidence } from '../format.ts';
 import { nextOf, type ConsumerCase } from './case.ts';
@@ -44,4 +45,14 @@ export function redeliveryWait({ config: { backoff: steps, ack_wait: wait } }: C
   return steps?.length
     ? { label: 'backoff', value: steps.map(duration).join(', ') }
     : { label: 'ack_wait', value: duration(wait) };
+}
+
+/** Whether the oldest unacked message came more often than the present wait allows. */
+export function isSoonerThanWait({ oldest, held, config, second, of, now }: ConsumerCase): boolean {
+  if (!oldest?.at) return false;
+  const deliveries =
+    held?.find(({ seq }) => seq === oldest.seq)?.deliveries ??
+    (second.delivered.stream_seq === second.ack_floor.stream_seq + 1 ? repeatsAboveFloor(second, of) + 1 : 1);
+  const shortestMs = Math.min(...(config.backoff?.length ? config.backoff : [config.ack_wait ?? 0])) / 1e6;
+  return (deliveries - 1) * shortestMs > now - oldest.at + ROUNDING_MS;
 }

@@ -32,7 +32,8 @@ const MIN_ACK_WAIT_NS = 30e9;
  * remedy changes the backoff, because the server then ignores ack_wait. It has no command if messages would expire
  * before their redelivery.
  */
-export function moreTime(context: ConsumerCase, text: string): Remedy {
+export function moreTime(context: ConsumerCase, lead: string): Remedy {
+  const text = `${lead}. That does not help against naks, and postpones the retries that wait now`;
   const { ack_wait: ackWait = 0, backoff } = context.config;
   const stream = context.flow?.config;
   const waits = (backoff?.length ? backoff : [ackWait]).map((wait) => Math.max(wait * 10, MIN_ACK_WAIT_NS));
@@ -91,7 +92,7 @@ const ONLY_FUTURE =
 /** Returns the advice to replace the consumer, in an order that loses no stored message. */
 export function createAgain({ of }: ConsumerCase, text: string): Remedy {
   if (of.retention === 'workqueue') return advice(text);
-  const fresh = `${text}. A new consumer does not know what this one has acked, and skips what its deliver_policy leaves out`;
+  const fresh = `${text}. A new consumer does not know what this one has acked, and starts where its deliver_policy says`;
   if (of.retention !== 'interest') return advice(fresh);
   return advice(
     `${fresh}. Create the new one first, under another name: deleting this one deletes the messages that no other consumer needs`,

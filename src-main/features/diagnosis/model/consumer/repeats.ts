@@ -50,7 +50,10 @@ const STUCK_REPEATS = 5;
 function holdsFloor({ repeats }: Tally, first: ConsumerFigures | null, second: ConsumerFigures): boolean {
   if (first?.ack_floor.stream_seq !== second.ack_floor.stream_seq || second.paused) return false;
   const isRetried = [first, second].every((sample) => redeliveredInFlight(sample) > 0);
-  return isRetried && Math.min(repeats, second.delivered.consumer_seq - second.ack_floor.consumer_seq) >= STUCK_REPEATS;
+  const deliveries = second.delivered.consumer_seq - second.ack_floor.consumer_seq;
+  // A purge can inflate this, so `repeats` often lacks it. Beside a redelivered message, it is enough for a warning.
+  const surplus = deliveries - (second.delivered.stream_seq - second.ack_floor.stream_seq);
+  return isRetried && Math.max(surplus, Math.min(repeats, deliveries)) >= STUCK_REPEATS;
 }
 
 /**

@@ -116,7 +116,7 @@ function quorum(kind: Group['kind'], about: Pick<Check, 'code' | 'title' | 'why'
       const away = members.filter(({ role }) => role === 'offline').map(({ node }) => node);
       const isOneSide = mayWorkElsewhere(group, has.online, view);
       return {
-        cause: `${nameOf(group)} has ${has.online} of ${has.needed} replicas that it needs${isOneSide ? ONE_SIDE.caveat : ''}.`,
+        cause: `${nameOf(group)} has ${has.online} of ${has.needed} replicas that it needs for a quorum${isOneSide ? ONE_SIDE.caveat : ''}.`,
         evidence: { Online: has.online, Needed: has.needed, Offline: away.join(', ') || 'unknown' },
         effect: isOneSide
           ? ONE_SIDE.effect
