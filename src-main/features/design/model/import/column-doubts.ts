@@ -1,7 +1,8 @@
 import type { PlannedSubject } from '../document.ts';
 import type { ColumnId } from '../table/columns.ts';
 import { columnTitle, saysSubjects, unitOfTitle } from './column-titles.ts';
-import { columnKey, type ChosenColumns, type ColumnUse } from './column-uses.ts';
+import { columnKey, READER, type ChosenColumns, type ColumnUse } from './column-uses.ts';
+import { fieldNamed } from './field-names.ts';
 import { assumed, type Remark } from './remark.ts';
 import { isOwnTable } from './table-cells.ts';
 import type { TextTable } from './table-text.ts';
@@ -20,6 +21,8 @@ const READINGS: Partial<Record<ColumnUse, string>> = {
   owner: 'the owner',
   order: 'the key by which messages stay in order',
 };
+/** The settings that both streams and consumers have. */
+const SHARED = new Set<string | null>(['num_replicas', 'max_bytes', 'metadata']);
 const SIDE = /^(?:publish|subscribe|produce|consume|emit|listen)|(?:subject|topic)s?$/;
 
 /**
@@ -30,8 +33,10 @@ export function doubtsOfColumns(table: TextTable, uses: readonly ColumnUse[], ch
   if (isOwnTable(table)) return [];
   return uses.flatMap((use, at) => {
     const title = table.heads[at] ?? '';
-    const reading = READINGS[use];
-    if (reading === undefined || Object.hasOwn(chosen, columnKey(title)) || isCertain(title, use)) return [];
+    const isShared = use === 'setting' && uses.includes('consumer') && SHARED.has(fieldNamed('stream', title));
+    const reading = isShared ? 'a setting of the consumer, and not of its stream or its clients' : READINGS[use];
+    if (reading === undefined || Object.hasOwn(chosen, columnKey(title)) || isCertain(title, use, table.heads))
+      return [];
     if (title === 'Bytes' && table.heads.includes('Msg/s')) return [];
     const unit = use === 'rate' || use === 'keep' ? unitOfTitle(use, title) : '';
     const units: Record<string, string> = { s: 'second', min: 'minute', month: 'month of 30 days' };
@@ -42,7 +47,12 @@ export function doubtsOfColumns(table: TextTable, uses: readonly ColumnUse[], ch
   });
 }
 
-function isCertain(title: string, use: ColumnUse): boolean {
+function isCertain(title: string, use: ColumnUse, heads: readonly string[]): boolean {
+  // Beside a stream, these can be JetStream consumers, and the subjects their filters.
+  if (use === 'subscribers' && READER.test(columnKey(title)) && heads.some((head) => /\bstream\b/i.test(head)))
+    return false;
+  // If each row is a consumer or a queue, a column can be about that, and not about its subject.
+  if (/^(?:durability|keep|rate|owner)$/.test(use) && READER.test(columnKey(heads[0] ?? ''))) return false;
   if (use === 'subject') return saysSubjects(title);
   if (use === 'publishes' || use === 'subscribes') return SIDE.test(columnKey(title));
   return columnTitle(title)?.isCertain === true;

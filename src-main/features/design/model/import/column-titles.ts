@@ -21,8 +21,8 @@ const whole = (pattern: string): RegExp => new RegExp(`^(?:${pattern})$`);
 const TITLES: readonly (readonly [ColumnId, certain: RegExp, likely?: RegExp])[] = [
   [
     'durability',
-    /^(?:declared|durability|(?:loss[- ])?critical|persist(?:ent|ed)|durable|stored|(?:may|can) be lost|delivery guarantee)$/,
-    /^(?:(?:business|mission)[- ]critical|class|delivery|jetstream)$/,
+    /^(?:declared|durability|(?:loss[- ])?critical|persist(?:ent|ed)|stored|(?:may|can) be lost|delivery guarantee)$/,
+    /^(?:(?:business|mission)[- ]critical|class|delivery|durable|jetstream)$/,
   ],
   ['kind', /^kind$/],
   ['size', whole(`(?:${USUAL} )?${SIZE}`), whole(`(?:(?:${USUAL}|${HIGHEST}) )?(?:size|${SIZE})|bytes`)],

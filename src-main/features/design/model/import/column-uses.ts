@@ -79,6 +79,8 @@ export function columnKey(title: string): string {
 
 const STREAM = /^(?:jetstream |nats )?streams?(?: name)?$/;
 const CONSUMER = /^(?:durable )?(?:consumers?|durables?)(?: name)?$/;
+/** Matches the title of a column with one consumer or queue in each row. */
+export const READER = /^(?:consumer|queue|subscription)(?: name| group)?$/;
 const SERVICE = /^(?:micro)?(?:services?|applications?|apps?|components?|systems?|modules?)(?: name)?$/;
 const PUBLISHES = /^(?:publish|produce|emit|send|write)(?:s|es)?(?: to)?(?: (?:subject|topic|event|message)s?)?$/;
 const SUBSCRIBES =
@@ -137,6 +139,8 @@ export function formOf(table: TextTable, chosen: ChosenColumns): TableForm | nul
   const others = filled((title, at) => {
     // Columns with the same title as the subject column hold subjects too, as in the output of `nats stream subjects`.
     if (title === titles[subject]) return 'subject';
+    // Beside consumers or queues, such a column is about them, and not about the messages.
+    if (/^durable/.test(title) && titles.some((other) => READER.test(other))) return 'ignore';
     const cells = rows.map((row) => plainCell(row.cells[at] ?? ''));
     const use = factIn(heads[at] ?? '', cells);
     if (use === null || (use !== 'purpose' && known.has(use)) || (use === 'size' && isOnDisk)) return 'ignore';

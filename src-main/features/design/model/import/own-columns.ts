@@ -19,8 +19,8 @@ export interface OwnColumn {
 
 /** Matches a title whose rate counts thousands or bytes: `Rate (k/s)`, `Throughput (MB/s)`. */
 const SCALED = /\b(?:k|[kmg]i?b(?:its?|ps)?|bytes?|thousands?|millions?|x? ?1,?000s?)\b/;
-const YES = /^(?:yes|y|true|x|✓|✔|✅|1)$/i;
-const NO = /^(?:no|n|false|✗|❌|0)$/i;
+export const YES = /^(?:yes|y|true|x|✓|✔|✅|1)$/i;
+export const NO = /^(?:no|n|false|✗|❌|0)$/i;
 const CRITICAL = /^(?:high|must|(?:at[- ]least|exactly)[- ]once)$/i;
 const TOLERANT = /^(?:low|at[- ]most[- ]once)$/i;
 /** Matches a title under which yes means that a message may be lost. */

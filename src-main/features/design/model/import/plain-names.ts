@@ -15,6 +15,9 @@ const FILE = /\.(?:md|go|tsx?|js|mjs|py|rs|java|cs|sh|ya?ml|toml|html|txt|com|ex
 const ANSWER =
   /^(?:yes|no|true|false|all|any|anyone|everyone|nobody|none|many|multiple|several|various|others?|etc\.?|unknown|todo|tba|tbc|null|nil|nan|n[.-]a\.?)$/i;
 
+/** Matches a kind of consumer or a number, which a column of names can have too. */
+const KIND_OR_COUNT = /^(?:ephemeral|ordered|durable|push|pull|temporary|dynamic|auto|[\d.-]+)$/i;
+
 /** Whether a name of a service, a queue, a stream or a consumer has only letters, digits, `-`, `_` and `.`. */
 export function isPlainName(name: string): boolean {
   return NAME.test(name);
@@ -31,7 +34,7 @@ export function isPlainSubject(subject: string): boolean {
  */
 export function doubtOfName(name: string, of: string, line: number): Remark[] {
   // `core` in place of a stream name means that no stream stores the subject.
-  const isWord = ANSWER.test(name) || (of === 'stream' && /^[Cc]ore$/.test(name));
+  const isWord = ANSWER.test(name) || KIND_OR_COUNT.test(name) || (of === 'stream' && /^[Cc]ore$/.test(name));
   return isPlainName(name) && !isWord ? [] : [assumed(`Jetlab takes “${name}” as the name of one ${of}.`, line)];
 }
 

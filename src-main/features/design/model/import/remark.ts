@@ -44,5 +44,5 @@ export const changed = remarkOf('changed');
 
 /** The remark for a consumer whose source names no ack policy, and implies none. */
 export function assumedAckPolicy(consumer: string, line: number | null): Remark {
-  return assumed(`${consumer} sets no ack policy. The design uses explicit.`, line);
+  return assumed(`${consumer} sets no ack policy that Jetlab can read. The design uses explicit.`, line);
 }

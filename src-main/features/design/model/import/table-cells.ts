@@ -66,6 +66,8 @@ export function doubtsOfServices(
   queues: 'never' | 'maybe' | 'always',
   line: number,
 ): Remark[] {
+  if (/^[xyn]$/i.test(cell))
+    return [assumed(`Jetlab takes “${cell}” as the name of a service, and not as a mark.`, line)];
   const [, joint] = JOINED.exec(cell.replaceAll(/\([^()]*\)/g, '')) ?? [];
   const ofNames = names.split(', ').flatMap((name) => {
     const [service = '', queue] = name.split('/');

@@ -10,11 +10,11 @@ import { assumedMeanings, assumedSizes } from './config-doubts.ts';
 import { fieldNamed } from './field-names.ts';
 import type { Found } from './found.ts';
 import type { Fields } from './imported-design.ts';
-import { hasNumbers, ownColumn, servicesIn } from './own-columns.ts';
+import { hasNumbers, NO, ownColumn, servicesIn, YES } from './own-columns.ts';
 import { doubtOfName, doubtOfSubject } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
 import type { Reference } from './reference-tables.ts';
-import { assumed, assumedAckPolicy, assumedWildcard, changed, leftOut, type Remark } from './remark.ts';
+import { assumed, assumedAckPolicy, assumedWildcard, changed, EPHEMERAL, leftOut, type Remark } from './remark.ts';
 import { assumedSize } from './size-units.ts';
 import { doubtsOfServices, isOwnTable } from './table-cells.ts';
 import { plainCell, TOTAL, type TableRow, type TextTable } from './table-text.ts';
@@ -71,7 +71,7 @@ export function readSubjects(
       const cell = plainCell(cells[i] ?? '');
       if (column?.id === 'keep' && /^none$/i.test(cell))
         wrong.push(`${heads[i] ?? ''}: left out ${cell}, which can mean no limit or no storage.`);
-      if (column !== null && /^(?:tbd|\?)$/i.test(cell))
+      if (column !== null && /^(?:tbd|\?|\*)$/i.test(cell))
         addOnce(changed(`The design has no value for “${cell}” under ${heads[i] ?? ''}.`, line));
       if (column === null || isNothing(cell)) continue;
       const isServices = column.id === 'publishers' || column.id === 'subscribers';
@@ -158,7 +158,7 @@ export function readSubjects(
     }
     if (names.length === 0) leaveOutRow(row, found);
   }
-  if (stored.size > 0 && uses.includes('keep') && !isOwnTable(table)) {
+  if (stored.size > 0 && uses.includes('keep') && found.subjects.some(({ keep }) => keep) && !isOwnTable(table)) {
     const text = `Each row is a subject, so ${heads[uses.indexOf('keep')] ?? ''} became its keep. The streams have no max_age.`;
     found.remarks.push({ ...changed(text, table.line), part: found.part });
   }
@@ -212,9 +212,9 @@ export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], fo
 /** Matches the words that set no value, and say more than an empty cell. */
 const NO_VALUE = /^(?:none|tbd|\?)$/i;
 /** Matches the words with which people say that a consumer gets all messages. */
-const NO_FILTER = /^(?:\(?(?:all|any|everything|no filter)\)?|\(none\))$/i;
+const NO_FILTER = /^(?:\(?(?:all|any|everything|no filter)\)?|\*|\(none\))$/i;
 /** The configuration fields that are filled from the dedicated columns for names and subjects. */
-const OF_OWN_COLUMN = { stream: ['name', 'subjects'], consumer: ['durable_name'] };
+const OF_OWN_COLUMN = { stream: ['name', 'subjects'], consumer: ['name', 'durable_name'] };
 
 /** Reads a table in which each row is a stream or consumer with its settings. */
 export function readAssets(table: TextTable, { is, uses }: TableForm, into: Reference, found: Found): void {
@@ -226,6 +226,7 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
     const given: Fields = {};
     const again: string[] = [];
     const noFilters: Remark[] = [];
+    let isEphemeral = false;
     for (const [i, use] of uses.entries()) {
       const value = plainCell(cells[i] ?? '');
       const title = heads[i] ?? '';
@@ -240,12 +241,14 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
           ...changed(`The design has no value for “${value}” under ${title}.`, line),
           part: found.part,
         });
-      if (use !== 'setting' || (isNothing(value) && !isNoAcks)) continue;
+      if (use !== 'setting' || (isNothing(value) && !isNoAcks && !(field === 'filter_subjects' && value === '*')))
+        continue;
       if (field === null) again.push(`“${value}” under ${title}, whose title Jetlab does not understand`);
       else if (field === 'filter_subjects' && NO_FILTER.test(value))
         noFilters.push({ ...assumed(`Jetlab takes “${value}” under ${title} as no filter.`, line), part: found.part });
+      else if (field === 'durable_name' && (YES.test(value) || NO.test(value))) isEphemeral = NO.test(value);
       else if (key in given ? given[key] !== value : OF_OWN_COLUMN[kind].includes(field) && value !== cell(kind))
-        again.push(`“${value}” under ${title}, because another column says that`);
+        again.push(`“${value}” under ${title}, because Jetlab takes ${field} from another column`);
       else given[key] = field === 'filter_subjects' ? filtersIn(cells[i] ?? '', line, found) : value;
     }
     const { config, problems } = readWritten(kind, given, isOwnTable(table) ? 'program' : 'person');
@@ -258,6 +261,7 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
     const stored = storedIn(cells[uses.indexOf('subject')] ?? '', line, found);
     const name = kind === 'stream' ? stream : consumer;
     if (isNothing(stream) || isNothing(name)) leaveOutRow(row, found);
+    else if (isEphemeral) found.leftOut(`${stream}/${name}`, line, EPHEMERAL);
     else if (kind === 'stream' && stored === null) found.leftOut(name, line, 'The table does not say what it stores.');
     else {
       if (kind === 'stream') into.streams.push({ name, ...stored, ...config });
