@@ -121,7 +121,9 @@ export function duringLines(run: ExperimentEnd, all: readonly Sent[], style: Sty
       const line = `${word} ${file}  ${formatCountOf(runs.length, 'time')}`;
       const reasons = new Set(wrong.flatMap(({ outcome }) => outcome.steps.flatMap(failures)));
       const notes = runs.flatMap(({ outcome }) => outcome.steps.flatMap(notesOf));
-      const texts = [...new Set([...reasons, ...notes])];
+      // One failure recurs with other sequences and times, so list the first of each kind before its repetitions.
+      const kinds = Map.groupBy([...reasons, ...notes], (text) => text.replaceAll(/\d+/g, ''));
+      const texts = [...new Set([...[...kinds.values()].flatMap((same) => same.slice(0, 1)), ...reasons, ...notes])];
       const more = texts.length - MAX_REASONS;
       return [
         wrong.length === 0 ? line : `${line}, ${formatCount(wrong.length)} not as expected`,
