@@ -9,7 +9,7 @@ import { deniedCheck } from './denied-request.ts';
 import { DirectMirror } from './direct-mirrors.ts';
 import type { Verdict } from './finding.ts';
 import { advice } from './format.ts';
-import { describeLoggedError, LoggedError } from './logged-error.ts';
+import { describeDrop, describeLoggedError, isDrop, LoggedError } from './logged-error.ts';
 import { republishFact, RepublishingStream } from './republished-by.ts';
 import type { Rule } from './rule.ts';
 import { Unreadable } from './unreadable.ts';
@@ -102,6 +102,8 @@ export const Background = z.object({
   hasHistoryGaps: z.literal(true).optional(),
   /** `null` if the logs were not read. */
   loggedError: LoggedError.nullable().optional(),
+  /** In the lab: the newest warnings and errors of the logs that name the stream or the consumer. */
+  logged: z.array(LoggedError).optional(),
   /** In the lab: the newest purge of the stream that can be undone. */
   undoablePurge: RecentChange.optional(),
   /** The other consumers that read the same subjects. */
@@ -172,7 +174,7 @@ const CORE_ONLY = 'a core subscription gets what is sent while it is open, and d
 
 /** The facts that a verdict shows below its findings. */
 export function backgroundFacts(
-  { changes, consumers, subscribers, newest, remarks, copying, republishing }: Background,
+  { changes, consumers, subscribers, newest, remarks, copying, republishing, logged = [], loggedError }: Background,
   now: number,
 ): Figure[] {
   const readers = (consumers ?? []).map(({ name, filters, answers, deliverSubject: to }) =>
@@ -185,6 +187,12 @@ export function backgroundFacts(
   const listeners = (subscribers ?? []).map((client) => `${nameOfClient(client)} on ${client.subject}`);
   return [
     ...remarks.map((value) => ({ label: 'The server says', value })),
+    ...logged
+      .filter((line) => !isDrop(line) && line.text !== loggedError?.text)
+      .map(({ node, at, text }) => ({
+        label: `In the log of ${node}`,
+        value: `${formatUptime(now - at)} ago: ${text}`,
+      })),
     ...(readers.length === 0 ? [] : [{ label: 'Other consumers', value: `${formatFew(readers)}${ownCopy}` }]),
     ...(copying?.length ? [{ label: 'Copied by', value: formatFew(namesOfCopying(copying)) }] : []),
     ...(republishing ?? []).map(republishFact),
@@ -302,4 +310,11 @@ export const writeFailed: Rule<StreamContext> = {
     background?.loggedError === null
       ? notChecked('Whether its server fails to write', 'Jetlab has not read its log')
       : describeLoggedError(background?.loggedError),
+};
+
+/** Finds in the log of the stream's server that it has dropped messages. */
+export const dropped: Rule<StreamContext> = {
+  code: 'stream.dropped',
+  isAside: true,
+  judge: ({ background }) => describeDrop(background?.logged),
 };

@@ -89,7 +89,7 @@ export function noLeaderFor(name: string, members: readonly Replica[]): string {
   if (away.length === 0 && members.length > 1 && current < needed)
     return `The server that answers sees no leader for ${name}. Reported as current: ${current} of ${members.length} replicas, and a quorum is ${needed}.`;
   if (away.length === 0)
-    return `No leader answers for ${name}. Its servers may be down, cut off, busy, or in an election.`;
+    return `No leader answers for ${name}. Its servers may be down, cut off, busy, or in an election.${members.length === 0 ? ' Whether it exists is not checked.' : ''}`;
   const silent = `${away.join(' and ')} ${away.length === 1 ? 'does' : 'do'} not answer`;
   const online = members.length - away.length;
   if (mayBeCutOff(members)) return `${silent}, so no leader answers for ${name}: its only replica is there.`;

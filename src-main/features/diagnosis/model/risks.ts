@@ -69,6 +69,10 @@ export function risksOfEdit(config: StreamConfig, changes: readonly string[]): s
       config.allow_msg_ttl !== true &&
       'It then also deletes stored messages whose Nats-TTL has run out, such as those that it has copied with one',
     sets('allow_msg_ttl=true') && hasHistory(config) && OLD_VALUE_RETURNS,
+    sets('max_msgs_per_subject=') &&
+      config.discard_new_per_subject === true &&
+      config.max_msgs_per_subject === 1 &&
+      'It then no longer refuses a second message on any subject',
     sets('no_ack=false') && ACK_AS_ANSWER,
     sets('subject_delete_marker_ttl=') &&
       'A reader that is further behind than that then misses a marker, and keeps the deleted value',

@@ -78,7 +78,7 @@ export const serverFull: Rule<StorageContext> = {
     if (server === null)
       return notChecked(
         'Whether its server is full (10023)',
-        'only the monitoring port or the system account shows that',
+        'Jetlab got no report from its monitoring port or the system account',
       );
     const figures = { used: formatBytes(server.used), limit: formatBytes(server.most) };
     if (server.most <= 0 || server.used < server.most * NEAR)

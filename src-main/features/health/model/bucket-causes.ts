@@ -65,13 +65,26 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
     },
   },
   {
+    code: 'bucket.extra-chunks',
+    judge({ who, stream, unusedChunks: counted }) {
+      if (!counted?.withExtraChunks) return null;
+      return {
+        severity: 'warning',
+        cause: `${who} has more chunks of an object than its metadata counts, at least for ${counted.withExtraChunks.join(', ')}.`,
+        evidence: [],
+        effect: 'A client that sends a chunk twice leaves that. A get can then fail on the digest.',
+        ways: putAgain(stream),
+      };
+    },
+  },
+  {
     code: 'bucket.unused-chunks',
     isFor: ({ bucket, stream }) => bucket === 'object' && stream.state.messages > 0,
     judge({ who, stream, unusedChunks: unused, now }) {
       if (unused === null)
-        return notChecked('Whether chunks belong to no object', 'reading the objects was refused or took too long');
+        return notChecked('Whether chunks are missing, or belong to no object', 'Jetlab could not read all objects');
       const figures = { Objects: unused.objects, 'Chunks without an object': unused.chunks };
-      if (unused.chunks === 0) return ruledOut('Each chunk belongs to an object.', figures);
+      if (unused.chunks === 0) return ruledOut('Each chunk is on the subject of an object.', figures);
       const mayBeUploading = now - Date.parse(stream.state.last_ts ?? '') < UPLOAD_MS;
       return {
         severity: isNearLimit(stream) && !mayBeUploading ? 'warning' : 'info',

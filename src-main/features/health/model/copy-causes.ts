@@ -81,7 +81,7 @@ export const COPY_RULES: readonly Rule<StreamCase>[] = [
           : `${origin.at === 'told' ? `the origin is at sequence ${origin.last_seq}, and ` : ''}Jetlab could not compare their messages`;
       return {
         severity: 'info',
-        cause: `Whether ${lower(who)} has all messages of ${formatFew(unsure.map(({ name }) => name))} is unknown.`,
+        cause: `Whether ${lower(who)} has all messages of ${formatFew(unsure.map(({ name }) => (name === config.name ? `its origin ${name}` : name)))} is unknown.`,
         evidence: unsure.map((item) => ({
           label: item.name,
           value: `lag ${item.lag}${item.activeMs === null ? '' : `, last contact ${formatUptime(item.activeMs)} ago`}; ${because(item)}`,

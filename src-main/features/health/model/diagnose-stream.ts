@@ -1,7 +1,7 @@
 import { notChecked, type Figure } from '#domain/check-result.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatFew } from '#domain/text/count.ts';
-import { backgroundFacts, backgroundGaps, rolledUp } from '#features/diagnosis/model/background.ts';
+import { backgroundFacts, backgroundGaps, dropped, rolledUp } from '#features/diagnosis/model/background.ts';
 import { hasChanged, streamBalance } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { damaged, isDamaged, unreadable } from '#features/diagnosis/model/damaged.ts';
 import { deletedBeforeAck } from '#features/diagnosis/model/deleted-unacked.ts';
@@ -70,7 +70,7 @@ const serverError: Rule<StreamCase> = {
 const refusedPublishes: Rule<StreamCase> = {
   code: 'stream.refused-publishes',
   isFor: ({ flow }) => Boolean(flow.config.subjects?.length),
-  judge: () => notChecked('Publishes that it refused or dropped', 'no counter of the stream has them'),
+  judge: () => notChecked('How many publishes it refused or dropped', 'no counter of the stream has them'),
 };
 
 const RULES = [
@@ -96,6 +96,7 @@ const RULES = [
   storedTwice,
   equalMessages,
   rolledUp,
+  dropped,
   deletedBeforeAck,
   ...SCHEDULE_RULES,
   refusedPublishes,
@@ -115,7 +116,10 @@ export function diagnoseStream(context: StreamCase): Judged & Pick<Verdict, 'bal
     objects &&
     `${formatCount(objects.objects)} with ${formatBytes(objects.objectBytes)}, ${formatCount(objects.markers ?? 0)} marked as deleted`;
   const later = hasChanged(flow) ? '; counted a moment later' : '';
-  const uncounted = notChecked('How many keys have a value', 'reading them was refused or took too long');
+  const uncounted = notChecked(
+    'How many keys have a value',
+    'Jetlab could not read them all through a consumer within 2 s',
+  );
   const isReported = findings.some(({ code }) => code === serverError.code);
   return {
     balance: [

@@ -41,7 +41,7 @@ import { lower, type StreamCase } from './stream-case.ts';
 export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.sealed',
-    judge({ who, stream: { config } }) {
+    judge({ who, bucket, stream: { config } }) {
       if (config.sealed !== true) return ruledOut('It is not sealed.', { sealed: false });
       return {
         // Only `info`, because a seal is set on purpose. The diagnosis of a publish reports the refusal.
@@ -53,7 +53,9 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         evidence: toFigures({ sealed: 'true' }),
         effect: config.subjects?.length ? 'Each publish is refused (10109).' : 'It stores no new message.',
         ways: [
-          advice('A seal cannot be undone. To go on writing, copy the messages into a new stream with other subjects'),
+          advice(
+            `A seal cannot be undone. To go on writing, copy ${bucket === null ? 'the messages into a new stream with other subjects' : 'its content into a new bucket'}`,
+          ),
         ],
       };
     },

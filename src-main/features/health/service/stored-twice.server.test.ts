@@ -1,3 +1,4 @@
+import { Objm } from '@nats-io/obj';
 import { expect, test } from 'vitest';
 import { said, troubleLab } from './testing/trouble-lab.ts';
 
@@ -23,4 +24,15 @@ test.each([
   for (const payload of payloads) await lab.js.publish(`${stream}.a`, payload);
 
   expect(said(await whyStream(stream))).not.toContain(EQUAL);
+});
+
+test('an object with a chunk that was stored twice is named, also without direct gets', async () => {
+  const store = await new Objm(lab.connection).create('files');
+  await store.putBlob({ name: 'whole' }, new Uint8Array(10));
+  const { nuid } = await store.putBlob({ name: 'retried' }, new Uint8Array(10));
+  await lab.js.publish(`$O.files.C.${nuid}`, new Uint8Array(10));
+
+  expect(said(await whyStream('OBJ_files'))).toContain('than its metadata counts, at least for retried.');
+  await lab.manager.streams.update('OBJ_files', { allow_direct: false });
+  expect(said(await whyStream('OBJ_files'))).toContain('at least for retried.');
 });

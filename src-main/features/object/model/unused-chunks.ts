@@ -18,6 +18,8 @@ export const UnusedChunks = z.object({
   incomplete: z.object({ count: z.number(), names: z.array(z.string()) }).optional(),
   /** The names of the first few links to an object that this bucket no longer has. */
   brokenLinks: z.array(z.string()).optional(),
+  /** The names of the first few objects with more stored chunks than their metadata counts. */
+  withExtraChunks: z.array(z.string()).optional(),
 });
 export type UnusedChunks = z.infer<typeof UnusedChunks>;
 

@@ -1,5 +1,8 @@
+import { isJetlabError } from '#domain/errors.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { readBatch } from '#features/message/service/direct-get.ts';
+import { readFromLeader } from '#features/message/service/leader-get.ts';
+import type { DirectQuery, StoredMessage } from '#features/message/service/stored-message.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { UnusedChunks } from '../model/unused-chunks.ts';
 import { readMeta } from './meta.ts';
@@ -53,6 +56,9 @@ export async function countUnusedChunks(account: AccountSession, bucket: string)
   const objects = all.filter(({ deleted }) => !deleted);
   const incomplete = await confirmIncomplete(account, bucket, objects.filter(lacksChunks(counts)));
   const brokenLinks = brokenLinksIn(bucket, objects).slice(0, MAX_NAMED);
+  const withExtraChunks = objects
+    .flatMap(({ entry }) => ((counts.get(entry.nuid) ?? 0) > entry.chunks ? entry.name : []))
+    .slice(0, MAX_NAMED);
   for (const { entry } of objects) counts.delete(entry.nuid);
   return {
     chunks: [...counts.values()].reduce((sum, count) => sum + count, 0),
@@ -62,6 +68,7 @@ export async function countUnusedChunks(account: AccountSession, bucket: string)
     objectBytes: objects.reduce((sum, { entry }) => sum + entry.size, 0),
     incomplete: { count: incomplete.length, names: incomplete.slice(0, MAX_NAMED).map(({ entry }) => entry.name) },
     ...(brokenLinks.length > 0 && { brokenLinks }),
+    ...(withExtraChunks.length > 0 && { withExtraChunks }),
   };
 }
 
@@ -106,10 +113,12 @@ type Entry = NonNullable<ReturnType<typeof readMeta>>;
 async function listEntries(account: AccountSession, bucket: string, from: 'leader' | 'any'): Promise<Entry[]> {
   const stream = streamOf(bucket);
   const found = new Map<string, Entry>();
+  let isDirect = true;
   for (let seq = 1; ;) {
     const query = { seq, next_by_subj: metaFilter(bucket) };
-    const { messages, isSure } = await readBatch(account, stream, query, { count: PAGE_OF_NAMES, silenceMs: INFO_MS });
-    if (!isSure && from === 'leader') throw natsError('no-leader', { asset: stream });
+    const page: StoredMessage[] | null = isDirect ? await directPage(account, stream, query, from) : null;
+    isDirect = page !== null;
+    const messages = page ?? [(await readFromLeader(account, stream, query)) ?? []].flat();
     for (const message of messages) {
       const meta = readMeta(bucket, { ...message, time: Date.parse(message.time) });
       if (meta) found.set(message.subject, meta);
@@ -117,4 +126,17 @@ async function listEntries(account: AccountSession, bucket: string, from: 'leade
     }
     if (messages.length === 0) return [...found.values()];
   }
+}
+
+/** Reads a page with a direct get. Returns `null` if only the leader can answer, as without `allow_direct`. */
+async function directPage(account: AccountSession, stream: string, query: DirectQuery, from: 'leader' | 'any') {
+  const batch = await readBatch(account, stream, query, { count: PAGE_OF_NAMES, silenceMs: INFO_MS }).catch(
+    (error: unknown) => {
+      if (from === 'leader' && (isJetlabError(error, 'no-leader') || isJetlabError(error, 'not-permitted')))
+        return null;
+      throw error;
+    },
+  );
+  if (batch?.isSure === false && from === 'leader') throw natsError('no-leader', { asset: stream });
+  return batch?.messages ?? null;
 }

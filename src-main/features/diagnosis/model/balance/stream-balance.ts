@@ -172,7 +172,7 @@ export function streamBalance(flow: StreamFlow, now: number, isDamaged = false):
     lastAt === null
       ? ''
       : `, ${config.mirror == null ? 'the last' : 'which the origin stored'} ${formatUptime(now - lastAt)} ago`;
-  const removers = removersOf(flow, now);
+  const removers = [...(isDamaged ? ['damaged files'] : []), ...removersOf(flow, now)];
   const by = `possibly ${removers.length === 0 ? 'purged, deleted, or by an earlier limit' : `by ${removers.join(', ')}, a purge or a deletion`}`;
   const where = between === 0 || between === gone ? '' : ` (${formatCount(between)} after the first stored one)`;
   const lately = (count: number): string =>

@@ -3,7 +3,7 @@ import { compareVersions } from '#domain/config/config-field.ts';
 import { formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { NextDelivery } from '#features/consumer/model/next-delivery.ts';
-import { backgroundFacts, backgroundGaps, hasWholeHistory, writeFailed } from '../background.ts';
+import { backgroundFacts, backgroundGaps, dropped, hasWholeHistory, writeFailed } from '../background.ts';
 import { consumerBalance } from '../balance/consumer-balance.ts';
 import { isApplication, nameOfClient } from '../clients.ts';
 import { damaged, unreadable } from '../damaged.ts';
@@ -101,6 +101,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   purged,
   unreadable,
   writeFailed,
+  dropped,
   damaged,
   streamFull,
   subjectsFull,
@@ -156,6 +157,7 @@ const MINOR = new Set(
     purged,
     unreadable,
     writeFailed,
+    dropped,
     damaged,
     streamFull,
     subjectsFull,

@@ -91,6 +91,7 @@ export const tooLarge: Rule<TakenCase> = {
       if (size === null) return notChecked(`Whether it is over max_msg_size (${writeBytes(max_msg_size)})`, NO_SIZE);
       return outcome.at === 'stored' ? ruledOut('The stream accepts its size.', { bytes: all, max_msg_size }) : null;
     }
+    const room = roomFor(takenCase);
     const limit = writeBytes(stream.config.max_msg_size ?? 0);
     return {
       severity: 'critical',
@@ -99,7 +100,12 @@ export const tooLarge: Rule<TakenCase> = {
       evidence: [{ label: 'max_msg_size', value: limit }],
       effect: 'The publish is refused (10054).',
       ways: [
-        editStream(stream, 'Allow larger messages', `max_msg_size=${all + HEADER_ROOM_BYTES}`, ...roomFor(takenCase)),
+        editStream(
+          stream,
+          `Allow larger messages${room.length === 0 ? '' : ', and raise the other limits that this one would exceed'}`,
+          `max_msg_size=${all + HEADER_ROOM_BYTES}`,
+          ...room,
+        ),
         advice('Put large payloads into an object store'),
       ],
     };
