@@ -13,7 +13,7 @@ const FILE = /\.(?:md|go|tsx?|js|mjs|py|rs|java|cs|sh|ya?ml|toml|html|txt|com|ex
 
 /** Matches the words that people write in place of a name. */
 const ANSWER =
-  /^(?:yes|no|true|false|all|any|anyone|everyone|nobody|none|many|multiple|several|various|others?|etc\.?|unknown|todo|tba|tbc|null|nil|nan|n[.-]a\.?)$/i;
+  /^(?:yes|no|true|false|all|any|anyone|everyone|nobody|none|many|multiple|several|various|others?|internal|external|self|etc\.?|unknown|todo|tba|tbc|null|nil|nan|n[.-]a\.?)$/i;
 
 /** Matches a kind of consumer or a number, which a column of names can have too. */
 const KIND_OR_COUNT = /^(?:ephemeral|ordered|durable|push|pull|temporary|dynamic|auto|[\d.-]+)$/i;
@@ -33,8 +33,11 @@ export function isPlainSubject(subject: string): boolean {
  * word such as "unknown" that is not a name.
  */
 export function doubtOfName(name: string, of: string, line: number): Remark[] {
-  // `core` in place of a stream name means that no stream stores the subject.
-  const isWord = ANSWER.test(name) || KIND_OR_COUNT.test(name) || (of === 'stream' && /^[Cc]ore$/.test(name));
+  // A word such as `core` in place of a stream name says how the subject is sent.
+  const isWord =
+    ANSWER.test(name) ||
+    KIND_OR_COUNT.test(name) ||
+    (of === 'stream' && /^(?:[Cc]ore|[Jj]et[Ss]tream|NATS|KV)$/.test(name));
   return isPlainName(name) && !isWord ? [] : [assumed(`Jetlab takes “${name}” as the name of one ${of}.`, line)];
 }
 

@@ -188,6 +188,7 @@ const EXPECT = {
     'verification',
     'validation',
   ],
+  otherWords: { timeout: ['wait'] },
 };
 
 function wrongFields(unknown: readonly UnknownField[]): Wrong[] {
