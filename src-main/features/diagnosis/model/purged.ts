@@ -1,4 +1,4 @@
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import type { StreamContext } from './background.ts';
 import { advice, command } from './format.ts';
 import type { Rule } from './rule.ts';
@@ -28,7 +28,7 @@ export const purged: Rule<StreamContext> = {
       evidence: [],
       effect: 'What was purged counts as gone.',
       ways: [
-        isBucketStream(name)
+        backsBucket(flow.config)
           ? advice(FOR_BUCKET)
           : command(text, 'undo', purge.snapshot, '--replace', '--confirm', name),
       ],

@@ -1,5 +1,5 @@
 import type { ConfigField } from '#domain/config/config-field.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { writeBytes } from '#domain/text/bytes.ts';
 import { shownValue } from '#features/config/model/shown-value.ts';
@@ -18,14 +18,13 @@ type Notes = Readonly<Record<string, string | false>>;
  * what its name suggests.
  */
 export function streamSettings(config: StreamConfig): string {
-  const replacesOldest =
-    config.discard === 'new' && config.discard_new_per_subject !== true && !isBucketStream(config.name);
+  const replacesOldest = config.discard === 'new' && config.discard_new_per_subject !== true && !backsBucket(config);
   const limits = [config.max_msgs, config.max_bytes, config.max_age, config.max_msgs_per_subject];
   const isUnlimited = limits.every((limit) => (limit ?? 0) <= 0);
   // Show `duplicate_window` only if there is one. Newer servers give a stream with sources no default window, so such a
   // stream does not deduplicate.
   const hasWindow = !config.mirror && (config.duplicate_window ?? 0) > 0;
-  const always = isBucketStream(config.name) ? [] : ['retention', ...(hasWindow ? ['duplicate_window'] : [])];
+  const always = backsBucket(config) ? [] : ['retention', ...(hasWindow ? ['duplicate_window'] : [])];
   const settings = formatSettings(streamFields, config, always, {
     retention:
       (config.retention ?? 'limits') === 'limits' &&
@@ -38,7 +37,7 @@ export function streamSettings(config: StreamConfig): string {
     allow_direct: `${(config.num_replicas ?? 1) > 1 ? 'any replica answers a get, also one that is behind; ' : ''}if it has a mirror, that can answer a get too`,
     subject_delete_marker_ttl: config.max_msgs_per_subject !== 1 && 'also the shortest TTL of a message',
     duplicate_window:
-      !isBucketStream(config.name) &&
+      !backsBucket(config) &&
       !config.mirror &&
       'a Nats-Msg-Id reused within it is acked, but neither stored nor counted',
     max_msg_size: 'the max_payload of the servers applies too',
@@ -48,7 +47,7 @@ export function streamSettings(config: StreamConfig): string {
       (config.consumer_limits?.inactive_threshold ?? 0) > 0 &&
       'new consumers inherit this, so the server deletes even a durable that no client uses that long',
   });
-  if (isBucketStream(config.name)) return isUnlimited ? `${settings}; no max_age and no max_bytes` : settings;
+  if (backsBucket(config)) return isUnlimited ? `${settings}; no max_age and no max_bytes` : settings;
   return hasWindow || config.mirror
     ? settings
     : `${settings}; no duplicate_window (a reused Nats-Msg-Id is stored again)`;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { notChecked, ruledOut, toFigures } from '#domain/check-result.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import type { StreamFlow } from './balance/stream-balance.ts';
 import { advice } from './format.ts';
@@ -47,7 +47,7 @@ export const accountFull: Rule<StorageContext> = {
     const { config, second: state } = flow;
     const replicas = config.num_replicas ?? 1;
     const mayRoll =
-      !isBucketStream(config.name) && config.discard !== 'new' && (config.max_bytes ?? -1) > 0 && state.messages > 0;
+      !backsBucket(config) && config.discard !== 'new' && (config.max_bytes ?? -1) > 0 && state.messages > 0;
     const own = `${formatBytes(state.bytes)}${replicas > 1 ? `, which counts ${replicas} times, once for each replica` : ''}`;
     const others = (storage.largest ?? []).map(
       (one) => `${one.name} ${one.replicas > 1 ? `${one.replicas} × ` : ''}${formatBytes(one.bytes)}`,

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { isJetlabError } from '#domain/errors.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import type { StoredMessage } from '#features/message/service/stored-message.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
@@ -39,7 +39,7 @@ export async function inspectMessages(
   const { config, state } = stream;
   if (state.messages === 0) return { newest: null };
   try {
-    if (!isBucketStream(config.name)) return { newest: await inspectNewest(account, stream, filters) };
+    if (!backsBucket(config)) return { newest: await inspectNewest(account, stream, filters) };
     // For a bucket, only check the read permission, by asking for a message that does not exist.
     await readStored(account, config.name, { seq: Number.MAX_SAFE_INTEGER });
     return { newest: null };

@@ -65,6 +65,25 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
     },
   },
   {
+    code: 'bucket.foreign-subjects',
+    judge({
+      who,
+      stream: {
+        config: { mirror, name },
+      },
+      unusedChunks: counted,
+    }) {
+      if (!mirror || mirror.name === name || mirror.subject_transforms?.length || counted?.objects !== 0) return null;
+      return {
+        severity: 'info',
+        cause: `${who} mirrors ${mirror.name} without a subject transform, so its messages keep the subjects of that stream.`,
+        evidence: [],
+        effect: 'A client that opens this bucket looks under its own name, and finds no object.',
+        ways: [],
+      };
+    },
+  },
+  {
     code: 'bucket.extra-chunks',
     judge({ who, stream, unusedChunks: counted }) {
       if (!counted?.withExtraChunks) return null;

@@ -236,8 +236,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
         severity: 'info',
         cause: `At least ${formatCountOf(gone - deliveries, 'message')} of ${lower(who)} went without a delivery, unless a consumer was reset or deleted.`,
         evidence: limits.map((value) => ({ label: 'Limit', value })),
-        effect:
-          'The stream does not have them now. A purge or a widened filter can remove jobs too, and a purge can skip sequences.',
+        effect: `The stream does not have them now. A ${config.allow_msg_ttl === true ? 'TTL, a ' : ''}purge or a widened filter can remove jobs too, and a purge can skip sequences.`,
         ways: limits.length === 0 ? [] : [advice('If a limit has removed them, raise it, or read sooner')],
       };
     },

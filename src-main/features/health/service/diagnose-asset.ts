@@ -3,6 +3,7 @@ import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { LogLine, NodeName } from '#domain/lab/node.ts';
 import { META_GROUP } from '#domain/lab/raft-view.ts';
+import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
 import { cuttingOff, withClearing, withFaults } from '#features/diagnosis/model/active-faults.ts';
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
 import { countersOf, streamUnchecked, streamUnread } from '#features/diagnosis/model/consumer/counters-only.ts';
@@ -209,11 +210,10 @@ async function onStream(examiner: Examiner, asked: string): Promise<Verdict> {
   requirePossibleStream(asked);
   const name = await streamOf(target, asked);
   const asset = { kind: 'stream', stream: name } as const;
-  const bucket = name.startsWith('KV_') ? 'kv' : name.startsWith('OBJ_') ? 'object' : null;
-  const short = name.replace(BUCKET, '');
-  const who = bucket === null ? name : `The bucket ${short}`;
   const watch = readStreamCase(examiner, name, watchMs).catch((error: unknown) => ({ error }));
   const [looked, checked] = await withChecks(examiner, asset, watch);
+  const bucket = bucketKindOf('error' in looked ? { name } : looked.stream.config);
+  const who = bucket === null ? name : `The bucket ${name.replace(BUCKET, '')}`;
   // The health checks' texts use the stream's name. Replace it with the name that the user knows, such as the
   // bucket's name.
   const found = checked.map((item) => ({ ...item, cause: item.cause.replace(name, () => who) }));

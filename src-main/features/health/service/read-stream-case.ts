@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isJetlabError } from '#domain/errors.ts';
 import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
+import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
 import { storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
@@ -186,9 +187,10 @@ async function countEntries(
   account: AccountSession,
   { config, state }: StreamDetail,
 ): Promise<Pick<StreamCase, 'keyCounts' | 'unusedChunks'>> {
-  const hasChunks = config.name.startsWith('OBJ_') && state.subjects <= MAX_SUBJECTS;
+  const bucket = bucketKindOf(config);
+  const hasChunks = bucket === 'object' && state.subjects <= MAX_SUBJECTS;
   return {
-    keyCounts: await countKeysOfStream(account, config),
+    keyCounts: bucket === 'kv' ? await countKeysOfStream(account, config) : null,
     unusedChunks: hasChunks ? await optional(countUnusedChunks(account, config.name.slice('OBJ_'.length)), null) : null,
   };
 }

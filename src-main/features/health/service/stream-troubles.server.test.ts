@@ -357,3 +357,12 @@ test('a rollup that no consumer wants is said to delete the other messages, and 
   expect(said(verdict)).toContain('deletes the 3 messages');
   await until('they are gone', async () => (await lab.manager.streams.info('UNWANTED')).state.messages === 0);
 });
+
+test.each(['KV_EVENTS', 'OBJ_EVENTS'])('the stream %s is not taken for a bucket by its name', async (stream) => {
+  await make(stream, { max_msgs: 2 }, {}, 5);
+
+  const verdict = await whyStream(stream);
+
+  expect(JSON.stringify(verdict)).not.toMatch(/The bucket|marked as deleted/);
+  expect(warnings(verdict)).toContain('stream.unread');
+});

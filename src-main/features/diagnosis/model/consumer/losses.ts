@@ -1,5 +1,5 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { changesSince, hasWholeHistory, rolledUp, type Background } from '../background.ts';
@@ -57,8 +57,8 @@ export function severityOfUnread(
 
 /** Whether a stream is meant to replace old values: a bucket, or one that keeps one message for each subject. */
 export function replacesValues({ config }: StreamFlow): boolean {
-  const { name, max_msgs_per_subject: each, discard, retention } = config;
-  return isBucketStream(name) || (each === 1 && discard !== 'new' && retention !== 'workqueue');
+  const { max_msgs_per_subject: each, discard, retention } = config;
+  return backsBucket(config) || (each === 1 && discard !== 'new' && retention !== 'workqueue');
 }
 
 interface UnreadContext {
@@ -225,7 +225,7 @@ type Reason = Pick<Finding, 'evidence' | 'effect' | 'ways'>;
 /** Applies if a limit is at work, and the filter matches all that is stored. */
 function goneByLimit(context: ConsumerCase): Reason | null {
   const { stream, flow, of, second, filteredOut, now } = context;
-  if (!flow || of.retention !== 'limits' || isBucketStream(stream) || skipsSequences(flow.config)) return null;
+  if (!flow || of.retention !== 'limits' || backsBucket(flow.config) || skipsSequences(flow.config)) return null;
   const matchesStored = of.messages === second.num_pending || filteredOut?.messages === 0;
   const limits = limitsAtWork(flow, now);
   if (!deliversAll(context) || !matchesStored || limits.length === 0) return null;

@@ -253,14 +253,15 @@ export const busy: Rule<ConsumerCase> = {
         isPush(context) && !context.config.deliver_group
           ? 'Each subscriber of its deliver subject gets each message.'
           : `Each message goes to one of the clients of ${isPush(context) ? 'its queue group, and to each other subscriber of its deliver subject' : 'this consumer'}.`,
-      ways: pending === 0 || isRepeating ? [] : [advice(howToBeFaster(context))],
+      ways: pending === 0 || isRepeating ? [] : [advice(howToBeFaster(context, hasStopped))],
     };
   },
 };
 
-function howToBeFaster(context: ConsumerCase): string {
+function howToBeFaster(context: ConsumerCase, hasStopped: boolean): string {
   const { config } = context;
   if (isFull(context)) return inParallel('To be faster, let clients ack sooner. Or raise max_ack_pending', config);
+  if (hasStopped && !isPush(context)) return 'Look whether its clients still ask, and at their errors';
   if (isPush(context) && !config.deliver_group)
     return inParallel('To share the work among clients, use a pull consumer or a deliver_group', config);
   if (config.priority_policy === 'pinned_client') return 'To be faster, speed up the pinned client';

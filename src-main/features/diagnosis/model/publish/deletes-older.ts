@@ -1,5 +1,5 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { advice, messages } from '../format.ts';
 import type { Cause, Rule } from '../rule.ts';
@@ -66,7 +66,7 @@ function causeOf(taken: TakenCase, { deletes, subject }: Stored): Pick<Cause, 'c
       ways: [advice('To keep them, give the schedule a subject of its own')],
     };
   if (deletes === 'max_msgs_per_subject') {
-    const isBucket = isBucketStream(name);
+    const isBucket = backsBucket(config);
     const isSurprise = config.discard === 'new' && !isBucket;
     return {
       cause: `${name} keeps ${messages(each)} for each subject, so this one deletes the oldest on ${subject}.${isSurprise ? ' discard new does not prevent that without discard_new_per_subject.' : ''}`,

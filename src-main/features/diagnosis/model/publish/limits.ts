@@ -1,5 +1,5 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { describeTooLarge } from '#features/message/model/publish-draft.ts';
@@ -175,7 +175,7 @@ export const full: Rule<TakenCase> = {
         ...(isSubject && others.length === 0 ? replaceValueRemedies(stream) : []),
         // Suggest no deletion in two cases. In a bucket, the oldest messages are keys and chunks that are still in use.
         // And if the message is larger than the stream's `max_bytes`, no deletion can make room for it.
-        ...(isBucketStream(name) || (bytes > 0 && neededFor(takenCase) > bytes)
+        ...(backsBucket(stream.config) || (bytes > 0 && neededFor(takenCase) > bytes)
           ? []
           : isSubject && others.length === 0
             ? subjectRemedies(takenCase, subject)
@@ -328,5 +328,5 @@ function keyEvidence({ keyCounts }: Taken): Evidence {
  * the bucket's own messages are keys or chunks in use.
  */
 function deletable({ config }: Taken): string {
-  return isBucketStream(config.name) ? 'other streams that nobody needs' : 'messages or streams';
+  return backsBucket(config) ? 'other streams that nobody needs' : 'messages or streams';
 }

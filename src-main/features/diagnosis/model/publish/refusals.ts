@@ -1,6 +1,6 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { SERVER_ADVICE } from '#domain/server-codes.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import type { StreamFieldName } from '#domain/stream/config/schema.ts';
 import type { Remedy } from '../finding.ts';
 import { advice, ago, command, duration } from '../format.ts';
@@ -56,7 +56,7 @@ export const headerRefused: Rule<TakenCase> = {
 function allow(stream: TakenCase['stream'], field: StreamFieldName): Remedy {
   const obstacle = obstacleTo(field, stream.config);
   if (obstacle !== null) return advice(`Leave out the header, or use another stream: ${obstacle}`);
-  if (isBucketStream(stream.config.name) && (field === 'allow_rollup_hdrs' || field === 'allow_msg_schedules'))
+  if (backsBucket(stream.config) && (field === 'allow_rollup_hdrs' || field === 'allow_msg_schedules'))
     return advice('Leave out the header, or use another stream: a rollup deletes data of the bucket');
   const needs = field === 'allow_msg_schedules' && !stream.config.allow_rollup_hdrs ? ['allow_rollup_hdrs=true'] : [];
   const loss =
