@@ -32,7 +32,7 @@ test.each([
     'c sets no ack_policy. The server then uses none',
   ],
   ['app:\n  streams: [{ name: A, subjects: [a], consumers: [{ name: c, filter: a }] }]', 'c sets no ack policy'],
-  ['nats stream add A --subjects a \\\n  # --replicas 3 \\\n  --max-age 1h', 'line 3: These options belong to no'],
+  ['nats stream add A --subjects a \\\n  # --replicas 3 \\\n  --max-age 1h', 'line 3: Jetlab finds no command'],
   ['nats stream add A --subjects a\nmore() {\n  nats stream add B\n}', 'line 2: The script never calls more.'],
   [
     'resource "jetstream_stream" "A" {\n  provider = jetstream.edge\n  name = "A"\n}',

@@ -140,7 +140,7 @@ export function formOf(table: TextTable, chosen: ChosenColumns): TableForm | nul
     // Columns with the same title as the subject column hold subjects too, as in the output of `nats stream subjects`.
     if (title === titles[subject]) return 'subject';
     // Beside consumers or queues, such a column is about them, and not about the messages.
-    if (/^durable/.test(title) && titles.some((other) => READER.test(other))) return 'ignore';
+    if (title.startsWith('durable') && titles.some((other) => READER.test(other))) return 'ignore';
     const cells = rows.map((row) => plainCell(row.cells[at] ?? ''));
     const use = factIn(heads[at] ?? '', cells);
     if (use === null || (use !== 'purpose' && known.has(use)) || (use === 'size' && isOnDisk)) return 'ignore';

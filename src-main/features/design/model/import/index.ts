@@ -181,7 +181,7 @@ function namesAsSubjects({ streams }: Design, source: ImportSource, lines: reado
   // The subjects of a stream can be in the part that the import could not read.
   const partlyRead = new Set(
     lines
-      .filter(({ is, why }) => is === 'stream' && /subject|mirror|source|its file|argument/.test(why))
+      .filter(({ is, why }) => is === 'stream' && /subject|mirror|source|its file|argument|line \d/i.test(why))
       .map(({ became }) => became),
   );
   const hasPrompts = /^\s*\? Subjects/m.test(source.text);
@@ -193,7 +193,7 @@ function namesAsSubjects({ streams }: Design, source: ImportSource, lines: reado
       partlyRead.has(name) || hasPrompts
         ? assumed(`Jetlab found no subjects of ${name}, so the design has its name as its subject.`, lineOf(name))
         : changed(
-            `${name} has no subjects, so the design has its name as its subject, as the server would.`,
+            `In the design, ${name} has no subjects, mirror or sources. So it has its name as its subject, as on a server.`,
             lineOf(name),
           ),
     );

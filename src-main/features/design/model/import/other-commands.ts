@@ -5,7 +5,7 @@ import { leftOut, type Remark } from './remark.ts';
 import type { Command } from './script-command.ts';
 
 const MAX_NAMED = 20;
-const STRAY_OPTIONS = 'These options belong to no command. The line before them may lack a backslash.';
+const STRAY_OPTIONS = 'Jetlab finds no command for these options. The line before them may lack a backslash.';
 /**
  * Matches the first word of a command whose name is known only at run time: `eval`, an unresolved `$variable`, or a
  * variable that expanded to a whole `nats …` command.

@@ -5,6 +5,7 @@ import { importCommands } from './commands.ts';
 import { importConfigs } from './configs.ts';
 import { withMovedLines } from './format-lines.ts';
 import { lostAccountName, type ImportFormat, type PartialImport, type ReadLine } from './imported-design.ts';
+import { importKafka } from './kafka.ts';
 import { mergeRemarks } from './merge-remarks.ts';
 import { importMosquitto } from './mosquitto.ts';
 import { importNack } from './nack.ts';
@@ -26,6 +27,7 @@ import { unnamedLines } from './unnamed-lines.ts';
  */
 const IN_BLOCKS: readonly ImportFormat[] = [
   importNack,
+  importKafka,
   importConfigs,
   importProjectStreams,
   importTerraform,
@@ -63,7 +65,8 @@ export const importPage: ImportFormat = (source) => {
     for (const format of IN_BLOCKS) {
       const read = format(ofBlock);
       if (read === null) continue;
-      if ('design' in read && hasItems(read.design)) {
+      // Keep the reasons for which a resource was left out.
+      if ('design' in read && (hasItems(read.design) || format === importNack)) {
         const onPage = <T extends { line: number | null }>(entry: T): T => ({
           ...entry,
           line: entry.line === null ? null : entry.line + from + 1,

@@ -114,3 +114,12 @@ test.each([
   expect(gapsOf(page(1, 2))).toMatch(/A more than once|stream A too/);
   expect(gapsOf(page(1, 1))).not.toMatch(/more than once|stream A too/);
 });
+
+test('a page gives its Kafka topics, and the reason for which a NACK resource is left out', () => {
+  const block = (group: string, kind: string, spec: string) =>
+    `\`\`\`yaml\napiVersion: ${group}/v1beta2\nkind: ${kind}\nmetadata: { name: a.b }\nspec: { ${spec} }\n\`\`\`\n`;
+  const page = `# Setup\n\n${block('kafka.strimzi.io', 'KafkaTopic', '')}\n${block('jetstream.nats.io', 'Stream', 'name: A, duplicates: 1m')}`;
+
+  expect(read(page).design.subjects).toMatchObject([{ subject: 'a.b' }]);
+  expect(gapsOf(page)).toContain('duplicates: Jetlab does not know');
+});

@@ -15,3 +15,16 @@ test('a consumer is certainly durable only with a durable name', () => {
   expect(gapsOf(text('Name'))).toContain('takes c as durable');
   expect(gapsOf(text('Durable Name'))).not.toContain('as durable');
 });
+
+test.each([
+  ['Mirror', 'Mirror'],
+  ['Sources', 'Source'],
+])('the settings under %s are named, and no subject is taken as certain', (label, section) => {
+  const gaps = gapsOf(
+    `Information for Stream X\n\n  ${label}: A\n\n${section} Information:\n\n  Subject Filter: a.x\n  Lag: 0`,
+  );
+
+  expect(gaps).toContain('Jetlab found no subjects of X');
+  expect(gaps).toContain('Subject Filter a.x');
+  expect(gaps).not.toContain('Lag');
+});

@@ -12,6 +12,9 @@ const OTHER_HEAD = /^\s*(?:Information for |Account Information|(?:\S*[$>%#] )?n
 const SECTION = /^\s*([A-Z][\w ]+):\s*$/;
 /** Sections that describe the state of the asset, not its configuration. */
 const PRESENT = /^(?:State|Cluster Information|Mirror Information|Source Information)$/;
+/** These sections also have the settings of a mirror or a source, beside its `PROGRESS`. */
+const OF_COPY = /^(?:Mirror|Source) Information$/;
+const PROGRESS = /^(?:Lag|Last Seen|Error)$/;
 const ROW = /^\s*([A-Z][\w /-]*?):\s+(\S.*?)\s*$/;
 /** Labels whose values the output usually has elsewhere too. */
 const REDUNDANT = /^(?:Pull Mode|Name|Durable Name)$/;
@@ -50,7 +53,11 @@ export const importPrintedInfo: ImportFormat = (source) => {
         continue;
       }
       const [, label = '', value = ''] = ROW.exec(text) ?? [];
-      if (PRESENT.test(section)) continue;
+      if (PRESENT.test(section)) {
+        if (OF_COPY.test(section) && text.trim() !== '' && !SECTION.test(text) && !PROGRESS.test(label))
+          left.push(label === '' ? `line ${start + at + 2}` : `${label} ${value} under ${section}`);
+        continue;
+      }
       if (label === '') {
         // A value can go on in lines without a label, as the sources of a stream do.
         if (/^\s+\S/.test(text) && !SECTION.test(text)) left.push(`line ${start + at + 2}`);
@@ -85,8 +92,6 @@ export const importPrintedInfo: ImportFormat = (source) => {
   }
   found.addUnnamedLines(source.text, read);
   if (lines.some((text) => PRESENT.test(SECTION.exec(text)?.[1] ?? '')))
-    found.remarks.push(
-      leftOut('The design has the configurations, and not what the streams and consumers were doing.'),
-    );
+    found.remarks.push(leftOut('The design does not have the state of the streams and consumers.'));
   return found.withConfigs('Output of the nats command', source.name, streams, consumers);
 };
