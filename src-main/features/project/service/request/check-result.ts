@@ -197,7 +197,7 @@ function mayHaveOnlyAcks({ ackOf, others = 0, otherAcks = 0, possibleAcks = 0 }:
   return possibleAcks > 0 && Number(ackOf !== undefined) + otherAcks + possibleAcks === 1 + others;
 }
 
-const isCode = (text: string): boolean => /^[-+]?\d[\d.]*$/.test(text);
+const isCode = (text: string): boolean => /^[-+]?\d+(?:\.\d+)?$/.test(text);
 
 /**
  * Whether a refusal has the expected reason. A numeric reason must equal the server's error code; any other must occur
