@@ -12,6 +12,7 @@ import { natsError } from '#domain/nats-errors.ts';
 import { translateServerError, type RequestContext } from '#domain/server-errors.ts';
 import { parseAdvisory } from './advisory.ts';
 import type { Server } from './dial.ts';
+import { isOfOtherDomain } from './jetstream-domain.ts';
 import { messageLimit, refreshMessageLimit } from './message-limit.ts';
 import { LOCAL_PACE, PinnedConnection, type Change, type Pace } from './pinned-connection.ts';
 import { placed } from './placed.ts';
@@ -217,6 +218,13 @@ export class NodeConnections {
           }
           const advisory = parseAdvisory(message.subject, message.string(), Date.now());
           if (advisory === null || !this.#seen.isNew(advisory.id)) return;
+          const { isGuest, login } = this.#options;
+          if (
+            isGuest &&
+            advisory.stream !== null &&
+            isOfOtherDomain(advisory.facts, connection, login.apiPrefix ?? null)
+          )
+            return;
           const { account } = advisory.facts;
           if (this.#about !== null && advisory.stream !== null && (account ?? this.#about) !== this.#about) return;
           this.#listeners.emit(advisory);

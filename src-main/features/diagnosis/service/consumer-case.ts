@@ -4,6 +4,7 @@ import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import { requireAssetName } from '#features/stream/service/require-up.ts';
+import { domainIn } from '#platform/nats/jetstream-domain.ts';
 import { hasChanged, withOriginStart } from '../model/balance/stream-balance.ts';
 import { isCopyBehind, type ConsumerCase } from '../model/consumer/case.ts';
 import type { CountersCase } from '../model/consumer/counters-only.ts';
@@ -91,7 +92,9 @@ async function caseOf(
   const first = await sampleSettled(options, key, ALL_MS);
   if ((await notRunning(account, [first.detail])).length > 0) return notRunningCase(key);
   const connection = account.pick('requests for messages');
-  const observed = listen(connection, key.stream, key.consumer, options.isOwn);
+  // An ack subject has no domain, so with edges the acks can be those of another consumer with the same names.
+  const withAcks = options.isOwn && domainIn(connection.info) === '';
+  const observed = listen(connection, account.endpoint.apiPrefix, key, withAcks);
   using terminations = hearTerminations(options, key.stream, key.consumer);
   const ending = new AbortController();
   try {

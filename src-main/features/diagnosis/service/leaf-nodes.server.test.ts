@@ -110,3 +110,29 @@ test('from outside the domain, small streams are read, and the size limit is not
     expect.objectContaining({ code: 'publish.over-max-payload', result: 'not-checked' }),
   );
 });
+
+test('the naks of a consumer are not counted for one of the same name in another domain', async () => {
+  const atShop = await jetstreamManager(servers.atLeaf);
+  for (const [at, manager] of [servers.manager, atShop].entries()) {
+    await manager.streams.add({ name: 'TWIN', subjects: [`twin.${at}`] });
+    await manager.consumers.add('TWIN', { durable_name: 'w', ack_policy: 'explicit' });
+    await manager.jetstream().publish(`twin.${at}`);
+  }
+  await (await (await servers.manager.jetstream().consumers.get('TWIN', 'w')).next())?.ackAck();
+  const worker = await atShop.jetstream().consumers.get('TWIN', 'w');
+  const work = await worker.consume({ callback: (message) => (message.redelivered ? message.ack() : message.nak()) });
+  const timer = setInterval(() => servers.atLeaf.publish('twin.1'), 50);
+  onTestFinished(async () => {
+    clearInterval(timer);
+    await work.close();
+  });
+  const repeatsIn = async (context: string) => {
+    const host = servers.core.hostFor('cli', `context/${context}`);
+    const { findings } = await host.call('doctor.consumer', { stream: 'TWIN', consumer: 'w', watchMs: 1_000 });
+    return findings.some(({ code }) => /repeats|late-acks/.test(code));
+  };
+
+  await until('the shop has the finding', () => repeatsIn('shop'));
+
+  expect([await repeatsIn('hub'), await repeatsIn('leaf')]).toEqual([false, false]);
+});

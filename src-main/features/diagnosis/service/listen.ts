@@ -1,6 +1,7 @@
 import type { Msg, NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
 import { apiSubjects } from '#domain/api-subjects.ts';
+import { domainIn, isOfOtherDomain } from '#platform/nats/jetstream-domain.ts';
 import { MAX_HEARD } from '../model/clients.ts';
 
 const maybe = z.number().nullable().catch(null);
@@ -47,7 +48,12 @@ export interface Observed {
  *
  * @param withAcks also observes the acks, which can be many
  */
-export function listen(connection: NatsConnection, stream: string, consumer: string, withAcks: boolean): Observed {
+export function listen(
+  connection: NatsConnection,
+  apiPrefix: string | null,
+  { stream, consumer }: { stream: string; consumer: string },
+  withAcks: boolean,
+): Observed {
   const observed: Observed = {
     pulls: [],
     naks: [],
@@ -72,7 +78,8 @@ export function listen(connection: NatsConnection, stream: string, consumer: str
     on(
       `$JS.EVENT.ADVISORY.CONSUMER.MSG_NAKED.${stream}.${consumer}`,
       (text) => {
-        const nak = Nak.safeParse(jsonOf(text)).data;
+        const sent = jsonOf(text);
+        const nak = isOfOtherDomain(sent, connection, apiPrefix) ? undefined : Nak.safeParse(sent).data;
         if (nak && observed.naks.length < MAX_HEARD)
           observed.naks.push({ seq: nak.stream_seq, deliveries: nak.deliveries });
       },
@@ -101,8 +108,7 @@ export function listen(connection: NatsConnection, stream: string, consumer: str
  * pull requests of its clients, so seeing none proves nothing.
  */
 export function isOutsideOf(connection: NatsConnection, apiPrefix: string | null): boolean {
-  const { domain } = z.object({ domain: z.string().optional() }).parse(connection.info ?? {});
-  return apiPrefix !== null && apiPrefix !== `$JS.${domain}.API`;
+  return apiPrefix !== null && apiPrefix !== `$JS.${domainIn(connection.info)}.API`;
 }
 
 export function requestOf(text: string): ObservedPull['body'] {

@@ -12,6 +12,7 @@ import { confirmUnreadable } from './unreadable.ts';
 
 const MAX_ID_LENGTH = 80;
 const MAX_NEWEST = 30;
+/** A payload that is there more often than this counts as a constant. */
 const MAX_TRIES = 4;
 /** The headers of counter values and scheduled messages, whose payloads the server writes. */
 const BY_SERVER = new Set(['Nats-Incr', 'Nats-Scheduler']);
@@ -70,7 +71,7 @@ const isWithin = (subject: string, filters: readonly string[]): boolean =>
   filters.length === 0 || filters.some((filter) => subjectMatches(subject, filter));
 
 /**
- * Returns the newest two messages with the same subject and payload. Heartbeats and states repeat on purpose, so it
+ * Returns two messages with the same subject and payload. Heartbeats and states repeat on purpose, so it
  * skips a payload that is empty, frequent, or the only one.
  */
 function lastEqual(messages: readonly StoredMessage[], filters: readonly string[]): NewestMessages['equal'] {
