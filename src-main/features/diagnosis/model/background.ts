@@ -71,7 +71,7 @@ const NewestMessages = z.object({
   lastId: z.string().optional(),
   /** How many of these messages repeat the subject and payload of an earlier one. */
   copies: z.number(),
-  /** The newest such pair on the diagnosed subjects, unless its payload looks like a constant. */
+  /** One such pair on the diagnosed subjects, unless its payload looks like a constant. */
   equal: z.object({ subject: z.string(), seqs: z.tuple([z.number(), z.number()]), apartMs: z.number() }).optional(),
   /** The newest message with `Nats-Rollup` that concerns the diagnosed subjects. */
   rollup: z.object({ seq: z.number(), at: z.number(), subject: z.string(), isAll: z.boolean() }).optional(),

@@ -95,7 +95,7 @@ export function reachedLimits(
   };
   const ofBytes = {
     used: `${formatBytes(bytes)} of max_bytes ${writeBytes(maxBytes)}`,
-    refused: 'messages as large as its average one',
+    refused: 'an average message',
     raised: `max_bytes=${Math.max(bytes, maxBytes) * 2}`,
   };
   return [

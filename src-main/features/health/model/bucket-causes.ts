@@ -66,13 +66,8 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
   },
   {
     code: 'bucket.foreign-subjects',
-    judge({
-      who,
-      stream: {
-        config: { mirror, name },
-      },
-      unusedChunks: counted,
-    }) {
+    judge({ who, stream, unusedChunks: counted }) {
+      const { mirror, name } = stream.config;
       if (!mirror || mirror.name === name || mirror.subject_transforms?.length || counted?.objects !== 0) return null;
       return {
         severity: 'info',

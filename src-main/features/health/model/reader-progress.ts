@@ -45,7 +45,7 @@ export const PROGRESS_RULES: readonly Rule<StreamCase>[] = [
     (reader, context) => (isLate(reader, context) ? null : describeGrowth(reader, context)),
     'info',
   ),
-  ofReaders('stream.backlog-stays', 'That message comes at least that late.', describeLate, 'info'),
+  ofReaders('stream.backlog-stays', 'The diagnosis of the consumer looks for the cause.', describeLate, 'info'),
 ];
 
 /** With another retention, the rule `stream.held` reports the consumers that have not finished their messages. */
@@ -81,6 +81,12 @@ function describeHeld(reader: StreamReader, { flow }: StreamCase): string | null
   if (earlier.delivered.consumer_seq !== figures.delivered.consumer_seq) {
     const { stream_seq: floor } = figures.ack_floor;
     const isNew = figures.delivered.stream_seq > earlier.delivered.stream_seq;
+    if (
+      floor > earlier.ack_floor.stream_seq &&
+      floor < earlier.delivered.stream_seq &&
+      figures.num_ack_pending > earlier.num_ack_pending
+    )
+      return `The messages without an ack of ${name} grew from ${formatCount(earlier.num_ack_pending)} to ${formatCount(figures.num_ack_pending)} in ${formatLength(flow.apartMs)}.`;
     if (!isNew || earlier.num_ack_pending === 0 || earlier.ack_floor.stream_seq !== floor) return null;
     return `${name} delivers, but its ack floor stayed at sequence ${floor} for ${formatLength(flow.apartMs)}, with ${formatCountOf(figures.num_ack_pending, 'message')} without an ack.`;
   }

@@ -134,3 +134,27 @@ test('a standby is no warning while the pinned client works on a message', async
   expect(verdict.findings.map(({ code }) => code)).toContain('consumer.pinned');
   expect(warnings(verdict)).toEqual([]);
 });
+
+test.each(['all', 'new', 'last'] as const)(
+  'the audit offers a reset only where the server allows it: %s',
+  async (policy) => {
+    const stream = `GIVEN_${policy}`;
+    await lab.manager.streams.add({ name: stream, subjects: [stream], retention: 'interest' });
+    await lab.manager.consumers.add(stream, {
+      durable_name: 'w',
+      ack_policy: 'explicit',
+      deliver_policy: policy,
+      max_deliver: 2,
+    });
+    await lab.js.publish(stream);
+    const work = await (await lab.js.consumers.get(stream, 'w')).consume({ callback: (message) => message.nak() });
+
+    const { ways } = await until('the audit has the finding', async () => {
+      const { findings } = await lab.core.call('health.audit', null);
+      return findings.find(({ code, cause }) => code === 'JETLAB_CONSUMER_GIVEN_UP' && cause.includes(stream));
+    });
+
+    await work.close();
+    expect(JSON.stringify(ways).includes('consumer reset')).toBe(policy === 'all');
+  },
+);

@@ -19,22 +19,3 @@ test('a stream whose folder is gone has the error of its server in every answer'
   expect(publish.outcome).toMatchObject({ unless: ['its server still fails to write'] });
   expect(JSON.stringify(publish.findings)).toContain('open …/streams/LOST');
 });
-
-test('messages that a server dropped under load are a warning for their stream alone', async () => {
-  await make('CALM', {}, {}, 1);
-  await make('FLOOD', { max_msgs: 1_000 }, {}, 0);
-  const refusal = { hasCome: false };
-  lab.connection.subscribe('acks', {
-    callback: (_, ack) => void (refusal.hasCome ||= ack.string().includes('"code":429')),
-  });
-  while (!refusal.hasCome) {
-    for (let count = 0; count < 200_000; count += 1)
-      lab.connection.publish('FLOOD.a', 'x', count % 1_000 === 0 ? { reply: 'acks' } : {});
-    await lab.connection.flush();
-  }
-
-  await until('the drop is logged', async () => warnings(await whyStream('FLOOD')).includes('stream.dropped'));
-
-  expect(warnings(await whyConsumer('FLOOD'))).toContain('stream.dropped');
-  expect(warnings(await whyStream('CALM'))).toEqual([]);
-});

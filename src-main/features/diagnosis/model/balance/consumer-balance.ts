@@ -60,15 +60,17 @@ function repeated(context: ConsumerCase, counted: Tally): string {
 }
 
 function acked(context: ConsumerCase): Figure {
-  const { config, second, oldest, now } = context;
+  const { config, first, second, oldest, now, apartMs } = context;
   if (config.ack_policy === 'none') return { label: 'Done', value: 'unknown: the consumer takes no acks' };
   const { ack_floor: floor, num_ack_pending: open } = second;
   const gone = givenUpOf(context);
+  const growth = open - first.num_ack_pending;
+  const more = growth > 0 ? ` (${formatCount(growth)} more in ${formatLength(apartMs)})` : '';
   const age = oldest?.at ? `, among them one stored ${formatUptime(now - oldest.at)} ago` : '';
   // Do not say "acked": the ack floor also moves past a message that was terminated, given up, deleted or skipped.
   const parts = [
     `ack floor at sequence ${floor.stream_seq}${lastActive(timeOf(floor.last_active), now)}`,
-    `${formatCount(open)} without an ack${age}`,
+    `${formatCount(open)} without an ack${more}${age}`,
     ...(gone.least > 0 ? [countGivenUp(gone)] : gone.most === 0 ? [] : ['given up: unknown']),
   ];
   return { label: 'Done', value: parts.join('; ') };

@@ -248,7 +248,8 @@ export const subscribers = ({ listeners, config }: ConsumerCase): Listener[] =>
 export const isPaced = ({ config }: Pick<ConsumerCase, 'config'>): boolean =>
   config.replay_policy === 'original' || (config.rate_limit_bps ?? 0) > 0;
 
-export const deliversAll = ({ config }: ConsumerCase): boolean => (config.deliver_policy ?? 'all') === 'all';
+export const deliversAll = ({ config }: { config: { deliver_policy?: string | undefined } }): boolean =>
+  (config.deliver_policy ?? 'all') === 'all';
 
 /** The number of outstanding messages: not yet delivered, or delivered without an ack. */
 export const owed = ({ second }: ConsumerCase): number => second.num_pending + second.num_ack_pending;

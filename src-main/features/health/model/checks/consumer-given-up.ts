@@ -1,5 +1,6 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { GIVEN_UP, givenUp } from '#features/consumer/model/given-up.ts';
+import { deliversAll } from '#features/diagnosis/model/consumer/case.ts';
 import {
   describeAfterGivingUp,
   describeGivingUp,
@@ -41,7 +42,7 @@ export const consumerGivenUp: Check = {
         stream,
         consumer: name,
         retention,
-        canReset: hasReset(view.version),
+        canReset: hasReset(view.version) && deliversAll({ config }),
         hasDeadLetters,
       }),
     };
