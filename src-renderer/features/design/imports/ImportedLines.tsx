@@ -86,8 +86,8 @@ function rowsOf(lines: readonly ReadLine[], remarks: readonly Remark[]): Row[] {
   );
   const linesByPlace = Map.groupBy(lines, placeOf);
   return lines.map((line, at) => {
-    // If a line has several items, a remark can be about any of them.
-    const own = linesByPlace.get(placeOf(line))?.length === 1 ? byPlace.get(placeOf(line)) : undefined;
+    // A line with several items has its remarks once, beside the first.
+    const own = linesByPlace.get(placeOf(line))?.[0] === line ? byPlace.get(placeOf(line)) : undefined;
     const texts = new Set([line.why, ...(own ?? []).map(({ text }) => text)]);
     return { ...line, why: [...texts].join(' ').trim(), key: String(at) };
   });
