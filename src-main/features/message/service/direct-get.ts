@@ -107,7 +107,7 @@ function ask(
   take: (answer: DirectAnswer) => void,
   { batch, silenceMs = SILENCE_MS, signal, headersFor }: DirectOptions,
 ): Promise<Answered> {
-  const context = { request: `messages of ${stream}`, stream, timeoutMs: silenceMs };
+  const context = { request: `a read of ${stream}`, stream, timeoutMs: silenceMs };
   // The caller tries several connections in turn, and this one may have closed meanwhile.
   if (connection.isClosed() || connection.isDraining())
     return Promise.reject(natsError('server-disconnected', context));

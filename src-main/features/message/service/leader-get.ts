@@ -13,7 +13,7 @@ export async function readFromLeader(
   stream: string,
   what: DirectQuery,
 ): Promise<StoredMessage | null> {
-  const request = `a message of ${stream}`;
+  const request = `a read of ${stream}`;
   try {
     const answer = await servers.api.getMessage(stream, what, { request, stream });
     return storedOfApi(answer['message']);
