@@ -111,14 +111,15 @@ async function caseOf(
       !hasChanged(flowOf(atStart, early.stream)) &&
       hasChanged(flowOf(early.stream, await sampleStream(account, key.stream)));
     const [{ stream, origins, ...around }] = isStale ? await Promise.all([readFacts(), delay(SETTLE_MS)]) : [early];
+    // Stop counting before the sample, so that it includes every delivery whose answer was heard.
+    const [naks, { acks, inProgress }] = [[...observed.naks], observed];
+    const repeatsHeard = observed.repeats.size;
     const second = await sampleSettled(options, key);
     if (!isRetry && hasStartedOver(first.detail, second.detail))
       return await caseOf(options, key, Math.min(watchMs, WATCH_MS), true);
     const { figures, config, cluster } = second.detail;
     const isBehindPrefix = isOutsideOf(connection, account.endpoint.apiPrefix);
     const theirs = observed.pulls?.length === 0 && isBehindPrefix ? null : observed.pulls && [...observed.pulls];
-    const [naks, { acks, inProgress }] = [[...observed.naks], observed];
-    const repeatsHeard = observed.repeats.size;
     const isUncounted = mayBeUncounted(second.detail, around.of);
     const [pulls, held, next, later, givenUpSeqs, permissions] = await Promise.all([
       theirs && namedPulls(options.target, theirs),

@@ -17,17 +17,17 @@ const Advisory = z.object({ consumer: z.string(), reason: z.string().default('')
 export function hearTerminations({ target, isOwn }: Pick<Sources, 'target' | 'isOwn'>, stream: string, consumer = '*') {
   const newest = new Map<RecentChange['kind'], RecentChange>();
   const { account } = target.run;
-  const connection = account.pick('advisories');
+  const connection = isOwn ? null : account.pick('advisories');
   const callback = (error: Error | null, message: Msg): void => {
     const advisory = error ? undefined : Advisory.safeParse(jsonOf(message.string())).data;
-    if (advisory === undefined || isOfOtherDomain(advisory, connection, account.endpoint.apiPrefix)) return;
+    if (!advisory || !connection || isOfOtherDomain(advisory, connection, account.endpoint.apiPrefix)) return;
     const [kind, text] = isTerminatedByDeletion(advisory)
       ? (['unacked', `${stream} deleted a message that waited for an ack of ${advisory.consumer}.`] as const)
       : (['terminated', `A client of ${advisory.consumer} terminated a message of ${stream}.`] as const);
     newest.set(kind, { at: Date.now(), kind, text });
   };
   const subject = `${GIVEN_UP.terminated.slice(0, -1)}${stream}.${consumer}`;
-  const subscription = isOwn ? null : connection.subscribe(subject, { callback, max: MAX_HEARD });
+  const subscription = connection?.subscribe(subject, { callback, max: MAX_HEARD });
   return {
     facts: (): Pick<Background, 'heard'> => (newest.size === 0 ? {} : { heard: [...newest.values()] }),
     [Symbol.dispose]: () => subscription?.unsubscribe(),

@@ -118,7 +118,7 @@ export function diagnoseStream(context: StreamCase): Judged & Pick<Verdict, 'bal
   const later = hasChanged(flow) ? '; counted a moment later' : '';
   const uncounted = notChecked(
     'How many keys have a value',
-    'Jetlab could not create a consumer for that, or not read them all in time',
+    'Jetlab could not read them all. For that, it must create a consumer',
   );
   const isReported = findings.some(({ code }) => code === serverError.code);
   return {
