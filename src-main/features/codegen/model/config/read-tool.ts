@@ -38,16 +38,27 @@ const TYPE_NAMES: Readonly<Record<string, string>> = {
   map: 'keys with values',
 };
 
-/** Converts the attributes and blocks of a Terraform resource to wire format. Each block is given as a list. */
-export function readTerraform(kind: Kind, { stream_id: _stream, ...values }: Values): ToolConfig {
-  const fields = terraform[kind] as ToolFields;
+/**
+ * Converts the attributes and blocks of a Terraform resource to wire format. Each block is given as a list.
+ *
+ * @param unresolved the attributes that are set to a value that is not known. They get no default
+ */
+export function readTerraform(
+  kind: Kind,
+  { stream_id: _stream, ...values }: Values,
+  unresolved: readonly string[] = [],
+): ToolConfig {
+  const fields = Object.fromEntries(
+    Object.entries(terraform[kind] as ToolFields).filter(([name]) => name in values || !unresolved.includes(name)),
+  );
   const named = Object.keys(values).filter((name) => fields[name]?.begins === true);
   const beginnings = named.filter((name) => !/^(?:false|null|0|)$/.test(String(values[name])));
   const { config: read, problems, defaults } = readTool(values, fields);
   const { no_ack, ...config } = read;
   if (kind === 'stream') return { config: { ...config, no_ack: no_ack === false }, problems, defaults };
   const [first = 'deliver_all', ...others] = beginnings;
-  if (beginnings.length === 0) problems.push('where it begins (no start is switched on, so Jetlab takes deliver_all)');
+  if (beginnings.length === 0)
+    problems.push('where it begins (Jetlab finds no start that is switched on, and takes deliver_all)');
   for (const other of others) problems.push(`${other} (it begins by ${first})`);
   const begins = { stream_sequence: 'by_start_sequence', start_time: 'by_start_time' }[first];
   for (const name of named) if (name.startsWith('deliver_')) delete config[name];
@@ -96,7 +107,7 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
       if (!isFlag && given === undefined && /^[-@]/.test(String(value))) problems.push(`--${name} ${String(value)}`);
       const isMany = field.type === 'strings' || field.type === 'map';
       const listed = name === 'subjects' ? (String(value).match(SUBJECT) ?? []) : String(value).split(',');
-      const items = field.type === 'strings' && !isJson(value) ? listed : [value];
+      const items = field.type === 'strings' && !isJson(value) && !name.endsWith('-groups') ? listed : [value];
       if (!isMany && name in values)
         problems.push(`the earlier --${name}, because the nats command refuses an option that is repeated`);
       values[name] = isMany ? [...((values[name] ?? []) as unknown[]), ...items] : value;
@@ -167,8 +178,26 @@ function streamOf(
   };
 }
 
+const PRIORITY_POLICIES = {
+  pinned_groups: 'pinned_client',
+  overflow_groups: 'overflow',
+  prioritized_groups: 'prioritized',
+};
+
+/** Replaces an option such as `--pinned-groups` with its policy and groups, if the command has exactly one. */
+function withPriority(read: Values): Values {
+  const [chosen, other] = Object.entries(PRIORITY_POLICIES).filter(([option]) => option in read);
+  if (chosen === undefined || other !== undefined) return read;
+  const [option, policy] = chosen;
+  const { [option]: groups, ...rest } = read;
+  const config: Values = { ...rest, priority_policy: policy, priority_groups: groups };
+  if (policy !== 'pinned_client' || !('pinned_ttl' in config)) return config;
+  const { pinned_ttl: timeout, ...pinned } = config;
+  return { ...pinned, priority_timeout: timeout };
+}
+
 function consumerOf(read: Values, names: readonly string[], problems: string[]): Values {
-  const { deliver_policy = 'all', filter_subjects, ...config } = read;
+  const { deliver_policy = 'all', filter_subjects, ...config } = withPriority(read);
   const policy = String(deliver_policy)
     .replace(/^next$/, 'new')
     .replace(/^subject$/, 'last_per_subject');

@@ -38,7 +38,7 @@ test.each([
     'resource "jetstream_stream" "A" {\n  provider = jetstream.edge\n  name = "A"\n}',
     'line 1: A names its own provider.',
   ],
-  ['- `POST /api/orders`\n- `orders.created`', 'It is an HTTP route.'],
+  ['- `POST /api/orders`\n- `orders.created`', 'It looks like an HTTP route.'],
   [
     '| Subject | Consumer |\n|---|---|\n| a.b | billing/shipping |',
     'line 3: Jetlab reads billing/shipping as a service',
@@ -67,7 +67,7 @@ test.each([
   ['kafka-topics --create --topic a --partitions 1\n'.repeat(2), '--partitions (lines 1-2)'],
   ['\nresource "kafka_topic" "a" {\n  name = "a"\n  partitions = 1\n}', 'line 2: Jetlab left out partitions'],
   ['if [ -f a ]; then nats kv add rabbit; fi', 'nats kv add rabbit '],
-  ['resource "jetstream_consumer" "c" {\n  deliver_all = false\n}', 'so Jetlab takes deliver_all'],
+  ['resource "jetstream_consumer" "c" {\n  deliver_all = false\n}', 'and takes deliver_all'],
   ['Subject,Retention\na.b,6m', 'minutes or months'],
 ])('the account of %j has %j', (text, entry) => {
   expect(gapsOf(text)).toContain(entry);

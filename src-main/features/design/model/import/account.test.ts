@@ -210,7 +210,7 @@ test.each([86_400, 604_800_000, 2_592_000_000])('a bare max_age of %i is left ou
   const text = `streams:\n  - name: A\n    subjects: [a]\n    max_age: ${age}`;
 
   expect(read(text).design.streams).toEqual([{ name: 'A', subjects: ['a'] }]);
-  expect(remarksOf(text)).toEqual([expect.stringContaining('no duration with a unit')]);
+  expect(remarksOf(text)).toEqual([expect.stringContaining('cannot read as a duration with a unit')]);
 });
 
 test('a stream of NACK without maxAge has no age limit', () => {

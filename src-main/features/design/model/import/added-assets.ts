@@ -121,7 +121,7 @@ function whyLeftOut({ is, options }: NatsCommand, { stream, name, refusal }: Ass
   if (braces !== undefined) return `Jetlab does not read ${braces}, which some shells expand outside quotes.`;
   if (/[<>]/.test(`${stream}${name}`)) return 'A name with < or > is a placeholder.';
   if (refusal !== undefined) return refusal;
-  if (stream === '') return 'The consumer has no stream.';
-  if (name === '') return is === 'consumer' ? 'The consumer has no name.' : 'It has no name.';
+  if (stream === '') return 'Jetlab finds no stream of the consumer.';
+  if (name === '') return is === 'consumer' ? 'Jetlab finds no name of the consumer.' : 'Jetlab finds no name of it.';
   return null;
 }

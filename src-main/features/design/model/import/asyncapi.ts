@@ -102,13 +102,13 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     }
     const addresses = addressesOf(channel, root);
     if (addresses === null && channel['address'] === null) {
-      leaveOut('Its address is only known at run time.');
+      leaveOut('Its address is unknown, or only known at run time.');
       continue;
     }
     if (addresses === null && !isVersion2) proposed.push(id);
     const named = (addresses ?? [id]).filter((address) => !isOnlyDescribed(address));
     if (named.length === 0) {
-      leaveOut('Its address is only a description.');
+      leaveOut('Its address looks like a description.');
       continue;
     }
     const read = named.map(readName).filter((readName) => readName.subject !== '');

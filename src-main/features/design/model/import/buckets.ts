@@ -45,3 +45,6 @@ export function objectStream(bucket: string, options: BucketOptions): PlannedStr
     compression: options.compression === true ? 's2' : 'none',
   });
 }
+
+/** What is left out if the history of a bucket cannot be read. Unlike other limits, it cannot stay unset. */
+export const UNKNOWN_HISTORY = 'the history of the bucket, so the design keeps only the newest value of each key';

@@ -66,7 +66,7 @@ export function withKnownValues(
     const open = isLiteral ? null : unsetIn(value, literals.expanded);
     const isOfTool = fieldNamed(kind, field) === null || (field === 'backoff' && !Array.isArray(value));
     if (open === null && !isOfTool) continue;
-    const isDuration = /^backoff_m(?:in|ax)$/.test(field) && typeof value === 'number';
+    const isDuration = /^(?:backoff_m(?:in|ax)|pinned_ttl)$/.test(field) && typeof value === 'number';
     const shown = isDuration ? writeDuration(value as Nanos) : String(value);
     problems.push(
       open === null

@@ -159,3 +159,12 @@ test.each([
   expect(stream).toMatchObject({ storage: 'file', retention: 'limits', max_age: 0, max_msgs: -1, num_replicas: 1 });
   for (const unstated of ['max_bytes', 'no_ack', 'discard']) expect(stream).not.toHaveProperty(unstated);
 });
+
+test.each([
+  ['--pinned-groups g --pinned-ttl 3m', { priority_policy: 'pinned_client', priority_timeout: 180e9 }],
+  ['--overflow-groups g', { priority_policy: 'overflow' }],
+])('reads the priority policy of %s', (options, config) => {
+  const { consumers } = read(`nats consumer add A c --pull ${options} --defaults\n`).design;
+
+  expect(consumers).toMatchObject([{ priority_groups: ['g'], ...config }]);
+});

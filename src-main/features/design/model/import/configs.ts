@@ -94,7 +94,7 @@ export const importConfigs: ImportFormat = (source) => {
     if (asset.stream !== null) {
       const stream = asset.stream || (onlyStream ?? streamNameOf(source.name));
       if (asset.stream === '' && !(isBackup && onlyStream))
-        remarks.push(assumed(`The file does not name the stream of the consumer. Jetlab calls it ${stream}.`, line));
+        remarks.push(assumed(`Jetlab finds no name for the stream of the consumer, and calls it ${stream}.`, line));
       const consumer = { ...config, stream };
       if (isKnown(`${stream}/${consumerName(consumer)}`, config, line)) continue;
       if (config['ack_policy'] === undefined)

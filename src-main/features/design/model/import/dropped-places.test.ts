@@ -11,7 +11,9 @@ test('each name outside the streams of a project is left out by its line', () =>
 });
 
 test('a consumer without a stream is left out by its own line', () => {
-  expect(gapsOf(`app:\n${STREAM}consumers:\n  - { name: A, filter: a }\n`)).toContain('line 4: A. The consumer has no');
+  expect(gapsOf(`app:\n${STREAM}consumers:\n  - { name: A, filter: a }\n`)).toContain(
+    'line 4: A. Jetlab finds no stream',
+  );
 });
 
 test('of several streams with one name, those that differ from the first are left out, with their subjects', () => {

@@ -151,7 +151,7 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
     }
     found.part = page.path;
     if (SIDES.every(([list]) => items(page.fields[list]).length === 0))
-      found.leftOut(`service ${id}`, null, 'It has no list of what it sends or receives.');
+      found.leftOut(`service ${id}`, null, 'Jetlab finds no list of what it sends or receives.');
     for (const [list, side, way] of SIDES)
       for (const link of items(page.fields[list])) {
         const [message] = idsIn(link);

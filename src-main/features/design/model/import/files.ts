@@ -21,7 +21,7 @@ import { ImportSource, type Surroundings } from './source.ts';
 /** Matches a Terraform override file. Its resources change those of the same address in the other files. */
 const OVERRIDE = /(?:^|[/_])override\.tf(?:\.json)?$/;
 
-const NOTHING = 'It has nothing for a design.';
+const NOTHING = 'Jetlab finds nothing for a design in it.';
 const MAX_REASONS = 10;
 
 const SKIPPED = {

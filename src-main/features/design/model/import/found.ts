@@ -64,7 +64,7 @@ export class Found {
       return value;
     });
     const { subject, placeholders, lost, hasEmptyToken } = readName(withDefaults);
-    if (HTTP_ROUTE.test(name)) return this.leftOut(name, line, 'It is an HTTP route.');
+    if (HTTP_ROUTE.test(name)) return this.leftOut(name, line, 'It looks like an HTTP route.');
     if (subject === '') return this.leftOut(name, line, 'It names no subject.');
     if (subject === '>')
       return this.leftOut(

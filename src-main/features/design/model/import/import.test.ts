@@ -109,7 +109,7 @@ operations:
 `);
 
   expect(imported.design.subjects).toEqual([{ subject: 'tasks.requests', subscribers: ['tasks'] }]);
-  expect(leftOut(imported)).toEqual(['6 reply: Its address is only known at run time.']);
+  expect(leftOut(imported)).toEqual(['6 reply: Its address is unknown, or only known at run time.']);
   expect(notesOf(imported)).toEqual([
     'Jetlab found no address of these channels, so it proposes their names as subjects: tasks.requests.',
     expect.stringContaining('without their ids'),
@@ -276,7 +276,7 @@ spec: { streamName: ORDERS, durableName: billing, ackPolicy: explicit, deliverPo
   ]);
   expect(subjectsOf(design)).toEqual(['orders.>']);
   expect(leftOut(imported)).toEqual([
-    '3 ConfigMap settings: It is not a resource of JetStream.',
+    '3 ConfigMap settings: It is not a resource of NACK.',
     expect.stringMatching(/^12 Stream newer: .*shiny/),
   ]);
   expect(notes).toEqual([

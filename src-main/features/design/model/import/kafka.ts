@@ -92,7 +92,7 @@ function importTopicctl(source: ImportSource): PartialImport | null {
     const [name, line] = [text(fields(document['meta'])['name']), source.lineOf(document['meta'], 'name')];
     if (name === undefined) continue;
     if (isTopic(document)) found.subject(name, line);
-    else found.leftOut(name, line, 'It has no partitions, so it is no topic.');
+    else found.leftOut(name, line, 'Jetlab finds no partitions, and does not take it as a topic.');
   }
   addUnused(found, source, ['meta/name']);
   return found.imported('Kafka topics', source.name);

@@ -245,7 +245,7 @@ test('says of each line what it became, in the order of the file', () => {
 
   expect(lines.map(({ line, found, became, why }) => [line, found, became, why])).toEqual([
     [2, 'shop/+/paid', 'shop.*.paid', ''],
-    [3, 'see below', '', 'It is a description, and no name.'],
+    [3, 'see below', '', 'It looks like a description, and not like a name.'],
     [4, '#', '', 'It stands for every subject.'],
     [5, 'shop/open', 'shop.open', ''],
     [6, 'shop/open', 'shop.open', 'The same subject again. Left out: owner stock.'],

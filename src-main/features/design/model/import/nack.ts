@@ -3,7 +3,7 @@ import { parseDuration } from '#domain/text/duration.ts';
 import { FOR_CONTROLLER, readNack } from '#features/codegen/model/config/read-nack.ts';
 import { kvBucketOf, kvStreamName, kvSubjectPrefix } from '#features/kv/model/kv-key.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
-import { faultOfKv, kvStream, objectStream } from './buckets.ts';
+import { faultOfKv, kvStream, objectStream, UNKNOWN_HISTORY } from './buckets.ts';
 import { withoutIgnored } from './ignored-by-tools.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import {
@@ -156,7 +156,7 @@ function assetOf(
 ): { stream: PlannedStream } | { consumer: PlannedConsumer } | string {
   const { apiVersion, kind, name, spec } = resource;
   if (kind === 'Kustomization') return KUSTOMIZE;
-  if (!apiVersion.startsWith('jetstream.nats.io/')) return 'It is not a resource of JetStream.';
+  if (!apiVersion.startsWith('jetstream.nats.io/')) return 'It is not a resource of NACK.';
   const single = TEXTS.find((field) => !SEVERAL.test(field) && typeof (spec[field] ?? '') === 'object');
   if (single !== undefined) return `Its ${single} must be one text, also for Kubernetes.`;
   const nested = Object.keys(spec).find(
@@ -173,7 +173,7 @@ function assetOf(
     return typeof stream === 'string' ? stream : { stream };
   }
   const read = readNack({ apiVersion, kind, spec }, reportNested(resource, remarks));
-  if (read === null) return 'A design has nothing like it.';
+  if (read === null) return 'Jetlab does not read this kind.';
   if (read.kind === 'stream') {
     const own = text(spec['name']) ?? name;
     if (read.stream !== null) remarks.push(leftOut('A Stream has no streamName.', resource.lineOf('streamName')));
@@ -185,10 +185,12 @@ function assetOf(
       );
     // Leave out `max_age` if `maxAge` is empty, which in NACK means no limit.
     const { max_age: age, ...config } = read.config;
+    if (resource.open.has('storage')) delete config['storage'];
     return { stream: { ...config, ...(Boolean(spec['maxAge']) && { max_age: age as number }), name: own } };
   }
   const ignored: string[] = [];
-  const given = { ack_policy: 'none', ...read.config };
+  const given: Fields = { ack_policy: 'none', ...read.config };
+  if (resource.open.has('ackPolicy')) delete given['ack_policy'];
   const isOpen = resource.open.has('deliverPolicy') || resource.open.has('priorityPolicy');
   const config: Fields = isOpen ? given : withoutIgnored('NACK', given, ignored);
   remarks.push(...ignored.map((problem) => leftOut(`${name} sets ${problem}.`, resource.line)));
@@ -202,7 +204,7 @@ function assetOf(
     remarks.push(assumed(`${name} sets no ackPolicy. NACK then uses none, and so does the design.`, resource.line));
   if (spec['ackWait'] === undefined) {
     delete config['ack_wait'];
-    if (config['ack_policy'] !== 'none')
+    if (config['ack_policy'] !== 'none' && !resource.open.has('ackWait'))
       remarks.push(
         assumed(
           `${name} sets no ackWait. NACK then uses 1 ns, but the design has the 30 s of the server.`,
@@ -272,6 +274,9 @@ function bucketOf(resource: Resource, remarks: Remark[]): PlannedStream | string
   const bucket = text(spec['bucket']) ?? name;
   const fault = kind === 'KeyValue' ? faultOfKv(bucket, options) : null;
   if (fault !== null) return fault;
+  const hasHistory = 'history' in given || resource.open.has('history');
+  if (kind === 'KeyValue' && hasHistory && options.history === undefined)
+    remarks.push(leftOut(`Jetlab left out ${UNKNOWN_HISTORY}.`, line));
   if (text(spec['bucket']) === undefined)
     remarks.push(assumed(`${name} names no bucket, so it gets its own name.`, line));
   const unused = Object.keys(others).filter((field) => ![...OF_STREAMS, ...FOR_CONTROLLER].includes(field));

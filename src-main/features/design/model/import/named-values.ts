@@ -24,7 +24,7 @@ const SEVERAL_TOKENS = /^(?![\d.]+$)[^\s.:]+(?:\.[^\s.]+)+$/;
 /** Matches one name of a list. Kafka's images put its partitions, replicas and cleanup policy after it. */
 const LISTED = /^(?:[\w./*>+#-]+(?:(?::\d+)+(?::compact|:delete)?)?)?$/;
 const PREFIX = /(?<!data)base|prefix/i;
-const IS_PREFIX = 'It is the beginning of other names.';
+const IS_PREFIX = 'It looks like the beginning of other names.';
 /** Matches the keys under which a map of topics has the settings for all of them. */
 const OF_ALL = /^(?:defaults?|common|configs?|settings|options|properties)$/i;
 const TOKEN = /^[^\s.:/"'`]+$/;
@@ -187,7 +187,7 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
       return found.leftOut(name, line, 'Its value is set elsewhere.');
     if (/\{\{|\{%/.test(name)) found.leftOut(name, line, 'A template makes the name.');
     else if (/^[a-z][\w+.-]*:\/\//i.test(name) || /\s.*\s|\w\.\S+ \S+\.\w/.test(name))
-      found.leftOut(name, line, 'It is no name.');
+      found.leftOut(name, line, 'It does not look like a name.');
     else {
       found.subject(name, line, factsOf(holder));
       // Report this as an assumption, because the key can also mean the subject of a mail, or a chat or release
@@ -208,7 +208,12 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
         if (/^(?:User|Group|ServiceAccount)$/.test(String(fields(item)['kind'])))
           found.leftOut(`item ${at + 1} of ${key}`, source.lineOf(value, at), 'It is an account of Kubernetes.');
         else if (named !== undefined) take(fields(item)[named], fields(item), named, source, found, base);
-        else found.leftOut(`item ${at + 1} of ${key}`, source.lineOf(value, at), 'It has no name, topic or subject.');
+        else
+          found.leftOut(
+            `item ${at + 1} of ${key}`,
+            source.lineOf(value, at),
+            'Jetlab finds no name, topic or subject in it.',
+          );
       }
     }
   } else if (value !== null && typeof value === 'object') {

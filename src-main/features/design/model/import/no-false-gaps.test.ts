@@ -35,7 +35,7 @@ test.each(['Subjects:\n\n- `a.b`\n- `a.c`', 'Subjects:\n* a.b\n* a.c', 'Subjects
 );
 
 test.each([
-  ['String PREFIX =\n    "a.b";', 'Left out, line 3: a.b. It is the beginning'],
+  ['String PREFIX =\n    "a.b";', 'Left out, line 3: a.b. It looks like the beginning'],
   ['String A = "a.b";\n  String B = A + ".c";', 'Assumed, line 2: The program adds to A'],
 ])('the beginning of a name in source code is marked: %j', (lines, said) => {
   expect(gapsOf(`interface Subjects {\n  ${lines}\n  String C = "c.d";\n}`)).toContain(said);

@@ -53,7 +53,8 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
     'It is a Protobuf file. Jetlab reads no subjects from a schema.',
   ],
   [
-    ({ text }) => /^\s*(?:port|listen|jetstream|leafnodes|cluster|server_name|http_port)\s*[:={ ]/m.test(text),
+    ({ text }, first) =>
+      !('spring' in first) && /^(?:port|listen|jetstream|leafnodes|cluster|server_name|http_port)\s*[:={ ]/m.test(text),
     SERVER_CONF,
   ],
   [({ text }) => /^\s*<(?:!doctype|html|\?xml)/i.test(text), 'It is an HTML or XML page.'],

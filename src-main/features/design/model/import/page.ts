@@ -65,8 +65,8 @@ export const importPage: ImportFormat = (source) => {
     for (const format of IN_BLOCKS) {
       const read = format(ofBlock);
       if (read === null) continue;
-      // Keep the reasons for which a resource was left out.
-      if ('design' in read && (hasItems(read.design) || format === importNack)) {
+      // A block without items still has the reasons for which they were left out.
+      if ('design' in read && (hasItems(read.design) || read.lines?.some(({ is }) => is === 'left out'))) {
         const onPage = <T extends { line: number | null }>(entry: T): T => ({
           ...entry,
           line: entry.line === null ? null : entry.line + from + 1,

@@ -101,7 +101,7 @@ function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
         into.found.leftOut(
           asset.isByName ? asset.key : `item ${Number(asset.key) + 1} of ${key}`,
           line,
-          'It is no stream with a name.',
+          'Jetlab finds no stream with a name here.',
         );
         continue;
       }
@@ -121,7 +121,7 @@ function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
   )) {
     const stream = OF_STREAM.map((key) => into.source.writtenOf(item.config, key)).find(Boolean);
     const line = lineOfItem(fields(value)['consumers'], item, into.source);
-    if (!stream) into.found.leftOut(item.name, line, 'The consumer has no stream.');
+    if (!stream) into.found.leftOut(item.name, line, 'Jetlab finds no stream of the consumer.');
     else addConsumer(item, stream, into);
     if (stream && !into.streams.some(({ name }) => name === stream))
       into.found.remarks.push(
@@ -218,7 +218,12 @@ function consumersIn(value: unknown, title: string, line: number | null, { found
     ? value.length
     : Object.values(fields(value)).filter((one) => one === fields(one)).length;
   if (all.length === 0 && isGiven)
-    found.leftOut(title, line, 'Not each has a name, and a filter or an ack policy.', count);
+    found.leftOut(
+      title,
+      line,
+      'Jetlab reads them only if it finds in each a name, and a filter or an ack policy.',
+      count,
+    );
   return all;
 }
 

@@ -61,7 +61,7 @@ export const importProse: ImportFormat = (source) => {
       else if (!isSaid(mention.line) || /^\s{2,}[-*+]/.test(source.textOf(mention.line))) found.guessed();
     } else {
       const why =
-        mention.is === 'general' ? 'It is the general form of others.' : 'It belongs to a pattern of the page.';
+        mention.is === 'general' ? 'It looks like the general form of others.' : 'It belongs to a pattern of the page.';
       found.leftOut(mention.name, mention.line, why);
     }
   }

@@ -86,7 +86,7 @@ test('a binding in another virtual host does not bind a queue or an exchange', (
   const queues = ['shop', 'logs'].map((vhost) => ({ name: 'billing', vhost }));
   const gaps = gapsOf(JSON.stringify({ exchanges: EVENTS, queues, bindings: OF_EVENTS.slice(0, 1) }));
 
-  expect(gaps.match(/(?:queue|exchange) [\w ]+(?=\. It has no binding)/g)).toEqual([
+  expect(gaps.match(/(?:queue|exchange) [\w ]+(?=\. Jetlab finds no binding of it)/g)).toEqual([
     'queue billing in logs',
     'exchange events in logs',
   ]);

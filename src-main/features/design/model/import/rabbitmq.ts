@@ -54,7 +54,7 @@ export const importRabbitMq: ImportFormat = (source) => {
     const named = kind === 'exchange' ? [...to, ...(bySource.get(name) ?? [])] : to;
     if (named.some((binding) => mayBeSameHost(binding.vhost, vhost))) return;
     const place = named.length > 0 ? ` in ${vhost}` : '';
-    found.leftOut(`${kind} ${name}${place}`.trim(), lineOf(item, 'name'), 'It has no binding.');
+    found.leftOut(`${kind} ${name}${place}`.trim(), lineOf(item, 'name'), 'Jetlab finds no binding of it.');
   };
   for (const queue of queues) {
     const name = text(queue['name']) ?? '';

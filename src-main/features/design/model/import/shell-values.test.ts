@@ -60,7 +60,7 @@ test.each([
   ['IFS=,\nALL=A,B\nfor s in $ALL; do nats stream add $s; done', 'what $s is'],
   ['nats stream add A --source "$FROM"', 'does not set $FROM'],
   ['nats stream add A --replicas ${1:-3}', 'Argument 1'],
-  ['nats stream add A\nnats consumer add A --pull', 'The consumer has no name'],
+  ['nats stream add A\nnats consumer add A --pull', 'Jetlab finds no name of the consumer'],
   ['nats stream add A --max-age ${USER_MAX_AGE:-1h}', 'USER_MAX_AGE'],
   ['nats stream add A --config c.json --max-age 1h', '--max-age'],
   [`${written({ replicas: 3 })}nats stream add A --config c.json`, 'replicas in its file'],

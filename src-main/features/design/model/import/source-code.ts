@@ -107,8 +107,8 @@ export const importSourceCode: ImportFormat = (source) => {
       const after = line.slice(end).trim() || (lines[at + 1] ?? '');
       const constant = /(\w+)[^=\w]*(?::[^=]*)?[=:]\s*[f$]?$/.exec(before)?.[1] ?? '';
       if (JOINS_BEFORE.test(before) || (JOINS_AFTER.test(after) && !/[./]$/.test(text)))
-        found.leftOut(name, at + 1, 'It is only a part of a name that the program puts together.');
-      else if (PREFIX.test(constant)) found.leftOut(name, at + 1, 'It is the beginning of other names.');
+        found.leftOut(name, at + 1, 'It looks like a part of a name that the program puts together.');
+      else if (PREFIX.test(constant)) found.leftOut(name, at + 1, 'It looks like the beginning of other names.');
       else if ([PREFIX, /suffix/i].some((part) => part.test(words.replace(/(?:\/\/|\s#).*/, ''))))
         found.leftOut(name, at + 1, 'Its line has a prefix, a suffix or a base, so it may be only a part of a name.');
       else if (OTHER_MEANING.test(label) && /^[A-Z][^./]*$/.test(name))

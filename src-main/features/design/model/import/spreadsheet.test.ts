@@ -50,7 +50,7 @@ test('a hidden sheet, and a sheet without subjects, are named', async () => {
   );
 
   expect(gaps).toContain('Assumed, Old & gone: The sheet is hidden');
-  expect(gaps).toContain('Left out, Notes: No column');
+  expect(gaps).toContain('Left out, Notes: Jetlab finds no column');
 });
 
 test('a cell that is struck through is left out', async () => {

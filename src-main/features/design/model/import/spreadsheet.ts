@@ -59,7 +59,11 @@ export async function importSpreadsheet(
       const isFilled = rows[at]?.some(({ cells }) => cells.some(Boolean)) === true;
       if (only !== null && sheet !== only) return [];
       const isRead = tables.some(({ part }) => part === sheet);
-      const own = isRead ? (ofSheets[at] ?? []) : isFilled ? [leftOut('No column of this sheet has subjects.')] : [];
+      const own = isRead
+        ? (ofSheets[at] ?? [])
+        : isFilled
+          ? [leftOut('Jetlab finds no column of subjects in this sheet.')]
+          : [];
       return own.map((remark) => ({ ...remark, part: sheet }));
     });
     const { lines = [], remarks = [] } = read;

@@ -71,7 +71,7 @@ export const importSubjectList: ImportFormat = (source) => {
   for (const listed of names) {
     const { name, line, remark, beside = [] } = listed;
     for (const word of beside) found.leftOut(word, line, 'The other names of its line have several tokens.');
-    if (isSetting(listed)) found.leftOut(name, line, 'It is a setting with its value, and no name.');
+    if (isSetting(listed)) found.leftOut(name, line, 'It looks like a setting with its value.');
     else found.listed(name, line, remark);
     if (!areKeys && !isSaid(line)) found.guessed();
     const further = found.lines.at(-1)?.why === '' ? FURTHER_NAME.exec(remark)?.[1] : undefined;

@@ -46,7 +46,7 @@ export const importSubjectTree: ImportFormat = (source) => {
   for (const { line, name, remark, isBranch } of read) {
     // In a tree where each line continues the name in the line above, a single word is a setting or a heading and not a
     // subject, so leave it out.
-    if (isBranch) found.leftOut(`${name} ${remark}`, line, 'Only the ends of the branches are subjects.');
+    if (isBranch) found.leftOut(`${name} ${remark}`, line, 'Jetlab takes only the ends of the branches as subjects.');
     else if (isContinued && drawn < 2 && !/[/.]/.test(name))
       found.leftOut(name, line, 'The other names have several tokens.');
     else found.listed(name, line, remark);

@@ -141,8 +141,8 @@ export function readSubjects(
       const whole = before === '' ? name : before + name;
       const subject = subjectOf(whole);
       const kept = keepByKey(facts, subject);
-      if (line === last && TOTAL.test(name)) found.leftOut(name, line, 'It is the sum of the rows above.');
-      else if (isSentence) found.leftOut(name, line, 'It is a description, and no name.');
+      if (line === last && TOTAL.test(name)) found.leftOut(name, line, 'It looks like the sum of the rows above.');
+      else if (isSentence) found.leftOut(name, line, 'It looks like a description, and not like a name.');
       else if (before !== '' && patterns.has(toPattern(subject)))
         found.leftOut(whole, line, 'Another subject is the same for the server.');
       else {
@@ -176,14 +176,14 @@ export function readSubjects(
 }
 
 /** Records a row without a subject name, such as a heading or a total, as left out. */
-function leaveOutRow({ cells, line }: TableRow, found: Found): void {
+function leaveOutRow({ cells, line }: TableRow, found: Found, missing = 'subject'): void {
   const filled = cells.filter((cell) => cell !== '');
   if (filled.length === 0 || /^[-=]+$/.test(filled.join(''))) return;
   const why = filled.some((cell) => TOTAL.test(plainCell(cell)))
-    ? 'It is the sum of the rows above.'
+    ? 'It looks like the sum of the rows above.'
     : filled.length === 1
-      ? 'It is a heading of the rows below.'
-      : 'This row has no subject.';
+      ? 'It looks like a heading of the rows below.'
+      : `Jetlab finds no ${missing} in this row.`;
   found.leftOut(filled.join(' | '), line, why);
 }
 
@@ -205,7 +205,7 @@ export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], fo
       found.remarks.push({ ...leftOut(`“${extra}” is in no column.`, line), part: found.part });
     if (count > 0 && isNothing(service)) found.remarks.push(leftOut('The row names no service.', line));
     if (count > 0 && !isNothing(service)) found.remarks.push(...doubtOfName(service, 'service', line));
-    if (count === 0 && !isNothing(service)) found.leftOut(service, line, 'The table names no subject for it.');
+    if (count === 0 && !isNothing(service)) found.leftOut(service, line, 'Jetlab finds no subject for it.');
   }
 }
 
@@ -260,9 +260,10 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
     const [stream, consumer] = [cell('stream'), cell('consumer')];
     const stored = storedIn(cells[uses.indexOf('subject')] ?? '', line, found);
     const name = kind === 'stream' ? stream : consumer;
-    if (isNothing(stream) || isNothing(name)) leaveOutRow(row, found);
+    if (isNothing(stream) || isNothing(name)) leaveOutRow(row, found, isNothing(name) ? kind : 'stream');
     else if (isEphemeral) found.leftOut(`${stream}/${name}`, line, EPHEMERAL);
-    else if (kind === 'stream' && stored === null) found.leftOut(name, line, 'The table does not say what it stores.');
+    else if (kind === 'stream' && stored === null)
+      found.leftOut(name, line, 'Jetlab finds no subjects for it, and reads no column of mirrors or sources.');
     else {
       if (kind === 'stream') into.streams.push({ name, ...stored, ...config });
       else into.consumers.push({ stream, durable_name: name, ...config });

@@ -66,7 +66,9 @@ test('reads tables of streams and consumers with their settings', () => {
   expect(consumers.design.consumers).toEqual([
     { stream: 'ORDERS', durable_name: 'billing', filter_subject: 'orders.paid', max_deliver: 5 },
   ]);
-  expect(consumers.lines[0]?.why).toBe('Left out: Ack wait is "soon", which is no duration with a unit.');
+  expect(consumers.lines[0]?.why).toBe(
+    'Left out: Ack wait is "soon", which Jetlab cannot read as a duration with a unit.',
+  );
 });
 
 test('forms the streams that a table of subjects names', () => {
@@ -89,9 +91,9 @@ test('names what stands around the rows, and reads a second table and a row of u
   ]);
   expect(lines.filter(({ why }) => why !== '').map(({ line, found, why }) => [line, found, why])).toEqual([
     [1, 'Our topics', 'It stands above the table.'],
-    [5, 'Orders', 'It is a heading of the rows below.'],
-    [7, '5 | 7', 'This row has no subject.'],
-    [8, 'Total', 'It is the sum of the rows above.'],
+    [5, 'Orders', 'It looks like a heading of the rows below.'],
+    [7, '5 | 7', 'Jetlab finds no subject in this row.'],
+    [8, 'Total', 'It looks like the sum of the rows above.'],
     [11, 'c.d', '“late” is in no column.'],
   ]);
 });

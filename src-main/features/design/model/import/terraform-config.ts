@@ -38,7 +38,7 @@ export function configOf(
       if (field === 'filter_subject' || Array.isArray(value)) known[field] = withoutOpen(value, onWildcard);
     }
   }
-  const read = readTerraform(kind, known);
+  const read = readTerraform(kind, known, [...open.keys()]);
   const unused = block.blocks.flatMap(({ type }) => (OF_TERRAFORM.has(type) ? `the block ${type}` : []));
   const problems = [...read.problems, ...open.values(), ...unused];
   const isCertain = ![...open.keys()].some((field) => DECIDING.has(field));

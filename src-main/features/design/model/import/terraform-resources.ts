@@ -130,9 +130,7 @@ export class ResourceReader {
       return this.#leaveOut(instance, 'Jetlab cannot work out the name of its stream.');
     const { name, config, problems } = this.#config('consumer', 'durable_name', instance);
     if (!isKnown)
-      this.found.remarks.push(
-        assumed(`The file does not name the stream of ${label}. Jetlab calls it ${stream}.`, line),
-      );
+      this.found.remarks.push(assumed(`Jetlab cannot work out the stream of ${label}, and calls it ${stream}.`, line));
     this.consumers.push({ ...config, stream, durable_name: name });
     this.#take(instance, 'consumer', `${stream}/${name}`, problems);
   }
@@ -176,7 +174,7 @@ export class ResourceReader {
     const config = values['config'] instanceof Open ? {} : fields(values['config']);
     const { facts, why } = keepOfTopic(config);
     if (fitsText(name)) this.found.subject(String(name), line, facts, why);
-    else this.#leaveOut(instance, 'It has no name.');
+    else this.#leaveOut(instance, 'Jetlab finds no name of it.');
     if (!/kafka|redpanda/.test(type))
       this.found.remarks.push(assumed(`Jetlab reads ${type} ${label} like a topic of Kafka.`, line));
     for (const open of openIn(name))

@@ -20,7 +20,7 @@ test('a bucket takes a number in quotes', () => {
 });
 
 test.each([
-  ['does not name the stream', consumer('stream_id = jetstream_stream.other.id')],
+  ['cannot work out the stream', consumer('stream_id = jetstream_stream.other.id')],
   ['the name of its stream', consumer('for_each = jetstream_stream.x', 'stream_id = each.value.id')],
   ['how many of x', resource('kafka_topic', 'for_each = [for t in ["a"] : t if var.on]', 'name = each.key')],
   ['more than 1000 instances', resource('kafka_topic', 'count = 1001', 'name = "t${count.index}"')],

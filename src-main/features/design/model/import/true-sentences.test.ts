@@ -4,11 +4,11 @@ import { importFiles } from './files.ts';
 import { gapsOf, read } from './testing/read-import.ts';
 
 test.each([
-  ['const SubjectPaid = prefix + "orders.paid"', 'orders.paid. It is only a part of a name'],
-  ['const SubjectPaid = root +\n  "orders.paid"', 'line 3: orders.paid. It is only a part of a name'],
-  ['const SubjectPaid = $root . "orders.paid";', 'orders.paid. It is only a part of a name'],
+  ['const SubjectPaid = prefix + "orders.paid"', 'orders.paid. It looks like a part of a name'],
+  ['const SubjectPaid = root +\n  "orders.paid"', 'line 3: orders.paid. It looks like a part of a name'],
+  ['const SubjectPaid = $root . "orders.paid";', 'orders.paid. It looks like a part of a name'],
   ['const SubjectPaid = join(prefix, "orders.paid")', 'so it may be only a part of a name'],
-  ['const SubjectPrefix = "shop.orders"', 'shop.orders. It is the beginning of other names'],
+  ['const SubjectPrefix = "shop.orders"', 'shop.orders. It looks like the beginning of other names'],
   ['const TopicEnv = "KAFKA_TOPIC"', 'its line has “Env”'],
   ['const SubjectNameTag = "queue_subject"', 'its line has “Tag”'],
   ['val subjectOf = "orders.$id"', '$id looks like a variable'],
@@ -89,7 +89,7 @@ test.each([
   ['database_topic: db.changed', ['db.changed'], /^$/],
   ['topics: [{ name: Orders, topic: shop.orders }]', ['shop.orders'], /left out name/],
   ['topics: [{ name: a.b, output: c.d }]', ['a.b'], /left out output/],
-  ['subjects: { prefix: shop.v1, paid: orders.paid }', ['orders.paid'], /shop.v1. It is the beginning/],
+  ['subjects: { prefix: shop.v1, paid: orders.paid }', ['orders.paid'], /shop.v1. It looks like the beginning/],
   ["topic: '^pay-.*'", ['^pay-.*'], /does not look like one/],
   ["topics: 'a,b,'", ['a', 'b'], /^$/],
   ['topics: { a: [b, c] }', ['a.b', 'a.c'], /keys above a name as its first tokens/],

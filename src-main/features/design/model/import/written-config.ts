@@ -39,7 +39,7 @@ export function readWritten(kind: Kind, values: Record<string, unknown>, reader:
       const name = field.name.replace('!', '');
       if (read === undefined)
         problems.push(
-          `${key} is ${JSON.stringify(value)}, which is no ${UNITS[field.unit] ?? (field.unit === 'text' ? 'text' : 'value of it')}`,
+          `${key} is ${JSON.stringify(value)}, which Jetlab cannot read as a ${UNITS[field.unit] ?? (field.unit === 'text' ? 'text' : 'value of it')}`,
         );
       else if ('doubts' in amount)
         problems.push(`${key} is ${JSON.stringify(value)}, ${amount.doubts.map(({ reason }) => reason).join(' and ')}`);
