@@ -308,7 +308,7 @@ export const writeFailed: Rule<StreamContext> = {
   isAside: true,
   judge: ({ background }) =>
     background?.loggedError === null
-      ? notChecked('Whether its server fails to write', 'Jetlab has not read its log')
+      ? notChecked('Whether its server fails to write, drops messages or warns', 'Jetlab has not read its log')
       : describeLoggedError(background?.loggedError),
 };
 

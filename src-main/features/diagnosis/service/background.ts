@@ -10,7 +10,7 @@ import { filtersOverlap } from '../model/filters-overlap.ts';
 import { RECENT_MS, recentChanges } from './changes/recent-changes.ts';
 import { nodesOf } from './changes/scope.ts';
 import { asksForClients, subscribersOf } from './clients.ts';
-import { loggedErrorOf, loggedWarningsOf } from './logged-error.ts';
+import { readLogged } from './logged-error.ts';
 import { inspectMessages } from './newest-messages.ts';
 import type { ListedConsumer } from './read-consumers.ts';
 import { copyingStreams, directMirrors, republishingStreams } from './related-streams.ts';
@@ -35,8 +35,7 @@ export async function readBackground(
   const inMemory = consumer?.config.mem_storage
     ? { nodes: nodesOf(consumer.cluster), since: Date.parse(consumer.created) }
     : undefined;
-  const loggedError = optional(loggedErrorOf({ target, log }, stream), null);
-  const logged = optional(loggedWarningsOf({ target, log }, stream, consumer?.name), []);
+  const logged = optional(readLogged({ target, log }, stream, consumer?.name), null);
   const needsReaders = (stream.config.retention ?? 'limits') !== 'limits';
   const [listed, copying, republishing, mirrors, subscribers, messages, leaderStartedAt, fullSubjects, changes] =
     await Promise.all([
@@ -78,8 +77,7 @@ export async function readBackground(
   );
   return {
     changes,
-    loggedError: await loggedError,
-    logged: await logged,
+    ...((await logged) ?? { loggedError: null }),
     ...(undoablePurge && { undoablePurge }),
     // Only the servers of the lab never run without Jetlab.
     ...((isOld || !isOwn) && { hasHistoryGaps: true }),

@@ -1,4 +1,6 @@
+import { firstOfEachKind } from '#domain/text/first-of-kind.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
+import type { Background } from '../model/background.ts';
 import { timeOf } from '../model/format.ts';
 import { isDrop, type LoggedError } from '../model/logged-error.ts';
 import { keptLines } from './refusals.ts';
@@ -10,41 +12,35 @@ const WRITE_ERROR = /failed to store a msg|write error/i;
 const STORE = /(?:[A-Z]:)?[\\/].*[\\/](?=(?:streams|_js_)[\\/])/;
 
 /**
- * Finds in the lab's logs the newest error in writing a stream since its last message. Its info has no such errors.
- * `null` if the logs were not read.
+ * Finds in the lab's logs what the info of a stream lacks: the newest write error since its last message, the newest
+ * drop of messages, and the newest other warnings about it or its consumer. `null` if the logs were not read.
  */
-export async function loggedErrorOf(
+export async function readLogged(
   { target, log }: Pick<Sources, 'target' | 'log'>,
   { config, state, created }: Pick<StreamDetail, 'config' | 'state' | 'created'>,
-): Promise<LoggedError | undefined | null> {
-  const since = Math.max(timeOf(created) ?? 0, timeOf(state.last_ts) ?? 0);
-  const name = `'${target.run.accountId} > ${config.name}'`;
+  consumer?: string,
+): Promise<Pick<Background, 'loggedError' | 'logged'> | null> {
   const lines = log ? await keptLines(log) : null;
   if (lines === null) return null;
-  const last = lines.findLast(
-    ({ level, at, text }) => level === 'ERR' && at >= since && text.includes(name) && WRITE_ERROR.test(text),
-  );
-  return last && { node: last.node, at: last.at, text: last.text.replace(STORE, '…/') };
-}
-
-/**
- * Finds in the lab's logs the newest warnings and errors that name a stream or its consumer, and the newest about
- * dropped messages.
- */
-export async function loggedWarningsOf(
-  { target, log }: Pick<Sources, 'target' | 'log'>,
-  { config, created }: Pick<StreamDetail, 'config' | 'created'>,
-  consumer?: string,
-): Promise<LoggedError[]> {
   const stream = `${target.run.accountId} > ${config.name}`;
   const names = [`'${stream}'`, `'${stream} > ${consumer === undefined ? '' : `${consumer}'`}`];
-  const own = ((log && (await keptLines(log))) ?? [])
+  const own = lines
     .filter(({ level, at }) => (level === 'WRN' || level === 'ERR') && at >= (timeOf(created) ?? 0))
     .filter(({ text }) => names.some((name) => text.replaceAll("' > '", ' > ').includes(name)))
-    .map(({ node, at, text }) => ({ node, at, text: text.replace(STORE, '…/') }))
     .toSorted((a, b) => b.at - a.at);
-  const distinct = [...Map.groupBy(own, ({ text }) => text.replaceAll(/\d/g, '')).values()].flatMap((same) =>
-    same.slice(0, 1),
+  const storedAt = timeOf(state.last_ts) ?? 0;
+  const writeError = own.find(
+    ({ level, at, text }) =>
+      level === 'ERR' && at >= storedAt && text.includes(`'${stream}'`) && WRITE_ERROR.test(text),
   );
-  return [...distinct.filter(isDrop).slice(0, 1), ...distinct.filter((line) => !isDrop(line)).slice(0, MAX_WARNINGS)];
+  const distinct = firstOfEachKind(own.map(withoutPath), ({ text }) => text);
+  return {
+    loggedError: writeError && withoutPath(writeError),
+    logged: [
+      ...distinct.filter(isDrop).slice(0, 1),
+      ...distinct.filter((line) => !isDrop(line)).slice(0, MAX_WARNINGS),
+    ],
+  };
 }
+
+const withoutPath = ({ node, at, text }: LoggedError): LoggedError => ({ node, at, text: text.replace(STORE, '…/') });

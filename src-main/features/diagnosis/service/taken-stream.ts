@@ -14,7 +14,7 @@ import { namesOfCopying } from '../model/copied-by.ts';
 import { timeOf } from '../model/format.ts';
 import type { Taken } from '../model/publish/case.ts';
 import { subjectIn } from '../model/publish/predict.ts';
-import { loggedErrorOf } from './logged-error.ts';
+import { readLogged } from './logged-error.ts';
 import { findId, lastIdIn } from './message-ids.ts';
 import { copyingStreams } from './related-streams.ts';
 import { ANSWER_MS, isCutOff, membersOf, optional, replicasOf } from './servers.ts';
@@ -93,7 +93,7 @@ export async function takenBy(
     lastExpected,
     isWanted: null,
     ...interest,
-    loggedError: (await loggedErrorOf(options, streamDetail(info))) ?? undefined,
+    loggedError: (await readLogged(options, streamDetail(info)))?.loggedError ?? undefined,
     ...(workers?.isWanted === false && { hasNoWorker: true }),
     ...(copiedBy !== undefined && { copiedBy }),
     // The hidden consumer of a mirror or source may want the message.

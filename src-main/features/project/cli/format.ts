@@ -1,6 +1,7 @@
 import type { Style } from '#cli/format/style.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
+import { firstOfEachKind } from '#domain/text/first-of-kind.ts';
 import {
   countExpectations,
   countRuns,
@@ -122,8 +123,8 @@ export function duringLines(run: ExperimentEnd, all: readonly Sent[], style: Sty
       const reasons = new Set(wrong.flatMap(({ outcome }) => outcome.steps.flatMap(failures)));
       const notes = runs.flatMap(({ outcome }) => outcome.steps.flatMap(notesOf));
       // One failure recurs with other sequences and times, so list the first of each kind before its repetitions.
-      const kinds = Map.groupBy([...reasons, ...notes], (text) => text.replaceAll(/\d+/g, ''));
-      const texts = [...new Set([...[...kinds.values()].flatMap((same) => same.slice(0, 1)), ...reasons, ...notes])];
+      const all = [...reasons, ...notes];
+      const texts = [...new Set([...firstOfEachKind(all, String), ...all])];
       const more = texts.length - MAX_REASONS;
       return [
         wrong.length === 0 ? line : `${line}, ${formatCount(wrong.length)} not as expected`,
