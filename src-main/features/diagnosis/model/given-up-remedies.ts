@@ -1,4 +1,5 @@
 import { compareVersions } from '#domain/config/config-field.ts';
+import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
 import { describeGivenUp, type GivenUp } from '#features/consumer/model/given-up.ts';
 import type { Remedy } from './finding.ts';
 import { action, advice, command } from './format.ts';
@@ -7,7 +8,10 @@ interface GivenUpCase {
   stream: string;
   consumer: string;
   retention: string | undefined;
-  /** Whether the servers can reset this consumer. */
+  config: Pick<Partial<ConsumerConfig>, 'deliver_policy' | 'opt_start_seq'>;
+  /** How many messages the stream has. */
+  stored: number | undefined;
+  /** Whether the servers are new enough to reset a consumer. */
   canReset: boolean;
   /** Whether some stream stores the advisories about this consumer's messages that reached `max_deliver`. */
   hasDeadLetters?: boolean;
@@ -20,9 +24,12 @@ const ALL_AGAIN =
  * Returns the remedies that get back the messages that a consumer gave up after `max_deliver`. A consumer reset is
  * not offered with retention limits, where it would deliver all acked messages again too.
  */
-export function givenUpRemedies({ stream, consumer, retention, canReset, hasDeadLetters }: GivenUpCase): Remedy[] {
+export function givenUpRemedies(context: GivenUpCase): Remedy[] {
+  const { stream, consumer, retention, hasDeadLetters } = context;
+  const start = earliestReset(context.config);
+  const canReset = context.canReset && start !== null && context.stored !== 0;
   const text = 'Correct the client, then deliver every message without an ack again';
-  const reset = ['consumer', 'reset', stream, consumer, '--to', 'first', '--confirm', consumer];
+  const reset = ['consumer', 'reset', stream, consumer, '--to', String(start), '--confirm', consumer];
   return [
     canReset && retention === 'workqueue'
       ? action('consumer.reset', { stream, consumer }, command(text, ...reset))
@@ -36,6 +43,12 @@ export function givenUpRemedies({ stream, consumer, retention, canReset, hasDead
       ? [command('List those that were captured as dead letters', 'dead-letters', 'ls', stream, consumer)]
       : []),
   ];
+}
+
+/** The earliest position to which a server resets a consumer; `null` if its deliver policy has none by sequence. */
+function earliestReset({ deliver_policy: policy = 'all', opt_start_seq: seq }: GivenUpCase['config']) {
+  if (policy === 'all') return 'first';
+  return policy === 'by_start_sequence' ? (seq ?? null) : null;
 }
 
 /**

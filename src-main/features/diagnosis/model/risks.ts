@@ -1,3 +1,4 @@
+import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
 import { limitsThatDelete } from './retention/explain-retention.ts';
@@ -38,8 +39,8 @@ export const ACK_AS_ANSWER =
   'If a service answers requests there, its callers can then get the ack of the stream as their answer';
 
 /** Whether a stream is a key-value bucket that keeps several revisions of a key. */
-export function hasHistory({ name, max_msgs_per_subject: history }: StreamConfig): boolean {
-  return name.startsWith('KV_') && history !== 1;
+export function hasHistory(config: StreamConfig): boolean {
+  return bucketKindOf(config) === 'kv' && config.max_msgs_per_subject !== 1;
 }
 
 /** The risk of a TTL in a bucket that `hasHistory`. */

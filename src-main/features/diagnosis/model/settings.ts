@@ -1,5 +1,5 @@
 import type { ConfigField } from '#domain/config/config-field.ts';
-import { backsBucket } from '#domain/stream/bucket-stream.ts';
+import { backsBucket, bucketKindOf } from '#domain/stream/bucket-stream.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { writeBytes } from '#domain/text/bytes.ts';
 import { shownValue } from '#features/config/model/shown-value.ts';
@@ -25,13 +25,14 @@ export function streamSettings(config: StreamConfig): string {
   // stream does not deduplicate.
   const hasWindow = !config.mirror && (config.duplicate_window ?? 0) > 0;
   const always = backsBucket(config) ? [] : ['retention', ...(hasWindow ? ['duplicate_window'] : [])];
+  const partitions = Number(/\{\{\s*partition\s*\(\s*(\d+)/i.exec(config.subject_transform?.dest ?? '')?.[1]);
   const settings = formatSettings(streamFields, config, always, {
     retention:
       (config.retention ?? 'limits') === 'limits' &&
       `acks remove no message${isUnlimited ? ', and no limit on count, bytes or age is set' : ''}`,
     max_msgs_per_subject:
       (replacesOldest && 'deletes the oldest, in spite of discard new') ||
-      (config.name.startsWith('KV_') &&
+      (bucketKindOf(config) === 'kv' &&
         config.max_msgs_per_subject === 1 &&
         'no history: only the newest value of each key'),
     allow_direct: `${(config.num_replicas ?? 1) > 1 ? 'any replica answers a get, also one that is behind; ' : ''}if it has a mirror, that can answer a get too`,
@@ -40,6 +41,7 @@ export function streamSettings(config: StreamConfig): string {
       !backsBucket(config) &&
       !config.mirror &&
       'a Nats-Msg-Id reused within it is acked, but neither stored nor counted',
+    subject_transform: partitions > 0 && `the partitions are 0 to ${partitions - 1}`,
     max_msg_size: 'the max_payload of the servers applies too',
     compression: 'sizes and limits count the bytes before it',
     storage: 'lost when all replicas stop',

@@ -17,7 +17,7 @@ export const StorageUse = z.object({
   account: z.object({ used: z.number(), most: z.number().nullable() }).nullable(),
   server: z.object({ node: z.string(), used: z.number(), most: z.number() }).nullable(),
   /** If the account is nearly full: the largest other streams that answered, with the bytes of one replica. */
-  largest: z.array(z.object({ name: z.string(), bytes: z.number(), replicas: z.number() })).optional(),
+  largest: z.array(z.object({ name: z.string(), bytes: z.number(), replicas: z.number() })).nullish(),
 });
 export type StorageUse = z.infer<typeof StorageUse>;
 
@@ -57,6 +57,7 @@ export const accountFull: Rule<StorageContext> = {
       cause: `The account uses ${figures.used} of its ${figures.limit} of ${config.storage ?? 'file'} storage.`,
       evidence: toFigures({
         [`Of ${config.name}`]: own,
+        ...(storage.largest === null && { 'Its other streams': 'unknown: they could not be listed' }),
         ...(others.length > 0 && { 'Among its other streams': others.join(', ') }),
       }),
       effect: 'A message that does not fit is refused (10002).',

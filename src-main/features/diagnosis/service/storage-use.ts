@@ -21,7 +21,7 @@ export async function readStorageUse(
   ]);
   const account = quotas?.[kind] ?? null;
   if (account === null || account.used < (account.most ?? Infinity) * NEAR) return { account, server };
-  return { account, server, largest: await optional(largestBeside(sources, config), []) };
+  return { account, server, largest: await optional(largestBeside(sources, config), null) };
 }
 
 /** Lists the other streams that use most of the same kind of storage. */

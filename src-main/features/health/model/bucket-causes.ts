@@ -174,9 +174,8 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
         effect: `${bucket === 'kv' ? 'Keys with a value' : 'Chunks of stored objects'} disappear, and nobody gets an error.`,
         // Do not suggest `discard: new` for a mirror or source, because it stops copying at the first refused message.
         ways: [
-          copies.length > 0
-            ? advice('Raise its limits')
-            : editStream(stream, 'Let it refuse writes instead', 'discard=new'),
+          ...(copies.length > 0 ? [] : [editStream(stream, 'Let it refuse writes instead', 'discard=new')]),
+          advice('Raise its limits. That brings back nothing that is gone'),
         ],
       };
     },

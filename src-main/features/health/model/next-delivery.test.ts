@@ -40,3 +40,34 @@ test.each([
   // A client whose requests the server refuses leaves the same counters as no client.
   expect(report.findings.map(({ cause }) => cause).join()).not.toContain('no client asks');
 });
+
+test.each([
+  [{}, 1, 'more clients'],
+  [{}, 20, 'ack sooner'],
+  [{ deliver_subject: 'to' }, 1, 'deliver_group'],
+  [{ priority_policy: 'pinned_client' }, 1, 'pinned client'],
+  [{ replay_policy: 'original' }, 1, 'replay_policy'],
+] as const)('a growing backlog with %o and %i held messages gets the advice: %s', (own, held, advice) => {
+  const second = { ...figures, num_pending: 90, num_ack_pending: held };
+  const consumers = [{ name: 'worker', config: { max_ack_pending: 20, ...own }, second }];
+  const earlier = { at: HOUR, slow: {}, pending: { 'consumer/JOBS-worker/worker': 50 } };
+
+  const { standing } = judgeHealth(snapshotOf(HOUR, consumers, { standing: [], earlier }));
+  const { findings } = judgeHealth(snapshotOf(HOUR + 11_000, consumers, { standing, earlier })).report;
+
+  expect(findings.find(({ code }) => code === 'JETLAB_CONSUMER_PENDING')?.ways[0]?.text).toContain(advice);
+});
+
+test('one message that comes again and again is not ruled out by the many that were acked', () => {
+  const second = {
+    ...figures,
+    num_ack_pending: 1,
+    num_redelivered: 1,
+    delivered: { consumer_seq: 150, stream_seq: 100, last_active: longAgo.last_active },
+    ack_floor: { ...longAgo, consumer_seq: 0, stream_seq: 0 },
+  };
+
+  const { checks } = judgeHealth(snapshotOf(HOUR, [{ name: 'worker', config: {}, second }])).report;
+
+  expect(checks.find(({ code }) => code === 'JETLAB_CONSUMER_DELIVERIES')?.result).toBe('unknown');
+});

@@ -51,9 +51,11 @@ function hasForgottenAcks({ name, created }: StreamReader, { stream, background 
  * then those with the most given-up or outstanding messages. A long list is cut after `MAX_ROWS`.
  */
 export function readerBalance(context: StreamCase): Figure[] {
-  const { consumers, silentConsumers } = context;
+  const { consumers, silentConsumers, stream } = context;
+  if (silentConsumers === null)
+    return [{ label: 'Consumers', value: `the stream counts ${formatCount(stream.state.consumers)}` }];
   const rows = [
-    ...(silentConsumers ?? []).map((name) => ({ label: `Consumer ${name}`, value: 'does not answer' })),
+    ...silentConsumers.map((name) => ({ label: `Consumer ${name}`, value: 'does not answer' })),
     ...consumers
       .toSorted((a, b) => givenUpBy(b).least - givenUpBy(a).least || owed(b) - owed(a))
       .map((reader) => {

@@ -51,9 +51,10 @@ export const READER_GAPS: readonly Rule<StreamCase>[] = [
     judge({ consumers }) {
       const unsure = consumers.filter((reader) => givenUpBy(reader).least === 0 && givenUpBy(reader).most !== 0);
       if (unsure.length === 0) return null;
+      const reported = unsure.filter(({ advisories }) => advisories > 0).map(({ name }) => name);
       return notChecked(
         `Whether ${formatFew(unsure.map(({ name }) => name))} gave up messages after max_deliver`,
-        'the counters do not tell',
+        `the counters do not tell${reported.length === 0 ? '' : `, but the server has reported that of ${formatFew(reported)} earlier`}`,
       );
     },
   },

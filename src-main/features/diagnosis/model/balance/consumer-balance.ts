@@ -1,8 +1,9 @@
 import type { Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
-import { givenUpOf, isPaced, lastDelivery, tally, type ConsumerCase } from '../consumer/case.ts';
+import { deliversAll, filters, givenUpOf, isPaced, lastDelivery, tally, type ConsumerCase } from '../consumer/case.ts';
 import { whyRepeatsHide } from '../consumer/repeats.ts';
+import { countPassedStored } from '../consumer/skipped.ts';
 import { unreadOf } from '../consumer/unread.ts';
 import { isDamaged } from '../damaged.ts';
 import { timeOf } from '../format.ts';
@@ -29,6 +30,7 @@ export function consumerBalance(context: ConsumerCase): Figure[] {
       ? streamBalance(flow, now, isDamaged(context))
       : [{ label: 'Stored', value: `${of.messages}, up to sequence ${of.last_seq}` }]),
     ...filteredOut(context),
+    ...passed(context),
     { label: 'Delivered', value: deliveries === 0 ? 'nothing since its counters began' : `${all}; ${meanwhile}` },
     ...(deliveries === 0 ? [] : [{ label: 'Repeated', value: repeated(context, counted) }, acked(context)]),
     {
@@ -46,6 +48,15 @@ function filteredOut({ filteredOut: others, flow }: ConsumerCase): Figure[] {
   const more = subjects > largest.length ? ` and ${formatCountOf(subjects - largest.length, 'other subject')}` : '';
   const value = `${about}${formatCountOf(messages, 'stored message')}, on ${largest.join(', ')}${more}`;
   return [{ label: 'Filtered out', value }];
+}
+
+/** Counts the stored messages that a later start has left out. With `deliver_policy: all`, they are a finding. */
+function passed(context: ConsumerCase): Figure[] {
+  const { flow, second, config } = context;
+  if (!flow || deliversAll(context) || isPaced(context) || filters(context).length > 0) return [];
+  const count = countPassedStored(second, flow.second);
+  const value = `at least ${formatCountOf(count, 'stored message')} without a counted delivery`;
+  return count === 0 ? [] : [{ label: 'Passed', value: `${value}; deliver_policy is ${config.deliver_policy}` }];
 }
 
 function lastActive(at: number | null, now: number): string {

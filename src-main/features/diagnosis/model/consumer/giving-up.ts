@@ -7,7 +7,7 @@ import { describeAfterGivingUp, describeGivingUp, givenUpRemedies, INTEREST_MAY_
 import type { Cause, Rule } from '../rule.ts';
 import { givenUpOf, tally, type ConsumerCase } from './case.ts';
 import { figures } from './facts.ts';
-import { isResettable } from './remedies.ts';
+import { serversReset } from './remedies.ts';
 
 /** Finds messages that have reached `max_deliver`. */
 export const gaveUp: Rule<ConsumerCase> = {
@@ -48,7 +48,8 @@ export const gaveUp: Rule<ConsumerCase> = {
           : givenUpRemedies({
               ...context,
               retention: context.of.retention,
-              canReset: isResettable(context) && context.of.messages > 0,
+              stored: context.of.messages,
+              canReset: serversReset(context),
             })),
         ...(seqs.length > 0 || (context.config.max_deliver ?? -1) > 0 ? [findGivenUp(context)] : []),
       ],

@@ -108,7 +108,10 @@ export const slowed: Rule<ConsumerCase> = {
     // Compare the sequences too, because `num_pending` no longer includes a message that the server is delaying.
     const isBehind = context.second.num_pending > 0 || (context.newest?.seq ?? 0) > context.second.delivered.stream_seq;
     if (!isBehind || !isAsked(context) || isFull(context) || context.second.paused) return null;
-    const limit = rate > 0 ? `at most ${rate} bits a second` : 'messages at the pace at which they were published';
+    const limit =
+      rate > 0
+        ? `at most ${rate} bits a second, after a first burst`
+        : 'messages at the pace at which they were published';
     return {
       severity: 'info',
       cause: `The consumer is configured to deliver ${limit}.`,

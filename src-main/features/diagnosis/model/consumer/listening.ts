@@ -11,6 +11,9 @@ import { createAgain, edit } from './remedies.ts';
  * The rules in this file find problems with the subscribers of the deliver subject, and clients that have disconnected.
  */
 
+const groupOf = ({ config }: ConsumerCase): string =>
+  config.deliver_group ? ` in the queue group ${config.deliver_group}` : '';
+
 export const wrongKind: Rule<ConsumerCase> = {
   code: 'consumer.wrong-kind',
   isFor: (context) => isPush(context) && context.pulls !== null,
@@ -26,7 +29,12 @@ export const wrongKind: Rule<ConsumerCase> = {
         ...figures(context),
       ],
       effect: 'The server refuses each request.',
-      ways: [createAgain(context, `Subscribe to ${context.config.deliver_subject}, or replace it by a pull consumer`)],
+      ways: [
+        createAgain(
+          context,
+          `Subscribe to ${context.config.deliver_subject}${groupOf(context)}, or replace it by a pull consumer`,
+        ),
+      ],
     };
   },
 };
@@ -146,7 +154,7 @@ export const noSubscriber: Rule<ConsumerCase> = {
     if (context.second.push_bound === true)
       return ruledOut('A client subscribes to its deliver subject.', { push_bound: true });
     if (!isAlone(context)) return null;
-    const group = context.config.deliver_group ? ` in the queue group ${context.config.deliver_group}` : '';
+    const group = groupOf(context);
     return {
       severity: 'critical',
       cause: `No client subscribes to ${context.config.deliver_subject}${group}.`,

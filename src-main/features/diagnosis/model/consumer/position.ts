@@ -3,8 +3,8 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { describeKeptLoss } from '#features/consumer/model/retained.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';
+import { howToBeFaster } from '../faster.ts';
 import { advice, ago, command, messages, moment, waiting, timeOf } from '../format.ts';
-import { inParallel } from '../risks.ts';
 import type { Rule } from '../rule.ts';
 import {
   deliversAll,
@@ -253,19 +253,15 @@ export const busy: Rule<ConsumerCase> = {
         isPush(context) && !context.config.deliver_group
           ? 'Each subscriber of its deliver subject gets each message.'
           : `Each message goes to one of the clients of ${isPush(context) ? 'its queue group, and to each other subscriber of its deliver subject' : 'this consumer'}.`,
-      ways: pending === 0 || isRepeating ? [] : [advice(howToBeFaster(context, hasStopped))],
+      ways: pending === 0 || isRepeating ? [] : [advice(backlogAdvice(context, hasStopped))],
     };
   },
 };
 
-function howToBeFaster(context: ConsumerCase, hasStopped: boolean): string {
-  const { config } = context;
-  if (isFull(context)) return inParallel('To be faster, let clients ack sooner. Or raise max_ack_pending', config);
-  if (hasStopped && !isPush(context)) return 'Look whether its clients still ask, and at their errors';
-  if (isPush(context) && !config.deliver_group)
-    return inParallel('To share the work among clients, use a pull consumer or a deliver_group', config);
-  if (config.priority_policy === 'pinned_client') return 'To be faster, speed up the pinned client';
-  return inParallel('To be faster, let more clients ask this consumer, if the order does not matter', config);
+function backlogAdvice(context: ConsumerCase, hasStopped: boolean): string {
+  return hasStopped && !isPush(context) && !isFull(context)
+    ? 'Look whether its clients still ask, and at their errors'
+    : howToBeFaster(context.config, context.second.num_ack_pending);
 }
 
 /**

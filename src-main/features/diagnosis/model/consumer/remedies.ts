@@ -120,6 +120,11 @@ export function restart(
  * Whether the server can reset the consumer, which requires nats-server 2.14 and the deliver policy `all`
  * (`resetStartingSeq` in server/consumer.go).
  */
-export function isResettable(context: ConsumerCase): boolean {
-  return deliversAll(context) && (context.serverVersion === undefined || hasReset(context.serverVersion));
+function isResettable(context: ConsumerCase): boolean {
+  return deliversAll(context) && serversReset(context);
+}
+
+/** Whether the servers can reset consumers. Case files from older versions lack the servers' version. */
+export function serversReset({ serverVersion }: ConsumerCase): boolean {
+  return serverVersion === undefined || hasReset(serverVersion);
 }

@@ -1,3 +1,4 @@
+import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { natsFor } from '#features/codegen/model/nats-command.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';
@@ -50,7 +51,7 @@ export function editStream({ config }: Pick<Taken, 'config'>, text: string, ...c
 
 /** Returns the remedy for a key-value bucket that refuses a new value of a key with a full history. */
 export function replaceValueRemedies(stream: Pick<Taken, 'config'>): Remedy[] {
-  if (!stream.config.name.startsWith('KV_')) return [];
+  if (bucketKindOf(stream.config) !== 'kv') return [];
   const text = 'Let a new value delete the oldest revision of its key, as in other buckets';
   return [editStream(stream, text, 'discard_new_per_subject=false')];
 }

@@ -1,4 +1,4 @@
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { OF_COPY, OWN_READER } from '#features/consumer/model/consumer.ts';
 import { describeKeptLoss } from '#features/consumer/model/retained.ts';
@@ -67,7 +67,7 @@ function deletedConsumers({ stream, consumer, isEphemeral, detail, events, resto
     .filter(({ name }) => !name.startsWith(OWN_READER) && !OF_COPY.test(name))
     .toReversed();
   const [last] = deleted;
-  if (last === undefined || isBucketStream(stream)) return [];
+  if (last === undefined || backsBucket(detail?.config ?? { name: stream })) return [];
   const names = formatFew([...new Set(deleted.map(({ name }) => name))]);
   return [
     { at: last.at, kind: 'other', text: `Consumers deleted by then: ${names}. A new one does not know their acks.` },

@@ -9,7 +9,7 @@ export const accountLimits: Check = {
   severity: 'warning',
   judge: ofCluster(({ account, streams }) => {
     if (account === null) return unchecked('this login got no report of its account');
-    const effect = 'Soon the servers refuse new messages, streams or consumers (10002, 10026, 10027).';
+    const effect = 'The servers refuse what would exceed it (10002, 10026 or 10027).';
     // Compare the consumer limit with the stream that has the most consumers, because it applies per stream.
     const fullest = streams.reduce((max, { detail }) => Math.max(max, detail?.state.consumer_count ?? 0), 0);
     return nearLimit(

@@ -1,5 +1,4 @@
 import { formatCount } from '#domain/text/count.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import { repeatsAboveFloor } from '#features/diagnosis/model/balance/tally.ts';
 import { withLongerWait, withTerm } from '#features/diagnosis/model/risks.ts';
 import { inconclusive, ofConsumers, passes, unchecked, type Check } from '../check.ts';
@@ -23,10 +22,13 @@ export const consumerDeliveries: Check = {
     // Estimate the number of messages from the sequences. With a filter this is too high, so the check may miss a
     // problem but gives no false alarm.
     const messages = delivered.stream_seq - floor.stream_seq;
-    if (deliveries <= messages * MAX_DELIVERIES)
-      return filtersOf(config).length > 0 && detail.num_redelivered > 0
-        ? inconclusive('with a filter, the sequences do not show how many messages were delivered')
+    if (deliveries <= messages * MAX_DELIVERIES) {
+      // One message that comes again and again hardly changes the mean of many.
+      const mayHideOne = detail.num_redelivered > 0 && deliveries - detail.num_ack_pending >= MAX_DELIVERIES;
+      return mayHideOne
+        ? inconclusive('the counters do not show how often each redelivered message came')
         : passes({ Deliveries: deliveries, Sequences: messages, num_redelivered: detail.num_redelivered });
+    }
     if (detail.num_redelivered === 0)
       return inconclusive('no message counts as redelivered, and a purge leaves such sequences too');
     const { config: ofStream, detail: reported } = streamIn(view, account, stream) ?? {};
@@ -35,7 +37,7 @@ export const consumerDeliveries: Check = {
       // The text gives only a count, because the counters do not tell which messages were repeated. Some may be below
       // the ack floor by now.
       cause: `At least ${formatCount(deliveries - messages)} of the last ${formatCount(deliveries)} deliveries of ${stream}/${name} repeated a message${isSure ? '' : ', unless a purge has moved its ack floor'}.`,
-      evidence: { Deliveries: deliveries, 'Without an ack since': `sequence ${floor.stream_seq + 1}` },
+      evidence: { Deliveries: deliveries, 'Without an ack since': `sequence ${floor.stream_seq + 1} or a later one` },
       effect: `Clients refuse a message, or do not ack it within ${(config.backoff ?? []).length > 0 ? 'the step of its backoff' : 'ack_wait'}, and so get it again${(config.max_deliver ?? -1) > 0 ? ', until it reaches max_deliver' : ''}.`,
       ways: [
         withLongerWait('If the work takes longer than that, give it more time', ofStream),

@@ -1,6 +1,5 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { GIVEN_UP, givenUp } from '#features/consumer/model/given-up.ts';
-import { deliversAll } from '#features/diagnosis/model/consumer/case.ts';
 import {
   describeAfterGivingUp,
   describeGivingUp,
@@ -22,7 +21,8 @@ export const consumerGivenUp: Check = {
     const { num_redelivered, num_ack_pending } = detail;
     if (gone.most === 0) return passes({ max_deliver: most, num_redelivered, num_ack_pending });
     if (gone.least === 0) return unchecked('the counters do not tell whether it gave up messages');
-    const retention = streamIn(view, account, stream)?.config.retention;
+    const own = streamIn(view, account, stream);
+    const retention = own?.config.retention;
     const advisory = `${GIVEN_UP.maxDeliveries.slice(0, -1)}${stream}.${name}`;
     const hasDeadLetters = view.streams.some(
       (other) =>
@@ -42,7 +42,9 @@ export const consumerGivenUp: Check = {
         stream,
         consumer: name,
         retention,
-        canReset: hasReset(view.version) && deliversAll({ config }),
+        config,
+        stored: own?.detail?.state.messages,
+        canReset: hasReset(view.version),
         hasDeadLetters,
       }),
     };

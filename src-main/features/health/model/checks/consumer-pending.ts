@@ -1,6 +1,6 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
-import { inParallel } from '#features/diagnosis/model/risks.ts';
+import { howToBeFaster } from '#features/diagnosis/model/faster.ts';
 import { inconclusive, nextOf, ofConsumers, passes, unchecked, type Check } from '../check.ts';
 import { ownLimit } from '../monitor-keys.ts';
 import { LASTING_MS } from '../share.ts';
@@ -42,9 +42,9 @@ export const consumerPending: Check = {
       severity: grows ? 'warning' : 'info',
       cause: `${formatCountOf(pending, 'message')} wait for ${stream}/${name}${hasClients ? '' : ', and no client waits for them'}.`,
       evidence: { num_pending: pending, Batch: batch, ...(before === undefined ? {} : { 'At the last look': before }) },
-      effect: grows ? 'It falls further behind.' : describeNext(nextOf(consumer, view)),
+      effect: grows ? 'Its backlog has grown since the last look.' : describeNext(nextOf(consumer, view)),
       ways: [
-        hasClients ? inParallel('Run more clients', consumer.config) : 'Start its client, if it does not run',
+        hasClients ? howToBeFaster(config, num_ack_pending) : 'Start its client, if it does not run',
         ['Find out why', 'why', `${stream}/${name}`],
       ],
     };

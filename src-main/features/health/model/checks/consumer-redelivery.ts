@@ -29,7 +29,7 @@ export const consumerRedelivery: Check = {
       effect: 'Clients may have done the same work twice.',
       ways: [
         withLongerWait(
-          `Raise ${config.backoff?.length ? 'the steps of backoff' : 'ack_wait'} if the work takes long`,
+          `Raise ${config.backoff?.length ? 'the steps of backoff' : 'ack_wait'} if the work takes long. That does not help against naks`,
           streamIn(view, account, stream)?.config,
         ),
         'Let clients report progress',

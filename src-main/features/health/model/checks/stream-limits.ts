@@ -1,4 +1,4 @@
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import { action, advice } from '#features/diagnosis/model/format.ts';
 import { mayOutgrowLimits } from '#features/diagnosis/model/full-mirror.ts';
 import { compactRemedies } from '#features/diagnosis/model/markers.ts';
@@ -9,13 +9,14 @@ import { nearLimit } from '../share.ts';
 
 const OUTGROWS =
   'With discard new, a mirror with several replicas can grow past this limit. Older servers stop copying there.';
+const LOSES_ENTRIES = 'With discard old, the bucket makes room by deleting its oldest messages, also current values.';
 const KEEP_WITHIN = 'Raise the limit, or set discard to old, which deletes its oldest messages';
 
 export const streamLimits: Check = {
   code: 'JETSTREAM_003',
   title: 'Streams near a limit',
   why: 'A full stream refuses new messages or new consumers.',
-  how: 'Messages, bytes or consumers are over 90 % of max_msgs, max_bytes or max_consumers. A stream that deletes its oldest messages is full by design.',
+  how: 'Messages, bytes or consumers are over 90 % of max_msgs, max_bytes or max_consumers. A stream that deletes its oldest messages is full by design, unless it is a bucket.',
   severity: 'warning',
   judge: ofStreams(({ name, config, detail: { state } }) => {
     // A sealed stream has `discard: new` too, but takes no messages at any limit.
@@ -26,12 +27,14 @@ export const streamLimits: Check = {
       { of: 'max_bytes', used: state.bytes, max: config.max_bytes ?? -1, effect },
     ];
     const stream = { config: { ...config, name } };
+    const isBucket = backsBucket(stream.config);
     const judgement = nearLimit(
       name,
       [
         ...(refuses
           ? sizes(`It refuses each message that would take it past the limit.${describeReplacing(config)}`)
           : []),
+        ...(isBucket && config.discard !== 'new' ? sizes(LOSES_ENTRIES) : []),
         {
           of: 'max_consumers',
           used: state.consumer_count,
@@ -47,7 +50,7 @@ export const streamLimits: Check = {
           return [action('stream.edit', { stream: name }, advice(text)), ...room];
         }
         const others = reached.filter((change) => !change.startsWith(`${limit}=`));
-        const text = isBucketStream(name) ? `Raise ${limit}` : `Raise ${limit}, or use less`;
+        const text = isBucket ? `Raise ${limit}` : `Raise ${limit}, or use less`;
         return [raiseLimit(stream, text, `${limit}=${value}`, ...others), ...compactRemedies(stream.config, null)];
       },
     );

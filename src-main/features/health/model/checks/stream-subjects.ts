@@ -1,4 +1,4 @@
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { compactRemedies } from '#features/diagnosis/model/markers.ts';
 import { ofStreams, passes, type Check } from '../check.ts';
@@ -17,7 +17,7 @@ export const streamSubjects: Check = {
       cause: `${name} has ${formatCount(state.num_subjects)} subjects.`,
       evidence: { num_subjects: state.num_subjects },
       effect: 'Its servers need much memory, and consumers with filters are slow.',
-      ways: isBucketStream(name)
+      ways: backsBucket({ ...config, name })
         ? [...compactRemedies({ ...config, name }, null), 'Spread new data over several buckets']
         : ['Put what changes with each message into a header', 'Let old messages expire with max_age, read or not'],
     };

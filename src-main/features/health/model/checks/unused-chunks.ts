@@ -1,3 +1,4 @@
+import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
 import { describeUnusedChunks, REMOVE_CHUNKS, UPLOAD_MS } from '#features/object/model/unused-chunks.ts';
 import { inconclusive, ofStreams, passes, unchecked, type Check } from '../check.ts';
 
@@ -7,8 +8,8 @@ export const unusedChunks: Check = {
   why: 'A client that fails during an upload or a replacement leaves its chunks. They use storage, and no listing shows them.',
   how: 'An object store has chunks under an id that none of its objects has, and was not written for 3 s.',
   severity: 'info',
-  judge: ofStreams(({ name, account, reportedAt, detail: { state } }, view) => {
-    if (!name.startsWith('OBJ_')) return passes({ 'Object store': false });
+  judge: ofStreams(({ name, account, config, reportedAt, detail: { state } }, view) => {
+    if (bucketKindOf({ ...config, name }) !== 'object') return passes({ 'Object store': false });
     if (state.messages === 0) return passes({ messages: 0 });
     if (account !== undefined) return unchecked('only a login of its own account can read a bucket');
     const unused = view.unusedChunks?.[name];
