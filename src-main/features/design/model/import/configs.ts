@@ -7,7 +7,7 @@ import { withTexts } from './config-texts.ts';
 import { fieldNamed } from './field-names.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { missingItems } from './missing-items.ts';
-import { assumed, changed, leftOut, leftOutItems, type Remark } from './remark.ts';
+import { assumed, assumedAckPolicy, changed, leftOut, leftOutItems, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { readWritten } from './written-config.ts';
 
@@ -87,7 +87,7 @@ export const importConfigs: ImportFormat = (source) => {
     const put = (is: 'stream' | 'consumer', became: string): void => {
       const lineOf = (key: string): number | null => source.lineOf(asset.config, key);
       remarks.push(...assumedSizes(is, asset.config, lineOf), ...renamedFields(is, written, lineOf));
-      const doubt = `No server of a version that Jetlab knows has ${kept}. The design keeps it as it is.`;
+      const doubt = `Jetlab does not know ${kept}. The design keeps it as it is.`;
       if (kept !== '') remarks.push(assumed(`${is} ${became}: ${doubt}`, line));
       lines.push({ part: '', line, found: became, is, became, why });
     };
@@ -97,7 +97,12 @@ export const importConfigs: ImportFormat = (source) => {
         remarks.push(assumed(`Jetlab finds no name for the stream of the consumer, and calls it ${stream}.`, line));
       const consumer = { ...config, stream };
       if (isKnown(`${stream}/${consumerName(consumer)}`, config, line)) continue;
-      if (config['ack_policy'] === undefined)
+      const hasNoAcks = !Object.entries(written).some(
+        ([key, value]) => fieldNamed(kind, key) === 'ack_policy' && value !== null,
+      );
+      if (!hasNoAcks && config['ack_policy'] === undefined)
+        remarks.push(assumedAckPolicy(consumerName(consumer), line));
+      if (hasNoAcks)
         remarks.push(
           assumed(
             `${consumerName(consumer)} sets no ack_policy. The server then uses none, and so does the design.`,
@@ -105,7 +110,11 @@ export const importConfigs: ImportFormat = (source) => {
           ),
         );
       const hasOtherName = text(config['name']) !== undefined && config['name'] !== consumerName(consumer);
-      consumers.push({ ack_policy: 'none', ...consumer, ...(hasOtherName && { name: consumerName(consumer) }) });
+      consumers.push({
+        ...(hasNoAcks && { ack_policy: 'none' }),
+        ...consumer,
+        ...(hasOtherName && { name: consumerName(consumer) }),
+      });
       if (hasOtherName)
         remarks.push(leftOut(`The name ${String(config['name'])} differs from the durable_name, which counts.`, line));
       put('consumer', `${stream}/${consumerName(consumer)}`);

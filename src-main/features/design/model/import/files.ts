@@ -210,7 +210,7 @@ async function importFolder(
     return { imported: null, fault: lines[0] ? `${only} is left out. ${lines[0].why}` : missingFile(only, parts) };
   if (kinds.size === 0) {
     const reasons = lines.filter(({ why }) => why !== NOTHING).map(({ found, why }) => `${found}: ${why}`);
-    const summary = `None of the ${files.length} files has anything for a design.`;
+    const summary = `Jetlab finds nothing for a design in the ${files.length} files.`;
     return { imported: null, fault: [summary, ...reasons.slice(0, MAX_REASONS)].join('\n') };
   }
   const imported: ImportedDesign = {

@@ -3,7 +3,7 @@ import { conform } from './conform.ts';
 import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, items, text, type Fields, type ImportFormat, type PartialImport } from './imported-design.ts';
-import { elseRemarks, isTemplate, RENDER, resourceFields, resourcesIn, titleOf } from './kubernetes.ts';
+import { assumedControl, describeOpen, resourceFields, resourcesIn, titleOf } from './kubernetes.ts';
 import { assumedPlaceholders } from './plain-names.ts';
 import { leftOut } from './remark.ts';
 import type { ImportSource } from './source.ts';
@@ -31,6 +31,8 @@ function importResources(source: ImportSource): PartialImport | null {
     else if (topic !== '') {
       const { facts, why } = keepOfTopic(fields(spec['config'] ?? spec['configs']));
       found.subject(topic, line, facts, why);
+      const ofChart = describeOpen(resource);
+      if (ofChart !== '') found.remarks.push(leftOut(ofChart, line));
       found.remarks.push(...assumedPlaceholders(topic, line));
       for (const [field, first] of Object.entries({ name: 'topicName', configs: 'config' }))
         if (spec[first] && spec[field] && JSON.stringify(spec[first]) !== JSON.stringify(spec[field]))
@@ -38,8 +40,7 @@ function importResources(source: ImportSource): PartialImport | null {
     } else if (expression === undefined) found.leftOut(titleOf(resource), line, 'Jetlab found no name of it.');
     else found.leftOut(titleOf(resource), line, `Only the chart has its name: ${expression}.`);
   }
-  if (isTemplate(source)) found.remarks.push(leftOut(RENDER), ...elseRemarks(source));
-  else addUnused(found, source, RESOURCES);
+  found.remarks.push(...inFile.unread, ...(found.subjects.length > 0 ? assumedControl(source) : []));
   return found.imported('Kafka topics', source.name);
 }
 

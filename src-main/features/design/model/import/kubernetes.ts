@@ -1,7 +1,8 @@
 import { conform } from './conform.ts';
 import { fields, items, text, type Fields } from './imported-design.ts';
-import { leftOut, type Remark } from './remark.ts';
+import { assumed, leftOut, type Remark } from './remark.ts';
 import { ImportSource } from './source.ts';
+import { unusedFields } from './unused-fields.ts';
 
 /** A Kubernetes resource, possibly from a Helm template that was not rendered. */
 export interface Resource {
@@ -39,14 +40,14 @@ export const KUSTOMIZE =
  * Returns the lines of a Helm template that consist only of control actions, such as `{{ if … }}`. They decide which
  * parts of the file are rendered.
  */
-export function controlLines(source: ImportSource): { line: number; action: string }[] {
+function controlLines(source: ImportSource): { line: number; action: string }[] {
   return [...withoutElse(source.text).text.matchAll(CONTROL)]
     .map(({ 0: action, index }) => ({ line: source.lineAt(index), action: action.trim() }))
     .filter(({ action }) => !/^\{\{-?\s*(?:end\b|\/\*|\$\w+\s*:?=)/.test(action));
 }
 
 /** Reports the `{{ else }}` branches of a Helm template, which the import leaves out. */
-export function elseRemarks(source: ImportSource): Remark[] {
+function elseRemarks(source: ImportSource): Remark[] {
   return withoutElse(source.text).branches.map(({ action, offset }) =>
     leftOut(`Jetlab takes the first branch, and leaves out what follows ${action}.`, source.lineAt(offset)),
   );
@@ -99,8 +100,8 @@ export function resourceFields(ofSpec: readonly string[]): string[] {
 }
 
 /**
- * Returns the Kubernetes resources in a text, with a remark for each value that has the wrong type. Returns `null` if
- * no resource's API group matches `groups`, or no resource's kind matches `kinds`.
+ * Returns the Kubernetes resources in a text, with remarks on the values of a wrong type and on what is not read.
+ * Returns `null` if no resource's API group matches `groups`, or no resource's kind matches `kinds`.
  *
  * @param used the result of `resourceFields`
  */
@@ -109,7 +110,7 @@ export function resourcesIn(
   groups: RegExp,
   kinds: RegExp,
   used: readonly string[],
-): { resources: Resource[]; misfits: Remark[] } | null {
+): { resources: Resource[]; misfits: Remark[]; unread: Remark[] } | null {
   if (!source.text.includes('apiVersion') || !groups.test(source.text)) return null;
   const expressions: string[] = [];
   const plain = isTemplate(source) ? withMarks(source, expressions) : source;
@@ -125,7 +126,27 @@ export function resourcesIn(
   if (!found.some(({ apiVersion }) => groups.test(apiVersion)) || !found.some(({ kind }) => kinds.test(kind)))
     return null;
   const misfits = conform(plain, used, { isOpen: (value) => MARK.test(value) });
-  return { resources: read(), misfits };
+  const unread = [...templateRemarks(source), ...unusedFields(plain.documents, used, plain.lineOf)];
+  return { resources: read(), misfits, unread };
+}
+
+/** Says that a text is a Helm template, and which branches are left out. Empty for any other text. */
+export function templateRemarks(source: ImportSource): Remark[] {
+  return isTemplate(source) ? [leftOut(RENDER), ...elseRemarks(source)] : [];
+}
+
+/** Reports the control actions of a Helm template, which the import ignores. */
+export function assumedControl(source: ImportSource): Remark[] {
+  if (!isTemplate(source)) return [];
+  return controlLines(source).map(({ line, action }) =>
+    assumed(`Jetlab reads the file as if ${action} were not there.`, line),
+  );
+}
+
+/** Names the fields of a resource's `spec` whose values come from the chart; empty if there are none. */
+export function describeOpen({ open }: Resource): string {
+  const names = [...open.keys()].filter((field) => field !== 'metadata.name');
+  return names.length === 0 ? '' : `Only the chart has the values of ${names.join(', ')}.`;
 }
 
 function resourceOf(value: unknown, source: ImportSource, expressions: readonly string[]): Resource {

@@ -7,18 +7,16 @@ import { faultOfKv, kvStream, objectStream, UNKNOWN_HISTORY } from './buckets.ts
 import { withoutIgnored } from './ignored-by-tools.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import {
-  controlLines,
-  elseRemarks,
-  isTemplate,
+  assumedControl,
+  describeOpen,
   KUSTOMIZE,
-  RENDER,
   resourceFields,
   resourcesIn,
   titleOf,
   type Resource,
 } from './kubernetes.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
-import { fieldRemarks, unusedFields, type FieldPlace } from './unused-fields.ts';
+import { fieldRemarks, type FieldPlace } from './unused-fields.ts';
 
 /**
  * Imports the streams, consumers and buckets of NACK, the JetStream controller for Kubernetes. Leaves out other
@@ -41,8 +39,7 @@ export const importNack: ImportFormat = (source) => {
       if (typeof read === 'string') put('left out', '', read);
       else {
         remarks.push(...refusedDurations(resource));
-        const only = [...resource.open.keys()].filter((field) => field !== 'metadata.name');
-        const why = only.length === 0 ? '' : `Only the chart has the values of ${only.join(', ')}.`;
+        const why = describeOpen(resource);
         if ('consumer' in read) {
           consumers.push(read.consumer);
           put('consumer', `${read.consumer.stream}/${consumerName(read.consumer)}`, why);
@@ -56,12 +53,8 @@ export const importNack: ImportFormat = (source) => {
       put('left out', '', `${error.message} The design lacks the whole resource.`);
     }
   }
-  if (isTemplate(source)) {
-    remarks.push(leftOut(RENDER), ...elseRemarks(source), ...ofController(resources));
-    if (streams.length + consumers.length > 0)
-      for (const { line, action } of controlLines(source))
-        remarks.push(assumed(`Jetlab reads the file as if ${action} were not there.`, line));
-  } else remarks.push(...unusedFields(source.documents, USED, source.lineOf), ...ofController(resources));
+  remarks.push(...inFile.unread, ...ofController(resources));
+  if (streams.length + consumers.length > 0) remarks.push(...assumedControl(source));
   return { kind: 'NACK resources', design: designOf({ name: source.name, streams, consumers }), remarks, lines };
 };
 
@@ -105,8 +98,9 @@ const IDENTIFYING = new Map([
 ]);
 
 /** Why the resource cannot be imported from the template alone; `null` if it can. */
-function missingIn({ open }: Resource): string | null {
-  const field = NEEDED.find((item) => open.has(item));
+function missingIn({ open, spec }: Resource): string | null {
+  const hasOwnName = Boolean(spec['name'] ?? spec['bucket'] ?? spec['durableName']);
+  const field = [...NEEDED, ...(hasOwnName ? [] : ['metadata.name'])].find((item) => open.has(item));
   return field === undefined ? null : `Only the chart has its ${field}: ${open.get(field) ?? ''}.`;
 }
 
@@ -154,7 +148,8 @@ function assetOf(
   resource: Resource,
   remarks: Remark[],
 ): { stream: PlannedStream } | { consumer: PlannedConsumer } | string {
-  const { apiVersion, kind, name, spec } = resource;
+  const { apiVersion, kind, spec } = resource;
+  const name = resource.name || (text(spec['name'] ?? spec['durableName']) ?? '');
   if (kind === 'Kustomization') return KUSTOMIZE;
   if (!apiVersion.startsWith('jetstream.nats.io/')) return 'It is not a resource of NACK.';
   const single = TEXTS.find((field) => !SEVERAL.test(field) && typeof (spec[field] ?? '') === 'object');
@@ -180,17 +175,15 @@ function assetOf(
     if (text(spec['name']) === undefined)
       remarks.push(assumed(`${name} has no spec.name, so the stream gets the name of the resource.`, resource.line));
     if (spec['storage'] === undefined && !resource.open.has('storage'))
-      remarks.push(
-        assumed(`${name || own} sets no storage. NACK then uses memory, and so does the design.`, resource.line),
-      );
+      remarks.push(assumed(`${name} sets no storage. NACK then uses memory, and so does the design.`, resource.line));
     // Leave out `max_age` if `maxAge` is empty, which in NACK means no limit.
     const { max_age: age, ...config } = read.config;
-    if (resource.open.has('storage')) delete config['storage'];
+    if (isUnreadable('storage', resource, remarks)) delete config['storage'];
     return { stream: { ...config, ...(Boolean(spec['maxAge']) && { max_age: age as number }), name: own } };
   }
   const ignored: string[] = [];
   const given: Fields = { ack_policy: 'none', ...read.config };
-  if (resource.open.has('ackPolicy')) delete given['ack_policy'];
+  if (isUnreadable('ackPolicy', resource, remarks)) delete given['ack_policy'];
   const isOpen = resource.open.has('deliverPolicy') || resource.open.has('priorityPolicy');
   const config: Fields = isOpen ? given : withoutIgnored('NACK', given, ignored);
   remarks.push(...ignored.map((problem) => leftOut(`${name} sets ${problem}.`, resource.line)));
@@ -202,6 +195,7 @@ function assetOf(
     remarks.push(leftOut(`${name} sets no durableName, so the consumer has no name.`, resource.line));
   if (spec['ackPolicy'] === undefined && !resource.open.has('ackPolicy'))
     remarks.push(assumed(`${name} sets no ackPolicy. NACK then uses none, and so does the design.`, resource.line));
+  if (spec['ackWait'] === '') delete config['ack_wait'];
   if (spec['ackWait'] === undefined) {
     delete config['ack_wait'];
     if (config['ack_policy'] !== 'none' && !resource.open.has('ackWait'))
@@ -213,6 +207,13 @@ function assetOf(
       );
   }
   return { consumer: { ...config, stream: read.stream ?? '' } };
+}
+
+/** Whether a field is empty or comes from the chart, so that NACK's default does not apply. Reports an empty one. */
+function isUnreadable(field: string, resource: Resource, remarks: Remark[]): boolean {
+  const isEmpty = resource.spec[field] === '';
+  if (isEmpty) remarks.push(leftOut(`${field} of ${titleOf(resource)} is empty.`, resource.lineOf(field)));
+  return isEmpty || resource.open.has(field);
 }
 
 /** Returns a function that adds a remark for an unknown field inside a known one. */

@@ -163,7 +163,7 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
   const hasNoAcks =
     at < 0
       ? 'deliver_subject' in config && !own.some((word) => /^--ack(?:=|$)/.test(word))
-      : typeof file !== 'string' && !('ack_policy' in config);
+      : typeof file !== 'string' && !('ack_policy' in config) && (file.config['ack_policy'] ?? null) === null;
   if (hasNoAcks) {
     config['ack_policy'] = 'none';
     defaults.push('ack_policy');

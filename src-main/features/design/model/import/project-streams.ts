@@ -228,7 +228,7 @@ function consumersIn(value: unknown, title: string, line: number | null, { found
 }
 
 function addConsumer({ name, config }: Named, stream: string, into: Assets): void {
-  if (config['ephemeral'] === true || config['durable'] === false) {
+  if (/^(?:true|yes)$/i.test(String(config['ephemeral'])) || /^(?:false|no)$/i.test(String(config['durable']))) {
     const line = into.source.lineOf(config, Object.keys(config)[0] ?? '');
     into.isForeign = true;
     return into.found.leftOut(`consumer ${stream}/${name}`, line, EPHEMERAL);

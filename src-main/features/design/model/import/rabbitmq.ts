@@ -2,7 +2,15 @@ import { conform } from './conform.ts';
 import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, items, text, type Fields, type ImportFormat } from './imported-design.ts';
-import { elseRemarks, isTemplate, RENDER, resourceFields, resourcesIn, titleOf } from './kubernetes.ts';
+import {
+  assumedControl,
+  describeOpen,
+  resourceFields,
+  resourcesIn,
+  templateRemarks,
+  titleOf,
+  type Resource,
+} from './kubernetes.ts';
 import { addBindings, mayBeSameHost } from './rabbitmq-bindings.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
@@ -12,9 +20,7 @@ interface Topology {
   exchanges: Fields[];
   queues: Fields[];
   bindings: Fields[];
-  /** Whether the topology comes from resources of the Kubernetes operator, and so from all documents of the file. */
-  isOfResources?: boolean;
-  /** The line of each item that comes from such a resource. */
+  /** The line of each item that comes from a resource of the Kubernetes operator. */
   lines?: ReadonlyMap<Fields, number | null>;
   /** What is left out before the exchanges, queues and bindings are read. */
   remarks: Remark[];
@@ -65,7 +71,7 @@ export const importRabbitMq: ImportFormat = (source) => {
   if (bindings.length === 0 && queues[0])
     found.remarks.push(
       assumed(
-        'The file has no bindings, so Jetlab takes the name of each queue as its subject.',
+        'Jetlab has read no bindings, so it takes the name of each queue as its subject.',
         lineOf(queues[0], 'name'),
       ),
     );
@@ -74,10 +80,6 @@ export const importRabbitMq: ImportFormat = (source) => {
     found.remarks.push(
       assumed(`The virtual hosts ${[...hosts].join(', ')} are one design now, but RabbitMQ keeps them apart.`),
     );
-  if (!topology.isOfResources) found.remarks.push(...furtherDocuments(source));
-  if (isTemplate(source)) found.remarks.push(leftOut(RENDER), ...elseRemarks(source));
-  const ofFile = Array.isArray(source.documents[0]) ? OF_BINDINGS : OF_DEFINITIONS;
-  found.remarks.push(...unusedFields(source.documents, topology.isOfResources ? OF_RESOURCES : ofFile, source.lineOf));
   return found.imported('RabbitMQ definitions', source.name);
 };
 
@@ -99,14 +101,17 @@ const OF_RESOURCES = resourceFields([
 ]);
 const KINDS = /^(?:Exchange|Queue|Binding)$/;
 
+/** Whether the key of a binding comes from a Helm chart. The binding would look like one without a key. */
+const isKeyOpen = ({ open }: Resource): boolean => open.has('routingKey');
+
 function topologyIn(source: ImportSource): Topology | null {
   const inFile = resourcesIn(source, /rabbitmq\.com\//, KINDS, OF_RESOURCES);
   if (inFile !== null) {
-    const { resources, misfits } = inFile;
+    const { resources, misfits, unread } = inFile;
     const lines = new Map<Fields, number | null>();
     const of = (kind: string): Fields[] =>
       resources
-        .filter((resource) => resource.kind === kind)
+        .filter((resource) => resource.kind === kind && !isKeyOpen(resource))
         .map(({ name, spec, line }) => {
           const item = {
             name,
@@ -121,12 +126,15 @@ function topologyIn(source: ImportSource): Topology | null {
     const others = resources
       .filter(({ kind }) => !KINDS.test(kind))
       .map((resource) => leftOut(`${titleOf(resource)} is no exchange, queue or binding.`, resource.line));
-    const remarks = [...misfits, ...others];
+    const ofChart = resources.flatMap((resource) => {
+      const open = describeOpen(resource);
+      return open === '' ? [] : leftOut(isKeyOpen(resource) ? `${titleOf(resource)}. ${open}` : open, resource.line);
+    });
+    const remarks = [...misfits, ...others, ...ofChart, ...unread, ...assumedControl(source)];
     return {
       exchanges: of('Exchange'),
       queues: of('Queue'),
       bindings: of('Binding'),
-      isOfResources: true,
       lines,
       remarks,
     };
@@ -141,6 +149,12 @@ function topologyIn(source: ImportSource): Topology | null {
     (item) => 'durable' in item || 'vhost' in item || 'auto_delete' in item,
   );
   if (!isBindings && !isRest) return null;
-  const remarks = conform(source, Array.isArray(root) ? OF_BINDINGS : OF_DEFINITIONS, { documents: [root] });
+  const used = Array.isArray(root) ? OF_BINDINGS : OF_DEFINITIONS;
+  const remarks = [
+    ...conform(source, used, { documents: [root] }),
+    ...furtherDocuments(source),
+    ...templateRemarks(source),
+    ...unusedFields(source.documents, used, source.lineOf),
+  ];
   return { exchanges: listOf('exchanges'), queues: listOf('queues'), bindings: listOf('bindings'), remarks };
 }

@@ -68,10 +68,7 @@ export class ResourceReader {
     const { found } = this;
     const [type = '', label = ''] = block.labels;
     const leaveOut = (why: string): void => found.leftOut(`${type} ${label}`, line, why);
-    if (!isOfDesigns(type))
-      return leaveOut(
-        type.startsWith('jetstream_') ? 'Jetlab does not read this type.' : 'A design has nothing like it.',
-      );
+    if (!isOfDesigns(type)) return leaveOut('Jetlab does not read this type.');
     if (block.isBroken) return leaveOut('Jetlab cannot read all of it.');
 
     const { provider, for_each: each, count } = block.attributes();
