@@ -141,6 +141,23 @@ test('an import does not replace its own source', async () => {
   expect(err).toContain('is not a design');
 });
 
+test('no result replaces a file of an imported folder, or the design that it is made from', async () => {
+  await using lab = await CliLab.make();
+  const folder = join(lab.workspace, 'sources');
+  const [list, design] = [join(folder, 'subjects.txt'), join(folder, 'design.yaml')];
+  mkdirSync(folder);
+  writeFileSync(list, 'orders.created\norders.paid\n');
+  const codeOf = async (...args: string[]) => (await lab.run('design', ...args)).code;
+  const texts = () => [list, design].map((file) => readFileSync(file, 'utf8'));
+  for (let run = 0; run < 2; run += 1) expect(await codeOf('import', folder, '--out', design)).toBe(0);
+  const before = texts();
+
+  expect(await codeOf('import', folder, '--out', list)).toBe(1);
+  expect(await codeOf('export', design, '--as', 'markdown', '--out', design)).toBe(1);
+  expect(await codeOf('review', design, design, '--out', design)).toBe(1);
+  expect(texts()).toEqual(before);
+});
+
 test('an import that takes nothing has each reason once, in a line of its own', async () => {
   await using lab = await CliLab.make();
   const script = join(lab.workspace, 'streams.sh');

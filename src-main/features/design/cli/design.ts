@@ -22,7 +22,7 @@ import { addIsolationCommand } from './isolation.ts';
 import { addLintCommand } from './lint.ts';
 import { addPartitionCommand } from './partition.ts';
 import { addPlayCommand } from './play.ts';
-import { putText } from './put-text.ts';
+import { protectInputs, putText } from './put-text.ts';
 import { addRenameCommand } from './rename.ts';
 import { addReviewCommand } from './review.ts';
 
@@ -116,6 +116,7 @@ export function designCommand(design: Command, cli: () => Cli): void {
     .option('--out <file>', 'the file to write (default: standard output)')
     .option('--environment <name>', 'use the values of this environment (default: the common ones)')
     .action((file: string, options: { as: ExportFormat | 'design'; out?: string; environment?: string }) => {
+      if (options.as !== 'design') protectInputs(options.out, [file]);
       const { design: whole, problems } = read(file);
       const planned = options.environment === undefined ? whole : inEnvironment(whole, options.environment);
       // If some values of the design could not be read, refuse every format except `design`.

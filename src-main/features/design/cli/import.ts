@@ -1,9 +1,7 @@
-import { parse, resolve } from 'node:path';
+import { parse } from 'node:path';
 import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
-import { requireReplaceable } from '#cli/text-file.ts';
-import { realPathOf } from '#platform/workspace/files/folder-guard.ts';
 import { designError } from '../model/errors.ts';
 import { accountOf, countAccount, describeEntry, hasGaps, notesOf } from '../model/import/account.ts';
 import { isNothing, leftOutText } from '../model/import/imported-design.ts';
@@ -11,7 +9,7 @@ import { IMPORTS } from '../model/import/imports.ts';
 import { printDesign } from '../model/text/print.ts';
 import { importLines } from './format/import.ts';
 import { readGivenFiles } from './given-files.ts';
-import { putText } from './put-text.ts';
+import { protectInputs, putText } from './put-text.ts';
 
 interface ImportOptions {
   out?: string;
@@ -49,9 +47,10 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
       const columns = readColumnUses(options.columns ?? '');
       const name = file === '-' ? 'imported' : parse(file).name;
       const files = readGivenFiles(file);
-      const isOwnSource = options.out !== undefined && realPathOf(resolve(options.out)) === realPathOf(resolve(file));
-      if (isOwnSource && options.explain !== true)
-        requireReplaceable(file, 'a design', () => isDesignFile(files, TextDecoder));
+      if (options.explain !== true)
+        protectInputs(options.out, [file], (text) =>
+          isDesignFile([{ path: file, bytes: Buffer.from(text) }], TextDecoder),
+        );
       const { imported, fault } = await importFiles(files, name, options.part ?? null, TextDecoder, columns);
       if (fault !== null) throw designError('design-not-imported', { name: file, reason: fault });
       const proposals = proposePlaceholders(imported.design);

@@ -22,7 +22,7 @@ import {
 import { TRIAL_LIMITS, type PartitionTrial, type TrialInput } from '../model/partition/trial.ts';
 import { readDesignFile, writeDesignFile } from './design-file.ts';
 import { holderLines, planLines, trialLines } from './format.ts';
-import { putText } from './put-text.ts';
+import { protectInputs, putText } from './put-text.ts';
 
 interface PartitionOptions extends PartitionChoices {
   write?: boolean;
@@ -62,6 +62,7 @@ export function addPartitionCommand(design: Command, cli: () => Cli): void {
       }
       if (out !== undefined && code === undefined) return partitions.error('error: --out needs --code');
       if (maxAckPending !== undefined && !isTried) return partitions.error('error: --max-ack-pending needs --try');
+      if (code !== undefined) protectInputs(out, [file]);
       const read = readDesignFile(file);
       const plan = proposePartitions(read.design, options);
       if (code !== undefined) return putText(cli(), workerCode(plan, code), out, { language: code });

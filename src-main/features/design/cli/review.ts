@@ -13,7 +13,7 @@ import { reviewMarkdown, reviewPage } from '../model/review/review-page.ts';
 import { reviewDesigns, RISK_TITLES, verdictOf, type Review } from '../model/review/review.ts';
 import { requireComplete } from '../model/text/require-complete.ts';
 import { readDesignFile } from './design-file.ts';
-import { putText } from './put-text.ts';
+import { protectInputs, putText } from './put-text.ts';
 
 interface ReviewOptions {
   as: 'text' | 'markdown' | 'html';
@@ -40,6 +40,7 @@ export function addReviewCommand(design: Command, cli: () => Cli): void {
     )
     .option('--out <file>', 'the file to write (default: standard output)')
     .action((from: string, to: string, { as, failOn, out }: ReviewOptions) => {
+      protectInputs(out, [from, to]);
       const [base, head] = [versionOf(cli(), from), versionOf(cli(), to)];
       const review = reviewDesigns(base, head);
       if (as === 'text' && out === undefined) cli().out.answer(review, (style) => reviewLines(review, style));
