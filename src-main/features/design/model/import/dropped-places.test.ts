@@ -73,3 +73,9 @@ test('an escaped backslash does not continue a line', () => {
 test('a comma between braces does not end a subject in a table', () => {
   expect(read('| Subject | Purpose |\n|-|-|\n| a.{x,y}, b.c | two |\n').design.subjects).toHaveLength(2);
 });
+
+test('a file with only consumers gives consumers', () => {
+  const text = 'consumers:\n  - { name: w, stream_name: A, deliver_policy: new }\n';
+
+  expect(read(text).design.consumers).toEqual([{ stream: 'A', durable_name: 'w', deliver_policy: 'new' }]);
+});

@@ -138,7 +138,7 @@ export class Found {
     return [
       ...this.#guessed.map((group) => ({
         ...assumed(
-          `No title or key says that these are subjects. Jetlab takes them as such: ${listed(group)}.`,
+          `Jetlab does not know from a title or key that these are subjects. It takes them as such: ${listed(group)}.`,
           group.line,
         ),
         part: group.part,

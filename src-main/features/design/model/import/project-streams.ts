@@ -54,7 +54,7 @@ export const importProjectStreams: ImportFormat = (source) => {
     if (typeof fields(document)['version'] === 'number' && Array.isArray(fields(document)['subjects'])) return null;
     walk(document, into, 0);
   }
-  if (into.streams.length === 0 || !into.isForeign) return null;
+  if (into.streams.length + into.consumers.length === 0 || !into.isForeign) return null;
   into.found.remarks.push(...fieldRemarks(otherFields(into)));
   for (const line of into.lists.slice(1))
     into.found.remarks.push(assumed('This is a further list of streams. The design has all in one cluster.', line));
@@ -123,6 +123,7 @@ function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
     const line = lineOfItem(fields(value)['consumers'], item, into.source);
     if (!stream) into.found.leftOut(item.name, line, 'Jetlab finds no stream of the consumer.');
     else addConsumer(item, stream, into);
+    into.isForeign ||= Boolean(stream) && !('stream' in item.config);
     if (stream && !into.streams.some(({ name }) => name === stream))
       into.found.remarks.push(
         assumed(`Jetlab takes ${stream} as the name of a stream. None of the file has it.`, line),
@@ -172,7 +173,10 @@ function isAsset(kind: 'stream' | 'consumer', config: Fields): boolean {
   const isNamed =
     typeof subjects === 'string' ||
     (Array.isArray(subjects) && subjects.every((subject) => typeof subject !== 'object'));
-  return isNamed || 'mirror' in config || 'sources' in config || 'ack_policy' in config || 'ackPolicy' in config;
+  const hasPolicy = kind === 'consumer' && ('deliver_policy' in config || 'deliverPolicy' in config);
+  return (
+    isNamed || hasPolicy || 'mirror' in config || 'sources' in config || 'ack_policy' in config || 'ackPolicy' in config
+  );
 }
 
 function addStream({ name, config, isByName }: Named, into: Assets): void {
@@ -218,12 +222,7 @@ function consumersIn(value: unknown, title: string, line: number | null, { found
     ? value.length
     : Object.values(fields(value)).filter((one) => one === fields(one)).length;
   if (all.length === 0 && isGiven)
-    found.leftOut(
-      title,
-      line,
-      'Jetlab reads them only if it finds in each a name, and a filter or an ack policy.',
-      count,
-    );
+    found.leftOut(title, line, 'Jetlab reads them only if it finds in each a name, and a filter or a policy.', count);
   return all;
 }
 
