@@ -55,7 +55,7 @@ export function junitText(
 function caseOf(step: StepOutcome): JunitCase {
   const [wrong, open] = [failures(step), uncheckedLines(step)];
   // CI servers follow a test by its name, so the name must not have values that differ between runs.
-  const head = { name: step.writtenSubject ?? step.name, tookMs: step.result?.tookMs ?? 0 };
+  const head = { name: step.writtenSubject ?? step.name, tookMs: step.tookMs ?? step.result?.tookMs ?? 0 };
   if (wrong.length > 0) return { ...head, failures: [...wrong, ...open] };
   return { ...head, failures: [], skipped: open.join('\n') || null };
 }

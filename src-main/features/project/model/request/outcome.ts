@@ -50,6 +50,8 @@ export const StepOutcome = z.object({
   /** The answer as text; `null` if there is none, or if it is not text. */
   answer: z.string().nullable(),
   checks: z.array(RequestCheck),
+  /** The time of the whole step, with the waits for its expectations. Missing in runs of older versions. */
+  tookMs: z.number().optional(),
 });
 export type StepOutcome = z.infer<typeof StepOutcome>;
 

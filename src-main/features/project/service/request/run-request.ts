@@ -58,11 +58,12 @@ export async function runRequest(file: RequestFile, options: RunOptions): Promis
   const steps: StepOutcome[] = [];
   const mask = new SecretMask(hidden.values());
   for (const [index, step] of file.steps.entries()) {
+    const beganAt = performance.now();
     const outcome =
       problems.length > 0
         ? unfilled(unsent(step, step.subject), problems, options)
         : await runStep(step, variables, kept, { ...options, index, hidden });
-    steps.push(maskedStep(outcome, mask));
+    steps.push({ ...maskedStep(outcome, mask), tookMs: performance.now() - beganAt });
     if (outcome.checks.some(({ isMet }) => !isMet)) break;
   }
   const isMet = steps.length === file.steps.length && steps.every(({ checks }) => checks.every((check) => check.isMet));
