@@ -25,7 +25,6 @@ export function streamSettings(config: StreamConfig): string {
   // stream does not deduplicate.
   const hasWindow = !config.mirror && (config.duplicate_window ?? 0) > 0;
   const always = backsBucket(config) ? [] : ['retention', ...(hasWindow ? ['duplicate_window'] : [])];
-  const partitions = Number(/\{\{\s*partition\s*\(\s*(\d+)/i.exec(config.subject_transform?.dest ?? '')?.[1]);
   const settings = formatSettings(streamFields, config, always, {
     retention:
       (config.retention ?? 'limits') === 'limits' &&
@@ -41,7 +40,6 @@ export function streamSettings(config: StreamConfig): string {
       !backsBucket(config) &&
       !config.mirror &&
       'a Nats-Msg-Id reused within it is acked, but neither stored nor counted',
-    subject_transform: partitions > 0 && `the partitions are 0 to ${partitions - 1}`,
     max_msg_size: 'the max_payload of the servers applies too',
     compression: 'sizes and limits count the bytes before it',
     storage: 'lost when all replicas stop',

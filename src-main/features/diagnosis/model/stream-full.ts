@@ -1,4 +1,5 @@
 import { notChecked } from '#domain/check-result.ts';
+import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { StreamContext } from './background.ts';
@@ -47,13 +48,17 @@ export const subjectsFull: Rule<StreamContext> = {
     const { name, max_msgs_per_subject: each = 0 } = flow.config;
     return {
       // Only `info` for a limit of one message, which is the usual way to refuse a second job for the same subject.
-      severity: each === 1 ? 'info' : 'warning',
+      severity: each === 1 && !backsBucket(flow.config) ? 'info' : 'warning',
       cause: `${formatCountOf(full.count, 'subject')} of ${name} ${full.count === 1 ? 'is' : 'are'} at max_msgs_per_subject ${formatCount(each)}: ${full.some.join(', ')}${full.count > full.some.length ? ' and more' : ''}.`,
       evidence: [{ label: 'discard_new_per_subject', value: 'true' }],
       effect: `The stream refuses a new message on such a subject${errorCodeOf(flow.config)}.`,
       ways: [
         ...replaceValueRemedies(flow),
-        raiseLimit(flow, 'If that is not intended, raise the limit', `max_msgs_per_subject=${each * 2}`),
+        raiseLimit(
+          flow,
+          `To let each subject take ${formatCount(each)} more, raise the limit`,
+          `max_msgs_per_subject=${each * 2}`,
+        ),
       ],
     };
   },

@@ -18,7 +18,7 @@ export const sourceGaps: Rule<StreamCase> = {
     // Skip sources with the same name: they share one position, so the origin's sequences would be counted twice.
     const counted = copies.flatMap(({ name, filters, position, startSeq }) => {
       const [source, ...more] = sources.filter((item) => item.name === name);
-      if (position === null || filters.length > 0 || source?.opt_start_time || more.length > 0) return [];
+      if (position === null || filters.length > 0 || more.length > 0) return [];
       const start = Math.max(startSeq, startOf(source?.external ? undefined : configs.get(name)));
       return { name, passed: Math.max(0, position - start + 1) };
     });
@@ -32,13 +32,14 @@ export const sourceGaps: Rule<StreamCase> = {
       );
     }
     const areAllStored = copies.every(({ origin }) => origin.at === 'told' && origin.messages === origin.last_seq);
+    const hasStartTime = sources.some((source) => source.opt_start_time);
     const origins = formatFew(counted.map(({ name }) => name));
     return {
       // An origin that has removed messages may have done so before the source was added.
-      severity: areAllStored && !dropsReusedIds(config) ? 'warning' : 'info',
+      severity: areAllStored && !hasStartTime && !dropsReusedIds(config) ? 'warning' : 'info',
       cause: `${who} is past at least ${formatCountOf(passed - came, 'sequence')} of ${origins} for which it has stored no message.${areAllStored ? ' Its origins still have all their messages.' : ''}`,
       evidence: toFigures({ 'Sequences passed': passed, 'Came in': came }),
-      effect: `It does not go back for them, and no server records why. For example, ${areAllStored ? '' : 'the origin had removed them, '}their Nats-Msg-Id was reused, the source once had a filter, or it began at a later time because the stream had already deleted messages.`,
+      effect: `It does not go back for them, and no server records why. For example, ${hasStartTime ? 'they are older than an opt_start_time or than its own newest message, ' : ''}${areAllStored ? '' : 'the origin had removed them, '}their Nats-Msg-Id was reused, the source once had a filter, or it began at a later time because the stream had already deleted messages.`,
       ways: [advice('If the origin still has them, read them there')],
     };
   },

@@ -129,3 +129,16 @@ test('a job that comes again and again is a warning in a work queue with other j
 
   expect(warnings(await whyStream('SHARED_JOBS'))).toContain('stream.repeats');
 });
+
+test.each([
+  ['RENAMED', 'RENAMED.*', 'renames each message'],
+  ['BEYOND', 'p.3.*', 'only the partitions 0 to 2'],
+])('the transform of %s never gives %s', async (name, filter, reason) => {
+  const transform = { src: `${name}.*`, dest: 'p.{{partition(3,1)}}.{{wildcard(1)}}' };
+  await make(name, { subjects: [`${name}.>`], subject_transform: transform }, { filter_subject: filter }, 2);
+
+  const verdict = await whyConsumer(name);
+
+  expect(warnings(verdict)).toContain('consumer.matches-nothing');
+  expect(said(verdict)).toContain(reason);
+});

@@ -134,7 +134,7 @@ export const poison: Rule<ConsumerCase> = {
         ...figures(context),
       ],
       effect:
-        `${describeLastDelivered(context)} The consumer did not get past sequence ${second.delivered.stream_seq} in ${formatLength(context.apartMs)}. ${waiting(second.num_pending)}.`.trim(),
+        `${describeLastDelivered(context)} Its position stayed at sequence ${second.delivered.stream_seq} for ${formatLength(context.apartMs)}. ${waiting(second.num_pending)}.`.trim(),
       ...ifMaybeGivenUp(context),
       ways: [
         isOver

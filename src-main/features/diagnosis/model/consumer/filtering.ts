@@ -8,6 +8,7 @@ import { advice, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { filters, isOutside, mayMatch, owed, type ConsumerCase } from './case.ts';
 import { editFilter } from './remedies.ts';
+import { whyTransformMisses } from './transformed.ts';
 
 /* The rules in this file find problems with the consumer's filters. */
 
@@ -108,8 +109,10 @@ export const matchesNothing: Rule<ConsumerCase> = {
         : '';
     const isDivided = canMatch && siblings.length > 0;
     const divided = isDivided ? ` Similar subjects have their own consumers: ${formatFew(siblings)}.` : '';
+    const misses = own.map((filter) => whyTransformMisses(context.flow?.config ?? {}, filter));
+    const missed = misses.includes(null) ? null : misses[0];
     return {
-      severity: isDivided || (canMatch && near === '') ? 'info' : 'warning',
+      severity: !missed && (isDivided || (canMatch && near === '')) ? 'info' : 'warning',
       cause: canMatch
         ? `${context.stream} has ${counted}, and none matches ${named}.${near}${divided}`
         : mappedAway.length > 0
@@ -122,7 +125,7 @@ export const matchesNothing: Rule<ConsumerCase> = {
         { label: 'Matching messages', value: '0' },
       ],
       effect: canMatch
-        ? `The consumer waits for such a message.${dropped}${context.flow?.config.subject_transform ? ' A filter must fit the subject after the stream’s subject_transform.' : ''}`
+        ? `${missed ?? 'The consumer waits for such a message.'}${dropped}${context.flow?.config.subject_transform ? ' A filter must fit the subject after the stream’s subject_transform.' : ''}`
         : `With these settings, the consumer gets nothing, unless a push consumer delivers into the stream: its messages keep their subjects.${dropped}`,
       // Offer a command only if it corrects a typo in the filter. Any other filter that Jetlab guessed could give the
       // clients messages that are not meant for them.
