@@ -142,3 +142,9 @@ test.each([
   expect(warnings(verdict)).toContain('consumer.matches-nothing');
   expect(said(verdict)).toContain(reason);
 });
+
+test('the only consumer of a work queue says that more jobs are gone than it has delivered', async () => {
+  await ackAll(await make('TIGHT', { retention: 'workqueue', max_msgs: 5 }, { filter_subject: 'TIGHT.a' }, 20), 5);
+
+  expect(said(await whyConsumer('TIGHT'))).toContain('no longer has 20 messages, and this consumer counts 5');
+});

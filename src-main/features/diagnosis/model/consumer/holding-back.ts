@@ -169,7 +169,7 @@ export const headersOnly: Rule<ConsumerCase> = {
       ways: [
         edit(
           context,
-          'Deliver whole messages from now on. Those that were acked do not come again',
+          'Deliver whole messages from now on. Those that were acked do not come again, and a pull with max_bytes must then have room for a whole one',
           'headers_only=false',
         ),
       ],

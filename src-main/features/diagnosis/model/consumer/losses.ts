@@ -225,14 +225,16 @@ type Reason = Pick<Finding, 'evidence' | 'effect' | 'ways'>;
 /** Applies if a limit is at work, and the filter matches all that is stored. */
 function goneByLimit(context: ConsumerCase): Reason | null {
   const { stream, flow, of, second, filteredOut, now } = context;
-  if (!flow || of.retention !== 'limits' || backsBucket(flow.config) || skipsSequences(flow.config)) return null;
+  if (!flow || of.retention === 'interest' || backsBucket(flow.config) || skipsSequences(flow.config)) return null;
+  // In a work queue, the acks of other consumers remove messages too.
+  if (of.retention === 'workqueue' && (flow.second.consumers !== 1 || lastStartOver(context))) return null;
   const matchesStored = of.messages === second.num_pending || filteredOut?.messages === 0;
   const limits = limitsAtWork(flow, now);
   if (!deliversAll(context) || !matchesStored || limits.length === 0) return null;
   return {
     evidence: limits.map((value) => ({ label: 'Limit', value })),
     effect:
-      'A limit removes messages read or not. No server tells which of them matched its filter, or when they went.',
+      'A limit removes messages read or not. No server tells which of them matched its filter, or when and why they went.',
     ways: [action('stream.edit', { stream }, advice('If clients miss messages, raise the limit, or read sooner'))],
   };
 }
