@@ -149,7 +149,8 @@ test('no result replaces a file of an imported folder, or the design that it is 
   writeFileSync(list, 'orders.created\norders.paid\n');
   const codeOf = async (...args: string[]) => (await lab.run('design', ...args)).code;
   const texts = () => [list, design].map((file) => readFileSync(file, 'utf8'));
-  for (let run = 0; run < 2; run += 1) expect(await codeOf('import', folder, '--out', design)).toBe(0);
+  expect(await codeOf('import', folder, '--out', design)).toBe(0);
+  expect((await lab.run('design', 'import', folder, '--out', design)).err).toContain('so its items stay');
   const before = texts();
 
   expect(await codeOf('import', folder, '--out', list)).toBe(1);

@@ -1,4 +1,4 @@
-import { parse } from 'node:path';
+import { parse, resolve } from 'node:path';
 import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
@@ -6,6 +6,7 @@ import { designError } from '../model/errors.ts';
 import { accountOf, countAccount, describeEntry, hasGaps, notesOf } from '../model/import/account.ts';
 import { isNothing, leftOutText } from '../model/import/imported-design.ts';
 import { IMPORTS } from '../model/import/imports.ts';
+import { assumed } from '../model/import/remark.ts';
 import { printDesign } from '../model/text/print.ts';
 import { importLines } from './format/import.ts';
 import { readGivenFiles } from './given-files.ts';
@@ -22,6 +23,9 @@ interface ImportOptions {
 
 /** The maximum number of remarks about individual input lines to print. `--explain` prints all of them. */
 const MAX_REMARKS = 20;
+
+const EARLIER_OUTPUT =
+  'Jetlab reads this file too, and then replaces it, so its items stay. Delete it for a fresh import.';
 
 const moreRemarks = (count: number): string => `These are ${MAX_REMARKS} of ${count} remarks. Show all with --explain.`;
 
@@ -45,7 +49,7 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
           import('../model/import/column-uses.ts'),
         ]);
       const columns = readColumnUses(options.columns ?? '');
-      const name = file === '-' ? 'imported' : parse(file).name;
+      const name = file === '-' ? 'imported' : parse(resolve(file)).name;
       const files = readGivenFiles(file);
       if (options.explain !== true)
         protectInputs(options.out, [file], (text) =>
@@ -53,6 +57,8 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
         );
       const { imported, fault } = await importFiles(files, name, options.part ?? null, TextDecoder, columns);
       if (fault !== null) throw designError('design-not-imported', { name: file, reason: fault });
+      const earlier = files.find(({ path }) => options.out && resolve(file, path) === resolve(options.out));
+      if (earlier) imported.remarks.push({ ...assumed(EARLIER_OUTPUT), part: earlier.path });
       const proposals = proposePlaceholders(imported.design);
       const account = accountOf(imported);
       if (options.strict === true && hasGaps(account)) process.exitCode = EXIT.fail;

@@ -52,11 +52,13 @@ export function monthsInComments(source: ImportSource): Remark[] {
   );
 }
 
-/** Reports each value such as `0100`, which Kubernetes and other readers of YAML 1.1 take as octal. */
+/** Matches a numeric field of YAML, or an option, whose value has another meaning as an octal number. */
+const OCTAL =
+  /(?:max|first|opt|history|replica|rate|size|ttl|limit|retention|weight)[\w.-]{0,30}(?:: +|(?<=--[\w-]+)[ =])(0+[1-7][0-7]+)(?=[\s,}]|$)/gi;
+
+/** Reports each value such as `0100`, which readers of YAML 1.1, as in Kubernetes, and flags in Go take as octal. */
 export function octalNumbers(source: ImportSource): Remark[] {
-  return Array.from(
-    source.text.matchAll(/\b(?:max|first|opt)\w+: +(0+[1-7][0-7]+)(?=[\s,}]|$)/g),
-    ({ 1: written, index }) =>
-      assumed(`Jetlab does not read ${written} as an octal number. Other readers of YAML do.`, source.lineAt(index)),
+  return Array.from(source.text.matchAll(OCTAL), ({ 1: written, index }) =>
+    assumed(`Jetlab does not read ${written} as an octal number. The file's own tool may.`, source.lineAt(index)),
   );
 }
