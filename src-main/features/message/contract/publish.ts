@@ -34,6 +34,8 @@ export const publish = {
        * How long to wait for further replies after each reply. Set it if the short default would miss slow responders.
        */
       moreRepliesMs: z.number().min(0).optional(),
+      /** Returns at the ack, without looking whether the stream has deleted the message or raised its TTL. */
+      skipsLookup: z.boolean().optional(),
     }),
     output: PublishResult,
   }),

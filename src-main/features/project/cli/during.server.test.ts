@@ -69,3 +69,15 @@ test('the step-down of another stream is no hit', async () => {
   expect(out).toContain('stepdown');
   expect(out).toContain('No fault hit the leader of NOTES');
 }, 180_000);
+
+test('requests to a stream with one replica fail while its node is stopped', async () => {
+  const { cli } = lab;
+  await cli.json('stream', 'add', 'SINGLE', '--subjects', 'single', '--replicas', '1');
+  const file = join(cli.workspace, 'single.yaml');
+  writeFileSync(file, 'jetlab: request\nsubject: single\ntimeout: 500ms\n');
+
+  const { code, out } = await cli.run('request', 'run', file, '--during', 'graceful-stop');
+
+  expect(out).toContain('The longest round of requests took');
+  expect([code, out]).toEqual([1, expect.stringContaining('not as expected')]);
+}, 120_000);

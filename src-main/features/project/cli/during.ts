@@ -22,6 +22,8 @@ const RETRY_MS = 100;
 export interface ExperimentEnd extends Pick<ExperimentRun, 'name' | 'verdict' | 'steps' | 'findings' | 'failure'> {
   /** Whether Ctrl C ended the experiment early. */
   isInterrupted: boolean;
+  /** The time of the slowest round of requests during the experiment. */
+  longestRoundMs: number;
   /** The titles of its faults, such as "n2 killed". */
   faults: string[];
   /** Whether a fault was set on a link. The link resets its connections when such a fault ends. */
@@ -86,8 +88,11 @@ export async function duringExperiment(
     await callOther(lab.host, 'experiment.stop', null).catch(() => undefined);
   });
   const later = new Set<StreamSummary>();
+  let longestRoundMs = 0;
   do {
+    const beganAt = performance.now();
     const outcomes = await round();
+    longestRoundMs = Math.max(longestRoundMs, performance.now() - beganAt);
     for (const stream of all) if (!used.includes(stream) && isReachedBy(stream, outcomes)) later.add(stream);
     if (outcomes.some(({ isMet }) => !isMet)) await delay(RETRY_MS);
   } while (!isOver && !isInterrupted);
@@ -105,6 +110,7 @@ export async function duringExperiment(
     findings,
     failure,
     isInterrupted,
+    longestRoundMs,
     faults: [...faults.values()].map(({ title }) => title),
     hasLinkFault: [...faults.values()].some(({ recipe }) => recipe.kind.startsWith('link.')),
     streams: [...streams, ...Array.from(later, (one) => ({ name: one.name, leader: one.leader }))].map(withHit),

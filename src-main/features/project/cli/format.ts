@@ -66,6 +66,7 @@ export function describeExperiment(end: ExperimentEnd): string[] {
     `The experiment “${name}” ${isInterrupted ? 'was interrupted' : 'ended'}. Its own verdict, apart from the requests: ${verdict?.word ?? 'none'}.${reason}`,
     ...causesOf(end).map((text) => `  ${text}`),
     `Faults: ${faults.join(', ') || 'none on the servers'}.`,
+    `The longest round of requests took ${formatLength(end.longestRoundMs)}. A shorter outage can fall between two messages.`,
     ...(hasLinkFault
       ? [
           'A fault of a link, even a delay, also resets its connections, at the latest when it ends. Requests can fail for that.',
@@ -123,8 +124,8 @@ export function duringLines(run: ExperimentEnd, all: readonly Sent[], style: Sty
       const reasons = new Set(wrong.flatMap(({ outcome }) => outcome.steps.flatMap(failures)));
       const notes = runs.flatMap(({ outcome }) => outcome.steps.flatMap(notesOf));
       // One failure recurs with other sequences and times, so list the first of each kind before its repetitions.
-      const all = [...reasons, ...notes];
-      const texts = [...new Set([...firstOfEachKind(all, String), ...all])];
+      const said = [...reasons, ...notes];
+      const texts = [...new Set([...firstOfEachKind(said, String), ...said])];
       const more = texts.length - MAX_REASONS;
       return [
         wrong.length === 0 ? line : `${line}, ${formatCount(wrong.length)} not as expected`,

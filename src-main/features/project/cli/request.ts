@@ -168,7 +168,7 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
     if (options.during === undefined) return sendAll(lab, requests, sends, print);
     const all: Outcomes = [];
     const round = async () => {
-      const sent = await sendAll(lab, requests, sends, (one) => report.add(one));
+      const sent = await sendAll(lab, requests, { ...sends, skipsLookup: true }, (one) => report.add(one));
       all.push(...sent);
       return sent.map(({ outcome }) => outcome);
     };
@@ -266,7 +266,7 @@ function remember(workspace: string, requests: readonly NamedRequest[], outcomes
   }
 }
 
-interface SendOptions extends Pick<RunOptions, 'secrets' | 'environment' | 'outsideValues'> {
+interface SendOptions extends Pick<RunOptions, 'skipsLookup' | 'secrets' | 'environment' | 'outsideValues'> {
   variablesFor(file: RequestFile): Variables;
 }
 

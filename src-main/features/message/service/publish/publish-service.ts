@@ -133,14 +133,15 @@ export class PublishService {
   #serve(): Served<typeof publishPart> {
     return serve(publishPart, {
       'publish.place': ({ bytes }) => this.checkContext(bytes),
-      'publish.send': async ({ isKept, moreRepliesMs, ...draft }) => {
+      'publish.send': async ({ isKept, moreRepliesMs, skipsLookup, ...draft }) => {
         await this.check(draft);
         const message = outgoingOf(draft)({ index: 0, now: Date.now(), random: Math.random });
         const to = await this.#toChecked(draft);
         const answer = await publishOne(message, { ...to, waitsForMoreReplies: true, moreRepliesMs });
         // Skip the lookup of the stored message if the lab has edges, because it is unknown which site's JetStream has
         // the stream.
-        const result = to.hasEdges ? answer : await checkAfterAck(this.#target.run.account, answer, message);
+        const result =
+          to.hasEdges || skipsLookup ? answer : await checkAfterAck(this.#target.run.account, answer, message);
         if (isKept) this.#saved.remember(draft, formatResult(result));
         return result;
       },

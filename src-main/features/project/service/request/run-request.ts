@@ -43,6 +43,8 @@ export interface RunOptions extends VariableSources {
   /** The name of the environment, for the outcome. */
   environment?: string | undefined;
   checkByService?: CheckByService | undefined;
+  /** Set during an experiment, where a lookup after the ack would wait for the whole outage, and so hide it. */
+  skipsLookup?: boolean;
 }
 
 const NOT_SENT = 'Jetlab cannot send the message';
@@ -130,7 +132,12 @@ async function runStep(
     const moreRepliesMs = expect?.answers === 0 ? draft.timeoutMs : (expect?.eventually ?? EVENTUALLY_MS);
     const counting = expect?.answers === undefined ? {} : { moreRepliesMs };
     const sentAt = performance.now();
-    const result = await options.host.call('publish.send', { ...draft, isKept: false, ...counting });
+    const result = await options.host.call('publish.send', {
+      ...draft,
+      isKept: false,
+      skipsLookup: options.skipsLookup,
+      ...counting,
+    });
     const waitedMs =
       expect?.answers === undefined ? 0 : performance.now() - sentAt - (result.at === 'replied' ? result.tookMs : 0);
     outcome.checks = outcome.checks.map((check) => sentAnyway(check, result));
