@@ -99,3 +99,19 @@ function pointsSeparateThousands(cells: readonly string[]): boolean {
     cells.some((cell) => /\.\d{3}\.|\.000$|^\d+,\d{1,2}$/.test(cell))
   );
 }
+
+/** Matches what stands between two amounts of a list. A comma between digits is a part of one number. */
+const BETWEEN_AMOUNTS = /\d\D{0,20}(?:[;\n]|<br\s*\/?>|,\s|[a-z],)\s*\d/i;
+/** The first letters of the units of time, from the longest unit to the shortest. */
+const TIME_UNITS = [/^y/, /^mo/, /^w/, /^d/, /^h/, /^m(?:in|$)/, /^s/, /^m/, /^[uµμ]/, /^n/];
+
+/** Whether a text lists several amounts, such as `7d, 30d` or `1s 5s`, which a parser would add up or join. */
+export function listsAmounts(text: string, kind: AmountPlace['kind']): boolean {
+  if (BETWEEN_AMOUNTS.test(text)) return true;
+  if (kind !== 'duration' || /^P/i.test(text)) return false;
+  // The parts of one duration, as in `1h 30m`, go from long to short.
+  const ranks = (text.toLowerCase().match(/(?<=\d ?)[a-zµμ]+/g) ?? []).map((unit) =>
+    TIME_UNITS.findIndex((is) => is.test(unit)),
+  );
+  return ranks.some((rank, at) => rank >= 0 && rank <= (ranks[at - 1] ?? -1));
+}

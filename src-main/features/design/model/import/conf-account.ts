@@ -47,6 +47,7 @@ export interface Part {
   mappings: PlannedMapping[];
   userLines: (number | null)[];
   mappingLines: (number | null)[];
+  importLines: (number | null)[];
   /** The subjects in the default permissions, which apply to users without permissions of their own. */
   usual: readonly string[];
   /** Subjects in exports and imports. */
@@ -74,6 +75,7 @@ export function readPart(account: string, own: Fields, authorization: Fields, li
     mappings: mappingsOf(mappings),
     userLines: usersOf(authorization).map((user) => lineOf(user, 'user') ?? lineOf(user, 'nkey')),
     mappingLines: Object.keys(mappings).map((subject) => lineOf(mappings, subject)),
+    importLines: imports.map((item) => lineOf(item, 'stream' in item ? 'stream' : 'service')),
     usual: [...(usual?.publish?.allow ?? []), ...(usual?.subscribe?.allow ?? [])],
     shared: [...exports, ...imports].flatMap(({ service, stream, to }) => [
       subjectIn(service ?? stream),

@@ -64,20 +64,28 @@ function invalidFields({ streams, consumers }: Design, source: ImportSource): Re
   return all.flatMap(({ kind, config, name }) =>
     Object.entries(config).flatMap(([key, value]) => {
       if (!isServerField(key) || (kind === 'consumer' && key === 'stream')) return [];
+      const line = () => lineOfField(source, kind, name, config['stream'], key);
       const misfit = misfitOf(kind, key, value);
       if (misfit !== undefined)
         return leftOut(
           `${misfit.path} of ${name} cannot be applied as it is written. The server takes ${misfit.expected}.`,
-          source.lineWith(name),
+          line(),
         );
       if (fieldNamed(kind, key) !== null) return [];
       const hint = HINTS.get(key) ?? '';
       return assumed(
         `${key} of ${name} is no field of a ${kind} that Jetlab knows, and a server may refuse it. The design keeps it as it is.${hint}`,
-        source.lineWith(name),
+        line(),
       );
     }),
   );
+}
+
+/** Finds the line of a field of a stream or consumer. Its name alone can stand in an earlier line too. */
+function lineOfField(source: ImportSource, kind: string, name: string, stream: unknown, key: string): number | null {
+  const all = items(fields(source.documents[0])[`${kind}s`]).map(fields);
+  const own = all.find((one) => (one['durable_name'] ?? one['name']) === name && one['stream'] === stream);
+  return source.lineOf(own, key) ?? source.lineWith(name);
 }
 
 /** Reports the unknown fields of a role's permissions. A misspelt `allow` or `deny` allows more than it should. */

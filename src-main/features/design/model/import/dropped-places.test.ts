@@ -79,3 +79,15 @@ test('a file with only consumers gives consumers', () => {
 
   expect(read(text).design.consumers).toEqual([{ stream: 'A', durable_name: 'w', deliver_policy: 'new' }]);
 });
+
+test('an import from the system account is left out by its own line', () => {
+  const accounts = [
+    'SYS { exports: [{ service: a }] }',
+    'B {}',
+    'A { imports: [{ service: { account: SYS, subject: a } }] }',
+  ];
+  const gaps = gapsOf(`system_account: SYS\naccounts {\n${accounts.join('\n')}\n}\n`);
+
+  expect(gaps).toContain('line 3: SYS');
+  expect(gaps).toContain('line 5: A imports a');
+});

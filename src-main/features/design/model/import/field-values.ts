@@ -6,7 +6,7 @@ import { formatChoice } from '#features/config/model/format-choice.ts';
 import { consumerFields } from '#features/consumer/model/config/fields/all.ts';
 import { streamFields } from '#features/stream/model/config/fields/all.ts';
 import { readNumber } from '../table/read-number.ts';
-import { readAmount, type Amount, type AmountPlace } from './amounts.ts';
+import { listsAmounts, readAmount, type Amount, type AmountPlace } from './amounts.ts';
 import { plainName, type Kind, type KnownField } from './field-names.ts';
 
 /** Whose conventions a value follows. See `readWritten`. */
@@ -74,6 +74,9 @@ export function amountOf(field: KnownField, key: string, value: unknown, reader:
 function wireOf(field: KnownField, value: unknown): unknown {
   const text = typeof value === 'string' ? value.trim() : null;
   const { unit, unlimited } = field;
+  const kind = AMOUNTS[unit];
+  if (kind && listsAmounts(text ?? '', kind)) return undefined;
+  if (innerDurations(field, value).some((one) => listsAmounts(String(one), 'duration'))) return undefined;
   if (text !== null && unlimited !== undefined && NO_LIMIT.test(text)) return unlimited;
   if (innerDurations(field, value).some((one) => typeof one === 'number' && !isNanos(field, one))) return undefined;
   if (innerDurations(field, value).some((one) => typeof one === 'string')) return withParsedDurations(field, value);

@@ -2,7 +2,7 @@ import { isJetlabError } from '#domain/errors.ts';
 import { parseBytes } from '#domain/text/bytes.ts';
 import { TABLE_COLUMNS, type ColumnId, type ReadCell } from '../table/columns.ts';
 import { perSecond, secondsOf } from '../table/read-rate.ts';
-import { BARE, COUNT, readAmount, type Amount, type AmountPlace } from './amounts.ts';
+import { BARE, COUNT, listsAmounts, readAmount, type Amount, type AmountPlace } from './amounts.ts';
 import { unitOfTitle } from './column-titles.ts';
 
 /**
@@ -47,7 +47,10 @@ export function ownColumn(title: string, numbers: readonly string[], id: string)
     .toLowerCase();
   const of = unitOfTitle(column.id, title);
   const seconds = of === '' ? Number.NaN : secondsOf(of);
+  const kind = AMOUNTS[column.id];
   const parse = (cell: string): ReadCell => {
+    if (kind && listsAmounts(cell, kind))
+      return { wrong: `“${cell.replaceAll('\n', ', ')}” looks like several values.` };
     if (column.id === 'durability' && [YES, NO, CRITICAL, TOLERANT].some((words) => words.test(cell))) {
       const isAnswer = YES.test(cell) || NO.test(cell);
       const isTurned = isAnswer && MAY_BE_LOST.test(whole);
@@ -66,7 +69,6 @@ export function ownColumn(title: string, numbers: readonly string[], id: string)
     if (!('patch' in answer) || answer.patch.rate === undefined || !hasNoPeriod || Number.isNaN(seconds)) return answer;
     return { patch: { rate: perSecond(answer.patch.rate, seconds) } };
   };
-  const kind = AMOUNTS[column.id];
   if (kind === undefined) return { id: column.id, unit: of, read: (cell) => ({ value: parse(cell) }) };
   const place = { kind, hasUnit: of !== '', isLimit: kind === 'duration', others: numbers };
   return {

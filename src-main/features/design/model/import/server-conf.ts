@@ -106,7 +106,7 @@ export const importServerConf: ImportFormat = (source) => {
   const sharing = parts.filter((part) => part.shared.length > 0).map((part) => part.account);
   if (!areApart && sharing.length > 0)
     remarks.push(leftOut(`Jetlab took only the subjects in the exports and imports of ${sharing.join(', ')}.`));
-  if (areApart) remarks.push(...parts.flatMap((part) => lostImports(part, names, source)));
+  if (areApart) remarks.push(...parts.flatMap((part) => lostImports(part, names)));
   const { roles, lines } = rolesOf(parts, source);
   if (areApart) {
     const usages = usagesOf(parts);
@@ -131,7 +131,14 @@ export const importServerConf: ImportFormat = (source) => {
   );
   if (all.length + design.roles.length + design.subjects.length === 0) return null;
   for (const [account] of Object.entries(fields(root['accounts'])).filter(([name]) => name === system))
-    lines.push({ part: '', line: source.lineWith(account), found: account, is: 'left out', became: '', why: SYSTEM });
+    lines.push({
+      part: '',
+      line: lineOf(root['accounts'], account),
+      found: account,
+      is: 'left out',
+      became: '',
+      why: SYSTEM,
+    });
   const beside = source.documents.flatMap((document) =>
     hasInside(document, root) ? besideOptions(document, root, lineOf) : [],
   );
@@ -242,14 +249,13 @@ function plannedAccount({ account, exports, imports }: Part, names: ReadonlySet<
 }
 
 /** Remarks about the imports that `plannedAccount` leaves out. */
-function lostImports({ account, imports }: Part, names: ReadonlySet<string>, source: ImportSource): Remark[] {
-  return imports
-    .flatMap(({ stream, service }) => stream ?? service ?? [])
-    .filter((from) => !names.has(from.account))
-    .map((from) =>
-      leftOut(
-        `${account} imports ${from.subject} from ${from.account}, which is not in the design.`,
-        source.lineWith(from.subject),
-      ),
+function lostImports({ account, imports, importLines }: Part, names: ReadonlySet<string>): Remark[] {
+  return imports.flatMap(({ stream, service }, at) => {
+    const from = stream ?? service;
+    if (from === undefined || names.has(from.account)) return [];
+    return leftOut(
+      `${account} imports ${from.subject} from ${from.account}, which is not in the design.`,
+      importLines[at] ?? null,
     );
+  });
 }

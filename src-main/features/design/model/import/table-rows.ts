@@ -132,6 +132,8 @@ export function readSubjects(
     const names = uses.flatMap((use, i) =>
       use === 'subject' && !isHeading ? namesIn(cells[i] ?? '', line, found) : [],
     );
+    if (names.length > 1 && mayDivide(facts, names.length))
+      found.remarks.push({ ...assumed(EACH_GETS_ALL, line), part: found.part });
     for (const item of wrong)
       if (found.remarks.length < MAX_NOTES) found.remarks.push({ ...leftOut(`Line ${line}: ${item}`), isRepeat: true });
     const stream = plainCell(cells[uses.indexOf('stream')] ?? '');
@@ -173,6 +175,13 @@ export function readSubjects(
       why: '',
     });
   }
+}
+
+const EACH_GETS_ALL = 'The row has several subjects. Jetlab gives each the whole rate, size and services of the row.';
+
+/** Whether the values of a row may be meant as a sum for its subjects, or one for each. */
+function mayDivide({ rate, size, publishers, subscribers }: Partial<PlannedSubject>, subjects: number): boolean {
+  return (rate ?? size) !== undefined || [publishers, subscribers].some((services) => services?.length === subjects);
 }
 
 /** Records a row without a subject name, such as a heading or a total, as left out. */

@@ -124,7 +124,7 @@ function isTable(table: TextTable, chosen: ChosenColumns): boolean {
     );
   const filled = cells.filter((cell) => cell !== '');
   const plain = filled.filter((cell) =>
-    /^[^\s"'()=`;]+(?:[,;]\s*[^\s"'()=`;]+)*$/.test(cell.replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, 'x')),
+    /^[^\s"'()=`;]+(?:[,;\n]\s*[^\s"'()=`;]+)*$/.test(cell.replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, 'x')),
   );
   return filled.length > 0 && plain.length * 2 >= filled.length;
 }
