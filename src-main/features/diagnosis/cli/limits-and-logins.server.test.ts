@@ -409,7 +409,10 @@ test('a stream that has only sources is not said to store a message on its name'
   await fill('WELL', {});
   await manager.streams.add({ name: 'POOL', sources: [{ name: 'WELL' }] });
 
-  expect((await why('publish', 'POOL')).outcome).toEqual({ at: 'unheard' });
+  expect((await why('publish', 'POOL')).outcome).toEqual({
+    at: 'unheard',
+    unless: [expect.stringContaining('leaf node')],
+  });
 });
 
 test.for(['limits', 'workqueue'] as const)(

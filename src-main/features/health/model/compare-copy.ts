@@ -83,7 +83,7 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number, c
       ways: [startOver(stream, name)],
     };
   }
-  if (origin.at === 'told' && origin.earlierSeq !== undefined && (copy.lacks || isSilent)) {
+  if (origin.at === 'told' && origin.earlierSeq !== undefined && (copy.lacks || isSilent || !origin.isYounger)) {
     const lacks = copy.lacks ? ` ${stream} lacks ${missingOf(copy, origin, 0)} of the present one.` : '';
     return {
       cause: `The last message that ${lower(stream)} has from its origin is of an earlier ${name}: ${name} was created again, or has lost messages.${lacks}`,

@@ -23,6 +23,12 @@ export const COPY_RULES: readonly Rule<StreamCase>[] = [
       const positions = Object.fromEntries(
         copies.map((copy) => [`${copy.name} copied up to`, copiedUpTo(copy) ?? 'its end']),
       );
+      const renewed = copies.filter(mayBeAhead).map(({ name }) => name);
+      if (!first && renewed.length > 0)
+        return notChecked(
+          `Whether it will skip the next messages of ${formatFew(renewed)}`,
+          'a source can go on at the sequence that it had reached before its origin began again, and no server reports that',
+        );
       const isWhole = copies.every((copy) => copy.lacks === false && copy.error === null && !takesNothing(copy));
       return first
         ? causeOf({ ...first, effect: [first.effect, ...more.map(({ cause }) => cause)].join(' ') }, 'warning')
@@ -124,6 +130,11 @@ function copyTroubles({ who, copies, stream, now }: StreamCase) {
  */
 function takesNothing({ origin, filters, position }: CopyFacts): boolean {
   return origin.at === 'told' && origin.messages > 0 && origin.isMatched === false && filters.length > 0 && !position;
+}
+
+/** Whether a source may be at a sequence of an earlier origin, which the present one has not reached. */
+function mayBeAhead({ origin, position }: CopyFacts): boolean {
+  return origin.at === 'told' && (origin.earlierSeq !== undefined || (position === null && origin.last_seq === 0));
 }
 
 /** Whether a mirror or source has copied nothing, and will skip the next message of its origin too. */

@@ -6,7 +6,7 @@ import { on, row, said, troubleLab, warnings } from './testing/trouble-lab.ts';
 const { lab, whyStream } = troubleLab();
 
 /** How many messages each origin gets after its loss. It had 10 before. */
-const AFTERWARDS = { FEWER: 4, EQUAL: 10, MORE: 15 };
+const AFTERWARDS = { NONE: 0, FEWER: 4, EQUAL: 10, MORE: 15 };
 
 async function publish(origin: string, word: string, count: number): Promise<void> {
   for (let at = 1; at <= count; at += 1)
@@ -21,7 +21,7 @@ async function payloadsOf(stream: string): Promise<string[]> {
   return Promise.all(seqs.map(async (seq) => (await lab.manager.streams.getMessage(stream, { seq }))?.string() ?? ''));
 }
 
-test('a source is a warning exactly if it lacks messages after its origin lost its storage', async () => {
+test('a source is a warning exactly if it lacks or will skip messages after its origin lost its storage', async () => {
   // The origin `ROLLS` loses nothing, but its limit leaves it only messages that are newer than its copy.
   const origins = [...Object.keys(AFTERWARDS), 'ROLLS'];
   for (const name of origins) {
@@ -42,7 +42,7 @@ test('a source is a warning exactly if it lacks messages after its origin lost i
   for (const name of origins) {
     const verdict = await whyStream(`${name}_COPY`);
     const [theirs, own] = [await payloadsOf(name), await payloadsOf(`${name}_COPY`)];
-    const lacks = theirs.some((payload) => !own.includes(payload));
+    const lacks = name === 'NONE' || theirs.some((payload) => !own.includes(payload));
 
     expect({ name, lacks }).toEqual({ name, lacks: name !== 'ROLLS' });
     expect({ name, warns: warnings(verdict).includes('stream.copy-differs') }).toEqual({ name, warns: lacks });

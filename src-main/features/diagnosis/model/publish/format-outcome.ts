@@ -13,7 +13,7 @@ export function formatOutcome(outcome: PublishOutcome): string {
     case 'staged':
       return `${outcome.stream} keeps it aside until the batch ${outcome.batch} ends.`;
     case 'unheard':
-      return 'No stream stores it.';
+      return outcome.unless ? `Jetlab finds no stream for it.${caveatOf(outcome)}` : 'No stream stores it.';
     case 'unknown':
       return `Whether it is stored is unknown: ${outcome.because}.`;
   }

@@ -57,7 +57,11 @@ export const PublishOutcome = z.discriminatedUnion('at', [
   /** The message is part of a batch, and is stored only when the batch is committed. */
   z.object({ at: z.literal('staged'), stream: z.string(), batch: z.string() }),
   /** No stream listens to the subject. */
-  z.object({ at: z.literal('unheard') }),
+  z.object({
+    at: z.literal('unheard'),
+    /** Outside the lab: the ways to a stream that Jetlab cannot see. */
+    unless: z.array(z.string()).optional(),
+  }),
   z.object({ at: z.literal('unknown'), because: z.string() }),
 ]);
 export type PublishOutcome = z.infer<typeof PublishOutcome>;

@@ -81,6 +81,8 @@ function predictDelivered(context: PublishCase): PublishOutcome {
   return here.at === 'unheard' ? (there[0]?.outcome ?? here) : here;
 }
 
+const TAKEN_ELSEWHERE = 'a stream takes it after a mapping, behind a leaf node or in another account';
+
 function predictAt(context: PublishCase): PublishOutcome {
   const { stream, mapped } = context;
   const targets = (mapped ?? []).filter(({ share }) => share > 0);
@@ -88,7 +90,7 @@ function predictAt(context: PublishCase): PublishOutcome {
     return unknown('a mapping of the account sends each message to one of several subjects by chance');
   if (context.unread) return unknown(`this login may not publish to ${context.unread.request}`);
   if (context.unanswered !== undefined) return unknown('the servers did not say which stream takes the subject');
-  if (stream === null) return { at: 'unheard' };
+  if (stream === null) return { at: 'unheard', ...(mapped === null && { unless: [TAKEN_ELSEWHERE] }) };
   const { name, no_ack } = stream.config;
   if (!stream.isUp) return unknown(`${name} has no leader that answers`);
   if (!quorumOf(stream.replicas)) return unknown(`the server that answers sees no quorum for ${name}`);

@@ -17,7 +17,7 @@ export function Forecast({ draft, meanwhile }: { draft: PublishDraft; meanwhile:
   const outcome = isCurrent ? answer?.outcome : undefined;
   const isStored = outcome?.at === 'stored' && outcome.goneFor === null;
   const isSure = isStored && outcome.unless === undefined && outcome.deletes === undefined;
-  const others = outcome?.at === 'unheard' ? ' Only current subscribers receive it.' : '';
+  const others = outcome?.at === 'unheard' && !outcome.unless ? ' Only current subscribers receive it.' : '';
   return (
     <p className={styles.note}>
       <Icon
