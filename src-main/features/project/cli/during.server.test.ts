@@ -23,8 +23,8 @@ test('an experiment with one replica hits the stream of the requests, and names 
   const { out, err } = await lab.during('r1-kill', '--junit', lab.report);
 
   expect(err).toContain('NOTES (1 message)');
-  expect(out).toMatch(/They hit n\d, the leader of NOTES/);
-  expect(readFileSync(lab.report, 'utf8')).toMatch(/They hit n\d, the leader of NOTES/);
+  expect(out).toMatch(/A fault hit n\d, the leader of NOTES/);
+  expect(readFileSync(lab.report, 'utf8')).toMatch(/A fault hit n\d, the leader of NOTES/);
 }, 120_000);
 
 test('an experiment that wipes a node runs only with its name', async () => {
@@ -47,7 +47,7 @@ test('a subject that is known only when it is sent leads to its stream', async (
 
   const { out } = await cli.run('request', 'run', file, '--during', 'r1-kill');
 
-  expect(out.match(/(?<=They hit n\d, the leader of )\w+/g)).toEqual(['JOBS']);
+  expect(out.match(/(?<=A fault hit n\d, the leader of )\w+/g)).toEqual(['JOBS']);
 }, 120_000);
 
 const STEP_DOWN = `name: Step down

@@ -35,7 +35,7 @@ export function outcomeLines({ file, outcome }: Sent, style: Style): string[] {
   const names = [...steps.map((step) => step.name), ...unsent];
   const wrong = steps.flatMap((step, at) => {
     const isShared = names.indexOf(step.name) !== names.lastIndexOf(step.name);
-    const label = isShared ? `${step.name} (step ${at + 1}): ` : steps.length > 1 ? `${step.name}: ` : '';
+    const label = isShared ? `${step.name} (step ${at + 1}): ` : names.length > 1 ? `${step.name}: ` : '';
     return notesOf(step).map((text) => `       ${label}${text}`);
   });
   return [
@@ -84,7 +84,9 @@ export function describeHits({ streams, consumers }: ExperimentEnd): { text: str
         : `No fault hit the leader of ${name} at the start, ${leader}.`;
     return {
       isHit,
-      text: isHit ? `They hit ${isOnlyLinks ? 'one or more links of ' : ''}${leader}, the leader of ${name}.` : missed,
+      text: isHit
+        ? `A fault hit ${isOnlyLinks ? 'one or more links of ' : ''}${leader}, the leader of ${name}.`
+        : missed,
     };
   });
   const unaimed = {

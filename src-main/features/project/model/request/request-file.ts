@@ -83,7 +83,7 @@ export type Expectation = z.infer<typeof Expectation>;
 /** A sequence number, or a `{{…}}` field whose value is a sequence number. */
 const Sequence = z.union([
   PublishDraft.shape.options.shape.expectedLastSequence,
-  z.string().regex(/^\{\{[^{}]+\}\}$/, 'write a whole number, or one field such as {{seq}}'),
+  z.string().regex(/^\{\{[^{}]+\}\}$/, 'write a whole number from 0 to 2^53, or one field such as {{seq}}'),
 ]);
 
 export const RequestStep = z.object({

@@ -4,7 +4,10 @@ import { parseDuration, toMillis } from '#domain/text/duration.ts';
 /** A duration with its unit, such as `500ms`. It is parsed to milliseconds. */
 export const WrittenDuration = z
   .string()
-  .regex(/^\d+(\.\d+)?(ms|s|m|h)$/, 'write a duration with its unit, such as 500ms, 10s or 2m')
+  .regex(
+    /^\d+(\.\d+)?(ms|s|m|h)$/,
+    'write a duration with its unit, such as 500ms, 10s or 2m. Use one of ms, s, m and h',
+  )
   .transform((text) => toMillis(parseDuration(text)))
   .describe('a length of time with its unit: 500ms, 10s, 2m');
 

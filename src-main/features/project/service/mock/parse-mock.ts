@@ -13,7 +13,18 @@ import { emptyObjects } from '../../model/request/weak-parts.ts';
 import { nameFields } from '../name-fields.ts';
 import { plainSecrets } from '../request/plain-secrets.ts';
 
-const BODY_NAMES = ['payload', 'data', 'json', 'answer', 'reply', 'response', 'bodyFile'];
+const BODY_NAMES = [
+  'payload',
+  'data',
+  'json',
+  'answer',
+  'reply',
+  'response',
+  'output',
+  'result',
+  'returns',
+  'bodyFile',
+];
 
 const WHEN = {
   name: 'when',
@@ -40,6 +51,7 @@ const WHEN = {
       'criteria',
       'predicate',
       'trigger',
+      'input',
     ],
   },
 };
