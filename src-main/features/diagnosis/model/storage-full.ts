@@ -43,7 +43,7 @@ export const accountFull: Rule<StorageContext> = {
       limit: account.most === null ? 'none' : formatBytes(account.most),
     };
     if (account.used < (account.most ?? Infinity) * NEAR)
-      return ruledOut('The account is not near a storage limit.', figures);
+      return ruledOut('The account uses less than 90 % of its storage limit, or has none.', figures);
     const { config, second: state } = flow;
     const replicas = config.num_replicas ?? 1;
     const mayRoll =
@@ -83,7 +83,7 @@ export const serverFull: Rule<StorageContext> = {
       );
     const figures = { used: formatBytes(server.used), limit: formatBytes(server.most) };
     if (server.most <= 0 || server.used < server.most * NEAR)
-      return ruledOut(`${server.node} is not near its storage limit.`, figures);
+      return ruledOut(`${server.node} uses less than 90 % of its storage limit.`, figures);
     return {
       severity: 'warning',
       cause: `${server.node} uses ${figures.used} of its ${figures.limit} of storage.`,

@@ -21,7 +21,7 @@ export const COPY_RULES: readonly Rule<StreamCase>[] = [
       const [first, ...more] = copyTroubles(streamCase);
       const { copies } = streamCase;
       const positions = Object.fromEntries(
-        copies.map((copy) => [`${copy.name} copied up to`, copiedUpTo(copy) ?? 'its end']),
+        copies.map((copy) => [`${copy.name} copied up to`, copiedUpTo(copy) ?? 'unknown']),
       );
       const renewed = copies.filter(mayBeAhead).map(({ name }) => name);
       if (!first && renewed.length > 0)

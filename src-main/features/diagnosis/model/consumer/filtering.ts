@@ -171,7 +171,10 @@ export const idleFilter: Rule<ConsumerCase> = {
       // Report only `info` if the filter may be correct: a correct filter also matches nothing once its messages are
       // acked or gone.
       severity:
-        (of.messages === of.last_seq && !isDivided) || suspects.some(({ isDead }) => isDead) ? 'warning' : 'info',
+        ((of.messages === of.last_seq || of.retention === 'workqueue') && !isDivided) ||
+        suspects.some(({ isDead }) => isDead)
+          ? 'warning'
+          : 'info',
       cause: sentences.join(' '),
       since: null,
       evidence: [

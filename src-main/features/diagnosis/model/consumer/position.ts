@@ -252,7 +252,7 @@ export const busy: Rule<ConsumerCase> = {
       effect:
         isPush(context) && !context.config.deliver_group
           ? 'Each subscriber of its deliver subject gets each message.'
-          : `Each message goes to one of the clients of ${isPush(context) ? 'its queue group, and to each other subscriber of its deliver subject' : 'this consumer'}.`,
+          : `Each delivery goes to ${isPush(context) ? 'one client of its queue group, and to each other subscriber of its deliver subject' : 'the inbox of one request'}.`,
       ways: pending === 0 || isRepeating ? [] : [advice(backlogAdvice(context, hasStopped))],
     };
   },
