@@ -2,7 +2,7 @@
 const OPEN_CALL = /([\w.:]+!?)\(((?:[^()]|\([^()]*\))*)$/;
 /** Matches the names of functions that take a subject as it is, or collect or format subjects. */
 const KEEPS_VALUE =
-  /publish|subscribe|request|pattern|listener|freeze|sprintf|format|(?:^|\.)of$|(?:list|set|array)of$|aslist|string::from/i;
+  /publish|subscribe|request|pattern|listener|freeze|sprintf|format|(?:^|(?<!map)\.)of$|(?:list|set|array)of$|aslist|string::from/i;
 /** Matches the name of an enum constant, whose first argument is its value. */
 const ENUM_CONSTANT = /^[A-Z][A-Z\d_]*$/;
 /** Matches a choice between values, or a macro of C, before a string. */
@@ -10,8 +10,8 @@ const CHOICE_BEFORE = /(?:\|\||\?[?:]?|\b(?:or|else)|\?\s[^?]*:|=\s*[A-Z][A-Z\d_
 /** Matches a condition, a macro of C, or an adjacent string that the compiler joins, after a string. */
 const MORE_AFTER = /^\s*(?:if\s.*\selse\b|[A-Z][A-Z\d_]+\s*[;,)"]|["'][./])/;
 
-/** Matches the rest of a list whose items the program joins. */
-const JOINED_LIST = /^[^\]]*\]\s*\.join\(/;
+/** Matches the rest of a list whose items the program joins, changes or adds to. */
+const CHANGED_LIST = /^[^\]]*\]\s*\.\w+\(|^[^)]*\)\s*\.(?:map|stream|plus|filter)\b/;
 
 /** Only this many characters before a string are searched, because a minified program has very long lines. */
 const MAX_BEFORE = 200;
@@ -25,7 +25,7 @@ const MAX_BEFORE = 200;
  */
 export function isInExpression(before: string, after: string): boolean {
   const near = before.slice(-MAX_BEFORE);
-  if (CHOICE_BEFORE.test(near) || MORE_AFTER.test(after) || JOINED_LIST.test(after)) return true;
+  if (CHOICE_BEFORE.test(near) || MORE_AFTER.test(after) || CHANGED_LIST.test(after)) return true;
   const [, callee, earlier = ''] = OPEN_CALL.exec(near) ?? [];
   // A named argument or a field says what the string is.
   if (callee === undefined || KEEPS_VALUE.test(callee) || /[=:]/.test(earlier)) return false;

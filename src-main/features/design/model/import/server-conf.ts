@@ -83,7 +83,11 @@ export const importServerConf: ImportFormat = (source) => {
         source.lineAt(offset),
       ),
     ),
-    ...read.repeated.map(({ key, offset }) => repeatedKey(key, source.lineAt(offset))),
+    ...read.repeated.map(({ key, offset }) =>
+      read.used.has(key)
+        ? assumed(`${key} is set more than once. Each use gets the value that stands before it.`, source.lineAt(offset))
+        : repeatedKey(key, source.lineAt(offset)),
+    ),
   );
   const owners = [root['authorization'], ...taken.map(([, account]) => account)];
   remarks.push(...owners.flatMap((owner) => unusedPermissions(fields(owner), lineOf)));

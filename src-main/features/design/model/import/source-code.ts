@@ -4,6 +4,7 @@ import { isInExpression } from './in-expression.ts';
 import { isFileOrHost, subjectOf } from './read-name.ts';
 import { assumed, assumedWildcard } from './remark.ts';
 import { commentsOf, phrasesIn, withoutBlockComments } from './source-comments.ts';
+import { escapedStrings, itemsWithoutString } from './source-rest.ts';
 
 /** Matches a declaration in a programming language, which shows that the text is source code. */
 const CODE =
@@ -13,7 +14,7 @@ const CODE =
  * or the exports of CommonJS. A shell variable has no spaces around the `=`.
  */
 const CONSTANT =
-  /^_*[A-Z][A-Z\d_]*(?:: \w+)? = f?["']|^\w+_(?:subject|topic) = f?["']|^\w+(?:: [\w[\], .]+)? = [[({]\s*(?:\w+: )?f?["']|^(?:module\.)?exports\b[\w.]* = /m;
+  /^_*[A-Z][A-Z\d_]*(?:: \w+)? = (?:[\w.]+\()?f?["']|^\w+_(?:subject|topic) = f?["']|^\w+(?:: [\w[\], .]+)? = [[({]\s*(?:\w+: )?f?["']|^(?:module\.)?exports\b[\w.]* = /m;
 /**
  * Matches a function, an import or a constant of Python. In a file that has one, a line that begins with `#` is a
  * comment, not a Markdown heading.
@@ -36,7 +37,8 @@ const COMMENT = /^\s*(?:\/[/*]|\*\s|#\s|--\s)/;
  * Matches an identifier in which "subject" has another meaning, as for a mail or a certificate, or that names a
  * setting.
  */
-const OTHER_MEANING = /mail|jwt|cert|tls|slack|schema|claim|config|setting|propert|header|(?<![a-z])env(?![a-z])/i;
+const OTHER_MEANING =
+  /mail|jwt|cert|tls|slack|schema|claim|config|setting|propert|header|regex|ignore|exclude|\b(?:type|class|description|handler)\W?:|(?<![a-z])env(?![a-z])/i;
 /** Matches an identifier for an error, an environment variable or a field of a log, such as `ErrNoSubject`. */
 const OTHER_ROLE = /\b(?:Err|[Ee]nv)(?=[A-Z])|(?<=[a-z])(?:Env|EnvVar|Tag|Flag|Label|Field)\b/;
 /** Matches an identifier for a name that is often defined among subjects but is not one, such as a stream name. */
@@ -56,6 +58,8 @@ const JOINS_BEFORE = /(?:(?<!\+)\+=?|\s(?:\.{1,2}=?|<>)|\$\w+\.)\s*[f$]?$/;
 const JOINS_AFTER = /^\s*(?:\+(?!\+)|\.{1,2}\s|\.\$|<>|\.(?:concat|replace\w*|to_?(?:upper|lower)\w*|upper|lower)\()/i;
 /** Matches an identifier whose value begins a longer name: `ORDERS + ".paid"`, or `${ORDERS}.paid`. */
 const CONTINUED = /\b(\w+)\s*\+\s*["'`\w]|["'`]\$?\{(?:\w+\.)*(\w+)\}\./g;
+/** Matches what follows the key of a map. */
+const AFTER_KEY = /^\]?\s*(?::|=>?|->|to\s)\s*\S/;
 const TEXT = /(["'`])((?:\$?\{[^{}"'`]*\}|(?!\1)[^\\\s])*)\1/g;
 
 /**
@@ -87,7 +91,17 @@ export const importSourceCode: ImportFormat = (source) => {
     around.push({ depth, isAbout: isInside || ABOUT.test(DECLARED.exec(words)?.[1] ?? '') });
     if (LOG_LINE.test(words) || !(isAbout || USES.test(words) || isOfSubjects)) continue;
     const { code: statement, purpose, dropped } = commentsOf(codeLines[at] ?? '', source.textOf(at + 1));
-    const details = [...dropped, ...(isAbout ? phrasesIn(statement).map((text) => `the text ${text}`) : [])];
+    const texts = new Set([
+      ...(isAbout ? phrasesIn(statement) : []),
+      ...(USES.test(words) ? [] : escapedStrings(statement)),
+    ]);
+    const details = [
+      ...dropped,
+      ...Array.from(texts, (text) => `the text ${text}`),
+
+      // Of the arguments of a call, only a constant is likely to be another subject.
+      ...itemsWithoutString(statement).filter((item) => !USES.test(words) || /^(?:\w+\.)?[A-Z]\w*$/.test(item)),
+    ];
     const why = details.length === 0 ? '' : `Left out: ${details.join(', ')}.`;
     const known = found.lines.length;
     const passed: string[] = [];
@@ -129,6 +143,8 @@ export const importSourceCode: ImportFormat = (source) => {
               at + 1,
             ),
           );
+        else if (AFTER_KEY.test(line.slice(end)))
+          found.remarks.push(assumed(`Jetlab takes the key ${name} as a subject.`, at + 1));
         if (continued.has(constant))
           found.remarks.push(
             assumed(`The program adds to ${constant}, so ${name} may be only a part of a name.`, at + 1),
@@ -149,7 +165,7 @@ export const importSourceCode: ImportFormat = (source) => {
           found.remarks.push(assumedWildcard(subjectOf(name), 'a name that the program fills in', at + 1));
       }
     }
-    if (isAbout && found.lines.length > known)
+    if ((isAbout || /subscribe/i.test(words)) && found.lines.length > known)
       for (const text of passed) found.leftOut(text, at + 1, 'It does not look like a subject.');
   }
   if (found.subjects.length === 0) return null;

@@ -23,8 +23,8 @@ const ASSIGNS_LIST = /=\s*[[({]\s*["']/;
 /** Matches the comment sign or the dash before a description. */
 const BEFORE_DESCRIPTION = /\s(?:#+|\/\/+|[-–—]+)\s/;
 const SEPARATOR = /^(?:[-–—=:>→#]+|\/\/+|\s)+/;
-/** Matches a name of several tokens after a comma or a semicolon. */
-const FURTHER_NAME = /[,;]\s*([a-z][\w-]+(?:\.[\w*>{}-]{2,})+)/i;
+/** Matches a name of several tokens at the start of a purpose, or after a sign or a word that continues a list. */
+const FURTHER_NAME = /(?:^|[,;|/&]|\b(?:and|or)\s)\s*(?!e\.g\b|i\.e\b)([a-z][\w-]*(?:\.[\w*>{}-]+)+)/i;
 
 interface ListedName {
   line: number;

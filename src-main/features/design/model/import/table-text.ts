@@ -76,7 +76,7 @@ export const TOTAL = /^(?:grand )?(?:total|sum)s?:?$/i;
 export function plainCell(cell: string): string {
   const plain = cell
     .replaceAll(/`([^`]*)`/g, '$1')
-    .replaceAll(/\[([^[\]]*)\]\((?:https?:|[./#])[^()]*\)/g, '$1')
+    .replaceAll(/\[([^[\]]*)\]\((?:https?:|[./#]|[\w/-]+\.(?:mdx?|html|json|ya?ml|proto))[^()]*\)/g, '$1')
     .replace(/^\*\*(.*)\*\*$/, '$1')
     .trim();
   return unescapeMarkdown(plain);
