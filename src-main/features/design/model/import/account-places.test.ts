@@ -45,7 +45,7 @@ test.each([
   ],
   [`${COMPOSE}  other: { entrypoint: /setup.sh }`, 'line 3: Jetlab did not read /setup.sh.'],
   [`${COMPOSE}configs:\n  nats:\n    content: |\n      accounts { APP {} }`, 'a configuration of nats-server.'],
-  ['const SubjectDone = "orders.%s.done"', 'Assumed, line 1: The design has orders.*.done'],
+  ['const SubjectDone = "orders.%s.done"', 'Assumed, line 1: Jetlab takes orders.*.done'],
   ['{ "name": "A", "subjects": ["a"], "max_msgs": 1234567890123456789 }', 'Assumed, line 1: The number'],
   ['Subject,Rate\na.b,5', 'Assumed, line 2: Rate: Jetlab reads 5 and the like as messages per second.'],
   ['Subject,Throughput (MB/s)\na.b,5', 'left out the columns Throughput'],

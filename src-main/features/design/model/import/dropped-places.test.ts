@@ -91,3 +91,26 @@ test('an import from the system account is left out by its own line', () => {
   expect(gaps).toContain('line 3: SYS');
   expect(gaps).toContain('line 5: A imports a');
 });
+
+test.each([
+  ['subjects: { orders.new: billing.handlers.on_new }', 'orders.new. It can be a label or a name'],
+  ['topics: { a: { name: a.b, consumers: [billing.api] } }', 'as such: billing.api'],
+  ['topics: { host: kafka.internal, a: a.b }', 'although its key is host'],
+  ['Service,Publishes,Subscribes\na,x.y,x.z\nTotal,1,1', 'the sum of the rows'],
+  ['Stream,Subjects,Replicas\nA,a.b,1\nTotal,1,1', 'the sum of the rows'],
+  ['Stream,Subjects,Replicas\nA,a.b,1\nB,b.c,1\nC,12,1', '“12”'],
+  ['subjects: { orders.new: [billing, audit] }', 'the value of orders.new'],
+  [
+    JSON.stringify({
+      type: 'io.nats.jetstream.api.v1.stream_list_response',
+      streams: [{ config: { name: 'A', subjects: ['a'] }, state: { consumer_count: 1 } }],
+    }),
+    'A counts 1 consumer',
+  ],
+])('the account of %s names: %s', (text, named) => {
+  expect(gapsOf(text)).toContain(named);
+});
+
+test('no remark says how the cells of a total were taken', () => {
+  expect(gapsOf('Subject,Publisher\na.b,shop\nTotal,1\n')).not.toContain('Assumed');
+});

@@ -6,7 +6,11 @@ import type { ImportSource } from './source.ts';
 /** Reports the streams and consumers that a server's response counts or names without including their configuration. */
 export function missingItems(source: ImportSource): Remark[] {
   const answers = source.documents.flat().map((document) => fields(fields(document)['data'] ?? document));
-  return answers.flatMap((answer) => [...ofList(answer, answers, source), ...ofJsz(answer, source)]);
+  return answers.flatMap((answer) => [
+    ...ofList(answer, answers, source),
+    ...ofListedStreams(answer, answers, source),
+    ...ofJsz(answer, source),
+  ]);
 }
 
 /** A list of the JetStream API comes in pages, and has only the names of what is offline. */
@@ -37,6 +41,21 @@ function ofList(answer: Fields, answers: readonly Fields[], source: ImportSource
           ),
         ]),
   ];
+}
+
+/** A list of streams only counts their consumers. Other answers in the same file can have them. */
+function ofListedStreams(answer: Fields, answers: readonly Fields[], source: ImportSource): Remark[] {
+  if (!text(answer['type'])?.endsWith('.stream_list_response')) return [];
+  const consumers = answers.flatMap((other) => [other, ...items(other['consumers']).map(fields)]);
+  return items(answer['streams'])
+    .map(fields)
+    .flatMap(({ config, state }) => {
+      const { name } = fields(config);
+      const count =
+        Number(fields(state)['consumer_count']) - consumers.filter((one) => one['stream_name'] === name).length;
+      const said = `${String(name)} counts ${formatCountOf(count || 0, 'consumer')} that the file lacks.`;
+      return count > 0 ? leftOutItems(count, said, source.lineOf(state, 'consumer_count')) : [];
+    });
 }
 
 /** /jsz has consumers only if it is asked for them. */

@@ -34,6 +34,8 @@ const TOKEN = /^[^\s.:/"'`]+$/;
  * not become a token of those subjects.
  */
 const SIDE = /^(?:read|write|in|out|inputs?|outputs?|publish\w*|subscri\w*|consum\w*|produc\w*)$/i;
+/** Matches the keys of `SIDE` that, inside a topic, can name its services. */
+const SERVICES = /ers?$/i;
 /**
  * Matches keys that are typical of a map of settings. A map with such a key is not read as a tree of subject tokens.
  */
@@ -109,7 +111,8 @@ function addOthers(
             ? typeof one === 'string'
             : /^(?:description|purpose|(?:.+\.)?destination)$/.test(key) && typeof one === 'string' && isTaken(one));
     const scalars = [inner].flat(Infinity).filter((one) => one === null || typeof one !== 'object');
-    if (!Array.isArray(value) && !scalars.every(isRead)) to.push([key, source.lineOf(value, key)]);
+    if (!Array.isArray(value) && !scalars.every(isRead))
+      to.push([taken.has(key) ? `the value of ${key}` : key, source.lineOf(value, key)]);
     addOthers(inner, to, taken, isBelowNames || isNamed, source);
   }
 }
@@ -225,22 +228,19 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
     }
     const leaves = namesIn(value as Fields);
     const dotted = leaves.filter(([, , name]) => !/\s|:\/\//.test(name) && SEVERAL_TOKENS.test(subjectOf(name)));
-    for (const [inner, name, text] of dotted) {
+    for (const [inner, name, text, above] of dotted) {
       const at = source.lineOf(inner, name);
       if (/^base$|prefix$/i.test(String(name))) {
         found.leftOut(text, at, IS_PREFIX);
         continue;
       }
       found.subject(text, at);
-      if (inner !== value && !Array.isArray(inner) && !NAMED.test(String(name)) && OF_SETTINGS.test(String(name)))
-        found.remarks.push(assumed(`Jetlab takes ${text} as a subject, although its key is ${name}.`, at));
-      else if (
-        inner !== value &&
-        !Array.isArray(inner) &&
-        name !== 'name' &&
-        !NAMED.test(String(name)) &&
-        !SIDE.test(String(name))
-      )
+      // The items of a list have the meaning of its key.
+      const label = Array.isArray(inner) ? above : String(name);
+      const isTop = inner === value || sides.some(([, side]) => side === inner && Array.isArray(side));
+      if (!NAMED.test(label) && (isTop ? OF_SETTINGS.exec(label)?.[0] === label : OF_SETTINGS.test(label)))
+        found.remarks.push(assumed(`Jetlab takes ${text} as a subject, although its key is ${label}.`, at));
+      else if (!isTop && label !== 'name' && !NAMED.test(label) && (!SIDE.test(label) || SERVICES.test(label)))
         found.guessed();
     }
     if (dotted.length > 0) {
@@ -249,7 +249,7 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
       for (const [name, inner] of sides)
         if (!namesIn({ inner }).some(([, , text]) => read.has(text)))
           found.leftOut(name, source.lineOf(value, name), 'The other entries have a name of several tokens.');
-        else if (typeof inner === 'object' && SEVERAL_TOKENS.test(name) && !read.has(name))
+        else if (SEVERAL_TOKENS.test(subjectOf(name)) && !read.has(name))
           found.leftOut(
             name,
             source.lineOf(value, name),
@@ -312,12 +312,12 @@ function factsOf(holder: Fields): { purpose?: string } {
   return typeof text === 'string' ? { purpose: text } : {};
 }
 
-/** All strings in a tree, each with its parent and key. */
-function namesIn(map: Fields): [holder: unknown, key: string | number, text: string][] {
-  return Object.entries(map).flatMap(([key, value]): [unknown, string | number, string][] => {
+/** All strings in a tree, each with its parent, its key, and the key of the parent. */
+function namesIn(map: Fields, above = ''): [holder: unknown, key: string | number, text: string, above: string][] {
+  return Object.entries(map).flatMap(([key, value]): [unknown, string | number, string, string][] => {
     const keyOrIndex = Array.isArray(map) ? Number(key) : key;
-    if (typeof value === 'string') return [[map, keyOrIndex, value]];
-    return value !== null && typeof value === 'object' ? namesIn(value as Fields) : [];
+    if (typeof value === 'string') return [[map, keyOrIndex, value, above]];
+    return value !== null && typeof value === 'object' ? namesIn(value as Fields, key) : [];
   });
 }
 

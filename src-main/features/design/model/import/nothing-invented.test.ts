@@ -105,7 +105,7 @@ test.each([
   ['nats consumer add A w --pull --filter "$FILTER"', '* in place of $FILTER'],
   ['resource "jetstream_stream" "a" {\n name = "A"\n subjects = ["${var.p}.>"]\n}', '*.> in place of ${var.p}.>'],
 ])('the wildcard for an unknown value is named first: %j', (text, said) => {
-  expect(remarksOf(text)[0]).toContain(`Assumed, line 1: The design has ${said}.`);
+  expect(remarksOf(text)[0]).toContain(`Assumed, line 1: Jetlab takes ${said}.`);
 });
 
 test('names a number of a schema that loses its zeros, and keeps those of a parameter', () => {

@@ -24,7 +24,7 @@ export const assumed = remarkOf('assumed');
 /** Creates a remark that a subject has a wildcard where the input has a value that is not known. */
 export const assumedWildcard = (subject: string, written: string, line: number): Remark =>
   assumed(
-    `The design has ${subject} in place of ${written}. ${/[^.]\*|\*[^.]/.test(subject) ? 'A * inside a token is no wildcard' : 'The wildcard can match more or other subjects'}.`,
+    `Jetlab takes ${subject} in place of ${written}. ${/[^.]\*|\*[^.]/.test(subject) ? 'A * inside a token is no wildcard' : 'The wildcard can match more or other subjects'}.`,
     line,
   );
 /** Creates a remark that a duration of a stream or consumer is written without a unit. */

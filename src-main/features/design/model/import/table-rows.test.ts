@@ -20,7 +20,7 @@ test('the ack policy none is no empty cell', () => {
 test.each(['ev.{created,paid}', 'ev.{id}'])('the wildcard for %s is assumed, in a stream and in a filter', (name) => {
   const gaps = gapsOf(page(`\`${name}\``, `\`${name}\``));
 
-  for (const line of [3, 7]) expect(gaps).toContain(`line ${line}: The design has ev.* in place of ${name}`);
+  for (const line of [3, 7]) expect(gaps).toContain(`line ${line}: Jetlab takes ev.* in place of ${name}`);
 });
 
 test('the words beside a filter are no filters in silence', () => {

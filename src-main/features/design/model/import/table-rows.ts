@@ -65,9 +65,21 @@ export function readSubjects(
   const hasTokens = rows.some(({ cells }) => /\w[./]\w/.test(cells[uses.indexOf('subject')] ?? ''));
   for (const row of rows) {
     const { cells, line } = row;
+    // A row with a single word is a heading between groups of rows.
+    const isHeading =
+      hasTokens &&
+      heads.length > 1 &&
+      cells.filter((cell) => cell !== '').length === 1 &&
+      /^[\w-]+$/.test(cells.join(''));
+    const names = uses.flatMap((use, i) =>
+      use === 'subject' && !isHeading ? namesIn(cells[i] ?? '', line, found) : [],
+    );
+    const isTotal = (name: string): boolean => line === last && TOTAL.test(name);
+    // Do not read the other cells of a row that is left out, because remarks would say how they were taken.
+    const isTaken = names.some((name) => !isTotal(name) && !isSentence(name));
     const facts: Partial<PlannedSubject> = {};
     const wrong = cells.slice(heads.length).flatMap((cell) => (cell === '' ? [] : [`“${cell}” is in no column.`]));
-    for (const [i, column] of columns.entries()) {
+    for (const [i, column] of isTaken ? columns.entries() : []) {
       const cell = plainCell(cells[i] ?? '');
       if (column?.id === 'keep' && /^none$/i.test(cell))
         wrong.push(`${heads[i] ?? ''}: left out ${cell}, which can mean no limit or no storage.`);
@@ -123,15 +135,6 @@ export function readSubjects(
       facts.keep = 'last';
     } else if (!isNothing(cells[policy] ?? '') && !/delete/i.test(cells[policy] ?? ''))
       wrong.push(`${heads[policy]}: left out ${cells[policy]}.`);
-    // A row with a single word is a heading between groups of rows.
-    const isHeading =
-      hasTokens &&
-      heads.length > 1 &&
-      cells.filter((cell) => cell !== '').length === 1 &&
-      /^[\w-]+$/.test(cells.join(''));
-    const names = uses.flatMap((use, i) =>
-      use === 'subject' && !isHeading ? namesIn(cells[i] ?? '', line, found) : [],
-    );
     if (names.length > 1 && mayDivide(facts, names.length))
       found.remarks.push({ ...assumed(EACH_GETS_ALL, line), part: found.part });
     for (const item of wrong)
@@ -139,12 +142,11 @@ export function readSubjects(
     const stream = plainCell(cells[uses.indexOf('stream')] ?? '');
     if (!isNothing(stream) && names.length > 0) for (const doubt of doubtOfName(stream, 'stream', line)) addOnce(doubt);
     for (const name of names) {
-      const isSentence = /\s/.test(name.replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, '')) && !/[./]/.test(name.slice(0, -1));
       const whole = before === '' ? name : before + name;
       const subject = subjectOf(whole);
       const kept = keepByKey(facts, subject);
-      if (line === last && TOTAL.test(name)) found.leftOut(name, line, 'It looks like the sum of the rows above.');
-      else if (isSentence) found.leftOut(name, line, 'It looks like a description, and not like a name.');
+      if (isTotal(name)) found.leftOut(name, line, 'It looks like the sum of the rows above.');
+      else if (isSentence(name)) found.leftOut(name, line, 'It looks like a description, and not like a name.');
       else if (before !== '' && patterns.has(toPattern(subject)))
         found.leftOut(whole, line, 'Another subject is the same for the server.');
       else {
@@ -177,11 +179,19 @@ export function readSubjects(
   }
 }
 
+const isSentence = (name: string): boolean =>
+  /\s/.test(name.replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, '')) && !/[./]/.test(name.slice(0, -1));
+
 const EACH_GETS_ALL = 'The row has several subjects. Jetlab gives each the whole rate, size and services of the row.';
 
 /** Whether the values of a row may be meant as a sum for its subjects, or one for each. */
 function mayDivide({ rate, size, publishers, subscribers }: Partial<PlannedSubject>, subjects: number): boolean {
   return (rate ?? size) !== undefined || [publishers, subscribers].some((services) => services?.length === subjects);
+}
+
+/** Whether a row follows others, begins with a word such as Total, and has no name of several tokens. */
+function isSumRow(row: TableRow, rows: readonly TableRow[]): boolean {
+  return row !== rows[0] && TOTAL.test(plainCell(row.cells[0] ?? '')) && !/[a-z][./]\S/i.test(row.cells.join(' '));
 }
 
 /** Records a row without a subject name, such as a heading or a total, as left out. */
@@ -201,6 +211,10 @@ export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], fo
   for (const row of rows) {
     const { cells, line } = row;
     const service = plainCell(cells[uses.indexOf('service')] ?? '');
+    if (isSumRow(row, rows)) {
+      leaveOutRow(row, found);
+      continue;
+    }
     let count = 0;
     for (const [i, use] of uses.entries()) {
       if (use !== 'publishes' && use !== 'subscribes') continue;
@@ -232,6 +246,11 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
   for (const row of rows) {
     const { cells, line } = row;
     const cell = (use: ColumnUse): string => plainCell(cells[uses.indexOf(use)] ?? '');
+    const [stream, name] = [cell('stream'), cell(kind)];
+    if (isNothing(stream) || isNothing(name) || isSumRow(row, rows)) {
+      leaveOutRow(row, found, isNothing(name) ? kind : 'stream');
+      continue;
+    }
     const given: Fields = {};
     const again: string[] = [];
     const noFilters: Remark[] = [];
@@ -266,11 +285,8 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
       ...cells.slice(heads.length).flatMap((extra) => (extra === '' ? [] : `“${extra}”, which is in no column`)),
     );
     const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
-    const [stream, consumer] = [cell('stream'), cell('consumer')];
     const stored = storedIn(cells[uses.indexOf('subject')] ?? '', line, found);
-    const name = kind === 'stream' ? stream : consumer;
-    if (isNothing(stream) || isNothing(name)) leaveOutRow(row, found, isNothing(name) ? kind : 'stream');
-    else if (isEphemeral) found.leftOut(`${stream}/${name}`, line, EPHEMERAL);
+    if (isEphemeral) found.leftOut(`${stream}/${name}`, line, EPHEMERAL);
     else if (kind === 'stream' && stored === null)
       found.leftOut(name, line, 'Jetlab finds no subjects for it, and reads no column of mirrors or sources.');
     else {
