@@ -99,6 +99,8 @@ test.each([
   ['Service,Publishes,Subscribes\na,x.y,x.z\nTotal,1,1', 'the sum of the rows'],
   ['Stream,Subjects,Replicas\nA,a.b,1\nTotal,1,1', 'the sum of the rows'],
   ['Stream,Subjects,Replicas\nA,a.b,1\nB,b.c,1\nC,12,1', '“12”'],
+  ['topics: { a.b: { schema: a.json } }', 'left out schema'],
+  ['topics:\n- { name: a.b, dlq: a.c }\n- { name: a.c }', 'left out dlq'],
   ['subjects: { orders.new: [billing, audit] }', 'the value of orders.new'],
   [
     JSON.stringify({

@@ -13,6 +13,9 @@ const MORE_AFTER = /^\s*(?:if\s.*\selse\b|[A-Z][A-Z\d_]+\s*[;,)"]|["'][./])/;
 /** Matches the rest of a list whose items the program joins, changes or adds to. */
 const CHANGED_LIST = /^[^\]]*\]\s*\.\w+\(|^[^)]*\)\s*\.(?:map|stream|plus|filter)\b/;
 
+/** Matches the start of a list that is an operand, or is inside another list. */
+const INNER_LIST = /\s[-+]\s+[\w.]*[[(][^\])]*$|\[\s*[[(]/;
+
 /** Only this many characters before a string are searched, because a minified program has very long lines. */
 const MAX_BEFORE = 200;
 
@@ -25,7 +28,8 @@ const MAX_BEFORE = 200;
  */
 export function isInExpression(before: string, after: string): boolean {
   const near = before.slice(-MAX_BEFORE);
-  if (CHOICE_BEFORE.test(near) || MORE_AFTER.test(after) || CHANGED_LIST.test(after)) return true;
+  if (CHOICE_BEFORE.test(near) || INNER_LIST.test(near) || MORE_AFTER.test(after) || CHANGED_LIST.test(after))
+    return true;
   const [, callee, earlier = ''] = OPEN_CALL.exec(near) ?? [];
   // A named argument or a field says what the string is.
   if (callee === undefined || KEEPS_VALUE.test(callee) || /[=:]/.test(earlier)) return false;

@@ -2,7 +2,7 @@ import { formatFew } from '#domain/text/count.ts';
 import type { Design } from '../document.ts';
 import { saysSubjects } from './column-titles.ts';
 import { Found } from './found.ts';
-import { fields, type Fields, type ImportFormat } from './imported-design.ts';
+import { fields, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { assumedPlaceholders, doubtOfSubject, isNegated } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
 import { assumed, changed, leftOut, type Remark } from './remark.ts';
@@ -54,7 +54,8 @@ export const importNamedValues: ImportFormat = (source) => {
       ...found.lines.flatMap((line) => [line.found, line.found.split('.').slice(-2).join('\n')]),
       ...found.subjects.flatMap((one) => one.purpose ?? []),
     ]);
-    for (const document of source.documents) addOthers(document, others, taken, false, source);
+    const byName = Map.groupBy(found.lines, (line) => line.found);
+    for (const document of source.documents) addOthers(document, others, { taken, byName }, false, source);
     found.remarks.push(...listRemark('Jetlab took only the names of topics, and left out', others));
     return found.imported('Names of topics in YAML or JSON', source.name);
   }
@@ -84,22 +85,24 @@ function findNames(source: ImportSource): Found {
 }
 
 /** Matches the keys of a topic's settings whose values can have dots, too. */
-const OF_SETTINGS = /schema|class|type|file|path|host|url|group|serde|serializer|version|owner|key$/i;
+const OF_SETTINGS =
+  /schema|class|type|file|path|host|url|group|serde|serializer|version|owner|stream|queue|suffix|key$/i;
 
 /**
  * Collects the keys whose values are not topic names, including the keys of a topic's settings.
  *
- * @param taken the names and texts that the import has already used, or has reported separately as left out
+ * @param read the names and texts that the import has already used, or has reported separately as left out
  * @param isBelowNames whether `value` is below a key such as `topics`
  */
 function addOthers(
   value: unknown,
   to: FieldPlace[],
-  taken: ReadonlySet<string>,
+  read: { taken: ReadonlySet<string>; byName: ReadonlyMap<string, readonly ReadLine[]> },
   isBelowNames: boolean,
   source: ImportSource,
 ): void {
   if (value === null || typeof value !== 'object') return;
+  const { taken, byName } = read;
   const isTaken = (text: string): boolean => taken.has(text) || text.split(',').every((name) => taken.has(name.trim()));
   for (const [key, inner] of Object.entries(value)) {
     const isNamed = NAMED.test(key) || SHORT.test(key);
@@ -111,9 +114,12 @@ function addOthers(
             ? typeof one === 'string'
             : /^(?:description|purpose|(?:.+\.)?destination)$/.test(key) && typeof one === 'string' && isTaken(one));
     const scalars = [inner].flat(Infinity).filter((one) => one === null || typeof one !== 'object');
-    if (!Array.isArray(value) && !scalars.every(isRead))
+    // A value such as `dlq: orders.failed` can repeat a name that was taken from another line.
+    const isReference =
+      typeof inner === 'string' && byName.get(inner)?.every(({ line }) => line !== source.lineOf(value, key));
+    if (!Array.isArray(value) && (isReference || !scalars.every(isRead)))
       to.push([taken.has(key) ? `the value of ${key}` : key, source.lineOf(value, key)]);
-    addOthers(inner, to, taken, isBelowNames || isNamed, source);
+    addOthers(inner, to, read, isBelowNames || isNamed, source);
   }
 }
 
@@ -226,7 +232,7 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
       found.remarks.push(...droppedKeys(sides, line));
       return;
     }
-    const leaves = namesIn(value as Fields);
+    const leaves = sides.every(isTopicWithSettings) ? [] : namesIn(value as Fields);
     const dotted = leaves.filter(([, , name]) => !/\s|:\/\//.test(name) && SEVERAL_TOKENS.test(subjectOf(name)));
     for (const [inner, name, text, above] of dotted) {
       const at = source.lineOf(inner, name);
@@ -248,7 +254,7 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
       const read = new Set(dotted.map(([, , text]) => text));
       for (const [name, inner] of sides)
         if (!namesIn({ inner }).some(([, , text]) => read.has(text)))
-          found.leftOut(name, source.lineOf(value, name), 'The other entries have a name of several tokens.');
+          found.leftOut(name, source.lineOf(value, name), 'Other entries have a name of several tokens as a value.');
         else if (SEVERAL_TOKENS.test(subjectOf(name)) && !read.has(name))
           found.leftOut(
             name,
@@ -280,6 +286,12 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
         else found.subject(name, at, factsOf(typeof inner === 'string' ? { purpose: inner } : fields(inner)));
       }
   }
+}
+
+/** Whether an entry has a name of several tokens as its key, and a map that has no other name as its value. */
+function isTopicWithSettings([key, settings]: [string, unknown]): boolean {
+  const hasName = Object.keys(fields(settings)).some((field) => /name$|^pattern$/i.test(field) || NAMED.test(field));
+  return SEVERAL_TOKENS.test(subjectOf(key)) && (settings === null || settings === fields(settings)) && !hasName;
 }
 
 /** Names the keys above the names. One that groups several, such as `exclude`, can change what they mean. */

@@ -44,7 +44,7 @@ export function doubtOfName(name: string, of: string, line: number): Remark[] {
 /** Returns a remark if a subject from free text has other characters than subjects usually have. */
 export function doubtOfSubject(written: string, subject: string, line: number | null): Remark[] {
   const hasBlanks = /\s/.test(written.trim().replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, 'x'));
-  if (isPlainSubject(subject) && !hasBlanks && ![TAG, FILE, ANSWER, /^[\d.]+$/].some((other) => other.test(written)))
+  if (isPlainSubject(subject) && !hasBlanks && ![TAG, FILE, ANSWER, /^v?[\d.]+$/].some((other) => other.test(written)))
     return [];
   return [assumed(`Jetlab takes “${written}” as the subject ${subject}. It does not look like one.`, line)];
 }

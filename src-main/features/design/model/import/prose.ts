@@ -61,7 +61,7 @@ export const importProse: ImportFormat = (source) => {
       else if (!isSaid(mention.line) || /^\s{2,}[-*+]/.test(source.textOf(mention.line))) found.guessed();
     } else {
       const why =
-        mention.is === 'general' ? 'It looks like the general form of others.' : 'It belongs to a pattern of the page.';
+        mention.is === 'general' ? 'It looks like the general form of others.' : 'Jetlab takes it as an example.';
       found.leftOut(mention.name, mention.line, why);
     }
   }
@@ -76,7 +76,8 @@ export const importProse: ImportFormat = (source) => {
   }
   const takenLines = new Set(found.lines.map(({ line }) => line));
   for (const { name, line } of passed)
-    if (takenLines.has(line)) found.leftOut(name, line, 'It does not look like a subject of several tokens.');
+    if (takenLines.has(line))
+      found.leftOut(name, line, 'It looks like a word, code, a file, a host or a subject of the system.');
   found.addUnnamedLines(
     source.text,
     streams.flatMap((stream) => stream.lines),

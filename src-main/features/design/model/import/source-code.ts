@@ -93,7 +93,7 @@ export const importSourceCode: ImportFormat = (source) => {
     const { code: statement, purpose, dropped } = commentsOf(codeLines[at] ?? '', source.textOf(at + 1));
     const texts = new Set([
       ...(isAbout ? phrasesIn(statement) : []),
-      ...(USES.test(words) ? [] : escapedStrings(statement)),
+      ...(/publish|request/i.test(words) && !isAbout ? [] : escapedStrings(statement)),
     ]);
     const details = [
       ...dropped,

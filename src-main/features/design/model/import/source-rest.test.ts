@@ -9,6 +9,8 @@ test.each([
   ['const sub = nc.subscribe("a.b", { queue: "workers" });', 'workers'],
   ['const sub = consumer.subscribe("a.b", OTHER);', 'OTHER'],
   ['const Subjects = { a: { name: "a.b", type: "shop.Paid" } };', 'shop.Paid as a subject, although'],
+  ['val SUBJECTS = ALL - listOf("a.b")', 'a.b is in an expression'],
+  ['const SUBJECTS = [["a.b", "billing.api"]];', 'billing.api is in an expression'],
   ['SUBJECTS = ["orders.new"] + MORE', 'MORE'],
   ['var Subjects = map[string]string{"order.v1": "orders.new"}', 'the key order.v1'],
   ['SUBJECT = os.getenv("NATS_SUBJECT", "orders.new")', 'orders.new is in an expression'],

@@ -93,7 +93,7 @@ test.each([
   ["topic: '^pay-.*'", ['^pay-.*'], /does not look like one/],
   ["topics: 'a,b,'", ['a', 'b'], /^$/],
   ['topics: { a: [b, c] }', ['a.b', 'a.c'], /keys above a name as its first tokens/],
-  ['topics: { a.b: { dlq: a.dead } }', ['a.dead'], /a.b. It can be a label/],
+  ['topics: { a.b: { dlq: a.dead } }', ['a.b'], /left out dlq/],
   ['topics: { defaults: { partitions: 3 }, a: { partitions: 1 } }', ['a'], /defaults. It can be a setting/],
   ["topics: { a: '${ENV}.a' }", ['{ENV}.a'], /cannot work out/],
   ["bindings: { in: { destination: '^a.*' } }", ['^a.*'], /does not look like one/],
