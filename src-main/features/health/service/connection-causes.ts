@@ -1,9 +1,11 @@
 import type { Connz } from '#broker/monitor/index.ts';
+import { notChecked } from '#domain/check-result.ts';
 import type { LogLine } from '#domain/lab/node.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { goDurationMs } from '#domain/text/go-duration.ts';
+import type { Verdict } from '#features/diagnosis/model/finding.ts';
 import { advice } from '#features/diagnosis/model/format.ts';
-import type { Rule } from '#features/diagnosis/model/rule.ts';
+import { judgeByAll, type Judged, type Rule } from '#features/diagnosis/model/rule.ts';
 
 export interface ConnectionCase {
   who: string;
@@ -20,11 +22,9 @@ const MAX_LINES = 3;
 export const CONNECTION_RULES: readonly Rule<ConnectionCase>[] = [
   {
     code: 'connection.permission',
-    isFor: ({ log }) => log !== null,
     judge({ who, log }) {
-      const refused = (log ?? [])
-        .filter(({ text }) => /(?:Publish|Subscription) Violation/.test(text))
-        .slice(-MAX_LINES);
+      if (log === null) return notChecked('Whether it was denied a subject', 'Jetlab has not read the log');
+      const refused = log.filter(({ text }) => /(?:Publish|Subscription) Violation/.test(text)).slice(-MAX_LINES);
       const last = refused.at(-1);
       if (last === undefined) return null;
       const what = /((?:Publish|Subscription) Violation.*)$/.exec(last.text)?.[1] ?? last.text;
@@ -102,3 +102,12 @@ export const CONNECTION_RULES: readonly Rule<ConnectionCase>[] = [
     },
   },
 ];
+
+/** Diagnoses a client connection, and adds the server's figures about it. */
+export function diagnoseConnection(context: ConnectionCase): Judged & Pick<Verdict, 'facts'> {
+  const fields = ['uptime', 'idle', 'rtt', 'subscriptions', 'in_msgs', 'out_msgs', 'pending_bytes'] as const;
+  const facts = fields.map((label) => ({ label, value: String(context.connection[label] ?? 'unknown') }));
+  const { findings, checks } = judgeByAll(CONNECTION_RULES, context);
+  const inClient = notChecked('Whether its client drops messages that it has received', 'no server sees that');
+  return { findings, facts, checks: [...checks, { code: 'connection.client', ...inClient }] };
+}

@@ -121,6 +121,9 @@ test('a node: stopped by whom, paused, and a stream that lost its only replica',
     return codes.includes('node.behind') ? null : codes;
   });
   expect(caughtUp).toEqual(['node.fine']);
+  const { facts, checks } = await lab.call('doctor.thing', { kind: 'node', node: 'n3' });
+  expect(facts.map(({ value }) => value)).toContain('n3 stopped.');
+  expect(checks.map(({ code }) => code)).toContain('SERVER_001');
 
   await lab.call('node.pause', { node: 'n2' });
   expect(await why({ kind: 'node', node: 'n2' })).toMatchObject({ codes: ['node.paused'] });

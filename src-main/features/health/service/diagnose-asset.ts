@@ -12,7 +12,7 @@ import { advice, command } from '#features/diagnosis/model/format.ts';
 import { COMPACT_ACTION } from '#features/diagnosis/model/markers.ts';
 import { withNoCauseLast } from '#features/diagnosis/model/no-cause.ts';
 import { requirePossibleStream } from '#features/diagnosis/model/possible-stream.ts';
-import { judgeByAll, verdictOf, type Judged } from '#features/diagnosis/model/rule.ts';
+import { verdictOf, type Judged } from '#features/diagnosis/model/rule.ts';
 import { streamFull } from '#features/diagnosis/model/stream-full.ts';
 import { withForecast, withoutUnsureForecast } from '#features/diagnosis/model/unsure-forecast.ts';
 import { factsDelayMs, WATCH_MS } from '#features/diagnosis/model/watch-time.ts';
@@ -26,15 +26,18 @@ import { hasNoJetStream } from '#features/target/service/find-streams.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { ItemSource } from '#platform/rpc/serve.ts';
 import { streamLimits } from '../model/checks/stream-limits.ts';
+import type { ClusterSnapshot } from '../model/cluster-snapshot.ts';
 import { diagnoseSilentStream, diagnoseStream } from '../model/diagnose-stream.ts';
 import { healthError } from '../model/errors.ts';
-import { CONNECTION_RULES } from './connection-causes.ts';
+import { diagnoseConnection } from './connection-causes.ts';
 import { processCause } from './node-causes.ts';
+import { nodeFacts } from './node-facts.ts';
 import { readStreamCase, streamOf } from './read-stream-case.ts';
 
 const RANK = { critical: 0, warning: 1, info: 2 } as const;
 /** Maps the code of a health check to the code of the diagnosis rule that reports the same problem more precisely. */
 const SAME_AS: Readonly<Record<string, string>> = {
+  JETSTREAM_003: 'bucket.discards',
   JETSTREAM_015: 'stream.copy-differs',
   JETLAB_OBJECT_CHUNKS: 'bucket.unused-chunks',
   JETLAB_STREAM_ORPHANS: 'stream.orphaned',
@@ -66,6 +69,8 @@ export interface Examiner {
   diagnoseConsumer(context: { stream: string; consumer: string; watchMs?: number | undefined }): Promise<Verdict>;
   /** The health checks' current findings about an asset. */
   checksAbout(asset: Asset): Promise<Finding[]>;
+  /** What the servers last reported. */
+  snapshot(): ClusterSnapshot;
 }
 
 /**
@@ -101,7 +106,10 @@ async function judgeAsset(examiner: Examiner, asset: Asset): Promise<Verdict> {
       );
     }
     case 'node':
-      return onNode(examiner, asset);
+      return verdictOf({
+        ...(await onNode(examiner, asset)),
+        ...(await nodeFacts(examiner.snapshot(), examiner, asset.node)),
+      });
     case 'stream':
       return onStream(examiner, asset.stream);
     case 'connection':
@@ -258,7 +266,7 @@ async function onStream(examiner: Examiner, asked: string): Promise<Verdict> {
 async function onConnection(
   { target, log: logs }: Examiner,
   { node, cid }: { node: NodeName; cid: number },
-): Promise<Judged> {
+): Promise<Judged & Pick<Verdict, 'facts'>> {
   requireKnown(target, node);
   const monitor = target.run.monitorOf(node);
   const [connection, varz, lines] = await Promise.all([
@@ -269,7 +277,7 @@ async function onConnection(
   if (!connection) throw healthError('client-unknown', { node, cid });
   const who = connection.name ?? `connection ${cid}`;
   const log = lines?.filter((line) => line.node === node && line.text.includes(`cid:${cid} `)) ?? null;
-  return judgeByAll(CONNECTION_RULES, { who, connection, maxPending: varz?.max_pending ?? 0, log });
+  return diagnoseConnection({ who, connection, maxPending: varz?.max_pending ?? 0, log });
 }
 
 function requireKnown({ status }: Target, node: NodeName): void {

@@ -79,7 +79,11 @@ export function diagnoseServer(snapshot: ClusterSnapshot, node: string): Verdict
       'Reported streams with a replica there': streams.length,
     }),
     checks: varz
-      ? checks.flatMap(({ code, detail }) => (detail ? { code, ...detail } : []))
+      ? checks.flatMap(({ code, title, detail }) =>
+          detail
+            ? { code, ...detail, ...(detail.result === 'ruled-out' && { text: `${title}: not found for ${node}.` }) }
+            : [],
+        )
       : [{ code: 'node.unseen', ...unseen }],
   });
 }

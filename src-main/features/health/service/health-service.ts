@@ -80,6 +80,7 @@ export class HealthService {
       else void nextTurn().then(() => this.#poll());
     });
     const checksAbout = (asset: Asset) => this.#findingsAbout(asset);
+    const snapshot = () => this.#snapshot();
     this.served = serve(healthPart, {
       'health.report': () => this.#report,
       'health.audit': async () => judgeHealth(await this.#audit()).report,
@@ -90,10 +91,10 @@ export class HealthService {
       'doctor.thing': async ({ watchMs, ...asset }) => {
         // Load the rules on the first diagnosis. There are many, so loading them at start-up would slow every start.
         const { diagnoseAsset } = await import('./diagnose-asset.ts');
-        const diagnose = () => diagnoseAsset({ ...options, checksAbout, watchMs }, asset);
+        const diagnose = () => diagnoseAsset({ ...options, checksAbout, snapshot, watchMs }, asset);
         if (!isOutside(target))
           return orServer(asset, diagnose, (node) =>
-            diagnoseAsset({ ...options, checksAbout, watchMs }, { kind: 'node', node }),
+            diagnoseAsset({ ...options, checksAbout, snapshot, watchMs }, { kind: 'node', node }),
           );
         const onServer = async (name: string) => diagnoseServer(await this.#audit(name), name);
         const verdict = await orServer(asset, diagnose, onServer);
@@ -260,13 +261,14 @@ export class HealthService {
   }
 
   /**
-   * Returns the health findings about an asset. For a stream or consumer, it reads the state again first. The last poll
-   * can be older than a fix that the user has just made, and would then contradict the rest of the diagnosis.
+   * Returns the health findings about an asset. For a stream, consumer or node, it reads the state again first. The
+   * last poll can be older than a fix that the user has just made, and would then contradict the diagnosis.
    */
   async #findingsAbout(asset: Asset): Promise<Finding[]> {
     const target = this.#target;
     const stream = 'stream' in asset && target.runOrNull !== null ? asset.stream : null;
-    if (!isOutside(target)) await Promise.all([stream !== null && newAnswers(target), this.#askMore()]);
+    const isReadAgain = stream !== null || (asset.kind === 'node' && target.runOrNull !== null);
+    if (!isOutside(target)) await Promise.all([isReadAgain && newAnswers(target), this.#askMore()]);
     const polled = isOutside(target) && stream !== null ? await pollAsset(target, stream).catch(() => null) : null;
     const snapshot = this.#snapshot();
     const report = this.#judge(snapshot);
