@@ -19,7 +19,9 @@ export function describeNext(next: NextDelivery, now = Date.now()): string {
       const end = next.until === null ? '' : ` until ${formatMoment(next.until, now)}`;
       const unless = next.mayExpire ? ', unless max_age or a TTL deletes a held message first' : '';
       const what = next.because === 'held' || next.because === 'nothing-left' ? 'only new messages' : 'nothing';
-      return `${who} gets ${what}${end}${unless}: ${REASON_LABELS[next.because]}.${next.unknown === null ? '' : ` Until when is unknown, because ${next.unknown}.`}`;
+      const isByAcks = next.until !== null && (next.because === 'window' || next.because === 'held');
+      const moves = isByAcks ? ' An ack, a nak or a report of progress changes that.' : '';
+      return `${who} gets ${what}${end}${unless}: ${REASON_LABELS[next.because]}.${moves}${next.unknown === null ? '' : ` Until when is unknown, because ${next.unknown}.`}`;
     }
     case 'unknown':
       return `What a client that starts now gets is unknown, because ${next.because}.`;

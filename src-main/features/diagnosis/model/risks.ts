@@ -64,7 +64,7 @@ export function risksOfEdit(config: StreamConfig, changes: readonly string[]): s
   return [
     sets('max_') &&
       left.length > 0 &&
-      `With a higher limit it gets closer to ${left.join(' and ')}, where it ${atLimit}, of any subject`,
+      `With a higher limit it can reach ${left.join(' and ')}, where it ${atLimit}, of any subject`,
     // Markers turn on TTLs too.
     (sets('allow_msg_ttl=true') || sets('subject_delete_marker_ttl=')) &&
       config.allow_msg_ttl !== true &&

@@ -5,7 +5,7 @@ import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { StreamContext } from './background.ts';
 import type { StreamFlow } from './balance/stream-balance.ts';
 import { mayOutgrowLimits } from './full-mirror.ts';
-import { raiseLimit, replaceValueRemedies } from './publish/facts.ts';
+import { doubleLimit, raiseLimit, replaceValueRemedies } from './publish/facts.ts';
 import type { Rule } from './rule.ts';
 
 /**
@@ -54,8 +54,8 @@ export const subjectsFull: Rule<StreamContext> = {
       effect: `The stream refuses a new message on such a subject${errorCodeOf(flow.config)}.`,
       ways: [
         ...replaceValueRemedies(flow),
-        raiseLimit(
-          flow,
+        doubleLimit(
+          { config: flow.config, state: flow.second },
           `To let each subject take ${formatCount(each)} more, raise the limit`,
           `max_msgs_per_subject=${each * 2}`,
         ),

@@ -72,16 +72,19 @@ const isWithin = (subject: string, filters: readonly string[]): boolean =>
 
 /**
  * Returns two messages with the same subject and payload. Heartbeats and states repeat on purpose, so it
- * skips a payload that is empty, frequent, or the only one.
+ * skips a payload that is empty, the only one, or a frequent one of two.
  */
 function lastEqual(messages: readonly StoredMessage[], filters: readonly string[]): NewestMessages['equal'] {
   const own = messages.filter(
     ({ subject, data, headers }) =>
       data.length > 0 && isWithin(subject, filters) && !headers.some(([name]) => BY_SERVER.has(name)),
   );
-  if (new Set(own.map(({ data }) => contentOf({ subject: '', data }))).size < 2) return undefined;
+  const payloads = new Set(own.map(({ data }) => contentOf({ subject: '', data }))).size;
+  if (payloads < 2) return undefined;
   const [earlier, later] =
-    [...Map.groupBy(own, contentOf).values()].findLast(({ length }) => length > 1 && length <= MAX_TRIES) ?? [];
+    [...Map.groupBy(own, contentOf).values()].findLast(
+      ({ length }) => length > 1 && (length <= MAX_TRIES || payloads > 2),
+    ) ?? [];
   return earlier && later && { subject: later.subject, ...pairOf(earlier, later) };
 }
 

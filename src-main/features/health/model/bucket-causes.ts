@@ -7,7 +7,7 @@ import { hasChanged } from '#features/diagnosis/model/balance/stream-balance.ts'
 import type { Remedy } from '#features/diagnosis/model/finding.ts';
 import { advice } from '#features/diagnosis/model/format.ts';
 import { compactRemedies, describeMarkers } from '#features/diagnosis/model/markers.ts';
-import { editStream, raiseLimit } from '#features/diagnosis/model/publish/facts.ts';
+import { doubledTotals, editStream, raiseLimit } from '#features/diagnosis/model/publish/facts.ts';
 import { COPY_DELETION, hasHistory, OLD_VALUE_RETURNS } from '#features/diagnosis/model/risks.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { NEAR } from '#features/diagnosis/model/storage-full.ts';
@@ -167,6 +167,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
     isFor: ({ bucket, stream }) => bucket !== null && stream.config.discard !== 'new',
     judge({ who, bucket, stream, copies }) {
       if (!isNearLimit(stream)) return null;
+      const raised = doubledTotals(stream);
       return {
         severity: 'warning',
         cause: `${who} is full or nearly full, and makes room by deleting its oldest messages.`,
@@ -175,7 +176,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
         // Do not suggest `discard: new` for a mirror or source, because it stops copying at the first refused message.
         ways: [
           ...(copies.length > 0 ? [] : [editStream(stream, 'Let it refuse writes instead', 'discard=new')]),
-          advice('Raise its limits. That brings back nothing that is gone'),
+          editStream(stream, 'For later writes, raise its limits', ...raised),
         ],
       };
     },

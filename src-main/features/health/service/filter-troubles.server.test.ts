@@ -148,3 +148,13 @@ test('the only consumer of a work queue says that more jobs are gone than it has
 
   expect(said(await whyConsumer('TIGHT'))).toContain('no longer has 20 messages, and this consumer counts 5');
 });
+
+test('a widened filter on an interest stream names the stored messages that it has passed', async () => {
+  const consumer = await make('KEPT', { retention: 'interest' }, { filter_subject: 'KEPT.a' }, 0);
+  await lab.manager.consumers.add('KEPT', { durable_name: 'slow', ack_policy: 'explicit' });
+  for (const token of 'bababa') await lab.js.publish(`KEPT.${token}`);
+  await ackAll(consumer, 3);
+  await lab.manager.consumers.update('KEPT', 'w', { filter_subject: 'KEPT.*' });
+
+  expect(said(await whyConsumer('KEPT'))).toContain('past at least 3 stored messages');
+});

@@ -108,16 +108,12 @@ test('no command raises ack_wait beyond max_age', async () => {
   expect(remedies(verdict)).toContain('well below max_age');
 });
 
-test('keeping more for each subject says that max_msgs then deletes other subjects', async () => {
-  await make('LAST', { max_msgs: 2, max_msgs_per_subject: 1 }, {}, 0);
-  for (const subject of ['LAST.b', 'LAST.a']) await lab.js.publish(subject);
+test('keeping more for each subject names a max_msgs that it leaves as it is', async () => {
+  await make('LAST', { max_msgs: 10, max_msgs_per_subject: 1 }, {}, 1);
 
-  const verdict = await lab.core.call('doctor.publish', { subject: 'LAST.a', size: 1, headers: [] });
-  await lab.manager.streams.update('LAST', { max_msgs_per_subject: 2 });
-  await lab.js.publish('LAST.a');
+  const verdict = await lab.core.call('doctor.publish', { subject: 'LAST.a', size: 1 });
 
-  expect(remedies(verdict)).toContain('closer to max_msgs, where it deletes its oldest messages, of any subject');
-  expect((await lab.manager.streams.info('LAST')).state.num_subjects).toBe(1);
+  expect(remedies(verdict)).toContain('can reach max_msgs, where it deletes its oldest messages, of any subject');
 });
 
 test('turning acks on says what that does to a service', async () => {
@@ -297,5 +293,20 @@ test.each([1, 3])(
 
     expect([got.length, figures.paused]).toEqual([sent.length, false]);
     expect(said(await whyConsumer(stream))).toContain('was reset');
+  },
+);
+
+test.for(['old', 'new'] as const)(
+  'more messages for each subject get room in a full stream with discard %s',
+  async (discard) => {
+    await make(discard, { discard, max_msgs: 2, max_msgs_per_subject: 1 }, {}, 1);
+    await lab.js.publish(`${discard}.b`);
+
+    const [command = ''] = commands(await lab.core.call('doctor.publish', { subject: `${discard}.b`, size: 1 }));
+    const changes = Array.from(command.matchAll(/(\w+)=(\d+)/g), ([, field, value]) => [field, Number(value)]);
+    await lab.manager.streams.update(discard, Object.fromEntries(changes));
+    await lab.js.publish(`${discard}.b`);
+
+    expect((await lab.manager.streams.info(discard)).state.messages).toBe(3);
   },
 );

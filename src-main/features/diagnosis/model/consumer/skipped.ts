@@ -10,7 +10,7 @@ import { deliversAll, filters, isCopyBehind, isPaced, standsStill, type Consumer
 export function countSkipped(context: ConsumerCase): number {
   const { flow, of, leader, first, second, everMatching } = context;
   const { consumer_seq: deliveries, stream_seq: position } = second.delivered;
-  if (!flow || position === 0 || of.retention !== 'limits' || !deliversAll(context) || isPaced(context)) return 0;
+  if (!flow || position === 0 || of.retention === 'workqueue' || !deliversAll(context) || isPaced(context)) return 0;
 
   // The stream's state was read after the consumer's. So `messages` cannot include a message that the consumer skipped
   // because it was already deleted.

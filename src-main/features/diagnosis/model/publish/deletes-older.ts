@@ -4,7 +4,7 @@ import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { advice, messages } from '../format.ts';
 import type { Cause, Rule } from '../rule.ts';
 import type { TakenCase } from './case.ts';
-import { editStream, neededFor, NO_SIZE } from './facts.ts';
+import { doubleLimit, editStream, neededFor, NO_SIZE } from './facts.ts';
 import type { Stored } from './outcome.ts';
 import { subjectIn } from './predict.ts';
 
@@ -76,7 +76,7 @@ function causeOf(taken: TakenCase, { deletes, subject }: Stored): Pick<Cause, 'c
         discard,
       ],
       ways: [
-        ...(isBucket ? [] : [editStream(stream, 'Keep more for each subject', `max_msgs_per_subject=${each * 2}`)]),
+        ...(isBucket ? [] : [doubleLimit(stream, 'Keep more for each subject', `max_msgs_per_subject=${each * 2}`)]),
         // A stream with sources would stop copying at the first refused message.
         ...(isSurprise && !config.sources?.length
           ? [editStream(stream, 'Refuse the new message instead', 'discard_new_per_subject=true')]
@@ -93,6 +93,6 @@ function causeOf(taken: TakenCase, { deletes, subject }: Stored): Pick<Cause, 'c
       { label: 'bytes', value: formatBytes(state.bytes) },
       discard,
     ],
-    ways: [editStream(stream, 'Raise the limit', `${deletes}=${raised}`)],
+    ways: [doubleLimit(stream, 'Raise the limit', `${deletes}=${raised}`)],
   };
 }

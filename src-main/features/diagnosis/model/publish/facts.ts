@@ -74,3 +74,24 @@ export function raiseLimit(stream: Pick<Taken, 'config'>, text: string, ...chang
     ? editStream(stream, `${raise}, or remove the limit${then}`, 'max_msgs=-1')
     : action('stream.edit', { stream: stream.config.name }, advice(`${raise}${then}`));
 }
+
+type Filled = Pick<Taken, 'config'> & { state: { messages: number; bytes: number } };
+
+/** Returns the changes that double `max_msgs` and `max_bytes`, for each that is more than half used. */
+export function doubledTotals({ config: { max_msgs: most = -1, max_bytes: bytes = -1 }, state }: Filled): string[] {
+  return [
+    most > 0 && state.messages * 2 > most && `max_msgs=${most * 2}`,
+    bytes > 0 && state.bytes * 2 > bytes && `max_bytes=${bytes * 2}`,
+  ].filter((change) => change !== false);
+}
+
+/**
+ * Returns the remedy that doubles one limit. It also doubles each total that the stream would then reach, because that
+ * would refuse the message, or delete those of other subjects.
+ */
+export function doubleLimit({ config, state }: Filled, text: string, change: string): Remedy {
+  const totals = doubledTotals({ config, state }).filter((total) => total.split('=')[0] !== change.split('=')[0]);
+  // A stream that refuses messages can have a backlog at its origins.
+  const edit = config.discard_new_per_subject === true ? raiseLimit : editStream;
+  return edit({ config }, text, change, ...totals);
+}
