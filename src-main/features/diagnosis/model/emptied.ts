@@ -44,7 +44,7 @@ export const wiped: Rule<StreamContext> = {
           : `${name} had ${replicas} replicas, and all their nodes were wiped.`,
       since: at,
       evidence: [{ label: 'Replicas then', value: String(replicas) }],
-      effect: 'What it had stored until then is lost, and its sequences began again.',
+      effect: `What it had stored until then is lost, and its sequences began again.${describeRefill(context)}`,
       ways: [
         advice(
           `If messages are missing, restore a backup under another name, or write the data again${isStillAlone ? '. Three replicas survive the loss of a node' : ''}`,
@@ -88,7 +88,7 @@ export const memoryLost: Rule<StreamContext> = {
       cause: `${context.flow?.config.name} is in memory, and ${what}.`,
       since: restart.at,
       evidence: [{ label: 'storage', value: 'memory' }],
-      effect: `${restart.isSeen ? 'The' : 'Unless it was moved there since, the'} messages that it had then are lost, and its sequences began again. No counter shows whether it had any.`,
+      effect: `${restart.isSeen ? 'The' : 'Unless it was moved there since, the'} messages that it had then are lost, and its sequences began again. No counter shows whether it had any.${describeRefill(context)}`,
       ways: [advice('To keep messages over a restart, use a stream with file storage')],
     };
   },
@@ -111,3 +111,7 @@ export const wentBack: Rule<StreamContext> = {
     };
   },
 };
+
+function describeRefill({ flow }: StreamContext): string {
+  return flow?.config.mirror || flow?.config.sources?.length ? ' It can copy again what its origins still have.' : '';
+}
