@@ -27,7 +27,11 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
     judge({ who, stream, keyCounts }) {
       const { config, state } = stream;
       const isTight = isNearLimit(stream);
-      if (!keyCounts?.markers || (!isTight && keyCounts.markers * 2 < state.messages)) return null;
+      if (!keyCounts?.markers) return null;
+      // A deleted key also keeps its old revisions, so its marker can be a small share of its messages.
+      const { max_msgs_per_subject: history = -1 } = config;
+      const ofDeleted = Math.max(keyCounts.markers, history > 0 ? state.messages - keyCounts.keys * history : 0);
+      if (!isTight && ofDeleted * 2 < state.messages) return null;
       return {
         severity: isTight ? 'warning' : 'info',
         cause: `In ${lower(who)}, ${describeMarkers(keyCounts, state.messages)}.`,
