@@ -182,8 +182,8 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
     report.isInterrupted = end.isInterrupted;
     for (const text of describeExperiment(end)) report.note({ file: '', text });
     for (const { text } of describeHits(end)) report.note({ file: '', text });
-    const { name: experiment, verdict, faults, streams, consumers } = end;
-    out.answer({ experiment, verdict, faults, streams, consumers, requests: all }, (style) =>
+    const { name: experiment, verdict, faults, streams, consumers, longestRoundMs } = end;
+    out.answer({ experiment, verdict, faults, streams, consumers, longestRoundMs, requests: all }, (style) =>
       duringLines(end, all, style),
     );
     return all;
