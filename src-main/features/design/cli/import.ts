@@ -25,7 +25,7 @@ interface ImportOptions {
 const MAX_REMARKS = 20;
 
 const EARLIER_OUTPUT =
-  'Jetlab reads this file too, and then replaces it, so its items stay. Delete it for a fresh import.';
+  'Jetlab reads this file too, and then replaces it, so its items stay. For a fresh import, move it away.';
 
 const moreRemarks = (count: number): string => `These are ${MAX_REMARKS} of ${count} remarks. Show all with --explain.`;
 
@@ -58,7 +58,8 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
       const { imported, fault } = await importFiles(files, name, options.part ?? null, TextDecoder, columns);
       if (fault !== null) throw designError('design-not-imported', { name: file, reason: fault });
       const earlier = files.find(({ path }) => options.out && resolve(file, path) === resolve(options.out));
-      if (earlier) imported.remarks.push({ ...assumed(EARLIER_OUTPUT), part: earlier.path });
+      if (earlier && !earlier.skipped && options.part === undefined && options.explain !== true)
+        imported.remarks.push({ ...assumed(EARLIER_OUTPUT), part: earlier.path });
       const proposals = proposePlaceholders(imported.design);
       const account = accountOf(imported);
       if (options.strict === true && hasGaps(account)) process.exitCode = EXIT.fail;

@@ -93,7 +93,7 @@ export function definitionsIn(whole: string, isScript: boolean): Definition[] {
     }
   };
   scan(COMMAND, ({ 0: written, 1: kind, 2: verb, 3: bucket, 4: verbOfBucket, 5: name = '' }, statement) => {
-    const isCommand = isScript || /\bnats\s|\s--\w/.test(statement) || /\n|["'],/.test(written);
+    const isCommand = isScript || /\bnats\s|\s--\w|\$\{?NATS|\\$/.test(statement) || /\n|["'],/.test(written);
     return isCommand && !/\s(?:--help|-h)\b/.test(statement)
       ? { words: `${kind ?? bucket} ${verb ?? verbOfBucket}`, name }
       : null;

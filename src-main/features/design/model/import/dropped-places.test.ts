@@ -101,6 +101,11 @@ test.each([
   ['Stream,Subjects,Replicas\nA,a.b,1\nB,b.c,1\nC,12,1', '“12”'],
   ['topics: { a.b: { schema: a.json } }', 'left out schema'],
   ['topics:\n- { name: a.b, dlq: a.c }\n- { name: a.c }', 'left out dlq'],
+  ['nats: { consumers: { bill: { filter_subject: o.a } } }', 'keys filter_subject, bill, consumers'],
+  ['services: { shop: { publish_subjects: [a.b] } }', 'keys publish_subjects, shop'],
+  ['spring: { cloud: { stream: { bindings: { input: { destination: a.b } } } } }', 'keys input.'],
+  ['{"Nats": {"Streams": {"A": {"Subjects": ["a"]}}, "Consumers": {"w": {"FilterSubject": "a"}}}}', 'consumer w'],
+  ['streams: { A: { subjects: [a] } }\nbuckets: { cfg: {} }', 'cfg'],
   ['subjects: { orders.new: [billing, audit] }', 'the value of orders.new'],
   [
     JSON.stringify({

@@ -8,7 +8,7 @@ const ENUM_CONSTANT = /^[A-Z][A-Z\d_]*$/;
 /** Matches a choice between values, or a macro of C, before a string. */
 const CHOICE_BEFORE = /(?:\|\||\?[?:]?|\b(?:or|else)|\?\s[^?]*:|=\s*[A-Z][A-Z\d_]+)\s+[f$]?$/;
 /** Matches a condition, a macro of C, or an adjacent string that the compiler joins, after a string. */
-const MORE_AFTER = /^\s*(?:if\s.*\selse\b|[A-Z][A-Z\d_]+\s*[;,)"]|["'][./])/;
+const MORE_AFTER = /^\s*(?:if\s.*\selse\b|[A-Z][A-Z\d_]+\s*[;,)"]|["'][\w./])/;
 
 /** Matches the rest of a list whose items the program joins, changes or adds to. */
 const CHANGED_LIST = /^[^\]]*\]\s*\.\w+\(|^[^)]*\)\s*\.(?:map|stream|plus|filter)\b/;

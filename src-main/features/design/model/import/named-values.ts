@@ -3,9 +3,10 @@ import type { Design } from '../document.ts';
 import { saysSubjects } from './column-titles.ts';
 import { Found } from './found.ts';
 import { fields, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
+import { keysAbove } from './keys-above.ts';
 import { assumedPlaceholders, doubtOfSubject, isNegated } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
-import { assumed, changed, leftOut, type Remark } from './remark.ts';
+import { assumed, changed, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { listRemark, type FieldPlace } from './unused-fields.ts';
 
@@ -57,6 +58,8 @@ export const importNamedValues: ImportFormat = (source) => {
     const byName = Map.groupBy(found.lines, (line) => line.found);
     for (const document of source.documents) addOthers(document, others, { taken, byName }, false, source);
     found.remarks.push(...listRemark('Jetlab took only the names of topics, and left out', others));
+    const above = source.documents.flatMap((document) => keysAbove(document, holdsNames, source));
+    found.remarks.push(...listRemark('Jetlab takes no stream, consumer, service or direction from the keys', above));
     return found.imported('Names of topics in YAML or JSON', source.name);
   }
   const [only] = source.documents;
@@ -77,6 +80,8 @@ export function namesBesideCommands(source: ImportSource, { subjects }: Design):
     .map(({ found, line }): FieldPlace => [found, line]);
   return listRemark('Jetlab took only the commands, and left out the names', places);
 }
+
+const holdsNames = (key: string): boolean => NAMED.test(key) || SHORT.test(key) || /(?:^|\.)destination$/.test(key);
 
 function findNames(source: ImportSource): Found {
   const found = new Found();
@@ -145,9 +150,6 @@ function saysSo(path: readonly string[]): boolean {
   );
 }
 
-/** Matches the name of a binding of Spring Cloud Stream, which has its direction. */
-const BINDING = /-(?:in|out)-\d+$/;
-
 function walk(value: unknown, source: ImportSource, found: Found, base: string, path: readonly string[]): void {
   if (value === null || typeof value !== 'object') return;
   const holder = value as Fields;
@@ -165,10 +167,6 @@ function walk(value: unknown, source: ImportSource, found: Found, base: string, 
     }
   };
   for (const [key, inner] of Object.entries(holder)) {
-    if (BINDING.test(key) && path.at(-1) === 'bindings')
-      found.remarks.push(
-        leftOut(`The design does not say that ${key} reads or writes its destination.`, source.lineOf(holder, key)),
-      );
     if (NAMED.test(key) && isNegated(key))
       found.leftOut(key, source.lineOf(holder, key), 'It seems to list what is not used.');
     else if (NAMED.test(key) || SHORT.test(key)) takeChecked(holder, key, saysSo([...path, key]));

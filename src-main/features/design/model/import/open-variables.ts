@@ -43,7 +43,8 @@ export function openVariables(
   return [...new Set(variables)].map((variable) =>
     assumed(
       `Jetlab cannot work out what ${variable} is. The design has it as written.`,
-      source.lineWith(variable) ?? lineWithPart(source, variable),
+      // A server's configuration fills in a variable unless it is in quotes.
+      lineWithPart(source, `"${variable}"`) ?? source.lineWith(variable) ?? lineWithPart(source, variable),
     ),
   );
 }

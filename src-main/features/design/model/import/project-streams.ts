@@ -77,11 +77,15 @@ function otherFields({ others, taken, source }: Assets): [string, number | null]
   });
 }
 
+/** Whether a nested key has an empty map, as a bucket without settings has. */
+const isEmptyEntry = (value: unknown, depth: number): boolean =>
+  depth > 0 && value === fields(value) && Object.keys(fields(value)).length === 0;
+
 function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
   if (value === null || typeof value !== 'object') return;
   for (const [key, inner] of Object.entries(value)) {
     const assets = STREAMS.test(key) && depth <= MAX_LEVELS ? assetsIn('stream', inner, into.source) : [];
-    const hasScalar = [inner].flat(Infinity).some((item) => typeof item !== 'object');
+    const hasScalar = [inner].flat(Infinity).some((item) => typeof item !== 'object') || isEmptyEntry(inner, depth);
     if (hasScalar && !Array.isArray(value)) into.others.push({ key, parent, offset: into.source.offsetOf(value, key) });
     if (assets.length === 0 && !(depth === 0 && key === 'consumers'))
       walk(inner, into, depth + 1, Array.isArray(value) ? parent : key);
@@ -169,7 +173,12 @@ function assetsIn(kind: 'stream' | 'consumer', value: unknown, source: ImportSou
 
 function isAsset(kind: 'stream' | 'consumer', config: Fields): boolean {
   const filter = Object.keys(config).find((key) => kind === 'consumer' && fieldNamed(kind, key) === 'filter_subjects');
-  const subjects = config['subjects'] ?? config['subject'] ?? config['filter'] ?? config[filter ?? 'filter_subject'];
+  const subjects =
+    config['subjects'] ??
+    config['Subjects'] ??
+    config['subject'] ??
+    config['filter'] ??
+    config[filter ?? 'filter_subject'];
   const isNamed =
     typeof subjects === 'string' ||
     (Array.isArray(subjects) && subjects.every((subject) => typeof subject !== 'object'));

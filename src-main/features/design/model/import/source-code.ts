@@ -2,7 +2,7 @@ import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
 import { isInExpression } from './in-expression.ts';
 import { isFileOrHost, subjectOf } from './read-name.ts';
-import { assumed, assumedWildcard } from './remark.ts';
+import { assumed, assumedWildcard, leftOut } from './remark.ts';
 import { commentsOf, phrasesIn, withoutBlockComments } from './source-comments.ts';
 import { escapedStrings, itemsWithoutString } from './source-rest.ts';
 
@@ -75,6 +75,7 @@ export const importSourceCode: ImportFormat = (source) => {
   const code = withoutBlockComments(source.text);
   const constants = new Set(Array.from(code.matchAll(/\b(\w+)(?:: ?\w+)? *:?= *f?["'`]/g), ([, name]) => name));
   const continued = new Set(Array.from(code.matchAll(CONTINUED), ([, added, filled]) => added ?? filled));
+  const assignments = Map.groupBy(code.match(/^\w+(?= = )/gm) ?? [], String);
   const around: { depth: number; isAbout: boolean }[] = [];
   // A file name such as `topics` suggests that the file lists subjects. Ignore it if the text has `--` options, because
   // a script that creates topics can have such a name too.
@@ -98,7 +99,6 @@ export const importSourceCode: ImportFormat = (source) => {
     const details = [
       ...dropped,
       ...Array.from(texts, (text) => `the text ${text}`),
-
       // Of the arguments of a call, only a constant is likely to be another subject.
       ...itemsWithoutString(statement).filter((item) => !USES.test(words) || /^(?:\w+\.)?[A-Z]\w*$/.test(item)),
     ];
@@ -145,6 +145,8 @@ export const importSourceCode: ImportFormat = (source) => {
           );
         else if (AFTER_KEY.test(line.slice(end)))
           found.remarks.push(assumed(`Jetlab takes the key ${name} as a subject.`, at + 1));
+        if (depth === 0 && (assignments.get(constant)?.length ?? 0) > 1)
+          found.remarks.push(assumed(`${constant} is set more than once. Jetlab takes each value.`, at + 1));
         if (continued.has(constant))
           found.remarks.push(
             assumed(`The program adds to ${constant}, so ${name} may be only a part of a name.`, at + 1),
@@ -165,6 +167,10 @@ export const importSourceCode: ImportFormat = (source) => {
           found.remarks.push(assumedWildcard(subjectOf(name), 'a name that the program fills in', at + 1));
       }
     }
+    const own = found.lines.slice(known);
+    // The details are named with a subject. A line without one still counts as read.
+    if (why !== '' && own.length > 0 && own.every(({ is }) => is === 'left out'))
+      found.remarks.push(leftOut(`The line also has ${details.join(', ')}.`, at + 1));
     if ((isAbout || /subscribe/i.test(words)) && found.lines.length > known)
       for (const text of passed) found.leftOut(text, at + 1, 'It does not look like a subject.');
   }

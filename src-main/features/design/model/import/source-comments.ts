@@ -1,5 +1,5 @@
 /** Matches the assignment of a string, which makes a comment code that is no longer used. */
-const ASSIGNS_TEXT = /=\s*f?["'`]/;
+const ASSIGNS_TEXT = /=\s*f?["'`]|^\w+: ["'`]\S+["'`],$/;
 /** Matches a docstring or a block comment that begins its line. */
 const DOCUMENTATION = /^[ \t]*(?:[ru]?("""|''')(?![ \t]*[),;])[^]*?\1|\/\*[^]*?(?:\*\/|(?![^])))|("""|''')[^]*?\2/gm;
 /**

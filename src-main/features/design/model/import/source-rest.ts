@@ -12,6 +12,7 @@ export function itemsWithoutString(statement: string): string[] {
   return statement
     .replaceAll(STRING, '"')
     .replace(/^[^"=]*=/, '')
+    .replaceAll(/\([^()"]{0,200}\)\s*=>/g, '')
     .replaceAll(/<[\w\s,]{1,100}>/g, '')
     .split(/[,;|]|(?<=[)\]])\s*\+|\+\s*(?=\[)/)
     .filter((item) => !item.includes('"') && /\w/.test(item.replace(/\bas const\b/, '')))

@@ -98,8 +98,8 @@ test.each([
   ["topics: { a: '${ENV}.a' }", ['{ENV}.a'], /cannot work out/],
   ["bindings: { in: { destination: '^a.*' } }", ['^a.*'], /does not look like one/],
   ['state_topic: ~/state', ['~.state'], /does not look like one/],
-  ['stream.bindings.in: { destination: a }', ['a'], /^$/],
-  ['stream.bindings: { in.destination: a }', ['a'], /^$/],
+  ['stream.bindings.in: { destination: a }', ['a'], /direction from the keys/],
+  ['stream.bindings: { in.destination: a }', ['a'], /direction from the keys/],
   ['dlq_topic: none', ['none'], /does not look like one/],
 ])('the setting %s gives %j', (setting, subjects, gaps) => {
   const text = `kafka:\n  ${setting}\n`;

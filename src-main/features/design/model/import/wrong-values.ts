@@ -2,7 +2,7 @@ import { partIn, UNITS, type Owner } from '#features/codegen/model/config/field-
 import { consumerName, type Design } from '../document.ts';
 import { expectedInstead } from './field-values.ts';
 import { fields, type ReadLine } from './imported-design.ts';
-import { leftOut, type Remark } from './remark.ts';
+import { assumed, leftOut, type Remark } from './remark.ts';
 
 /**
  * Removes any values of the wrong type that an importer has left in streams and consumers, such as `three` for the
@@ -19,8 +19,8 @@ export function withoutWrongValues(design: Design, lines: readonly ReadLine[]): 
       const misfit = misfitOf(kind, field, value);
       const unknown = misfit === undefined ? unknownIn(kind, field, value) : [];
       if (unknown.length > 0) {
-        const text = `${unknown.join(', ')} of ${name} has no effect. No server of a version that Jetlab knows has it.`;
-        wrong.push(leftOut(text, line));
+        const text = `Jetlab does not know ${unknown.join(', ')} of ${name}, and a server may refuse or ignore it. The design keeps it.`;
+        wrong.push(assumed(text, line));
       }
       if (misfit === undefined) return true;
       const lost = misfit.path === field ? '' : ` The design has no ${field}.`;
