@@ -371,3 +371,9 @@ test('a channel whose schema is not found is a remark of the check', () => {
 
   expect(remarks).toMatchObject([{ text: expect.stringContaining('a.b is not checked against api.json') }]);
 });
+
+test('an allowed value such as 007 is a text, as in a request', () => {
+  const { problems } = project([{ subject: 'a', file: 'a.yaml' }], { 'a.yaml': 'enum: [007, 1.10]\n' });
+
+  expect(['"007"', '1.10', '7'].map((payload) => problems('a', payload)?.length)).toEqual([0, 0, 1]);
+});

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { isScalar, isSeq, visit } from 'yaml';
+import { isPair, isScalar, isSeq, visit } from 'yaml';
 import { fileText } from '#domain/text/file-text.ts';
 import { parseYaml } from '#domain/yaml/parse-yaml.ts';
 import { subjectOfKey } from '#features/message/model/format-schema.ts';
@@ -181,8 +181,12 @@ function withReferred(first: string, bytesAt: (path: string) => Buffer) {
         for (const choice of [map.get('const', true), ...(isSeq(choices) ? choices.items : [])])
           if (isScalar(choice) && typeof choice.value === 'number') choice.value = choice.source;
       },
-      Scalar(_, { value, source = '' }) {
-        if (typeof value === 'number' && /^[-+\d.e]+$/i.test(source)) numbers.add(source);
+      Scalar(_, scalar, path) {
+        const { value, source = '' } = scalar;
+        // A request sends `007` and `+49` as texts, so the allowed values must be texts too.
+        const isAllowed = /^(?:enum|const)$/.test(String(path.findLast(isPair)?.key));
+        if (typeof value === 'number' && isAllowed && /^(?:\+|-?0\d)/.test(source)) scalar.value = source;
+        else if (typeof value === 'number' && /^[-+\d.e]+$/i.test(source)) numbers.add(source);
       },
     });
     const document: unknown = parsed.toJS();
