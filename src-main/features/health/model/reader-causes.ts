@@ -28,6 +28,7 @@ import { countGivenUp, describeGivingUp } from '#features/diagnosis/model/given-
 import { IF_CUT_OFF } from '#features/diagnosis/model/replicas.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { HELD_RULES } from './held-causes.ts';
+import { jointRepeats } from './joint-repeats.ts';
 import { READER_GAPS } from './reader-gaps.ts';
 import { PROGRESS_RULES } from './reader-progress.ts';
 import { askWhy, givenUpBy, MAX_ASKED, MAX_ROWS, ofReaders, owed } from './reader-rule.ts';
@@ -152,7 +153,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
     ({ name, config, earlier, tally }, { stream }) => {
       const wantsAll = tally.takesAll && (config.deliver_policy ?? 'all') === 'all' && !isPaced({ config });
       const count =
-        wantsAll && earlier && stream.config.retention === 'limits' ? countPassedStored(earlier, stream.state) : 0;
+        wantsAll && earlier && stream.config.retention !== 'workqueue' ? countPassedStored(earlier, stream.state) : 0;
       return count === 0
         ? null
         : `${name} is past at least ${formatCountOf(count, 'stored message')} for which it counts no delivery.`;
@@ -261,5 +262,6 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   ...READER_GAPS,
   repeating('stream.repeats', 'warning'),
   repeating('stream.few-repeats', 'info'),
+  jointRepeats,
   ...HELD_RULES,
 ];

@@ -1,7 +1,6 @@
 import { notChecked } from '#domain/check-result.ts';
 import { formatFew } from '#domain/text/count.ts';
 import { hasWholeHistory } from '#features/diagnosis/model/background.ts';
-import { limitsAtWork } from '#features/diagnosis/model/balance/stream-balance.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { givenUpBy, owed } from './reader-rule.ts';
 import type { StreamCase } from './stream-case.ts';
@@ -21,7 +20,7 @@ export const READER_GAPS: readonly Rule<StreamCase>[] = [
   },
   {
     code: 'stream.filtered-readers',
-    isFor: ({ bucket, flow, now }) => bucket === null && limitsAtWork(flow, now).length > 0,
+    isFor: ({ bucket }) => bucket === null,
     judge({ consumers }) {
       const names = consumers.filter(({ tally }) => !tally.takesAll && tally.gone > 0).map(({ name }) => name);
       if (names.length === 0) return null;

@@ -158,3 +158,18 @@ test('a widened filter on an interest stream names the stored messages that it h
 
   expect(said(await whyConsumer('KEPT'))).toContain('past at least 3 stored messages');
 });
+
+test.for([0, 10])('two workers of a work queue together show their %i repetitions', async (repeats) => {
+  const name = `JOINT${repeats}`;
+  const worker = await make(name, { retention: 'workqueue' }, { filter_subject: `${name}.a` }, 0);
+  await lab.manager.consumers.add(name, { durable_name: 'b', ack_policy: 'explicit', filter_subject: `${name}.b` });
+  for (let count = 0; count < 40; count += 1) await lab.js.publish(`${name}.${count < 30 ? 'b' : 'a'}`);
+  await ackAll(await lab.js.consumers.get(name, 'b'), 30);
+  for (let count = 0; count < repeats; count += 1) (await worker.next())?.nak();
+  await ackAll(worker, 10);
+
+  const verdict = await whyStream(name);
+
+  expect(Number(/At least (\d+) of the deliveries/.exec(said(verdict))?.[1] ?? 0)).toBe(repeats);
+  expect(warnings(verdict)).toEqual(repeats === 0 ? [] : ['stream.joint-repeats']);
+});

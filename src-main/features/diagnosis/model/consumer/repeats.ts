@@ -75,7 +75,12 @@ export function severityOfRepeats(
   // If the server reports no redelivered message, apparent repeats may just come from a filter change. In that case use
   // the count that holds even if the filter was changed.
   const repeats = tally.reportedRepeats > 0 ? tally.repeats : tally.repeatsWithAnyFilter;
-  return repeats > 1 && repeats >= deliveries * (repeats < FEW.repeats ? FEW.share : MANY) ? 'warning' : 'info';
+  return isLargeShare(repeats, deliveries) ? 'warning' : 'info';
+}
+
+/** Whether so many of the deliveries were repeated that the wasted work matters. */
+export function isLargeShare(repeats: number, deliveries: number): boolean {
+  return repeats > 1 && repeats >= deliveries * (repeats < FEW.repeats ? FEW.share : MANY);
 }
 
 export const repeated: Rule<ConsumerCase> = {
