@@ -10,7 +10,7 @@ import { useProjectPlan } from './use-project-plan.ts';
  * project's files.
  */
 export function ProjectName() {
-  const { project, plan, isCurrent } = useProjectPlan();
+  const { project, plan, isCurrent } = useProjectPlan({ retries: true });
   const problems = (project?.problems.length ?? 0) + (plan?.failures.length ?? 0);
   const open = problems > 0 ? problems : (plan?.changes.length ?? 0);
   const summary = counted(open, problems > 0 ? 'problem' : 'difference');
