@@ -11,7 +11,7 @@ const RETRY_MS = 10_000;
  * Returns how the lab differs from the project's files. Compares again when the files change, when the lab has started,
  * and after each `project.setUp`.
  *
- * @param options.retries also compares again after a failure, which a restart of the nodes can have caused
+ * @param options.retries also repeats a comparison that has found anything, because the lab can change too
  */
 export function useProjectPlan({ retries = false } = {}) {
   const [tries, setTries] = useState(0);
@@ -23,7 +23,7 @@ export function useProjectPlan({ retries = false } = {}) {
     again,
     quietMs: QUIET_MS,
   });
-  const isDue = retries && isCurrent && (error !== null || (answer?.failures.length ?? 0) > 0);
+  const isDue = retries && isCurrent && (answer === null || answer.failures.length + answer.changes.length > 0);
   useEffect(() => {
     if (!isDue) return undefined;
     const timer = setTimeout(() => setTries((count) => count + 1), RETRY_MS);
