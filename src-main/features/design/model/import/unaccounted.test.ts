@@ -174,3 +174,9 @@ test.each([
 test('a substitution that ends before the command does not hide it', () => {
   expect(namesOf(`docker exec $(docker ps -qf name=nats) ${B}\nX=$(date); ${A}`)).toEqual(['B', 'A']);
 });
+
+test('a script whose nats command is in a variable is refused with the lines of its commands', () => {
+  const script = 'if x; then NATS=(nats); fi\n"${NATS[@]}" stream add A \\\n  --subjects a\n';
+
+  expect(() => read(script)).toThrow('stream add (line 2)');
+});
