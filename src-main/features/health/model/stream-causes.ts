@@ -294,6 +294,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         effect: 'Readers that have caught up get nothing new.',
         ways: isCopy
           ? copies
+              .filter(({ origin }) => origin.at !== 'told' || origin.messages === 0)
               .slice(0, MAX_ASKED)
               .map(({ name, origin }) =>
                 advice(

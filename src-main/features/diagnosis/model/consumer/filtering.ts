@@ -2,11 +2,11 @@ import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isSlip } from '#domain/subject/near-miss.ts';
 import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
-import { hasChanged } from '../balance/stream-balance.ts';
+import { hasChanged, limitsAtWork } from '../balance/stream-balance.ts';
 import { filtersOverlap } from '../filters-overlap.ts';
 import { advice, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
-import { filters, isOutside, mayMatch, owed, type ConsumerCase } from './case.ts';
+import { filters, isOutside, mayMatch, owed, tally, type ConsumerCase } from './case.ts';
 import { editFilter } from './remedies.ts';
 import { whyTransformMisses } from './transformed.ts';
 
@@ -23,9 +23,12 @@ export const takenByOthers: Rule<ConsumerCase> = {
     const isEmpty = context.of.messages === 0 || context.isMatched === false;
     if (owed(context) > 0 || !isEmpty || context.second.delivered.consumer_seq > 0 || others.length === 0) return null;
     const own = filters(context).join(', ') || '>';
+    const surplus = tally(context).gone - others.reduce((sum, { delivered }) => sum + delivered, 0);
+    const limits = surplus > 0 && context.flow ? limitsAtWork(context.flow, context.now) : [];
+    const expired = limits.length === 0 ? '' : ` ${limits.join(' or ')} can have deleted others unread.`;
     return {
       severity: 'info',
-      cause: `${context.stream} is a work queue with no message for this consumer; ${others.map(({ name }) => name).join(', ')} took messages${areApart ? ' by other filters' : ''}.`,
+      cause: `${context.stream} is a work queue with no message for this consumer; ${others.map(({ name }) => name).join(', ')} took messages${areApart ? ' by other filters' : ''}.${expired}`,
       since: null,
       evidence: [
         { label: `filter of ${context.consumer}`, value: own },
