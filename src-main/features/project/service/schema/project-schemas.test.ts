@@ -377,3 +377,7 @@ test('an allowed value such as 007 is a text, as in a request', () => {
 
   expect(['"007"', '1.10', '7'].map((payload) => problems('a', payload)?.length)).toEqual([0, 0, 1]);
 });
+
+test.each(['enum: [-1, +1]', 'type: integer\nenum: [01, 02]'])('the number 1 fits %j', (schema) => {
+  expect(project([{ subject: 'a', file: 'a.yaml' }], { 'a.yaml': schema }).problems('a', '1')).toEqual([]);
+});

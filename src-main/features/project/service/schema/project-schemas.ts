@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { isPair, isScalar, isSeq, visit } from 'yaml';
+import { isMap, isPair, isScalar, isSeq, visit } from 'yaml';
 import { fileText } from '#domain/text/file-text.ts';
 import { parseYaml } from '#domain/yaml/parse-yaml.ts';
 import { subjectOfKey } from '#features/message/model/format-schema.ts';
@@ -183,9 +183,7 @@ function withReferred(first: string, bytesAt: (path: string) => Buffer) {
       },
       Scalar(_, scalar, path) {
         const { value, source = '' } = scalar;
-        // A request sends `007` and `+49` as texts, so the allowed values must be texts too.
-        const isAllowed = /^(?:enum|const)$/.test(String(path.findLast(isPair)?.key));
-        if (typeof value === 'number' && isAllowed && /^(?:\+|-?0\d)/.test(source)) scalar.value = source;
+        if (typeof value === 'number' && isAllowedText(source, path)) scalar.value = source;
         else if (typeof value === 'number' && /^[-+\d.e]+$/i.test(source)) numbers.add(source);
       },
     });
@@ -199,4 +197,12 @@ function withReferred(first: string, bytesAt: (path: string) => Buffer) {
     }
   }
   return { files: Object.fromEntries(files), numbers: [...numbers] };
+}
+
+/** Whether an allowed value such as `007` or a phone number is a text, as it is in a request. */
+function isAllowedText(written: string, path: readonly unknown[]): boolean {
+  const isAllowed = /^(?:enum|const)$/.test(String(path.findLast(isPair)?.key));
+  return (
+    isAllowed && /^(?:0\d|\+\d{5})/.test(written) && !/integer|number/.test(String(path.findLast(isMap)?.get('type')))
+  );
 }
