@@ -5,7 +5,7 @@ import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import type { InputOf } from '#features/contracts.ts';
-import type { SearchQuery, SearchState } from '../model/message.ts';
+import type { ConsumerPosition, SearchQuery, SearchState } from '../model/message.ts';
 
 const lab = forAllTests(() => TestCore.ready({ elections: 'quick' }));
 const connection = forAllTests(() => lab.connect(['n1', 'n2', 'n3']));
@@ -171,9 +171,11 @@ test('shows how far each consumer has read and acked a stream', async () => {
   }
 
   const seen = lab.topic('message.facts', { stream: 'READ' });
+  // A poll can fall between the last ack and the last delivery, and either can be reported first.
+  const isLast = ({ delivered, ackFloor }: ConsumerPosition): boolean => delivered === 10 && ackFloor === 7;
   const positions = await until(
-    'the position is reported',
-    () => (seen.value?.positions[0]?.ackFloor === 7 ? seen.value.positions : null),
+    'the last position is reported',
+    () => (seen.value?.positions.some(isLast) ? seen.value.positions : null),
     { lastSeen: () => seen.value?.positions },
   );
 
