@@ -30,7 +30,7 @@ test('a user sees that a stream is full, finds out why, raises its limit, and sn
     await expect(monitor).toHaveAccessibleName(/2 critical findings/);
     await app.streams.row('SMALL').getByRole('button', { name: 'SMALL uses 100% of max_msgs.' }).press('Enter');
     const diagnosis = page.getByRole('dialog', { name: 'Diagnosis of SMALL' });
-    await expect(diagnosis).toContainText(/refuses new messages/);
+    await expect(diagnosis).toContainText(/refuses each message/);
     await diagnosis.getByRole('button', { name: 'Close' }).last().click();
   });
 
