@@ -76,13 +76,15 @@ export const serverFull: Rule<StorageContext> = {
   judge({ storage }) {
     if (!storage) return null;
     const { server } = storage;
-    if (server === null)
+    if (server === null || server.most <= 0)
       return notChecked(
         'Whether its server is full (10023)',
-        'Jetlab got no report from its monitoring port or the system account',
+        server
+          ? `${server.node} reports no limit`
+          : 'Jetlab got no report from its monitoring port or the system account',
       );
     const figures = { used: formatBytes(server.used), limit: formatBytes(server.most) };
-    if (server.most <= 0 || server.used < server.most * NEAR)
+    if (server.used < server.most * NEAR)
       return ruledOut(`${server.node} uses less than 90 % of its storage limit.`, figures);
     return {
       severity: 'warning',

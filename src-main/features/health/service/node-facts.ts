@@ -31,8 +31,8 @@ export async function nodeFacts(
   const varz = monitor && (await optional(monitor.varz(), null));
   const nodes = snapshot.nodes.map((one) => (one.name === node ? { ...one, varz } : one));
   const unseen = notChecked('Its health, load and limits', monitor ? 'it did not answer' : 'it is not ready');
-  const { facts = [], checks } = varz
-    ? diagnoseServer({ ...snapshot, nodes }, node)
-    : { checks: [{ code: 'node.unseen', ...unseen }] };
+  const facts = varz ? diagnoseServer({ ...snapshot, nodes }, node).facts : [];
+  // The findings are those of the last poll, so the checks must be too.
+  const checks = varz ? diagnoseServer(snapshot, node).checks : [{ code: 'node.unseen', ...unseen }];
   return { facts: [...facts, ...changeFacts(changes, now)], checks };
 }

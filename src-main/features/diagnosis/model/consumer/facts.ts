@@ -28,18 +28,18 @@ export function figures(context: ConsumerCase): Evidence {
  * from a past one.
  */
 export function repeatsMeanwhile(context: ConsumerCase): Figure {
-  const { first, second, apartMs, naks } = context;
+  const { first, second, apartMs, naks, repeatsHeard = 0 } = context;
   const deliveries = second.delivered.consumer_seq - first.delivered.consumer_seq;
   const passed = second.delivered.stream_seq - first.delivered.stream_seq;
   // The consumer's stream sequence decreases only in a reset. Counters from before and after a reset cannot be
   // compared.
   const counted = passed < 0 ? 0 : deliveries - passed;
   // With a filter, the counters can hide redeliveries, because the stream sequence also advances over other subjects.
-  // So also count the naks whose advisory shows a delivery count above 1. Subtract `earlier`, the naks that may be for
-  // a redelivery from before the first sample.
+  // So also count the naks and acks that show a delivery count above 1. Subtract `earlier`, those that may be for a
+  // redelivery from before the first sample.
   const earlier = Math.min(first.num_redelivered, first.num_ack_pending);
-  const refused = naks.filter((nak) => nak.deliveries > 1).length - earlier;
-  const least = Math.max(counted, Math.min(deliveries, refused), context.watched?.repeats ?? 0);
+  const answered = Math.max(naks.filter((nak) => nak.deliveries > 1).length, repeatsHeard) - earlier;
+  const least = Math.max(counted, Math.min(deliveries, answered), context.watched?.repeats ?? 0);
   const mayBeHidden = deliveries > 0 && !tally(context).takesAll;
   return {
     label: `Repeated in ${formatLength(apartMs)}`,
