@@ -1,9 +1,8 @@
 import { resolve } from 'node:path';
-import { isInside } from '#broker/cluster/node-files.ts';
 import type { Cli } from '#cli/cli.ts';
 import { requireReplaceable, writeTextFile } from '#cli/text-file.ts';
 import { DESIGN_FILE } from '#domain/text/file-limit.ts';
-import { realPathOf } from '#platform/workspace/files/folder-guard.ts';
+import { isBelow, realPathOf } from '#platform/workspace/files/folder-guard.ts';
 
 /**
  * Writes a command's text to a file, or to standard output.
@@ -33,9 +32,7 @@ export function protectInputs(
 ): void {
   if (out === undefined) return;
   const target = realPathOf(resolve(out));
-  const isRead = inputs
-    .map((input) => realPathOf(resolve(input)))
-    .some((input) => input === target || isInside(input, target));
+  const isRead = inputs.some((input) => isBelow(realPathOf(resolve(input)), target));
   if (isRead)
     requireReplaceable(out, isDesign ? 'a design' : 'a result of this command', isDesign ?? (() => false), DESIGN_FILE);
 }

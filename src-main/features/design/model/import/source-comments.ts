@@ -1,3 +1,5 @@
+import { STRING } from './source-rest.ts';
+
 /** Matches the assignment of a string, which makes a comment code that is no longer used. */
 const ASSIGNS_TEXT = /=\s*f?["'`]|^\w+: ["'`]\S+["'`],$/;
 /** Matches a docstring or a block comment that begins its line. */
@@ -7,7 +9,6 @@ const DOCUMENTATION = /^[ \t]*(?:[ru]?("""|''')(?![ \t]*[),;])[^]*?\1|\/\*[^]*?(
  * begins no comment.
  */
 const BLOCK_COMMENT = /(["'`])(?:(?!\1)[^\\\n]|\\.)*\1|(?:\/\/|(?<!\S)#).*|(\/\*[^]{0,20000}?\*\/)/g;
-const STRING = /(["'`])(?:(?!\1)[^\\]|\\.)*\1/g;
 
 /** Empties the docstrings and block comments of a text, and keeps its lines. */
 export function withoutBlockComments(text: string): string {

@@ -1,5 +1,5 @@
 /** Matches a string of a program, with its escapes. */
-const STRING = /(["'`])(?:(?!\1)[^\\]|\\.){0,1000}\1/g;
+export const STRING = /(["'`])(?:(?!\1)[^\\]|\\.){0,1000}\1/g;
 const MAX_NAMED = 10;
 
 /** The strings of a statement that have an escape. Jetlab reads none, because each language has its own. */
