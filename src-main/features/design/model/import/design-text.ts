@@ -90,14 +90,15 @@ function lineOfField(source: ImportSource, kind: string, name: string, stream: u
 
 /** Reports the unknown fields of a role's permissions. A misspelt `allow` or `deny` allows more than it should. */
 function unknownPermissions({ roles }: Design, source: ImportSource): Remark[] {
-  return roles.flatMap((role) =>
+  const written = items(fields(source.documents[0])['roles']);
+  return roles.flatMap((role, at) =>
     (['publish', 'subscribe'] as const).flatMap((side) =>
       Object.keys(role[side] ?? {})
         .filter((key) => !(key in PermissionList.shape))
         .map((key) =>
           leftOut(
             `${side}.${key} of ${role.name} has no effect. The fields here are allow and deny.`,
-            source.lineWith(key),
+            source.lineOf(fields(written[at])[side], key),
           ),
         ),
     ),

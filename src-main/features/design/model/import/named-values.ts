@@ -42,6 +42,10 @@ const SERVICES = /ers?$/i;
  */
 const OPTION = /^(?:description|title|summary|type|name|value|default|\$ref)$/i;
 
+/** The remark that each import of nested settings has. */
+export const BY_KEYS =
+  'Jetlab has no schema of this file. It picks names by their keys, so it can miss a subject or take a wrong one.';
+
 /**
  * Imports topic names from any YAML or JSON file: from keys such as `state_topic`, from a list or a tree under
  * `subjects` or `topics`, or from a tree whose keys are the tokens.
@@ -60,6 +64,7 @@ export const importNamedValues: ImportFormat = (source) => {
     found.remarks.push(...listRemark('Jetlab took only the names of topics, and left out', others));
     const above = source.documents.flatMap((document) => keysAbove(document, holdsNames, source));
     found.remarks.push(...listRemark('Jetlab takes no stream, consumer, service or direction from the keys', above));
+    if (!source.documents.every(isFlat)) found.remarks.push(assumed(BY_KEYS));
     return found.imported('Names of topics in YAML or JSON', source.name);
   }
   const [only] = source.documents;
@@ -82,6 +87,13 @@ export function namesBesideCommands(source: ImportSource, { subjects }: Design):
 }
 
 const holdsNames = (key: string): boolean => NAMED.test(key) || SHORT.test(key) || /(?:^|\.)destination$/.test(key);
+
+/** Whether each key of a document has a plain value or a list of them. Nested keys can mean anything. */
+function isFlat(document: unknown): boolean {
+  return Object.values(document ?? {})
+    .flat()
+    .every((value) => value === null || typeof value !== 'object');
+}
 
 function findNames(source: ImportSource): Found {
   const found = new Found();

@@ -62,6 +62,10 @@ const CONTINUED = /\b(\w+)\s*\+\s*["'`\w]|["'`]\$?\{(?:\w+\.)*(\w+)\}\./g;
 const AFTER_KEY = /^\]?\s*(?::|=>?|->|to\s)\s*\S/;
 const TEXT = /(["'`])((?:\$?\{[^{}"'`]*\}|(?!\1)[^\\\s])*)\1/g;
 
+/** The remark that each import of source code has. */
+export const NOT_PARSED =
+  'Jetlab does not parse the program. It picks texts by the words beside them, so it can miss a subject or take a wrong one.';
+
 /**
  * Imports subjects from source code: the strings in constants, enums and calls whose names refer to subjects, such as
  * `SubjectOrderPaid = "orders.%s.paid"`.
@@ -176,6 +180,7 @@ export const importSourceCode: ImportFormat = (source) => {
   }
   if (found.subjects.length === 0) return null;
   found.addUnnamedLines(source.text);
+  found.remarks.push(assumed(NOT_PARSED));
   return found.imported('Names in source code', source.name);
 };
 

@@ -1,12 +1,18 @@
 import { accountOf, describeEntry, hasGaps, notesOf } from '../account.ts';
 import type { ImportedDesign } from '../imported-design.ts';
 import { importDesign } from '../index.ts';
+import { BY_KEYS } from '../named-values.ts';
+import { NOT_PARSED } from '../source-code.ts';
 
-/** Imports a text, and throws if the import fails. `notes` in the result holds the texts of the import's remarks. */
+/**
+ * Imports a text, and throws if the import fails. `notes` in the result holds the texts of the import's remarks. The
+ * remarks that every file of a kind gets are removed, so that they cannot stand in for one about a line.
+ */
 export function read(text: string, name = 'file'): ImportedDesign & { notes: string[] } {
   const { imported, fault } = importDesign(text, name);
   if (imported === null) throw new Error(`${fault}\n${text}`);
-  return { ...imported, notes: notesOf(imported) };
+  const remarks = imported.remarks.filter((remark) => remark.text !== NOT_PARSED && remark.text !== BY_KEYS);
+  return { ...imported, remarks, notes: notesOf({ remarks }) };
 }
 
 /** What the import of a text assumed or left out, one entry in each line. */
