@@ -15,10 +15,12 @@ import { designOf, type ImportFormat, type PartialImport } from './imported-desi
 import { ownHeadings, storedColumn, storedOtherwise, summaryRemark } from './own-page.ts';
 import { readReference, type Reference } from './reference-tables.ts';
 import { leftOut } from './remark.ts';
+import { CLEANUP } from './row-facts.ts';
 import { onceForEachUnit } from './size-units.ts';
 import type { ImportSource } from './source.ts';
+import { readSubjects } from './subject-rows.ts';
 import { withoutDittos } from './table-cells.ts';
-import { CLEANUP, readAssets, readServices, readSubjects } from './table-rows.ts';
+import { readAssets, readServices } from './table-rows.ts';
 import { csvRows, markdownTables, plainCell, type TableRow, type TextTable } from './table-text.ts';
 import { unnamedLines } from './unnamed-lines.ts';
 

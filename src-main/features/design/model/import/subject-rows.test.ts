@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { gapsOf, read } from './testing/read-import.ts';
+
+test('a long table has a remark for each cell that is read inexactly', () => {
+  const rows = Array.from({ length: 150 }, (_, at) => `a.s${at},about ${at + 1}/s`);
+
+  expect(gapsOf(['Subject,Rate', ...rows].join('\n')).match(/^Assumed, line \d+: Rate/gm)).toHaveLength(150);
+});
+
+test.each([
+  ['compact', 'last', false],
+  ['Compact', 'last', false],
+  ['DELETE', undefined, false],
+  ['not compacted', undefined, true],
+  ['delete after 7d', undefined, true],
+])('the cleanup policy %j keeps %s', (policy, keep, isNamed) => {
+  const text = `Topic,Cleanup policy\na.{id},${policy}`;
+
+  expect(read(text).design.subjects[0]?.keep).toBe(keep);
+  expect(gapsOf(text).includes(`left out ${policy}`)).toBe(isNamed);
+});
+
+test('a stream does not get a name that is left out', () => {
+  const text = 'Subject,Stream,Owner\na.b,A,x\nhttps://a.example/b,A,y';
+
+  expect(read(text).design.streams).toEqual([{ name: 'A', subjects: ['a.b'] }]);
+});

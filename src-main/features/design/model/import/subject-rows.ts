@@ -1,0 +1,106 @@
+import type { PlannedStream, PlannedSubject } from '../document.ts';
+import { withoutOverlap } from '../match/without-overlap.ts';
+import { toPattern } from '../tokens.ts';
+import { namesIn } from './cell-names.ts';
+import { isNothing, type ColumnUse } from './column-uses.ts';
+import type { Found } from './found.ts';
+import { doubtOfName } from './plain-names.ts';
+import { subjectOf } from './read-name.ts';
+import { assumed, changed, leftOut, type Remark } from './remark.ts';
+import { RowReader, type RowFacts } from './row-facts.ts';
+import { isOwnTable } from './table-cells.ts';
+import { leaveOutRow } from './table-rows.ts';
+import { plainCell, TOTAL, type TextTable } from './table-text.ts';
+import { keepByKey } from './topic-keep.ts';
+
+/** The account names every cell that is left out. The `notes` of `--json` repeat only the first ones. */
+const MAX_NOTES = 100;
+
+/** Reads a table in which each row is a subject, with its properties in the other columns. */
+export function readSubjects(
+  table: TextTable,
+  uses: readonly ColumnUse[],
+  streams: PlannedStream[],
+  found: Found,
+): void {
+  const { heads, rows } = table;
+  const { part } = found;
+  const said = new Set<string>();
+  const addOnce = (remark: Remark): void => {
+    if (!said.has(remark.text)) found.remarks.push({ ...remark, part });
+    said.add(remark.text);
+  };
+  const reader = new RowReader(table, uses, addOnce);
+  const prefix = table.prefix || prefixIn(heads[uses.indexOf('subject')] ?? '');
+  if (prefix !== '') addOnce(assumed(`Jetlab puts ${prefix} before each name of the table.`, table.line));
+  const patterns = new Set(prefix === '' ? [] : found.subjects.map((subject) => toPattern(subject.subject)));
+  const stored: { stream: string; pattern: string; line: number }[] = [];
+  const last = rows.findLast(({ cells }) => cells.some((cell) => cell !== ''))?.line;
+  const hasTokens = rows.some(({ cells }) => /\w[./]\w/.test(cells[uses.indexOf('subject')] ?? ''));
+  for (const row of rows) {
+    const { cells, line } = row;
+    const isHeading = hasTokens && heads.length > 1 && hasOneWord(cells);
+    const names = uses.flatMap((use, i) =>
+      use === 'subject' && !isHeading ? namesIn(cells[i] ?? '', line, found) : [],
+    );
+    // Do not read the other cells of a row that is left out, because remarks would say how they were taken.
+    const isTaken = names.some((name) => whyNoSubject(name, line === last) === null);
+    const { facts, wrong }: RowFacts = isTaken ? reader.read(row) : { facts: {}, wrong: [] };
+    if (names.length > 1 && mayDivide(facts, names.length))
+      found.remarks.push({ ...assumed(EACH_GETS_ALL, line), part });
+    for (const item of wrong)
+      if (found.remarks.length < MAX_NOTES) found.remarks.push({ ...leftOut(`Line ${line}: ${item}`), isRepeat: true });
+    const stream = plainCell(cells[uses.indexOf('stream')] ?? '');
+    if (!isNothing(stream) && isTaken) for (const doubt of doubtOfName(stream, 'stream', line)) addOnce(doubt);
+    for (const name of names) {
+      const whole = prefix + name;
+      const subject = subjectOf(whole);
+      const why = whyNoSubject(name, line === last);
+      if (why !== null) found.leftOut(name, line, why);
+      else if (patterns.has(toPattern(subject)))
+        found.leftOut(whole, line, 'Another subject is the same for the server.');
+      else {
+        const kept = keepByKey(facts, subject);
+        found.written(whole, line, kept.facts, [...wrong, kept.why].join(' ').trim());
+        if (hasTokens && /^\p{Lu}\p{Ll}+$|^(?:subject|topic|string)$/u.test(whole))
+          addOnce(assumed(`Jetlab takes “${whole}” as a subject, and not as a title for the rows below.`, line));
+        // The name can have been left out, or have had a variable filled in.
+        const added = found.lines.at(-1);
+        if (!isNothing(stream) && added?.is === 'subject')
+          stored.push({ stream, pattern: toPattern(added.became), line });
+        else if (!isNothing(stream))
+          addOnce(leftOut(`The design does not have ${whole} in the stream ${stream}.`, line));
+      }
+    }
+    if (names.length === 0) leaveOutRow(row, found);
+  }
+  if (stored.length > 0 && uses.includes('keep') && found.subjects.some(({ keep }) => keep) && !isOwnTable(table)) {
+    const title = heads[uses.indexOf('keep')] ?? '';
+    addOnce(changed(`Each row is a subject, so ${title} became its keep. The streams have no max_age.`, table.line));
+  }
+  for (const [name, own] of Map.groupBy(stored, ({ stream }) => stream)) {
+    streams.push({ name, subjects: withoutOverlap(own.map(({ pattern }) => pattern)) });
+    found.lines.push({ part, line: own[0]?.line ?? null, found: name, is: 'stream', became: name, why: '' });
+  }
+}
+
+/** The prefix that a title such as `Topic (r/<robot>/...)` gives each name; empty if there is none. */
+const prefixIn = (title: string): string => /\(`?([^()`]+[/.])(?:\.{3}|…)?`?\)/.exec(title)?.[1] ?? '';
+
+/** A row with a single word is a heading between groups of rows. */
+const hasOneWord = (cells: readonly string[]): boolean => /^[\w-]+$/.test(cells.filter(Boolean).join(' '));
+
+function whyNoSubject(name: string, isLastRow: boolean): string | null {
+  if (isLastRow && TOTAL.test(name)) return 'It looks like the sum of the rows above.';
+  return isSentence(name) ? 'It looks like a description, and not like a name.' : null;
+}
+
+const isSentence = (name: string): boolean =>
+  /\s/.test(name.replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, '')) && !/[./]/.test(name.slice(0, -1));
+
+const EACH_GETS_ALL = 'The row has several subjects. Jetlab gives each the whole rate, size and services of the row.';
+
+/** Whether the values of a row may be meant as a sum for its subjects, or one for each. */
+function mayDivide({ rate, size, publishers, subscribers }: Partial<PlannedSubject>, subjects: number): boolean {
+  return (rate ?? size) !== undefined || [publishers, subscribers].some((services) => services?.length === subjects);
+}
