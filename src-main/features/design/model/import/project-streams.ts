@@ -172,13 +172,9 @@ function assetsIn(kind: 'stream' | 'consumer', value: unknown, source: ImportSou
 }
 
 function isAsset(kind: 'stream' | 'consumer', config: Fields): boolean {
-  const filter = Object.keys(config).find((key) => kind === 'consumer' && fieldNamed(kind, key) === 'filter_subjects');
-  const subjects =
-    config['subjects'] ??
-    config['Subjects'] ??
-    config['subject'] ??
-    config['filter'] ??
-    config[filter ?? 'filter_subject'];
+  const field = kind === 'stream' ? 'subjects' : 'filter_subjects';
+  const key = Object.keys(config).find((name) => fieldNamed(kind, name) === field);
+  const subjects = config['subjects'] ?? config['subject'] ?? config['filter'] ?? config[key ?? 'filter_subject'];
   const isNamed =
     typeof subjects === 'string' ||
     (Array.isArray(subjects) && subjects.every((subject) => typeof subject !== 'object'));

@@ -79,3 +79,10 @@ test('a long number keeps its digits, and leading zeros and dates are named', as
   expect(gaps).toMatch(/leading zeros of their format: B5/);
   expect(gaps).toContain('line 6: A cell has a date');
 });
+
+test('a remark about a name says its sheet', async () => {
+  const { gaps } = await imported(['name="A"', TITLES + PAID], ['name="B"', TITLES + row(3, text('B3', 'a.$ENV.b'))]);
+
+  expect(gaps).toContain('Assumed, B, line 3');
+  expect(gaps).not.toContain('Assumed, line');
+});

@@ -27,7 +27,7 @@ export function readSubjects(
   const { part } = found;
   const said = new Set<string>();
   const addOnce = (remark: Remark): void => {
-    if (!said.has(remark.text)) found.remarks.push({ ...remark, part });
+    if (!said.has(remark.text)) found.remarks.push(remark);
     said.add(remark.text);
   };
   const reader = new RowReader(table, uses, addOnce);
@@ -46,8 +46,7 @@ export function readSubjects(
     // Do not read the other cells of a row that is left out, because remarks would say how they were taken.
     const isTaken = names.some((name) => whyNoSubject(name, line === last) === null);
     const { facts, wrong }: RowFacts = isTaken ? reader.read(row) : { facts: {}, wrong: [] };
-    if (names.length > 1 && mayDivide(facts, names.length))
-      found.remarks.push({ ...assumed(EACH_GETS_ALL, line), part });
+    if (names.length > 1 && mayDivide(facts, names.length)) found.remarks.push(assumed(EACH_GETS_ALL, line));
     for (const item of wrong)
       if (found.remarks.length < MAX_NOTES) found.remarks.push({ ...leftOut(`Line ${line}: ${item}`), isRepeat: true });
     const stream = plainCell(cells[uses.indexOf('stream')] ?? '');

@@ -52,7 +52,7 @@ export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], fo
       }
     }
     for (const extra of cells.slice(uses.length).filter(Boolean))
-      found.remarks.push({ ...leftOut(`“${extra}” is in no column.`, line), part: found.part });
+      found.remarks.push(leftOut(`“${extra}” is in no column.`, line));
     if (count > 0 && isNothing(service)) found.remarks.push(leftOut('The row names no service.', line));
     if (count > 0 && !isNothing(service)) found.remarks.push(...doubtOfName(service, 'service', line));
     if (count === 0 && !isNothing(service)) found.leftOut(service, line, 'Jetlab finds no subject for it.');
@@ -92,15 +92,12 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
       const isNoAcks = field === 'ack_policy' && /^none$/i.test(value);
       const isUnset = use === 'setting' && field !== 'filter_subjects' && !isNoAcks && NO_VALUE.test(value);
       if (isUnset && !isOwnTable(table))
-        found.remarks.push({
-          ...changed(`The design has no value for “${value}” under ${title}.`, line),
-          part: found.part,
-        });
+        found.remarks.push(changed(`The design has no value for “${value}” under ${title}.`, line));
       if (use !== 'setting' || (isNothing(value) && !isNoAcks && !(field === 'filter_subjects' && value === '*')))
         continue;
       if (field === null) again.push(`“${value}” under ${title}, whose title Jetlab does not understand`);
       else if (field === 'filter_subjects' && NO_FILTER.test(value))
-        noFilters.push({ ...assumed(`Jetlab takes “${value}” under ${title} as no filter.`, line), part: found.part });
+        noFilters.push(assumed(`Jetlab takes “${value}” under ${title} as no filter.`, line));
       else if (field === 'durable_name' && (YES.test(value) || NO.test(value))) isEphemeral = NO.test(value);
       else if (key in given ? given[key] !== value : OF_OWN_COLUMN[kind].includes(field) && value !== cell(kind))
         again.push(`“${value}” under ${title}, because Jetlab takes ${field} from another column`);
@@ -120,11 +117,10 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
       if (kind === 'stream') into.streams.push({ name, ...stored, ...config });
       else into.consumers.push({ stream, durable_name: name, ...config });
       const doubts = [...assumedSizes(kind, given, () => line), ...assumedMeanings(kind, given, () => table.line)];
-      found.remarks.push(...doubts.map((remark) => ({ ...remark, part: found.part })));
+      found.remarks.push(...doubts);
       found.remarks.push(...noFilters, ...doubtOfName(stream, 'stream', line));
       if (kind === 'consumer') found.remarks.push(...doubtOfName(name, kind, line));
-      if (kind === 'consumer' && config['ack_policy'] === undefined)
-        found.remarks.push({ ...assumedAckPolicy(name, line), part: found.part });
+      if (kind === 'consumer' && config['ack_policy'] === undefined) found.remarks.push(assumedAckPolicy(name, line));
       for (const subject of [config['subjects'], config['filter_subject'], config['filter_subjects']].flat())
         if (typeof subject === 'string') found.remarks.push(...doubtOfSubject(subject, subject, line));
       const became = kind === 'stream' ? name : `${stream}/${name}`;
@@ -156,7 +152,7 @@ function storedIn(cell: string, line: number, found: Found): Partial<PlannedStre
 function filtersIn(cell: string, line: number, found: Found): string {
   const names = namesIn(cell, line, found);
   for (const words of names.filter((name) => /\s/.test(name)))
-    found.remarks.push({ ...assumed(`Jetlab takes each word of “${words}” as a filter.`, line), part: found.part });
+    found.remarks.push(assumed(`Jetlab takes each word of “${words}” as a filter.`, line));
   return names.map((name) => (name.includes('{') ? patternOf(name, line, found) : name)).join(',');
 }
 
@@ -167,6 +163,6 @@ function patternOf(name: string, line: number, found: Found): string {
   if (pattern === name) return pattern;
   const remark =
     pattern === subject ? assumed(`The design has ${name} as ${subject}.`, line) : assumedWildcard(pattern, name, line);
-  found.remarks.push({ ...remark, part: found.part });
+  found.remarks.push(remark);
   return pattern;
 }

@@ -182,6 +182,7 @@ export function importRows(
   let hasTable = false;
   for (const table of tables) {
     found.part = table.part;
+    const known = found.remarks.length;
     const isReference = readReference(table, reference, found);
     const form = isReference ? null : formOf(table, chosen);
     if (form !== null) {
@@ -189,6 +190,7 @@ export function importRows(
       found.remarks.push(...doubtsOfColumns(table, form.uses, chosen));
       readTable(table, form, reference, found);
     } else if (!isReference) others.push(table);
+    for (const remark of found.remarks.slice(known)) remark.part = table.part;
     // A table of placeholders adds no entry to `found.lines`, and is not enough for a design.
     hasTable ||= form !== null || found.lines.length > 0;
   }
@@ -220,7 +222,7 @@ export function importRows(
 
 function readTable(given: TextTable, form: TableForm, reference: Reference, found: Found): void {
   const { table, remarks } = withoutDittos(given, form.uses);
-  found.remarks.push(...remarks.map((remark) => ({ ...remark, part: table.part })));
+  found.remarks.push(...remarks);
   const { heads, rows, above = [] } = table;
   for (const { cells, line } of above)
     if (cells.some((cell) => cell !== '')) found.leftOut(shown(cells), line, 'It stands above the table.');
@@ -229,11 +231,7 @@ function readTable(given: TextTable, form: TableForm, reference: Reference, foun
     const isRead = at === storedColumn(table) || (form.is === 'subjects' && CLEANUP.test(head));
     return form.uses[at] === 'ignore' && !isRead && (head !== '' || isFilled) ? [head || `number ${at + 1}`] : [];
   });
-  if (others.length > 0)
-    found.remarks.push({
-      ...leftOut(`Jetlab left out the columns ${others.join(', ')}.`, table.line),
-      part: table.part,
-    });
+  if (others.length > 0) found.remarks.push(leftOut(`Jetlab left out the columns ${others.join(', ')}.`, table.line));
   if (form.is === 'services') readServices(table, form.uses, found);
   else if (form.is === 'subjects') readSubjects(table, form.uses, reference.streams, found);
   else readAssets(table, form, reference, found);
