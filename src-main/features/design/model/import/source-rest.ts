@@ -1,10 +1,9 @@
 /** Matches a string of a program, with its escapes. */
 export const STRING = /(["'`])(?:(?!\1)[^\\]|\\.){0,1000}\1/g;
-const MAX_NAMED = 10;
 
 /** The strings of a statement that have an escape. Jetlab reads none, because each language has its own. */
 export function escapedStrings(statement: string): string[] {
-  return (statement.match(STRING) ?? []).filter((text) => text.includes('\\')).slice(0, MAX_NAMED);
+  return (statement.match(STRING) ?? []).filter((text) => text.includes('\\'));
 }
 
 /** The items of a statement's value that have no string, such as a constant in a list of subjects. */
@@ -16,6 +15,5 @@ export function itemsWithoutString(statement: string): string[] {
     .replaceAll(/<[\w\s,]{1,100}>/g, '')
     .split(/[,;|]|(?<=[)\]])\s*\+|\+\s*(?=\[)/)
     .filter((item) => !item.includes('"') && /\w/.test(item.replace(/\bas const\b/, '')))
-    .map((item) => item.replaceAll(/^[\s([{]+|(?<!\()[\s)\]}]+$/g, ''))
-    .slice(0, MAX_NAMED);
+    .map((item) => item.replaceAll(/^[\s([{]+|(?<!\()[\s)\]}]+$/g, ''));
 }
