@@ -9,10 +9,12 @@ import { importKafka } from './kafka.ts';
 import { mergeRemarks } from './merge-remarks.ts';
 import { importMosquitto } from './mosquitto.ts';
 import { importNack } from './nack.ts';
+import { takenTags } from './open-variables.ts';
 import { importPrintedInfo } from './printed-info.ts';
 import { importProjectStreams } from './project-streams.ts';
 import { importProse } from './prose.ts';
 import { leftOut, type Remark } from './remark.ts';
+import { repeatedJsonKeys } from './repeated-keys.ts';
 import { importServerConf } from './server-conf.ts';
 import { ASSIGNED, variablesIn } from './shell-variables.ts';
 import { ImportSource } from './source.ts';
@@ -38,7 +40,8 @@ const IN_BLOCKS: readonly ImportFormat[] = [
 /** The importers of `IN_BLOCKS` are tried only on code blocks that contain one of these words. */
 const CONFIGURES =
   /apiVersion|subjects|resource "|accounts|authorization|mappings|Information for|^(?:topic|pattern) (?:read|write|deny)/m;
-const FENCE = /^\s*(?:```|~~~)/;
+/** Matches a line that opens or closes a code block. With further backticks, it is inline code. */
+const FENCE = /^\s*(`{3,}(?!.*`)|~{3,})/;
 const DIAGRAM = /^\W*(?:mermaid|plantuml|puml|dot|graphviz|d2)\b/i;
 
 /**
@@ -71,7 +74,8 @@ export const importPage: ImportFormat = (source) => {
           ...entry,
           line: entry.line === null ? null : entry.line + from + 1,
         });
-        const remarks = (read.remarks ?? []).map((remark) => withMovedLines(remark, (line) => `${line + from + 1}`));
+        const own = [...(read.remarks ?? []), ...repeatedJsonKeys(ofBlock), ...takenTags(read.design, ofBlock)];
+        const remarks = own.map((remark) => withMovedLines(remark, (line) => `${line + from + 1}`));
         parts.push({ ...read, lines: (read.lines ?? []).map(onPage), remarks: remarks.map(onPage) });
         taken.push(...range(from + 1, to + 1));
       }
@@ -135,11 +139,18 @@ function hasItems({ subjects, streams, consumers, mappings, roles }: Design): bo
 
 /** Finds the code blocks, each as the zero-based line numbers of its two fences. */
 function blocksIn(lines: readonly string[]): { from: number; to: number }[] {
-  const fences = lines.flatMap((line, at) => (FENCE.test(line) ? [at] : []));
-  return fences.flatMap((from, i) => {
-    const to = fences[i + 1];
-    return i % 2 === 0 && to !== undefined ? [{ from, to }] : [];
-  });
+  const blocks: { from: number; to: number }[] = [];
+  let open: { from: number; fence: string } | null = null;
+  for (const [at, line] of lines.entries()) {
+    const fence = FENCE.exec(line)?.[1];
+    if (fence === undefined) continue;
+    if (open === null) open = { from: at, fence };
+    else if (fence.startsWith(open.fence)) {
+      blocks.push({ from: open.from, to: at });
+      open = null;
+    }
+  }
+  return blocks;
 }
 
 function range(from: number, to: number): number[] {
