@@ -7,11 +7,16 @@ import { readWritten } from './written-config.ts';
 /** Matches the field aliases that are ambiguous. For example, `age` can also mean how old a stream is. */
 const UNCERTAIN = /^(?:age|keep|ttl|r|replica|duplicates|maxsize|wait|target|maxpending)$/;
 
-/** Reports the ambiguous keys and values that `readWritten` accepts from a configuration. */
+/**
+ * Reports the ambiguous keys and values that `readWritten` accepts from a configuration.
+ *
+ * @param lineOfKeys the line of the keys, if they are the titles of a table
+ */
 export function assumedMeanings(
   kind: Kind,
   values: Record<string, unknown>,
   lineOf: (key: string) => number | null,
+  lineOfKeys?: number,
 ): Remark[] {
   const { config } = readWritten(kind, values, 'program');
   return Object.entries(values).flatMap(([key, value]) => {
@@ -19,8 +24,9 @@ export function assumedMeanings(
     const own = Object.values(readWritten(kind, { [key]: value }, 'program').config);
     if (field === null || own.length === 0) return [];
     const text = typeof value === 'string' ? value : '';
+    const isUncertain = UNCERTAIN.test(plainName(key)) && own[0] === config[field];
+    const ofKey = isUncertain ? [assumed(`Jetlab reads “${key}” as ${field}.`, lineOfKeys ?? lineOf(key))] : [];
     const doubts = [
-      UNCERTAIN.test(plainName(key)) && own[0] === config[field] && `Jetlab reads “${key}” as ${field}.`,
       field === 'max_age' && /\d ?(?:years?|yrs?)\b/i.test(text) && `Jetlab reads “${text}” with years of 365 days.`,
       field.endsWith('subjects') &&
         /(?:^|\s)[^\s.,;]+\s|[^,;\s]\s+[^\s.]+$/.test(text.trim()) &&
@@ -29,7 +35,7 @@ export function assumedMeanings(
         /^(?:all|any|none|everything)$/i.test(text) &&
         `Jetlab takes “${text}” under ${key} as a subject. Remove it for no filter.`,
     ];
-    return doubts.flatMap((doubt) => (doubt === false ? [] : assumed(doubt, lineOf(key))));
+    return [...ofKey, ...doubts.flatMap((doubt) => (doubt === false ? [] : assumed(doubt, lineOf(key))))];
   });
 }
 

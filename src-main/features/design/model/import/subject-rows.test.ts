@@ -25,3 +25,18 @@ test('a stream does not get a name that is left out', () => {
 
   expect(read(text).design.streams).toEqual([{ name: 'A', subjects: ['a.b'] }]);
 });
+
+const table = (...rows: string[]) =>
+  rows
+    .map((row) => `|${row}|\n`)
+    .toSpliced(1, 0, '|---|---|\n')
+    .join('') + '\n';
+
+test('a stream gets its subjects from all tables, unless it has a row of its own', () => {
+  const subjects = table('Subject|Stream', 'a.b|A') + table('Subject|Stream', 'c.d|A');
+  const withRow = subjects + table('Stream|Subjects', 'A|a.>');
+
+  expect(read(subjects).design.streams).toEqual([{ name: 'A', subjects: ['a.b', 'c.d'] }]);
+  expect(read(withRow).design.streams).toEqual([{ name: 'A', subjects: ['a.>'] }]);
+  expect(gapsOf(withRow)).toBe('Left out, line 7: A has the subjects of its own row, and not c.d.');
+});

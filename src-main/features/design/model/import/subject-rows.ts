@@ -1,3 +1,4 @@
+import { isSubset } from '#domain/subject/subject.ts';
 import type { PlannedStream, PlannedSubject } from '../document.ts';
 import { withoutOverlap } from '../match/without-overlap.ts';
 import { toPattern } from '../tokens.ts';
@@ -16,13 +17,16 @@ import { keepByKey } from './topic-keep.ts';
 /** The account names every cell that is left out. The `notes` of `--json` repeat only the first ones. */
 const MAX_NOTES = 100;
 
+/** A subject whose row names its stream. */
+export interface StoredSubject {
+  stream: string;
+  pattern: string;
+  part: string;
+  line: number;
+}
+
 /** Reads a table in which each row is a subject, with its properties in the other columns. */
-export function readSubjects(
-  table: TextTable,
-  uses: readonly ColumnUse[],
-  streams: PlannedStream[],
-  found: Found,
-): void {
+export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found: Found): StoredSubject[] {
   const { heads, rows } = table;
   const { part } = found;
   const said = new Set<string>();
@@ -34,7 +38,7 @@ export function readSubjects(
   const prefix = table.prefix || prefixIn(heads[uses.indexOf('subject')] ?? '');
   if (prefix !== '') addOnce(assumed(`Jetlab puts ${prefix} before each name of the table.`, table.line));
   const patterns = new Set(prefix === '' ? [] : found.subjects.map((subject) => toPattern(subject.subject)));
-  const stored: { stream: string; pattern: string; line: number }[] = [];
+  const stored: StoredSubject[] = [];
   const last = rows.findLast(({ cells }) => cells.some((cell) => cell !== ''))?.line;
   const hasTokens = rows.some(({ cells }) => /\w[./]\w/.test(cells[uses.indexOf('subject')] ?? ''));
   for (const row of rows) {
@@ -66,7 +70,7 @@ export function readSubjects(
         // The name can have been left out, or have had a variable filled in.
         const added = found.lines.at(-1);
         if (!isNothing(stream) && added?.is === 'subject')
-          stored.push({ stream, pattern: toPattern(added.became), line });
+          stored.push({ stream, pattern: toPattern(added.became), part, line });
         else if (!isNothing(stream))
           addOnce(leftOut(`The design does not have ${whole} in the stream ${stream}.`, line));
       }
@@ -77,9 +81,23 @@ export function readSubjects(
     const title = heads[uses.indexOf('keep')] ?? '';
     addOnce(changed(`Each row is a subject, so ${title} became its keep. The streams have no max_age.`, table.line));
   }
+  return stored;
+}
+
+/** Adds the streams that the rows of all tables name. A stream that has a row of its own stays as it is there. */
+export function addNamedStreams(stored: readonly StoredSubject[], streams: PlannedStream[], found: Found): void {
+  const described = Map.groupBy(streams, ({ name }) => name);
   for (const [name, own] of Map.groupBy(stored, ({ stream }) => stream)) {
-    streams.push({ name, subjects: withoutOverlap(own.map(({ pattern }) => pattern)) });
-    found.lines.push({ part, line: own[0]?.line ?? null, found: name, is: 'stream', became: name, why: '' });
+    const [known] = described.get(name) ?? [];
+    if (known === undefined) {
+      const { part = '', line = null } = own[0] ?? {};
+      streams.push({ name, subjects: withoutOverlap(own.map(({ pattern }) => pattern)) });
+      found.lines.push({ part, line, found: name, is: 'stream', became: name, why: '' });
+      continue;
+    }
+    for (const { pattern, part, line } of own)
+      if (!known.subjects?.some((subject) => isSubset(pattern, subject)))
+        found.remarks.push({ ...leftOut(`${name} has the subjects of its own row, and not ${pattern}.`, line), part });
   }
 }
 

@@ -85,8 +85,8 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
     for (const [i, use] of uses.entries()) {
       const value = plainCell(cells[i] ?? '');
       const title = heads[i] ?? '';
-      // A Retention column with a number holds the maximum age, not the retention policy.
-      const key = /^retention/i.test(title) && /\d/.test(value) ? 'max_age' : title;
+      const key = isAge(title, value) ? 'max_age' : title;
+      const rival = key === title ? -1 : heads.findIndex((head, at) => isOtherAge(head, cells[at] ?? '', value));
       const field = fieldNamed(kind, key);
       // Elsewhere, “none” means that the cell is empty.
       const isNoAcks = field === 'ack_policy' && /^none$/i.test(value);
@@ -96,6 +96,7 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
       if (use !== 'setting' || (isNothing(value) && !isNoAcks && !(field === 'filter_subjects' && value === '*')))
         continue;
       if (field === null) again.push(`“${value}” under ${title}, whose title Jetlab does not understand`);
+      else if (rival >= 0) again.push(`“${value}” under ${title}, because ${heads[rival]} has another value`);
       else if (field === 'filter_subjects' && NO_FILTER.test(value))
         noFilters.push(assumed(`Jetlab takes “${value}” under ${title} as no filter.`, line));
       else if (field === 'durable_name' && (YES.test(value) || NO.test(value))) isEphemeral = NO.test(value);
@@ -116,7 +117,10 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
     else {
       if (kind === 'stream') into.streams.push({ name, ...stored, ...config });
       else into.consumers.push({ stream, durable_name: name, ...config });
-      const doubts = [...assumedSizes(kind, given, () => line), ...assumedMeanings(kind, given, () => table.line)];
+      const doubts = [
+        ...assumedSizes(kind, given, () => line),
+        ...assumedMeanings(kind, given, () => line, table.line),
+      ];
       found.remarks.push(...doubts);
       found.remarks.push(...noFilters, ...doubtOfName(stream, 'stream', line));
       if (kind === 'consumer') found.remarks.push(...doubtOfName(name, kind, line));
@@ -128,6 +132,13 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
     }
   }
 }
+
+/** A Retention column with a number holds the maximum age, unless the cell begins with a retention policy. */
+const isAge = (title: string, cell: string): boolean =>
+  /^retention/i.test(title) && /\d/.test(cell) && !/^(?:limits|interest|work)/i.test(cell);
+
+const isOtherAge = (title: string, cell: string, age: string): boolean =>
+  fieldNamed('stream', title) === 'max_age' && !['', age].includes(plainCell(cell));
 
 /**
  * Parses a cell into a stream's subjects and the streams that it mirrors or sources; `null` if the cell has neither.

@@ -18,7 +18,7 @@ import { leftOut } from './remark.ts';
 import { CLEANUP } from './row-facts.ts';
 import { onceForEachUnit } from './size-units.ts';
 import type { ImportSource } from './source.ts';
-import { readSubjects } from './subject-rows.ts';
+import { addNamedStreams, readSubjects, type StoredSubject } from './subject-rows.ts';
 import { withoutDittos } from './table-cells.ts';
 import { readAssets, readServices } from './table-rows.ts';
 import { csvRows, markdownTables, plainCell, type TableRow, type TextTable } from './table-text.ts';
@@ -179,6 +179,7 @@ export function importRows(
   const reference: Reference = { placeholders: [], streams: [], consumers: [], mappings: [], roles: [] };
   const columns: ReadColumn[] = [];
   const others: TextTable[] = [];
+  const stored: StoredSubject[][] = [];
   let hasTable = false;
   for (const table of tables) {
     found.part = table.part;
@@ -188,13 +189,14 @@ export function importRows(
     if (form !== null) {
       columns.push(...columnsOf(table, form.uses));
       found.remarks.push(...doubtsOfColumns(table, form.uses, chosen));
-      readTable(table, form, reference, found);
+      stored.push(readTable(table, form, reference, found));
     } else if (!isReference) others.push(table);
     for (const remark of found.remarks.slice(known)) remark.part = table.part;
     // A table of placeholders adds no entry to `found.lines`, and is not enough for a design.
     hasTable ||= form !== null || found.lines.length > 0;
   }
   if (!hasTable) return null;
+  addNamedStreams(stored.flat(), reference.streams, found);
   for (const { part, heads, line } of others) {
     found.part = part;
     found.leftOut(
@@ -220,7 +222,7 @@ export function importRows(
   };
 }
 
-function readTable(given: TextTable, form: TableForm, reference: Reference, found: Found): void {
+function readTable(given: TextTable, form: TableForm, reference: Reference, found: Found): StoredSubject[] {
   const { table, remarks } = withoutDittos(given, form.uses);
   found.remarks.push(...remarks);
   const { heads, rows, above = [] } = table;
@@ -232,9 +234,10 @@ function readTable(given: TextTable, form: TableForm, reference: Reference, foun
     return form.uses[at] === 'ignore' && !isRead && (head !== '' || isFilled) ? [head || `number ${at + 1}`] : [];
   });
   if (others.length > 0) found.remarks.push(leftOut(`Jetlab left out the columns ${others.join(', ')}.`, table.line));
+  if (form.is === 'subjects') return readSubjects(table, form.uses, found);
   if (form.is === 'services') readServices(table, form.uses, found);
-  else if (form.is === 'subjects') readSubjects(table, form.uses, reference.streams, found);
   else readAssets(table, form, reference, found);
+  return [];
 }
 
 /** The cells of a row as one text. */

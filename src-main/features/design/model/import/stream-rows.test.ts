@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { gapsOf, read } from './testing/read-import.ts';
+
+const WEEK = 7 * 86_400e9;
+
+test.each(['none', '-', 'unlimited', '30d', 'tbd'])('Retention does not override the Max age %s', (age) => {
+  const text = `Stream,Subjects,Retention,Max age\nA,a.>,7 days,${age}`;
+
+  expect(read(text).design.streams.map((stream) => stream.max_age === WEEK)).toEqual([false]);
+  expect(gapsOf(text)).toContain('“7 days” under Retention');
+});
+
+test('a remark about a cell has the line of its row, and one about a title that of the title', () => {
+  const gaps = gapsOf('Stream,Subjects,TTL\nA,a.>,1h\nB,b.>,1 year');
+
+  expect(gaps).toContain('line 1: Jetlab reads “TTL”');
+  expect(gaps).toContain('line 3: Jetlab reads “1 year”');
+});
