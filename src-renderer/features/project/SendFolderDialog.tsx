@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { OutputOf, ValueOf } from '#features/contracts.ts';
-import { countExpectations, countRuns, notesOf } from '#features/project/model/request/outcome.ts';
+import { countExpectations, countRuns, notesOfRun } from '#features/project/model/request/outcome.ts';
 import { useCall } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -89,7 +89,7 @@ function Results({ result: { sent, others, unread }, onOpen }: { result: Result;
                 {file}
               </Button>
             </div>
-            {outcome.steps.flatMap(notesOf).map((text, i) => (
+            {notesOfRun(outcome).map((text, i) => (
               <p key={i} className="text-2 fs-12">
                 <SafeText text={text} />
               </p>

@@ -7,6 +7,7 @@ import {
   countRuns,
   failures,
   notesOf,
+  notesOfRun,
   verdictOf,
   type RequestOutcome,
 } from '../model/request/outcome.ts';
@@ -31,16 +32,10 @@ interface Problem {
  * each answer of a mock.
  */
 export function outcomeLines({ file, outcome }: Sent, style: Style): string[] {
-  const { name, tookMs, steps, unsent = [] } = outcome;
-  const names = [...steps.map((step) => step.name), ...unsent];
-  const wrong = steps.flatMap((step, at) => {
-    const isShared = names.indexOf(step.name) !== names.lastIndexOf(step.name);
-    const label = isShared ? `${step.name} (step ${at + 1}): ` : names.length > 1 ? `${step.name}: ` : '';
-    return notesOf(step).map((text) => `       ${label}${text}`);
-  });
+  const { name, tookMs } = outcome;
   return [
     `${wordFor([outcome], style)} ${style.strong(name)}  ${style.faint(`${file}, ${formatLength(tookMs)}`)}`,
-    ...wrong,
+    ...notesOfRun(outcome).map((text) => `       ${text}`),
   ];
 }
 

@@ -105,6 +105,16 @@ export function notesOf({ checks, result }: StepOutcome): string[] {
   return [...open, ...[whoAnswered(result) ?? []].flat()];
 }
 
+/** The notes of all steps. If the request has several steps, each note begins with the name of its own. */
+export function notesOfRun({ steps, unsent = [] }: RequestOutcome): string[] {
+  const names = [...steps.map((step) => step.name), ...unsent];
+  return steps.flatMap((step, at) => {
+    const isShared = names.indexOf(step.name) !== names.lastIndexOf(step.name);
+    const label = isShared ? `${step.name} (step ${at + 1}): ` : names.length > 1 ? `${step.name}: ` : '';
+    return notesOf(step).map((text) => label + text);
+  });
+}
+
 /** The result of a run in a few words. It is "as expected" only if every expectation was checked. */
 export function verdictOf({ isMet, steps }: RequestOutcome) {
   if (!isMet) return 'not as expected';
