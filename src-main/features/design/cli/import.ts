@@ -34,12 +34,12 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
   design
     .command('import <file>')
     .description(`create a design from another file or a folder: ${IMPORTS}`)
-    .option('--out <file>', 'the file to write (default: standard output)')
+    .option('--out <file>', 'the file to write or replace (default: standard output)')
     .option('--part <name>', 'take one account, sheet or file alone')
     .option('--columns <uses>', "what columns of a table have, such as 'Event=subject,Team=ignore'")
     .option('--placeholders', 'use the placeholders that Jetlab proposes for values such as order-4711')
     .option('--explain', 'show what each line became, and write no design')
-    .option('--strict', 'end with 10 if anything was assumed or left out')
+    .option('--strict', 'end with 10 if anything was assumed or left out; the design is still written')
     .action(async (file: string, options: ImportOptions) => {
       // Imported lazily, because these modules load the readers of all file formats.
       const [{ importFiles, isDesignFile }, { proposePlaceholders, usePlaceholders }, { readColumnUses }] =
