@@ -87,7 +87,7 @@ const catalogue = {
     message: `${d.host} does not answer on port ${d.port}.`,
     help: d.mayLackPermission
       ? 'For a machine in your local network, allow Jetlab, or your terminal, in System Settings > Privacy & Security > Local Network. Otherwise a firewall or a missing VPN is the usual reason.'
-      : 'A firewall or a missing VPN is the usual reason.',
+      : 'The server can be down or paused. For another machine, a firewall or a missing VPN is the usual reason.',
   }),
   'host-hung-up': (d: { host: string; port: number }) => ({
     message: `${d.host} closed the connection to port ${d.port} and gave no reason.`,

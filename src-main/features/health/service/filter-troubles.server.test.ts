@@ -69,7 +69,7 @@ test('no filter is proposed that another consumer of the work queue has', async 
   const verdict = await whyConsumer('SLIP');
 
   expect(commands(verdict).join()).not.toContain('filter_subject');
-  expect(JSON.stringify(verdict.findings)).toContain('have their own consumers: o (SLIP.orders)');
+  expect(JSON.stringify(verdict.findings)).toContain('filter on similar subjects: o (SLIP.orders)');
 });
 
 test('repetitions that a wider filter hides are not counted as 0', async () => {

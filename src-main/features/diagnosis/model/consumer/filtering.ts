@@ -111,7 +111,7 @@ export const matchesNothing: Rule<ConsumerCase> = {
         ? ' The stream deletes at once what no consumer wants. Another filter does not bring that back.'
         : '';
     const isDivided = canMatch && siblings.length > 0;
-    const divided = isDivided ? ` Similar subjects have their own consumers: ${formatFew(siblings)}.` : '';
+    const divided = isDivided ? ` Other consumers filter on similar subjects: ${formatFew(siblings)}.` : '';
     const misses = own.map((filter) => whyTransformMisses(context.flow?.config ?? {}, filter));
     const missed = misses.includes(null) ? null : misses[0];
     return {
