@@ -109,6 +109,7 @@ function briefOf({ file, outcome: { isMet, steps, unsent } }: Sent) {
     file,
     asExpected: isMet && linesOf('not-checked') !== undefined ? null : isMet,
     held: checks.filter(({ result }) => result === 'ruled-out').length,
+    failedStep: isMet || (steps.length === 1 && !unsent?.length) ? undefined : `${steps.length}: ${steps.at(-1)?.name}`,
     notHeld: linesOf('found'),
     notChecked: linesOf('not-checked'),
     notSent: unsent?.length ? unsent : undefined,
