@@ -1,3 +1,4 @@
+import { formatFew } from '#domain/text/count.ts';
 import type { Placeholder, PlannedSubject } from '../document.ts';
 import { conform } from './conform.ts';
 import { Found } from './found.ts';
@@ -14,6 +15,8 @@ export interface CatalogPage {
   /** The values that are not in `fields`, because they have a wrong type. */
   misfits: Remark[];
   lineOf: LineOf;
+  /** Whether the page has more than components such as `<NodeGraph />` below its front matter. */
+  hasText: boolean;
 }
 
 const PATH = /(?:^|\/)(channels|events|commands|queries|services)\/[^/]+\/(?:index|changelog)?[^/]*\.mdx?$/;
@@ -44,7 +47,7 @@ export function faultOfPage(path: string, page: string): string | null {
 }
 
 function pageIn(path: string, page: string): (CatalogPage & { problem: string | undefined }) | null {
-  const head = /^(---\r?\n[^]*?)\r?\n---\s*(?:\r?\n|$)/.exec(page)?.[1];
+  const [whole = '', head] = /^(---\r?\n[^]*?)\r?\n---\s*(?:\r?\n|$)/.exec(page) ?? [];
   if (head === undefined || /\/versioned\//.test(path)) return null;
   const source = new ImportSource(`${head}\n`, path);
   const own = fields(source.documents[0]);
@@ -57,6 +60,11 @@ function pageIn(path: string, page: string): (CatalogPage & { problem: string | 
     fields: own,
     misfits,
     lineOf: source.lineOf,
+    hasText:
+      page
+        .slice(whole.length)
+        .replaceAll(/<\w+ ?\/>/g, '')
+        .trim() !== '',
     problem: source.problems.map((one) => source.problemAt(one))[0],
   };
 }
@@ -186,6 +194,8 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
     ...pages.flatMap(({ misfits }) => misfits),
     ...ignoredFields(pages),
   ];
+  const withText = pages.filter(({ hasText }) => hasText).map(({ path }) => path);
+  if (withText.length > 0) remarks.push(leftOut(`Jetlab reads only the front matter of ${formatFew(withText, 3)}.`));
   if (ofIds.size > 0)
     remarks.push(
       assumed(`No channel gives an address for these, so their ids are subjects: ${[...ofIds].join(', ')}.`),

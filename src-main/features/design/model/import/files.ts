@@ -175,6 +175,7 @@ async function importFolder(
   }
   /** Maps each AsyncAPI title, which is the name of the document's service, to the first file with that title. */
   const titles = new Map<string, string>();
+  const paths = new Set(files.map(({ path }) => path));
   for (const [at, { path, place, read }] of results.entries()) {
     // Skip a file that a script reads with `--config`: its content was already imported with that command.
     if (links.usedFiles.has(path)) continue;
@@ -202,8 +203,10 @@ async function importFolder(
       ...lostAccountName(read.imported, name),
       ...mergeRemarks(merge, 'Another file', read.imported.lines),
     ];
-    remarks.push(...said.map((remark) => ({ ...remark, part: remark.part || place })));
-    lines.push(...read.imported.lines.map((line) => ({ ...line, part: line.part || place })));
+    // A part can also be a sheet or an account, which several files can have.
+    const inFile = (part: string): string => (paths.has(part) ? part : [place, part].filter(Boolean).join(', '));
+    remarks.push(...said.map((remark) => ({ ...remark, part: inFile(remark.part) })));
+    lines.push(...read.imported.lines.map((line) => ({ ...line, part: inFile(line.part) })));
     design = applyChange(design, merge).design;
   }
   if (kinds.size === 0 && only !== null)
@@ -304,7 +307,6 @@ async function readGroup(
       from: 0,
     }));
   const { imported, fault } = importDesign(texts.map((text) => text.text).join('\n'), name, null, {}, around);
-  if (fault !== null) return { imported: null, fault };
   const inItsFile = <T extends Pick<Remark, 'part' | 'line'>>(entry: T): T => {
     let { line } = entry;
     for (const { path, text, from } of texts) {
@@ -315,13 +317,17 @@ async function readGroup(
     }
     return entry;
   };
-  const lines = imported.lines.map(inItsFile);
   const placeOf = (line: number): string => {
     const own = inItsFile({ part: '', line });
     return `${own.line} of ${own.part}`;
   };
+  if (fault !== null)
+    return { imported: null, fault: fault.replaceAll(/(?<=\bline )\d+/gi, (line) => placeOf(Number(line))) };
+  const lines = imported.lines.map(inItsFile);
   const remarks = [
-    ...imported.remarks.map((remark) => (remark.line === null ? remark : inItsFile(withMovedLines(remark, placeOf)))),
+    ...imported.remarks
+      .map((remark) => withMovedLines(remark, placeOf))
+      .map((remark) => (remark.line === null ? remark : inItsFile(remark))),
     ...crossFileVariableRemarks(pieces ?? []).map((text) => assumed(text)),
   ];
   return { imported: { ...imported, lines, remarks }, fault: null };

@@ -136,7 +136,7 @@ export function importDesign(
       ...monthsInComments(source),
       ...octalNumbers(source),
       ...(isForeign || isPlainlyDesign(text) ? [] : openVariables(design, source)),
-      ...refusedIn(design).map((text) => changed(text)),
+      ...refusedIn(design),
     ];
     return {
       imported: { ...result, design, remarks: reported, lines: allLines(design, lines, source), parts },
@@ -181,7 +181,7 @@ function namesAsSubjects({ streams }: Design, source: ImportSource, lines: reado
   // The subjects of a stream can be in the part that the import could not read.
   const partlyRead = new Set(
     lines
-      .filter(({ is, why }) => is === 'stream' && /subject|mirror|source|its file|argument|line \d/i.test(why))
+      .filter(({ is, why }) => is === 'stream' && /subject|mirror|source|its file|argument|the line/i.test(why))
       .map(({ became }) => became),
   );
   const hasPrompts = /^\s*\? Subjects/m.test(source.text);
@@ -200,11 +200,11 @@ function namesAsSubjects({ streams }: Design, source: ImportSource, lines: reado
 }
 
 /** Reports the subjects that the server would refuse, or whose placeholders would not work as wildcards. */
-function refusedIn(design: Design): string[] {
+export function refusedIn(design: Design): Remark[] {
   const rules = new Set(['name-refused', 'partial-wildcard', 'reserved']);
   return lintDesign({ ...design, streams: [], consumers: [], roles: [], mappings: [] })
     .filter((violation) => rules.has(violation.rule))
-    .map((violation) => violation.text);
+    .map((violation) => changed(violation.text));
 }
 
 /**

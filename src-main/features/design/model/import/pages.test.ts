@@ -90,6 +90,7 @@ test('opens an EventCatalog: channels, messages, and the services that use them'
   expect(imported?.design.placeholders).toEqual([{ name: 'env', type: 'enum', values: ['dev', 'prod'] }]);
   expect(notesOf(imported ?? { remarks: [] })).toEqual([
     'Jetlab left out these fields: channels.protocols.',
+    expect.stringContaining('only the front matter of channels/orders/index.mdx'),
     'No channel gives an address for these, so their ids are subjects: refund.',
   ]);
 });

@@ -55,12 +55,12 @@ export const importPrintedInfo: ImportFormat = (source) => {
       const [, label = '', value = ''] = ROW.exec(text) ?? [];
       if (PRESENT.test(section)) {
         if (OF_COPY.test(section) && text.trim() !== '' && !SECTION.test(text) && !PROGRESS.test(label))
-          left.push(label === '' ? `line ${start + at + 2}` : `${label} ${value} under ${section}`);
+          left.push(label === '' ? `the line “${text.trim()}”` : `${label} ${value} under ${section}`);
         continue;
       }
       if (label === '') {
         // A value can go on in lines without a label, as the sources of a stream do.
-        if (/^\s+\S/.test(text) && !SECTION.test(text)) left.push(`line ${start + at + 2}`);
+        if (/^\s+\S/.test(text) && !SECTION.test(text)) left.push(`the line “${text.trim()}”`);
         continue;
       }
       if (ROUNDED.test(value))

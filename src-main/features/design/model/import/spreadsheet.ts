@@ -3,7 +3,7 @@ import readSheets from 'read-excel-file/universal';
 import type { Design } from '../document.ts';
 import type { ChosenColumns } from './column-uses.ts';
 import { missingPart } from './imported-design.ts';
-import { askForColumns, type ImportResult } from './index.ts';
+import { askForColumns, refusedIn, type ImportResult } from './index.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { placeOf, sheetMarks, type SheetMarks } from './sheet-marks.ts';
 import type { TableRow } from './table-text.ts';
@@ -41,7 +41,8 @@ export async function importSpreadsheet(
     const marks = sheetMarks(files);
     const ofSheets = sheets.map(({ sheet }, at) => applyMarks(rows[at] ?? [], marks.get(sheet)));
     const tables = sheets.flatMap(({ sheet }, at) => tablesIn(sheet, rows[at] ?? [], columns));
-    const parts = tables.length > 1 ? tables.map((table) => table.part) : [];
+    const withTables = [...new Set(tables.map((table) => table.part))];
+    const parts = withTables.length > 1 ? withTables : [];
     if (only !== null && tables.length > 0 && !tables.some((table) => table.part === only))
       return fault(missingPart(only, parts));
     const read = importRows(
@@ -69,7 +70,9 @@ export async function importSpreadsheet(
     const { lines = [], remarks = [] } = read;
     const { design: checked, wrong } = withoutWrongValues(read.design, lines);
     const { design, twins } = withoutTwins(checked, lines);
-    const all = [...said, ...remarks, ...takenDates(sheets, design), ...wrong, ...twins];
+    const all = [...said, ...remarks, ...takenDates(sheets, design), ...wrong, ...twins, ...refusedIn(design)];
+    if (Object.keys(files).some((path) => path.startsWith('xl/comments')))
+      all.push(leftOut('The file has comments on cells, which Jetlab does not read.'));
     return { imported: { ...read, design, lines, remarks: all, parts }, fault: null };
   } catch {
     return fault('It is a damaged spreadsheet or archive.');

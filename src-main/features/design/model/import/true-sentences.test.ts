@@ -80,7 +80,7 @@ test('a message of an EventCatalog is on the channel that a service sends it to,
 });
 
 test('a line without a label in what nats stream info prints is named', () => {
-  expect(gapsOf('Information for Stream A\n\n  Subjects: a,\n            b\n')).toContain('stream A: line 4');
+  expect(gapsOf('Information for Stream A\n\n  Subjects: a,\n            b\n')).toContain('stream A: the line “b”');
 });
 
 test.each([

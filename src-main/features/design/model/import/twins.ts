@@ -20,14 +20,14 @@ export function withoutTwins(
     );
     return [...Map.groupBy(items, nameOf)].flatMap(([name, same]) => {
       const own = entries.get(name) ?? [];
-      for (const [at, item] of same.entries())
-        if (JSON.stringify(item) !== JSON.stringify(same[0]))
-          twins.push(
-            leftOut(
-              `The file has ${name} more than once, and the design has the first one.`,
-              own.at(own.length === same.length ? at : -1)?.line,
-            ),
-          );
+      for (const [at, item] of same.entries()) {
+        if (JSON.stringify(item) === JSON.stringify(same[0])) continue;
+        const { part = '', line } = own.at(own.length === same.length ? at : -1) ?? {};
+        twins.push({
+          ...leftOut(`The file has ${name} more than once, and the design has the first one.`, line),
+          part,
+        });
+      }
       return same.slice(0, 1);
     });
   };

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { accountOf, describeEntry } from './account.ts';
+import { importFiles } from './files.ts';
+
+async function reportOf(texts: Record<string, string>): Promise<string> {
+  const files = Object.entries(texts).map(([path, text]) => ({ path, bytes: Buffer.from(text) }));
+  const { imported, fault } = await importFiles(files, 'folder', null, TextDecoder);
+  return fault ?? accountOf(imported).map(describeEntry).join('\n');
+}
+
+test('an entry about an account names its file too', async () => {
+  const conf = 'accounts { A { exports: [{ stream: a.b }] }, B { exports: [{ stream: e.f }] } }';
+
+  expect(await reportOf({ 'x.conf': conf, 'subjects.txt': 'c.d' })).toContain('x.conf, A, line 1: subject a.b');
+});
+
+test('a syntax error in an included file has the line of that file', async () => {
+  const files = { 'x.conf': 'port: 4222\n\n\ninclude y.conf\n', 'y.conf': 'accounts {\n  A { users: [ } }\n' };
+
+  expect(await reportOf(files)).toMatch(/line 2 of y\.conf/i);
+});
+
+test('the text of a page of an EventCatalog is named', async () => {
+  const page = '---\nid: a\nversion: 1.0.0\naddress: a.b\n---\n';
+
+  expect(await reportOf({ 'a.md': `${page}Kept for 7 days.` })).toContain('only the front matter of a.md');
+  expect(await reportOf({ 'a.md': `${page}<NodeGraph />` })).not.toContain('front matter');
+});
