@@ -76,6 +76,22 @@ export const COPY_RULES: readonly Rule<StreamCase>[] = [
     },
   },
   {
+    code: 'stream.copy-ignores-ttl',
+    isFor: ({ bucket, stream }) => bucket === null && stream.config.allow_msg_ttl !== true,
+    judge({ who, copies, origins }) {
+      const names = new Set(copies.map(({ name }) => name).filter((name) => origins.get(name)?.allow_msg_ttl === true));
+      if (names.size === 0) return null;
+      return {
+        // Only `info`, because an archive is meant to keep such messages.
+        severity: 'info',
+        cause: `${who} does not have allow_msg_ttl, unlike ${formatFew([...names])}.`,
+        evidence: [],
+        effect: 'It ignores the Nats-TTL of what it copies, so it can keep a message that has expired at the origin.',
+        ways: [],
+      };
+    },
+  },
+  {
     code: 'stream.copy-unknown',
     isFor: (streamCase) => streamCase.copies.length > 0 && copyTroubles(streamCase).length === 0,
     judge({ who, copies, stream: { config }, background }) {

@@ -118,3 +118,20 @@ test('a mirror with one replica that was full goes on after the proposed restart
   expect(proposed).not.toContain('Wait');
   await hasStored('TALL_M', 5);
 });
+
+test('a copy that keeps what has expired at its origin says why', async () => {
+  await lab.manager.streams.add({ name: 'BRIEF', subjects: ['brief'], allow_msg_ttl: true });
+  await lab.manager.streams.add({ name: 'BRIEF_MIRROR', mirror: { name: 'BRIEF' } });
+  await lab.manager.streams.add({ name: 'BRIEF_SOURCE', sources: [{ name: 'BRIEF' }] });
+  const stored = async (name: string) => (await lab.manager.streams.info(name)).state.messages;
+  const copied = async () => Math.min(await stored('BRIEF_MIRROR'), await stored('BRIEF_SOURCE'));
+  await until('both have copied', async () => {
+    if ((await stored('BRIEF')) === 0) await lab.js.publish('brief', 'x', { ttl: '1s' });
+    return (await copied()) > 0;
+  });
+  await until('the origin is empty', async () => (await stored('BRIEF')) === 0);
+
+  for (const name of ['BRIEF_MIRROR', 'BRIEF_SOURCE'])
+    expect(said(await whyStream(name))).toContain('ignores the Nats-TTL');
+  expect(await copied()).toBeGreaterThan(0);
+});
