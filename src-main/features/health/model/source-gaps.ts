@@ -91,7 +91,7 @@ export const sourceSurplus: Rule<StreamCase> = {
       cause: `${who} has used ${formatCountOf(came - had, 'sequence')} more than its present origins together.`,
       evidence: toFigures({ 'Came in': came, 'Sequences of its origins': had }),
       effect:
-        'An origin that was created again leaves such figures, and so do earlier sources or subjects. Otherwise it may have copied messages twice, as after an undo or a restore of an origin.',
+        'An origin that was created again leaves such figures, and so do earlier sources or subjects. Otherwise it may have copied messages twice, as after an edit of a source, an undo or a restore of an origin.',
       ways: [],
     };
   },

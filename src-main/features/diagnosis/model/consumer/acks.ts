@@ -9,6 +9,7 @@ import { action, advice, ago, command, messages, waiting, type Evidence, timeOf 
 import { labLimit } from '../lab-limit.ts';
 import { inParallel } from '../risks.ts';
 import type { Cause, Rule } from '../rule.ts';
+import { blockedForMs, STUCK_MS } from './blocked.ts';
 import {
   isAbandoned,
   isAcking,
@@ -262,19 +263,6 @@ export const full: Rule<ConsumerCase> = {
     };
   },
 };
-
-/** A consumer at its `max_ack_pending` counts as stuck after this time without a delivery or an ack. */
-const STUCK_MS = 60_000;
-
-/** Returns a lower bound for how long a message has waited since the last delivery or ack that the server reports. */
-function blockedForMs(context: ConsumerCase): number {
-  const { second, next, of, created, now } = context;
-  const storedAt = next?.at ?? of.lastAt ?? now;
-  // After a restart, the server reports neither the last delivery nor the last ack, so fall back to the consumer's
-  // creation time. For a mirror, use the current time, because its messages have the origin's timestamps.
-  const deliveredAt = lastDelivery(context) ?? (of.mirror === null ? (created ?? now) : now);
-  return now - Math.max(storedAt, deliveredAt, timeOf(second.ack_floor.last_active) ?? 0);
-}
 
 /** Returns the remedy that raises `max_ack_pending`, within the limits of the stream and the lab. */
 function holdMore(context: ConsumerCase): Remedy {

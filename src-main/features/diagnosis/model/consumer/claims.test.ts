@@ -457,3 +457,22 @@ test('a slow client is offered a limit that fits the size of its messages, and o
   expect(said(held, withLimit(2))).not.toContain('max_ack_pending=');
   expect(said({ ...held, num_waiting: 1 }, { cut, flow })).toMatch(/consumer.cut-earlier.*at most 2 messages/s);
 });
+
+test.each([
+  [20, 'info'],
+  [600, 'warning'],
+])('an overflow consumer that has held its messages back for %i s is a %s', (seconds, severity) => {
+  const facts = { config: { ...explicit, priority_policy: 'overflow' }, created: NOW - seconds * 1_000 } as const;
+
+  const { findings } = diagnoseSample({ ...unused, num_pending: 5, num_waiting: 1 }, facts);
+
+  expect(findings).toMatchObject([{ code: 'consumer.overflow', severity }]);
+});
+
+test('repetitions are not checked if messages went unread', () => {
+  const of = { ...stream, messages: 4, first_seq: 7 };
+
+  const { checks } = diagnoseSample({ delivered: at(6, 10), ack_floor: at(6, 10) }, { config: explicit, of });
+
+  expect(checks).toContainEqual(expect.objectContaining({ code: 'consumer.hidden-repeats', result: 'not-checked' }));
+});

@@ -1,6 +1,7 @@
 import { byConnection, nameOfClient } from '../clients.ts';
 import { action, advice, ago, command, duration, messages, waiting, timeOf } from '../format.ts';
 import type { Rule } from '../rule.ts';
+import { blockedForMs, STUCK_MS } from './blocked.ts';
 import { isAsked, isAtWork, isFull, isPush, standsStill, subscribers, type ConsumerCase } from './case.ts';
 import { figures } from './facts.ts';
 import { createAgain, edit } from './remedies.ts';
@@ -64,7 +65,7 @@ export const overflow: Rule<ConsumerCase> = {
       ({ minPending, minAckPending }) => minPending !== null || minAckPending !== null,
     );
     return {
-      severity: 'info',
+      severity: blockedForMs(context) > STUCK_MS && !isAtWork(context) ? 'warning' : 'info',
       cause: 'Requests wait and get nothing, and the consumer has priority_policy overflow.',
       since: null,
       evidence: [

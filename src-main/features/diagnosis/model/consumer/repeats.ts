@@ -145,7 +145,7 @@ export const repeated: Rule<ConsumerCase> = {
   },
 };
 
-/** Reports the number of redeliveries as "not checked" if a filter or an unknown start sequence can hide them. */
+/** Reports the number of redeliveries as "not checked" if a filter, an unknown start or a loss can hide them. */
 export const hiddenRepeats: Rule<ConsumerCase> = {
   code: 'consumer.hidden-repeats',
   isAside: true,
@@ -159,9 +159,10 @@ export const hiddenRepeats: Rule<ConsumerCase> = {
 export function whyRepeatsHide(context: ConsumerCase): string | null {
   const { config, second, everMatching } = context;
   if (config.ack_policy === 'none' || config.max_deliver === 1 || second.delivered.consumer_seq <= 1) return null;
-  const { takesAll, gone, isStartUnknown } = tally(context);
+  const { takesAll, gone, unread, isStartUnknown } = tally(context);
   if (!takesAll && (gone > 0 || everMatching == null)) return 'it is unknown how many messages have matched its filter';
-  return isStartUnknown ? describeUnknownStart(context) : null;
+  if (isStartUnknown) return describeUnknownStart(context);
+  return unread > 0 ? 'each message that went unread can hide one repetition' : null;
 }
 
 /**
