@@ -16,3 +16,13 @@ test('a remark about a cell has the line of its row, and one about a title that 
   expect(gaps).toContain('line 1: Jetlab reads “TTL”');
   expect(gaps).toContain('line 3: Jetlab reads “1 year”');
 });
+
+test.each([
+  ['Max age,TTL', 'none,7d'],
+  ['Max size,Max bytes', '7GiB,-'],
+])('of the columns %s, neither sets a limit that the other denies', (titles, cells) => {
+  const text = `Stream,Subjects,${titles}\nA,a.>,${cells}`;
+
+  expect(read(text).design.streams).toEqual([{ name: 'A', subjects: ['a.>'] }]);
+  expect(gapsOf(text)).toContain('has another value');
+});

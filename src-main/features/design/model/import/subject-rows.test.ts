@@ -40,3 +40,9 @@ test('a stream gets its subjects from all tables, unless it has a row of its own
   expect(read(withRow).design.streams).toEqual([{ name: 'A', subjects: ['a.>'] }]);
   expect(gapsOf(withRow)).toBe('Left out, line 7: A has the subjects of its own row, and not c.d.');
 });
+
+test('a wider subject in place of overlapping ones is assumed', () => {
+  expect(gapsOf('Subject,Stream\na.*,A\n*.b,A')).toBe(
+    'Assumed, line 2: Subjects of A overlap, so it has the wider *.*.',
+  );
+});

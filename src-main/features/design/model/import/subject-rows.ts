@@ -91,7 +91,11 @@ export function addNamedStreams(stored: readonly StoredSubject[], streams: Plann
     const [known] = described.get(name) ?? [];
     if (known === undefined) {
       const { part = '', line = null } = own[0] ?? {};
-      streams.push({ name, subjects: withoutOverlap(own.map(({ pattern }) => pattern)) });
+      const patterns = new Set(own.map(({ pattern }) => pattern));
+      const subjects = withoutOverlap([...patterns]);
+      streams.push({ name, subjects });
+      for (const wider of subjects.filter((subject) => !patterns.has(subject)))
+        found.remarks.push({ ...assumed(`Subjects of ${name} overlap, so it has the wider ${wider}.`, line), part });
       found.lines.push({ part, line, found: name, is: 'stream', became: name, why: '' });
       continue;
     }

@@ -4,7 +4,7 @@ import { toPattern } from '../tokens.ts';
 import { namesIn } from './cell-names.ts';
 import { isNothing, type ColumnUse, type TableForm } from './column-uses.ts';
 import { assumedMeanings, assumedSizes } from './config-doubts.ts';
-import { fieldNamed } from './field-names.ts';
+import { fieldNamed, type Kind } from './field-names.ts';
 import type { Found } from './found.ts';
 import type { Fields } from './imported-design.ts';
 import { NO, YES } from './own-columns.ts';
@@ -78,32 +78,7 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
       leaveOutRow(row, found, isNothing(name) ? kind : 'stream');
       continue;
     }
-    const given: Fields = {};
-    const again: string[] = [];
-    const noFilters: Remark[] = [];
-    let isEphemeral = false;
-    for (const [i, use] of uses.entries()) {
-      const value = plainCell(cells[i] ?? '');
-      const title = heads[i] ?? '';
-      const key = isAge(title, value) ? 'max_age' : title;
-      const rival = key === title ? -1 : heads.findIndex((head, at) => isOtherAge(head, cells[at] ?? '', value));
-      const field = fieldNamed(kind, key);
-      // Elsewhere, “none” means that the cell is empty.
-      const isNoAcks = field === 'ack_policy' && /^none$/i.test(value);
-      const isUnset = use === 'setting' && field !== 'filter_subjects' && !isNoAcks && NO_VALUE.test(value);
-      if (isUnset && !isOwnTable(table))
-        found.remarks.push(changed(`The design has no value for “${value}” under ${title}.`, line));
-      if (use !== 'setting' || (isNothing(value) && !isNoAcks && !(field === 'filter_subjects' && value === '*')))
-        continue;
-      if (field === null) again.push(`“${value}” under ${title}, whose title Jetlab does not understand`);
-      else if (rival >= 0) again.push(`“${value}” under ${title}, because ${heads[rival]} has another value`);
-      else if (field === 'filter_subjects' && NO_FILTER.test(value))
-        noFilters.push(assumed(`Jetlab takes “${value}” under ${title} as no filter.`, line));
-      else if (field === 'durable_name' && (YES.test(value) || NO.test(value))) isEphemeral = NO.test(value);
-      else if (key in given ? given[key] !== value : OF_OWN_COLUMN[kind].includes(field) && value !== cell(kind))
-        again.push(`“${value}” under ${title}, because Jetlab takes ${field} from another column`);
-      else given[key] = field === 'filter_subjects' ? filtersIn(cells[i] ?? '', line, found) : value;
-    }
+    const { given, again, noFilters, isEphemeral } = settingsOf(table, uses, kind, row, found);
     const { config, problems } = readWritten(kind, given, isOwnTable(table) ? 'program' : 'person');
     problems.push(
       ...again,
@@ -133,12 +108,47 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
   }
 }
 
+/** The settings of a row by their titles. `again` names the cells that are left out. */
+function settingsOf(table: TextTable, uses: readonly ColumnUse[], kind: Kind, { cells, line }: TableRow, found: Found) {
+  const { heads } = table;
+  const name = plainCell(cells[uses.indexOf(kind)] ?? '');
+  const given: Fields = {};
+  const again: string[] = [];
+  const noFilters: Remark[] = [];
+  let isEphemeral = false;
+  for (const [i, use] of uses.entries()) {
+    const value = plainCell(cells[i] ?? '');
+    const title = heads[i] ?? '';
+    const key = isAge(title, value) ? 'max_age' : title;
+    const field = fieldNamed(kind, key);
+    // Another column of the same field goes first if it says that there is no value, or if this one is Retention.
+    const rival = heads.findIndex((head, at) => {
+      const other = plainCell(cells[at] ?? '');
+      const differs = uses[at] === 'setting' && fieldNamed(kind, head) === field && !['', value].includes(other);
+      return differs && (key !== title || (isNothing(other) && field !== 'filter_subjects'));
+    });
+    // Elsewhere, “none” means that the cell is empty.
+    const isNoAcks = field === 'ack_policy' && /^none$/i.test(value);
+    const isUnset = use === 'setting' && field !== 'filter_subjects' && !isNoAcks && NO_VALUE.test(value);
+    if (isUnset && !isOwnTable(table))
+      found.remarks.push(changed(`The design has no value for “${value}” under ${title}.`, line));
+    if (use !== 'setting' || (isNothing(value) && !isNoAcks && !(field === 'filter_subjects' && value === '*')))
+      continue;
+    if (field === null) again.push(`“${value}” under ${title}, whose title Jetlab does not understand`);
+    else if (rival >= 0) again.push(`“${value}” under ${title}, because ${heads[rival]} has another value`);
+    else if (field === 'filter_subjects' && NO_FILTER.test(value))
+      noFilters.push(assumed(`Jetlab takes “${value}” under ${title} as no filter.`, line));
+    else if (field === 'durable_name' && (YES.test(value) || NO.test(value))) isEphemeral = NO.test(value);
+    else if (key in given ? given[key] !== value : OF_OWN_COLUMN[kind].includes(field) && value !== name)
+      again.push(`“${value}” under ${title}, because Jetlab takes ${field} from another column`);
+    else given[key] = field === 'filter_subjects' ? filtersIn(cells[i] ?? '', line, found) : value;
+  }
+  return { given, again, noFilters, isEphemeral };
+}
+
 /** A Retention column with a number holds the maximum age, unless the cell begins with a retention policy. */
 const isAge = (title: string, cell: string): boolean =>
   /^retention/i.test(title) && /\d/.test(cell) && !/^(?:limits|interest|work)/i.test(cell);
-
-const isOtherAge = (title: string, cell: string, age: string): boolean =>
-  fieldNamed('stream', title) === 'max_age' && !['', age].includes(plainCell(cell));
 
 /**
  * Parses a cell into a stream's subjects and the streams that it mirrors or sources; `null` if the cell has neither.
