@@ -9,7 +9,7 @@ import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
 import { topicChangeIn, topicCommandIn, topicsIn } from './kafka-command.ts';
 import { namesBesideCommands } from './named-values.ts';
-import { filesIn } from './nats-asset.ts';
+import { filesIn, writesConfig } from './nats-asset.ts';
 import { natsChangeIn, natsCommandIn } from './nats-command.ts';
 import { otherCommands } from './other-commands.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
@@ -63,7 +63,7 @@ export const importCommands: ImportFormat = (source) => {
       found.remarks.push(leftOut(`Jetlab does not follow ${change}. The design lacks what it changes.`, at));
     } else if (command !== null) assets.add(written, command, line);
     else if (ofKafka !== null) topics.add(written, ofKafka, line);
-    else others.push({ ...written, line });
+    else if (words[0] !== 'cat' || !writesConfig(line, files, commands)) others.push({ ...written, line });
   }
   topics.addDescribed(lines);
   if (found.lines.length === 0) return null;

@@ -127,6 +127,16 @@ function jsonIn(json: string): Content | null {
   }
 }
 
+/** Whether this line writes the only file of its name, and a `nats` command takes its configuration from that. */
+export function writesConfig(line: number, files: readonly WrittenFile[], commands: readonly Command[]): boolean {
+  const file = files.find((one) => one.line === line);
+  if (!file?.content || file.name === '' || files.some((other) => other !== file && other.name === file.name))
+    return false;
+  return commands.some(
+    ({ words }) => fileNameOf(configPathIn(natsCommandIn(words)?.options ?? []) ?? '') === file.name,
+  );
+}
+
 function configPathIn(options: readonly string[]): string | undefined {
   const at = options.findIndex((word) => word.startsWith('--config'));
   return at < 0 ? undefined : (options[at]?.split('=')[1] ?? options[at + 1]);
