@@ -42,7 +42,7 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
     .option('--strict', 'end with 10 if anything was assumed or left out; the design is still written')
     .action(async (file: string, options: ImportOptions) => {
       // Imported lazily, because these modules load the readers of all file formats.
-      const [{ importFiles, isDesignFile }, { proposePlaceholders, usePlaceholders }, { readColumnUses }] =
+      const [{ importFiles, isDesignFile }, { proposePlaceholders, usePlaceholders }, { columnKey, readColumnUses }] =
         await Promise.all([
           import('../model/import/files.ts'),
           import('../model/import/placeholders.ts'),
@@ -57,6 +57,9 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
         );
       const { imported, fault } = await importFiles(files, name, options.part ?? null, TextDecoder, columns);
       if (fault !== null) throw designError('design-not-imported', { name: file, reason: fault });
+      const titles = new Set(imported.columns?.map(({ title }) => columnKey(title)));
+      for (const title of Object.keys(columns).filter((chosen) => !titles.has(chosen)))
+        cli().out.remark(`--columns names “${title}”, but Jetlab has read no such column.`);
       const earlier = files.find(({ path }) => options.out && resolve(file, path) === resolve(options.out));
       if (earlier && !earlier.skipped && options.part === undefined && options.explain !== true)
         imported.remarks.push({ ...assumed(EARLIER_OUTPUT), part: earlier.path });

@@ -1,3 +1,6 @@
+import { readNumber } from '../table/read-number.ts';
+import { lacksPeriod } from '../table/read-rate.ts';
+
 /** The context of an amount that a person has written, such as the table column that it is in. */
 export interface AmountPlace {
   kind: 'count' | 'size' | 'duration' | 'rate';
@@ -26,11 +29,8 @@ export interface Doubt {
 /** A parsed amount. An ambiguous one has a `guess` instead of a `value`, so that no caller can overlook its doubts. */
 export type Amount<T> = { value: T } | { guess: T; doubts: Doubt[] };
 
-/** Matches a message count that names no period of time: `12k`, `~12000`, `1.2E+04`, `500 msgs`. */
-export const COUNT =
-  /^(?:[~≈<>]|[a-z. ]+ )?\s*[\d.,\s]+(?:e[+-]?\d+)?\s*[km]?\s*\+?\s*(?:msgs?|messages?|events?|records?|requests?)?$/i;
-/** Matches a number without a unit. */
-export const BARE = /^[\d.,\s]+$/;
+/** Whether a text is a number without a unit. A negative one is not, because -1 can mean no limit. */
+export const isBare = (text: string): boolean => readNumber(text) >= 0;
 /**
  * Matches a number with a single separator that could be either a decimal mark or a thousands separator. Captures that
  * separator.
@@ -49,8 +49,9 @@ const SETTLED_POINT = /\d\.\d{3}[.,]\d|,\d{3}\.\d|(?<![\d.])0\.\d|\d\.\d{1,2}(?!
  */
 export function readAmount<T>(text: string, place: AmountPlace, parse: (text: string) => T): Amount<T> {
   const hasPoints = pointsSeparateThousands(place.others);
-  const value = parse(hasPoints ? text.replaceAll('.', '') : text);
-  const doubts = [doubtOfUnit(text, place), doubtOfSeparator(text, place, hasPoints)].filter((one) => one !== null);
+  const plain = hasPoints ? text.replaceAll('.', '') : text;
+  const value = parse(plain);
+  const doubts = [doubtOfUnit(plain, place), doubtOfSeparator(text, place, hasPoints)].filter((one) => one !== null);
   return doubts.length === 0 ? { value } : { guess: value, doubts };
 }
 
@@ -60,10 +61,10 @@ function doubtOfUnit(text: string, { kind, hasUnit, mayBeMonths }: AmountPlace):
     reading: `${text} and the like as ${unit}`,
     reason,
   });
-  if (hasUnit) return null;
-  if (kind === 'rate' && COUNT.test(text)) return doubt('messages per second', 'which names no period');
-  if (kind === 'size' && BARE.test(text) && /[1-9]/.test(text)) return doubt('bytes', 'which has no unit');
-  const isMinutesOrMonths = mayBeMonths && /^\D*[\d.,]+ ?m\b/.test(text) && !/\d ?[sh]\b|\dh\d/.test(text);
+  if (!hasUnit && kind === 'rate' && lacksPeriod(text)) return doubt('messages per second', 'which names no period');
+  if (!hasUnit && kind === 'size' && isBare(text) && /[1-9]/.test(text)) return doubt('bytes', 'which has no unit');
+  const isMinutesOrMonths =
+    mayBeMonths && /^\D*(?:\d+ ?y[a-z]* ?)?[\d.,]+ ?m\b/.test(text) && !/\d ?[sh]\b|\dh\d/.test(text);
   return isMinutesOrMonths ? doubt('minutes', 'which can be minutes or months') : null;
 }
 
@@ -93,7 +94,7 @@ function hasDecimalComma(cells: readonly string[]): boolean {
  * `5.400.000` show it, and so does a decimal comma, as in `12,5`.
  */
 function pointsSeparateThousands(cells: readonly string[]): boolean {
-  const pointed = cells.filter((cell) => /\d\.\d/.test(cell));
+  const pointed = cells.filter((cell) => /\.\d/.test(cell));
   return (
     pointed.every((cell) => /^[1-9]\d{0,2}(?:\.\d{3})+(?:,\d+)?(?: ?[a-z/]+)?$/i.test(cell)) &&
     cells.some((cell) => /\.\d{3}\.|\.000$|^\d+,\d{1,2}$/.test(cell))

@@ -3,9 +3,10 @@ import type { ColumnId } from '../table/columns.ts';
 import { columnTitle, saysSubjects, unitOfTitle } from './column-titles.ts';
 import { columnKey, READER, type ChosenColumns, type ColumnUse } from './column-uses.ts';
 import { fieldNamed } from './field-names.ts';
+import { NEGATED, NO, YES } from './own-columns.ts';
 import { assumed, type Remark } from './remark.ts';
 import { isOwnTable } from './table-cells.ts';
-import type { TextTable } from './table-text.ts';
+import { plainCell, type TextTable } from './table-text.ts';
 
 /** For each column use, the words that a remark uses to say how Jetlab interpreted a column with an ambiguous title. */
 const READINGS: Partial<Record<ColumnUse, string>> = {
@@ -33,6 +34,9 @@ export function doubtsOfColumns(table: TextTable, uses: readonly ColumnUse[], ch
   if (isOwnTable(table)) return [];
   return uses.flatMap((use, at) => {
     const title = table.heads[at] ?? '';
+    // Choosing a column does not say which way its answers go.
+    if (use === 'durability' && columnTitle(title)?.id !== use && readsAnswers(table, at))
+      return assumed(`Under “${title}”, Jetlab reads yes as loss-critical and no as loss-tolerant.`, table.line);
     const isShared = use === 'setting' && uses.includes('consumer') && SHARED.has(fieldNamed('stream', title));
     const reading = isShared ? 'a setting of the consumer, and not of its stream or its clients' : READINGS[use];
     if (reading === undefined || Object.hasOwn(chosen, columnKey(title)) || isCertain(title, use, table.heads))
@@ -43,8 +47,14 @@ export function doubtsOfColumns(table: TextTable, uses: readonly ColumnUse[], ch
     const how =
       unit === '' ? '' : use === 'rate' ? ` per ${units[unit] ?? unit}` : `, in ${unit.replace(/^min$/, 'minutes')}`;
     const text = `Column “${title || at + 1}” is read as ${reading}${how}.`;
-    return { ...assumed(text, table.line), part: table.part };
+    return assumed(text, table.line);
   });
+}
+
+/** Whether a column has yes or no, and Jetlab takes yes there as loss-critical. */
+function readsAnswers({ heads, rows }: TextTable, at: number): boolean {
+  const cells = rows.map((row) => plainCell(row.cells[at] ?? ''));
+  return !NEGATED.test(columnKey(heads[at] ?? '')) && cells.some((cell) => YES.test(cell) || NO.test(cell));
 }
 
 function isCertain(title: string, use: ColumnUse, heads: readonly string[]): boolean {

@@ -66,7 +66,8 @@ export function amountOf(field: KnownField, key: string, value: unknown, reader:
   if (kind === undefined || (typeof value !== 'string' && !isForeign)) return { value: wireOf(field, value) };
   const text = String(value).trim();
   const hasUnit = (reader !== 'person' && !isForeign) || (/bytes/i.test(key) && !/[.,]\d{1,2}$/.test(text));
-  const place = { kind, hasUnit, isLimit: true, mayBeMonths: field.name === 'max_age', others: [text] };
+  const mayBeMonths = field.name === 'max_age' && (reader === 'person' || /y/i.test(text));
+  const place = { kind, hasUnit, isLimit: true, mayBeMonths, others: [text] };
   return readAmount(text, place, (plain) => wireOf(field, plain));
 }
 

@@ -155,7 +155,7 @@ const OF_OTHERS = /mail|smtp|tls|ssl|cert|jwt|oidc|rbac|slack|discord|schema|reg
 function saysSo(path: readonly string[]): boolean {
   const key = path.at(-1) ?? '';
   if (path.some((one) => OF_OTHERS.test(one) || isNegated(one))) return false;
-  if (SHORT.test(key) || /^(?:state|command|availability)_topic$/.test(key)) return true;
+  if (SHORT.test(key) || /(?:^|_)(?:state|command|availability)_topic$/.test(key)) return true;
   return (
     path.some((one) => OF_BROKER.test(one)) ||
     (saysSubjects(key) && (path.length === 1 ? key !== 'subject' : /topic/i.test(key)))

@@ -1,8 +1,9 @@
 import { isJetlabError } from '#domain/errors.ts';
 import { parseBytes } from '#domain/text/bytes.ts';
 import { TABLE_COLUMNS, type ColumnId, type ReadCell } from '../table/columns.ts';
-import { perSecond, secondsOf } from '../table/read-rate.ts';
-import { BARE, COUNT, listsAmounts, readAmount, type Amount, type AmountPlace } from './amounts.ts';
+import { readNumber } from '../table/read-number.ts';
+import { lacksPeriod, perSecond, secondsOf } from '../table/read-rate.ts';
+import { isBare, listsAmounts, readAmount, type Amount, type AmountPlace } from './amounts.ts';
 import { unitOfTitle } from './column-titles.ts';
 
 /**
@@ -29,8 +30,8 @@ const MAY_BE_LOST = /^(?:may|can) be lost\b/;
  * Matches a negated title, such as `Non-critical`, under which yes and no may have the opposite meaning. Such a column
  * can get here because the user has chosen it.
  */
-const NEGATED =
-  /\b(?:non|not\b|no\b(?<!\/no)|un[a-z])|lost|lossy|tolera|ephemeral|transient|volatile|optional|best.effort/;
+export const NEGATED =
+  /\b(?:non|not\b|no\b(?<!\/no)|un[a-z])|lost|los[es](?![- ]critical)|drop|forget|tolera|ephemeral|transient|volatile|optional|best.effort/;
 
 /**
  * Returns the reader for the cells of a column, with the unit that its title names. Returns `null` if `id` is no field
@@ -58,15 +59,15 @@ export function ownColumn(title: string, numbers: readonly string[], id: string)
       const isCritical = isAnswer ? YES.test(cell) !== isTurned : CRITICAL.test(cell);
       return { patch: { durability: isCritical ? 'loss-critical' : 'loss-tolerant' } };
     }
-    if (column.id === 'rate' && SCALED.test(whole) && COUNT.test(cell))
+    if (column.id === 'rate' && SCALED.test(whole) && lacksPeriod(cell))
       return { wrong: `“${cell}” is not a plain number of messages.` };
-    const isBare = BARE.test(cell);
-    const hasNoPeriod = isBare || COUNT.test(cell);
-    const given = isBare && column.id !== 'rate' ? `${cell} ${of}`.trim() : cell;
+    const given = isBare(cell) && of !== '' && column.id !== 'rate' ? `${readNumber(cell)} ${of}` : cell;
     const answer = column.read(withoutUnit(column.id, given));
+    if ('wrong' in answer && of !== '') return { wrong: `Jetlab cannot read “${cell}” as a ${kind}.` };
     if ('patch' in answer && /^[0.]+[a-z]*$/.test(answer.patch.keep ?? ''))
       return { wrong: `“${cell}” can mean not at all or without end.` };
-    if (!('patch' in answer) || answer.patch.rate === undefined || !hasNoPeriod || Number.isNaN(seconds)) return answer;
+    if (!('patch' in answer) || answer.patch.rate === undefined || !lacksPeriod(cell) || Number.isNaN(seconds))
+      return answer;
     return { patch: { rate: perSecond(answer.patch.rate, seconds) } };
   };
   if (kind === undefined) return { id: column.id, unit: of, read: (cell) => ({ value: parse(cell) }) };

@@ -1,5 +1,5 @@
 import type { PlannedSubject } from '../document.ts';
-import { BARE } from './amounts.ts';
+import { isBare } from './amounts.ts';
 import { readingOfCell } from './column-doubts.ts';
 import { isNothing, type ColumnUse } from './column-uses.ts';
 import { hasNumbers, ownColumn, servicesIn, type OwnColumn } from './own-columns.ts';
@@ -113,7 +113,7 @@ function assumedOfValue(
   value: Partial<PlannedSubject>,
   hasOwnUnits: boolean,
 ): Remark[] {
-  const withUnit = (unit: string): string => (BARE.test(text) ? `${text} ${unit}` : text);
+  const withUnit = (unit: string): string => (isBare(text) ? `${text} ${unit}` : text);
   const isKeep = column.id === 'keep';
   const inexact = readingOfCell(column.id, isKeep ? withUnit(column.unit) : text, value);
   return [

@@ -1,7 +1,7 @@
 import { assumed, type Remark } from './remark.ts';
 
 /** Matches the end of a size whose unit, which it captures, can be decimal or binary. */
-const TWO_WAYS = /\d\s*([KMGTP]B?)$/i;
+const TWO_WAYS = /\d\s*([KMGTP] ?B?)(?:ytes?)?$/i;
 /** Matches the first sentence of a remark of `assumedSize`. */
 const ABOUT_UNIT = /^The unit \w+ can be decimal or binary\./;
 
@@ -10,7 +10,7 @@ const ABOUT_UNIT = /^The unit \w+ can be decimal or binary\./;
  * number of bytes get no remark.
  */
 export function assumedSize(written: string, bytes: unknown, line: number | null): Remark[] {
-  const unit = TWO_WAYS.exec(written.trim())?.[1]?.toUpperCase();
+  const unit = TWO_WAYS.exec(written.trim())?.[1]?.replace(' ', '').toUpperCase();
   if (unit === undefined || typeof bytes !== 'number' || bytes <= 0) return [];
   const reading = `${written.trim()} as ${bytes.toLocaleString('en-US')} bytes`;
   return [

@@ -26,3 +26,7 @@ test.each([
   expect(read(text).design.streams).toEqual([{ name: 'A', subjects: ['a.>'] }]);
   expect(gapsOf(text)).toContain('has another value');
 });
+
+test('minutes after years may be months', () => {
+  expect(gapsOf('Stream,Subjects,Max age\nA,a.>,1y 6m')).toContain('minutes or months');
+});

@@ -114,7 +114,7 @@ function namesIn(text: string): ListedName[] {
 
 /** Reads a line in two ways: `long` has its names of several tokens, and `short` has each of its cells as a name. */
 function namesOfLine(text: string, line: number): { long: ListedName[]; short: ListedName[] } {
-  if (/^\s*(?:#|\/\/|```)|:\s*$/.test(text)) return { long: [], short: [] };
+  if (/^\s*(?:[#;]|\/\/|--\s|```)|:\s*$/.test(text)) return { long: [], short: [] };
   const item = text.replace(BULLET, '');
   const [names, description] = splitDescription(item);
   const cells = cellsOf(names);

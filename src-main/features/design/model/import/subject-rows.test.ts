@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { accountOf, hasGaps } from './account.ts';
+import { importDesign } from './index.ts';
 import { gapsOf, read } from './testing/read-import.ts';
 
 test('a long table has a remark for each cell that is read inexactly', () => {
@@ -45,4 +47,19 @@ test('a wider subject in place of overlapping ones is assumed', () => {
   expect(gapsOf('Subject,Stream\na.*,A\n*.b,A')).toBe(
     'Assumed, line 2: Subjects of A overlap, so it has the wider *.*.',
   );
+});
+
+test.each([
+  ['loss allowed', true],
+  ['skippable', true],
+  ['loss-critical', false],
+])('a yes in the chosen column %j is in doubt: %s', (title, isInDoubt) => {
+  const { imported } = importDesign(`Subject,${title}\na.b,yes`, 'file', null, { [title]: 'durability' });
+
+  expect(imported && hasGaps(accountOf(imported))).toBe(isInDoubt);
+});
+
+test.each(['a.b\n; a.c', 'a.b\n-- a.c', 'Subject,Owner\na.b,o\n#a.c,o'])('the comment in %j is no subject', (text) => {
+  expect(read(text).design.subjects.map(({ subject }) => subject)).toEqual(['a.b']);
+  expect(gapsOf(text)).toContain('Left out');
 });

@@ -113,6 +113,7 @@ const hasOneWord = (cells: readonly string[]): boolean => /^[\w-]+$/.test(cells.
 
 function whyNoSubject(name: string, isLastRow: boolean): string | null {
   if (isLastRow && TOTAL.test(name)) return 'It looks like the sum of the rows above.';
+  if (/^(?:#\s*\w|\/\/)/.test(name)) return 'It looks commented out.';
   return isSentence(name) ? 'It looks like a description, and not like a name.' : null;
 }
 

@@ -3,7 +3,7 @@ import { designOf, type ReadLine } from './imported-design.ts';
 import { leftOut, type Remark } from './remark.ts';
 
 /**
- * Keeps only the first stream or consumer of each name. A script can create the same one in both branches of an `if`.
+ * Keeps only the first stream, consumer or role of each name. A script can create one in both branches of an `if`.
  *
  * @param isForeign whether the importer has derived subjects from the streams. A Jetlab design lists its own
  */
@@ -13,7 +13,7 @@ export function withoutTwins(
   isForeign = true,
 ): { design: Design; twins: Remark[] } {
   const twins: Remark[] = [];
-  const unique = <T>(is: 'stream' | 'consumer', items: readonly T[], nameOf: (item: T) => string): T[] => {
+  const unique = <T>(is: ReadLine['is'], items: readonly T[], nameOf: (item: T) => string): T[] => {
     const entries = Map.groupBy(
       lines.filter((line) => line.is === is),
       ({ became }) => became,
@@ -37,7 +37,8 @@ export function withoutTwins(
     design.consumers,
     (entry) => `${entry.stream}/${consumerName(entry) || JSON.stringify(entry)}`,
   );
-  const kept = { ...design, streams, consumers };
+  const roles = isForeign ? unique('role', design.roles, (entry) => entry.name) : design.roles;
+  const kept = { ...design, streams, consumers, roles };
   if (twins.length === 0) return { design: kept, twins };
   return { design: { ...kept, subjects: isForeign ? subjectsOfKept(design, kept, lines) : design.subjects }, twins };
 }

@@ -1,5 +1,7 @@
+import { isJetlabError } from '#domain/errors.ts';
 import { parseDuration, writeDuration } from '#domain/text/duration.ts';
 import { isKeep } from '../document.ts';
+import { readNumber } from './read-number.ts';
 
 const WORDS: readonly (readonly [keep: string, pattern: RegExp])[] = [
   ['forever', /^(?:-1|for ?ever|unlimited|infinite|permanent(?:ly)?|never deleted|no limit|without end)$/],
@@ -16,14 +18,22 @@ export function readKeep(text: string): string | null {
   const plain = text.trim().toLowerCase();
   const word = WORDS.find(([, pattern]) => pattern.test(plain))?.[0];
   const short = withoutIso(plain)
-    .replaceAll(/(?<=\d)[,' ](?=\d{3}(?!\d))/g, '')
+    .replaceAll(/\d[\d.]*(?:[,'’ ][\d.]+)+/g, (number) => String(readNumber(number)))
     .replace(/^(\d+) ?months?$/, (_, months: string) => `${Number(months) * 30}d`)
     .replaceAll(/(?<=\d)(?=[a-z])/g, ' ')
     .replaceAll(UNIT, '$1')
     .replaceAll(' ', '');
   if (word !== undefined || !isKeep(short)) return word ?? null;
-  // Rewrite milliseconds, such as Kafka's `604800000 ms`, in larger units.
-  return short.endsWith('ms') ? writeDuration(parseDuration(short)) : short;
+  if (!/^\d/.test(short)) return short;
+  try {
+    const duration = parseDuration(short);
+    // Rewrite milliseconds, such as Kafka's `604800000 ms`, in larger units.
+    return short.endsWith('ms') ? writeDuration(duration) : short;
+  } catch (error) {
+    // The duration is longer than a server can store.
+    if (isJetlabError(error, 'invalid-config')) return null;
+    throw error;
+  }
 }
 
 /** Converts ISO 8601 durations such as `P7D` and `PT1H30M` to `7d` and `1h30m`. */
