@@ -41,6 +41,8 @@ const ONE_SEPARATOR = /(?<![\d.,])[1-9]\d{0,2}([.,])\d{3}(?![\d.,])/;
  * `1,250.5`, `0.125` or `2.5`.
  */
 const SETTLED_POINT = /\d\.\d{3}[.,]\d|,\d{3}\.\d|(?<![\d.])0\.\d|\d\.\d{1,2}(?!\d)/;
+/** Matches a number that shows that commas separate thousands: `5,400,000`, `12,000` or `2.5`. */
+const GROUPING_COMMA = /\d,\d{3}[.,]\d|\d,000(?!\d)|(?<![\d.])0\.\d|\d\.\d{1,2}(?!\d)/;
 
 /**
  * Reads a number, size, duration or rate that a person has written. All importers of free text use this function.
@@ -73,7 +75,8 @@ function doubtOfSeparator(text: string, { kind, isLimit, others }: AmountPlace, 
   if (number === undefined) return null;
   // Messages and bytes are counted in whole numbers, so `100,000` has no fraction.
   if (isLimit && mark === ',' && number === text && (kind === 'count' || kind === 'size')) return null;
-  const isSettled = mark === '.' ? others.some((other) => SETTLED_POINT.test(other)) : !hasDecimalComma(others);
+  const isShown = others.some((other) => (mark === '.' ? SETTLED_POINT : GROUPING_COMMA).test(other));
+  const isSettled = isShown && (!hasDecimalComma(others) || (mark === '.' && hasPoints));
   const isMixed = mark === '.' && !hasPoints && others.some((other) => /\d\.\d{3}\./.test(other));
   if (isSettled && !isMixed && !isLimit) return null;
   const [whole, fraction] = [number.replace(/[.,]/, ''), Number(number.replace(',', '.'))];

@@ -21,6 +21,7 @@ interface BucketOptions {
 /** Describes the first option that is invalid for a key-value bucket; `null` if all are valid for `kvStream`. */
 export function faultOfKv(bucket: string, options: BucketOptions): string | null {
   if ((options.history ?? 1) > MAX_HISTORY) return `Its history is not valid. Clients refuse more than ${MAX_HISTORY}.`;
+  if ((options.history ?? 1) < 0) return 'Its history is not valid. A bucket has no unlimited history.';
   const [issue] = KvBucketDraft.safeParse({ bucket, ...options }).error?.issues ?? [];
   return issue === undefined ? null : `Its ${issue.path.join('.')} is not valid. ${issue.message.replace(/\.?$/, '.')}`;
 }

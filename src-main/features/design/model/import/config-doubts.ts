@@ -5,7 +5,7 @@ import { assumedSize } from './size-units.ts';
 import { readWritten } from './written-config.ts';
 
 /** Matches the field aliases that are ambiguous. For example, `age` can also mean how old a stream is. */
-const UNCERTAIN = /^(?:age|keep|ttl|r|replica|duplicates|maxsize|wait|target|maxpending)$/;
+const UNCERTAIN = /^(?:age|keep|ttl|r|replica|duplicates|maxsize|wait|target|maxpending|ratelimit)$/;
 
 /**
  * Reports the ambiguous keys and values that `readWritten` accepts from a configuration.

@@ -84,6 +84,8 @@ export class Found {
       this.#add(this.#rewritten, `${name} as ${subject}`, line);
     const known = this.#subjects.get(subject);
     this.#subjects.set(subject, known === undefined ? { ...facts, subject } : joined(known, facts));
+    if (facts.rate && facts.rate === known?.rate && facts.publishers?.some((one) => !known.publishers?.includes(one)))
+      this.remarks.push(assumed(`Jetlab takes the rate of ${subject} once, and not for each publisher.`, line));
     const used = new Set(placeholderNames(subject));
     for (const placeholder of placeholders)
       if (used.has(placeholder.name) && !this.#placeholders.has(placeholder.name))

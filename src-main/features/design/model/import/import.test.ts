@@ -333,6 +333,7 @@ test.each([
   expect(notes).toEqual([
     expect.stringContaining('An empty cell'),
     'Jetlab left out the columns Partitions.',
+    ...(text.includes('1,200') ? ['Msg/s: Jetlab reads 1,200 as 1200, and such numbers likewise.'] : []),
     ...(text.includes('Rate') ? [] : [expect.stringMatching(/^The design has orders\S+ as orders/)]),
     ...unit,
     ...rest,

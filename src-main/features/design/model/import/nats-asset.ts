@@ -310,6 +310,8 @@ function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset {
     else if (OF_BUCKETS.has(option) || (is === 'kv' && OF_KV.has(option))) given[option] = value ?? rest.shift() ?? '';
     else problems.push(`--${option} ${value ?? (rest[0]?.startsWith('--') === false ? rest.shift() : '')}`.trim());
   }
+  for (const [option, value] of Object.entries(given))
+    if (value === '' && option !== 'description') problems.push(`--${option}, which has no value`);
   const read = readWritten(
     'stream',
     {

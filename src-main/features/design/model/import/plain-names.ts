@@ -6,6 +6,12 @@ const TOKEN = /^(?:[*>]|\$?(?:[\p{L}\p{N}_-]|\{[^{}]+\})+)$/u;
 const TAG = /<\/\w+>|<br\s*\/?>|\[\^\w+\]/i;
 
 /**
+ * Matches signs that more likely say something about a name than belong to it: a bullet, emphasis, a footnote, an
+ * optional part, the type of a placeholder, or brackets around the whole.
+ */
+const MARKED = /^-|^_.*_$|\p{No}|\[[./]|(?<!\$)\{\w+[?:*+]|^[<{[][\w-]+\.[\w.-]+[>}\]]$/u;
+
+/**
  * Matches a file name or host name by its ending. Endings that are also common last tokens of subjects, such as `json`
  * or `dev`, do not match.
  */
@@ -44,7 +50,11 @@ export function doubtOfName(name: string, of: string, line: number): Remark[] {
 /** Returns a remark if a subject from free text has other characters than subjects usually have. */
 export function doubtOfSubject(written: string, subject: string, line: number | null): Remark[] {
   const hasBlanks = /\s/.test(written.trim().replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, 'x'));
-  if (isPlainSubject(subject) && !hasBlanks && ![TAG, FILE, ANSWER, /^v?[\d.]+$/].some((other) => other.test(written)))
+  if (
+    isPlainSubject(subject) &&
+    !hasBlanks &&
+    ![TAG, MARKED, FILE, ANSWER, /^v?[\d.]+$/].some((other) => other.test(written))
+  )
     return [];
   return [assumed(`Jetlab takes “${written}” as the subject ${subject}. It does not look like one.`, line)];
 }

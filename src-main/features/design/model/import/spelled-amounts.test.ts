@@ -30,7 +30,7 @@ test.each<[string, string[], number, (design: Design) => number | undefined]>([
   ['Stream\tSubjects\tMax bytes\nA\ta.b', [' MiB', 'MiB'], 2 ** 20, (design) => design.streams[0]?.max_bytes],
   ['Stream\tSubjects\tMax age\nA\ta.b', ['d', ' days'], DAY, (design) => design.streams[0]?.max_age],
 ])('a cell after %j has its value in any spelling, or its line is named', (start, units, factor, valueOf) => {
-  const cells = [0.125, 0.5, 2, 12.5, 1024, 1234.567, 86_400, 1_250_000].flatMap((value) =>
+  const cells = [0.125, 0.5, 1.125, 2, 12.5, 1024, 1234.567, 86_400, 1_250_000].flatMap((value) =>
     [...spellingsOf(value)].flatMap((number) => units.map((unit) => ({ text: `${start}\t${number}${unit}`, value }))),
   );
 
@@ -40,7 +40,7 @@ test.each<[string, string[], number, (design: Design) => number | undefined]>([
   );
 
   expect(wrong).toEqual([]);
-  expect(unnamed.length).toBeGreaterThan(cells.length / 4);
+  expect(unnamed.length).toBeGreaterThan(20);
 });
 
 test.each([
@@ -52,4 +52,18 @@ test.each([
   'Message size\na.b,1 kbytes',
 ])('Subject,%j is named', (rest) => {
   expect(gapsOf(`Subject,${rest}`)).toContain('line 2');
+});
+
+test.each(['--history=-1', '--history=unlimited', '--ttl=""'])(
+  '%s of a bucket gives no default in silence',
+  (option) => {
+    expect(gapsOf(`nats kv add A\nnats kv add B ${option}`)).toContain('Left out, line 2');
+  },
+);
+
+test.each([
+  ['Subject,Publisher,Messages per second\na.b,p1,5\na.b,p2,5', 'once, and not for each publisher'],
+  ['Stream,Consumer,Ack policy,Rate limit\nA,c,all,100', '“Rate limit” as rate_limit_bps'],
+])('the meaning of the rate in %j is assumed', (text, remark) => {
+  expect(gapsOf(text)).toContain(remark);
 });

@@ -63,3 +63,7 @@ test.each(['a.b\n; a.c', 'a.b\n-- a.c', 'Subject,Owner\na.b,o\n#a.c,o'])('the co
   expect(read(text).design.subjects.map(({ subject }) => subject)).toEqual(['a.b']);
   expect(gapsOf(text)).toContain('Left out');
 });
+
+test.each(['-a.b', '_a.b_', 'a.b¹', 'a[.b]', 'a.{id?}', 'a.{id:int}', '<a.b>'])('the name %s is assumed', (name) => {
+  expect(gapsOf(`Subject,Owner\nz.z,o\n${name},o`)).toContain('Assumed, line 3');
+});

@@ -35,8 +35,10 @@ export const importTitledColumn: ImportFormat = (source) => readTables(source, t
 
 function readTables(source: ImportSource, takesTitled: boolean): ReturnType<ImportFormat> {
   const tables = markdownTables(source.text);
-  // If the text has no Markdown tables and parses as YAML or JSON, do not try to read it as CSV.
-  if (tables.length === 0 && typeof source.documents[0] === 'object') return null;
+  // If the text has no Markdown tables and parses as YAML or JSON, do not try to read it as CSV. Nor is a resource of
+  // Kubernetes with a syntax error a table.
+  if (tables.length === 0 && (typeof source.documents[0] === 'object' || /^apiVersion: /m.test(source.text)))
+    return null;
   const found = tables.length > 0 ? tables : tablesIn('', csvRows(source.text), source.columns);
   const [title, ...otherTitles] = tables.length > 0 ? [] : (found[0]?.heads ?? []);
   const isOneColumn = title !== undefined && otherTitles.length === 0;
