@@ -1,5 +1,6 @@
 import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import { PLACEHOLDER_TYPES, type Design } from '../document.ts';
+import { readNumber } from '../table/read-number.ts';
 import type { Found } from './found.ts';
 import type { ReadLine } from './imported-design.ts';
 import { assumed, leftOut } from './remark.ts';
@@ -33,7 +34,7 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
   const others = heads.filter((head, at) => !used.includes(at) && head !== '');
   if (others.length > 0) found.remarks.push(leftOut(`Jetlab left out the columns ${others.join(', ')}.`));
   const remark = (of: typeof assumed, text: string, line: number | null): void =>
-    void found.remarks.push({ ...of(text, line), part: found.part });
+    void found.remarks.push(of(text, line));
   // Report the reading as an assumption unless each destination ends with a weight, as in Jetlab's own export.
   if (isMappings && !rows.every(({ cells }) => (cells[to] ?? '').endsWith('%')))
     remark(
@@ -57,14 +58,16 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
       const [, word = '', form = ''] = /^(\w+)(?: `(.*)`)?$/.exec(cells[1] ?? '') ?? [];
       const type = PLACEHOLDER_TYPES.find((type) => type === word) ?? 'string';
       if (type !== word) remark(assumed, `Jetlab reads the type “${cell(1)}” as string.`, line);
-      const values = cell(2) === '' ? undefined : cell(2).split(', ');
-      const distinct = cell(3) === '' ? {} : { distinct: Number(cell(3)) };
+      const values = cell(2) === '' ? undefined : cell(2).split(cell(2).includes(', ') ? ', ' : ',');
+      const [distinct, range] = [readNumber(cell(3)), rangeOf(form)];
+      if (cell(3) !== '' && !Number.isInteger(distinct)) remark(leftOut, `“${cell(3)}” is no whole number.`, line);
+      if (form !== '' && type === 'integer' && !range) remark(leftOut, `“${form}” is no range such as 1..5.`, line);
       into.placeholders.push({
         name: cell(0).replaceAll(/[{}]/g, ''),
         type,
         ...(values === undefined ? {} : type === 'enum' ? { values } : { examples: values }),
-        ...(form === '' ? {} : type === 'integer' ? rangeOf(form) : { pattern: unescapeMarkdown(form) }),
-        ...distinct,
+        ...(form === '' ? {} : type === 'integer' ? range : { pattern: unescapeMarkdown(form) }),
+        ...(Number.isInteger(distinct) && { distinct }),
       });
     } else if (isMappings) {
       const targets = [...(cells[to] ?? '').matchAll(DESTINATION)];
@@ -89,7 +92,8 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
   return true;
 }
 
-function rangeOf(form: string): { min?: number; max?: number } {
-  const [min = '', max = ''] = form.split('..');
+function rangeOf(form: string): { min?: number; max?: number } | null {
+  const [, min, max] = /^(-?\d*)\.\.(-?\d*)$/.exec(form) ?? [];
+  if (min === undefined) return null;
   return { ...(min === '' ? {} : { min: Number(min) }), ...(max === '' ? {} : { max: Number(max) }) };
 }

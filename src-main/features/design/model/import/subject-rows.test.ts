@@ -67,3 +67,13 @@ test.each(['a.b\n; a.c', 'a.b\n-- a.c', 'Subject,Owner\na.b,o\n#a.c,o'])('the co
 test.each(['-a.b', '_a.b_', 'a.b¹', 'a[.b]', 'a.{id?}', 'a.{id:int}', '<a.b>'])('the name %s is assumed', (name) => {
   expect(gapsOf(`Subject,Owner\nz.z,o\n${name},o`)).toContain('Assumed, line 3');
 });
+
+test.each([
+  'Subject;Subscribers\na.b;s1, s2, s3, s4',
+  'Subject,Subscribers\na.b,s1;s2;s3;s4',
+  'Subject\tSubscribers\na.b\ts1, s2, s3, s4',
+  'Subject;Subscribers\na.b;"s1,\ns2,\ns3,\ns4"',
+  'Subject, Subscribers\na.b, "s1, s2, s3, s4"',
+])('the signs in the cells of %j do not separate its columns', (text) => {
+  expect(read(text).design.subjects).toEqual([{ subject: 'a.b', subscribers: ['s1', 's2', 's3', 's4'] }]);
+});

@@ -6,7 +6,7 @@ import { assumed } from './remark.ts';
 
 /** Matches the branch lines that programs such as `tree` draw: `├── created`. */
 const DRAWN = /^[\s│┃|]*[├└┣┗+`][─━-]+\s*/;
-const REMARK = /^(?:[-–—=]+>?|→|←|:|#|\/\/|\()\s*/;
+const REMARK = /^(?:[-–—=]+>?|→|←|:|#|\/\/)\s*/;
 /** Matches a name that looks like a whole subject, or like a heading, rather than like a token. */
 const WHOLE_OR_HEADING = /\w\.[\w*>-]+$|^\p{Lu}/u;
 
@@ -75,7 +75,11 @@ function lineOf(text: string, line: number): TreeLine | null {
   // A placeholder in brackets can have blanks.
   const name = /^(?:\[[^\]]*\]|<[^>]*>|\{[^}]*\}|[^\s[<{])+/.exec(rest)?.[0] ?? '';
   if (name === '' || /^(?:#\s|\/\/)/.test(rest) || rest === '.') return null;
-  const remark = rest.slice(name.length).trim().replace(REMARK, '').replace(/\)$/, '');
+  const remark = rest
+    .slice(name.length)
+    .trim()
+    .replace(REMARK, '')
+    .replace(/^\(\s*([^()]*)\)$/, '$1');
   return { line, column: start.length, name: name.replace(/:$/, ''), remark };
 }
 

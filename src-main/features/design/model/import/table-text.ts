@@ -83,14 +83,13 @@ export function plainCell(cell: string): string {
 }
 
 /**
- * Parses rows whose cells are separated by commas, semicolons, tabs or bars, whichever is most frequent. papaparse is
- * not used because it gives no line numbers, and after a stray quote it reads the following rows as one cell.
+ * Parses rows whose cells are separated by commas, semicolons, tabs or bars. papaparse is not used because it gives no
+ * line numbers, and after a stray quote it reads the following rows as one cell.
  */
 export function csvRows(text: string): TableRow[] {
-  const count = (separator: string): number => text.slice(0, 10_000).split(separator).length;
-  const separator = ['\t', ';', ',', '|'].reduce((best, item) => (count(item) > count(best) ? item : best));
+  const separator = separatorOf(text);
   const between = separator === '|' ? '\\|' : separator;
-  const cell = new RegExp(`(?:"((?:[^"]|"")*)"[ ]*|([^\\n${between}]*))(${between}|\\n|$)`, 'y');
+  const cell = new RegExp(`(?: *"((?:[^"]|"")*)"[ ]*|([^\\n${between}]*))(${between}|\\n|$)`, 'y');
   const rows: TableRow[] = [];
   let row: TableRow = { cells: [], line: 1 };
   let line = 1;
@@ -104,4 +103,14 @@ export function csvRows(text: string): TableRow[] {
     row = { cells: [], line };
   }
   return rows;
+}
+
+/** The sign that the most lines have outside of quotes, or else the most frequent one. Cells can have the others. */
+function separatorOf(text: string): string {
+  const start = text.slice(0, 10_000).replaceAll(/(?<=^|[\t;,|] ?)"(?:[^"]|"")*"/gm, '');
+  const lines = (sign: string): number => start.split('\n').filter((line) => line.includes(sign)).length;
+  const count = (sign: string): number => start.split(sign).length;
+  return ['\t', ';', ',', '|'].reduce((best, sign) =>
+    (lines(sign) - lines(best) || count(sign) - count(best)) > 0 ? sign : best,
+  );
 }
