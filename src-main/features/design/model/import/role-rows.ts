@@ -59,8 +59,9 @@ function permissionsIn(cell: string): Record<'allow' | 'deny' | 'implied', strin
   let isDenying = false;
   for (const [, denies, allows, mark, written = ''] of cell.matchAll(PERMISSION)) {
     const subject = unescapeMarkdown(written);
+    // An exception from a denial cannot be allowed, because the server lets deny win.
+    if (isDenying && !mark && !allows && /^(?:except)?$/i.test(denies ?? '')) lists.implied.push(subject);
     if (denies ?? allows) isDenying = denies !== undefined;
-    else if (isDenying && !mark) lists.implied.push(subject);
     lists[isDenying || mark ? 'deny' : 'allow'].push(subject);
   }
   return lists;

@@ -135,6 +135,7 @@ function addCleanupPolicy(title: string, policy: string, { facts, wrong }: RowFa
   else if (compacts) {
     if ((facts.keep ?? 'forever') !== 'forever')
       wrong.push(`Left out: the retention ${facts.keep} of a compacted topic.`);
+    if (deletes && facts.keep === undefined) wrong.push(`${title}: left out delete, for lack of a retention.`);
     facts.keep = 'last';
   }
 }

@@ -77,3 +77,19 @@ test.each([
 ])('the signs in the cells of %j do not separate its columns', (text) => {
   expect(read(text).design.subjects).toEqual([{ subject: 'a.b', subscribers: ['s1', 's2', 's3', 's4'] }]);
 });
+
+test.each([
+  ['Subject,Retention\na.b,last', 'last'],
+  ['Subject,Retention\na.b,compacted', 'forever'],
+  ['Topic,Retention\na.b,last', 'forever'],
+])('%j keeps %s, by whether its messages can have keys', (text, keep) => {
+  expect(read(text).design.subjects).toEqual([{ subject: 'a.b', keep }]);
+});
+
+test.each([
+  ['Subject,Retention\na.{region},compact', 'as the key of the compaction'],
+  ['Subject,Retention\na.b,1 month\na.c,1h\na.d,1 month', 'months of 30 days (also line 4).'],
+  [table('Role|Publish', 'r|not `x.>` except `x.a`'), 'denies x.a'],
+])('the account of %j has %j', (text, remark) => {
+  expect(gapsOf(text)).toContain(remark);
+});

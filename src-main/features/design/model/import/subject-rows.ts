@@ -4,6 +4,7 @@ import { withoutOverlap } from '../match/without-overlap.ts';
 import { toPattern } from '../tokens.ts';
 import { namesIn } from './cell-names.ts';
 import { isNothing, type ColumnUse } from './column-uses.ts';
+import { formatLines } from './format-lines.ts';
 import type { Found } from './found.ts';
 import { doubtOfName } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
@@ -29,10 +30,14 @@ export interface StoredSubject {
 export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found: Found): StoredSubject[] {
   const { heads, rows } = table;
   const { part } = found;
-  const said = new Set<string>();
+  // An equal remark about a later row only adds its line to the first.
+  const said = new Map<string, { first: Remark; later: Set<number> }>();
   const addOnce = (remark: Remark): void => {
-    if (!said.has(remark.text)) found.remarks.push(remark);
-    said.add(remark.text);
+    const known = said.get(remark.text);
+    if (known === undefined) {
+      said.set(remark.text, { first: remark, later: new Set() });
+      found.remarks.push(remark);
+    } else if (remark.line !== null && remark.line !== known.first.line) known.later.add(remark.line);
   };
   const reader = new RowReader(table, uses, addOnce);
   const prefix = table.prefix || prefixIn(heads[uses.indexOf('subject')] ?? '');
@@ -63,8 +68,9 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
       else if (patterns.has(toPattern(subject)))
         found.leftOut(whole, line, 'Another subject is the same for the server.');
       else {
-        const kept = keepByKey(facts, subject);
+        const kept = isByKey(heads, cells) ? keepByKey(facts, subject) : { facts, why: '' };
         found.written(whole, line, kept.facts, [...wrong, kept.why].join(' ').trim());
+        if (kept.facts.keep === 'last' && isCompacted(cells)) addOnce(assumed(KEY_IN_SUBJECT, line));
         if (hasTokens && /^\p{Lu}\p{Ll}+$|^(?:subject|topic|string)$/u.test(whole))
           addOnce(assumed(`Jetlab takes “${whole}” as a subject, and not as a title for the rows below.`, line));
         // The name can have been left out, or have had a variable filled in.
@@ -81,6 +87,8 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
     const title = heads[uses.indexOf('keep')] ?? '';
     addOnce(changed(`Each row is a subject, so ${title} became its keep. The streams have no max_age.`, table.line));
   }
+  for (const { first, later } of said.values())
+    if (later.size > 0) first.text = first.text.replace(/\.$/, ` (also ${formatLines(later)}).`);
   return stored;
 }
 
@@ -110,6 +118,14 @@ const prefixIn = (title: string): string => /\(`?([^()`]+[/.])(?:\.{3}|…)?`?\)
 
 /** A row with a single word is a heading between groups of rows. */
 const hasOneWord = (cells: readonly string[]): boolean => /^[\w-]+$/.test(cells.filter(Boolean).join(' '));
+
+/** Whether “the last message” in a row can mean the last of each key, as in Kafka. */
+const isByKey = (heads: readonly string[], cells: readonly string[]): boolean =>
+  heads.some((head) => /topic|partition|key/i.test(head)) || isCompacted(cells);
+
+const isCompacted = (cells: readonly string[]): boolean => cells.some((cell) => /compact/i.test(cell));
+
+const KEY_IN_SUBJECT = 'Jetlab takes the subject as the key of the compaction, so only its last message stays.';
 
 function whyNoSubject(name: string, isLastRow: boolean): string | null {
   if (isLastRow && TOTAL.test(name)) return 'It looks like the sum of the rows above.';
