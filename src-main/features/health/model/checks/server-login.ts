@@ -3,9 +3,9 @@ import { ofServers, passes, type Check } from '../check.ts';
 
 export const serverLogin: Check = {
   code: 'SERVER_007',
-  title: 'Servers that need no login',
+  title: 'Exposed servers without auth_required',
   why: 'Everybody who reaches the port can read and write all messages.',
-  how: 'auth_required in /varz is false. A server that only this machine can reach needs none.',
+  how: 'auth_required in /varz is false. A server that only this machine can reach needs no login. /varz does not show a no_auth_user, which also lets everybody in.',
   severity: 'warning',
   judge: ofServers(({ auth_required, host }, { name }) => {
     if (auth_required || isLoopback(host)) return passes({ auth_required, host });
