@@ -330,7 +330,13 @@ async function ask(connection: NatsConnection, name: string, { consumer }: Rando
     expires,
     ...(consumer.priority_groups && { group: consumer.priority_groups[0] }),
   });
-  for await (const { seq } of messages) got.push({ seq, at: Date.now() });
+  try {
+    for await (const { seq } of messages) got.push({ seq, at: Date.now() });
+  } catch (error) {
+    // The client gives up after two missed heartbeats, which is as long as the request lasts. What came until then is
+    // the whole answer.
+    if (!String(error).includes('heartbeats missed')) throw error;
+  }
   return got;
 }
 
