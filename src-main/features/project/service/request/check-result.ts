@@ -122,6 +122,8 @@ function arrivalCheck(how: Asked['how'], expect: Expected, result: PublishResult
 function refusalCheck(refused: true | string, result: PublishResult): RequestCheck {
   const [reason, seen] = [refused === true ? '' : ` with “${refused}”`, describeResult(result)];
   if (result.at === 'indeterminate') return cannotCheck(`the message was refused${reason}`, seen);
+  if (result.at === 'sent')
+    return failed('No refusal came', `${seen}. With \`how: core\`, a stream does not report one`);
   if (result.at === 'replied' && result.error !== null)
     return failed('No server refused the message', `${seen}. For that, expect \`error\``);
   const isMet =
