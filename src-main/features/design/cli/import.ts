@@ -42,7 +42,7 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
     .option('--strict', 'end with 10 if anything was assumed or left out; the design is still written')
     .action(async (file: string, options: ImportOptions) => {
       // Imported lazily, because these modules load the readers of all file formats.
-      const [{ importFiles, isDesignFile }, { proposePlaceholders, usePlaceholders }, { columnKey, readColumnUses }] =
+      const [{ importFiles, isDesignFile }, { proposePlaceholders, withPlaceholders }, { columnKey, readColumnUses }] =
         await Promise.all([
           import('../model/import/files.ts'),
           import('../model/import/placeholders.ts'),
@@ -55,20 +55,22 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
         protectInputs(options.out, [file], (text) =>
           isDesignFile([{ path: file, bytes: Buffer.from(text) }], TextDecoder),
         );
-      const { imported, fault } = await importFiles(files, name, options.part ?? null, TextDecoder, columns);
+      const { imported: read, fault } = await importFiles(files, name, options.part ?? null, TextDecoder, columns);
       if (fault !== null) throw designError('design-not-imported', { name: file, reason: fault });
+      const proposals = proposePlaceholders(read.design);
+      const [used, unused] = options.placeholders === true ? [proposals, []] : [[], proposals];
+      const imported = withPlaceholders(read, used);
       const titles = new Set(imported.columns?.map(({ title }) => columnKey(title)));
       for (const title of Object.keys(columns).filter((chosen) => !titles.has(chosen)))
         cli().out.remark(`--columns names “${title}”, but Jetlab has read no such column.`);
       const earlier = files.find(({ path }) => options.out && resolve(file, path) === resolve(options.out));
       if (earlier && !earlier.skipped && options.part === undefined && options.explain !== true)
         imported.remarks.push({ ...assumed(EARLIER_OUTPUT), part: earlier.path });
-      const proposals = proposePlaceholders(imported.design);
       const account = accountOf(imported);
       if (options.strict === true && hasGaps(account)) process.exitCode = EXIT.fail;
       if (options.explain === true) {
         const explained = { ...imported, design: undefined, remarks: undefined, notes: notesOf(imported) };
-        cli().out.answer({ ...explained, account, proposals }, (style) => importLines(imported, proposals, style));
+        cli().out.answer({ ...explained, account, proposals }, (style) => importLines(imported, unused, style));
         return;
       }
       const dropped = imported.lines.filter((line) => line.is === 'left out').map(leftOutText);
@@ -79,16 +81,15 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
         const reason = [...reasons.slice(0, MAX_REMARKS), ...more].join('\n');
         throw designError('design-not-imported', { name: file, reason });
       }
-      const planned = options.placeholders === true ? usePlaceholders(imported.design, proposals) : imported.design;
+      const planned = imported.design;
       const remarks = account.filter(({ kind }) => kind !== 'taken');
       cli().out.remark(`${imported.kind}: ${countAccount(account)}.`);
       for (const entry of remarks.slice(0, MAX_REMARKS)) cli().out.remark(describeEntry(entry));
       if (remarks.length > MAX_REMARKS) cli().out.remark(moreRemarks(remarks.length));
-      if (options.placeholders !== true)
-        for (const { values, placeholder } of proposals)
-          cli().out.remark(
-            `${values.slice(0, 2).join(' and ')} look like values of {${placeholder.name}}. Use --placeholders to replace them.`,
-          );
+      for (const { values, placeholder } of unused)
+        cli().out.remark(
+          `${values.slice(0, 2).join(' and ')} look like values of {${placeholder.name}}. Use --placeholders to replace them.`,
+        );
       putText(cli(), printDesign(planned), options.out, { subjects: planned.subjects.length, notes, account });
     });
 }

@@ -7,10 +7,7 @@ import { columnKey, type ChosenColumns } from '#features/design/model/import/col
 import { isNothing, lostAccountName, type ImportedDesign } from '#features/design/model/import/imported-design.ts';
 import { IMPORTS } from '#features/design/model/import/imports.ts';
 import { mergeRemarks } from '#features/design/model/import/merge-remarks.ts';
-import {
-  proposePlaceholders,
-  usePlaceholders as withPlaceholders,
-} from '#features/design/model/import/placeholders.ts';
+import { proposePlaceholders, withPlaceholders } from '#features/design/model/import/placeholders.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -52,17 +49,13 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
   const open = useDesign((state) => (state.history && !state.typed?.isBroken ? state.id : null));
   const openDesign = useDesign((state) => (open === null ? undefined : state.history?.design));
   const [said, setSaid] = useState<ChosenColumns | null>(null);
-  const { imported, fault, columns, chosen, isBusy } = useImport(given, part === ALL ? null : part, said);
-  const proposals = useMemo(() => (imported ? proposePlaceholders(imported.design) : []), [imported]);
-  const design = useMemo(
-    () =>
-      imported &&
-      withPlaceholders(
-        imported.design,
-        proposals.filter((proposal) => taken.has(proposal.key)),
-      ),
-    [imported, proposals, taken],
-  );
+  const { imported: read, fault, columns, chosen, isBusy } = useImport(given, part === ALL ? null : part, said);
+  const proposals = useMemo(() => (read ? proposePlaceholders(read.design) : []), [read]);
+  const imported = useMemo(() => {
+    const used = proposals.filter((proposal) => taken.has(proposal.key));
+    return read && withPlaceholders(read, used);
+  }, [read, proposals, taken]);
+  const design = imported?.design;
   const merge = useMemo(() => openDesign && design && mergeDesign(openDesign, design), [openDesign, design]);
   const onAdding =
     imported && openDesign && merge

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
-import { emptyDesign } from '../document.ts';
-import { proposePlaceholders, usePlaceholders } from './placeholders.ts';
+import { emptyDesign, type Design } from '../document.ts';
+import { accountOf, describeEntry } from './account.ts';
+import { proposePlaceholders, withPlaceholders, type PlaceholderProposal } from './placeholders.ts';
+import { read } from './testing/read-import.ts';
+
+const applied = (design: Design, proposals: PlaceholderProposal[]) =>
+  withPlaceholders({ kind: '', design, lines: [], remarks: [], parts: [] }, proposals).design;
 
 const design = (...subjects: string[]) => ({
   ...emptyDesign('x'),
@@ -12,11 +17,11 @@ test('proposes a placeholder for tokens that differ in a number, and merges thei
   const proposals = proposePlaceholders(given);
 
   expect(proposals).toMatchObject([{ values: ['order-4711', 'order-4712'], placeholder: { name: 'order' } }]);
-  expect(usePlaceholders(given, proposals).subjects).toEqual([
+  expect(applied(given, proposals).subjects).toEqual([
     { subject: 'shop.{order}.paid', publishers: ['shop.order-4711.paid', 'shop.order-4712.paid'] },
     { subject: 'shop.{order}.open', publishers: ['shop.order-4712.open'] },
   ]);
-  expect(usePlaceholders(given, [])).toBe(given);
+  expect(applied(given, [])).toBe(given);
 });
 
 test.each([
@@ -30,5 +35,20 @@ test.each([
   const proposals = proposePlaceholders(given);
 
   const expected = result.length === 0 ? subjects : result;
-  expect(usePlaceholders(given, proposals).subjects.map((subject) => subject.subject)).toEqual(expected);
+  expect(applied(given, proposals).subjects.map((subject) => subject.subject)).toEqual(expected);
+});
+
+test('the account says what merged subjects lose and gain', () => {
+  const given = read('Subject,Messages per second,Retention,Owner\no.11.paid,0.1,1d,-\no.12.paid,0.2,30d,sales');
+
+  const imported = withPlaceholders(given, proposePlaceholders(given.design));
+
+  expect(imported.design.subjects).toEqual([{ subject: 'o.{o}.paid', rate: 0.3, keep: '1d', owner: 'sales' }]);
+  expect(accountOf(imported).map(describeEntry)).toEqual(
+    expect.arrayContaining([
+      'Assumed, line 2: As o.{o}.paid, o.11.paid also has the owner of others.',
+      'Left out, line 3: o.{o}.paid does not have the keep of o.12.paid.',
+      'Taken, line 3: subject o.{o}.paid',
+    ]),
+  );
 });

@@ -1,5 +1,6 @@
-import type { Design, Placeholder, PlannedSubject } from '../document.ts';
-import { joined } from './found.ts';
+import type { Design, Placeholder } from '../document.ts';
+import type { ImportedDesign } from './imported-design.ts';
+import { mergeSubjects } from './merge-subjects.ts';
 
 /** Tokens that look like values of one placeholder: `order-4711` and `order-4712`. */
 export interface PlaceholderProposal {
@@ -56,22 +57,29 @@ export function proposePlaceholders(design: Design): PlaceholderProposal[] {
   });
 }
 
-/** Returns the design with the proposed placeholders. Subjects that become identical are merged. */
-export function usePlaceholders(design: Design, proposals: readonly PlaceholderProposal[]): Design {
-  if (proposals.length === 0) return design;
+/** Returns the import with the proposed placeholders. Subjects that become identical are merged, with remarks. */
+export function withPlaceholders(imported: ImportedDesign, proposals: readonly PlaceholderProposal[]): ImportedDesign {
+  if (proposals.length === 0) return imported;
+  const { design, lines, remarks } = imported;
   const names = new Map(proposals.map((proposal) => [proposal.key, `{${proposal.placeholder.name}}`]));
-  const subjects = new Map<string, PlannedSubject>();
-  for (const planned of design.subjects) {
-    const subject = keysIn(planned.subject)
+  const renamed = (subject: string): string =>
+    keysIn(subject)
       .map(([token, key]) => names.get(key ?? '') ?? token)
       .join('.');
-    const known = subjects.get(subject);
-    subjects.set(subject, known === undefined ? { ...planned, subject } : joined(known, planned));
-  }
+  const places = new Map(lines.filter(({ is }) => is === 'subject').map((line) => [line.became, line]));
+  const merged = Array.from(
+    Map.groupBy(design.subjects, ({ subject }) => renamed(subject)),
+    ([subject, group]) => mergeSubjects(subject, group, places),
+  );
   return {
-    ...design,
-    placeholders: [...design.placeholders, ...proposals.map((proposal) => proposal.placeholder)],
-    subjects: [...subjects.values()],
+    ...imported,
+    design: {
+      ...design,
+      placeholders: [...design.placeholders, ...proposals.map((proposal) => proposal.placeholder)],
+      subjects: merged.map(({ planned }) => planned),
+    },
+    lines: lines.map((line) => (line.is === 'subject' ? { ...line, became: renamed(line.became) } : line)),
+    remarks: [...remarks, ...merged.flatMap((one) => one.remarks)],
   };
 }
 
