@@ -1,4 +1,5 @@
 import { type PlannedConsumer, type PlannedStream } from '../document.ts';
+import { assumedBucketDefaults } from './buckets.ts';
 import { commaFilters } from './comma-filters.ts';
 import { unset, withKnownValues } from './command-values.ts';
 import { containerVariables } from './container-variables.ts';
@@ -78,6 +79,7 @@ export class AddedAssets {
       ...this.#doubts(written, command, shown).map((doubt) => assumed(doubt, line)),
       ...commaFilters(command, line),
     );
+    if (command.is !== is && problems.length > 0) found.remarks.push(assumedBucketDefaults(name, line));
     if (zeros) found.remarks.push(changed(zeros, line));
     if (written.isConditional) found.remarks.push(assumed(`${shown} ${UNDER_CONDITION}`, line));
 

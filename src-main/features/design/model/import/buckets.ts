@@ -3,6 +3,7 @@ import { MAX_HISTORY } from '#features/bucket/model/kv-kind.ts';
 import { KvBucketDraft, kvStreamConfig } from '#features/kv/model/kv-config.ts';
 import { newObjectBucketDraft, objectStreamConfig } from '#features/object/model/object-bucket.ts';
 import type { PlannedStream } from '../document.ts';
+import { assumed, type Remark } from './remark.ts';
 
 interface BucketOptions {
   description?: string | undefined;
@@ -49,3 +50,8 @@ export function objectStream(bucket: string, options: BucketOptions): PlannedStr
 
 /** What is left out if the history of a bucket cannot be read. Unlike other limits, it cannot stay unset. */
 export const UNKNOWN_HISTORY = 'the history of the bucket, so the design keeps only the newest value of each key';
+
+/** The remark for a bucket that lacks a setting of its source. Its stream has a value for every setting. */
+export function assumedBucketDefaults(stream: string, line: number | null): Remark {
+  return assumed(`In place of what is left out, ${stream} has the defaults of a bucket.`, line);
+}

@@ -32,10 +32,9 @@ export function namesIn(cell: string, line: number, found: Found): string[] {
   // In `orders.created, updated`, the second name can be short for `orders.updated`.
   const short = names[0]?.includes('.') ? names.filter((name) => /^[\w-]+$/.test(name)) : [];
   if (short.length > 0)
-    found.remarks.push({
-      ...assumed(`Jetlab takes ${short.join(', ')} as written, and not as another ending of ${names[0]}.`, line),
-      part: found.part,
-    });
+    found.remarks.push(
+      assumed(`Jetlab takes ${short.join(', ')} as written, and not as another ending of ${names[0]}.`, line),
+    );
   return names;
 }
 
@@ -47,7 +46,7 @@ function leaveOutBeside(cell: string, line: number, found: Found): void {
   // Any other sign can have a meaning, as in a range.
   if (/^[\s,;/&]*\.?$/.test(beside.replaceAll(DOTTED, '').replaceAll(/\b(?:and|or)\b/g, ''))) return;
   const text = `Jetlab took only the names from “${plainCell(cell)}”.`;
-  found.remarks.push({ ...leftOut(text, line), part: found.part });
+  found.remarks.push(leftOut(text, line));
 }
 
 /** Whether a name that follows this text is in parentheses, or after a word such as “was” or “except”. */

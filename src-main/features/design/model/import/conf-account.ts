@@ -1,5 +1,6 @@
 import type { PermissionList, PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
 import type { PlannedAccount } from '../document.ts';
+import { confNumber } from './conf-number.ts';
 import type { ConfMap, ConfValue } from './conf-reader.ts';
 import { fields, items, text, type Fields } from './imported-design.ts';
 import { leftOut, type Remark } from './remark.ts';
@@ -165,7 +166,7 @@ function strings(value: ConfValue | undefined): string[] | undefined {
 function responsesOf(value: ConfValue | undefined): PlannedRole['allow_responses'] {
   const { max, expires } = fields(value);
   if (max === undefined && expires === undefined) return value === undefined || value === 'false' ? undefined : true;
-  return { max: max === undefined ? max : Number(max), expires: text(expires) };
+  return { max: confNumber(max), expires: text(expires) };
 }
 
 function mappingsOf(map: Fields): PlannedMapping[] {
@@ -176,7 +177,7 @@ function mappingsOf(map: Fields): PlannedMapping[] {
       const { destination, dest, weight, cluster } = target as ConfMap;
       return {
         subject: String(destination ?? dest ?? ''),
-        weight: weight === undefined ? weight : Number.parseFloat(String(weight)),
+        weight: confNumber(weight),
         cluster: text(cluster),
       };
     }),

@@ -1,3 +1,4 @@
+import { confNumber } from './conf-number.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import type { LineOf } from './unused-fields.ts';
 
@@ -69,9 +70,12 @@ function oddValues(map: Record<string, unknown>, lineOf: LineOf): Remark[] {
   const remarks: Remark[] = [];
   for (const [key, value] of Object.entries({ weight, max })) {
     const written = typeof value === 'string' ? value : JSON.stringify(value);
-    if (value !== undefined && !/^-?\d+%?$/.test(written))
+    if (value !== undefined && confNumber(value) === undefined)
       remarks.push(
-        assumed(`The ${key} ${written} is no whole number, so the design can have another.`, lineOf(map, key)),
+        assumed(
+          `Jetlab cannot read the ${key} ${written} as a whole number, so the design has the default.`,
+          lineOf(map, key),
+        ),
       );
   }
   for (const [key, list] of Object.entries(map))

@@ -40,7 +40,9 @@ function keepOnly(holder: Fields, key: string, known: unknown[]): string | null 
   if (known.length > 0 || !/^(?:allow|pub|sub(?!ject))/.test(key)) {
     // An earlier `allow` may have set `deny` already.
     if (holder[key] !== '>') holder[key] = known;
-    return /deny|permission/.test(key) ? 'Without it, the design can allow more than the file.' : null;
+    return /deny|permission/.test(key)
+      ? `With subjects of ${key} left out, the design can allow more than the file.`
+      : null;
   }
   // An empty allow list would allow everything.
   if (key === 'allow') {

@@ -191,7 +191,10 @@ function namesAsSubjects({ streams }: Design, source: ImportSource, lines: reado
     .filter((stream) => !stream.subjects?.length && streamSubjects(stream).includes(stream.name))
     .map(({ name }) =>
       partlyRead.has(name) || hasPrompts
-        ? assumed(`Jetlab found no subjects of ${name}, so the design has its name as its subject.`, lineOf(name))
+        ? assumed(
+            `Jetlab found no subjects of ${name} here. Without any, a stream has its name as its subject.`,
+            lineOf(name),
+          )
         : changed(
             `In the design, ${name} has no subjects, mirror or sources. So it has its name as its subject, as on a server.`,
             lineOf(name),

@@ -3,7 +3,7 @@ import { parseDuration } from '#domain/text/duration.ts';
 import { FOR_CONTROLLER, readNack } from '#features/codegen/model/config/read-nack.ts';
 import { kvBucketOf, kvStreamName, kvSubjectPrefix } from '#features/kv/model/kv-key.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
-import { faultOfKv, kvStream, objectStream, UNKNOWN_HISTORY } from './buckets.ts';
+import { assumedBucketDefaults, faultOfKv, kvStream, objectStream, UNKNOWN_HISTORY } from './buckets.ts';
 import { withoutIgnored } from './ignored-by-tools.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import {
@@ -275,6 +275,8 @@ function bucketOf(resource: Resource, remarks: Remark[]): PlannedStream | string
   const bucket = text(spec['bucket']) ?? name;
   const fault = kind === 'KeyValue' ? faultOfKv(bucket, options) : null;
   if (fault !== null) return fault;
+  if (OF_BUCKETS.some((field) => resource.open.has(field) || (field in given && !(field in spec))))
+    remarks.push(assumedBucketDefaults(bucket, line));
   const hasHistory = 'history' in given || resource.open.has('history');
   if (kind === 'KeyValue' && hasHistory && options.history === undefined)
     remarks.push(leftOut(`Jetlab left out ${UNKNOWN_HISTORY}.`, line));

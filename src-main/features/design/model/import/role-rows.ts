@@ -48,7 +48,7 @@ export function readRole(
     for (const subject of implied)
       assumptions.push(`${title} of ${role.name} denies ${subject}, like the subject before it.`);
   }
-  found.remarks.push(...assumptions.map((text) => ({ ...assumed(text, line), part: found.part })));
+  found.remarks.push(...assumptions.map((text) => assumed(text, line)));
   if (/[\s,;/]/.test(role.name)) found.remarks.push(...doubtOfName(role.name, 'role', line));
   return role;
 }

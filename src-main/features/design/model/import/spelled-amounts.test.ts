@@ -67,3 +67,23 @@ test.each([
 ])('the meaning of the rate in %j is assumed', (text, remark) => {
   expect(gapsOf(text)).toContain(remark);
 });
+
+test.each([
+  'nats kv add b --replicas "$R"',
+  'nats object add b $OPTIONS',
+  'resource "jetstream_kv_bucket" "b" {\nname = "b"\nttl = var.ttl\n}',
+  'apiVersion: jetstream.nats.io/v1beta2\nkind: KeyValue\nspec: { bucket: b, replicas: many }',
+])('the default in place of an unread setting is assumed: %j', (text) => {
+  expect(gapsOf(text)).toMatch(/^Assumed.*has the defaults of a bucket/m);
+});
+
+test.each([
+  ['1k', 1_000],
+  ['2KB', 2_048],
+  ['$MAX', undefined],
+])('%s in a configuration is %s', (written, max) => {
+  const text = `authorization { users: [{ user: a, permissions: { allow_responses: { max: ${written} } } }] }`;
+
+  expect(read(text).design.roles[0]?.allow_responses).toEqual({ max });
+  expect(gapsOf(text).includes('as a whole number')).toBe(max === undefined);
+});

@@ -121,7 +121,7 @@ const hasOneWord = (cells: readonly string[]): boolean => /^[\w-]+$/.test(cells.
 
 /** Whether “the last message” in a row can mean the last of each key, as in Kafka. */
 const isByKey = (heads: readonly string[], cells: readonly string[]): boolean =>
-  heads.some((head) => /topic|partition|key/i.test(head)) || isCompacted(cells);
+  heads.some((head) => /topic|partition|^(?:message )?key$/i.test(head)) || isCompacted(cells);
 
 const isCompacted = (cells: readonly string[]): boolean => cells.some((cell) => /compact/i.test(cell));
 

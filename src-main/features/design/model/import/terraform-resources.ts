@@ -1,5 +1,5 @@
 import type { PlannedConsumer, PlannedStream } from '../document.ts';
-import { faultOfKv, kvStream } from './buckets.ts';
+import { assumedBucketDefaults, faultOfKv, kvStream } from './buckets.ts';
 import { Found } from './found.ts';
 import { fitsText, Open, openIn, plainText, type HclObject, type HclValue } from './hcl-values.ts';
 import { instancesOf, keyOfInstance, type HclBlock } from './hcl.ts';
@@ -162,6 +162,7 @@ export class ResourceReader {
           openIn(value).length > 0 ||
           (key === 'storage' && !/^(?:file|memory|null)$/.test(String(value))),
     );
+    if (lost.length > 0) this.found.remarks.push(assumedBucketDefaults(stream.name, instance.line));
     this.#take(instance, 'stream', stream.name, [...lost.map(([key]) => key), ...block.blocks.map(({ type }) => type)]);
   }
 
