@@ -1,6 +1,6 @@
 import { natsError } from '#domain/nats-errors.ts';
 import { SUBJECT_KINDS } from '../document.ts';
-import { columnNamed } from '../table/columns.ts';
+import { columnNamed, TABLE_COLUMNS } from '../table/columns.ts';
 import { columnTitle, saysSubjects } from './column-titles.ts';
 import { fieldNamed } from './field-names.ts';
 import { isFileOrHost, subjectOf } from './read-name.ts';
@@ -91,6 +91,24 @@ const MAX_EXAMINED = 300;
 
 /** Guesses how to read the rows of a table. Returns `null` if no column has subjects. */
 export function formOf(table: TextTable, chosen: ChosenColumns): TableForm | null {
+  const form = guessForm(table, chosen);
+  if (form === null) return null;
+  // The user can choose a use that this kind of table lacks, or choose one twice. Such a column is left out.
+  const { once, often } = READ_USES[form.is];
+  const isRead = (use: ColumnUse, at: number): boolean =>
+    often.includes(use) || (once.includes(use) && form.uses.indexOf(use) === at);
+  return { ...form, uses: form.uses.map((use, at) => (isRead(use, at) ? use : 'ignore')) };
+}
+
+/** The uses that each kind of table reads, from one column or from several. */
+const READ_USES: Record<TableForm['is'], Record<'once' | 'often', readonly ColumnUse[]>> = {
+  subjects: { once: ['stream', ...TABLE_COLUMNS.map(({ id }) => id)], often: ['subject', 'purpose'] },
+  services: { once: ['service'], often: ['publishes', 'subscribes'] },
+  streams: { once: ['stream', 'subject'], often: ['setting'] },
+  consumers: { once: ['stream', 'consumer'], often: ['setting'] },
+};
+
+function guessForm(table: TextTable, chosen: ChosenColumns): TableForm | null {
   const { heads } = table;
   const rows = table.rows.slice(0, MAX_EXAMINED);
   const titles = heads.map(columnKey);
