@@ -69,6 +69,7 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
       const account = accountOf(imported);
       if (options.strict === true && hasGaps(account)) process.exitCode = EXIT.fail;
       if (options.explain === true) {
+        if (options.out !== undefined) cli().out.remark(`With --explain, Jetlab does not write ${options.out}.`);
         const explained = { ...imported, design: undefined, remarks: undefined, notes: notesOf(imported) };
         cli().out.answer({ ...explained, account, proposals }, (style) => importLines(imported, unused, style));
         return;
