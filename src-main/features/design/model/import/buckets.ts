@@ -3,6 +3,7 @@ import { MAX_HISTORY } from '#features/bucket/model/kv-kind.ts';
 import { KvBucketDraft, kvStreamConfig } from '#features/kv/model/kv-config.ts';
 import { newObjectBucketDraft, objectStreamConfig } from '#features/object/model/object-bucket.ts';
 import type { PlannedStream } from '../document.ts';
+import { plainName } from './field-names.ts';
 import { assumed, type Remark } from './remark.ts';
 
 interface BucketOptions {
@@ -51,7 +52,25 @@ export function objectStream(bucket: string, options: BucketOptions): PlannedStr
 /** What is left out if the history of a bucket cannot be read. Unlike other limits, it cannot stay unset. */
 export const UNKNOWN_HISTORY = 'the history of the bucket, so the design keeps only the newest value of each key';
 
-/** The remark for a bucket that lacks a setting of its source. Its stream has a value for every setting. */
+/** The remark for a bucket that lacks a setting of its source. */
 export function assumedBucketDefaults(stream: string, line: number | null): Remark {
-  return assumed(`In place of what is left out, ${stream} has the defaults of a bucket.`, line);
+  return assumed(`In place of what is left out, a new ${stream} gets the defaults of a bucket.`, line);
+}
+
+/** The fields of its stream that each option of a bucket sets, by the `plainName` of the option in any tool. */
+const FIELDS_OF_OPTIONS = new Map([
+  ['ttl', ['max_age', 'duplicate_window']],
+  ['replicas', ['num_replicas']],
+  ['storage', ['storage']],
+  ['compression', ['compression']],
+  ['maxbytes', ['max_bytes']],
+  ['maxbucketsize', ['max_bytes']],
+  ['maxvaluesize', ['max_msg_size']],
+]);
+
+/** Unsets the fields of options that could not be read, so that applying the design leaves them as they are. */
+export function withoutOptions(stream: PlannedStream, options: readonly string[]): PlannedStream {
+  const rest = { ...stream };
+  for (const field of options.flatMap((option) => FIELDS_OF_OPTIONS.get(plainName(option)) ?? [])) delete rest[field];
+  return rest;
 }

@@ -23,7 +23,9 @@ test('a consumer of a project has its own name, not that of its stream', () => {
 });
 
 test('a ttl without a unit sets no age limit', () => {
-  expect(read(nack('KeyValue', 'bucket: x, ttl: 3600')).design.streams).toMatchObject([{ max_age: 0 }]);
+  expect(read(nack('KeyValue', 'bucket: x, ttl: 3600')).design.streams.map((stream) => stream.max_age)).toEqual([
+    undefined,
+  ]);
 });
 
 test('a server configuration that is refused names the files that it includes', () => {

@@ -3,7 +3,14 @@ import { parseDuration } from '#domain/text/duration.ts';
 import { FOR_CONTROLLER, readNack } from '#features/codegen/model/config/read-nack.ts';
 import { kvBucketOf, kvStreamName, kvSubjectPrefix } from '#features/kv/model/kv-key.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
-import { assumedBucketDefaults, faultOfKv, kvStream, objectStream, UNKNOWN_HISTORY } from './buckets.ts';
+import {
+  assumedBucketDefaults,
+  faultOfKv,
+  kvStream,
+  objectStream,
+  UNKNOWN_HISTORY,
+  withoutOptions,
+} from './buckets.ts';
 import { withoutIgnored } from './ignored-by-tools.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import {
@@ -275,8 +282,8 @@ function bucketOf(resource: Resource, remarks: Remark[]): PlannedStream | string
   const bucket = text(spec['bucket']) ?? name;
   const fault = kind === 'KeyValue' ? faultOfKv(bucket, options) : null;
   if (fault !== null) return fault;
-  if (OF_BUCKETS.some((field) => resource.open.has(field) || (field in given && !(field in spec))))
-    remarks.push(assumedBucketDefaults(bucket, line));
+  const unread = OF_BUCKETS.filter((field) => resource.open.has(field) || (field in given && !(field in spec)));
+  if (unread.length > 0) remarks.push(assumedBucketDefaults(bucket, line));
   const hasHistory = 'history' in given || resource.open.has('history');
   if (kind === 'KeyValue' && hasHistory && options.history === undefined)
     remarks.push(leftOut(`Jetlab left out ${UNKNOWN_HISTORY}.`, line));
@@ -288,8 +295,8 @@ function bucketOf(resource: Resource, remarks: Remark[]): PlannedStream | string
     remarks.push(leftOut(`The sources of ${bucket} map all keys, without their subjectTransforms.`, line));
   const metadata = spec['metadata'] === undefined ? {} : { metadata: spec['metadata'] as Record<string, string> };
   return kind === 'KeyValue'
-    ? copyingKv(bucket, { ...kvStream(bucket, options), ...shared })
-    : { ...objectStream(bucket, options), ...shared, ...metadata };
+    ? copyingKv(bucket, { ...withoutOptions(kvStream(bucket, options), unread), ...shared })
+    : { ...withoutOptions(objectStream(bucket, options), unread), ...shared, ...metadata };
 }
 
 /** Why a bucket cannot take this value; `null` if it can. */

@@ -6,7 +6,7 @@ import {
 } from '#features/codegen/model/config/read-tool.ts';
 import { configIn } from '#features/config/model/config-in.ts';
 import { roundedNumbers } from '../text/rounded-numbers.ts';
-import { faultOfKv, kvStream, objectStream, UNKNOWN_HISTORY } from './buckets.ts';
+import { faultOfKv, kvStream, objectStream, UNKNOWN_HISTORY, withoutOptions } from './buckets.ts';
 import { bareDurations } from './config-doubts.ts';
 import { fieldNamed } from './field-names.ts';
 import { withoutIgnored } from './ignored-by-tools.ts';
@@ -343,6 +343,13 @@ function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset {
   const refusal = is === 'kv' ? faultOfKv(name, bucket) : null;
   if (refusal !== null) return { name, config: {}, problems, refusal };
   if ('history' in given && bucket.history === undefined) read.problems.push(UNKNOWN_HISTORY);
-  const stream = (is === 'kv' ? kvStream : objectStream)(name, bucket);
+  const unread = Object.entries({
+    ...bucket,
+    'max-bucket-size': bucket.maxBytes,
+    'max-value-size': bucket.maxValueSize,
+  })
+    .filter(([option, value]) => option in given && value === undefined)
+    .map(([option]) => option);
+  const stream = withoutOptions((is === 'kv' ? kvStream : objectStream)(name, bucket), unread);
   return { name: stream.name, config: { ...stream }, problems: [...problems, ...read.problems] };
 }

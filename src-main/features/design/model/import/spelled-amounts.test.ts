@@ -70,11 +70,12 @@ test.each([
 
 test.each([
   'nats kv add b --replicas "$R"',
-  'nats object add b $OPTIONS',
-  'resource "jetstream_kv_bucket" "b" {\nname = "b"\nttl = var.ttl\n}',
+  'nats object add b --replicas $R',
+  'resource "jetstream_kv_bucket" "b" {\nname = "b"\nreplicas = var.replicas\n}',
   'apiVersion: jetstream.nats.io/v1beta2\nkind: KeyValue\nspec: { bucket: b, replicas: many }',
-])('the default in place of an unread setting is assumed: %j', (text) => {
-  expect(gapsOf(text)).toMatch(/^Assumed.*has the defaults of a bucket/m);
+])('a setting of a bucket that cannot be read stays unset: %j', (text) => {
+  expect(gapsOf(text)).toMatch(/^Assumed.*gets the defaults of a bucket/m);
+  expect(read(text).design.streams.map((stream) => stream.num_replicas)).toEqual([undefined]);
 });
 
 test.each([

@@ -1,5 +1,5 @@
 import type { PlannedConsumer, PlannedStream } from '../document.ts';
-import { assumedBucketDefaults, faultOfKv, kvStream } from './buckets.ts';
+import { assumedBucketDefaults, faultOfKv, kvStream, withoutOptions } from './buckets.ts';
 import { Found } from './found.ts';
 import { fitsText, Open, openIn, plainText, type HclObject, type HclValue } from './hcl-values.ts';
 import { instancesOf, keyOfInstance, type HclBlock } from './hcl.ts';
@@ -152,8 +152,6 @@ export class ResourceReader {
     } as const;
     const fault = faultOfKv(bucket, options);
     if (fault !== null) return this.#leaveOut(instance, fault);
-    const stream = kvStream(bucket, options);
-    this.streams.push(stream);
     if (number('history') === undefined) this.toolDefaults.add(options, ['history'], instance.line);
     const lost = Object.entries(values).filter(([key, value]) =>
       NUMBERS_OF_BUCKETS.has(key)
@@ -162,8 +160,11 @@ export class ResourceReader {
           openIn(value).length > 0 ||
           (key === 'storage' && !/^(?:file|memory|null)$/.test(String(value))),
     );
-    if (lost.length > 0) this.found.remarks.push(assumedBucketDefaults(stream.name, instance.line));
-    this.#take(instance, 'stream', stream.name, [...lost.map(([key]) => key), ...block.blocks.map(({ type }) => type)]);
+    const unread = lost.map(([key]) => key);
+    const stream = withoutOptions(kvStream(bucket, options), unread);
+    this.streams.push(stream);
+    if (unread.length > 0) this.found.remarks.push(assumedBucketDefaults(stream.name, instance.line));
+    this.#take(instance, 'stream', stream.name, [...unread, ...block.blocks.map(({ type }) => type)]);
   }
 
   #topic(instance: Instance): void {
