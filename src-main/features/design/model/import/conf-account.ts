@@ -1,6 +1,6 @@
 import type { PermissionList, PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
+import { confNumber } from '#domain/server-config/conf-number.ts';
 import type { PlannedAccount } from '../document.ts';
-import { confNumber } from './conf-number.ts';
 import type { ConfMap, ConfValue } from './conf-reader.ts';
 import { fields, items, text, type Fields } from './imported-design.ts';
 import { leftOut, type Remark } from './remark.ts';

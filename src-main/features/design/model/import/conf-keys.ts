@@ -1,4 +1,4 @@
-import { confNumber } from './conf-number.ts';
+import { confNumber } from '#domain/server-config/conf-number.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import type { LineOf } from './unused-fields.ts';
 

@@ -1,0 +1,166 @@
+import { isJetlabError } from '#domain/errors.ts';
+import { savedText, type Decoder } from '#domain/text/file-text.ts';
+import { emptyDesign, type Design } from '../document.ts';
+import { applyChange } from '../edit/change.ts';
+import { mergeDesign } from '../edit/merge.ts';
+import type { ChosenColumns, ReadColumn } from './column-uses.ts';
+import { catalogPage, importCatalog, type CatalogPage } from './event-catalog.ts';
+import { groupsOf, OVERRIDE, readArchives, readGroup } from './file-groups.ts';
+import { FolderLinks } from './folder-links.ts';
+import type { GivenFile } from './given-file.ts';
+import { lostAccountName, type ImportedDesign, type ReadLine } from './imported-design.ts';
+import { resolved, withoutIncluded, type IncludedText } from './includes.ts';
+import type { ImportResult } from './index.ts';
+import { mergeRemarks } from './merge-remarks.ts';
+import { assumed, type Remark } from './remark.ts';
+
+const NOTHING = 'Jetlab finds nothing for a design in it.';
+const MAX_REASONS = 10;
+
+/** Imports several files, and merges their designs in the order of their paths. */
+export async function importFolder(
+  files: readonly GivenFile[],
+  name: string,
+  only: string | null,
+  Text: Decoder,
+  columns: ChosenColumns = {},
+): Promise<ImportResult> {
+  const lines: ReadLine[] = [];
+  const remarks: Remark[] = [];
+  const parts: string[] = [];
+  const kinds = new Set<string>();
+  const understood: ReadColumn[] = [];
+  let design: Design = emptyDesign(name);
+  const leftOut = (path: string, why: string): void => void lines.push(leftOutLine(path, why));
+  const archives = readArchives(files, Text);
+  const included = new Map<string, IncludedText[]>();
+  const { pages, others: rest } = catalogIn(files, Text);
+  if (pages.length > 0 && only === null) {
+    const { design: own, lines: read = [], remarks: said = [], kind } = importCatalog(pages, name);
+    kinds.add(kind);
+    remarks.push(...said);
+    lines.push(...read);
+    design = { ...own, name };
+  }
+  const schemas = new Map(
+    pages
+      .filter(({ is }) => is !== 'services')
+      .map(({ path, fields }) => [resolved(path, String(fields['schemaPath'])), String(fields['id'])]),
+  );
+  const links = new FolderLinks(rest, Text);
+  const results: { path: string; place: string; read: ImportResult }[] = [];
+  for (const { path, group } of groupsOf(withoutIncluded(rest, included, Text), archives)) {
+    if (only !== null && path !== only) {
+      parts.push(path);
+      continue;
+    }
+    if (/\.tfvars(?:\.json)?$/.test(path)) {
+      leftOut(path, 'Jetlab does not read the values of variables, so the design lacks what depends on them.');
+      continue;
+    }
+    if (pages.length > 0 && only === null && path.includes('/versioned/')) {
+      leftOut(path, 'It belongs to an earlier version.');
+      continue;
+    }
+    const owner = only === null ? schemas.get(path) : undefined;
+    if (owner !== undefined) {
+      leftOut(path, `Jetlab does not read the schemaPath of a page, so the design has ${owner} without a payload.`);
+      continue;
+    }
+    if (OVERRIDE.test(path)) {
+      leftOut(path, 'Jetlab does not apply overrides, so the design has the values of the other files.');
+      continue;
+    }
+    let read: ImportResult;
+    try {
+      read = await readGroup(group, archives, included, Text, columns, links.around(path));
+    } catch (error) {
+      if (!isJetlabError(error, 'file-not-text')) throw error;
+      read = { imported: null, fault: 'It is no text.' };
+    }
+    results.push({ path, place: path.endsWith('*.tf') ? group.map((file) => file.path).join(', ') : path, read });
+  }
+  /** Maps each AsyncAPI title, which is the name of the document's service, to the first file with that title. */
+  const titles = new Map<string, string>();
+  const paths = new Set(files.map(({ path }) => path));
+  for (const [at, { path, place, read }] of results.entries()) {
+    // Skip a file that a script reads with `--config`: its content was already imported with that command.
+    if (links.usedFiles.has(path)) continue;
+    if (read.imported === null) {
+      leftOut(place, read.isUnknown ? NOTHING : read.fault);
+      continue;
+    }
+    if (read.imported.kind.startsWith('AsyncAPI')) {
+      const title = read.imported.design.name;
+      const first = titles.get(title);
+      if (first === undefined) titles.set(title, path);
+      else remarks.push({ ...assumed(`${first} has the title ${title} too. Both are one service.`), part: path });
+    }
+    const other = results.slice(0, at).find((earlier) => isForOthers(earlier.read, read));
+    if (other !== undefined) {
+      const text = `It names other servers, logins or accounts than ${other.path}. The design has both in one account.`;
+      remarks.push({ ...assumed(text), part: path });
+    }
+    parts.push(path);
+    kinds.add(read.imported.kind);
+    understood.push(...(read.imported.columns ?? []));
+    const merge = mergeDesign(design, read.imported.design);
+    const said = [
+      ...read.imported.remarks,
+      ...lostAccountName(read.imported, name),
+      ...mergeRemarks(merge, 'Another file', read.imported.lines),
+    ];
+    // A part can also be a sheet or an account, which several files can have.
+    const inFile = (part: string): string => (paths.has(part) ? part : [place, part].filter(Boolean).join(', '));
+    remarks.push(...said.map((remark) => ({ ...remark, part: inFile(remark.part) })));
+    lines.push(...read.imported.lines.map((line) => ({ ...line, part: inFile(line.part) })));
+    design = applyChange(design, merge).design;
+  }
+  if (kinds.size === 0 && only !== null)
+    return { imported: null, fault: lines[0] ? `${only} is left out. ${lines[0].why}` : missingFile(only, parts) };
+  if (kinds.size === 0) {
+    const reasons = lines.filter(({ why }) => why !== NOTHING).map(({ found, why }) => `${found}: ${why}`);
+    const summary = `Jetlab finds nothing for a design in the ${files.length} files.`;
+    return { imported: null, fault: [summary, ...reasons.slice(0, MAX_REASONS)].join('\n') };
+  }
+  const imported: ImportedDesign = {
+    kind: `Folder: ${[...kinds].join(', ')}`,
+    design,
+    remarks,
+    lines,
+    parts: parts.length > 1 ? parts : [],
+    columns: understood,
+  };
+  return { imported, fault: null };
+}
+
+/** Whether two files both say where they belong, and differ in that. */
+function isForOthers({ imported: one }: ImportResult, { imported: other }: ImportResult): boolean {
+  return (['account', 'connection'] as const).some(
+    (field) => one?.[field] !== undefined && other?.[field] !== undefined && one[field] !== other[field],
+  );
+}
+
+function missingFile(only: string, files: readonly string[]): string {
+  return `Of a folder, Jetlab can take one file alone, and it has no file ${only}. Choose one of these: ${files.join(', ')}.`;
+}
+
+/**
+ * Separates the pages of an EventCatalog from the other files. The pages refer to each other by id, so they are
+ * imported together.
+ */
+function catalogIn(files: readonly GivenFile[], Text: Decoder): { pages: CatalogPage[]; others: GivenFile[] } {
+  const pages: CatalogPage[] = [];
+  const others = files.filter(({ path, bytes }) => {
+    if (bytes === null || !/\.mdx?$/.test(path)) return true;
+    const page = catalogPage(path, savedText(path, bytes, Text).text);
+    if (page !== null) pages.push(page);
+    return page === null;
+  });
+  return { pages, others };
+}
+
+/** The entry for a file that is left out whole. */
+export function leftOutLine(path: string, why: string): ReadLine {
+  return { part: path, line: null, found: path, is: 'left out', became: '', why };
+}
