@@ -1,12 +1,11 @@
 import { useMemo, useState } from 'react';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { Design } from '#features/design/model/document.ts';
-import { mergeDesign } from '#features/design/model/edit/merge.ts';
 import { accountOf, countAccount, describeEntry, hasGaps } from '#features/design/model/import/account.ts';
 import { columnKey, type ChosenColumns } from '#features/design/model/import/column-uses.ts';
-import { isNothing, lostAccountName, type ImportedDesign } from '#features/design/model/import/imported-design.ts';
+import { isNothing, type ImportedDesign } from '#features/design/model/import/imported-design.ts';
 import { IMPORTS } from '#features/design/model/import/imports.ts';
-import { mergeRemarks } from '#features/design/model/import/merge-remarks.ts';
+import { mergeImport } from '#features/design/model/import/merge-import.ts';
 import { proposePlaceholders, withPlaceholders } from '#features/design/model/import/placeholders.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';
@@ -56,13 +55,11 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
     return read && withPlaceholders(read, used);
   }, [read, proposals, taken]);
   const design = imported?.design;
-  const merge = useMemo(() => openDesign && design && mergeDesign(openDesign, design), [openDesign, design]);
-  const onAdding =
-    imported && openDesign && merge
-      ? [...mergeRemarks(merge, 'The design', imported.lines), ...lostAccountName(imported, openDesign.name)].map(
-          describeEntry,
-        )
-      : [];
+  const merge = useMemo(
+    () => openDesign && imported && mergeImport(openDesign, imported, 'The design'),
+    [openDesign, imported],
+  );
+  const onAdding = merge?.remarks.map(describeEntry) ?? [];
   const isEmpty = isBusy || imported === null || isNothing(imported);
   const title = name ?? design?.name ?? '';
   const problem = unread ?? fault;

@@ -31,7 +31,7 @@ export class ItemMerger {
     nameOf: (item: T) => string,
     withDefaults: (item: T) => object = (item) => item,
   ): T[] {
-    return this.#merge(kind, own, others, nameOf, (item, other) => ({
+    return this.merge(kind, own, others, nameOf, (item, other) => ({
       item,
       differing: item === other ? [] : differingFields(withDefaults(item), withDefaults(other)),
     }));
@@ -39,10 +39,11 @@ export class ItemMerger {
 
   /** For descriptions: a missing field says nothing, so an own item gets the fields that it lacks. */
   byField<T extends object>(kind: string, own: readonly T[], others: readonly T[], nameOf: (item: T) => string): T[] {
-    return this.#merge(kind, own, others, nameOf, completed);
+    return this.merge(kind, own, others, nameOf, completed);
   }
 
-  #merge<T>(
+  /** Merges items of one name as `combine` does. */
+  merge<T>(
     kind: string,
     own: readonly T[],
     others: readonly T[],
@@ -74,7 +75,8 @@ export function completed<T extends object>(own: T, other: T): Combined<T> {
   };
 }
 
-function differingFields(own: object, other: object): string[] {
+/** The fields that only one item has, or that have different values. Comments do not count. */
+export function differingFields(own: object, other: object): string[] {
   if (own === other) return [];
   return Object.keys({ ...other, ...own })
     .filter((field) => field !== COMMENT_KEY)

@@ -8,13 +8,15 @@ import {
   type Design,
   type PlannedConsumer,
   type PlannedStream,
+  type PlannedSubject,
 } from '../document.ts';
 import { accountName, accountOf } from '../isolation/accounts.ts';
 import { readersOf } from '../system/consumer-readers.ts';
 import { placeholderNames } from '../tokens.ts';
 import { applyChange, changeBetween, type Change } from './change.ts';
 import { addSubjects } from './items.ts';
-import { completed, ItemMerger, type MergeConflict } from './merge-items.ts';
+import { conflictingFields, doubtsOfRate, joinSubject } from './join-subject.ts';
+import { completed, differingFields, ItemMerger, type MergeConflict } from './merge-items.ts';
 import { keepReaders, USE_FIELDS, withService, withUses } from './service-uses.ts';
 
 /** The change that merges one design into another, and what it cannot take. */
@@ -37,7 +39,7 @@ export function mergeDesign(design: Design, other: Design): Merge {
   const accounts = merger.whole('account', accountsBefore(design, other), other.accounts ?? [], byName);
   const environments = merger.byField('environment', design.environments ?? [], other.environments ?? [], byName);
   const services = merger.byField('service', design.services ?? [], servicesWithoutUses(other), byName);
-  const subjects = merger.byField('subject', design.subjects, other.subjects, ({ subject }) => subject);
+  const subjects = merger.merge('subject', design.subjects, other.subjects, ({ subject }) => subject, combineSubjects);
   // An item without `account` is in the first account of its design, and the merged design can begin with another.
   const inItsAccount = <T extends { account?: string | undefined }>(item: T): T =>
     other.accounts?.length && accountOf(other, item) !== accountOf({ accounts }, item)
@@ -76,6 +78,12 @@ export function mergeDesign(design: Design, other: Design): Merge {
   };
 }
 
+function combineSubjects(own: PlannedSubject, other: PlannedSubject): { item: PlannedSubject; differing: string[] } {
+  if (own === other) return { item: own, differing: [] };
+  const joined = joinSubject(own, other);
+  return { item: differingFields(own, joined).length === 0 ? own : joined, differing: conflictingFields(own, other) };
+}
+
 function effectiveStream(stream: PlannedStream): object {
   return withStreamDefaults({ ...stream, subjects: streamSubjects(stream).toSorted() });
 }
@@ -87,14 +95,24 @@ function effectiveConsumer(consumer: PlannedConsumer): object {
 
 function assumptionsOf(design: Design, other: Design): string[] {
   const [added] = design.accounts?.length ? [] : accountsBefore(design, other);
-  const declared = new Set(design.placeholders.map(({ name }) => name));
-  const used = new Set(design.subjects.flatMap(({ subject }) => placeholderNames(subject)));
+  const [first] =
+    other.accounts?.length || other.roles.length + other.mappings.length === 0 ? [] : (design.accounts ?? []);
+  const known = new Map(design.subjects.map((own) => [own.subject, own]));
   return [
     ...(added ? [`The roles and mappings that had no account get the new account ${added.name}.`] : []),
-    ...other.placeholders
-      .filter(({ name, type }) => used.has(name) && !declared.has(name) && type !== 'string')
-      .map(({ name }) => `The type of {${name}} also applies to the subjects that had this placeholder without one.`),
+    ...(first ? [`The added roles and mappings have no account, so they are in the first one, ${first.name}.`] : []),
+    ...[...spreadTypes(other, design), ...spreadTypes(design, other)].map(
+      (name) => `The type of {${name}} also applies to the subjects that had this placeholder without one.`,
+    ),
+    ...other.subjects.flatMap((planned) => doubtsOfRate(known.get(planned.subject) ?? planned, planned)),
   ];
+}
+
+/** The placeholders that have a type in one design, and that the other one uses without declaring them. */
+function spreadTypes(typed: Design, untyped: Design): string[] {
+  const used = new Set(untyped.subjects.flatMap(({ subject }) => placeholderNames(subject)));
+  for (const { name } of untyped.placeholders) used.delete(name);
+  return typed.placeholders.filter(({ name, type }) => used.has(name) && type !== 'string').map(({ name }) => name);
 }
 
 /**

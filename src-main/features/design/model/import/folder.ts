@@ -2,16 +2,15 @@ import { isJetlabError } from '#domain/errors.ts';
 import { savedText, type Decoder } from '#domain/text/file-text.ts';
 import { emptyDesign, type Design } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
-import { mergeDesign } from '../edit/merge.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { catalogPage, importCatalog, type CatalogPage } from './event-catalog.ts';
 import { groupsOf, OVERRIDE, readArchives, readGroup } from './file-groups.ts';
 import { FolderLinks } from './folder-links.ts';
 import type { GivenFile } from './given-file.ts';
-import { lostAccountName, type ImportedDesign, type ReadLine } from './imported-design.ts';
+import type { ImportedDesign, ReadLine } from './imported-design.ts';
 import { resolved, withoutIncluded, type IncludedText } from './includes.ts';
 import type { ImportResult } from './index.ts';
-import { mergeRemarks } from './merge-remarks.ts';
+import { mergeImport } from './merge-import.ts';
 import { assumed, type Remark } from './remark.ts';
 
 const NOTHING = 'Jetlab finds nothing for a design in it.';
@@ -104,12 +103,8 @@ export async function importFolder(
     parts.push(path);
     kinds.add(read.imported.kind);
     understood.push(...(read.imported.columns ?? []));
-    const merge = mergeDesign(design, read.imported.design);
-    const said = [
-      ...read.imported.remarks,
-      ...lostAccountName(read.imported, name),
-      ...mergeRemarks(merge, 'Another file', read.imported.lines),
-    ];
+    const merge = mergeImport(design, read.imported, 'Another file');
+    const said = [...read.imported.remarks, ...merge.remarks];
     // A part can also be a sheet or an account, which several files can have.
     const inFile = (part: string): string => (paths.has(part) ? part : [place, part].filter(Boolean).join(', '));
     remarks.push(...said.map((remark) => ({ ...remark, part: inFile(remark.part) })));

@@ -1,14 +1,12 @@
 import {
   emptyDesign,
-  subscriberName,
-  subscriberQueue,
   type Design,
   type Placeholder,
   type PlannedConsumer,
   type PlannedStream,
   type PlannedSubject,
-  type Subscriber,
 } from '../document.ts';
+import { conflictingFields, doubtsOfRate, joinSubject } from '../edit/join-subject.ts';
 import { placeholderNames } from '../tokens.ts';
 import { droppedSlashes } from './dropped-slashes.ts';
 import { designOf, type ImportedDesign, type ReadLine } from './imported-design.ts';
@@ -83,9 +81,8 @@ export class Found {
     if (withDefaults.trim() !== subject && lost === '' && !hasEmptyToken)
       this.#add(this.#rewritten, `${name} as ${subject}`, line);
     const known = this.#subjects.get(subject);
-    this.#subjects.set(subject, known === undefined ? { ...facts, subject } : joined(known, facts));
-    if (facts.rate && facts.rate === known?.rate && facts.publishers?.some((one) => !known.publishers?.includes(one)))
-      this.remarks.push(assumed(`Jetlab takes the rate of ${subject} once, and not for each publisher.`, line));
+    this.#subjects.set(subject, known === undefined ? { ...facts, subject } : joinSubject(known, facts));
+    if (known) this.remarks.push(...doubtsOfRate(known, facts).map((doubt) => assumed(doubt, line)));
     const used = new Set(placeholderNames(subject));
     for (const placeholder of placeholders)
       if (used.has(placeholder.name) && !this.#placeholders.has(placeholder.name))
@@ -226,33 +223,6 @@ function isOnlyServices(facts: Partial<PlannedSubject>): boolean {
  * values in `known`.
  */
 function lostFacts(known: PlannedSubject, facts: Partial<PlannedSubject>): string {
-  const lost = Object.entries(facts).filter(
-    ([fact, value]) =>
-      value !== undefined &&
-      fact !== 'publishers' &&
-      fact !== 'subscribers' &&
-      known[fact] !== undefined &&
-      JSON.stringify(known[fact]) !== JSON.stringify(value),
-  );
-  return lost.length === 0 ? '' : `Left out: ${lost.map(([fact, value]) => `${fact} ${String(value)}`).join(', ')}.`;
-}
-
-/**
- * Returns the subject with the properties of `facts` added. A property that the subject already has keeps its value,
- * except that publishers and subscribers are merged.
- */
-export function joined(known: PlannedSubject, facts: Partial<PlannedSubject>): PlannedSubject {
-  const publishers = [...new Set([...(known.publishers ?? []), ...(facts.publishers ?? [])])];
-  const subscribers = new Map<string, Subscriber>(
-    [...(known.subscribers ?? []), ...(facts.subscribers ?? [])].map((item) => [
-      `${subscriberName(item)} ${subscriberQueue(item) ?? ''}`,
-      item,
-    ]),
-  );
-  return {
-    ...facts,
-    ...known,
-    ...(publishers.length > 0 ? { publishers } : {}),
-    ...(subscribers.size > 0 ? { subscribers: [...subscribers.values()] } : {}),
-  };
+  const lost = conflictingFields(known, facts).map((field) => `${field} ${String(facts[field])}`);
+  return lost.length === 0 ? '' : `Left out: ${lost.join(', ')}.`;
 }

@@ -1,7 +1,7 @@
 import { consumerFilters, emptyDesign, streamSubjects, type Design } from '../document.ts';
 import type { TextProblem } from '../text/whole-yaml.ts';
 import type { ReadColumn } from './column-uses.ts';
-import { leftOut, type Remark } from './remark.ts';
+import type { Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 
 export interface ImportedDesign {
@@ -133,14 +133,6 @@ export function items(value: unknown): unknown[] {
 /** Returns the value if it is a non-empty string, otherwise `undefined`. */
 export function text(value: unknown): string | undefined {
   return typeof value === 'string' && value !== '' ? value : undefined;
-}
-
-/** Returns a remark if the only account of an input becomes part of a design with another name. */
-export function lostAccountName({ account }: Pick<ImportedDesign, 'account'>, design: string): Remark[] {
-  if (account === undefined || account === design) return [];
-  return [
-    leftOut(`The design lacks the name of the account ${account}. An export names its account after the design.`),
-  ];
 }
 
 /** Says that the input has no account, sheet or file of the name that the user has asked for. */

@@ -1,5 +1,6 @@
 import type { PlannedSubject } from '../document.ts';
-import { joined } from './found.ts';
+import { conflictingFields, joinSubject } from '../edit/join-subject.ts';
+import { differingFields } from '../edit/merge-items.ts';
 import type { ReadLine } from './imported-design.ts';
 import { assumed, changed, leftOut, type Remark } from './remark.ts';
 
@@ -14,7 +15,7 @@ export function mergeSubjects(
   group: readonly PlannedSubject[],
   places: ReadonlyMap<string, ReadLine>,
 ): { planned: PlannedSubject; remarks: Remark[] } {
-  const planned = group.reduce<PlannedSubject>(joined, { subject });
+  const planned = group.reduce<PlannedSubject>(joinSubject, { subject });
   const rates = group.flatMap(({ rate }) => rate ?? []);
   // The precision removes the noise of floating-point sums.
   if (rates.length > 1) planned.rate = Number(rates.reduce((sum, rate) => sum + rate).toPrecision(12));
@@ -22,20 +23,24 @@ export function mergeSubjects(
     const { part = '', line = null } = places.get(own.subject) ?? {};
     const isSummed = own === group[0] && rates.length > 1;
     const sum = isSummed ? [changed(`${subject} has the sum of ${rates.length} rates.`)] : [];
-    return [...differences(own, planned), ...sum].map((remark) => ({ ...remark, part, line }));
+    const isAlone = group.length === 1 && own.subject !== subject;
+    const renamed = isAlone ? [changed(`The design has ${own.subject} as ${subject}.`)] : [];
+    return [...differences(own, planned), ...sum, ...renamed].map((remark) => ({ ...remark, part, line }));
   });
   return { planned, remarks };
 }
 
 function differences(own: PlannedSubject, merged: PlannedSubject): Remark[] {
-  const differing = Object.keys(merged).filter(
-    (field) => field !== 'subject' && field !== 'rate' && JSON.stringify(own[field]) !== JSON.stringify(merged[field]),
-  );
-  const { lost, gained } = Object.groupBy(differing, (field) =>
-    own[field] === undefined || field === 'publishers' || field === 'subscribers' ? 'gained' : 'lost',
-  );
+  const { rate: sum, ...others } = merged;
+  const lost = conflictingFields(own, others);
+  const gained = differingFields(own, joinSubject(own, others));
   return [
-    lost ? leftOut(`${merged.subject} does not have the ${lost.join(', ')} of ${own.subject}.`) : [],
-    gained ? assumed(`As ${merged.subject}, ${own.subject} also has the ${gained.join(', ')} of others.`) : [],
+    lost.length > 0 ? leftOut(`${merged.subject} does not have the ${lost.join(', ')} of ${own.subject}.`) : [],
+    gained.length > 0
+      ? assumed(`As ${merged.subject}, ${own.subject} also has the ${gained.join(', ')} of others.`)
+      : [],
+    sum !== undefined && own.rate === undefined
+      ? assumed(`${own.subject} has no rate, so it counts as 0 in that of ${merged.subject}.`)
+      : [],
   ].flat();
 }

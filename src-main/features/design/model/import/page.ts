@@ -1,12 +1,11 @@
 import { emptyDesign, type Design } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
-import { mergeDesign } from '../edit/merge.ts';
 import { importCommands } from './commands.ts';
 import { importConfigs } from './configs.ts';
 import { withMovedLines } from './format-lines.ts';
-import { lostAccountName, type ImportFormat, type PartialImport, type ReadLine } from './imported-design.ts';
+import type { ImportFormat, PartialImport, ReadLine } from './imported-design.ts';
 import { importKafka } from './kafka.ts';
-import { mergeRemarks } from './merge-remarks.ts';
+import { mergeImport } from './merge-import.ts';
 import { importMosquitto } from './mosquitto.ts';
 import { importNack } from './nack.ts';
 import { takenTags } from './open-variables.ts';
@@ -110,12 +109,8 @@ export const importPage: ImportFormat = (source) => {
   const conflicts: Remark[] = [];
   for (const part of parts) {
     const { design: own, twins } = withoutTwins(part.design, part.lines ?? []);
-    const merge = mergeDesign(design, own);
-    conflicts.push(
-      ...twins,
-      ...lostAccountName(part, design.name),
-      ...mergeRemarks(merge, 'Another part of the page', part.lines ?? []),
-    );
+    const merge = mergeImport(design, { ...part, design: own }, 'Another part of the page');
+    conflicts.push(...twins, ...merge.remarks);
     design = applyChange(design, merge).design;
   }
   const read = parts.flatMap((part): readonly ReadLine[] => part.lines ?? []);

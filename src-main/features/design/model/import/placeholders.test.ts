@@ -52,3 +52,22 @@ test('the account says what merged subjects lose and gain', () => {
     ]),
   );
 });
+
+test.each([
+  ['Subject,Rate\no.11.paid,5/s\no.12.paid,-', 'Assumed, line 3: o.12.paid has no rate'],
+  ['Subject\no.11.paid\no.12.open', 'Changed, line 3: The design has o.12.open as o.{o}.open'],
+  ['Subject,Publishers\no.11.paid,"p1,p2"\no.12.paid,"p2,p1"', 'Changed, line 3: o.11.paid (line 2) and'],
+])('with placeholders, the gravest remarks on %j have %j', (text, remark) => {
+  const given = read(text);
+
+  const account = accountOf(withPlaceholders(given, proposePlaceholders(given.design)));
+
+  const gravest = account.filter(({ kind }) => kind === account[0]?.kind);
+  expect(gravest.map(describeEntry).join('\n')).toContain(remark);
+});
+
+test('a note follows its subject, and a placeholder in use keeps its meaning', () => {
+  const given = { ...design('o.1.x', 'o.2.x', 'p.{o}'), notes: [{ on: 'o.1.x', text: 'Ask first' }] };
+
+  expect(applied(given, proposePlaceholders(given)).notes).toEqual([{ on: 'o.{o2}.x', text: 'Ask first' }]);
+});

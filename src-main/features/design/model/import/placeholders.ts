@@ -1,4 +1,5 @@
 import type { Design, Placeholder } from '../document.ts';
+import { placeholderNames } from '../tokens.ts';
 import type { ImportedDesign } from './imported-design.ts';
 import { mergeSubjects } from './merge-subjects.ts';
 
@@ -42,6 +43,7 @@ export function proposePlaceholders(design: Design): PlaceholderProposal[] {
     for (const [token, key] of keysIn(subject))
       if (key !== null) groups.set(key, (groups.get(key) ?? new Set()).add(token));
   const taken = new Set(design.placeholders.map((placeholder) => placeholder.name));
+  for (const { subject } of design.subjects) for (const name of placeholderNames(subject)) taken.add(name);
   return [...groups].flatMap(([key, tokens]): PlaceholderProposal[] => {
     const prefix = key.startsWith('#') ? key.slice(1) : null;
     const minCount = prefix !== null && /\p{L}$/u.test(prefix) ? MIN_WITHOUT_SEPARATOR : 2;
@@ -77,6 +79,7 @@ export function withPlaceholders(imported: ImportedDesign, proposals: readonly P
       ...design,
       placeholders: [...design.placeholders, ...proposals.map((proposal) => proposal.placeholder)],
       subjects: merged.map(({ planned }) => planned),
+      notes: design.notes.map((note) => ({ ...note, on: renamed(note.on) })),
     },
     lines: lines.map((line) => (line.is === 'subject' ? { ...line, became: renamed(line.became) } : line)),
     remarks: [...remarks, ...merged.flatMap((one) => one.remarks)],
