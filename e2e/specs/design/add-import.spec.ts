@@ -35,3 +35,32 @@ test('an import that is added to a design keeps its wildcard, and names what dif
   await expect.poll(saved).toContain('chat.>');
   expect(saved()).toContain('owner: support');
 });
+
+test('a part that is chosen right before Use it counts, and one that fails can be taken back', async ({ app, lab }) => {
+  const { page } = app;
+  await app.ready();
+  await app.open('Designer');
+  const dialog = page.getByRole('dialog', { name: 'Import a design' });
+  const takePart = async (name: string): Promise<void> => {
+    await dialog.getByRole('button', { name: 'Part of the file' }).click();
+    await page.getByRole('option', { name }).click();
+  };
+  const texts = { 'a.csv': 'Subject\nchat.all\n', 'b.csv': 'Subject\nmail.sent\n', 'c.txt': '' };
+  const chooser = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: 'Open file' }).click();
+  await (
+    await chooser
+  ).setFiles(
+    Object.entries(texts).map(([name, text]) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })),
+  );
+
+  await takePart('Only a.csv');
+  await takePart('Only c.txt');
+  await expect(dialog).toContainText('It is empty');
+  await takePart('Take everything');
+  await takePart('Only b.csv');
+  await dialog.getByRole('button', { name: 'Use it' }).click();
+
+  await expect(page.getByRole('row', { name: /^mail\.sent/ }).first()).toBeVisible();
+  expect(readFileSync(join(lab.workspace, 'designs', 'a.yaml'), 'utf8')).not.toContain('chat.all');
+});

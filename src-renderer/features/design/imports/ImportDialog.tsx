@@ -48,7 +48,14 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
   const open = useDesign((state) => (state.history && !state.typed?.isBroken ? state.id : null));
   const openDesign = useDesign((state) => (open === null ? undefined : state.history?.design));
   const [said, setSaid] = useState<ChosenColumns | null>(null);
-  const { imported: read, fault, columns, chosen, isBusy } = useImport(given, part === ALL ? null : part, said);
+  const {
+    imported: read,
+    fault,
+    columns,
+    chosen,
+    isBusy,
+    isOutdated,
+  } = useImport(given, part === ALL ? null : part, said);
   const proposals = useMemo(() => (read ? proposePlaceholders(read.design) : []), [read]);
   const imported = useMemo(() => {
     const used = proposals.filter((proposal) => taken.has(proposal.key));
@@ -60,8 +67,10 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
     [openDesign, imported],
   );
   const onAdding = merge?.remarks.map(describeEntry) ?? [];
-  const isEmpty = isBusy || imported === null || isNothing(imported);
+  const isEmpty = isOutdated || imported === null || isNothing(imported);
   const title = name ?? design?.name ?? '';
+  // The chosen part stays in the list if it cannot be imported, so that the user can go back.
+  const parts = [...new Set([...(imported?.parts ?? []), part])].filter((id) => id !== ALL);
   const problem = unread ?? fault;
 
   const take = (next: Promise<Given>) => {
@@ -144,11 +153,21 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
           <ReadColumns
             columns={columns}
             onChange={(title, use) => {
-              const next = { ...chosen, [columnKey(title)]: use };
+              const next = { ...(said ?? chosen), [columnKey(title)]: use };
               keepColumns(columns, next);
               setSaid(next);
             }}
           />
+        )}
+        {parts.length > 0 && (
+          <div className="line">
+            <Select
+              label="Part of the file"
+              options={[{ id: ALL, label: 'Take everything' }, ...parts.map((id) => ({ id, label: `Only ${id}` }))]}
+              value={part}
+              onChange={setPart}
+            />
+          </div>
         )}
         {imported && design && (
           <>
@@ -157,19 +176,6 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
               <Note kind="late" title={`If you add it to ${open}`}>
                 <Remarks remarks={onAdding} />
               </Note>
-            )}
-            {(imported.parts.length > 0 || part !== ALL) && (
-              <div className="line">
-                <Select
-                  label="Part of the file"
-                  options={[
-                    { id: ALL, label: 'Take everything' },
-                    ...imported.parts.map((id) => ({ id, label: `Only ${id}` })),
-                  ]}
-                  value={part}
-                  onChange={setPart}
-                />
-              </div>
             )}
             <ImportedLines
               title={`${sumsOf(design)} · ${imported.kind}`}

@@ -24,7 +24,8 @@ const PAUSE_MS = 200;
 
 /**
  * Converts the user's files or text to a design for the import preview, and repeats that whenever the input changes.
- * While `isBusy` is true, the result still belongs to the previous input.
+ * While `isBusy` is true, the result still belongs to the previous input. `isOutdated` is also true while it belongs
+ * to an earlier choice of part or columns.
  *
  * @param chosen the meanings that the user chose for the columns; `null` reuses those of the last file with the same
  * titles
@@ -33,16 +34,15 @@ export function useImport(
   given: Given | null,
   only: string | null,
   chosen: ChosenColumns | null,
-): Reading & { isBusy: boolean } {
-  const [reading, setReading] = useState(NOTHING);
+): Reading & { isBusy: boolean; isOutdated: boolean } {
+  const [done, setDone] = useState({ reading: NOTHING, only, chosen });
   useEffect(() => {
     if (given === null) return undefined;
     let isCurrent = true;
+    const finish = (reading: Reading) => isCurrent && setDone({ reading, only, chosen });
     const timer = setTimeout(() => {
-      read(given, only, chosen).then(
-        (result) => isCurrent && setReading(result),
-        (thrown: unknown) =>
-          isCurrent && setReading({ ...NOTHING, of: given, fault: toErrorData(thrown, 'design').message }),
+      read(given, only, chosen).then(finish, (thrown: unknown) =>
+        finish({ ...NOTHING, of: given, fault: toErrorData(thrown, 'design').message }),
       );
     }, PAUSE_MS);
     return () => {
@@ -50,7 +50,9 @@ export function useImport(
       clearTimeout(timer);
     };
   }, [given, only, chosen]);
-  return { ...(given === null ? NOTHING : reading), isBusy: given !== null && reading.of !== given };
+  const isBusy = given !== null && done.reading.of !== given;
+  const isOutdated = isBusy || done.only !== only || done.chosen !== chosen;
+  return { ...(given === null ? NOTHING : done.reading), isBusy, isOutdated };
 }
 
 async function read(given: Given, only: string | null, chosen: ChosenColumns | null): Promise<Reading> {
