@@ -6,7 +6,7 @@ import { designError } from '../model/errors.ts';
 import { accountOf, countAccount, describeEntry, hasGaps, notesOf } from '../model/import/account.ts';
 import { isNothing, leftOutText } from '../model/import/imported-design.ts';
 import { IMPORTS } from '../model/import/imports.ts';
-import { assumed } from '../model/import/remark.ts';
+import { assumed, leftOut } from '../model/import/remark.ts';
 import { printDesign } from '../model/text/print.ts';
 import { importLines } from './format/import.ts';
 import { readGivenFiles } from './given-files.ts';
@@ -62,7 +62,7 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
       const imported = withPlaceholders(read, used);
       const titles = new Set(imported.columns?.map(({ title }) => columnKey(title)));
       for (const title of Object.keys(columns).filter((chosen) => !titles.has(chosen)))
-        cli().out.remark(`--columns names “${title}”, but Jetlab has read no such column.`);
+        imported.remarks.push(leftOut(`--columns names “${title}”, but Jetlab has read no such column.`));
       const earlier = files.find(({ path }) => options.out && resolve(file, path) === resolve(options.out));
       if (earlier && !earlier.skipped && options.part === undefined && options.explain !== true)
         imported.remarks.push({ ...assumed(EARLIER_OUTPUT), part: earlier.path });

@@ -63,7 +63,7 @@ function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss
   if (message !== given && ['payload', 'examples', 'x-example'].some((field) => field in given))
     onLoss('has a message with a payload or examples beside oneOf.');
   const earlier = planned.schema;
-  const payload = jsonSchemaOf(message, onLoss);
+  const payload = jsonSchemaOf(message, root, onLoss);
   const ref = text(fields(payload)['$ref']);
   if (ref !== undefined && /^#\/components\/schemas\/[^/]+$/.test(ref))
     planned.schema = keyIn(ref.slice(ref.lastIndexOf('/') + 1));
@@ -86,11 +86,11 @@ function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss
 }
 
 /** Returns a message's payload schema, unless it has a format such as Avro. */
-function jsonSchemaOf(message: Fields, onLoss: OnLoss): unknown {
+export function jsonSchemaOf(message: Fields, root: Fields, onLoss: OnLoss): unknown {
   const { payload } = message;
   // Version 3 wraps the schema and its format in the payload. Version 2 has the format beside the payload.
   const wrapped = text(fields(payload)['schemaFormat']);
-  const format = wrapped ?? text(message['schemaFormat']);
+  const format = wrapped ?? text(resolve(root, payload)['schemaFormat']) ?? text(message['schemaFormat']);
   if (format === undefined || /asyncapi|openapi|application\/schema\+/.test(format))
     return wrapped === undefined ? payload : fields(payload)['schema'];
   onLoss(`has a payload of the format ${format}, and a design takes only JSON Schema.`);

@@ -9,6 +9,7 @@ import {
   addOperations2,
   addService,
   foreignMessages,
+  jsonSchemaOf,
   messagesOf,
   QUEUE_OF_SENDER,
   type OnLoss,
@@ -131,7 +132,7 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     // Report a binding that names other subjects than the address. Ignore the `:function` suffix that the FastStream
     // framework adds to addresses.
     if (address !== undefined && !named.some((name) => `${address}:`.startsWith(`${name}:`)))
-      remarks.push(changed(`The design has ${named.join(', ')} from a binding in place of ${address}.`, lineOf(id)));
+      remarks.push(assumed(`The design has ${named.join(', ')} from a binding in place of ${address}.`, lineOf(id)));
     for (const other of [...destinationsOf(channel, root), ...routingKeysOf(channel, root)].filter(
       (name) => !named.includes(name),
     ))
@@ -235,7 +236,11 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
   design.subjects = [...subjects.values()];
   design.placeholders = [...placeholders.values()];
   const schemas = fields(fields(root['components'])['schemas']);
-  design.schemas = Object.entries(schemas).map(([name, schema]) => ({ name, schema }));
+  design.schemas = Object.entries(schemas).flatMap(([name, payload]) => {
+    const onLoss: OnLoss = (sentence) => remarks.push(leftOut(`The schema ${name} ${sentence}`, lineIn(schemas, name)));
+    const schema = jsonSchemaOf({ payload }, root, onLoss);
+    return schema === undefined ? [] : { name, schema };
+  });
   // Check only the imported channels, because the skipped ones are already reported.
   const taken = [...byChannel.values()].flatMap(({ channel, planned }) => (planned.length > 0 ? channel : []));
   const referring = [

@@ -23,3 +23,9 @@ test.each([
 
   expect(lost).toEqual([]);
 });
+
+test('choosing a column does not settle the length of its month', () => {
+  const { imported } = importDesign('Subject,Orders per month\na.b,9', 'file', null, { 'orders per month': 'rate' });
+
+  expect(imported?.remarks).toMatchObject([{ kind: 'assumed', text: expect.stringContaining('month of 30 days') }]);
+});

@@ -1,6 +1,6 @@
 import type { PlannedSubject } from '../document.ts';
 import type { ColumnId } from '../table/columns.ts';
-import { columnTitle, saysSubjects, unitOfTitle } from './column-titles.ts';
+import { columnTitle, isRoughUnit, saysSubjects, unitOfTitle } from './column-titles.ts';
 import { columnKey, READER, type ChosenColumns, type ColumnUse } from './column-uses.ts';
 import { fieldNamed } from './field-names.ts';
 import { NEGATED, NO, YES } from './own-columns.ts';
@@ -39,10 +39,10 @@ export function doubtsOfColumns(table: TextTable, uses: readonly ColumnUse[], ch
       return assumed(`Under “${title}”, Jetlab reads yes as loss-critical and no as loss-tolerant.`, table.line);
     const isShared = use === 'setting' && uses.includes('consumer') && SHARED.has(fieldNamed('stream', title));
     const reading = isShared ? 'a setting of the consumer, and not of its stream or its clients' : READINGS[use];
-    if (reading === undefined || Object.hasOwn(chosen, columnKey(title)) || isCertain(title, use, table.heads))
-      return [];
-    if (title === 'Bytes' && table.heads.includes('Msg/s')) return [];
     const unit = use === 'rate' || use === 'keep' ? unitOfTitle(use, title) : '';
+    const isSettled = Object.hasOwn(chosen, columnKey(title)) && !isRoughUnit(use, unit);
+    if (reading === undefined || isSettled || isCertain(title, use, table.heads)) return [];
+    if (title === 'Bytes' && table.heads.includes('Msg/s')) return [];
     const units: Record<string, string> = { s: 'second', min: 'minute', month: 'month of 30 days' };
     const how =
       unit === '' ? '' : use === 'rate' ? ` per ${units[unit] ?? unit}` : `, in ${unit.replace(/^min$/, 'minutes')}`;

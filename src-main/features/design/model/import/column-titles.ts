@@ -99,9 +99,12 @@ export function columnTitle(title: string): ColumnTitle | null {
   if (rest !== '' && unit === '' && (hasAmounts || !NEUTRAL.test(rest))) return null;
   // Without a period, "Messages" is a count.
   if (id === 'rate' && unit === '' && new RegExp(`${MESSAGES}$`).test(words)) return null;
-  // A month has no fixed length, and `min` can be a minimum.
-  const isRough = isHighest || (id === 'rate' && unit.startsWith('month')) || (id === 'keep' && unit === 'min');
-  return { id, isCertain: certain.test(words) && !isRough };
+  return { id, isCertain: certain.test(words) && !isHighest && !isRoughUnit(id, unit) };
+}
+
+/** Whether the unit of a title needs an assumption. A month has no fixed length, and `min` can be a minimum. */
+export function isRoughUnit(id: string, unit: string): boolean {
+  return (id === 'rate' && unit.startsWith('month')) || (id === 'keep' && unit === 'min');
 }
 
 const SUBJECTS =

@@ -22,12 +22,10 @@ const OF_USERS = ['user', 'username', 'nkey', ...OF_PERMISSIONS];
 const OF_MAPPINGS = ['mappings', 'maps'].flatMap((key) =>
   ['[]?', '/destination', '/dest', '/weight/**', '/cluster'].map((field) => `${key}/*${field}`),
 );
+const OF_AUTHORIZATION = [...OF_USERS.map((user) => `users[]/${user}`), 'user', 'username', ...OF_PERMISSIONS];
 const OF_ACCOUNTS = [
-  ...OF_USERS.map((user) => `users[]/${user}`),
-  'user',
-  'username',
+  ...OF_AUTHORIZATION,
   ...OF_MAPPINGS,
-  ...OF_PERMISSIONS,
   ...['stream', 'service', 'accounts[]'].map((item) => `exports[]/${item}`),
   ...['stream/account', 'stream/subject', 'service/account', 'service/subject', 'to', 'prefix'].map(
     (item) => `imports[]/${item}`,
@@ -38,7 +36,8 @@ export const USED = [
   'system_account',
   'system',
   ...OF_MAPPINGS,
-  ...OF_ACCOUNTS.flatMap((account) => [`accounts/*/${account}`, `authorization/${account}`]),
+  ...OF_AUTHORIZATION.map((option) => `authorization/${option}`),
+  ...OF_ACCOUNTS.map((option) => `accounts/*/${option}`),
 ];
 
 /** What a design takes from one account, or from the options outside all accounts. */

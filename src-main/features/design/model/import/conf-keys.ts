@@ -13,6 +13,8 @@ const SYNONYMS = [
   ['destination', 'dest'],
   ['system_account', 'system'],
 ];
+/** The options that exclude each other, each with the one that goes first. */
+const EXCLUDED_BY = { user: 'users', username: 'users', service: 'stream' };
 const OTHERS =
   'accounts account authorization users nkey allow deny max expires weight cluster exports imports stream service subject to prefix';
 const OPTIONS = new Set([...SYNONYMS.flat(), ...OTHERS.split(' ')]);
@@ -81,6 +83,9 @@ function oddValues(map: Record<string, unknown>, lineOf: LineOf): Remark[] {
   for (const [key, list] of Object.entries(map))
     if (OF_PERMISSIONS.test(key) && Array.isArray(list) && list.some((item) => typeof item === 'object'))
       remarks.push(leftOut(`The list of ${key} has an item that is no subject.`, lineOf(map, key)));
+  for (const [key, first] of Object.entries(EXCLUDED_BY))
+    if (key in map && first in map)
+      remarks.push(leftOut(`Jetlab reads ${first}, and not ${key} beside it.`, lineOf(map, key)));
   if (password !== undefined && !['user', 'username', 'nkey'].some((key) => key in map))
     remarks.push(
       assumed('A password has no user. In a list of users, the design calls it user.', lineOf(map, 'password')),

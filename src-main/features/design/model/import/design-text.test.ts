@@ -33,3 +33,9 @@ test('a design without a doubt opens at once', () => {
 test('a file with only a mirror is read', () => {
   expect(gapsOf('streams:\n- name: M\n  mirror: { name: B, domian: hub }\n')).toContain('mirror.domian');
 });
+
+test('a registry with a version and its own form of subjects does not open as a design', () => {
+  const bytes = Buffer.from('version: 1\nsubjects:\n  - pattern: orders.*\n    owner: shop\n');
+
+  expect(opensAsDesign([{ path: 'registry.yaml', bytes }], TextDecoder)).toBe(false);
+});

@@ -170,6 +170,10 @@ function isDesign(first: Fields | undefined, text: string): boolean {
     return /^(?:subjects|placeholders|streams|consumers|schemas|roles|notes):(?! \w\S* = )/m.test(text);
   const lists = DESIGN_LISTS.filter((list) => Array.isArray(first[list]));
   const isNamed = typeof first['name'] === 'string';
+  // Other formats have a version and a list of subjects too.
+  const listed = items(first['subjects']);
+  const isForeign = listed.length > 0 && listed.every((item) => item === fields(item) && !('subject' in fields(item)));
+  if (isForeign && lists.length === 1) return false;
   if (typeof first['version'] === 'number' && (isNamed || lists.length > 0)) return true;
   return lists.some((list) =>
     items(first[list])

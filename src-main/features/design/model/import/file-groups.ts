@@ -38,7 +38,9 @@ export function groupsOf(
 ): { path: string; group: GivenFile[] }[] {
   // Sort by name, so that backup.json comes before its archive.
   const sorted = files.toSorted((a, b) => (a.path < b.path ? -1 : 1));
-  const groups = Map.groupBy(sorted, ({ path }) => {
+  const groups = Map.groupBy(sorted, ({ path, bytes }) => {
+    // A file that is too large stays alone, so that it is reported.
+    if (bytes === null) return path;
     if (archives.has(path)) return beside(path, 'backup.json');
     return path.endsWith('.tf') && !OVERRIDE.test(path) ? beside(path, '*.tf') : path;
   });

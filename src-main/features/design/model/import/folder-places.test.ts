@@ -26,3 +26,17 @@ test('the text of a page of an EventCatalog is named', async () => {
   expect(await reportOf({ 'a.md': `${page}Kept for 7 days.` })).toContain('only the front matter of a.md');
   expect(await reportOf({ 'a.md': `${page}<NodeGraph />` })).not.toContain('front matter');
 });
+
+test.each<Record<string, string>>([
+  { 'a.conf': 'include b.conf\nmappings { a.b: c.d }', 'b.conf': 'include a.conf\nauthorization { user: c }' },
+  { 'a.conf': 'port: 4222\ninclude b.conf', 'b.conf': 'debug: true' },
+  { 'a.sh': 'nats stream add $NAME --config b.json', 'b.json': '{"name":"S","subjects":["s.>"]}' },
+])('the account names each file of %j', async (files) => {
+  const report = await reportOf({ ...files, 'subjects.txt': 'x.y' });
+
+  expect(Object.keys(files).filter((path) => !report.includes(path))).toEqual([]);
+});
+
+test('a subject that the server refuses is assumed, at its line', async () => {
+  expect(await reportOf({ 'subjects.txt': 'a.b\na.b*' })).toMatch(/Assumed, line 2: .*Jetlab takes it anyway/);
+});

@@ -7,11 +7,11 @@ import { catalogPage, importCatalog, type CatalogPage } from './event-catalog.ts
 import { groupsOf, OVERRIDE, readArchives, readGroup } from './file-groups.ts';
 import { FolderLinks } from './folder-links.ts';
 import type { GivenFile } from './given-file.ts';
-import type { ImportedDesign, ReadLine } from './imported-design.ts';
+import { missingPart, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import { resolved, withoutIncluded, type IncludedText } from './includes.ts';
 import type { ImportResult } from './index.ts';
 import { mergeImport } from './merge-import.ts';
-import { assumed, type Remark } from './remark.ts';
+import { assumed, changed, type Remark } from './remark.ts';
 
 const NOTHING = 'Jetlab finds nothing for a design in it.';
 const MAX_REASONS = 10;
@@ -83,10 +83,17 @@ export async function importFolder(
   const titles = new Map<string, string>();
   const paths = new Set(files.map(({ path }) => path));
   for (const [at, { path, place, read }] of results.entries()) {
-    // Skip a file that a script reads with `--config`: its content was already imported with that command.
-    if (links.usedFiles.has(path)) continue;
+    if (links.usedFiles.has(path)) {
+      remarks.push({
+        ...changed('Jetlab reads this file only for the commands that name it with --config.'),
+        part: path,
+      });
+      continue;
+    }
     if (read.imported === null) {
       leftOut(place, read.isUnknown ? NOTHING : read.fault);
+      for (const inner of new Set(included.get(path)?.map((piece) => piece.path)))
+        if (inner !== path) remarks.push({ ...changed(`Jetlab reads this file as a part of ${path}.`), part: inner });
       continue;
     }
     if (read.imported.kind.startsWith('AsyncAPI')) {
@@ -112,7 +119,7 @@ export async function importFolder(
     design = applyChange(design, merge).design;
   }
   if (kinds.size === 0 && only !== null)
-    return { imported: null, fault: lines[0] ? `${only} is left out. ${lines[0].why}` : missingFile(only, parts) };
+    return { imported: null, fault: lines[0] ? `${only} is left out. ${lines[0].why}` : missingPart(only, parts) };
   if (kinds.size === 0) {
     const reasons = lines.filter(({ why }) => why !== NOTHING).map(({ found, why }) => `${found}: ${why}`);
     const summary = `Jetlab finds nothing for a design in the ${files.length} files.`;
@@ -134,10 +141,6 @@ function isForOthers({ imported: one }: ImportResult, { imported: other }: Impor
   return (['account', 'connection'] as const).some(
     (field) => one?.[field] !== undefined && other?.[field] !== undefined && one[field] !== other[field],
   );
-}
-
-function missingFile(only: string, files: readonly string[]): string {
-  return `Of a folder, Jetlab can take one file alone, and it has no file ${only}. Choose one of these: ${files.join(', ')}.`;
 }
 
 /**

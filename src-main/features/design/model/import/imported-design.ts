@@ -135,9 +135,9 @@ export function text(value: unknown): string | undefined {
   return typeof value === 'string' && value !== '' ? value : undefined;
 }
 
-/** Says that the input has no account, sheet or file of the name that the user has asked for. */
+/** Says that the account, sheet or file that the user has asked for cannot be imported alone. */
 export function missingPart(only: string, parts: readonly string[]): string {
-  return `It has no account, sheet or file ${only}. ${parts.length > 0 ? `Choose one of these: ${parts.join(', ')}.` : 'Import it as a whole.'}`;
+  return `Jetlab finds no account, sheet or file ${only} that it can take alone. ${parts.length > 0 ? `Choose one of these: ${parts.join(', ')}.` : 'Import it as a whole.'}`;
 }
 
 /** Whether a value is `part`, or has it in one of its maps at any depth. */

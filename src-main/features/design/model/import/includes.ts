@@ -64,6 +64,8 @@ export function withoutIncluded(
     return [...parts, partAt(at)];
   };
   for (const { path } of files.filter((file) => CONF_NAME.test(file.path))) {
+    // Of files that include each other, the first must stay.
+    if (taken.has(path)) continue;
     const parts = partsOf(path, textOf(path) ?? '', []);
     if (parts.length > 1) included.set(path, parts);
   }

@@ -118,6 +118,7 @@ export function importDesign(
     const { design: checked, wrong } = isForeign ? withoutWrongValues(read.design, lines) : { ...read, wrong: [] };
     const { design, twins } = withoutTwins(checked, lines, isForeign);
     const unpadded = unpaddedNumbers(source.text, design).filter(() => typeof source.documents[0] === 'object');
+    const entries = allLines(design, lines, source);
     const reported = [
       ...(read.kind === 'Commands' && isMakefile(source) ? [assumed(AS_SCRIPT)] : []),
       ...(isForeign ? unaccounted(source.text, read) : []),
@@ -136,10 +137,10 @@ export function importDesign(
       ...monthsInComments(source),
       ...octalNumbers(source),
       ...(isForeign || isPlainlyDesign(text) ? [] : openVariables(design, source)),
-      ...refusedIn(design),
+      ...refusedIn(design, entries),
     ];
     return {
-      imported: { ...result, design, remarks: reported, lines: allLines(design, lines, source), parts },
+      imported: { ...result, design, remarks: reported, lines: entries, parts },
       fault: null,
     };
   }
@@ -203,11 +204,15 @@ function namesAsSubjects({ streams }: Design, source: ImportSource, lines: reado
 }
 
 /** Reports the subjects that the server would refuse, or whose placeholders would not work as wildcards. */
-export function refusedIn(design: Design): Remark[] {
+export function refusedIn(design: Design, lines: readonly ReadLine[]): Remark[] {
   const rules = new Set(['name-refused', 'partial-wildcard', 'reserved']);
+  const places = new Map(lines.toReversed().map((line) => [`${line.is} ${line.became}`, line]));
   return lintDesign({ ...design, streams: [], consumers: [], roles: [], mappings: [] })
     .filter((violation) => rules.has(violation.rule))
-    .map((violation) => changed(violation.text));
+    .map(({ text, target }) => {
+      const { part = '', line = null } = (target.is === 'subject' && places.get(`subject ${target.subject}`)) || {};
+      return { ...assumed(`${text} Jetlab takes it anyway.`, line), part };
+    });
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { PlannedRole } from '#domain/access/roles.ts';
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
+import { doubtOfSubject } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
 import { assumed, changed } from './remark.ts';
 
@@ -32,6 +33,7 @@ export const importMosquitto: ImportFormat = (source) => {
     if (subject === '>' || subject.startsWith('$SYS.'))
       found.lines.push({ part: '', line: at + 1, found: rule, is: 'role', became: name, why: '' });
     else found.subject(topic, at + 1);
+    if (/[\s"]/.test(rule)) found.remarks.push(...doubtOfSubject(rule, subject, at + 1));
     if (kind === 'pattern')
       found.remarks.push(
         assumed(`The role ${name} has ${subject}. Mosquitto applies ${rule} to each user instead.`, at + 1),

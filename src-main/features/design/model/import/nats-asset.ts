@@ -298,18 +298,20 @@ function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset {
   const given: Fields = {};
   const problems: string[] = [];
   let name = '';
+  const others: string[] = [];
   const rest = [...options];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     const [, no, option = '', value] = /^--(no-)?([\w-]+)(?:=([^]*))?$/.exec(word) ?? [];
     if (option in given)
       problems.push(`the earlier --${option}, because the nats command refuses an option that is repeated`);
     if (option === '' && name === '' && !word.startsWith('-')) name = word;
-    else if (option === '') problems.push(`the argument ${word}`);
+    else if (option === '') others.push(word);
     else if (option === 'compress' && (value ?? 'true') !== 'true') problems.push(word);
     else if (option === 'compress') given[option] = no === undefined;
     else if (OF_BUCKETS.has(option) || (is === 'kv' && OF_KV.has(option))) given[option] = value ?? rest.shift() ?? '';
     else problems.push(`--${option} ${value ?? (rest[0]?.startsWith('--') === false ? rest.shift() : '')}`.trim());
   }
+  problems.push(...others.map((word) => `the argument ${word}`));
   for (const [option, value] of Object.entries(given))
     if (value === '' && option !== 'description') problems.push(`--${option}, which has no value`);
   const read = readWritten(
@@ -343,12 +345,15 @@ function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset {
   const refusal = is === 'kv' ? faultOfKv(name, bucket) : null;
   if (refusal !== null) return { name, config: {}, problems, refusal };
   if ('history' in given && bucket.history === undefined) read.problems.push(UNKNOWN_HISTORY);
+  // A variable in the place of an option can set any of them.
+  const hasOpenOptions = others.some((word) => /[$`]/.test(word));
+  if (hasOpenOptions && is === 'kv' && !('history' in given)) read.problems.push(`possibly ${UNKNOWN_HISTORY}`);
   const unread = Object.entries({
     ...bucket,
     'max-bucket-size': bucket.maxBytes,
     'max-value-size': bucket.maxValueSize,
   })
-    .filter(([option, value]) => option in given && value === undefined)
+    .filter(([option, value]) => (option in given || hasOpenOptions) && value === undefined)
     .map(([option]) => option);
   const stream = withoutOptions((is === 'kv' ? kvStream : objectStream)(name, bucket), unread);
   return { name: stream.name, config: { ...stream }, problems: [...problems, ...read.problems] };

@@ -69,7 +69,7 @@ export class RowReader {
     const { text, title, column, line } = cell;
     if (column.id === 'keep' && /^none$/i.test(text))
       row.wrong.push(`${title}: left out ${text}, which can mean no limit or no storage.`);
-    if (/^(?:tbd|\?|\*)$/i.test(text))
+    if (/^(?:tbd|na|\?|\*)$/i.test(text))
       this.#report(changed(`The design has no value for “${text}” under ${title}.`, line));
     if (isNothing(text)) return;
     if (column.id === 'publishers' || column.id === 'subscribers') return this.#addServices(cell, row);

@@ -89,11 +89,11 @@ export const importServerConf: ImportFormat = (source) => {
         : repeatedKey(key, source.lineAt(offset)),
     ),
   );
-  const owners = [root['authorization'], ...taken.map(([, account]) => account)];
+  const owners = [source.only === null && root['authorization'], ...taken.map(([, account]) => account)];
   remarks.push(...owners.flatMap((owner) => unusedPermissions(fields(owner), lineOf)));
   remarks.push(...owners.flatMap((owner) => lostNKeys(fields(owner), lineOf)));
   const everyPart = [
-    readPart('', root, fields(root['authorization']), lineOf),
+    ...(source.only === null ? [readPart('', root, fields(root['authorization']), lineOf)] : []),
     ...taken.map(([account, value]) => readPart(account, fields(value), fields(value), lineOf)),
   ];
   // The first part holds the top-level settings, outside all accounts. Drop it if it has no users or mappings. Its

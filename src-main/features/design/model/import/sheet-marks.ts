@@ -4,6 +4,8 @@ import { strFromU8 } from 'fflate';
 export interface SheetMarks {
   isHidden: boolean;
   hiddenRows: number[];
+  /** Ranges of column numbers, starting at 1. */
+  hiddenColumns: { min: number; max: number }[];
   /** The cells in which any text is struck through. */
   struck: string[];
   /** The cells whose format shows another number or a unit, as `0 "days"` and `0%` do. */
@@ -39,12 +41,15 @@ export function sheetMarks(files: Readonly<Record<string, Uint8Array>>): Map<str
     const own: SheetMarks = {
       isHidden: /hidden/i.test(valueOf(sheet, 'state')),
       hiddenRows: [],
+      hiddenColumns: elements(data, 'col')
+        .filter(isHidden)
+        .map((range) => ({ min: Number(valueOf(range, 'min')), max: Number(valueOf(range, 'max')) })),
       struck: [],
       formatted: [],
       unsaved: [],
     };
     for (const [at, row] of elements(data, 'row').entries()) {
-      if (/^(?:1|true)$/.test(valueOf(row, 'hidden'))) own.hiddenRows.push(Number(valueOf(row, 'r')) || at + 1);
+      if (isHidden(row)) own.hiddenRows.push(Number(valueOf(row, 'r')) || at + 1);
       for (const cell of elements(row, 'c')) {
         const [name, type, look] = [valueOf(cell, 'r'), valueOf(cell, 't'), looks[Number(valueOf(cell, 's'))]];
         const saved = /<(?:\w+:)?v>([^<]+)/.exec(cell)?.[1];
@@ -74,6 +79,10 @@ function elements(xml: string, name: string): string[] {
 /** An attribute of an element's first tag; empty if it has none. */
 function valueOf(element: string, attribute: string): string {
   return new RegExp(`^[^>]*?[\\s:]${attribute}=(["'])(.*?)\\1`).exec(element)?.[2] ?? '';
+}
+
+function isHidden(element: string): boolean {
+  return /^(?:1|true)$/.test(valueOf(element, 'hidden'));
 }
 
 function isStruck(xml: string): boolean {

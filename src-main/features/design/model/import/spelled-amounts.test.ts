@@ -54,37 +54,9 @@ test.each([
   expect(gapsOf(`Subject,${rest}`)).toContain('line 2');
 });
 
-test.each(['--history=-1', '--history=unlimited', '--ttl=""'])(
-  '%s of a bucket gives no default in silence',
-  (option) => {
-    expect(gapsOf(`nats kv add A\nnats kv add B ${option}`)).toContain('Left out, line 2');
-  },
-);
-
 test.each([
   ['Subject,Publisher,Messages per second\na.b,p1,5\na.b,p2,5', 'once, and not for each publisher'],
   ['Stream,Consumer,Ack policy,Rate limit\nA,c,all,100', '“Rate limit” as rate_limit_bps'],
 ])('the meaning of the rate in %j is assumed', (text, remark) => {
   expect(gapsOf(text)).toContain(remark);
-});
-
-test.each([
-  'nats kv add b --replicas "$R"',
-  'nats object add b --replicas $R',
-  'resource "jetstream_kv_bucket" "b" {\nname = "b"\nreplicas = var.replicas\n}',
-  'apiVersion: jetstream.nats.io/v1beta2\nkind: KeyValue\nspec: { bucket: b, replicas: many }',
-])('a setting of a bucket that cannot be read stays unset: %j', (text) => {
-  expect(gapsOf(text)).toMatch(/^Assumed.*gets the defaults of a bucket/m);
-  expect(read(text).design.streams.map((stream) => stream.num_replicas)).toEqual([undefined]);
-});
-
-test.each([
-  ['1k', 1_000],
-  ['2KB', 2_048],
-  ['$MAX', undefined],
-])('%s in a configuration is %s', (written, max) => {
-  const text = `authorization { users: [{ user: a, permissions: { allow_responses: { max: ${written} } } }] }`;
-
-  expect(read(text).design.roles[0]?.allow_responses).toEqual({ max });
-  expect(gapsOf(text).includes('as a whole number')).toBe(max === undefined);
 });

@@ -15,7 +15,7 @@ const row = (at: number, cells: string, more = '') => `<row r="${at}"${more}>${c
 const TITLES = row(2, text('B2', 'Subject') + text('C2', 'Message size (bytes)'));
 const PAID = row(3, text('B3', 'orders.paid'));
 
-async function imported(...sheets: [attributes: string, rows: string][]) {
+async function imported(...sheets: [attributes: string, rows: string, columns?: string][]) {
   const each = (part: (at: number, attributes: string) => string) =>
     sheets.map(([own], at) => part(at + 1, own)).join('');
   const files = {
@@ -23,9 +23,9 @@ async function imported(...sheets: [attributes: string, rows: string][]) {
     'xl/_rels/workbook.xml.rels': `<Relationships>${each((at) => `<Relationship Id="r${at}" Type="${RELATIONS}/worksheet" Target="worksheets/sheet${at}.xml"/>`)}</Relationships>`,
     'xl/styles.xml': STYLES,
     ...Object.fromEntries(
-      sheets.map(([, rows], at) => [
+      sheets.map(([, rows, columns = ''], at) => [
         `xl/worksheets/sheet${at + 1}.xml`,
-        `<worksheet ${MAIN}><sheetData>${rows}</sheetData></worksheet>`,
+        `<worksheet ${MAIN}>${columns}<sheetData>${rows}</sheetData></worksheet>`,
       ]),
     ),
   };
@@ -85,4 +85,10 @@ test('a remark about a name says its sheet', async () => {
 
   expect(gaps).toContain('Assumed, B, line 3');
   expect(gaps).not.toContain('Assumed, line');
+});
+
+test('a hidden column is named', async () => {
+  const { gaps } = await imported(['name="A"', TITLES + PAID, '<cols><col min="3" max="16384" hidden="1"/></cols>']);
+
+  expect(gaps).toContain('hidden columns like the others: Message size (bytes).');
 });

@@ -70,7 +70,7 @@ export async function importSpreadsheet(
     const { lines = [], remarks = [] } = read;
     const { design: checked, wrong } = withoutWrongValues(read.design, lines);
     const { design, twins } = withoutTwins(checked, lines);
-    const all = [...said, ...remarks, ...takenDates(sheets, design), ...wrong, ...twins, ...refusedIn(design)];
+    const all = [...said, ...remarks, ...takenDates(sheets, design), ...wrong, ...twins, ...refusedIn(design, lines)];
     if (Object.keys(files).some((path) => path.startsWith('xl/comments')))
       all.push(leftOut('The file has comments on cells, which Jetlab does not read.'));
     return { imported: { ...read, design, lines, remarks: all, parts }, fault: null };
@@ -100,6 +100,11 @@ function applyMarks(rows: readonly TableRow[], marks: SheetMarks | undefined): R
   }
   const hidden = marks.hiddenRows.filter((row) => rows[row - 1]?.cells.some(Boolean));
   add(assumed, 'Jetlab reads hidden rows like the others', hidden);
+  const columns = (rows[0]?.cells ?? []).flatMap((_, at) => {
+    const isHidden = marks.hiddenColumns.some(({ min, max }) => min <= at + 1 && at + 1 <= max);
+    return (isHidden && rows.find(({ cells }) => cells[at])?.cells[at]) || [];
+  });
+  add(assumed, 'Jetlab reads hidden columns like the others', columns);
   add(
     assumed,
     'Jetlab reads the saved numbers, without the unit, the scale or the leading zeros of their format',

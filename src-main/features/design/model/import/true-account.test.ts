@@ -20,7 +20,10 @@ describe('a script', () => {
   ])('gets its file %s', async (path, written) => {
     const { design, said } = await folder({ [path]: STREAM, 's.sh': `nats stream add --config ${written}` });
 
-    expect([design?.streams, said]).toEqual([[{ name: 'A', subjects: ['a.x'] }], '']);
+    expect([design?.streams, said]).toEqual([
+      [{ name: 'A', subjects: ['a.x'] }],
+      expect.stringMatching(/^Changed, .* with --config\.$/),
+    ]);
   });
 
   test('has a missing stream first in its account, and what may not run after what is left out', () => {
