@@ -26,3 +26,11 @@ test('an account alone has no users from outside', () => {
 
   expect(importDesign(text, 'file', 'A').imported?.design.roles).toEqual([{ name: 'a' }]);
 });
+
+test('each of many ignored options is named', () => {
+  const options = Array.from({ length: 60 }, (_, at) => `option_${at}_x`);
+
+  const gaps = gapsOf(`mappings { a.b: c.d }\n${options.map((name) => `${name}: 1\n`).join('')}`);
+
+  expect(options.filter((name) => !gaps.includes(name))).toEqual([]);
+});

@@ -13,6 +13,8 @@ export type FieldPlace = readonly [path: string, line: number | null];
 export type LineOf = (holder: unknown, key: string) => number | null;
 
 const MAX_NAMED = 25;
+/** The number of different fields that get a remark with their line. Further ones are only counted. */
+const MAX_PLACED = 1_000;
 const INTRODUCTION = 'Jetlab left out these fields: ';
 const OTHER_LINES = / \(also lines? [^)]*\)/g;
 
@@ -58,14 +60,15 @@ export function fieldRemarks(fields: Iterable<FieldPlace>): Remark[] {
     },
   );
   const runs: { line: number | null; paths: string[] }[] = [];
-  for (const [at, [path, line]] of all.slice(0, MAX_NAMED).entries()) {
+  for (const [at, [path, line]] of all.slice(0, MAX_PLACED).entries()) {
     const before = all[at - 1]?.[1];
-    if (line !== before && (line ?? 0) - 1 !== before) runs.push({ line, paths: [] });
+    const isFull = runs.at(-1)?.paths.length === MAX_NAMED;
+    if (isFull || (line !== before && (line ?? 0) - 1 !== before)) runs.push({ line, paths: [] });
     runs.at(-1)?.paths.push(path);
   }
   return [
     ...runs.map(({ line, paths }) => leftOut(`${INTRODUCTION}${paths.join(', ')}.`, line)),
-    ...(all.length > MAX_NAMED ? [leftOut(`${INTRODUCTION}${formatCountOf(all.length - MAX_NAMED, 'other')}.`)] : []),
+    ...(all.length > MAX_PLACED ? [leftOut(`${INTRODUCTION}${formatCountOf(all.length - MAX_PLACED, 'other')}.`)] : []),
   ];
 }
 
