@@ -4,13 +4,14 @@ import { commaFilters } from './comma-filters.ts';
 import { unset, withKnownValues } from './command-values.ts';
 import { containerVariables } from './container-variables.ts';
 import type { Found } from './found.ts';
-import { assetOf, type Asset, type WrittenFile } from './nats-asset.ts';
+import { assetOf, type Asset } from './nats-asset.ts';
 import { connectionOf, doubtOfConnection, type Connection, type NatsCommand } from './nats-command.ts';
 import { assumed, assumedWildcard, changed, leftOut } from './remark.ts';
 import { UNDER_CONDITION, type Command } from './script-command.ts';
 import { doubtOfArguments, doubtOfRunner } from './shell-doubts.ts';
 import type { ImportSource } from './source.ts';
 import { ToolDefaults } from './tool-defaults.ts';
+import type { WrittenFile } from './written-files.ts';
 
 /** Matches a here-document with a quoted delimiter, in which the shell fills in nothing. */
 const QUOTED_HERE_DOCUMENT = /<<-?[ \t]*['"](\w+)['"][^]{0,10000}?^[ \t]*\1$/gm;

@@ -9,7 +9,6 @@ import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
 import { topicChangeIn, topicCommandIn, topicsIn } from './kafka-command.ts';
 import { namesBesideCommands } from './named-values.ts';
-import { filesIn, writesConfig } from './nats-asset.ts';
 import { natsChangeIn, natsCommandIn } from './nats-command.ts';
 import { otherCommands } from './other-commands.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
@@ -24,6 +23,7 @@ import type { ImportSource } from './source.ts';
 import { isJustfile, takenTasks } from './tasks.ts';
 import { unusedConfigs } from './unused-configs.ts';
 import { withShQuotes } from './windows-syntax.ts';
+import { filesIn, writesConfig } from './written-files.ts';
 
 /**
  * Imports the commands in a script, or in a file that contains one, such as a Compose file: `nats stream add`, `nats

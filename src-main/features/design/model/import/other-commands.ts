@@ -1,8 +1,8 @@
 import { formatLines } from './format-lines.ts';
-import { isInJson, type WrittenFile } from './nats-asset.ts';
 import { commandName, natsCommandIn, onlyLooks } from './nats-command.ts';
 import { leftOut, type Remark } from './remark.ts';
 import type { Command } from './script-command.ts';
+import { isInJson, type WrittenFile } from './written-files.ts';
 
 const MAX_NAMED = 20;
 const STRAY_OPTIONS = 'Jetlab finds no command for these options. The line before them may lack a backslash.';
