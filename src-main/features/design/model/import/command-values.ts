@@ -68,11 +68,7 @@ export function withKnownValues(
     if (open === null && !isOfTool) continue;
     const isDuration = /^(?:backoff_m(?:in|ax)|pinned_ttl)$/.test(field) && typeof value === 'number';
     const shown = isDuration ? writeDuration(value as Nanos) : String(value);
-    problems.push(
-      open === null
-        ? `${field} ${shown}`
-        : `${field}, because the script does not set ${open}, as far as Jetlab can follow it`,
-    );
+    problems.push(open === null ? `${field} ${shown}` : `${field}, because Jetlab cannot work out ${open} there`);
     delete others[field];
   }
   return {

@@ -9,9 +9,9 @@ test('$1 in a destination is a token of the subject only where the shell leaves 
   const withFile = (end: string) => `cat > t.json <<${end}\n${json}\nEOF\nnats stream add --config t.json`;
 
   for (const script of [`${add} "u.$1"`, `ENV=$1\n${add} "$ENV.u"`, withFile('EOF')])
-    expect(gapsOf(script)).toContain('does not set $1');
+    expect(gapsOf(script)).toContain('cannot work out $1');
   for (const script of [`${add} 'u.$1'`, `${add} "u.\\$1"`, `${add} "u.{{wildcard(1)}}"`, withFile("'EOF'")])
-    expect(gapsOf(script)).not.toMatch(/does not set|cannot work out/);
+    expect(gapsOf(script)).not.toMatch(/cannot work out/);
 });
 
 test.each(['republish: { src: a, dest: "$(ENV).a" }', 'placement: { cluster: "{{ env }}" }'])(

@@ -58,7 +58,7 @@ test('topics and settings can stand anywhere in a command', () => {
 
 test.each([
   ['IFS=,\nALL=A,B\nfor s in $ALL; do nats stream add $s; done', 'what $s is'],
-  ['nats stream add A --source "$FROM"', 'does not set $FROM'],
+  ['nats stream add A --source "$FROM"', 'cannot work out $FROM'],
   ['nats stream add A --replicas ${1:-3}', 'Argument 1'],
   ['nats stream add A\nnats consumer add A --pull', 'Jetlab finds no name of the consumer'],
   ['nats stream add A --max-age ${USER_MAX_AGE:-1h}', 'USER_MAX_AGE'],

@@ -1,7 +1,7 @@
 import { saysSubjects } from './column-titles.ts';
 import type { ReadLine } from './imported-design.ts';
 
-const MAX_NAMED = 12;
+const MAX_NAMED = 200;
 
 /**
  * Returns a remark about the lines of a text that added nothing to the design; `null` if there are none.

@@ -7,7 +7,7 @@ import { fileNameOf, type Command } from './script-command.ts';
 import type { ImportSource } from './source.ts';
 
 /** Matches a here-document that `cat` writes to a file. The file can be before or after the `<<`. */
-const WRITTEN = /cat\s*(?:>\s*(\S+)\s*)?<<-?\s*['"]?(\w+)['"]?(?:[ \t]*>[ \t]*([^\s>]+))?\n([^]*?)\n\s*\2\n/g;
+const WRITTEN = /cat\s*(?:>\s*(\S+)\s*)?<<-?\s*(['"]?)(\w+)['"]?(?:[ \t]*>[ \t]*([^\s>]+))?\n([^]*?)\n\s*\3\n/g;
 /** Matches the file to which a command's output goes. Also matches comments, to skip them. */
 const REDIRECTED = /(?<!\S)#.*|>[ \t]*["']?([^\s"';|&>]+)/g;
 const NO_FILE = 'its file is not one that Jetlab finds in the script or beside it';
@@ -53,12 +53,20 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
       ?.words[0] ?? (redirected.has(name) ? 'a redirection' : undefined);
   const written = Array.from(
     source.text.matchAll(WRITTEN),
-    ({ 0: whole, 1: before, 3: after, 4: inner = '', index }) => {
+    ({ 0: whole, 1: before, 2: quote, 4: after, 5: inner = '', index }) => {
       const path = (before ?? after ?? '').replaceAll(/["']/g, '');
       const line = source.lineAt(index);
       const name = fileNameOf(path);
       const lastLine = source.lineAt(index + whole.length - 1);
-      return { name, path, line, lastLine, isSure: sure.has(line), editor: editorOf(name), content: jsonIn(inner) };
+      return {
+        name,
+        path,
+        line,
+        lastLine,
+        isSure: sure.has(line),
+        editor: editorOf(name),
+        content: jsonIn(quote ? inner : asExpanded(inner)),
+      };
     },
   );
   const paths = new Set(commands.flatMap(({ words }) => configPathIn(natsCommandIn(words)?.options ?? []) ?? []));
@@ -72,6 +80,16 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
     return json === null ? [] : { ...place, editor, content: jsonIn(json) };
   });
   return [...written, ...beside];
+}
+
+/**
+ * The text of a here-document without quotes, after the shell has read its backslashes. Its variables get braces, so
+ * that `$JS.API` does not pass as a subject of NATS.
+ */
+function asExpanded(text: string): string {
+  return text.replaceAll(/\\([\\$`\n])|\$([A-Za-z_]\w*|[$!-](?![\w{]))/g, (_, escaped = '', variable?: string) =>
+    variable === undefined ? String(escaped).trim() : `\${${variable}}`,
+  );
 }
 
 /** The name of the file in a path and, if that is a variable, of each file that the script assigns to it. */
