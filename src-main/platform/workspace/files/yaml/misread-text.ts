@@ -1,4 +1,4 @@
-import { isMap, isPair, isScalar, visit, type Document, type Scalar } from 'yaml';
+import { isAlias, isMap, isNode, isPair, isScalar, visit, type Document, type Scalar } from 'yaml';
 
 /**
  * Finds unquoted text that YAML reads as syntax, so that part of the value is lost. A leading word with `!` becomes a
@@ -22,6 +22,8 @@ export function misreadText(document: Document.Parsed, written: string): { offse
       const cut = role === 'key' ? null : cutWord(scalar, written);
       if (cut !== null)
         add(`YAML drops “${cut}” and the rest of the line as a comment. ${QUOTE}, or a space after the #`);
+      if (type === 'PLAIN' && C_COMMENT.test(source ?? ''))
+        add('YAML reads // and /* as text. Begin a comment with #, or put the whole value in quotes');
       if (tag === 'tag:yaml.org,2002:binary') add('Jetlab does not read !!binary as bytes');
       if (role === 'key' && source === '<<' && type === 'PLAIN')
         add('Jetlab does not merge fields with <<, and reads it as the name of a field');
@@ -34,6 +36,7 @@ export function misreadText(document: Document.Parsed, written: string): { offse
         if (/^[A-Za-z_][\w-]*:[^/]/.test(key.source ?? ''))
           add(`YAML reads ${key.source} as the name of a field. Put a space after the colon`);
         else if (at > 0) add(`The comma ends the value, so ${key.source} is read as a field of its own. ${QUOTE}`);
+        else add(`YAML reads the braces as a map, in which ${key.source} is null. ${QUOTE}, or add a colon`);
       }
     },
   });
@@ -52,12 +55,25 @@ export function negations(document: Document.Parsed): { offset: number; text: st
   return found;
 }
 
-/** Finds each `{ { id } }`, which formatters such as Prettier make of an unquoted `{{id}}`. */
-export function spacedFields(document: Document.Parsed): { offset: number; text: string }[] {
-  const offsets: number[] = [];
-  visit(document, { Pair: (_, { key }) => void (isMap(key) && offsets.push(key.range?.[0] ?? 0)) });
-  const text = `YAML reads these braces as a map in a map. Write a field in quotes, as in '{{id}}'`;
-  return offsets.map((offset) => ({ offset, text }));
+/**
+ * Finds what YAML takes as the name of a field, although it is none: a list, an alias of anything but a text, the
+ * inside of `{{{id}}}`, and that of `{ { id } }`, which formatters such as Prettier make of an unquoted `{{id}}`.
+ */
+export function invalidKeys(document: Document.Parsed): { offset: number; text: string }[] {
+  const found: { offset: number; text: string }[] = [];
+  visit(document, {
+    Pair(_, { key, value }) {
+      if (!isNode(key)) return;
+      const add = (text: string): void => void found.push({ offset: key.range?.[0] ?? 0, text });
+      const target = isAlias(key) ? key.resolve(document) : key;
+      if (isMap(key)) add(`YAML reads these braces as a map in a map. ${QUOTE_FIELD}`);
+      else if (!isScalar(target) || (isAlias(key) && typeof target.value !== 'string'))
+        add('YAML reads this as the name of a field, which must be a text');
+      else if (value === null && String(target.value).startsWith('{{'))
+        add(`YAML reads the outer braces as a map, and this as a name without a value. ${QUOTE_FIELD}`);
+    },
+  });
+  return found;
 }
 
 /**
@@ -72,5 +88,7 @@ function cutWord({ type, value, range }: Scalar, written: string): string | null
   return word.exec(written)?.[1] ?? null;
 }
 
+const C_COMMENT = /(?:^|\s)\/[/*]\s/;
 const QUOTE = 'Put the whole value in quotes';
+const QUOTE_FIELD = `Write a field in quotes, as in '{{id}}'`;
 const DROPPED_TAG = `YAML drops a first word that begins with “!”. ${QUOTE}`;

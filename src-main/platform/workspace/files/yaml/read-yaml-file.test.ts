@@ -64,6 +64,8 @@ test('an error names the value as it was written', () => {
 
 test.each([
   ['count: 1\ntext: !important note', 'drops a first word'],
+  ['count: 1\nany: {hello}', 'hello is null'],
+  ['count: 1\nany: { "a": 1 /* cents */ }', 'Begin a comment with #'],
   ['count: 1\ntext: &more text', 'begins with “&”'],
   ['count: 1\nany: { price: 12,50 }', '50 is read as a field of its own'],
   ['count: 1\nany: [{ note: hello, world }]', 'world is read as a field of its own'],
@@ -87,3 +89,12 @@ test('a number that begins or ends with a dot keeps its digits', () => {
 
   expect(JSON.stringify(file?.any)).toBe('[0.50,-0.12345678901234567890,1234567890123456789]');
 });
+
+test.each(['{{{id}}}', '{ {{id}}, a: 1 }', '{[a, b]}', '{ ? [1, 2] : 3 }', '[[1]: 2]', '{ *one : 2 }'])(
+  '%s is refused, because JSON has no such key',
+  (value) => {
+    expect(read(`count: &one 1\nany: ${value}`).problems).toMatchObject([
+      { line: 2, text: expect.stringContaining('YAML reads') },
+    ]);
+  },
+);

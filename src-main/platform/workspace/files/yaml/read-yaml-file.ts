@@ -6,7 +6,7 @@ import { parseTypedYaml } from '#domain/yaml/typed-yaml.ts';
 import { usesIn } from './alias-uses.ts';
 import { readAsWritten } from './as-written.ts';
 import { foreignTypes } from './foreign-types.ts';
-import { misreadText, negations, spacedFields } from './misread-text.ts';
+import { invalidKeys, misreadText, negations } from './misread-text.ts';
 import { respelledWords } from './respelled-words.ts';
 import { namesAt, unknownFields, type UnknownField } from './unknown-fields.ts';
 
@@ -111,7 +111,7 @@ function checkDocument<T>(
   if (document.errors.length > 0) {
     return refused(document.errors.map((error) => ({ ...at(error.pos[0]), field: '', text: error.message })));
   }
-  const unusable = [...spacedFields(document), ...foreignTypes(document), ...negations(document)];
+  const unusable = [...invalidKeys(document), ...foreignTypes(document), ...negations(document)];
   if (unusable.length > 0) return refused(unusable.map(({ offset, text }) => ({ ...at(offset), field: '', text })));
   const offsetOf = offsetsIn(document);
   const problem = (path: readonly PropertyKey[], reported: string): YamlProblem => ({
