@@ -11,7 +11,7 @@ import { UNDER_CONDITION, type Command } from './script-command.ts';
 import { doubtOfArguments, doubtOfRunner } from './shell-doubts.ts';
 import type { ImportSource } from './source.ts';
 import { ToolDefaults } from './tool-defaults.ts';
-import type { WrittenFile } from './written-files.ts';
+import { doubtOfConfig, type WrittenFile } from './written-files.ts';
 
 /** Matches a here-document with a quoted delimiter, in which the shell fills in nothing. */
 const QUOTED_HERE_DOCUMENT = /<<-?[ \t]*['"](\w+)['"][^]{0,10000}?^[ \t]*\1$/gm;
@@ -106,6 +106,7 @@ export class AddedAssets {
       ...doubts,
       doubtOfRunner(command.before),
       doubtOfArguments(command),
+      doubtOfConfig(command, this.#files),
       elsewhere && `${shown} ${elsewhere}`,
     ].filter((doubt) => typeof doubt === 'string');
   }

@@ -29,3 +29,7 @@ test.each([
   expect(read(text).design.streams).toEqual([{ name: 'A', subjects: ['$JS.a'] }]);
   expect(gapsOf(text)).toBe('');
 });
+
+test.each(['cd /etc/nats\n', 'docker exec box '])('after %j, the file of --config is assumed', (before) => {
+  expect(gapsOf(script(`<<EOF\n{"name":"A","subjects":["a"]}\nEOF\n${before}`))).toContain('finds a.json by its name');
+});

@@ -1,7 +1,7 @@
 import { configIn } from '#features/config/model/config-in.ts';
 import { roundedNumbers } from '../text/rounded-numbers.ts';
 import { fields, type Fields } from './imported-design.ts';
-import { natsCommandIn } from './nats-command.ts';
+import { natsCommandIn, type NatsCommand } from './nats-command.ts';
 import { keysAgainIn } from './repeated-keys.ts';
 import { fileNameOf, type Command } from './script-command.ts';
 import type { ImportSource } from './source.ts';
@@ -31,6 +31,8 @@ export interface WrittenFile {
   isSure: boolean;
   /** A command that may change the file after it is written, such as `sed`. */
   editor: string | undefined;
+  /** Whether the script changes its working directory after it has written the file. */
+  isBeforeCd?: boolean;
   /** `null` if the file is not JSON. */
   content: Content | null;
 }
@@ -64,6 +66,7 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
         line,
         lastLine,
         isSure: sure.has(line),
+        isBeforeCd: commands.some((later) => later.line > line && /^(?:cd|pushd|popd)$/.test(later.words[0] ?? '')),
         editor: editorOf(name),
         content: jsonIn(quote ? inner : asExpanded(inner)),
       };
@@ -145,11 +148,24 @@ export function contentOf(path: string, line: number, files: readonly WrittenFil
   if (/^(?:-$|\/dev\/|\/proc\/)/.test(path)) return 'its file is the standard input or the output of a command';
   const named = files.filter(({ name }) => name !== '' && name === fileNameOf(path));
   // A command in a container reaches a file by another path, so the path counts only among files of one name.
-  const plain = (written: string): string => written.replace(/^\.\//, '');
-  const versions = named.filter((file) => named.length === 1 || plain(file.path) === plain(path));
+  const versions = named.filter((file) => named.length === 1 || isSamePath(file.path, path));
   if (named.length > 1 && (versions.length === 0 || !versions.every(({ isSure }) => isSure)))
     return 'its file, which the script writes in several places';
   const file = versions.findLast((version) => versions.length === 1 || version.line <= line);
   if (file?.editor !== undefined) return `its file, which ${file.editor} may change`;
   return file === undefined ? NO_FILE : (file.content ?? 'its file is not JSON as it is written');
+}
+
+/** Says so if the `--config` of a command may be another file than the one of that name that Jetlab has read. */
+export function doubtOfConfig({ options, before }: NatsCommand, files: readonly WrittenFile[]): string | undefined {
+  const path = configPathIn(options) ?? '';
+  const named = files.filter(({ name, content }) => name !== '' && name === fileNameOf(path) && content !== null);
+  const isHere = !before.some((word) => /^(?:docker|podman|nerdctl|kubectl|oc$|ssh$)/.test(fileNameOf(word)));
+  const isSame = named.some((file) => isSamePath(file.path, path) && (!file.isBeforeCd || path.startsWith('/')));
+  if (named.length === 0 || (isHere && isSame)) return undefined;
+  return `Jetlab finds ${path} by its name. The command may get another file, because its folder or machine can differ.`;
+}
+
+function isSamePath(one: string, other: string): boolean {
+  return one.replace(/^\.\//, '') === other.replace(/^\.\//, '');
 }
