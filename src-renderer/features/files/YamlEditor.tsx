@@ -12,7 +12,8 @@ interface YamlEditorProps {
   label: string;
   text: string;
   onChange: (text: string) => void;
-  problems: readonly FileProblem[];
+  /** `null` if the text is not checked yet, or if the check has failed. */
+  problems: readonly FileProblem[] | null;
   complete?: CodeEditorProps['complete'];
 }
 
@@ -24,7 +25,7 @@ export function YamlEditor({ label, text, onChange, problems, complete }: YamlEd
   const [goTo, setGoTo] = useState<{ at: number } | null>(null);
   const marks = useMemo(
     () =>
-      problems.map((problem) => ({
+      (problems ?? []).map((problem) => ({
         ...wordAt(text, offsetOf(text, problem.line, problem.column)),
         severity: 'error' as const,
         text: problem.text,
@@ -48,19 +49,20 @@ export function YamlEditor({ label, text, onChange, problems, complete }: YamlEd
 }
 
 interface ProblemListProps {
-  problems: readonly FileProblem[];
+  problems: YamlEditorProps['problems'];
   onChoose: (problem: FileProblem) => void;
 }
 
 /** Lists the problems found in the YAML text. Clicking a problem moves the editor to its position. */
 function ProblemList({ problems, onChoose }: ProblemListProps) {
+  const hasProblems = problems !== null && problems.length > 0;
   return (
     <section className={styles.problems} aria-label="Problems">
-      <p role="status" className={cx(styles.count, problems.length > 0 && styles.down)}>
-        <Icon name={problems.length > 0 ? 'error' : 'check'} size={14} />
-        {problems.length > 0 ? counted(problems.length, 'problem') : 'No problems'}
+      <p role="status" className={cx(styles.count, hasProblems && styles.down)}>
+        {problems !== null && <Icon name={hasProblems ? 'error' : 'check'} size={14} />}
+        {hasProblems ? counted(problems.length, 'problem') : problems ? 'No problems' : 'Not checked'}
       </p>
-      {problems.length > 0 && (
+      {hasProblems && (
         <ul>
           {problems.map((problem, i) => (
             <li key={i}>

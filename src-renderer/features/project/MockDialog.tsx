@@ -49,7 +49,8 @@ export function MockDialog({ path, taken, onClose }: MockDialogProps) {
     if ((await save.call({ path: wanted, text: written, base: over?.version ?? null })) !== undefined) finish();
     else if (wanted === path) setRefusals((count) => count + 1);
   };
-  const theirs = refusals > 0 && read.isCurrent && read.answer?.version !== base?.version ? read.answer : null;
+  const isOther = read.answer?.version !== base?.version && read.answer?.text !== text;
+  const theirs = refusals > 0 && read.isCurrent && isOther ? read.answer : null;
   const onKeyDown = (event: KeyboardEvent) => {
     if (!matches(event.nativeEvent, 'Mod+S')) return;
     event.preventDefault();
@@ -105,7 +106,7 @@ export function MockDialog({ path, taken, onClose }: MockDialogProps) {
             label={`Text of ${path}`}
             text={text}
             onChange={(next) => change(path, { text: next, base })}
-            problems={checked.answer?.problems ?? []}
+            problems={checked.answer?.problems ?? null}
           />
         )}
       </div>

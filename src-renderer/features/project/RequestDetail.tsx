@@ -41,7 +41,7 @@ export function RequestDetail({ path, found, onRename }: RequestDetailProps) {
   const name = useNewName(path, found.files, onRename);
   const nameField = useRef<HTMLInputElement>(null);
   const problemId = useId();
-  const canSend = text !== null && name.problem === null && problems.length === 0 && environment.elsewhere === null;
+  const canSend = text !== null && name.problem === null && !problems?.length && environment.elsewhere === null;
   const run = () => {
     if (canSend && !send.isBusy) void send.call({ path, text, environment: environment.name });
   };

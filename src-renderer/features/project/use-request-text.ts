@@ -47,7 +47,7 @@ export function useRequestText(path: string, { files, change }: ValueOf<'request
     isChanged,
     base: draft?.base?.text ?? '',
     isSaving: saving.isBusy,
-    problems: checked.answer?.problems ?? [],
+    problems: checked.answer?.problems ?? null,
     remarks: checked.answer?.remarks ?? [],
     /** The version of `text`; `null` until the host has reported it. */
     version: (isChanged ? (checked.isCurrent ? checked.answer : null) : saved)?.version ?? null,
