@@ -65,7 +65,7 @@ const MAX_LISTED = 12;
 function oneOf(values: readonly unknown[], found: unknown): string {
   const names = values.map(String);
   const isLong = names.length > MAX_LISTED;
-  const shown = isLong ? mostAlike(names, String(found)) : names;
+  const shown = isLong ? mostAlike(names, typeof found === 'string' ? found : '') : names;
   const wanted = `${isLong ? 'a known name such as ' : ''}${new Intl.ListFormat('en', { type: 'disjunction' }).format(shown)}`;
   return found === undefined ? `it is missing, and must be ${wanted}` : `it must be ${wanted}, not ${brief(found)}`;
 }

@@ -19,9 +19,10 @@ export function watchFolders(folders: () => readonly string[], changed: () => vo
   let stops: (() => void)[] = [];
   const stop = (): void => stops.forEach((stop) => stop());
   const begin = (): void => {
-    stops = [...new Set(folders().map(nearestFolder))].map((folder) =>
+    const watched = new Set(folders().map(nearestFolder));
+    stop();
+    stops = [...watched].map((folder) =>
       watchFolder(folder, () => {
-        stop();
         begin();
         changed();
       }),

@@ -44,7 +44,7 @@ export function printDesign(design: Design): string {
   const unread = design[UNREAD_KEY] as { fields: UnreadFields; items: UnreadItems } | undefined;
   const lost = new Map(unread?.fields ?? []);
   const field = (key: string, value: unknown): void => {
-    printComment(out, comments[key], '');
+    printComment(out, Object.hasOwn(comments, key) ? comments[key] : undefined, '');
     printField(out, keyInFile(key), value, '');
   };
   for (const key of HEAD) {

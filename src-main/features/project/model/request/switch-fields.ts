@@ -9,8 +9,10 @@ const TURNS_ON = /^(?:is)?(?:enabled?|active)$/;
  */
 export function errorOfSwitch({ name, value }: Unknown): string | null {
   const word = name.toLowerCase().replaceAll(/[-_]/g, '');
-  const isYes = /^(?:true|yes|on|1)$/i.test(String(value));
-  const isNo = /^(?:false|no|off|0)$/i.test(String(value));
+  // `String` throws for a number that keeps its digits, such as `1.0`.
+  const written = typeof value === 'string' ? value : JSON.stringify(value);
+  const isYes = /^(?:true|yes|on|1)$/i.test(written);
+  const isNo = /^(?:false|no|off|0)$/i.test(written);
   if (word === 'only' && !isNo)
     return `Jetlab does not know the field ${name}, and would send the other steps and files too. Remove it, and run a file that has only what you want to send`;
   return (TURNS_OFF.test(word) && !isNo) || (TURNS_ON.test(word) && !isYes)

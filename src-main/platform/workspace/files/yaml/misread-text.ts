@@ -67,7 +67,11 @@ export function invalidKeys(document: Document.Parsed): { offset: number; text: 
       const add = (text: string): void => void found.push({ offset: key.range?.[0] ?? 0, text });
       const target = isAlias(key) ? key.resolve(document) : key;
       if (isMap(key)) add(`YAML reads these braces as a map in a map. ${QUOTE_FIELD}`);
-      else if (!isScalar(target) || (isAlias(key) && typeof target.value !== 'string'))
+      else if (
+        !isScalar(target) ||
+        target.value instanceof Uint8Array ||
+        (isAlias(key) && typeof target.value !== 'string')
+      )
         add('YAML reads this as the name of a field, which must be a text');
       else if (value === null && String(target.value).startsWith('{{'))
         add(`YAML reads the outer braces as a map, and this as a name without a value. ${QUOTE_FIELD}`);

@@ -98,3 +98,11 @@ test.each(['{{{id}}}', '{ {{id}}, a: 1 }', '{[a, b]}', '{ ? [1, 2] : 3 }', '[[1]
     ]);
   },
 );
+
+test('a check that throws refuses the file, and names the error', () => {
+  const { problems } = readYamlFile('count: 1', File, () => {
+    throw new TypeError('no such field');
+  });
+
+  expect(problems).toMatchObject([{ text: expect.stringContaining('no such field') }]);
+});

@@ -1,5 +1,6 @@
 import { LineCounter, type Document } from 'yaml';
 import type { z } from 'zod';
+import { isJetlabError } from '#domain/errors.ts';
 import { pastedYaml } from '#domain/text/pasted-text.ts';
 import { offsetsIn } from '#domain/yaml/parse-yaml.ts';
 import { parseTypedYaml } from '#domain/yaml/typed-yaml.ts';
@@ -61,7 +62,7 @@ export function readYamlFile<T>(
   remark?: (file: T, isWritten: IsWritten) => Wrong[],
 ): ReadYaml<T> {
   const syntax = typeof source === 'string' ? parseSyntax(source) : source;
-  return 'problems' in syntax ? syntax : unlessTooDeep(() => checkDocument(syntax, schema, check, remark));
+  return 'problems' in syntax ? syntax : refusingErrors(() => checkDocument(syntax, schema, check, remark));
 }
 
 /**
@@ -70,9 +71,9 @@ export function readYamlFile<T>(
  */
 export function parseSyntax(given: string): YamlSyntax {
   const text = pastedYaml(given);
-  if (text.length > MAX_CHARACTERS) return tooMuch(`The file is larger than ${MAX_CHARACTERS / 1000} kB`);
+  if (text.length > MAX_CHARACTERS) return refusedWhole(`The file is larger than ${MAX_CHARACTERS / 1000} kB`);
   const lines = new LineCounter();
-  return unlessTooDeep(() => ({ document: parseTypedYaml(text, lines), lines, source: text }));
+  return refusingErrors(() => ({ document: parseTypedYaml(text, lines), lines, source: text }));
 }
 
 /**
@@ -85,13 +86,16 @@ export function lineOfField(text: string, path: readonly PropertyKey[]): number 
   return 'problems' in syntax ? 1 : Math.max(1, syntax.lines.linePos(offsetsIn(syntax.document)(path)).line);
 }
 
-function unlessTooDeep<T>(read: () => T): T | Refused {
+/** Turns an error into a problem of the file, so that it is named, and the other files of its folder are still read. */
+function refusingErrors<T>(read: () => T): T | Refused {
   try {
     return read();
   } catch (error) {
     // These errors come from thousands of nested lists, or from aliases of aliases.
-    if (error instanceof RangeError || error instanceof ReferenceError) return tooMuch('The file is nested too deeply');
-    throw error;
+    if (error instanceof RangeError || error instanceof ReferenceError)
+      return refusedWhole('The file is nested too deeply');
+    if (isJetlabError(error)) throw error;
+    return refusedWhole(`Jetlab cannot read this file, because of a bug of its own: ${String(error)}`);
   }
 }
 
@@ -105,7 +109,7 @@ function checkDocument<T>(
     const { line, col } = lines.linePos(offset);
     return { line: Math.max(1, line), column: Math.max(1, col) };
   };
-  // The parser reports a stack overflow as an error at each bracket. Throw instead, so that `unlessTooDeep` reports it
+  // The parser reports a stack overflow as an error at each bracket. Throw instead, so that `refusingErrors` reports it
   // once.
   if (document.errors.some(({ message }) => message.startsWith('Maximum call stack'))) throw new RangeError();
   if (document.errors.length > 0) {
@@ -158,7 +162,7 @@ function hintFor({ nearest }: Pick<UnknownField, 'nearest'>): string {
   return nearest === null ? '' : `. The nearest known name is ${nearest}`;
 }
 
-function tooMuch(text: string): Refused {
+function refusedWhole(text: string): Refused {
   return { file: null, problems: [{ line: 1, column: 1, field: '', text }] };
 }
 
