@@ -1,10 +1,11 @@
 import { type PlannedConsumer, type PlannedStream } from '../document.ts';
+import type { Asset } from './asset.ts';
 import { assumedBucketDefaults } from './buckets.ts';
 import { commaFilters } from './comma-filters.ts';
 import { unset, withKnownValues } from './command-values.ts';
 import { containerVariables } from './container-variables.ts';
 import type { Found } from './found.ts';
-import { assetOf, type Asset } from './nats-asset.ts';
+import { assetOf } from './nats-asset.ts';
 import { connectionOf, doubtOfConnection, type Connection, type NatsCommand } from './nats-command.ts';
 import { assumed, assumedWildcard, changed, leftOut } from './remark.ts';
 import { UNDER_CONDITION, type Command } from './script-command.ts';

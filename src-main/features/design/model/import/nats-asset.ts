@@ -1,4 +1,5 @@
 import { readNatsOptions, type ToolConfig } from '#features/codegen/model/config/read-tool.ts';
+import type { Asset } from './asset.ts';
 import { bareDurations } from './config-doubts.ts';
 import { fieldNamed } from './field-names.ts';
 import { withoutIgnored } from './ignored-by-tools.ts';
@@ -10,21 +11,6 @@ import { leftToServer, withoutUnstated } from './without-defaults.ts';
 import { readWritten } from './written-config.ts';
 import { configPathIn, contentOf, type Content, type WrittenFile } from './written-files.ts';
 import { misfitOf } from './wrong-values.ts';
-
-/** The stream or consumer of one command. */
-export interface Asset {
-  name: string;
-  /** For a consumer, the name of its stream. */
-  stream?: string;
-  config: Fields;
-  problems: string[];
-  /** The fields for which the `nats` command supplies a default, because the command line does not set them. */
-  defaults?: string[];
-  /** A sentence about the options whose 0 sets no value. */
-  zeros?: string | null;
-  /** Why the command creates nothing. */
-  refusal?: string;
-}
 
 /** The stream or consumer that the `nats` command in this line creates. */
 export function assetOf({ is, options }: NatsCommand, line: number, files: readonly WrittenFile[]): Asset {

@@ -1,7 +1,7 @@
 import { sizeOfNats, storageOfNats } from '#features/codegen/model/config/read-tool.ts';
+import type { Asset } from './asset.ts';
 import { faultOfKv, kvStream, objectStream, UNKNOWN_HISTORY, withoutOptions } from './buckets.ts';
 import type { Fields } from './imported-design.ts';
-import type { Asset } from './nats-asset.ts';
 import { readWritten } from './written-config.ts';
 
 /** The options of `nats kv add` and `nats object add`. */
