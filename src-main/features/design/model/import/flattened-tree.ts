@@ -9,10 +9,12 @@ export function flattenedTree(entries: readonly ReadLine[], source: ImportSource
       .textOf(line ?? 0)
       .replaceAll('\t', '  ')
       .search(/\S/);
-  const nested = entries.find((entry, at) => {
-    const above = entries[at - 1];
-    return above !== undefined && indentOf(entry) > indentOf(above) + 1 && !entry.found.startsWith(above.found);
-  });
+  const nested = entries
+    .filter(({ is }) => is === 'subject')
+    .find((entry, at, subjects) => {
+      const above = subjects[at - 1];
+      return above !== undefined && indentOf(entry) > indentOf(above) + 1 && !entry.found.startsWith(above.found);
+    });
   const text = 'Jetlab takes each name alone, and does not join an indented one to the name above it.';
   return nested === undefined ? [] : [assumed(text, nested.line)];
 }

@@ -28,7 +28,7 @@ import { importServerConf } from './server-conf.ts';
 import { onceForEachUnit } from './size-units.ts';
 import { importSourceCode } from './source-code.ts';
 import { ImportSource, type Surroundings } from './source.ts';
-import { importSubjectList } from './subject-list.ts';
+import { importBullets, importSubjectList } from './subject-list.ts';
 import { importSubjectTree } from './subject-tree.ts';
 import { importTables, importTitledColumn, plainColumns } from './tables.ts';
 import { importTerraform } from './terraform.ts';
@@ -54,6 +54,7 @@ const FORMATS: readonly ImportFormat[] = [
   importMosquitto,
   importPrintedInfo,
   importCommandsInYaml,
+  importBullets,
   importNamedValues,
   importSourceCode,
   importScript,

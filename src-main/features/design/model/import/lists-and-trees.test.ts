@@ -39,7 +39,7 @@ test('a title with one plain name below it is still read', () => {
 });
 
 test('a column that may be a tree is named as assumed', () => {
-  expect(gapsOf(`Subject\n${TREE}`)).toContain('Assumed, line 3: Jetlab takes each name alone');
+  expect(gapsOf('Subject\norders\n  created')).toContain('Assumed, line 3: Jetlab takes each name alone');
 });
 
 test('keys that may only group topics are named as assumed', () => {

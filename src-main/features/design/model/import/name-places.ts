@@ -1,4 +1,7 @@
 import { saysSubjects } from './column-titles.ts';
+import type { ReadLine } from './imported-design.ts';
+import type { Remark } from './remark.ts';
+import { listRemark } from './unused-fields.ts';
 
 const TITLE = /^\s*(?:#|\/\/)|:[\s*]*$/;
 
@@ -14,4 +17,16 @@ export function underSubjects(text: string, fileName: string): (line: number) =>
     return above;
   });
   return (line) => said[line - 1] ?? false;
+}
+
+/** Reports the subjects of a list that can be headings: single tokens among longer names, or capitals among others. */
+export function assumedHeadings(entries: readonly ReadLine[]): Remark[] {
+  const subjects = entries.filter(({ is }) => is === 'subject');
+  const words = subjects.filter(({ became }) => !became.includes('.'));
+  const capitalized = words.filter(({ became }) => /^\p{Lu}/u.test(became));
+  const doubtful = [words, capitalized].find((some) => some.length < subjects.length) ?? [];
+  return listRemark(
+    'Jetlab takes these as subjects, and not as headings:',
+    doubtful.map(({ found, line }) => [found, line]),
+  ).map((remark) => ({ ...remark, kind: 'assumed' }));
 }

@@ -1,10 +1,11 @@
 import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import { PLACEHOLDER_TYPES, type Design } from '../document.ts';
 import { readNumber } from '../table/read-number.ts';
+import { columnKey } from './column-uses.ts';
 import type { Found } from './found.ts';
 import type { ReadLine } from './imported-design.ts';
 import { assumed, leftOut } from './remark.ts';
-import { readRole } from './role-rows.ts';
+import { isRoleTable, readRole, roleColumns } from './role-rows.ts';
 import { plainCell, type TextTable } from './table-text.ts';
 
 export type Reference = Pick<Design, 'placeholders' | 'streams' | 'consumers' | 'mappings' | 'roles'>;
@@ -17,10 +18,10 @@ const DESTINATION = /(?:`([^`]+)`|([^\s,;`%]+\.[^\s,;`]+))(?:\s*(\d+(?:\.\d+)?)%
  * other table.
  */
 export function readReference({ heads, rows }: TextTable, into: Reference, found: Found): boolean {
-  const titles = heads.map((head) => head.toLowerCase().replaceAll(/[`*]/g, '').trim());
+  const titles = heads.map(columnKey);
   const column = (pattern: RegExp): number => titles.findIndex((title) => pattern.test(title));
   const [from, to] = [column(/^from$/), column(/^to$/)];
-  const [role, publish, subscribe] = [column(/^(?:role|user)$/), column(/^publish$/), column(/^subscribe$/)];
+  const { role, publish, subscribe } = roleColumns(heads);
   const isPlaceholders = ['name', 'type', 'values', 'distinct'].every((title, at) => titles[at] === title);
   // Columns titled From and To can also hold service names. Take them as mappings only if the table has no subject
   // column and each From cell looks like a subject.
@@ -29,7 +30,7 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
     to >= 0 &&
     column(/^(?:subjects?|topics?)$/) < 0 &&
     rows.every(({ cells }) => /[`.]/.test(cells[from] ?? ''));
-  if (!isPlaceholders && !isMappings && !(role >= 0 && publish >= 0)) return false;
+  if (!isPlaceholders && !isMappings && !isRoleTable(heads)) return false;
   const used = isPlaceholders ? [0, 1, 2, 3] : isMappings ? [from, to] : [role, publish, subscribe];
   const others = heads.filter((head, at) => !used.includes(at) && head !== '');
   if (others.length > 0) found.remarks.push(leftOut(`Jetlab left out the columns ${others.join(', ')}.`));

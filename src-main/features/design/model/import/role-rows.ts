@@ -1,6 +1,8 @@
 import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import type { Design } from '../document.ts';
 import { REPLIES, UNRESTRICTED } from '../export/unrestricted.ts';
+import { saysSubjects } from './column-titles.ts';
+import { columnKey } from './column-uses.ts';
 import type { Found } from './found.ts';
 import { doubtOfName } from './plain-names.ts';
 import { assumed } from './remark.ts';
@@ -20,10 +22,11 @@ type Role = Design['roles'][number];
 export function readRole(
   { cells, line }: TableRow,
   heads: readonly string[],
-  columns: Record<'role' | (typeof SIDES)[number], number>,
+  columns: ReturnType<typeof roleColumns>,
   found: Found,
 ): Role | null {
   const role: Role = { name: plainCell(cells[columns.role] ?? '') };
+  if (cells.every((cell) => cell === '')) return null;
   if (role.name === '') {
     found.leftOut(cells.map(plainCell).filter(Boolean).join(' '), line, 'The row names no role.');
     return null;
@@ -65,4 +68,16 @@ function permissionsIn(cell: string): Record<'allow' | 'deny' | 'implied', strin
     lists[isDenying || mark ? 'deny' : 'allow'].push(subject);
   }
   return lists;
+}
+
+/** The indexes of the columns of a table of roles; -1 for a missing one. */
+export function roleColumns(heads: readonly string[]): Record<'role' | (typeof SIDES)[number], number> {
+  const column = (...titles: string[]): number => heads.findIndex((head) => titles.includes(columnKey(head)));
+  return { role: column('role', 'user'), publish: column('publish'), subscribe: column('subscribe') };
+}
+
+/** Whether a table with these titles has a role in each row. */
+export function isRoleTable(heads: readonly string[]): boolean {
+  const { role, publish } = roleColumns(heads);
+  return role >= 0 && publish >= 0 && !heads.some(saysSubjects);
 }

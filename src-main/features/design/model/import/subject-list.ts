@@ -3,25 +3,24 @@ import { flattenedTree } from './flattened-tree.ts';
 import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, type ImportFormat } from './imported-design.ts';
-import { underSubjects } from './name-places.ts';
+import { assumedHeadings, underSubjects } from './name-places.ts';
+import { BEFORE_DESCRIPTION, isPlainSubject } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
 import { assumed } from './remark.ts';
 import { ImportSource } from './source.ts';
 import { importTables, plainColumns } from './tables.ts';
 
 /** The start of a list item: a bullet, or a number with a point or a bracket. */
-const BULLET = /^\s*(?:(?:[-*+•–·]|\d+[.)])\s+)+/;
+const BULLET = /^\s*(?:(?:[-*+•–·]|\d+[.)]|\[[ xX]\])\s+)+/;
 const SEVERAL_TOKENS = /^(?![\d.]+$)[^\s.:]+(?:\.[^\s.]+)+$/;
 /** Matches a name without spaces, which may have only one token. */
-const PLAIN = /^(?![\d.]+$)[\w.*#{}-]+$/;
+const PLAIN = /^(?![\d.-]+$)[\w.*#{}-]+$/;
 /** Matches an option of a command. A line that has one is not a subject name. */
 const OPTION = /\s--?[a-z]/i;
 
 /** Matches the assignment of a list or a map. Its commas do not separate plain names. */
 const ASSIGNS_LIST = /=\s*[[({]\s*["']/;
 
-/** Matches the comment sign or the dash before a description. */
-const BEFORE_DESCRIPTION = /\s(?:#+|\/\/+|[-–—]+)\s/;
 const SEPARATOR = /^(?:[-–—=:>→#]+|\/\/+|\s)+/;
 /** Matches a name of several tokens at the start of a purpose, or after a sign or a word that continues a list. */
 const FURTHER_NAME = /(?:^|[,;|/&]|\b(?:and|or)\s)\s*(?!e\.g\b|i\.e\b)([a-z][\w-]*(?:\.[\w*>{}-]+)+)/i;
@@ -46,8 +45,24 @@ export function subjectsIn(text: string): string[] {
 }
 
 /** Imports a text with one name per line, or a list of names in JSON or YAML. */
-export const importSubjectList: ImportFormat = (source) => {
-  const [document] = source.documents;
+export const importSubjectList: ImportFormat = (source) => readList(source, source.documents[0]);
+
+/** Imports a list with bullets and descriptions. As YAML, it would have them in its names, or lose them as comments. */
+export const importBullets: ImportFormat = (source) => {
+  if (typeof source.documents[0] !== 'object') return null;
+  const lines = source.text.split('\n').filter((line) => !/^\s*(?:#.*)?$/.test(line));
+  const { bullets = [], titles = [] } = Object.groupBy(lines, (line) =>
+    /^\s*- [^\s:]+(?:\s|$)/.test(line) ? 'bullets' : 'titles',
+  );
+  if (!titles.every((title) => /^\w[^:]*:\s*$/.test(title))) return null;
+  if (new Set(bullets.map((line) => line.indexOf('-'))).size > 1) return null;
+  // Under other titles, a comment alone leaves open whether it is a file of settings.
+  const sign = titles.every(saysSubjects) ? BEFORE_DESCRIPTION : /\s[-–—]+\s/;
+  return bullets.some((line) => sign.test(line.trim())) ? readList(source, undefined) : null;
+};
+
+/** @param document the text as YAML or JSON; `undefined` to read it by its lines */
+function readList(source: ImportSource, document: unknown): ReturnType<ImportFormat> {
   const isList = Array.isArray(document) && document.every((item) => typeof item === 'string');
   const entries = Object.entries(fields(document));
   // YAML reads indented lines below `Subjects:` as one text.
@@ -58,20 +73,18 @@ export const importSubjectList: ImportFormat = (source) => {
   const names: ListedName[] = isList
     ? document.map((name, at) => ({ name, line: source.lineOf(document, at) ?? 1, remark: '' }))
     : namesIn(source.text);
-  const isLong = names.every(({ name }) => SEVERAL_TOKENS.test(subjectOf(name)));
-  // Kafka topic names often have no separator. Accept such names only if the text contains nothing else.
-  const isPlain = !isList && names.length > 1 && names.every(({ name, remark }) => remark === '' && PLAIN.test(name));
-  if (!isLong && plainColumns(source).length > 0) return null;
-  if (names.length === 0 || !(isLong || isPlain) || names.some(({ name }) => OPTION.test(name))) return null;
+  const isSaid = underSubjects(source.text, source.name);
+  if (!names.every(hasTokens) && (plainColumns(source).length > 0 || !isMixedList(names, isSaid, isList))) return null;
+  if (names.length === 0 || names.some(({ name }) => OPTION.test(name))) return null;
   const isSetting = ({ name }: ListedName): boolean => name.includes('=');
   if (names.every(isSetting)) return null;
   const found = new Found();
-  const isSaid = underSubjects(source.text, source.name);
   const areKeys = entries.length > 0 && !isTitled;
   for (const listed of names) {
     const { name, line, remark, beside = [] } = listed;
     for (const word of beside) found.leftOut(word, line, 'The other names of its line have several tokens.');
     if (isSetting(listed)) found.leftOut(name, line, 'It looks like a setting with its value.');
+    else if (!hasTokens(listed) && !PLAIN.test(name)) found.leftOut(name, line, 'It does not look like a name.');
     else found.listed(name, line, remark);
     if (!areKeys && !isSaid(line)) found.guessed();
     const further = found.lines.at(-1)?.why === '' ? FURTHER_NAME.exec(remark)?.[1] : undefined;
@@ -80,13 +93,30 @@ export const importSubjectList: ImportFormat = (source) => {
         assumed(`Jetlab takes ${further} as a part of the purpose of ${name}, not as a subject.`, line),
       );
   }
+  found.remarks.push(...assumedHeadings(found.lines));
   if (!isList) found.remarks.push(...flattenedTree(found.lines, source));
   if (areKeys)
     found.remarks.push(assumed('Jetlab takes the keys of the file as subjects, and their values as purposes.'));
   if (isList) found.remarks.push(...furtherDocuments(source));
   else found.addUnnamedLines(source.text);
   return found.imported('List of names', source.name);
-};
+}
+
+const hasTokens = ({ name }: ListedName): boolean => SEVERAL_TOKENS.test(subjectOf(name));
+
+/** Whether lines are a list of subjects, although some have a single token or are no names at all. */
+function isMixedList(names: readonly ListedName[], isSaid: (line: number) => boolean, isData: boolean): boolean {
+  // Kafka topic names often have no separator.
+  if (!isData && names.length > 1 && names.every(({ name, remark }) => remark === '' && PLAIN.test(name))) return true;
+  const valid = names.filter(({ name }) => !/\s/.test(name) && isPlainSubject(subjectOf(name)));
+  if (valid.some(({ line }) => isSaid(line))) return valid.length * 2 > names.length;
+  // Source code and logs have many names with dots too.
+  return (
+    valid.length === names.length &&
+    valid.filter(hasTokens).length * 2 > names.length &&
+    !names.some(({ remark }) => /[{}=]/.test(remark))
+  );
+}
 
 /** Whether a YAML document is a list in which each line is `subject: what it is for`, with or without bullets. */
 function isDescribed(document: unknown): boolean {
@@ -108,7 +138,10 @@ function namesIn(text: string): ListedName[] {
     .map((line, at) => namesOfLine(line, at + 1))
     .filter((line) => line.short.length > 0);
   const [first, ...rest] = lines;
-  const isTitle = first?.long.length === 0 && rest.length > 0 && rest.every((line) => line.long.length > 0);
+  const isTitle =
+    first?.long.length === 0 &&
+    rest.length > 0 &&
+    (rest.every((line) => line.long.length > 0) || saysSubjects(first.short[0]?.name ?? ''));
   return (isTitle ? rest : lines).flatMap(({ long, short }) => (long.length > 0 ? long : short));
 }
 
@@ -124,7 +157,8 @@ function namesOfLine(text: string, line: number): { long: ListedName[]; short: L
     return SEVERAL_TOKENS.test(subjectOf(name)) ? { name, line, remark: words.join(' ') } : [];
   });
   const [only] = long;
-  if (only === undefined) return { long, short: cellsOf(item).map((name) => ({ name, line, remark: '' })) };
+  if (only === undefined)
+    return { long, short: cellsOf(names).map((name) => ({ name, line, remark: description.trim() })) };
   const others = cells.filter((cell) => !long.some(({ name }) => cell.startsWith(name)));
   // A single word after a comma is more likely another name than a purpose.
   const areNames = only.remark === '' && !text.includes('\t') && others.every((cell) => PLAIN.test(cell));
@@ -133,13 +167,13 @@ function namesOfLine(text: string, line: number): { long: ListedName[]; short: L
   else if (names.trimStart().startsWith(only.name)) only.remark = wordsAfter(names, only.name);
   else only.remark = [only.remark, ...others].join(' ').replace(SEPARATOR, '').trim();
   const last = long.at(-1) ?? only;
-  last.remark = [last.remark, description.trim()].filter(Boolean).join(' ');
+  last.remark = [last.remark, description.trim()].filter(Boolean).join(' - ');
   return { long, short: long };
 }
 
 /** Splits a line at the comment sign or the dash that follows its first name of several tokens. */
 function splitDescription(item: string): [names: string, description: string] {
-  const start = item.search(/\S[./]\S/);
+  const start = item.search(/\S[./]\S|^[\w-]+\s+\W+\s(?!.*\S[./]\S)/);
   const sign = start < 0 ? null : BEFORE_DESCRIPTION.exec(item.slice(start));
   if (sign === null) return [item, ''];
   return [item.slice(0, start + sign.index), item.slice(start + sign.index + sign[0].length)];

@@ -6,6 +6,7 @@ import { namesIn } from './cell-names.ts';
 import { isNothing, type ColumnUse } from './column-uses.ts';
 import { formatLines } from './format-lines.ts';
 import type { Found } from './found.ts';
+import { assumedHeadings } from './name-places.ts';
 import { doubtOfName } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
 import { assumed, changed, leftOut, type Remark } from './remark.ts';
@@ -30,6 +31,7 @@ export interface StoredSubject {
 export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found: Found): StoredSubject[] {
   const { heads, rows } = table;
   const { part } = found;
+  const earlier = found.lines.length;
   // An equal remark about a later row only adds its line to the first.
   const said = new Map<string, { first: Remark; later: Set<number> }>();
   const addOnce = (remark: Remark): void => {
@@ -71,7 +73,7 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
         const kept = isByKey(heads, cells) ? keepByKey(facts, subject) : { facts, why: '' };
         found.written(whole, line, kept.facts, [...wrong, kept.why].join(' ').trim());
         if (kept.facts.keep === 'last' && isCompacted(cells)) addOnce(assumed(KEY_IN_SUBJECT, line));
-        if (hasTokens && /^\p{Lu}\p{Ll}+$|^(?:subject|topic|string)$/u.test(whole))
+        if (hasTokens && heads.length > 1 && /^\p{Lu}\p{Ll}+$|^(?:subject|topic|string)$/u.test(whole))
           addOnce(assumed(`Jetlab takes “${whole}” as a subject, and not as a title for the rows below.`, line));
         // The name can have been left out, or have had a variable filled in.
         const added = found.lines.at(-1);
@@ -83,6 +85,7 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
     }
     if (names.length === 0) leaveOutRow(row, found);
   }
+  if (heads.length === 1) found.remarks.push(...assumedHeadings(found.lines.slice(earlier)));
   if (stored.length > 0 && uses.includes('keep') && found.subjects.some(({ keep }) => keep) && !isOwnTable(table)) {
     const title = heads[uses.indexOf('keep')] ?? '';
     addOnce(changed(`Each row is a subject, so ${title} became its keep. The streams have no max_age.`, table.line));

@@ -1,7 +1,7 @@
 import { saysSubjects } from './column-titles.ts';
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
-import { underSubjects } from './name-places.ts';
+import { assumedHeadings, underSubjects } from './name-places.ts';
 import { assumed } from './remark.ts';
 
 /** Matches the branch lines that programs such as `tree` draw: `├── created`. */
@@ -30,9 +30,14 @@ export const importSubjectTree: ImportFormat = (source) => {
   // A title such as `Subjects:` and the fences of a code block are no part of the tree.
   const lines = source.text
     .split('\n')
-    .map((line) => (line.startsWith('```') || (/^\S.*:\s*$/.test(line) && saysSubjects(line)) ? '' : line));
+    .map((line) => (line.startsWith('```') || (/^\S.*:\s*$|^[A-Z][a-z]/.test(line) && saysSubjects(line)) ? '' : line));
+  // YAML joins nested bullets to one text.
+  const isOutline =
+    lines.every((line) => /^\s*(?:- [^:]+)?$/.test(line)) && lines.some((line) => line.startsWith('- '));
   const isData =
-    typeof source.documents[0] === 'object' && lines.some((line) => /:(?:\s|$)|^\s*(?:- |[[{])/.test(line));
+    !isOutline &&
+    typeof source.documents[0] === 'object' &&
+    lines.some((line) => /:(?:\s|$)|^\s*(?:- |[[{])/.test(line));
   if (isData && !DRAWN.test(source.text)) return null;
   if (lines.some((line) => line.startsWith('|')) && !lines.some((line) => DRAWN.test(line))) return null;
   const drawn = lines.filter((line) => DRAWN.test(line)).length;
@@ -53,6 +58,7 @@ export const importSubjectTree: ImportFormat = (source) => {
     if (!isSaid(line)) found.guessed();
   }
   if (found.subjects.length === 0) return null;
+  found.remarks.push(...assumedHeadings(found.lines));
   for (const [parent, [first]] of Map.groupBy(read, ({ doubtfulParent }) => doubtfulParent))
     if (parent !== undefined)
       found.remarks.push(

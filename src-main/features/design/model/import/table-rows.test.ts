@@ -31,7 +31,7 @@ test('the words beside a filter are no filters in silence', () => {
   expect(gapsOf(page('ev.>', 'ev.> except ev.x'))).toContain('each word of');
 });
 
-test.each(['Topic,Team', 'Payments,-'])('the row %s can be a title', (row) => {
+test.each(['Queue,Team', 'Payments,-'])('the row %s can be a title', (row) => {
   expect(gapsOf(`Subject,Owner\na.b,shop\n${row}\na.c,shop\n`)).toContain('Assumed, line 3');
 });
 

@@ -163,6 +163,8 @@ function storedIn(cell: string, line: number, found: Found): Partial<PlannedStre
     found.remarks.push(leftOut(`A mirror has one origin, so the design lacks ${named.slice(1).join(', ')}.`, line));
   found.remarks.push(...named.flatMap((name) => (/\s/.test(name) ? doubtOfName(name, 'stream', line) : [])));
   found.remarks.push(...names.flatMap((name) => doubtOfSubject(name, subjectOf(name), line)));
+  if (/^(?:mirror|source[sd]?|aggregate)$/i.test(cell))
+    found.remarks.push(assumed(`Jetlab takes “${cell}” as a subject, and not as the kind of the stream.`, line));
   return {
     ...(names.length === 0 ? {} : { subjects: names.map((name) => patternOf(name, line, found)) }),
     ...(how === undefined ? {} : how === 'copies' ? { sources: origins } : { mirror: origins[0] }),

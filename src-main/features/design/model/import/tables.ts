@@ -13,13 +13,16 @@ import { flattenedTree } from './flattened-tree.ts';
 import { Found } from './found.ts';
 import { designOf, type ImportFormat, type PartialImport } from './imported-design.ts';
 import { ownHeadings, storedColumn, storedOtherwise, summaryRemark } from './own-page.ts';
+import { BEFORE_DESCRIPTION } from './plain-names.ts';
 import { readReference, type Reference } from './reference-tables.ts';
 import { leftOut } from './remark.ts';
+import { isRoleTable } from './role-rows.ts';
 import { CLEANUP } from './row-facts.ts';
 import { onceForEachUnit } from './size-units.ts';
 import type { ImportSource } from './source.ts';
 import { addNamedStreams, readSubjects, type StoredSubject } from './subject-rows.ts';
 import { withoutDittos } from './table-cells.ts';
+import { doubtsOfLayout, mayBeTitles } from './table-layout.ts';
 import { readAssets, readServices } from './table-rows.ts';
 import { csvRows, markdownTables, plainCell, type TableRow, type TextTable } from './table-text.ts';
 import { unnamedLines } from './unnamed-lines.ts';
@@ -42,7 +45,10 @@ function readTables(source: ImportSource, takesTitled: boolean): ReturnType<Impo
   const found = tables.length > 0 ? tables : tablesIn('', csvRows(source.text), source.columns);
   const [title, ...otherTitles] = tables.length > 0 ? [] : (found[0]?.heads ?? []);
   const isOneColumn = title !== undefined && otherTitles.length === 0;
-  const isTitled = isOneColumn && title.endsWith(':') && Object.keys(source.columns).length === 0;
+  const isTitled =
+    isOneColumn &&
+    (title.endsWith(':') || BEFORE_DESCRIPTION.test(source.text) || /^[ \t]+\S/m.test(source.text)) &&
+    Object.keys(source.columns).length === 0;
   if (isTitled !== takesTitled) return null;
   const read = importRows(found, source.name, 'Table', source.columns);
   if (read !== null && isOneColumn)
@@ -65,23 +71,45 @@ const BEGINS_WITH_SUBJECT =
 /** The tables in the rows of a sheet, each with its titles and the rows above it. */
 export function tablesIn(part: string, rows: readonly TableRow[], chosen: ChosenColumns): TextTable[] {
   const isNamed = (heads: readonly string[]): boolean =>
+    isRoleTable(heads) ||
     heads.some((head) => columnNamed(columnKey(head)) === 'subject' || chosen[columnKey(head)] === 'subject');
+  const beginsTable = (row: TableRow, at: number): boolean => {
+    const table = { part, heads: headsOf(row), line: row.line, rows: untilEmpty(rows, at + 1), prefix: '' };
+    // Without a known title, any row above some subjects would pass as their titles.
+    const isKnown = isNamed(table.heads) || /^(?:consumers|services)$/.test(formOf(table, chosen)?.is ?? '');
+    return isKnown && isTable(withUnits(table), chosen);
+  };
   for (const isHead of [isNamed, null]) {
     for (const [at, row] of rows.slice(0, MAX_BEFORE).entries()) {
       const heads = headsOf(row);
       // A row that begins with a subject is an item of a list, unless another cell is the title of the subjects.
       const isItem = BEGINS_WITH_SUBJECT.test(heads[0] ?? '') && !isNamed(heads.slice(1));
       if (isItem && Object.keys(chosen).length === 0) continue;
-      if (isHead === null ? heads.filter(Boolean).length < 2 : !isHead(heads)) continue;
-      // Another table can follow after an empty line.
-      const next = rows.findIndex((row, i) => i > at + 1 && isEmpty(rows[i - 1]) && isNamed(headsOf(row)));
+      if (isHead === null ? heads.filter(Boolean).length < 2 : !isHead(heads) && !beginsTable(row, at)) continue;
+      // Another table can follow.
+      const next = rows.findIndex(
+        (row, i) =>
+          i > at + 1 &&
+          (isEmpty(rows[i - 1]) || mayBeTitles(rows, i) || row.cells.join() === heads.join()) &&
+          beginsTable(row, i),
+      );
       const below = rows.slice(at + 1, next < 0 ? undefined : next);
       const table = withUnits({ part, heads, line: row.line, rows: below, prefix: '', above: rows.slice(0, at) });
       if (!isTable(table, chosen)) continue;
-      return [table, ...(next < 0 ? [] : tablesIn(part, rows.slice(next), chosen))];
+      const further = next < 0 ? [] : tablesIn(part, rows.slice(next), chosen);
+      // Rows that give no table of their own stay in this one, so that the account has them.
+      const rest = next < 0 || further.length > 0 ? [] : rows.slice(next);
+      return [{ ...table, rows: [...table.rows, ...rest] }, ...further];
     }
   }
   return [];
+}
+
+/** The first group of filled rows from an index on. */
+function untilEmpty(rows: readonly TableRow[], from: number): TableRow[] {
+  const below = rows.slice(from, from + MAX_EXAMINED);
+  const end = below.findIndex((row, at) => at > 0 && isEmpty(row));
+  return end < 0 ? below : below.slice(0, end);
 }
 
 function isEmpty(row: TableRow | undefined): boolean {
@@ -118,13 +146,14 @@ const MAX_EXAMINED = 300;
  * like names. The titles alone are not enough, because any text can contain commas and the word "topic".
  */
 function isTable(table: TextTable, chosen: ChosenColumns): boolean {
+  if (isRoleTable(table.heads)) return table.rows.length > 0;
   const form = formOf(table, chosen);
   if (form === null) return false;
   const names = ['subject', 'publishes', 'subscribes', 'consumer'] as const;
   const cells = table.rows
     .slice(0, MAX_EXAMINED)
     .flatMap((row) =>
-      form.uses.flatMap((use, at) => (names.some((name) => name === use) ? [row.cells[at] ?? ''] : [])),
+      form.uses.flatMap((use, at) => (names.some((name) => name === use) ? [plainCell(row.cells[at] ?? '')] : [])),
     );
   const filled = cells.filter((cell) => cell !== '');
   const plain = filled.filter((cell) =>
@@ -186,6 +215,8 @@ export function importRows(
   for (const table of tables) {
     found.part = table.part;
     const known = found.remarks.length;
+    for (const { cells, line } of table.above ?? [])
+      if (cells.some((cell) => cell !== '')) found.leftOut(shown(cells), line, 'It stands above the table.');
     const isReference = readReference(table, reference, found);
     const form = isReference ? null : formOf(table, chosen);
     if (form !== null) {
@@ -226,10 +257,8 @@ export function importRows(
 
 function readTable(given: TextTable, form: TableForm, reference: Reference, found: Found): StoredSubject[] {
   const { table, remarks } = withoutDittos(given, form.uses);
-  found.remarks.push(...remarks);
-  const { heads, rows, above = [] } = table;
-  for (const { cells, line } of above)
-    if (cells.some((cell) => cell !== '')) found.leftOut(shown(cells), line, 'It stands above the table.');
+  found.remarks.push(...remarks, ...doubtsOfLayout(table, form.uses));
+  const { heads, rows } = table;
   const others = heads.flatMap((head, at) => {
     const isFilled = rows.some(({ cells }) => (cells[at] ?? '') !== '');
     const isRead = at === storedColumn(table) || (form.is === 'subjects' && CLEANUP.test(head));

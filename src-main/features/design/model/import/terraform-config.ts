@@ -58,7 +58,8 @@ function valuesOf(blocks: readonly HclBlock[], own: HclObject): HclObject {
 /** Replaces each unresolved token of a subject with a wildcard. */
 function withoutOpen(value: HclValue, onWildcard: OnWildcard): HclValue {
   if (Array.isArray(value)) return value.map((item) => withoutOpen(item, onWildcard));
-  const widened = String(value).replaceAll(/[^.]*\$\{[^}]*\}[^.]*/g, '*');
+  // An expression can have braces of its own.
+  const widened = String(value).replaceAll(/(?:[^.]*?\$\{(?:[^{}]|\{[^{}]*\})*\})+[^.]*/g, '*');
   if (widened !== String(value)) onWildcard(widened, String(value));
   return widened;
 }
