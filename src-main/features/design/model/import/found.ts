@@ -11,7 +11,7 @@ import { placeholderNames } from '../tokens.ts';
 import { droppedSlashes } from './dropped-slashes.ts';
 import { designOf, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import { BARE_VARIABLE } from './open-variables.ts';
-import { doubtOfSubject, isPurpose } from './plain-names.ts';
+import { assumedPlaceholders, doubtOfSubject, isPurpose } from './plain-names.ts';
 import { readName } from './read-name.ts';
 import { assumed, changed, leftOut, type Remark } from './remark.ts';
 import { unnamedLines } from './unnamed-lines.ts';
@@ -106,7 +106,7 @@ export class Found {
     this.subject(name, line, facts, why);
     const added = this.lines.at(-1);
     if (added?.is !== 'subject') return;
-    this.remarks.push(...doubtOfSubject(name, added.became, line));
+    this.remarks.push(...doubtOfSubject(name, added.became, line), ...assumedPlaceholders(name, line));
     if (/^[^/]+\.[^/]+\/./.test(name))
       this.remarks.push(
         assumed(`Jetlab takes the / in ${name} as a separator of tokens. It can also list several names.`, line),

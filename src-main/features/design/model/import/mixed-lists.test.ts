@@ -72,3 +72,7 @@ test('tables beside each other are assumed to be one', () => {
 test.each(['- orders\n  - created\n  - paid', 'Topics\n  orders\n    created\n    paid'])('%j is a tree', (text) => {
   expect(read(text).design.subjects).toEqual([{ subject: 'orders.created' }, { subject: 'orders.paid' }]);
 });
+
+test('a variable in a list is assumed', () => {
+  expect(gapsOf('Subjects:\n${ENV}.a\nb.c')).toContain('line 2: Jetlab cannot work out what ${ENV} is');
+});

@@ -52,13 +52,13 @@ export const importBullets: ImportFormat = (source) => {
   if (typeof source.documents[0] !== 'object') return null;
   const lines = source.text.split('\n').filter((line) => !/^\s*(?:#.*)?$/.test(line));
   const { bullets = [], titles = [] } = Object.groupBy(lines, (line) =>
-    /^\s*- [^\s:]+(?:\s|$)/.test(line) ? 'bullets' : 'titles',
+    /^\s*- [^\s:"']+(?:\s|$)/.test(line) ? 'bullets' : 'titles',
   );
   if (!titles.every((title) => /^\w[^:]*:\s*$/.test(title))) return null;
   if (new Set(bullets.map((line) => line.indexOf('-'))).size > 1) return null;
   // Under other titles, a comment alone leaves open whether it is a file of settings.
-  const sign = titles.every(saysSubjects) ? BEFORE_DESCRIPTION : /\s[-–—]+\s/;
-  return bullets.some((line) => sign.test(line.trim())) ? readList(source, undefined) : null;
+  const sign = titles.every((title) => /^[A-Z]/.test(title) && saysSubjects(title)) ? BEFORE_DESCRIPTION : /\s[-–—]+\s/;
+  return bullets.some((line) => sign.test(line.trim().replace(/ # .*/, ' # '))) ? readList(source, undefined) : null;
 };
 
 /** @param document the text as YAML or JSON; `undefined` to read it by its lines */

@@ -73,7 +73,7 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
         const kept = isByKey(heads, cells) ? keepByKey(facts, subject) : { facts, why: '' };
         found.written(whole, line, kept.facts, [...wrong, kept.why].join(' ').trim());
         if (kept.facts.keep === 'last' && isCompacted(cells)) addOnce(assumed(KEY_IN_SUBJECT, line));
-        if (hasTokens && heads.length > 1 && /^\p{Lu}\p{Ll}+$|^(?:subject|topic|string)$/u.test(whole))
+        if (hasTokens && heads.length > 1 && /^\p{Lu}\p{L}+$|^(?:subject|topic|string)$/u.test(whole))
           addOnce(assumed(`Jetlab takes “${whole}” as a subject, and not as a title for the rows below.`, line));
         // The name can have been left out, or have had a variable filled in.
         const added = found.lines.at(-1);

@@ -141,7 +141,11 @@ function indentedTree(lines: readonly string[]): TreeLine[] | null {
     if (/^\s*(?:#.*|\/\/.*)?$/.test(text)) continue;
     const line = lineOf(text.replaceAll('\t', '    '), at + 1);
     // Reject prose and code, which have sentences and punctuation.
-    if (line === null || /[;()="',]|:\S/.test(line.name) || (line.remark !== '' && !/\s[-–—#=>:(]|\t/.test(text)))
+    if (
+      line === null ||
+      /[;()="',]|:\S/.test(line.name) ||
+      (line.remark !== '' && !/\s[-–—#=>:(]|\t/.test(text.replace(/^\s*- /, '')))
+    )
       return null;
     read.push(line);
   }

@@ -15,7 +15,7 @@ export function unnamedLines(text: string, lines: readonly ReadLine[], taken: re
   for (const [at, words] of text.split('\n').entries()) {
     if (words.trim() === '') continue;
     // Do not report a title such as `Subjects:`. It was used, because it says what the names below it are.
-    if (known.has(at + 1) || (/^\s*#|:[\s*]*$/.test(words) && saysSubjects(words))) open = null;
+    if (known.has(at + 1) || (/^\s*#|:[\s*]*$|^[A-Z]/.test(words) && saysSubjects(words))) open = null;
     else if (open !== null) open[1] = at + 1;
     else ranges.push((open = [at + 1, at + 1]));
   }
