@@ -1,5 +1,5 @@
 import { subscriberName, subscriberQueue, type PlannedSubject, type Subscriber } from '../document.ts';
-import { completed } from './merge-items.ts';
+import { completed, differingFields } from './merge-items.ts';
 
 /**
  * Returns the subject with the properties of `facts` added. A property that the subject already has keeps its value,
@@ -7,24 +7,25 @@ import { completed } from './merge-items.ts';
  */
 export function joinSubject(known: PlannedSubject, facts: Partial<PlannedSubject>): PlannedSubject {
   const publishers = [...new Set([...(known.publishers ?? []), ...(facts.publishers ?? [])])];
-  const subscribers = new Map<string, Subscriber>(
-    [...(known.subscribers ?? []), ...(facts.subscribers ?? [])].map((item) => [
-      `${subscriberName(item)} ${subscriberQueue(item) ?? ''}`,
-      item,
-    ]),
-  );
+  const subscribers = subscribersOf(known, facts).flatMap((same) => same.slice(0, 1));
   return {
-    ...facts,
     ...known,
-    ...(publishers.length > 0 ? { publishers } : {}),
-    ...(subscribers.size > 0 ? { subscribers: [...subscribers.values()] } : {}),
+    ...completed<object>(known, facts).item,
+    ...(publishers.length > 0 && { publishers }),
+    ...(subscribers.length > 0 && { subscribers }),
   };
 }
 
 /** The fields whose values in `facts` `joinSubject` drops, because the subject has other ones. */
 export function conflictingFields(known: PlannedSubject, facts: Partial<PlannedSubject>): string[] {
   const { subject: _subject, publishers: _publishers, subscribers: _subscribers, ...others } = facts;
-  return completed<object>(known, others).differing;
+  const losesDetails = subscribersOf(known, facts).some(([first, ...later]) =>
+    later.some(
+      (one) =>
+        typeof one === 'object' && differingFields(typeof first === 'object' ? first : { name: first }, one).length > 0,
+    ),
+  );
+  return [...completed<object>(known, others).differing, ...(losesDetails ? ['subscribers'] : [])];
 }
 
 /** Says so if `facts` has the subject's rate again for a further publisher. The two may be meant to add up. */
@@ -32,4 +33,10 @@ export function doubtsOfRate(known: PlannedSubject, { rate, publishers = [] }: P
   const isRepeated =
     Boolean(rate) && rate === known.rate && publishers.some((name) => !known.publishers?.includes(name));
   return isRepeated ? [`Jetlab takes the rate of ${known.subject} once, and not for each publisher.`] : [];
+}
+
+/** The subscribers of subjects, grouped by their name and queue group. */
+function subscribersOf(...subjects: Partial<PlannedSubject>[]): Subscriber[][] {
+  const all = subjects.flatMap(({ subscribers = [] }) => subscribers);
+  return [...Map.groupBy(all, (item) => `${subscriberName(item)} ${subscriberQueue(item) ?? ''}`).values()];
 }

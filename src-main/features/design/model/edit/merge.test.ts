@@ -148,3 +148,15 @@ test('a merge names the account that it adds, and a type that spreads to other s
     expect.stringContaining('type of {id}'),
   ]);
 });
+
+test('a subscriber that both designs have keeps its own fields', () => {
+  const designWith = (note: string): Design => ({
+    ...own,
+    subjects: [{ subject: 'a', subscribers: [{ name: 'mail', queue: 'q', note }] }],
+  });
+
+  const { steps, conflicts } = mergeDesign(designWith('ours'), designWith('theirs'));
+
+  expect(steps).toEqual([]);
+  expect(conflicts).toEqual([{ kind: 'subject', name: 'a', fields: ['subscribers'] }]);
+});
