@@ -17,7 +17,7 @@ const DESTINATION = /(?:`([^`]+)`|([^\s,;`%]+\.[^\s,;`]+))(?:\s*(\d+(?:\.\d+)?)%
  * Reads a table of mappings, roles or placeholders in the form of Jetlab's Markdown export. Returns `false` for any
  * other table.
  */
-export function readReference({ heads, rows }: TextTable, into: Reference, found: Found): boolean {
+export function readReference({ heads, rows, isOnPage }: TextTable, into: Reference, found: Found): boolean {
   const titles = heads.map(columnKey);
   const column = (pattern: RegExp): number => titles.findIndex((title) => pattern.test(title));
   const [from, to] = [column(/^from$/), column(/^to$/)];
@@ -30,7 +30,7 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
     to >= 0 &&
     column(/^(?:subjects?|topics?)$/) < 0 &&
     rows.every(({ cells }) => /[`.]/.test(cells[from] ?? ''));
-  if (!isPlaceholders && !isMappings && !isRoleTable(heads)) return false;
+  if (!isPlaceholders && !isMappings && !(isOnPage ? role >= 0 && publish >= 0 : isRoleTable(heads))) return false;
   const used = isPlaceholders ? [0, 1, 2, 3] : isMappings ? [from, to] : [role, publish, subscribe];
   const others = heads.filter((head, at) => !used.includes(at) && head !== '');
   if (others.length > 0) found.remarks.push(leftOut(`Jetlab left out the columns ${others.join(', ')}.`));

@@ -76,7 +76,7 @@ export function roleColumns(heads: readonly string[]): Record<'role' | (typeof S
   return { role: column('role', 'user'), publish: column('publish'), subscribe: column('subscribe') };
 }
 
-/** Whether a table with these titles has a role in each row. */
+/** Whether a row of a sheet has the titles of a table of roles, and not those of a table of subjects. */
 export function isRoleTable(heads: readonly string[]): boolean {
   const { role, publish } = roleColumns(heads);
   return role >= 0 && publish >= 0 && !heads.some(saysSubjects);

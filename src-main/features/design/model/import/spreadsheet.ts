@@ -2,12 +2,13 @@ import { unzipSync, zipSync } from 'fflate';
 import readSheets from 'read-excel-file/universal';
 import type { Design } from '../document.ts';
 import type { ChosenColumns } from './column-uses.ts';
+import { tablesIn } from './find-tables.ts';
 import { missingPart } from './imported-design.ts';
 import { askForColumns, refusedIn, type ImportResult } from './index.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { placeOf, sheetMarks, type SheetMarks } from './sheet-marks.ts';
 import type { TableRow } from './table-text.ts';
-import { columnsOfRows, importRows, tablesIn } from './tables.ts';
+import { columnsOfRows, importRows } from './tables.ts';
 import { withoutTwins } from './twins.ts';
 import { withoutWrongValues } from './wrong-values.ts';
 

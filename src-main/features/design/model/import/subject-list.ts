@@ -171,7 +171,7 @@ function namesOfLine(text: string, line: number): { long: ListedName[]; short: L
   return { long, short: long };
 }
 
-/** Splits a line at the comment sign or the dash that follows its first name of several tokens. */
+/** Splits a line at the comment sign or the dash that follows its first name. */
 function splitDescription(item: string): [names: string, description: string] {
   const start = item.search(/\S[./]\S|^[\w-]+\s+\W+\s(?!.*\S[./]\S)/);
   const sign = start < 0 ? null : BEFORE_DESCRIPTION.exec(item.slice(start));

@@ -1,14 +1,7 @@
 import { unescapeMarkdown } from '#domain/text/markdown.ts';
-import { columnNamed } from '../table/columns.ts';
 import { doubtsOfColumns } from './column-doubts.ts';
-import {
-  columnKey,
-  formOf,
-  type ChosenColumns,
-  type ColumnUse,
-  type ReadColumn,
-  type TableForm,
-} from './column-uses.ts';
+import { formOf, type ChosenColumns, type ColumnUse, type ReadColumn, type TableForm } from './column-uses.ts';
+import { headsOf, isEmpty, tablesIn } from './find-tables.ts';
 import { flattenedTree } from './flattened-tree.ts';
 import { Found } from './found.ts';
 import { designOf, type ImportFormat, type PartialImport } from './imported-design.ts';
@@ -16,19 +9,15 @@ import { ownHeadings, storedColumn, storedOtherwise, summaryRemark } from './own
 import { BEFORE_DESCRIPTION } from './plain-names.ts';
 import { readReference, type Reference } from './reference-tables.ts';
 import { leftOut } from './remark.ts';
-import { isRoleTable } from './role-rows.ts';
 import { CLEANUP } from './row-facts.ts';
 import { onceForEachUnit } from './size-units.ts';
 import type { ImportSource } from './source.ts';
 import { addNamedStreams, readSubjects, type StoredSubject } from './subject-rows.ts';
 import { withoutDittos } from './table-cells.ts';
-import { doubtsOfLayout, mayBeTitles } from './table-layout.ts';
+import { doubtsOfLayout } from './table-layout.ts';
 import { readAssets, readServices } from './table-rows.ts';
 import { csvRows, markdownTables, plainCell, type TableRow, type TextTable } from './table-text.ts';
 import { unnamedLines } from './unnamed-lines.ts';
-
-/** Maximum number of rows before the column titles, such as a heading or empty lines. */
-const MAX_BEFORE = 20;
 
 /** Imports the tables that have a column for subjects or topics from a Markdown page or a CSV file. */
 export const importTables: ImportFormat = (source) => readTables(source, false);
@@ -63,104 +52,6 @@ function readTables(source: ImportSource, takesTitled: boolean): ReturnType<Impo
 
 /** Matches the introduction of a Markdown page: the text between its title and the next heading. */
 const INTRODUCTION = /^(# [^\n]*\n\n)((?![#|`\-*])[^]{1,1000}?)\n\n#/;
-
-/** Matches a cell that begins with a name of several tokens, other than a title such as `kafka.topic`. */
-const BEGINS_WITH_SUBJECT =
-  /^(?!\S*\.(?:subject|topic|channel|name|key|id|type)s?$)[a-z][\w-]+(?:\.[\w*>{}-]+)+(?:\s|$)/;
-
-/** The tables in the rows of a sheet, each with its titles and the rows above it. */
-export function tablesIn(part: string, rows: readonly TableRow[], chosen: ChosenColumns): TextTable[] {
-  const isNamed = (heads: readonly string[]): boolean =>
-    isRoleTable(heads) ||
-    heads.some((head) => columnNamed(columnKey(head)) === 'subject' || chosen[columnKey(head)] === 'subject');
-  const beginsTable = (row: TableRow, at: number): boolean => {
-    const table = { part, heads: headsOf(row), line: row.line, rows: untilEmpty(rows, at + 1), prefix: '' };
-    // Without a known title, any row above some subjects would pass as their titles.
-    const isKnown = isNamed(table.heads) || /^(?:consumers|services)$/.test(formOf(table, chosen)?.is ?? '');
-    return isKnown && isTable(withUnits(table), chosen);
-  };
-  for (const isHead of [isNamed, null]) {
-    for (const [at, row] of rows.slice(0, MAX_BEFORE).entries()) {
-      const heads = headsOf(row);
-      // A row that begins with a subject is an item of a list, unless another cell is the title of the subjects.
-      const isItem = BEGINS_WITH_SUBJECT.test(heads[0] ?? '') && !isNamed(heads.slice(1));
-      if (isItem && Object.keys(chosen).length === 0) continue;
-      if (isHead === null ? heads.filter(Boolean).length < 2 : !isHead(heads) && !beginsTable(row, at)) continue;
-      // Another table can follow.
-      const next = rows.findIndex(
-        (row, i) =>
-          i > at + 1 &&
-          (isEmpty(rows[i - 1]) || mayBeTitles(rows, i) || row.cells.join() === heads.join()) &&
-          beginsTable(row, i),
-      );
-      const below = rows.slice(at + 1, next < 0 ? undefined : next);
-      const table = withUnits({ part, heads, line: row.line, rows: below, prefix: '', above: rows.slice(0, at) });
-      if (!isTable(table, chosen)) continue;
-      const further = next < 0 ? [] : tablesIn(part, rows.slice(next), chosen);
-      // Rows that give no table of their own stay in this one, so that the account has them.
-      const rest = next < 0 || further.length > 0 ? [] : rows.slice(next);
-      return [{ ...table, rows: [...table.rows, ...rest] }, ...further];
-    }
-  }
-  return [];
-}
-
-/** The first group of filled rows from an index on. */
-function untilEmpty(rows: readonly TableRow[], from: number): TableRow[] {
-  const below = rows.slice(from, from + MAX_EXAMINED);
-  const end = below.findIndex((row, at) => at > 0 && isEmpty(row));
-  return end < 0 ? below : below.slice(0, end);
-}
-
-function isEmpty(row: TableRow | undefined): boolean {
-  return row?.cells.every((cell) => cell === '') ?? true;
-}
-
-/**
- * Returns a row's cells as column titles, without a leading `#` comment sign. A row with a single cell keeps its `#`,
- * because there it marks a Markdown heading.
- */
-function headsOf({ cells }: TableRow): string[] {
-  return cells.map((cell, at) => (at === 0 && cells.length > 1 ? cell.replace(/^#\s*/, '') : cell));
-}
-
-const UNIT =
-  /^[([]?(?:(?:msgs?|messages|events)?\s*(?:\/|per)\s*\w+|[km]?i?b|bytes?|ms|s|sec(?:onds)?|min(?:utes)?|h(?:ours)?|d(?:ays)?)[)\]]?$/i;
-
-/** If the first row below the titles holds the units of the columns, moves those units into the titles. */
-function withUnits(table: TextTable): TextTable {
-  const [units, ...rows] = table.rows;
-  const given = units?.cells.filter((cell) => cell !== '') ?? [];
-  if (units === undefined || given.length === 0 || !given.every((cell) => UNIT.test(cell))) return table;
-  const heads = table.heads.map((head, at) => {
-    const unit = (units.cells[at] ?? '').replaceAll(/[()[\]]/g, '');
-    return unit === '' ? head : `${head} (${unit})`;
-  });
-  return { ...table, heads, rows };
-}
-
-const MAX_EXAMINED = 300;
-
-/**
- * Whether the table has known columns, and at least half of the filled cells in its subject and consumer columns look
- * like names. The titles alone are not enough, because any text can contain commas and the word "topic".
- */
-function isTable(table: TextTable, chosen: ChosenColumns): boolean {
-  if (isRoleTable(table.heads)) return table.rows.length > 0;
-  const form = formOf(table, chosen);
-  if (form === null) return false;
-  const names = ['subject', 'publishes', 'subscribes', 'consumer'] as const;
-  const cells = table.rows
-    .slice(0, MAX_EXAMINED)
-    .flatMap((row) =>
-      form.uses.flatMap((use, at) => (names.some((name) => name === use) ? [plainCell(row.cells[at] ?? '')] : [])),
-    );
-  const filled = cells.filter((cell) => cell !== '');
-  const plain = filled.filter((cell) =>
-    /^[^\s"'()=`;]+(?:[,;\n]\s*[^\s"'()=`;]+)*$/.test(cell.replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, 'x')),
-  );
-  return filled.length > 0 && plain.length * 2 >= filled.length;
-}
 
 /**
  * Returns the line numbers of these parts of a Markdown page: all tables with their title rows, the page's
