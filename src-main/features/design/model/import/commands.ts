@@ -6,7 +6,7 @@ import { connectionVariables, switchedConnections } from './connection-variables
 import { definitionsIn } from './definitions.ts';
 import { lineInChain } from './folded-lines.ts';
 import { Found } from './found.ts';
-import type { ImportFormat } from './imported-design.ts';
+import type { ImportFormat, PartialImport } from './imported-design.ts';
 import { topicChangeIn, topicCommandIn, topicsIn } from './kafka-command.ts';
 import { namesBesideCommands } from './named-values.ts';
 import { natsChangeIn, natsCommandIn } from './nats-command.ts';
@@ -19,7 +19,7 @@ import { complexLines, unfollowedConstructs, unfollowedOnWindows } from './shell
 import { usedDefaults } from './shell-defaults.ts';
 import { uncalledFunctions, type ShellFunction } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
-import type { ImportSource } from './source.ts';
+import { ImportSource } from './source.ts';
 import { isJustfile, takenTasks } from './tasks.ts';
 import { unusedConfigs } from './unused-configs.ts';
 import { withShQuotes } from './windows-syntax.ts';
@@ -30,7 +30,19 @@ import { filesIn, writesConfig } from './written-files.ts';
  * consumer add`, `nats kv add`, and the tools that create Kafka topics. Expands variables, and loops over a list of
  * words.
  */
-export const importCommands: ImportFormat = (source) => {
+export const importCommands: ImportFormat = (source) =>
+  readCommands(source, (taken, { design, lines }) =>
+    usedDefaults(source, taken, (text) => {
+      const other = readCommands(new ImportSource(text, source.name, null, {}, source.around), () => []);
+      return JSON.stringify([other?.design, other?.lines]) !== JSON.stringify([design, lines]);
+    }),
+  );
+
+/** @param ofDefaults returns the remarks on defaults of variables, given the arguments of the imported commands */
+function readCommands(
+  source: ImportSource,
+  ofDefaults: (taken: string[], read: PartialImport) => Remark[],
+): PartialImport | null {
   if (!TOOLS.test(source.text)) return null;
   const found = new Found();
   const isYaml = typeof source.documents[0] === 'object' && !/^#!.*sh\b/.test(source.text) && !isJustfile(source);
@@ -69,11 +81,12 @@ export const importCommands: ImportFormat = (source) => {
   if (found.lines.length === 0) return null;
 
   const { streams, consumers } = assets;
+  const result = () => found.withConfigs('Commands', source.name, streams, consumers);
   const names = [...streams.map(({ name }) => name), ...consumers.map(consumerName)];
   found.remarks.push(...substitutedCommands(source, commands), ...unusedConfigs(source, commands, names));
   found.remarks.push(
     ...(isYaml ? [] : takenTasks(source, found.lines)),
-    ...usedDefaults(source, [...assets.arguments, ...topics.names]),
+    ...ofDefaults([...assets.arguments, ...topics.names], result()),
     ...unfollowedConstructs(source),
     ...unfollowedOnWindows(source),
     ...switchedConnections(source, assets.firstLine, isYaml),
@@ -87,14 +100,14 @@ export const importCommands: ImportFormat = (source) => {
   found.remarks.push(...topics.remarks(), ...otherCommands(others, files));
   found.remarks.push(...complexLines(source, entries, found));
   const variables = connectionVariables(source).map(({ name, value }) => [name, value]);
-  const read = found.withConfigs('Commands', source.name, streams, consumers);
+  const read = result();
   return {
     ...read,
     remarks: [...(read.remarks ?? []), ...(isYaml ? namesBesideCommands(source, read.design) : [])],
     followed,
     connection: fnv1a(JSON.stringify([assets.connections, topics.brokers, variables])),
   };
-};
+}
 
 /** Returns the functions that may add something and are not called, not even by a name that a loop puts together. */
 function neverCalled(source: ImportSource, commands: readonly Command[]): ShellFunction[] {

@@ -6,22 +6,30 @@ import type { ImportSource } from './source.ts';
 
 /**
  * Returns a remark for each `${NAME:-default}` in a script. The import assumes the default, although the environment
- * can override it. Skips variables for secrets. Skips other connection settings, such as a URL or a user name, unless
- * their value appears in the design.
+ * can override it. Skips a connection setting, or a variable of a Compose file, if the design does not depend on it.
  *
  * @param taken the arguments of the imported commands
+ * @param changesDesign whether another text gives another design than the source
  */
-export function usedDefaults(source: ImportSource, taken: readonly string[]): Remark[] {
-  const tokensOf = (text: string): string => ` ${text.replaceAll(/[\s=,.]+/g, ' ')} `;
-  const inDesign = tokensOf(taken.join(' '));
-  const isSkipped = (name: string, value: string): boolean =>
-    isForConnection(name, value) && !(inDesign.includes(tokensOf(value)) && !IS_SECRET.test(name));
+export function usedDefaults(
+  source: ImportSource,
+  taken: readonly string[],
+  changesDesign: (text: string) => boolean,
+): Remark[] {
+  const matters = new Map<string, boolean>();
+  const isSkipped = (name: string, value: string, variable = name): boolean => {
+    if (!isForConnection(name, value) && !isComposeFile(source)) return false;
+    const defaults = new RegExp(String.raw`(?<=\$\{${variable}:?-)`, 'g');
+    if (!matters.has(variable) && matters.size * source.text.length < MAX_REREAD)
+      matters.set(variable, changesDesign(source.text.replaceAll(defaults, '1')));
+    return matters.get(variable) === false;
+  };
   const outside = withFunctions(scriptLines(source.text)).flatMap((part) => ('body' in part ? [] : part));
   // The script's own arguments are unknown, so `${1:-default}` gets its default. Report that without the value, which
   // can be a password.
   const ofArguments = outside.flatMap(({ text, line }) =>
     [...text.matchAll(/(?:\b(\w+)="?)?\$\{(\d):?-([^{}$]*)\}/g)]
-      .filter(([, name = '', , value = '']) => value !== '' && !isSkipped(name, value))
+      .filter(([, name = '', at, value = '']) => value !== '' && !isSkipped(name, value, at))
       .map(([, , at]) => assumed(`Argument ${at} of the script is unknown, so Jetlab takes its default.`, line)),
   );
   const ofContainers = containerVariables(source);
@@ -36,7 +44,11 @@ export function usedDefaults(source: ImportSource, taken: readonly string[]): Re
     // script.
     if (value === '' && ONLY_READS.test(source.textOf(source.lineAt(index)))) return [];
     // The value of an inner variable can be a password.
-    const shown = value === '' ? 'which is empty' : value.replaceAll(/(\$\{\w+):?-[^{}]*\}/g, '$1}');
+    const plain =
+      IS_SECRET.test(name) || value.includes('@')
+        ? 'which may be a secret'
+        : value.replaceAll(/(\$\{\w+):?-[^{}]*\}/g, '$1}');
+    const shown = value === '' ? 'which is empty' : plain;
     const text =
       isOfShell && assigned.has(name)
         ? `Jetlab takes the script's value of ${name} if it can work that out, and otherwise the default, ${shown}.`
@@ -45,6 +57,9 @@ export function usedDefaults(source: ImportSource, taken: readonly string[]): Re
   });
   return [...ofArguments, ...ofVariables];
 }
+
+/** How many characters are read again to try other defaults. Further defaults are reported untried. */
+const MAX_REREAD = 1_000_000;
 
 /** Matches a variable with a default. It also matches comments, so that the variables in them are skipped. */
 const WITH_DEFAULT = /(?<!\S)#.*|\$(?=\{([A-Za-z_]\w*):?-((?:[^{}\n]|\{[^{}\n]*\}){0,400})\})/g;
@@ -55,7 +70,7 @@ const WITH_DEFAULT = /(?<!\S)#.*|\$(?=\{([A-Za-z_]\w*):?-((?:[^{}\n]|\{[^{}\n]*\
 const ASSIGNED = /(?<!\S)#.*|(?<![\w-])(\w+)=(?!"?\$\{\1:?-)|\bfor (\w+) in\b/g;
 const ONLY_READS = /^\s*(?:(?:if|elif|while)\s+)?(?:\[|(?:test|echo|printf)\s)/;
 /** Matches the name of a secret variable, whose value the import's report never shows. */
-const IS_SECRET = /(?:PASS|PASSWORD|TOKEN|CREDS)$/i;
+const IS_SECRET = /(?:PASS|PASSWORD|TOKEN|CREDS|SECRET|KEY)$/i;
 
 /** Whether a variable seems to hold a connection setting or a credential: `NATS_USER`, but not `USER_STREAM`. */
 function isForConnection(name: string, value: string): boolean {
