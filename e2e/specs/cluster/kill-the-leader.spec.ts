@@ -46,7 +46,9 @@ test('a user kills the leader of a stream under load and sees the election and t
   await app.page.getByRole('link', { name: 'Election', exact: true }).click();
   const steps = app.page.getByRole('list', { name: 'Steps' });
   await expect(steps).toContainText(`gives ${second} its vote`);
-  await steps.getByRole('button', { name: new RegExp(`${second} votes for itself`) }).click();
+  // An election can take several rounds, with a step like this in each.
+  const candidacies = steps.getByRole('button', { name: new RegExp(`${second} votes for itself`) });
+  await candidacies.last().click();
   await expect(app.page.getByRole('img', { name: new RegExp(`^${second} votes for itself`) })).toBeVisible();
   await meetsAA(app.page, 'election');
   // Waits for the download without a timeout of its own: encoding the clip takes seconds of CPU time, which can be
