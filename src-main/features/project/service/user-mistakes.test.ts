@@ -190,3 +190,22 @@ test.each([
 
   expect(read.file === null ? read.problems : read.remarks).toMatchObject([{ text: expect.stringContaining(remark) }]);
 });
+
+test.each(['require', 'status', 'schema', 'erwartet', 'afterwards'])('%s in place of expect or when fails', (name) => {
+  const request = parseRequest(`jetlab: request\nsubject: a\n${name}: { ok: true }`);
+  const mock = parseMock(`jetlab: mock\nsubject: a\nanswers: [{ body: b, ${name}: { id: 1 } }]`);
+
+  expect(request.problems).toMatchObject([{ line: 3, text: expect.stringContaining('name is expect') }]);
+  expect(mock.problems).toMatchObject([{ line: 3, text: expect.stringContaining('name is when') }]);
+});
+
+test.each([
+  ['schema: order.json', ['schema']],
+  ['tags: [smoke]', undefined],
+  ['x-schema: { a: 1 }', undefined],
+  ['sample: &a { id: 1 }\nbody: *a', undefined],
+])('a step with %j has the unchecked fields %j', (field, names) => {
+  const { file } = parseRequest(`jetlab: request\nsubject: a\n${field}`);
+
+  expect(file?.steps.map((step) => step.unknownFields)).toEqual([names]);
+});

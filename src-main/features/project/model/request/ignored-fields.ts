@@ -1,4 +1,5 @@
 import { nearestName } from '#domain/text/nearest-name.ts';
+import { hasParts, type Json } from './json-value.ts';
 
 type Path = readonly PropertyKey[];
 
@@ -40,7 +41,8 @@ export function errorOfUnknown(
   // Other YAML parsers treat `<<` as a merge key, so ignoring it could drop an expectation.
   if (name === '<<') return 'Jetlab does not merge fields with <<. Write them out';
   if (name === 'variables') return `${unknown} here. It belongs at the top of the file`;
-  if (nearest !== null) return `${unknown}. The nearest known name is ${nearest}`;
+  const isSynonym = section.synonyms.includes(name) && known.includes(section.name);
+  if (nearest !== null && !isSynonym) return `${unknown}. The nearest known name is ${nearest}`;
   if (path.includes(section.name) || typeof path.at(-2) === 'string')
     return `${unknown}. The fields here are ${known.join(', ')}`;
   const inner = [value].flat().flatMap((one) => (typeof one === 'object' && one !== null ? Object.keys(one) : []));
@@ -52,7 +54,7 @@ export function errorOfUnknown(
   if (isUsedIn(section, value, path, usesOf)) return null;
   if (section.fields.includes(name)) return `${unknown} here. It belongs in ${section.name}`;
   const names = [section.name, ...section.synonyms];
-  const words = name.split(/[-_. ]|(?=[A-Z])/).map((word) => word.toLowerCase());
+  const words = wordsOf(name);
   // Refuse names that contain the section's name or a synonym, such as `expect_error` or `onlyIf`. Allow names that
   // look like annotations, such as `test_id` and `x-test-case`.
   const isNote = words[0] === 'x' || /^(?:id|name|notes?|owner|by|on|url)$/.test(words.at(-1) ?? '');
@@ -68,6 +70,37 @@ export function errorOfUnknown(
   const isInItsPlace =
     isCompound || isCode || nearestName(name, names) !== null || inner.some((key) => section.fields.includes(key));
   return isInItsPlace ? `${unknown}. The nearest known name is ${section.name}` : null;
+}
+
+function wordsOf(name: string): string[] {
+  return name.split(/[-_. ]|(?<![A-Z])(?=[A-Z])/).map((word) => word.toLowerCase());
+}
+
+/** Matches the last word in the name of a field that only describes a step or an answer. */
+const NOTE =
+  /^(?:id|name|note|owner|by|on|at|url|about|description|desc|comment|title|summary|purpose|reason|why|todo|doc|tag|label|annotation|meta|metadata|author|team|ticket|issue|jira|link|ref|see|created|updated|date|since|priority|category|group|\$schema)s?$/;
+
+/**
+ * Returns the unknown fields at `path` that can be meant as its missing section, whatever their names: all but notes,
+ * and values that an alias brings into use.
+ */
+export function standIns(unknown: readonly Unknown[], path: Path): Unknown[] {
+  return unknown.filter((field) => {
+    const words = wordsOf(field.name);
+    const isNote = words[0] === 'x' || NOTE.test(words.at(-1) ?? '');
+    const isUsed = () => leavesOf(field.value, field.path).some((leaf) => field.usesOf?.(leaf).length);
+    return field.path.slice(0, -1).join('.') === path.join('.') && !isNote && !isUsed();
+  });
+}
+
+/** Refuses the fields in place of a missing section that have parts, as the section has. */
+export function inPlaceOf(section: Section, unknown: readonly Unknown[], path: Path) {
+  return standIns(unknown, path)
+    .filter((field) => hasParts(field.value as Json) && errorOfUnknown(field, section) === null)
+    .map(({ path: own, name }) => ({
+      path: [...own],
+      text: `Jetlab does not know the field ${name}. The nearest known name is ${section.name}. For a note, write x-${name}`,
+    }));
 }
 
 /** Whether a text has the lines of a section, as when the section is indented into a block of text. */

@@ -200,7 +200,10 @@ export class LiveMock {
   }
 
   #failed(error: unknown): void {
-    this.#set({ problem: `It does not answer. ${toErrorData(error, 'mock.start').message}` });
+    const reason = isJetlabError(error, 'server-disconnected')
+      ? 'It cannot reach a server.'
+      : toErrorData(error, 'mock.start').message;
+    this.#set({ problem: `It does not answer. ${reason}` });
   }
 
   #called(call: MockCall): void {

@@ -5,7 +5,7 @@ import { unfillableFields } from '../../model/mock/unfillable-fields.ts';
 import { unreachedAnswers } from '../../model/mock/unreached-answers.ts';
 import { misleadingNames, wrongNames } from '../../model/mock/wrong-names.ts';
 import { ANY, Filler, hasPartialAny, problemOfEscapedAny } from '../../model/request/fill-in.ts';
-import { errorOfUnknown, type Unknown } from '../../model/request/ignored-fields.ts';
+import { errorOfUnknown, inPlaceOf, type Unknown } from '../../model/request/ignored-fields.ts';
 import { partAt } from '../../model/request/json-value.ts';
 import { bodyUnderOtherName, indentedSection, nullBody, strayFields } from '../../model/request/misplaced-fields.ts';
 import type { Variables } from '../../model/request/request-file.ts';
@@ -55,6 +55,8 @@ const WHEN = {
     ],
   },
 };
+
+const ONLY_NULL = "The body is null in YAML, so only the payload null fits. For an empty one, write body: ''";
 
 const SOURCES = { index: 0, now: 0, random: () => 0 };
 /** With these sources, every generated field has another value than with `SOURCES`. */
@@ -150,6 +152,13 @@ export function parseMock(text: string): ReadYaml<MockFile> {
       ...neverFilled(answers, variables, subject),
       ...answers.flatMap(({ when, body }, i) => [
         ...(when === undefined ? indentedSection({ body }, ['answers', i], WHEN) : []),
+        ...(when === undefined
+          ? inPlaceOf(
+              WHEN,
+              unknown.filter(({ name }) => !BODY_NAMES.includes(name)),
+              ['answers', i],
+            )
+          : []),
         ...(body === undefined ? bodyUnderOtherName(unknown, ['answers', i], BODY_NAMES) : []),
       ]),
       ...unknown.flatMap((field) => {
@@ -161,6 +170,9 @@ export function parseMock(text: string): ReadYaml<MockFile> {
       ...plainSecrets(file, []),
       ...neverSent(file),
       ...onlyConditions(file),
+      ...file.answers.flatMap(({ when }, i) =>
+        when?.body === null ? { path: ['answers', i, 'when', 'body'], text: ONLY_NULL } : [],
+      ),
       ...misleadingNames(file),
       ...file.answers.flatMap(({ when }, i) => emptyObjects(when?.body, ['answers', i, 'when', 'body'])),
       ...file.answers.flatMap(({ body, headers, error }, i) => [

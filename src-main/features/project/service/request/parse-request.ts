@@ -9,7 +9,7 @@ import {
 import type { UnknownField } from '#platform/workspace/files/yaml/unknown-fields.ts';
 import { doubledHeaders } from '../../model/request/doubled-headers.ts';
 import { ANY, hasPartialAny, problemOfEscapedAny } from '../../model/request/fill-in.ts';
-import { errorOfUnknown } from '../../model/request/ignored-fields.ts';
+import { errorOfUnknown, inPlaceOf, standIns } from '../../model/request/ignored-fields.ts';
 import { textOf } from '../../model/request/json-value.ts';
 import { bodyUnderOtherName, indentedSection, nullBody, strayFields } from '../../model/request/misplaced-fields.ts';
 import {
@@ -81,6 +81,13 @@ export function parseRequest(text: string, folder?: string): ReadYaml<RequestFil
       : []),
     ...(step.expect === undefined ? strayFields(freePartsOf(step), path, expectationsIn(step.body), IN_EXPECT) : []),
     ...(step.body === undefined && step.bodyFile === undefined ? bodyUnderOtherName(unknown, path, BODY_NAMES) : []),
+    ...(step.expect === undefined
+      ? inPlaceOf(
+          EXPECT,
+          unknown.filter(({ name }) => !BODY_NAMES.includes(name)),
+          path,
+        )
+      : []),
     ...(folder === undefined ? [] : bodyFileProblems(folder, step, path)),
   ];
   const remarksOf = (
@@ -101,11 +108,18 @@ export function parseRequest(text: string, folder?: string): ReadYaml<RequestFil
     ...(step.expect === undefined ? strayFields(freePartsOf(step), path, EXPECT.fields, IN_EXPECT) : []),
     ...(folder === undefined ? [] : bodyFileRemarks(folder, step, path)),
   ];
+  const problemsOfAll = (steps: [RequestStep, PropertyKey[]][], unknown: UnknownField[]): Wrong[] => {
+    for (const [step, path] of steps) {
+      const names = step.expect === undefined ? standIns(unknown, path).map(({ name }) => name) : [];
+      if (names.length > 0) step.unknownFields = names;
+    }
+    return [...steps.flatMap(([step, path]) => problemsOf(step, path, unknown)), ...wrongFields(unknown)];
+  };
   if (!text.includes('steps') || topFields(text)?.has('steps') !== true) {
     const read = readYamlFile<Single>(
       text,
       SingleRequest,
-      (step, unknown) => [...problemsOf(step, [], unknown), ...wrongFields(unknown)],
+      (step, unknown) => problemsOfAll([[step, []]], unknown),
       (file, isWritten) => [
         ...plainSecrets(file, []),
         ...remarksOf(file, [], { ...file.variables, ...file.keep }, isWritten),
@@ -117,10 +131,11 @@ export function parseRequest(text: string, folder?: string): ReadYaml<RequestFil
   const read = readYamlFile<Sequence>(
     text,
     RequestSequence,
-    ({ steps }, unknown) => [
-      ...steps.flatMap((step, i) => problemsOf(step, ['steps', i], unknown)),
-      ...wrongFields(unknown),
-    ],
+    ({ steps }, unknown) =>
+      problemsOfAll(
+        steps.map((step, i) => [step, ['steps', i]]),
+        unknown,
+      ),
     (file, isWritten) => {
       const variables = {
         ...file.variables,
@@ -187,6 +202,9 @@ const EXPECT = {
     'postconditions',
     'verification',
     'validation',
+    'require',
+    'receive',
+    'await',
   ],
   otherWords: { timeout: ['wait'] },
 };
