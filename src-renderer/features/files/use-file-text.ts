@@ -25,7 +25,8 @@ export interface FileText {
    */
   text: string | null;
   isChanged: boolean;
-  problems: readonly FileProblem[];
+  /** `null` if the check of a changed text has failed. */
+  problems: readonly FileProblem[] | null;
   error: ErrorData | null;
   /** Sets the draft text. `null` discards the changes. */
   change(text: string | null): void;
@@ -61,9 +62,8 @@ export function useFileText(source: FileSource): FileText {
     const timer = setTimeout(() => {
       check(draft)
         .then((problems) => setChecked({ path, problems }))
-        // Ignore a failure, which means that the host cannot be reached. The connection banner already says so, and
-        // running or saving the file would report it too.
-        .catch(() => {});
+        // A failure means that the host cannot be reached. The connection banner says so.
+        .catch(() => setChecked({ path, problems: null }));
     }, CHECK_AFTER_MS);
     return () => clearTimeout(timer);
   }, [path, draft]);

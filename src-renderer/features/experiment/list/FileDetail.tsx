@@ -92,7 +92,7 @@ export function FileActions({ entry, entries }: { entry: ExperimentEntry; entrie
       <FileButtons entry={entry} text={shown} canSave save={save} remove={remove} list={LIST_PATH} />
       <ActionButton
         action={startExperiment}
-        context={{ ...onEntry(entry), problems: shown.problems.length }}
+        context={{ ...onEntry(entry), problems: shown.problems?.length ?? 0 }}
         words="label"
         variant="primary"
       />
