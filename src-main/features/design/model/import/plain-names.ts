@@ -43,7 +43,7 @@ export function doubtOfName(name: string, of: string, line: number): Remark[] {
   const isWord =
     ANSWER.test(name) ||
     KIND_OR_COUNT.test(name) ||
-    (of === 'stream' && /^(?:[Cc]ore|[Jj]et[Ss]tream|NATS|KV)$/.test(name));
+    (of === 'stream' && /^(?:[Cc]ore|[Jj]et[Ss]tream|NATS|KV|[xynXYN])$/.test(name));
   return isPlainName(name) && !isWord ? [] : [assumed(`Jetlab takes “${name}” as the name of one ${of}.`, line)];
 }
 
@@ -67,7 +67,7 @@ export function assumedPlaceholders(written: string, line: number | null): Remar
 }
 
 /** Matches words that go on with a name, a list or a range. */
-const GOES_ON = /^(?:[/|,;&+…]|\.\S|(?:or|and) \S+$|(?:to|through) \S*\d$|[\w*{}-]{2,}(?:\.[\w*>{}-]+)+(?:$|[\s,]))/;
+const GOES_ON = /^(?:[/|,;&+…─━]|\.\S|(?:or|and) \S+$|(?:to|through) \S*\d$|[\w*{}-]{2,}(?:\.[\w*>{}-]+)+(?:$|[\s,]))/;
 
 /** Whether the words after a name describe its purpose. `/ logout` and `orders.paid` are more likely further names. */
 export function isPurpose(words: string): boolean {

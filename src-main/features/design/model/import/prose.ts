@@ -41,7 +41,7 @@ export const importProse: ImportFormat = (source) => {
   if (source.text.startsWith('#!')) return null;
   const lines = source.text.split('\n');
   const streams = streamsIn(lines);
-  const { mentions, passed } = mentionsIn(lines, new Set(streams.flatMap((stream) => stream.lines)));
+  const { mentions, passed } = mentionsIn(lines, new Set(streams.flatMap((stream) => stream.lines)), source.name);
   if (mentions.length === 0 && streams.length === 0) return null;
   const found = new Found();
   found.remarks.push(...streams.flatMap(({ remarks }) => remarks));
@@ -123,16 +123,18 @@ function patternsIn(mentions: readonly Mention[]): Map<Mention, string> {
  * Finds the names that can be subjects (`mentions`). `passed` lists the names that were considered but rejected, such
  * as single words and file names.
  */
-function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>) {
+function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>, fileName: string) {
   const mentions: Mention[] = [];
   const passed: { name: string; line: number }[] = [];
   let fence: { isList: boolean; isScript: boolean; isGeneral: boolean } | null = null;
   let before = '';
-  const hasTopics = lines.some((line) => /mqtt|\btopics?\b/i.test(line));
+  const isSaid = underSubjects(lines.join('\n'), fileName);
+  const hasTopics = [fileName, ...lines].some((line) => /mqtt|\btopics?\b/i.test(line));
   for (const [at, text] of lines.entries()) {
     const add = (name: string, is: Mention['is'], remark: string, isGuessed = false): void => {
       const subject = subjectOf(name);
-      if (!SEVERAL_TOKENS.test(subject) || isFileOrHost(name) || isSystemSubject(subject))
+      const isPath = isGuessed && !hasTopics && name.includes('/');
+      if (!SEVERAL_TOKENS.test(subject) || isPath || isFileOrHost(name) || isSystemSubject(subject))
         return void passed.push({ name, line: at + 1 });
       const isOpen = tokensOf(subject).every((token) => token.is !== 'literal');
       mentions.push({ name, subject, line: at + 1, is: isOpen ? 'general' : is, remark, isGuessed });
@@ -158,7 +160,12 @@ function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>) {
       const remark = isItem && codes.length === 1 ? remarkIn(text.replace(/^.*?`[^`]+`/, '')) : '';
       const label = text.slice(0, codes[0]?.index ?? 0);
       const is = GENERAL.test(label) ? 'general' : EXAMPLE.test(label) ? 'example' : 'defined';
-      if (isItem || is !== 'defined' || ABOUT.test(label))
+      if (
+        isItem ||
+        is !== 'defined' ||
+        ABOUT.test(label) ||
+        (/^\s*[-*+] .*[:–—-][\s*]+$/.test(label) && isSaid(at + 1))
+      )
         for (const [i, [, name = '']] of codes.entries()) add(name, is, remark, !isItem || i > 0);
     }
     if (text.trim() !== '' && fence === null) before = text;

@@ -6,8 +6,9 @@ const MARK = /<!--|~~|<\/(?:del|s|strike)>/;
 const LITERAL = /^[ \t]*(?<fence>```|~~~)[^]*?(?:^[ \t]*\k<fence>|(?![^]))|`[^`\n]+`|\\./;
 const COMMENT = /(?<comment><!--[^]*?(?:-->|(?![^])))/;
 const STRUCK = /(?<!~)~~(?![\s~]).{1,500}?(?<![\s~])~~|<(?<tag>del|s|strike)>.{1,500}?<\/\k<tag>>/;
-/** Matches a whole list item that begins with struck-through text. The entire item counts as struck through. */
-const ITEM = /(?:^[ \t]*(?:[-*+]|\d+[.)])[ \t]+(?:~~(?![\s~]).{1,500}?~~).*)/;
+/** Matches a whole list item that begins with struck-through text. The items below it go with it. */
+const ITEM =
+  /^(?<indent>[ \t]*)(?:(?:[-*+]|\d+[.)])[ \t]+~~(?![\s~]).{1,500}?~~.*|~~[^\s~]+~~$)(?:\n\k<indent>[ \t]+\S.*)*/;
 const RETRACTED = new RegExp(`(?<literal>${LITERAL.source})|${COMMENT.source}|${ITEM.source}|${STRUCK.source}`, 'gm');
 
 /**
@@ -23,7 +24,14 @@ export function withoutRetracted(source: ImportSource): { text: string; remarks:
     if (groups['literal'] !== undefined) continue;
     const line = source.lineAt(index);
     const isComment = groups['comment'] !== undefined;
-    remarks.push(leftOut(isComment ? 'Jetlab does not read a comment.' : `${match.trim()} is struck through.`, line));
+    remarks.push(
+      leftOut(
+        isComment
+          ? 'Jetlab does not read a comment.'
+          : `${match.trim().replace(/\n[^]*/, ', with the items below it,')} is struck through.`,
+        line,
+      ),
+    );
     // Replace a removed table row with an empty row, so that the table does not end there.
     const isRow = match.includes('|') && source.textOf(line - 1).includes('|');
     rest += text.slice(from, index) + match.replaceAll(/.+/g, isRow ? '|' : '');

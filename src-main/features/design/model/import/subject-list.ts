@@ -3,6 +3,7 @@ import { flattenedTree } from './flattened-tree.ts';
 import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, type ImportFormat } from './imported-design.ts';
+import { BEFORE_ITEM, doubtsOfItems, withoutMarks } from './list-line.ts';
 import { assumedHeadings, underSubjects } from './name-places.ts';
 import { BEFORE_DESCRIPTION, isPlainSubject } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
@@ -10,11 +11,11 @@ import { assumed } from './remark.ts';
 import { ImportSource } from './source.ts';
 import { importTables, plainColumns } from './tables.ts';
 
-/** The start of a list item: a bullet, or a number with a point or a bracket. */
-const BULLET = /^\s*(?:(?:[-*+•–·]|\d+[.)]|\[[ xX]\])\s+)+/;
 const SEVERAL_TOKENS = /^(?![\d.]+$)[^\s.:]+(?:\.[^\s.]+)+$/;
 /** Matches a name without spaces, which may have only one token. */
-const PLAIN = /^(?![\d.-]+$)[\w.*#{}-]+$/;
+const PLAIN = /^(?![\d.-]+$)[\p{L}\w.*#{}-]+$/u;
+/** Matches the name at the start of a cell. It can have blanks in a placeholder, or between two slashes. */
+const FIRST_NAME = /^[^\s/<{]*(?:\/[^\s/]+(?: [\p{L}\w-]+){0,2}(?=\/\S))*(?:<[\w ]+>|\{[\w ]+\}|\S)*/u;
 /** Matches an option of a command. A line that has one is not a subject name. */
 const OPTION = /\s--?[a-z]/i;
 
@@ -55,7 +56,9 @@ export const importBullets: ImportFormat = (source) => {
     /^\s*- [^\s:"']+(?:\s|$)/.test(line) ? 'bullets' : 'titles',
   );
   if (!titles.every((title) => /^\w[^:]*:\s*$/.test(title))) return null;
-  if (new Set(bullets.map((line) => line.indexOf('-'))).size > 1) return null;
+  // Nested bullets are a tree, unless a heading of several words groups them.
+  if (new Set(bullets.map((line) => line.indexOf('-'))).size > 1)
+    return bullets.some((line) => /^\s*- \w+(?: [\w&]+)+\s*$/.test(line)) ? readList(source, undefined) : null;
   // Under other titles, a comment alone leaves open whether it is a file of settings.
   const sign = titles.every((title) => /^[A-Z]/.test(title) && saysSubjects(title)) ? BEFORE_DESCRIPTION : /\s[-–—]+\s/;
   return bullets.some((line) => sign.test(line.trim().replace(/ # .*/, ' # '))) ? readList(source, undefined) : null;
@@ -68,13 +71,22 @@ function readList(source: ImportSource, document: unknown): ReturnType<ImportFor
   // YAML reads indented lines below `Subjects:` as one text.
   const isTitled =
     entries.length === 1 && entries.every(([key, value]) => saysSubjects(key) && typeof value === 'string');
-  if (typeof document === 'object' && !isList && !isTitled && !isDescribed(document)) return null;
-  if (!isList && ASSIGNS_LIST.test(source.text)) return null;
+  if (typeof document === 'object' && !isList && !isTitled && !isDescribed(document, source.name)) return null;
+  if (!isList && (ASSIGNS_LIST.test(source.text) || source.text.includes('</table>'))) return null;
   const names: ListedName[] = isList
-    ? document.map((name, at) => ({ name, line: source.lineOf(document, at) ?? 1, remark: '' }))
+    ? document.map((name, at) => ({ name: withoutMarks(name), line: source.lineOf(document, at) ?? 1, remark: '' }))
     : namesIn(source.text);
   const isSaid = underSubjects(source.text, source.name);
-  if (!names.every(hasTokens) && (plainColumns(source).length > 0 || !isMixedList(names, isSaid, isList))) return null;
+  if (
+    !names.every(hasTokens) &&
+    (plainColumns(source).length > 0 ||
+      !isMixedList(
+        names.filter((listed) => !isDetail(listed, source)),
+        isSaid,
+        isList,
+      ))
+  )
+    return null;
   if (names.length === 0 || names.some(({ name }) => OPTION.test(name))) return null;
   const isSetting = ({ name }: ListedName): boolean => name.includes('=');
   if (names.every(isSetting)) return null;
@@ -84,6 +96,7 @@ function readList(source: ImportSource, document: unknown): ReturnType<ImportFor
     const { name, line, remark, beside = [] } = listed;
     for (const word of beside) found.leftOut(word, line, 'The other names of its line have several tokens.');
     if (isSetting(listed)) found.leftOut(name, line, 'It looks like a setting with its value.');
+    else if (isDetail(listed, source)) found.leftOut(name, line, 'It seems to describe the name above it.');
     else if (!hasTokens(listed) && !PLAIN.test(name)) found.leftOut(name, line, 'It does not look like a name.');
     else found.listed(name, line, remark);
     if (!areKeys && !isSaid(line)) found.guessed();
@@ -94,7 +107,7 @@ function readList(source: ImportSource, document: unknown): ReturnType<ImportFor
       );
   }
   found.remarks.push(...assumedHeadings(found.lines));
-  if (!isList) found.remarks.push(...flattenedTree(found.lines, source));
+  if (!isList) found.remarks.push(...flattenedTree(found.lines, source), ...doubtsOfItems(found.lines, source));
   if (areKeys)
     found.remarks.push(assumed('Jetlab takes the keys of the file as subjects, and their values as purposes.'));
   if (isList) found.remarks.push(...furtherDocuments(source));
@@ -104,28 +117,36 @@ function readList(source: ImportSource, document: unknown): ReturnType<ImportFor
 
 const hasTokens = ({ name }: ListedName): boolean => SEVERAL_TOKENS.test(subjectOf(name));
 
+/** Whether a line is indented and describes the name above it, as a sentence or as `Publisher: shop`. */
+function isDetail({ line }: ListedName, source: ImportSource): boolean {
+  return /^\s+(?:\p{L}+: |\p{Lu}\p{Ll}* )[\p{L}\w ,'-]+\.?$/u.test(source.textOf(line));
+}
+
 /** Whether lines are a list of subjects, although some have a single token or are no names at all. */
 function isMixedList(names: readonly ListedName[], isSaid: (line: number) => boolean, isData: boolean): boolean {
   // Kafka topic names often have no separator.
   if (!isData && names.length > 1 && names.every(({ name, remark }) => remark === '' && PLAIN.test(name))) return true;
   const valid = names.filter(({ name }) => !/\s/.test(name) && isPlainSubject(subjectOf(name)));
-  if (valid.some(({ line }) => isSaid(line))) return valid.length * 2 > names.length;
-  // Source code and logs have many names with dots too.
+  // Count a misspelt name such as `a..b` too, so that the account names it.
+  const misspelt = names.filter((listed) => /^[\w.*>-]+$/.test(listed.name) && !isPlainSubject(subjectOf(listed.name)));
+  if (valid.some(({ line }) => isSaid(line))) return (valid.length + misspelt.length) * 2 > names.length;
+  // Source code and logs have many names with dots too, so only headings may stand between them.
+  const headings = names.filter(({ name }) => /^\p{Lu}\p{L}*(?: [\p{L}&]+){1,4}$/u.test(name));
   return (
-    valid.length === names.length &&
+    valid.length + misspelt.length + headings.length === names.length &&
     valid.filter(hasTokens).length * 2 > names.length &&
     !names.some(({ remark }) => /[{}=]/.test(remark))
   );
 }
 
 /** Whether a YAML document is a list in which each line is `subject: what it is for`, with or without bullets. */
-function isDescribed(document: unknown): boolean {
+function isDescribed(document: unknown, fileName: string): boolean {
   const entries = [document]
     .flat()
     .flatMap((item) => Object.entries(typeof item === 'string' ? { [item]: null } : fields(item)));
   const described = entries.filter(([, value]) => typeof value === 'string' && value.includes(' '));
   return (
-    described.length * 2 > entries.length &&
+    (described.length * 2 > entries.length || saysSubjects(fileName)) &&
     entries.every(
       ([key, value]) => SEVERAL_TOKENS.test(subjectOf(key)) && (value === null || typeof value === 'string'),
     )
@@ -147,12 +168,13 @@ function namesIn(text: string): ListedName[] {
 
 /** Reads a line in two ways: `long` has its names of several tokens, and `short` has each of its cells as a name. */
 function namesOfLine(text: string, line: number): { long: ListedName[]; short: ListedName[] } {
-  if (/^\s*(?:[#;]|\/\/|--\s|```)|:\s*$/.test(text)) return { long: [], short: [] };
-  const item = text.replace(BULLET, '');
+  if (/^\s*(?:[#;]|\/\/|--\s|```|[-=]{3,}[-=\s]*$)|:\s*$/.test(text)) return { long: [], short: [] };
+  const item = withoutMarks(text.replace(BEFORE_ITEM, ''));
   const [names, description] = splitDescription(item);
   const cells = cellsOf(names);
   const long = cells.flatMap((cell): ListedName | [] => {
-    const [first = '', ...words] = cell.split(/\s+/);
+    const [first = ''] = FIRST_NAME.exec(cell) ?? [];
+    const words = cell.slice(first.length).match(/\S+/g) ?? [];
     const name = first.replace(/["'`]*:?$/, '');
     return SEVERAL_TOKENS.test(subjectOf(name)) ? { name, line, remark: words.join(' ') } : [];
   });

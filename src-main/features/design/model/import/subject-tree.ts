@@ -1,11 +1,12 @@
 import { saysSubjects } from './column-titles.ts';
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
+import { BEFORE_ITEM, doubtsOfItems, withoutMarks } from './list-line.ts';
 import { assumedHeadings, underSubjects } from './name-places.ts';
 import { assumed } from './remark.ts';
 
 /** Matches the branch lines that programs such as `tree` draw: `├── created`. */
-const DRAWN = /^[\s│┃|]*[├└┣┗+`][─━-]+\s*/;
+const DRAWN = /^[\s│┃|]*(?:[├└╰┣┗+`\\][─━-]+|\|[-_]+(?= ?[\w{<*>$]))\s*/;
 const REMARK = /^(?:[-–—=]+>?|→|←|:|#|\/\/)\s*/;
 /** Matches a name that looks like a whole subject, or like a heading, rather than like a token. */
 const WHOLE_OR_HEADING = /\w\.[\w*>-]+$|^\p{Lu}/u;
@@ -20,6 +21,8 @@ interface TreeLine {
   isBranch?: boolean;
   /** A name above it that can also be a heading, or a subject of its own. */
   doubtfulParent?: string | undefined;
+  /** Whether it is indented less than the name before it of the same branch, which may then lack a parent. */
+  isUneven?: boolean;
 }
 
 /**
@@ -28,22 +31,20 @@ interface TreeLine {
  */
 export const importSubjectTree: ImportFormat = (source) => {
   // A title such as `Subjects:` and the fences of a code block are no part of the tree.
-  const lines = source.text
-    .split('\n')
-    .map((line) => (line.startsWith('```') || (/^\S.*:\s*$|^[A-Z][a-z]/.test(line) && saysSubjects(line)) ? '' : line));
+  const lines = source.text.split('\n').map((line) => (line.startsWith('```') || isTitle(line) ? '' : line));
   // YAML joins nested bullets to one text.
   const isOutline =
-    lines.every((line) => /^\s*(?:- [^:]+)?$/.test(line)) && lines.some((line) => line.startsWith('- '));
+    lines.every((line) => /^\s*(?:- [^:]+|#.*)?$/.test(line)) && lines.some((line) => line.startsWith('- '));
   const isData =
     !isOutline &&
     typeof source.documents[0] === 'object' &&
     lines.some((line) => /:(?:\s|$)|^\s*(?:- |[[{])/.test(line));
   if (isData && !DRAWN.test(source.text)) return null;
   if (lines.some((line) => line.startsWith('|')) && !lines.some((line) => DRAWN.test(line))) return null;
-  const drawn = lines.filter((line) => DRAWN.test(line)).length;
+  const isDrawn = lines.filter((line) => DRAWN.test(line)).length > 1 || /^\s*└─+ ?\w/m.test(source.text);
   const isContinued = lines.some((line) => /^\s+[/.][\w[{<+#*]/.test(line));
-  if (drawn < 2 && !isContinued && !lines.some((line) => /^(?:\t| {2,})\S/.test(line))) return null;
-  const read = drawn >= 2 ? drawnTree(lines) : isContinued ? continuedTree(lines) : indentedTree(lines);
+  if (!isDrawn && !isContinued && !lines.some((line) => /^(?:\t| {2,})\S/.test(line))) return null;
+  const read = isDrawn ? drawnTree(lines) : isContinued ? continuedTree(lines) : indentedTree(lines);
   if (read === null) return null;
   if ('offset' in read) return read;
   const found = new Found();
@@ -52,13 +53,13 @@ export const importSubjectTree: ImportFormat = (source) => {
     // In a tree where each line continues the name in the line above, a single word is a setting or a heading and not a
     // subject, so leave it out.
     if (isBranch) found.leftOut(`${name} ${remark}`, line, 'Jetlab takes only the ends of the branches as subjects.');
-    else if (isContinued && drawn < 2 && !/[/.]/.test(name))
+    else if (isContinued && !isDrawn && !/[/.]/.test(name))
       found.leftOut(name, line, 'The other names have several tokens.');
     else found.listed(name, line, remark);
     if (!isSaid(line)) found.guessed();
   }
   if (found.subjects.length === 0) return null;
-  found.remarks.push(...assumedHeadings(found.lines));
+  found.remarks.push(...assumedHeadings(found.lines), ...doubtsOfItems(found.lines, source));
   for (const [parent, [first]] of Map.groupBy(read, ({ doubtfulParent }) => doubtfulParent))
     if (parent !== undefined)
       found.remarks.push(
@@ -67,7 +68,10 @@ export const importSubjectTree: ImportFormat = (source) => {
           first?.line,
         ),
       );
-  const own = drawn >= 2 ? drawnLines(lines) : null;
+  const uneven = read.find(({ isUneven }) => isUneven);
+  if (uneven)
+    found.remarks.push(assumed('The indentation above is uneven, so a name there can lack a token.', uneven.line));
+  const own = isDrawn ? drawnLines(lines) : null;
   found.addUnnamedLines(
     source.text,
     lines.flatMap((text, at) => (lineOf(text, at + 1) === null || own?.has(at) === false ? [] : [at + 1])),
@@ -75,25 +79,34 @@ export const importSubjectTree: ImportFormat = (source) => {
   return found.imported('Tree of subjects', source.name);
 };
 
+/** Whether a line is a title such as `Subjects:` or `NATS subject tree`. */
+function isTitle(line: string): boolean {
+  if (/^[A-Z]\w*(?: \w+)+:\s*$/.test(line)) return true;
+  return /^\S.*:\s*$|^[A-Z](?:[a-z]|\w* \w)/.test(line) && saysSubjects(line.replace(/ (?:tree|hierarchy)\b/i, ''));
+}
+
 function lineOf(text: string, line: number): TreeLine | null {
-  const start = DRAWN.exec(text)?.[0] ?? /^\s*(?:[-*•]\s+)?/.exec(text)?.[0] ?? '';
-  const rest = text.slice(start.length);
+  const start = DRAWN.exec(text)?.[0] ?? BEFORE_ITEM.exec(text)?.[0] ?? '';
+  const rest = withoutMarks(text.slice(start.length));
   // A placeholder in brackets can have blanks.
   const name = /^(?:\[[^\]]*\]|<[^>]*>|\{[^}]*\}|[^\s[<{])+/.exec(rest)?.[0] ?? '';
-  if (name === '' || /^(?:#\s|\/\/)/.test(rest) || rest === '.') return null;
+  if (name === '' || /^(?:#\s|\/\/)/.test(rest) || /^[.…]+$/.test(name)) return null;
   const remark = rest
     .slice(name.length)
     .trim()
     .replace(REMARK, '')
     .replace(/^\(\s*([^()]*)\)$/, '$1');
-  return { line, column: start.length, name: name.replace(/:$/, ''), remark };
+  // The numbers of a list can differ in their width.
+  const column = /\w/.test(start) ? text.search(/\S/) + 2 : start.length;
+  return { line, column, name: name.replace(/:$/, ''), remark };
 }
 
 /** Nests the lines by the columns of their names. Returns the leaves, and the branches that have a remark. */
 function nested(lines: readonly TreeLine[]): TreeLine[] {
   const open: (TreeLine & { isDoubtfulPrefix: boolean })[] = [];
   return lines.flatMap((line, at) => {
-    while ((open.at(-1)?.column ?? -1) >= line.column) open.pop();
+    let sibling: TreeLine | undefined;
+    while ((open.at(-1)?.column ?? -1) >= line.column) sibling = open.pop();
     const above = (open.at(-1)?.name ?? '').replace(/[/.]+$/, '');
     const own = line.name.replace(/^[/.]+/, '');
     // A line can have its whole name, as when a list is only grouped.
@@ -103,6 +116,7 @@ function nested(lines: readonly TreeLine[]): TreeLine[] {
       parent !== undefined && (isWhole ? /\w[./]\w/.test(above) : parent.isDoubtfulPrefix || /\w\.\w/.test(own));
     const whole = {
       ...line,
+      isUneven: (sibling?.column ?? 0) > line.column + 1 || (sibling === undefined && parent?.isUneven === true),
       doubtfulParent: isDoubtful ? above : parent?.doubtfulParent,
       name: isWhole ? own : `${above}${`${above}${line.name}`.includes('/') ? '/' : '.'}${own}`,
     };
@@ -144,7 +158,7 @@ function indentedTree(lines: readonly string[]): TreeLine[] | null {
     if (
       line === null ||
       /[;()="',]|:\S/.test(line.name) ||
-      (line.remark !== '' && !/\s[-–—#=>:(]|\t/.test(text.replace(/^\s*- /, '')))
+      (line.remark !== '' && !/\s[-–—#=>:(]|\t|^\S+: \w+ \w/.test(text.replace(/^\s*- /, '')))
     )
       return null;
     read.push(line);
