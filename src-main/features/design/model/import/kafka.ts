@@ -66,7 +66,8 @@ function importJulie(source: ImportSource): PartialImport | null {
   const add = (topic: Fields, path: readonly unknown[], facts: Partial<PlannedSubject>): void => {
     const parts = [...path, topic['name'], topic['dataType']].filter(isPart);
     const line = source.lineOf(topic, 'name') ?? source.lineOf(topic, Object.keys(topic)[0] ?? '');
-    if (isPart(topic['name'])) found.subject(parts.join('.'), line, facts);
+    const kept = keepOfTopic(fields(topic['config']));
+    if (isPart(topic['name'])) found.subject(parts.join('.'), line, { ...facts, ...kept.facts }, kept.why);
     else found.leftOut('topic', line, 'Jetlab found no name of it.');
   };
   for (const project of items(root['projects']).map(fields))
@@ -99,10 +100,11 @@ function importTopicctl(source: ImportSource): PartialImport | null {
   return found.imported('Kafka topics', source.name);
 }
 
+const KEEP = ['retention.ms', 'cleanup.policy[]?'];
 const OF_TOPICS = [
   'topicName',
   'name',
-  ...['config', 'configs'].flatMap((item) => [`${item}/retention.ms`, `${item}/cleanup.policy[]?`]),
+  ...['config', 'configs'].flatMap((item) => KEEP.map((setting) => `${item}/${setting}`)),
 ];
 const RESOURCES = resourceFields(OF_TOPICS);
 /** The fields of a JulieOps project that give rights to topics which it need not declare. */
@@ -113,6 +115,7 @@ const DESCRIPTOR = [
   'projects[]/name',
   'special_topics[]/name',
   'special_topics/dataType',
+  ...['special_topics', 'projects/topics'].flatMap((list) => KEEP.map((item) => `${list}/config/${item}`)),
   ...['topics[]/name', 'topics/dataType', ...SERVICES, ...SERVICES.map((service) => `topics/${service}`)].map(
     (item) => `projects/${item}`,
   ),
