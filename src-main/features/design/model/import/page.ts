@@ -41,7 +41,9 @@ const CONFIGURES =
   /apiVersion|subjects|resource "|accounts|authorization|mappings|Information for|^(?:topic|pattern) (?:read|write|deny)/m;
 /** Matches a line that opens or closes a code block. With further backticks, it is inline code. */
 const FENCE = /^\s*(`{3,}(?!.*`)|~{3,})/;
-const DIAGRAM = /^\W*(?:mermaid|plantuml|puml|dot|graphviz|d2)\b/i;
+/** Matches the fence of a diagram or a program, whose lines are no commands. */
+const NO_SCRIPT =
+  /^\W*(?:mermaid|plantuml|puml|dot|graphviz|d2|go|golang|java|kotlin|rust|csharp|python|typescript|ts|sql|protobuf)\b/i;
 
 /**
  * Imports a Markdown page: its tables, and the commands and configurations in its code blocks. If it has none of these,
@@ -84,9 +86,13 @@ export const importPage: ImportFormat = (source) => {
   // Read all code blocks as one script, so that a variable set in one block is known in the next. Drop an `exit` at the
   // end of a block, because a person following the page would still run the next block.
   const isLastExit = (at: number): boolean => /^\W*exit\b/.test(lines[at] ?? '') && FENCE.test(lines[at + 1] ?? '');
-  const inDiagram = new Set(blocks.flatMap(({ from, to }) => (DIAGRAM.test(lines[from] ?? '') ? range(from, to) : [])));
+  // People also put commands into a block with the wrong language.
+  const isScript = (from: number, to: number): boolean =>
+    !NO_SCRIPT.test(lines[from] ?? '') ||
+    lines.slice(from, to).some((line) => /^(?:\$ )?(?:nats \w+ \w|\S*kafka-topics|rpk )/.test(line));
+  const inScript = new Set(blocks.flatMap(({ from, to }) => (isScript(from, to) ? range(from, to) : [])));
   const script = lines
-    .map((line, at) => (isInside.has(at) && !inDiagram.has(at) && !FENCE.test(line) && !isLastExit(at) ? line : ''))
+    .map((line, at) => (inScript.has(at) && !FENCE.test(line) && !isLastExit(at) ? line : ''))
     .join('\n');
   const commands = importCommands(new ImportSource(script, source.name));
   if (commands !== null && 'design' in commands && hasItems(commands.design)) {

@@ -37,7 +37,7 @@ const OTHER = /^#!.*sh\b|^```|^\s*\||^\s*syntax\s*=/m;
 const LOG_LINE = /\blog(?:ger|ging)?\b|Logger|\bconsole\b|(?<![Ss])print|Error\(/;
 /** Matches the syntax that precedes an assigned value, such as `name =` or `name:`. */
 const LABEL = /[\w\s>\])][=:]\s*[[{]?\s*$|@\w+\($/;
-const DECLARED = /\b(?:enum|class|object|struct|interface|const|let|var|val)\s+(\w+)/;
+const DECLARED = /\b(?:enum|class|object|struct|interface|const|let|var|val|func|function|def|fn|fun)\s+(\w+)/;
 /** Matches import statements, whose strings are names of files and packages. */
 const LOADS = /^\s*(?:import|from|package|using|use|require|#include|namespace)\b/;
 /** Matches a line that is only a comment, such as a constant that is no longer used. */
