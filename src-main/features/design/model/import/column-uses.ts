@@ -2,9 +2,10 @@ import { natsError } from '#domain/nats-errors.ts';
 import { SUBJECT_KINDS } from '../document.ts';
 import { columnNamed, TABLE_COLUMNS } from '../table/columns.ts';
 import { columnTitle, saysSubjects } from './column-titles.ts';
-import { fieldNamed } from './field-names.ts';
 import { isFileOrHost, subjectOf } from './read-name.ts';
+import { hasSettingsOf, settingNamed } from './setting-titles.ts';
 import { plainCell, TOTAL, type TextTable } from './table-text.ts';
+import { isTransposed } from './transposed-table.ts';
 
 /** The possible meanings of a table column, with their labels. */
 export const COLUMN_USES = {
@@ -91,7 +92,7 @@ const MAX_EXAMINED = 300;
 
 /** Guesses how to read the rows of a table. Returns `null` if no column has subjects. */
 export function formOf(table: TextTable, chosen: ChosenColumns): TableForm | null {
-  const form = guessForm(table, chosen);
+  const form = isTransposed(table.heads, table.rows) ? null : guessForm(table, chosen);
   if (form === null) return null;
   // The user can choose a use that this kind of table lacks, or choose one twice. Such a column is left out.
   const { once, often } = READ_USES[form.is];
@@ -117,7 +118,16 @@ function guessForm(table: TextTable, chosen: ChosenColumns): TableForm | null {
     const column = uses.indexOf(use);
     return column >= 0 ? column : titles.findIndex((title, at) => uses[at] === null && pattern.test(title));
   };
-  const [stream, consumer, service] = [find('stream', STREAM), find('consumer', CONSUMER), find('service', SERVICE)];
+  // Beside the settings of a stream or a consumer, the column Name has its name.
+  const isOf = (kind: 'stream' | 'consumer'): boolean =>
+    hasSettingsOf(kind, titles) && !titles.some((title) => BESIDE.test(title));
+  const findName = (kind: 'stream' | 'consumer', pattern: RegExp): number =>
+    find(kind, isOf(kind) && find(kind, pattern) < 0 ? /^name$/ : pattern);
+  const [stream, consumer, service] = [
+    findName('stream', STREAM),
+    findName('consumer', CONSUMER),
+    find('service', SERVICE),
+  ];
   const named = (at: number): string[] =>
     rows.map((row) => plainCell(row.cells[at] ?? '')).filter((name) => !isNothing(name));
   const sides = [find('publishes', PUBLISHES), find('subscribes', SUBSCRIBES)] as const;
@@ -132,24 +142,23 @@ function guessForm(table: TextTable, chosen: ChosenColumns): TableForm | null {
     put(sides[1], 'subscribes');
     return { is: 'services', uses: filled(() => 'ignore') };
   }
-  // Require names in both columns, because a column titled "Consumers" may hold only a count. Ignore `x`, `y` and `n`
-  // in this test: they are usually yes/no marks, but can be consumer names if the column has other names too.
-  const consumers = named(consumer).filter((name) => !/^[xyn]$/i.test(name));
-  if (consumer >= 0 && stream >= 0 && !isExact && areNames(consumers) && areNames(named(stream))) {
+  const isOfConsumers = !isExact || (isOf('consumer') && !isOf('stream') && uses[subject] === null);
+  // Require names in both columns, because a column titled "Consumers" may hold only a count.
+  if (consumer >= 0 && stream >= 0 && isOfConsumers && areNames(named(consumer)) && areNames(named(stream))) {
     put(stream, 'stream');
     put(consumer, 'consumer');
     return {
       is: 'consumers',
-      uses: filled((title) => (fieldNamed('consumer', title) === null ? 'ignore' : 'setting')),
+      uses: filled((title) => (settingNamed('consumer', title) === null ? 'ignore' : 'setting')),
     };
   }
   if (subject < 0) return null;
   put(subject, 'subject');
   const names = named(stream);
-  const areStreams = areNames(names);
-  if (areStreams && stream < subject && new Set(names).size === names.length) {
+  const areStreams = areNames(names) || (stream === 0 && /^[XYN]+$/.test(names.join('')));
+  if (areStreams && (stream < subject || isOf('stream')) && new Set(names).size === names.length) {
     put(stream, 'stream');
-    return { is: 'streams', uses: filled((title) => (fieldNamed('stream', title) === null ? 'ignore' : 'setting')) };
+    return { is: 'streams', uses: filled((title) => (settingNamed('stream', title) === null ? 'ignore' : 'setting')) };
   }
   if (areStreams) put(stream, 'stream');
   const known = new Set<ColumnUse>(uses.filter((use) => use !== null));
@@ -171,8 +180,9 @@ function guessForm(table: TextTable, chosen: ChosenColumns): TableForm | null {
 /** Whether all texts can be names of streams or consumers. Numbers and yes/no values such as `x` or `true` cannot. */
 function areNames(names: readonly string[]): boolean {
   return (
-    names.length > 0 &&
-    names.every((name) => /^[\w-]*[a-z][\w-]*$/i.test(name) && !/^(?:yes|no|true|false|[xyn])$/i.test(name))
+    // `x`, `y` and `n` are usually marks, but can be names if the column has other names too.
+    names.some((name) => !/^[xyn]$/i.test(name)) &&
+    names.every((name) => /^[\w-]*[a-z][\w-]*$/i.test(name) && !/^(?:yes|no|true|false)$/i.test(name))
   );
 }
 

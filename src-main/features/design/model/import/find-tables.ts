@@ -113,8 +113,11 @@ function isTable(table: TextTable, chosen: ChosenColumns): boolean {
       form.uses.flatMap((use, at) => (names.some((name) => name === use) ? [plainCell(row.cells[at] ?? '')] : [])),
     );
   const filled = cells.filter((cell) => cell !== '');
-  const plain = filled.filter((cell) =>
-    /^[^\s"'()=`;]+(?:[,;\n]\s*[^\s"'()=`;]+)*$/.test(cell.replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, 'x')),
+  const isTitled = table.heads.length > 1 && areKnown(table.heads, chosen);
+  const plain = filled.filter(
+    (cell) =>
+      (isTitled && /^[\w-]+(?:[./][\w*>{}+#-]+)+ [\w(]/.test(cell)) ||
+      /^[^\s"'()=`;]+(?:[,;\n]\s*[^\s"'()=`;]+)*$/.test(cell.replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, 'x')),
   );
   return filled.length > 0 && plain.length * 2 >= filled.length;
 }

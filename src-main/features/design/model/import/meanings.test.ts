@@ -42,7 +42,7 @@ test.each([
   [column('Publisher', 'yes'), '“yes” as the name'],
   ['Name,Description\norders.count,counter\n', 'Column “Name” is read as subjects'],
   ['Stream,Subjects,Age\nA,a.>,12d\n', '“Age” as max_age'],
-  ['Stream,Subjects,Max age (s)\nA,a.>,60\n', 'under Max age (s)'],
+  ['Stream,Subjects,Max age (m)\nA,a.>,60\n', 'Max age (m)'],
   ['From,To\na.b,c.d\n', 'read as mappings'],
   ['| User | Publish |\n|--|--|\n| ann | orders.> |\n', 'Publish has “orders.>”'],
   ['## Subjects\n- `a.b`\n## Consumers\n- `ORDERS/billing`: durable', 'as such: ORDERS/billing.'],

@@ -2,6 +2,8 @@ import { fields, type Fields } from './imported-design.ts';
 import { includesIn } from './includes.ts';
 import { KUSTOMIZE } from './kubernetes.ts';
 import type { ImportSource } from './source.ts';
+import { csvRows } from './table-text.ts';
+import { hasTransposed, TRANSPOSED } from './transposed-table.ts';
 import { unusedConfigs } from './unused-configs.ts';
 
 const SERVER_CONF =
@@ -57,7 +59,8 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
       !('spring' in first) && /^(?:port|listen|jetstream|leafnodes|cluster|server_name|http_port)\s*[:={ ]/m.test(text),
     SERVER_CONF,
   ],
-  [({ text }) => /^\s*<(?:!doctype|html|\?xml)/i.test(text), 'It is an HTML or XML page.'],
+  [({ text }) => /^\s*<(?:!doctype|html|table|\?xml)/i.test(text), 'It is an HTML or XML page.'],
+  [({ text }) => hasTransposed(csvRows(text)), TRANSPOSED],
 ];
 
 /** Matches the titles of the tables that the `nats` command prints, except the tables that list subjects. */

@@ -9,6 +9,7 @@ import { assumed, leftOut, type Remark } from './remark.ts';
 import { placeOf, sheetMarks, type SheetMarks } from './sheet-marks.ts';
 import type { TableRow } from './table-text.ts';
 import { columnsOfRows, importRows } from './tables.ts';
+import { hasTransposed, TRANSPOSED } from './transposed-table.ts';
 import { withoutTwins } from './twins.ts';
 import { withoutWrongValues } from './wrong-values.ts';
 
@@ -53,6 +54,7 @@ export async function importSpreadsheet(
       columns,
     );
     const [unclear = []] = rows.map(columnsOfRows).filter((item) => item.length > 0);
+    if (read === null && rows.some(hasTransposed)) return fault(TRANSPOSED);
     if (read === null)
       return unclear.length > 0
         ? askForColumns(unclear)
@@ -144,7 +146,11 @@ function takenDates(
 
 function textOf(cell: unknown): string {
   if (cell === null || cell === undefined) return '';
-  return cell instanceof Date ? cell.toISOString().replace(/T00:00:00\.000Z$/, '') : String(cell);
+  if (!(cell instanceof Date)) return String(cell);
+  if (cell.getUTCFullYear() > 1901) return cell.toISOString().replace(/T00:00:00\.000Z$/, '');
+  // A sheet saves a duration such as 36:00:00 as a time after its day 0.
+  const elapsed = new Date(Math.round((cell.getTime() - Date.UTC(1899, 11, 30)) / 1000) * 1000);
+  return `${Math.floor(elapsed.getTime() / 3_600_000)}${elapsed.toISOString().slice(13, 19)}`;
 }
 
 function kindOf(paths: readonly string[]): string {

@@ -12,6 +12,7 @@ import { doubtOfName, doubtOfSubject } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
 import type { Reference } from './reference-tables.ts';
 import { assumed, assumedAckPolicy, assumedWildcard, changed, EPHEMERAL, leftOut, type Remark } from './remark.ts';
+import { settingNamed, splitUnit, withUnit } from './setting-titles.ts';
 import { isOwnTable } from './table-cells.ts';
 import { plainCell, TOTAL, type TableRow, type TextTable } from './table-text.ts';
 import { readWritten } from './written-config.ts';
@@ -117,15 +118,17 @@ function settingsOf(table: TextTable, uses: readonly ColumnUse[], kind: Kind, { 
   const noFilters: Remark[] = [];
   let isEphemeral = false;
   for (const [i, use] of uses.entries()) {
-    const value = plainCell(cells[i] ?? '');
     const title = heads[i] ?? '';
-    const key = isAge(title, value) ? 'max_age' : title;
+    const { key: own, unit } = splitUnit(kind, title);
+    const value = withUnit(plainCell(cells[i] ?? ''), unit);
+    const key = isAge(title, value) ? 'max_age' : own;
     const field = fieldNamed(kind, key);
     // Another column of the same field goes first if it says that there is no value, or if this one is Retention.
     const rival = heads.findIndex((head, at) => {
       const other = plainCell(cells[at] ?? '');
-      const differs = uses[at] === 'setting' && fieldNamed(kind, head) === field && !['', value].includes(other);
-      return differs && (key !== title || (isNothing(other) && field !== 'filter_subjects'));
+      const differs =
+        at !== i && uses[at] === 'setting' && settingNamed(kind, head) === field && !['', value].includes(other);
+      return differs && (key !== own || (isNothing(other) && field !== 'filter_subjects'));
     });
     // Elsewhere, “none” means that the cell is empty.
     const isNoAcks = field === 'ack_policy' && /^none$/i.test(value);

@@ -86,7 +86,11 @@ export function plainCell(cell: string): string {
  * Parses rows whose cells are separated by commas, semicolons, tabs or bars. papaparse is not used because it gives no
  * line numbers, and after a stray quote it reads the following rows as one cell.
  */
-export function csvRows(text: string): TableRow[] {
+export function csvRows(given: string): TableRow[] {
+  // Jira and Confluence double the bars of the titles, AsciiDoc frames a table with `|===`, and Excel reads `sep=;`.
+  const text = given
+    .replaceAll(/^\|\|(?:[^|\n]+\|\|)+ *$/gm, (titles) => titles.replaceAll('||', '|'))
+    .replaceAll(/^(?:\|={3,}|sep=[;,|\t])$/gm, '');
   const separator = separatorOf(text);
   const between = separator === '|' ? '\\|' : separator;
   const cell = new RegExp(`(?: *"((?:[^"]|"")*)"[ ]*|([^\\n${between}]*))(${between}|\\n|$)`, 'y');
