@@ -32,6 +32,8 @@ test.each([
   ['orders\n  ~~old~~\n    sent\n  created\n  paid', BOTH],
   ['- Order events\n  - orders.created\n  - orders.paid', BOTH],
   ['orders.created\n  subscribers: mail, billing\norders.paid\n  Sent later.', BOTH],
+  ['- orders.created, orders.paid', BOTH],
+  ['- orders.created (new)\n- orders.paid', BOTH],
   ['- Created: `orders.created`\n- Paid: `orders.paid`', BOTH],
   ['orders.<order id>.paid\nhome/living room/temp', ['orders.{order-id}.paid', 'home.living-room.temp']],
 ])('%j has the subjects %j', (text, subjects) => {
@@ -41,6 +43,10 @@ test.each([
 test.each([
   ['home/living room\nhome/kitchen', 'ends these names at a blank'],
   ['home\n├── living room\n└── kitchen', 'ends these names at a blank'],
+  ['orders\n- created\n- paid', 'does not join'],
+  ['orders\n created\n paid', 'does not join'],
+  ['orders,\n,created\n,paid', 'does not join'],
+  ['name\norders\npayments', 'not as headings: name'],
   ['- [ ] orders.created\n- [x] orders.paid', 'not ticked: orders.created'],
   ['orders\n├── ...\n│   └── eu\n└── paid', 'uneven'],
 ])('the account of %j says “%s”', (text, words) => {

@@ -1,5 +1,5 @@
 import type { ReadLine } from './imported-design.ts';
-import type { Remark } from './remark.ts';
+import { assumed, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { listRemark, type FieldPlace } from './unused-fields.ts';
 
@@ -23,7 +23,7 @@ export function doubtsOfItems(entries: readonly ReadLine[], source: ImportSource
     const places = entries
       .filter((entry) => entry.is === 'subject' && is(entry.found, source.textOf(entry.line ?? 0)))
       .map(({ found, line }): FieldPlace => [found, line]);
-    return listRemark(sentence, places).map((remark) => ({ ...remark, kind: 'assumed' }));
+    return listRemark(sentence, places, assumed);
   };
   return [
     ...report('Jetlab ends these names at a blank, although the next word can be a part of them:', mayGoOn),

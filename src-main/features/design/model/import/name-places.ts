@@ -1,6 +1,6 @@
 import { saysSubjects } from './column-titles.ts';
 import type { ReadLine } from './imported-design.ts';
-import type { Remark } from './remark.ts';
+import { assumed, type Remark } from './remark.ts';
 import { listRemark } from './unused-fields.ts';
 
 const TITLE = /^\s*(?:#|\/\/)|:[\s*]*$/;
@@ -19,14 +19,16 @@ export function underSubjects(text: string, fileName: string): (line: number) =>
   return (line) => said[line - 1] ?? false;
 }
 
-/** Reports the subjects of a list that can be headings: single tokens among longer names, or capitals among others. */
+/** Reports the subjects of a list that can be headings: single tokens among longer names, capitals, or `name`. */
 export function assumedHeadings(entries: readonly ReadLine[]): Remark[] {
   const subjects = entries.filter(({ is }) => is === 'subject');
   const words = subjects.filter(({ became }) => !became.includes('.'));
   const capitalized = words.filter(({ became }) => /^\p{Lu}/u.test(became));
-  const doubtful = [words, capitalized].find((some) => some.length < subjects.length) ?? [];
+  const titles = words.filter(({ became }) => /^(?:names?|total)$/i.test(became));
+  const doubtful = [words, capitalized, titles].find(({ length }) => length > 0 && length < subjects.length) ?? [];
   return listRemark(
     'Jetlab takes these as subjects, and not as headings:',
     doubtful.map(({ found, line }) => [found, line]),
-  ).map((remark) => ({ ...remark, kind: 'assumed' }));
+    assumed,
+  );
 }

@@ -70,10 +70,14 @@ export const importNamedValues: ImportFormat = (source) => {
   const [only] = source.documents;
   const tree = source.documents.length === 1 ? branchesIn(only, []) : null;
   if (tree === null || tree.length === 0) return null;
+  const doubtful: FieldPlace[] = [];
   for (const { path, holder, key, remark } of tree) {
     found.subject(path.join('.'), source.lineOf(holder, key), remark === '' ? {} : { purpose: remark });
     if (!saysSubjects(source.name)) found.guessed();
+    else if (/^\p{Lu}/u.test(path[0] ?? '') || /^[\w-]+(?:, [\w-]+)+$/.test(remark))
+      doubtful.push([path.join('.'), source.lineOf(holder, key)]);
   }
+  found.remarks.push(...listRemark('Jetlab takes each key as a token and a value as a purpose, in', doubtful, assumed));
   return found.imported('Tree of subjects', source.name);
 };
 

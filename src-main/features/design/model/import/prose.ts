@@ -30,7 +30,7 @@ const EXAMPLE = /\b(?:examples?|e\.g\.|for instance)\b/i;
 const ABOUT =
   /\b(?:subjects?|topics?|channels?|publish\w*|subscri\w*|listens?|emits?|sends?|receives?|requests?|events?)\b/i;
 /** Matches a heading or list item that consists of one name, optionally followed by a remark. */
-const NAME_ALONE = /^\s*(?:[-*+]|\d+[.)]|#+)\s+\**([^\s`*]\S*?)\**(?:\s*$|\s*:\s|\s+[-–—(])/;
+const NAME_ALONE = /^\s*(?:[-*+]|\d+[.)]|#+)\s+\**([^\s`*]\S*?)\**(?:\s*$|\s*:\s|\s+[-–—]|\s+(?=\())/;
 /** The languages of the code blocks that are searched for subject names. */
 const LISTS = /^(?:|text|txt|plaintext|plain|bash|sh|shell|console|nginx|nats)$/i;
 

@@ -24,7 +24,7 @@ const ASSIGNS_LIST = /=\s*[[({]\s*["']/;
 
 const SEPARATOR = /^(?:[-–—=:>→#]+|\/\/+|\s)+/;
 /** Matches a name of several tokens at the start of a purpose, or after a sign or a word that continues a list. */
-const FURTHER_NAME = /(?:^|[,;|/&]|\b(?:and|or)\s)\s*(?!e\.g\b|i\.e\b)([a-z][\w-]*(?:\.[\w*>{}-]+)+)/i;
+const FURTHER_NAME = /(?:^|[,;|/&(>→↔]|<-|\b(?:and|or)\s)\s*(?!e\.g\b|i\.e\b)([a-z][\w-]*(?:\.[\w*>{}-]+)+)/i;
 
 interface ListedName {
   line: number;
@@ -53,12 +53,14 @@ export const importBullets: ImportFormat = (source) => {
   if (typeof source.documents[0] !== 'object') return null;
   const lines = source.text.split('\n').filter((line) => !/^\s*(?:#.*)?$/.test(line));
   const { bullets = [], titles = [] } = Object.groupBy(lines, (line) =>
-    /^\s*- [^\s:"']+(?:\s|$)/.test(line) ? 'bullets' : 'titles',
+    /^\s*- [^\s:"'{[][^\s:"']*(?:\s|$)|^\s*- \{\w+\}/.test(line) ? 'bullets' : 'titles',
   );
   if (!titles.every((title) => /^\w[^:]*:\s*$/.test(title))) return null;
   // Nested bullets are a tree, unless a heading of several words groups them.
   if (new Set(bullets.map((line) => line.indexOf('-'))).size > 1)
     return bullets.some((line) => /^\s*- \w+(?: [\w&]+)+\s*$/.test(line)) ? readList(source, undefined) : null;
+  if (titles.length === 0 && bullets.some((line) => /^\s*- \S+\.\S+ [^#]/.test(line)))
+    return readList(source, undefined);
   // Under other titles, a comment alone leaves open whether it is a file of settings.
   const sign = titles.every((title) => /^[A-Z]/.test(title) && saysSubjects(title)) ? BEFORE_DESCRIPTION : /\s[-–—]+\s/;
   return bullets.some((line) => sign.test(line.trim().replace(/ # .*/, ' # '))) ? readList(source, undefined) : null;

@@ -9,7 +9,7 @@ import { assumed } from './remark.ts';
 const DRAWN = /^[\s│┃|]*(?:[├└╰┣┗+`\\][─━-]+|\|[-_]+(?= ?[\w{<*>$]))\s*/;
 const REMARK = /^(?:[-–—=]+>?|→|←|:|#|\/\/)\s*/;
 /** Matches a name that looks like a whole subject, or like a heading, rather than like a token. */
-const WHOLE_OR_HEADING = /\w\.[\w*>-]+$|^\p{Lu}/u;
+const WHOLE_OR_HEADING = /\w\.[\w*>-]+$|^\p{Lu}|^(?:subjects|topics|root)$/u;
 
 interface TreeLine {
   line: number;

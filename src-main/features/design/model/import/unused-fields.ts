@@ -73,10 +73,10 @@ export function fieldRemarks(fields: Iterable<FieldPlace>): Remark[] {
 }
 
 /**
- * Returns one remark that lists what was left out, at the first of its lines; none if there are no places. If there are
+ * Returns one remark that lists names, at the first of its lines; none if there are no places. If there are
  * several lines, each name is followed by its own.
  */
-export function listRemark(introduction: string, places: readonly FieldPlace[]): Remark[] {
+export function listRemark(introduction: string, places: readonly FieldPlace[], remarkOf = leftOut): Remark[] {
   if (places.length === 0) return [];
   const linesOf = (some: readonly FieldPlace[]) => new Set(some.flatMap(([, line]) => line ?? []));
   const [first = null, ...later] = [...linesOf(places)].toSorted((a, b) => a - b);
@@ -84,7 +84,7 @@ export function listRemark(introduction: string, places: readonly FieldPlace[]):
     later.length === 0 || linesOf(own).size === 0 ? name : `${name} (${formatLines(linesOf(own))})`,
   );
   const more = names.length > MAX_NAMED ? ` and ${names.length - MAX_NAMED} more` : '';
-  return [leftOut(`${introduction} ${names.slice(0, MAX_NAMED).join(', ')}${more}.`, first)];
+  return [remarkOf(`${introduction} ${names.slice(0, MAX_NAMED).join(', ')}${more}.`, first)];
 }
 
 /** Whether a remark was created by `fieldRemarks`. */
