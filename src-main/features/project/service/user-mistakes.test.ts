@@ -201,6 +201,7 @@ test.each(['require', 'status', 'schema', 'erwartet', 'afterwards'])('%s in plac
 
 test.each([
   ['schema: order.json', ['schema']],
+  ['status: 1.10', ['status']],
   ['tags: [smoke]', undefined],
   ['x-schema: { a: 1 }', undefined],
   ['sample: &a { id: 1 }\nbody: *a', undefined],

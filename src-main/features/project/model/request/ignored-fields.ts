@@ -1,5 +1,5 @@
 import { nearestName } from '#domain/text/nearest-name.ts';
-import { hasParts, type Json } from './json-value.ts';
+import { hasParts, textOf, type Json } from './json-value.ts';
 
 type Path = readonly PropertyKey[];
 
@@ -65,7 +65,7 @@ export function errorOfUnknown(
     ) ?? [];
   if (meant !== undefined) return `${unknown}. The nearest known name is ${meant}`;
   // Treat `status: 500` as a misplaced expectation, as HTTP tools write them. `status: draft` is only a note.
-  const isCode = /^(?:status|code)$/.test(words.at(-1) ?? '') && /^\d{3}$/.test(String(value));
+  const isCode = /^(?:status|code)$/.test(words.at(-1) ?? '') && /^\d{3}$/.test(textOf(value as Json));
   if (isCode && !isCompound && section.forCodes) return `${unknown}. The nearest known name is ${section.forCodes}`;
   const isInItsPlace =
     isCompound || isCode || nearestName(name, names) !== null || inner.some((key) => section.fields.includes(key));
