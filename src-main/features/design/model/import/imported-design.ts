@@ -144,3 +144,9 @@ export function missingPart(only: string, parts: readonly string[]): string {
 export function hasInside(value: unknown, part: unknown): boolean {
   return value === part || Object.values(fields(value)).some((item) => hasInside(item, part));
 }
+
+/** Returns a function that finds where an import first has an item. */
+export function placesIn(lines: readonly ReadLine[]): (kind: string, name: string) => Pick<ReadLine, 'part' | 'line'> {
+  const places = new Map(lines.toReversed().map(({ is, became, part, line }) => [`${is} ${became}`, { part, line }]));
+  return (kind, name) => places.get(`${kind} ${name}`) ?? { part: '', line: null };
+}

@@ -6,7 +6,7 @@ import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { importCommands, importCommandsInYaml, importScript, onlyUncalled } from './commands.ts';
 import { importConfigs } from './configs.ts';
 import { importDesignText, isLabFile, isPlainlyDesign } from './design-text.ts';
-import { missingPart, type ImportedDesign, type ImportFormat, type ReadLine } from './imported-design.ts';
+import { missingPart, placesIn, type ImportedDesign, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { IMPORTS } from './imports.ts';
 import { importKafka } from './kafka.ts';
 import { isTemplate, KUSTOMIZE, RENDER } from './kubernetes.ts';
@@ -207,13 +207,13 @@ function namesAsSubjects({ streams }: Design, source: ImportSource, lines: reado
 /** Reports the subjects that the server would refuse, or whose placeholders would not work as wildcards. */
 export function refusedIn(design: Design, lines: readonly ReadLine[]): Remark[] {
   const rules = new Set(['name-refused', 'partial-wildcard', 'reserved']);
-  const places = new Map(lines.toReversed().map((line) => [`${line.is} ${line.became}`, line]));
+  const placeOf = placesIn(lines);
   return lintDesign({ ...design, streams: [], consumers: [], roles: [], mappings: [] })
     .filter((violation) => rules.has(violation.rule))
-    .map(({ text, target }) => {
-      const { part = '', line = null } = (target.is === 'subject' && places.get(`subject ${target.subject}`)) || {};
-      return { ...assumed(`${text} Jetlab takes it anyway.`, line), part };
-    });
+    .map(({ text, target }) => ({
+      ...assumed(`${text} Jetlab takes it anyway.`),
+      ...(target.is === 'subject' && placeOf('subject', target.subject)),
+    }));
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Design } from '../document.ts';
 import { mergeDesign, type Merge } from '../edit/merge.ts';
-import type { PartialImport, ReadLine } from './imported-design.ts';
+import { placesIn, type PartialImport, type ReadLine } from './imported-design.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 
 /**
@@ -25,11 +25,13 @@ export function mergeImport(design: Design, imported: PartialImport, holder: str
 }
 
 function remarksOf({ conflicts, assumptions }: Merge, holder: string, lines: readonly ReadLine[]): Remark[] {
-  const places = new Map(lines.toReversed().map((line) => [`${line.is} ${line.became}`, line]));
+  const placeOf = placesIn(lines);
   const notTaken = conflicts.map(({ kind, name, fields }) => {
-    const { part = '', line = null } = places.get(`${kind} ${name}`) ?? {};
     const differ = fields.length === 0 ? 'They differ.' : `They differ in ${fields.join(', ')}.`;
-    return { ...leftOut(`${holder} has the ${kind} ${name} too, and its values stay. ${differ}`, line), part };
+    return {
+      ...leftOut(`${holder} has the ${kind} ${name} too, and its values stay. ${differ}`),
+      ...placeOf(kind, name),
+    };
   });
   return [...assumptions.map((text) => assumed(text)), ...notTaken];
 }
