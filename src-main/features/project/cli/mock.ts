@@ -1,5 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
@@ -10,6 +10,7 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { formatClock } from '#domain/text/elapsed.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import { watchFile } from '#platform/workspace/files/watch-folder.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { projectError } from '../model/errors.ts';
 import type { RunningMock } from '../model/mock/mock.ts';
@@ -18,14 +19,13 @@ import { folderOf } from '../service/project-folders.ts';
 import { readText } from '../service/read-file.ts';
 import { projectSecrets } from '../service/request/project-secrets.ts';
 import { nameIn } from '../service/request/request-files.ts';
-import { watchFolders } from '../service/watch-project.ts';
 import { readProjectForUser } from './read-outside.ts';
 
 interface MockText {
   name: string;
   path: string;
   text: string;
-  /** Why the last reload failed. Any change in the folder causes a reload, so the same reason is printed once. */
+  /** Why the last reload failed. A change of any mock causes a reload, so the same reason is printed once. */
   failure?: string;
 }
 
@@ -65,12 +65,13 @@ export function mockCommand(mock: Command, cli: () => Cli): void {
           }
           if (mocks.size === 0) allStopped.resolve('stopped');
         });
-        const folders = () => [...mocks.values()].map(({ path }) => dirname(resolve(path)));
-        const stopWatching = watchFolders(folders, () => void reload(lab, mocks, cli()));
+        const watches = files.map(({ path }) => watchFile(path, () => void reload(lab, mocks, cli())));
+        // A file can have changed while the mocks started.
+        await reload(lab, mocks, cli());
         out.remark('Press Ctrl C to stop.');
         const end = await Promise.race([interrupted, allStopped.promise, untilDown(lab, cli())])
           .finally(stopPrinting)
-          .finally(stopWatching);
+          .finally(() => watches.forEach((stop) => stop()));
         if (end === 'down') out.remark('The lab is stopping, so the mocks have ended.');
         if (end === 'stopped') out.remark('No mock is left: a window or an assistant has stopped the last one.');
         process.exitCode = end === 'down' ? EXIT.lostContact : end === 'stopped' ? EXIT.refused : EXIT.interrupted;

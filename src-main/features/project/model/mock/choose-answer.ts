@@ -37,7 +37,11 @@ export function chooseAnswer(answers: readonly MockAnswer[], asked: AskedMock, u
 export function skipsFields(answers: readonly MockAnswer[], asked: AskedMock, chosen: number): boolean {
   if (answers[chosen]?.when?.body !== undefined) return false;
   const before = chosen < 0 ? answers : answers.slice(0, chosen);
-  return asked.text !== '' && asked.body === asked.text && before.some(({ when }) => hasParts(when?.body));
+  return (
+    asked.text !== '' &&
+    asked.body === asked.text &&
+    before.some(({ when }) => hasParts(when?.body) && fits({ ...when, body: undefined }, asked))
+  );
 }
 
 /** Fills in the template fields in a mock's variables once. A variable can refer to the variables defined before it. */

@@ -1,12 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { ValueOf } from '#features/contracts.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { endWithCaller, serve, type Served } from '#platform/rpc/serve.ts';
 import { realPathOf } from '#platform/workspace/files/folder-guard.ts';
+import { watchFile } from '#platform/workspace/files/watch-folder.ts';
 import { mock as part } from '../../contract/mock.ts';
 import { projectError } from '../../model/errors.ts';
 import type { MockEntry, RunningMock } from '../../model/mock/mock.ts';
@@ -17,7 +18,7 @@ import type { SecretMask } from '../request/mask-secrets.ts';
 import { projectSecrets } from '../request/project-secrets.ts';
 import { nameIn, versionOf, yamlFilesIn } from '../request/request-files.ts';
 import { Secrets } from '../request/secrets.ts';
-import { folderCell, watchFolders } from '../watch-project.ts';
+import { folderCell } from '../watch-project.ts';
 import { LiveMock } from './live-mock.ts';
 import { parseMock } from './parse-mock.ts';
 
@@ -39,10 +40,7 @@ function entryOf(folder: string, at: string): MockEntry | null {
 /** Tells a mock whether the file that its text was read from exists, until the returned function is called. */
 function watchPresence(mock: LiveMock, path: string | undefined): () => void {
   if (path === undefined) return () => undefined;
-  return watchFolders(
-    () => [dirname(path)],
-    () => mock.setFileGone(!existsSync(path)),
-  );
+  return watchFile(path, () => mock.setFileGone(!existsSync(path)));
 }
 
 /** Runs mocks, which answer in place of services that are not running. */
