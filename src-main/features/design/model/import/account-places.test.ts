@@ -159,3 +159,10 @@ test('a topic that an access list repeats is one item, and is allowed once', () 
   expect(imported.design.roles[0]?.subscribe).toEqual({ allow: ['a.b'] });
   expect(countAccount(accountOf(imported))).toMatch(/^2 items taken/);
 });
+
+test.each([
+  'base: &base { replicas: 3 }\nstreams:\n  A:\n    <<: *base\n    subjects: [a]\n    max_age: soon',
+  '- &base { name: B, subjects: [b] }\n\n- <<: *base\n  name: A\n  max_age: soon',
+])('a stream with << has its own line: %j', (text) => {
+  expect(gapsOf(text)).toContain('line 3: a detail of stream A');
+});

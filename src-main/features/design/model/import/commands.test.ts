@@ -109,7 +109,7 @@ test('reads the streams of a project, by name or in a list, with the names that 
   expect(read(byName).design.consumers).toEqual([
     { stream: 'ORDERS', durable_name: 'billing', filter_subject: 'orders.paid', ack_wait: 10e9 },
   ]);
-  expect(read(byName).lines[0]).toMatchObject({ line: 4, why: 'Left out: colour.' });
+  expect(read(byName).lines[0]).toMatchObject({ line: 3, why: 'Left out: colour.' });
 });
 
 test.each([

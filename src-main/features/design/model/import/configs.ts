@@ -73,7 +73,7 @@ export const importConfigs: ImportFormat = (source) => {
     }
     const kept = unknown.filter((key) => key in config).join(', ');
     const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
-    const line = source.lineOf(asset.config, Object.keys(asset.config)[0] ?? '');
+    const line = source.lineOfMap(asset.config);
     const ofStream = asset.stream ?? text(config['name']) ?? '';
     const owner = owners.get(ofStream) ?? asset.account;
     owners.set(ofStream, owner);

@@ -65,7 +65,7 @@ function importJulie(source: ImportSource): PartialImport | null {
   const before = [context, ...Object.values(others)].filter(isPart);
   const add = (topic: Fields, path: readonly unknown[], facts: Partial<PlannedSubject>): void => {
     const parts = [...path, topic['name'], topic['dataType']].filter(isPart);
-    const line = source.lineOf(topic, 'name') ?? source.lineOf(topic, Object.keys(topic)[0] ?? '');
+    const line = source.lineOf(topic, 'name') ?? source.lineOfMap(topic);
     const kept = keepOfTopic(fields(topic['config']));
     if (isPart(topic['name'])) found.subject(parts.join('.'), line, { ...facts, ...kept.facts }, kept.why);
     else found.leftOut('topic', line, 'Jetlab found no name of it.');

@@ -165,7 +165,7 @@ function resourceOf(value: unknown, source: ImportSource, expressions: readonly 
     name: text(name) ?? '',
     spec: own,
     open,
-    line: source.lineOf(value, 'kind'),
+    line: source.lineOfMap(value, 'kind'),
     lineOf: (field) => source.lineOf(spec, field),
   };
 }

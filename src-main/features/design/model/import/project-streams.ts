@@ -91,7 +91,7 @@ function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
       walk(inner, into, depth + 1, Array.isArray(value) ? parent : key);
     if (depth > 0 && holdsConsumers(key))
       for (const item of assetsIn('consumer', inner, into.source))
-        into.found.leftOut(`consumer ${item.name}`, lineOfItem(inner, item, into.source), MISPLACED);
+        into.found.leftOut(`consumer ${item.name}`, item.line, MISPLACED);
     if (assets.length > 0 && isNegated(parent))
       into.found.remarks.push(
         assumed(`Jetlab takes these streams, although they are below ${parent}.`, into.source.lineOf(value, key)),
@@ -100,7 +100,7 @@ function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
     if (assets.length > 0 && (Array.isArray(inner) || assets[0]?.isByName))
       into.lists.push(into.source.lineOf(value, key));
     for (const asset of assets) {
-      const line = lineOfItem(inner, asset, into.source);
+      const { line } = asset;
       if (asset.name === '' || (asset.isByName && Object.keys(asset.config).length === 0)) {
         into.found.leftOut(
           asset.isByName ? asset.key : `item ${Number(asset.key) + 1} of ${key}`,
@@ -124,7 +124,7 @@ function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
     into,
   )) {
     const stream = OF_STREAM.map((key) => into.source.writtenOf(item.config, key)).find(Boolean);
-    const line = lineOfItem(fields(value)['consumers'], item, into.source);
+    const { line } = item;
     if (!stream) into.found.leftOut(item.name, line, 'Jetlab finds no stream of the consumer.');
     else addConsumer(item, stream, into);
     into.isForeign ||= Boolean(stream) && !('stream' in item.config);
@@ -135,16 +135,14 @@ function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
   }
 }
 
-function lineOfItem(holder: unknown, { key }: Named, source: ImportSource): number | null {
-  return source.lineOf(holder, Array.isArray(holder) ? Number(key) : key);
-}
-
 interface Named {
   /** The item's key in the map, or its index in the list. */
   key: string;
   name: string;
   config: Fields;
   isByName: boolean;
+  /** Where the item begins. Its fields can be elsewhere, under an anchor. */
+  line: number | null;
 }
 
 /**
@@ -161,12 +159,19 @@ function assetsIn(kind: 'stream' | 'consumer', value: unknown, source: ImportSou
         (/name$/i.test(name) || !isAnswer(config[name])),
     );
     const named = source.writtenOf(config, 'name') ?? source.writtenOf(config, ownKey ?? 'name');
-    return { key, name: named || (isByName ? key : ''), config, isByName };
+    return {
+      key,
+      name: named || (isByName ? key : ''),
+      config,
+      isByName,
+      line: source.lineOf(value, isByName ? key : Number(key)),
+    };
   });
   // The value can also be a single stream: `stream: { name: ORDERS, subjects: … }`.
   const own = fields(value);
   const name = source.writtenOf(own, 'name');
-  if (isByName && isAsset(kind, own) && name !== null) return [{ key: 'name', name, config: own, isByName: false }];
+  if (isByName && isAsset(kind, own) && name !== null)
+    return [{ key: 'name', name, config: own, isByName: false, line: source.lineOf(own, 'name') }];
   const isOne = (item: Named): boolean => item.name !== '' && isAsset(kind, item.config);
   return (kind === 'stream' ? all.some(isOne) : all.every(isOne)) ? all : [];
 }
@@ -184,7 +189,7 @@ function isAsset(kind: 'stream' | 'consumer', config: Fields): boolean {
   );
 }
 
-function addStream({ name, config, isByName }: Named, into: Assets): void {
+function addStream({ name, config, isByName, line }: Named, into: Assets): void {
   const own = Object.entries(asWritten('stream', config, into.source)).filter(([key]) => !holdsConsumers(key));
   const { config: read, problems, unknown } = readWritten('stream', Object.fromEntries(own), 'program');
   into.isForeign ||=
@@ -192,7 +197,7 @@ function addStream({ name, config, isByName }: Named, into: Assets): void {
   const remarks = [...problems, ...unknown];
   for (const key of unknown) delete read[key];
   into.streams.push({ ...read, name });
-  put(into, 'stream', name, config, remarks);
+  put(into, 'stream', name, { config, line }, remarks);
   for (const [key, inner] of Object.entries(config))
     if (holdsConsumers(key)) addConsumers(key, inner, name, into.source.lineOf(config, key), into);
 }
@@ -231,9 +236,8 @@ function consumersIn(value: unknown, title: string, line: number | null, { found
   return all;
 }
 
-function addConsumer({ name, config }: Named, stream: string, into: Assets): void {
+function addConsumer({ name, config, line }: Named, stream: string, into: Assets): void {
   if (/^(?:true|yes)$/i.test(String(config['ephemeral'])) || /^(?:false|no)$/i.test(String(config['durable']))) {
-    const line = into.source.lineOf(config, Object.keys(config)[0] ?? '');
     into.isForeign = true;
     return into.found.leftOut(`consumer ${stream}/${name}`, line, EPHEMERAL);
   }
@@ -248,10 +252,9 @@ function addConsumer({ name, config }: Named, stream: string, into: Assets): voi
   const consumer = { durable_name: name, ...read, stream };
   if (written !== undefined && consumer.durable_name !== name)
     problems.push(`name ${name}, which differs from durable_name`);
-  if (read['ack_policy'] === undefined)
-    into.found.remarks.push(assumedAckPolicy(name, into.source.lineOf(config, Object.keys(config)[0] ?? '')));
+  if (read['ack_policy'] === undefined) into.found.remarks.push(assumedAckPolicy(name, line));
   into.consumers.push(consumer);
-  put(into, 'consumer', `${stream}/${consumerName(consumer)}`, config, [...problems, ...unknown]);
+  put(into, 'consumer', `${stream}/${consumerName(consumer)}`, { config, line }, [...problems, ...unknown]);
 }
 
 function addTaken(value: unknown, into: Assets): void {
@@ -262,10 +265,15 @@ function addTaken(value: unknown, into: Assets): void {
   }
 }
 
-function put(into: Assets, is: 'stream' | 'consumer', became: string, config: Fields, left: string[]): void {
+function put(
+  into: Assets,
+  is: 'stream' | 'consumer',
+  became: string,
+  { config, line }: Pick<Named, 'config' | 'line'>,
+  left: string[],
+): void {
   const { found, source } = into;
   addTaken(config, into);
-  const line = source.lineOf(config, Object.keys(config)[0] ?? '');
   for (const key of bareDurations(is, config)) {
     // Treat a file with a unitless duration as not being a Jetlab design, so that this importer handles it and adds a
     // remark. Real Jetlab designs can have unitless durations too, but they have a `version` and never get here.

@@ -80,6 +80,11 @@ export class ImportSource {
     return offset === null ? null : this.lineAt(offset);
   };
 
+  /** A line of a map itself: that of a key, by default its first, unless `<<` can have brought it from above. */
+  lineOfMap(map: unknown, key = Object.keys(map ?? {})[0] ?? ''): number | null {
+    return this.lineOf(map, '<<') ?? this.lineOf(map, key);
+  }
+
   /**
    * Returns the source text of a string, number or boolean in `documents`, such as `007`; `null` for any other value.
    */

@@ -3,7 +3,7 @@ import type { KeyPositions } from '#domain/yaml/plain-data.ts';
 
 /**
  * Returns the text offset of each key in YAML documents. A key that is reached through an alias or `<<` gets the offset
- * where it is written, under the anchor.
+ * where it is written, under the anchor. `<<` itself gets the offset of its map.
  *
  * @param values the parsed value of each document, in the order of `documents`
  */
@@ -18,8 +18,10 @@ export function yamlPositions(documents: readonly Document[], values: readonly u
     for (const { key, value: inner } of map.items) {
       if (!isScalar(key)) continue;
       const name = String(key.value);
-      if (typeof key.value === 'symbol') merged.push(resolved(inner));
-      else if (!own.has(name)) {
+      if (typeof key.value === 'symbol') {
+        if (!own.has('<<')) own.set('<<', map.range?.[0] ?? 0);
+        merged.push(resolved(inner));
+      } else if (!own.has(name)) {
         own.set(name, key.range?.[0] ?? 0);
         add(resolved(inner), (value as Record<string, unknown>)[name]);
       }
