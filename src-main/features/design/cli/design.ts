@@ -5,6 +5,7 @@ import { PLAIN } from '#cli/format/style.ts';
 import { withLab } from '#cli/lab.ts';
 import type { Design } from '../model/document.ts';
 import { environmentOn, inEnvironment } from '../model/environment.ts';
+import { unsetFields } from '../model/export/assets.ts';
 import { EXPORTS, type ExportFormat } from '../model/export/index.ts';
 import { lintDesign } from '../model/lint/lint-session.ts';
 import { printDesign } from '../model/text/print.ts';
@@ -123,6 +124,8 @@ export function designCommand(design: Command, cli: () => Cli): void {
       if (options.as !== 'design') requireComplete(file, problems, 'whole');
       const text = options.as === 'design' ? printDesign(planned) : EXPORTS[options.as].text(planned);
       putText(cli(), text, options.out, { format: options.as });
+      const unset = options.as === 'nack' || options.as === 'terraform' ? unsetFields(planned, options.as) : [];
+      if (unset.length > 0) cli().out.remark(`The export lacks values of ${unset.join(', ')}. Its comments say where.`);
     });
 
   addDiscoverCommand(design, cli);

@@ -3,15 +3,26 @@ import type { StreamConfig } from '#features/stream/model/config/index.ts';
 import { consumerWire, wire } from '../cluster/apply-plan.ts';
 import type { Design } from '../document.ts';
 
+type Tool = 'cli' | 'nack' | 'terraform';
+
 /**
  * Exports the streams and consumers of a design as code for a tool. Running that code has the same result as applying
  * the design in Jetlab; for example, a consumer without an ack policy gets explicit acks.
  */
-export function assets(design: Design, tool: 'cli' | 'nack' | 'terraform'): string {
+export function assets(design: Design, tool: Tool): string {
   const others = design.mappings.length + design.roles.length;
   const note = others === 0 ? '' : '# Mappings and users are set in the servers: see the export of server.conf.\n';
   if (design.streams.length === 0 && design.consumers.length === 0) return `# The design has no stream.\n${note}`;
-  const { text } = assetsCode(
+  return codeOf(design, tool).text + note;
+}
+
+/** The fields of a design that the tool cannot set. Its export has a comment for each. */
+export function unsetFields(design: Design, tool: Tool): string[] {
+  return design.streams.length + design.consumers.length === 0 ? [] : [...new Set(codeOf(design, tool).missing)];
+}
+
+function codeOf(design: Design, tool: Tool) {
+  return assetsCode(
     design.streams.map((stream) => wire(stream) as StreamConfig),
     design.consumers.map((consumer) => ({
       stream: consumer.stream,
@@ -19,5 +30,4 @@ export function assets(design: Design, tool: 'cli' | 'nack' | 'terraform'): stri
     })),
     tool,
   );
-  return text + note;
 }

@@ -80,6 +80,11 @@ export function addBindings(found: Found, bindings: readonly Binding[], exchange
     if (isToExchange)
       found.remarks.push(leftOut(`The design does not pass ${subject} on to the exchange ${destination}.`, line));
   }
+  for (const { key, exchange, destination, line } of bindings)
+    if (key === '#' && dropped.has(exchange))
+      found.remarks.push(
+        leftOut(`With #, ${destination} gets all keys of ${exchange}. In the design it gets only ${exchange}.>.`, line),
+      );
   for (const [exchange, line] of dropped)
     found.remarks.push(
       leftOut(`Jetlab left out the name of the exchange ${exchange}, and took its keys as subjects.`, line),
