@@ -17,6 +17,8 @@ import { doubtOfConfig, type WrittenFile } from './written-files.ts';
 /** Matches a here-document with a quoted delimiter, in which the shell fills in nothing. */
 const QUOTED_HERE_DOCUMENT = /<<-?[ \t]*['"](\w+)['"][^]{0,10000}?^[ \t]*\1$/gm;
 const EXPANDED_HERE_DOCUMENT = /<<-?[ \t]*(\w+)[^]{0,10000}?^[ \t]*\1$/gm;
+/** Matches a description or metadata in single quotes that no other tool would fill in. */
+const QUOTED_TEXT = /(?<=--(?:description|metadata)[ =]')(?:(?!\{\{)[^'$\n])+(?=')/g;
 /** Matches `{a,b}` and `{1..3}`, which bash expands and sh does not. */
 const BRACES = /(?<![${])\{[\w.*>-]*(?:,|\.\.)[\w.*>,-]*\}/;
 /** Matches the options that send a command to the JetStream of another domain or account. */
@@ -35,6 +37,7 @@ export class AddedAssets {
   readonly #files: readonly WrittenFile[];
   readonly #quotedDocuments: string[];
   readonly #expandedDocuments: string[];
+  readonly #quotedTexts: string[];
   readonly #containerVariables: Set<string>;
   /** The different ways to connect, in the order of their first use. */
   readonly #connections = new Map<string, Connection>();
@@ -44,6 +47,7 @@ export class AddedAssets {
     this.#files = files;
     this.#quotedDocuments = source.text.match(QUOTED_HERE_DOCUMENT) ?? [];
     this.#expandedDocuments = source.text.match(EXPANDED_HERE_DOCUMENT) ?? [];
+    this.#quotedTexts = source.text.match(QUOTED_TEXT) ?? [];
     this.#containerVariables = containerVariables(source);
   }
 
@@ -62,7 +66,8 @@ export class AddedAssets {
     for (const [, variable = ''] of command.options.join(' ').matchAll(/\$[({]?(\w+)/g))
       if (this.#containerVariables.has(variable))
         found.remarks.push(leftOut(`Jetlab does not fill in ${variable} from the environment of a container.`, line));
-    const reason = whyLeftOut(command, asset);
+    const texts = command.options.filter((word) => this.#quotedTexts.includes(word.replace(/^--\w+=/, '')));
+    const reason = whyLeftOut({ ...command, options: command.options.filter((word) => !texts.includes(word)) }, asset);
     if (reason !== null) return found.leftOut(shown, line, reason);
 
     const is = command.is === 'consumer' ? 'consumer' : 'stream';
@@ -72,7 +77,11 @@ export class AddedAssets {
       is,
       config,
       problems,
-      { words: literals, documents: this.#quotedDocuments, expanded: [...expanded, ...this.#expandedDocuments] },
+      {
+        words: [...literals, ...texts],
+        documents: this.#quotedDocuments,
+        expanded: [...expanded, ...this.#expandedDocuments],
+      },
       (subject, pattern) => found.remarks.push(assumedWildcard(subject, pattern, line)),
     );
     const remote = words.map((word) => OTHER_DOMAIN.exec(word)?.[0]).find(Boolean);

@@ -1,6 +1,6 @@
 import { writeDuration, type Nanos } from '#domain/text/duration.ts';
 import { fieldNamed } from './field-names.ts';
-import type { Fields } from './imported-design.ts';
+import { fields, type Fields } from './imported-design.ts';
 
 /** Matches the first token of a subject of NATS itself, which is no variable. */
 const OF_NATS = /^\$(?:JS|KV|O|SYS)\./;
@@ -58,11 +58,15 @@ export function withKnownValues(
     onWildcard(widened, subject);
     return widened;
   };
+  const isQuoted = (text: unknown): boolean =>
+    literals.words.some((word) => word.includes(String(text))) ||
+    literals.documents.some((document) => document.includes(String(text)) || document.includes(JSON.stringify(text)));
   const { subjects, filter_subject: filter, filter_subjects: filters, ...others } = config;
   for (const [field, value] of Object.entries(others)) {
     const isLiteral =
-      field === 'description' &&
-      [...literals.words, ...literals.documents].some((text) => text.includes(String(value)));
+      field === 'description'
+        ? isQuoted(value)
+        : field === 'metadata' && Object.entries(fields(value)).flat().every(isQuoted);
     const open = isLiteral ? null : unsetIn(value, literals.expanded);
     const isOfTool = fieldNamed(kind, field) === null || (field === 'backoff' && !Array.isArray(value));
     if (open === null && !isOfTool) continue;

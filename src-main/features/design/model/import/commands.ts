@@ -23,7 +23,7 @@ import { ImportSource } from './source.ts';
 import { isJustfile, takenTasks } from './tasks.ts';
 import { unusedConfigs } from './unused-configs.ts';
 import { withShQuotes } from './windows-syntax.ts';
-import { filesIn, writesConfig } from './written-files.ts';
+import { filesIn, isInJson, writesConfig } from './written-files.ts';
 
 /**
  * Imports the commands in a script, or in a file that contains one, such as a Compose file: `nats stream add`, `nats
@@ -54,7 +54,7 @@ function readCommands(
   const others: Command[] = [];
   const followed: number[] = [];
   const lines = source.text.split('\n');
-  for (const written of commands) {
+  for (const written of commands.filter(({ line }) => !files.some((file) => file.content && isInJson(file, line)))) {
     const { words, ownLine, isUnfollowed, isUnreached } = written;
     const line = lineInChain(written, lines);
     const command = natsCommandIn(words);

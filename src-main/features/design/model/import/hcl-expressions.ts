@@ -1,4 +1,5 @@
 import { NAME, type HclScanner } from './hcl-scanner.ts';
+import { ESCAPED_OPENING } from './hcl-values.ts';
 
 type Form =
   | { is: 'literal'; value: string | number | boolean | null }
@@ -165,7 +166,7 @@ function readHeredoc(scanner: HclScanner, start: string): Form {
   const indent = new RegExp(`[ \\t]{0,${shared}}`, 'y');
   const literal = (): string | undefined => {
     if (text[scanner.at - 1] === '\n') scanner.match(indent);
-    return scanner.match(IN_HEREDOC)?.replaceAll(/([$%])\1\{/g, '$1{');
+    return scanner.match(IN_HEREDOC)?.replaceAll(/([$%])\1\{/g, unescaped);
   };
   const form = readTemplate(scanner, literal, () => scanner.at >= end);
   scanner.at = last.lastIndex;
@@ -191,7 +192,7 @@ function readTemplate(scanner: HclScanner, literal: () => string | undefined, is
 }
 
 const ESCAPE = /\\(?:u[0-9a-fA-F]{4}|U00(?:0[0-9a-fA-F]|10)[0-9a-fA-F]{4}|.)|\$\$\{|%%\{/g;
-const LETTERS: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
+const LETTERS: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '${': ESCAPED_OPENING };
 
 function unescaped(escape: string): string {
   const rest = escape.slice(1);

@@ -23,6 +23,9 @@ export class Open {
  */
 export class Missing extends Open {}
 
+/** Stands for an escaped `${` during the import, so that it is not taken as an unresolved part. */
+export const ESCAPED_OPENING = '\uE002';
+
 /** Whether a value is a map, and not a list or an unresolved value. */
 export function isMap(value: HclValue | undefined): value is HclObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Open);

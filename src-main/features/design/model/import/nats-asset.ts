@@ -104,6 +104,14 @@ const OVER_FILE = new Map([
   ['--replicas', 'num_replicas'],
 ]);
 
+/**
+ * The `nats` command reads the durations of its file as nanoseconds. Its author has likely meant that if they are whole
+ * milliseconds, and would not be whole days as milliseconds.
+ */
+function isPlausibleNanos(value: unknown): boolean {
+  return typeof value === 'number' && value >= 1e8 && value % 1e6 === 0 && value % 86_400_000 !== 0;
+}
+
 /** Reads a command with `--config`. A name on the command line replaces the name in the file. */
 function readFile(kind: 'stream' | 'consumer', options: readonly string[], file: Content | string): ToolConfig {
   const config: Fields = {};
@@ -112,7 +120,7 @@ function readFile(kind: 'stream' | 'consumer', options: readonly string[], file:
     // Go reads the keys of JSON in any letter case.
     const key = fieldNamed(kind, written) === null ? written : written.toLowerCase();
     const misfit = misfitOf(kind, key, value);
-    const isBare = bareDurations(kind, { [key]: value }).length > 0;
+    const isBare = bareDurations(kind, { [key]: value }).length > 0 && !isPlausibleNanos(value);
     const doubts = isBare ? readWritten(kind, { [key]: value }, 'program').problems : [];
     if (doubts.length > 0) problems.push(...doubts);
     else if (misfit !== undefined)

@@ -2,8 +2,9 @@ import { leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 
 const MARK = /<!--|~~|<\/(?:del|s|strike)>/;
-/** Matches code and escapes. Inside them, comment and strike-through markup is plain text. */
-const LITERAL = /^[ \t]*(?<fence>```|~~~)[^]*?(?:^[ \t]*\k<fence>|(?![^]))|`[^`\n]+`|\\./;
+/** Matches code, escapes and quoted settings. Inside them, comment and strike-through markup is plain text. */
+const LITERAL =
+  /^[ \t]*(?<fence>```|~~~)[^]*?(?:^[ \t]*\k<fence>|(?![^]))|`[^`\n]+`|\\.|(?:--\w+[ =]|": | = )(?:"[^"\n]*"|'[^'\n]*')/;
 const COMMENT = /(?<comment><!--[^]*?(?:-->|(?![^])))/;
 const STRUCK = /(?<!~)~~(?![\s~]).{1,500}?(?<![\s~])~~|<(?<tag>del|s|strike)>.{1,500}?<\/\k<tag>>/;
 /** Matches a whole list item that begins with struck-through text. The items below it go with it. */

@@ -61,8 +61,8 @@ import {
 const MAX_CALLED_LINES = 20_000;
 /** Matches a command inside a string argument of another command, as in `sh -c "nats stream add …"`. */
 const INNER = /(?:^|\s)(?:\S*\/)?(?:nats|rpk|kafka-topics(?:\.sh)?)\s/;
-/** Matches a command that prints its arguments, so a `nats …` among them does not run. */
-const PRINTS = /^@?(?:echo|printf|Write-Host|Write-Output)$/i;
+/** Matches a command that prints or ignores its arguments, so a `nats …` among them does not run. */
+const PRINTS = /^@?(?::|echo|printf|Write-Host|Write-Output)$/i;
 /** Matches a line with a pipe or a background job. An assignment there stays in a subshell. */
 const SUBSHELL = /(?<!\|)\|(?!\|)|\s&(?:\s|$)/;
 /** Matches a word that has only variables or arguments, without quotes. */
@@ -320,7 +320,7 @@ class ScriptReader {
       return this.#addCall(called, given, statement);
     const onlyPrints = PRINTS.test(name);
     if (!onlyPrints) this.#addUnfollowed(handedOnCallsIn(words, this.#scope.functions), line);
-    const inner = onlyPrints ? undefined : given.find((word) => INNER.test(word));
+    const inner = onlyPrints ? undefined : given.find((word, at) => INNER.test(word) && !isFreeText(word, words[at]));
     if (inner === undefined) this.#commands.push({ line, words, isConditional });
     else this.#addInnerScript(words, inner, statement);
   }
@@ -390,6 +390,11 @@ class ScriptReader {
   #expand(words: readonly string[]): string[] {
     return words.flatMap((word) => expanded(word, this.#scope.variables));
   }
+}
+
+/** Whether a word is a description or metadata, which can mention `nats` without being a script. */
+function isFreeText(word: string, before = ''): boolean {
+  return /^--(?:description|metadata)=/.test(word) || /^--(?:description|metadata)$/.test(before);
 }
 
 /** Whether the commands of a line run in the script's own shell, where they can set its variables. */

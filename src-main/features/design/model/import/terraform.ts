@@ -1,5 +1,5 @@
 import { importCommands } from './commands.ts';
-import type { HclValue } from './hcl-values.ts';
+import { ESCAPED_OPENING, type HclValue } from './hcl-values.ts';
 import { readHcl, type HclBlock } from './hcl.ts';
 import type { ImportFormat } from './imported-design.ts';
 import { addBindings } from './rabbitmq-bindings.ts';
@@ -44,10 +44,14 @@ export const importTerraform: ImportFormat = (source) => {
       unused.push([[type, ...labels].join(' '), source.lineAt(offset)]);
   // Report each default that the import used, because the user of Terraform can override any variable.
   for (const [{ labels, offset }, value] of defaults) {
-    const shown = typeof value === 'object' ? '' : `, ${JSON.stringify(value)}`;
+    const isSecret = blocks.find((block) => block.offset === offset)?.attributes()['sensitive'] === true;
+    const shown = typeof value === 'object' || isSecret ? '' : `, ${JSON.stringify(value)}`;
     found.remarks.push(assumed(`var.${labels[0]} has its default${shown}.`, source.lineAt(offset)));
   }
   found.remarks.push(...reader.toolDefaults.remarks());
   found.remarks.push(...listRemark('Jetlab left out', unused));
-  return found.withConfigs('Terraform', source.name, streams, consumers);
+  const imported = found.withConfigs('Terraform', source.name, streams, consumers);
+  return source.text.includes('$${')
+    ? (JSON.parse(JSON.stringify(imported).replaceAll(ESCAPED_OPENING, '${')) as typeof imported)
+    : imported;
 };
