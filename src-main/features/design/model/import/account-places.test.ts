@@ -166,3 +166,9 @@ test.each([
 ])('a stream with << has its own line: %j', (text) => {
   expect(gapsOf(text)).toContain('line 3: a detail of stream A');
 });
+
+test('a single $ in Compose is named at its own line', () => {
+  const text = 'services:\n  a:\n    command:\n      - |\n        S=A\n        nats stream add $S --subjects a';
+
+  expect(gapsOf(text)).toContain("line 6: Jetlab takes the script's value for $S");
+});

@@ -24,19 +24,39 @@ export function hostVariables(text: string): string[] {
   return [...new Set(variablesIn(text.replaceAll(INTERPOLATED, ' ')))];
 }
 
-/** Reports each single `$` that Compose reads, although it seems to be meant for the shell or for NATS. */
-export function unescapedDollars(text: string, line: number): Remark[] {
+/**
+ * Reports each single `$` that Compose reads, although it seems to be meant for the shell or for NATS.
+ *
+ * @param first the line of the source at which the text begins
+ */
+export function unescapedDollars(text: string, first: number, source: ImportSource): Remark[] {
+  const lineWith = (has: (line: string) => boolean): number =>
+    first +
+    Math.max(
+      0,
+      source.text
+        .split('\n')
+        .slice(first - 1)
+        .findIndex(has),
+    );
   const ofScript = hostVariables(text)
     .filter((name) => new RegExp(String.raw`(?:^|[\s;"'])(?:${name}=|for\s+${name}\s)`).test(text))
-    .map(
-      (name) =>
+    .map((name) =>
+      assumed(
         `Jetlab takes the script's value for $${name} if it can work that out, but Compose fills it in first. Write $$${name}.`,
+        lineWith((line) => hostVariables(line).includes(name)),
+      ),
     );
   const ofNats = text
     .split(/[\s"']/)
     .filter((word) => SYSTEM_PREFIX.test(word))
-    .map((word) => `Jetlab takes ${word} as it is written. Compose reads a variable in it. Write $$ for $.`);
-  return [...ofScript, ...ofNats].map((sentence) => assumed(sentence, line));
+    .map((word) =>
+      assumed(
+        `Jetlab takes ${word} as it is written. Compose reads a variable in it. Write $$ for $.`,
+        lineWith((line) => line.includes(word)),
+      ),
+    );
+  return [...ofScript, ...ofNats];
 }
 
 /** Returns the names of the variables that a Compose file or a Kubernetes manifest sets for its containers. */

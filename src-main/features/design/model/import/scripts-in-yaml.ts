@@ -59,7 +59,7 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
       ofContainers.has(name) ? `\${${name}}` : whole,
     );
   const addWithoutShell = (command: Command): void => {
-    if (isCompose) remarks.push(...unescapedDollars(command.words.join(' '), command.line));
+    if (isCompose) remarks.push(...unescapedDollars(command.words.join(' '), command.line, source));
     commands.push(isCompose ? { ...command, words: command.words.map(interpolate) } : command);
   };
   const walk = (value: unknown, isUnderCondition: boolean, outerKey = ''): void => {
@@ -104,7 +104,7 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
         else if (!TITLES.test(key) && TOOLS.test(inner)) {
           const at = source.lineOf(value, Array.isArray(value) ? Number(key) : key) ?? 1;
           const isBlock = /[|>][-+\d]*\s*$/.test(lines[at - 1] ?? '');
-          if (isCompose) remarks.push(...unescapedDollars(inner, at));
+          if (isCompose) remarks.push(...unescapedDollars(inner, at, source));
           const before = at - (isBlock ? 0 : 1);
           const own = Array.isArray(value) ? outerKey : key;
           const isScript = own === '' || SCRIPT_KEYS.test(own) || inner.startsWith('#!');
