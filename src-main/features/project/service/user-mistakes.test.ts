@@ -199,6 +199,10 @@ test.each(['require', 'status', 'schema', 'erwartet', 'afterwards'])('%s in plac
   expect(mock.problems).toMatchObject([{ line: 3, text: expect.stringContaining('name is when') }]);
 });
 
+test.each(['expect_id', 'expectedName', 'assert-url'])('%s is no note', (name) => {
+  expect(parseRequest(`jetlab: request\nsubject: a\n${name}: b`).problems).toMatchObject([{ line: 3 }]);
+});
+
 test.each([
   ['schema: order.json', ['schema']],
   ['status: 1.10', ['status']],

@@ -58,7 +58,8 @@ export function errorOfUnknown(
   // Refuse names that contain the section's name or a synonym, such as `expect_error` or `onlyIf`. Allow names that
   // look like annotations, such as `test_id` and `x-test-case`.
   const isNote = words[0] === 'x' || /^(?:id|name|notes?|owner|by|on|url)$/.test(words.at(-1) ?? '');
-  const isCompound = !isNote && words.some((word) => names.includes(word));
+  const isCompound =
+    (!isNote || /^(?:expect|assert|when|if$|match)/.test(words[0] ?? '')) && words.some((word) => names.includes(word));
   const [meant] =
     Object.entries(section.otherWords ?? {}).find(
       ([field, others]) => known.includes(field) && others.includes(words.join('')),
@@ -93,10 +94,17 @@ export function standIns(unknown: readonly Unknown[], path: Path): Unknown[] {
   });
 }
 
-/** Refuses the fields in place of a missing section that have parts, as the section has. */
-export function inPlaceOf(section: Section, unknown: readonly Unknown[], path: Path) {
+/**
+ * Refuses the fields in place of a missing section that have parts, as the section has.
+ *
+ * @param others the names that stand for something else
+ */
+export function inPlaceOf(section: Section, unknown: readonly Unknown[], path: Path, others: readonly string[]) {
   return standIns(unknown, path)
-    .filter((field) => hasParts(field.value as Json) && errorOfUnknown(field, section) === null)
+    .filter(
+      (field) =>
+        hasParts(field.value as Json) && !others.includes(field.name) && errorOfUnknown(field, section) === null,
+    )
     .map(({ path: own, name }) => ({
       path: [...own],
       text: `Jetlab does not know the field ${name}. The nearest known name is ${section.name}. For a note, write x-${name}`,

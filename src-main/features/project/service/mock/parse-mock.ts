@@ -152,13 +152,7 @@ export function parseMock(text: string): ReadYaml<MockFile> {
       ...neverFilled(answers, variables, subject),
       ...answers.flatMap(({ when, body }, i) => [
         ...(when === undefined ? indentedSection({ body }, ['answers', i], WHEN) : []),
-        ...(when === undefined
-          ? inPlaceOf(
-              WHEN,
-              unknown.filter(({ name }) => !BODY_NAMES.includes(name)),
-              ['answers', i],
-            )
-          : []),
+        ...(when === undefined ? inPlaceOf(WHEN, unknown, ['answers', i], BODY_NAMES) : []),
         ...(body === undefined ? bodyUnderOtherName(unknown, ['answers', i], BODY_NAMES) : []),
       ]),
       ...unknown.flatMap((field) => {

@@ -81,13 +81,7 @@ export function parseRequest(text: string, folder?: string): ReadYaml<RequestFil
       : []),
     ...(step.expect === undefined ? strayFields(freePartsOf(step), path, expectationsIn(step.body), IN_EXPECT) : []),
     ...(step.body === undefined && step.bodyFile === undefined ? bodyUnderOtherName(unknown, path, BODY_NAMES) : []),
-    ...(step.expect === undefined
-      ? inPlaceOf(
-          EXPECT,
-          unknown.filter(({ name }) => !BODY_NAMES.includes(name)),
-          path,
-        )
-      : []),
+    ...(step.expect === undefined ? inPlaceOf(EXPECT, unknown, path, BODY_NAMES) : []),
     ...(folder === undefined ? [] : bodyFileProblems(folder, step, path)),
   ];
   const remarksOf = (
