@@ -142,7 +142,9 @@ function guessForm(table: TextTable, chosen: ChosenColumns): TableForm | null {
     put(sides[1], 'subscribes');
     return { is: 'services', uses: filled(() => 'ignore') };
   }
-  const isOfConsumers = !isExact || (isOf('consumer') && !isOf('stream') && uses[subject] === null);
+  // Subjects that stand before the consumer are more likely those of the stream than a filter.
+  const isOfConsumers =
+    !isExact || (isOf('consumer') && !isOf('stream') && uses[subject] === null && subject > consumer);
   // Require names in both columns, because a column titled "Consumers" may hold only a count.
   if (consumer >= 0 && stream >= 0 && isOfConsumers && areNames(named(consumer)) && areNames(named(stream))) {
     put(stream, 'stream');

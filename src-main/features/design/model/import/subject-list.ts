@@ -79,16 +79,8 @@ function readList(source: ImportSource, document: unknown): ReturnType<ImportFor
     ? document.map((name, at) => ({ name: withoutMarks(name), line: source.lineOf(document, at) ?? 1, remark: '' }))
     : namesIn(source.text);
   const isSaid = underSubjects(source.text, source.name);
-  if (
-    !names.every(hasTokens) &&
-    (plainColumns(source).length > 0 ||
-      !isMixedList(
-        names.filter((listed) => !isDetail(listed, source)),
-        isSaid,
-        isList,
-      ))
-  )
-    return null;
+  const items = names.filter((listed) => !isDetail(listed, source));
+  if (!names.every(hasTokens) && (plainColumns(source).length > 0 || !isMixedList(items, isSaid, isList))) return null;
   if (names.length === 0 || names.some(({ name }) => OPTION.test(name))) return null;
   const isSetting = ({ name }: ListedName): boolean => name.includes('=');
   if (names.every(isSetting)) return null;
