@@ -4,6 +4,7 @@ import type { SchemaField } from '#features/message/model/payload-schema.ts';
 import { differences } from '#features/project/model/request/differences.ts';
 import { jsonOr, textOf, type Json } from '#features/project/model/request/json-value.ts';
 import type { RequestOutcome } from '#features/project/model/request/outcome.ts';
+import { MAX_REQUEST_CHARACTERS } from '#features/project/model/request/request-file.ts';
 import { draftBytes, emptyDraft, PayloadEditor, type PayloadDraft } from '#renderer/features/message/payload/index.ts';
 import { HeaderFields } from '#renderer/features/message/publish/index.ts';
 import { useAnswer, useCall, useTopic } from '#renderer/host/index.ts';
@@ -72,6 +73,9 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
   const lacksParts =
     draft === null && before !== null && differences(jsonOr(before.text), bodyOf(fields, typed) as Json).length > 0;
   const wrong = hasWildcard(subject) ? 'Put a token in the place of each wildcard.' : null;
+  const unsendable = whyUnsendable(text, headers, draft);
+  // The editor checks bytes. Fields become Protobuf only in the call, which checks them then.
+  const isEncodedLater = form?.isProtobuf === true && draft?.form === 'json';
   const call = async () => {
     const outcome = await send.call({ path, text, environment: null, callOf: { service, endpoint: endpoint.name } });
     if (outcome) setOutcomes((earlier) => [{ ...outcome, version: text }, ...earlier].slice(0, MAX_CALLS));
@@ -89,14 +93,14 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
       leave="Close"
       footer={
         <>
-          <Button size="lg" onPress={keep}>
+          <Button size="lg" isDisabled={unsendable !== null} onPress={keep}>
             Make a request of it
           </Button>
           <Button
             size="lg"
             variant="primary"
             busy={send.isBusy}
-            isDisabled={wrong !== null || form === null}
+            isDisabled={wrong !== null || unsendable !== null || form === null}
             onPress={() => void call()}
           >
             Call
@@ -144,8 +148,16 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
               }}
             />
           ) : (
-            <PayloadEditor label="Payload" value={draft} onChange={setWritten} lines={10} subject={subject} hasFields />
+            <PayloadEditor
+              label="Payload"
+              value={draft}
+              onChange={setWritten}
+              lines={10}
+              {...(!isEncodedLater && { subject })}
+              hasFields
+            />
           )}
+          {unsendable && <p className="text-down fs-12">{unsendable}</p>}
         </div>
         <div role="region" aria-label="Result">
           {send.error && <ErrorNote error={send.error} />}
@@ -154,6 +166,15 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
       </div>
     </Dialog>
   );
+}
+
+/** Why the request's text would not send what the dialog shows; `null` if it does. */
+function whyUnsendable(text: string, headers: [string, string][], draft: PayloadDraft | null): string | null {
+  if (draft !== null && draftBytes(draft) === null) return 'Correct the payload to send it.';
+  if (headers.some(([name, value]) => name.trim() === '' && value !== '')) return 'A header has a value, but no name.';
+  return text.length > MAX_REQUEST_CHARACTERS
+    ? 'The payload is too large for a call. Use a request with a bodyFile.'
+    : null;
 }
 
 function textOfDraft(subject: string, headers: [string, string][], draft: PayloadDraft, isProtobuf: boolean): string {
