@@ -32,9 +32,9 @@ export function weakExpectations({ answer, stored, keys }: Expectation, path: re
 export function emptyLists(expect: Expectation | undefined, path: readonly PropertyKey[]): Doubt[] {
   const text =
     'An empty list checks nothing. To expect nothing, write gets: 0 for a consumer, or exists: false for a key';
-  return (['stored', 'keys', 'consumers'] as const)
-    .filter((field) => expect?.[field].length === 0)
-    .map((field) => ({ path: [...path, field], text }));
+  return (['stored', 'keys', 'consumers', 'headers'] as const)
+    .filter((field) => expect?.[field] && Object.keys(expect[field]).length === 0)
+    .map((field) => ({ path: [...path, field], text: field === 'headers' ? 'Empty headers check nothing' : text }));
 }
 
 /** Matches a name in any number of braces, as in `${id}`, `{id}` and `{{id}`. */
