@@ -172,3 +172,13 @@ test('a single $ in Compose is named at its own line', () => {
 
   expect(gapsOf(text)).toContain("line 6: Jetlab takes the script's value for $S");
 });
+
+test.each([
+  ['Role,Publish\nt,`t.>` except `t.{id}.admin`', 'line 2: The design has t.{id}.admin as written'],
+  ['streams:\n  A: { subjects: ["a.{id}"] }', 'line 2: The design has a.{id} as written'],
+  ["nats consumer add A c --filter 'a.{id}'", 'line 1: The design has a.{id} as written'],
+  ['Stream,Consumer,Filter\nA,c,TBD', 'line 2: Filter: Jetlab takes what “TBD” leaves open'],
+  ['Subject,Stream\na.b,A\na.c,?', 'line 3: Stream: Jetlab takes what “?” leaves open'],
+])('what %j leaves open is assumed', (text, words) => {
+  expect(gapsOf(text)).toContain(words);
+});

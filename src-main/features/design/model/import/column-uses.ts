@@ -146,7 +146,13 @@ function guessForm(table: TextTable, chosen: ChosenColumns): TableForm | null {
   const isOfConsumers =
     !isExact || (isOf('consumer') && !isOf('stream') && uses[subject] === null && subject > consumer);
   // Require names in both columns, because a column titled "Consumers" may hold only a count.
-  if (consumer >= 0 && stream >= 0 && isOfConsumers && areNames(named(consumer)) && areNames(named(stream))) {
+  if (
+    consumer >= 0 &&
+    stream >= 0 &&
+    isOfConsumers &&
+    areNames(named(consumer).flatMap((cell) => (isOf('consumer') ? cell.split(/, ?/) : cell))) &&
+    areNames(named(stream))
+  ) {
     put(stream, 'stream');
     put(consumer, 'consumer');
     return {

@@ -3,7 +3,7 @@ import { isAboutFields } from './unused-fields.ts';
 
 /** Matches a report entry about a command or a resource that would add a stream, a consumer or a bucket. */
 const OF_ASSET =
-  /^(?:nats \w+ add\b|(?:Stream|Consumer|KeyValue|ObjectStore)[ .]|jetstream_\w+|consumers?(?: of \S+)?\. )/;
+  /^(?:nats \w+ add\b|(?:Stream|Consumer|KeyValue|ObjectStore)[ .]|jetstream_\w+|consumers?(?: (?:of )?\S+)?\. )/;
 /** Matches a remark that streams or consumers are missing. */
 const LACKS_ASSETS = /lacks what it adds|are missing\.|which the file lacks|that the design lacks\./;
 /**

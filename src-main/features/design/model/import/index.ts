@@ -14,7 +14,7 @@ import { listsAsSubjects, monthsInComments, octalNumbers, unitsInComments } from
 import { importMosquitto } from './mosquitto.ts';
 import { importNack } from './nack.ts';
 import { importNamedValues } from './named-values.ts';
-import { openVariables, takenTags } from './open-variables.ts';
+import { literalPlaceholders, openVariables, takenTags } from './open-variables.ts';
 import { isMakefile, otherKind, printedReport } from './other-kinds.ts';
 import { importPage } from './page.ts';
 import { importPrintedInfo } from './printed-info.ts';
@@ -133,6 +133,7 @@ export function importDesign(
       ...(isForeign
         ? [...openVariables(design, source), ...takenTags(design, source), ...namesAsSubjects(design, source, lines)]
         : []),
+      ...literalPlaceholders(design, source),
       ...listsAsSubjects(design, source),
       ...unitsInComments(source),
       ...monthsInComments(source),

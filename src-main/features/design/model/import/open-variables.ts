@@ -49,6 +49,30 @@ export function openVariables(
   );
 }
 
+/** Matches a placeholder or another broker's wildcard, such as `{id}`, `:id` or `#`, but no variable. */
+const PLACEHOLDER = /(?<![${])\{[\w-]+\}|[./](?:[+#]|:\w+|\[[\w-]+\])(?:[./]|$)/;
+
+/** Names the subjects with a placeholder in the parts of a design that go to a server, for which it is plain text. */
+export function literalPlaceholders(
+  { streams, consumers, roles, mappings, accounts }: Design,
+  source: ImportSource,
+): Remark[] {
+  const texts = textsIn([
+    [...streams, ...consumers].map(({ description: _description, metadata: _metadata, ...config }) => config),
+    roles.map(({ publish, subscribe }) => [publish, subscribe]),
+    mappings,
+    accounts,
+  ]);
+  return [...new Set(texts)]
+    .filter((text) => PLACEHOLDER.test(text) && !/\s.*\s/.test(text))
+    .map((text) =>
+      assumed(
+        `The design has ${text} as written. The server's only wildcards are * and >.`,
+        lineWithPart(source, text),
+      ),
+    );
+}
+
 /** The keys and texts in a value at any depth, without the functions of subject transforms. */
 function textsIn(value: unknown): string[] {
   if (typeof value === 'string') return [value.replaceAll(MAPPING_FUNCTION, '*')];

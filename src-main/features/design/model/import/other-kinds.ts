@@ -55,6 +55,11 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
     'It is a Protobuf file. Jetlab reads no subjects from a schema.',
   ],
   [
+    ({ text }) =>
+      /^\s*system_account\s*[:= ]/m.test(text) && /^\s*accounts\b/m.test(text) && includesIn(text).length === 0,
+    'It is a configuration of nats-server. A design leaves out the system account, and Jetlab finds nothing to take beside it.',
+  ],
+  [
     ({ text }, first) =>
       !('spring' in first) && /^(?:port|listen|jetstream|leafnodes|cluster|server_name|http_port)\s*[:={ ]/m.test(text),
     SERVER_CONF,

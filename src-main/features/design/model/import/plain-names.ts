@@ -19,7 +19,7 @@ const FILE = /\.(?:md|go|tsx?|js|mjs|py|rs|java|cs|sh|ya?ml|toml|html|txt|com|ex
 
 /** Matches the words that people write in place of a name. */
 const ANSWER =
-  /^(?:yes|no|true|false|all|any|anyone|everyone|nobody|none|nothing|everything|many|multiple|several|various|others?|internal|external|self|etc\.?|unknown|todo|tba|tbc|null|nil|nan|n[.-]a\.?)$/i;
+  /^(?:yes|no|true|false|all|any|anyone|everyone|nobody|none|nothing|everything|many|multiple|several|various|others?|internal|external|self|etc\.?|unknown|todo|tbd|tba|tbc|null|nil|nan|n[.-]a\.?)$/i;
 
 /** Matches a kind of consumer or a number, which a column of names can have too. */
 const KIND_OR_COUNT = /^(?:ephemeral|ordered|durable|push|pull|temporary|dynamic|auto|[\d.-]+)$/i;

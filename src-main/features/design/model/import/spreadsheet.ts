@@ -5,8 +5,10 @@ import type { ChosenColumns } from './column-uses.ts';
 import { tablesIn } from './find-tables.ts';
 import { missingPart } from './imported-design.ts';
 import { askForColumns, refusedIn, type ImportResult } from './index.ts';
+import { literalPlaceholders, openVariables } from './open-variables.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { placeOf, sheetMarks, type SheetMarks } from './sheet-marks.ts';
+import { ImportSource } from './source.ts';
 import type { TableRow } from './table-text.ts';
 import { columnsOfRows, importRows } from './tables.ts';
 import { hasTransposed, TRANSPOSED } from './transposed-table.ts';
@@ -74,6 +76,17 @@ export async function importSpreadsheet(
     const { design: checked, wrong } = withoutWrongValues(read.design, lines);
     const { design, twins } = withoutTwins(checked, lines);
     const all = [...said, ...remarks, ...takenDates(sheets, design), ...wrong, ...twins, ...refusedIn(design, lines)];
+    // The checks of a text apply to the cells too. Only a single sheet gives their lines.
+    const cells = new ImportSource(
+      rows.length === 1
+        ? rows
+            .flat()
+            .map((row) => row.cells.join(' ').replaceAll('\n', ' '))
+            .join('\n')
+        : '',
+      name,
+    );
+    all.push(...literalPlaceholders(design, cells), ...openVariables(design, cells));
     if (Object.keys(files).some((path) => path.startsWith('xl/comments')))
       all.push(leftOut('The file has comments on cells, which Jetlab does not read.'));
     return { imported: { ...read, design, lines, remarks: all, parts }, fault: null };

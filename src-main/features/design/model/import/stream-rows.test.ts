@@ -24,7 +24,7 @@ test.each([
   const text = `Stream,Subjects,${titles}\nA,a.>,${cells}`;
 
   expect(read(text).design.streams).toEqual([{ name: 'A', subjects: ['a.>'] }]);
-  expect(gapsOf(text)).toContain('has another value');
+  expect(gapsOf(text)).toMatch(/because .+ has “/);
 });
 
 test('minutes after years may be months', () => {

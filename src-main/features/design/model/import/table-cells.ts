@@ -21,9 +21,16 @@ export function isOwnTable({ heads }: TextTable): boolean {
   return OWN_TITLES.test(heads.join(','));
 }
 
+const UNDECIDED = /^(?:tbd|\?)$/i;
+
+/** Whether a column decides where messages go, so that a missing value changes what the design does. */
+function isOfRouting(use: ColumnUse, title: string): boolean {
+  return /^(?:subject|stream|publishes|subscribes)$/.test(use) || (use === 'setting' && /filter|subject/i.test(title));
+}
+
 /**
  * Empties and reports the cells that say “ditto”. Also reports empty cells below a filled cell, because they may be
- * merged cells.
+ * merged cells, and undecided subjects, streams and filters.
  */
 export function withoutDittos(table: TextTable, uses: readonly ColumnUse[]): { table: TextTable; remarks: Remark[] } {
   const remarks: Remark[] = [];
@@ -38,6 +45,8 @@ export function withoutDittos(table: TextTable, uses: readonly ColumnUse[]): { t
     let above = '';
     for (const { cells, line } of items) {
       const cell = plainCell(cells[at] ?? '');
+      if (cell.split(/[,;\n]/).some((part) => UNDECIDED.test(part.trim())) && isOfRouting(use, title))
+        remarks.push(assumed(`${title}: Jetlab takes what “${cell}” leaves open as nothing.`, line));
       if (DITTO.test(cell)) {
         remarks.push(leftOut(`${title}: Jetlab does not read ${cell} as the value above. Write the value.`, line));
         cells[at] = '';

@@ -138,7 +138,8 @@ function settingsOf(table: TextTable, uses: readonly ColumnUse[], kind: Kind, { 
     if (use !== 'setting' || (isNothing(value) && !isNoAcks && !(field === 'filter_subjects' && value === '*')))
       continue;
     if (field === null) again.push(`“${value}” under ${title}, whose title Jetlab does not understand`);
-    else if (rival >= 0) again.push(`“${value}” under ${title}, because ${heads[rival]} has another value`);
+    else if (rival >= 0)
+      again.push(`“${value}” under ${title}, because ${heads[rival]} has “${plainCell(cells[rival] ?? '')}”`);
     else if (field === 'filter_subjects' && NO_FILTER.test(value))
       noFilters.push(assumed(`Jetlab takes “${value}” under ${title} as no filter.`, line));
     else if (field === 'durable_name' && (YES.test(value) || NO.test(value))) isEphemeral = NO.test(value);
