@@ -45,5 +45,11 @@ test('a user calls a Protobuf endpoint from its form, and from JSON', async ({ a
   await dialog.getByRole('textbox', { name: 'Payload' }).fill('{"id":7}');
   await dialog.getByRole('button', { name: 'Call', exact: true }).click();
   await expect(dialog).toContainText('got 090700000000000000');
+  await expect(dialog).not.toContainText('Does not fit');
+
+  await dialog.getByRole('radio', { name: 'Hex' }).click();
+  await dialog.getByRole('textbox', { name: 'Payload' }).fill('ff0');
+  await expect(dialog.getByRole('button', { name: 'Call', exact: true })).toBeDisabled();
+  await expect(dialog.getByRole('button', { name: 'Make a request of it' })).toBeDisabled();
   await connection.close();
 });
