@@ -182,3 +182,12 @@ test.each([
 ])('what %j leaves open is assumed', (text, words) => {
   expect(gapsOf(text)).toContain(words);
 });
+
+test.each(['(true ? 1 : "x") == "1" ? "y" : "n"', '"a${1e21}"'])(
+  'Terraform’s %s is left out, and not guessed',
+  (value) => {
+    const text = `resource "jetstream_stream" "a" {\nname = "A"\nsubjects = ["a"]\ndescription = ${value}\n}`;
+
+    expect(gapsOf(text)).toContain('a detail of stream A: description');
+  },
+);

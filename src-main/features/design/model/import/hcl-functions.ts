@@ -106,5 +106,8 @@ function ofNumbers(sign: string, a: number, b: number): number | boolean | undef
  * Whether `===` agrees with Terraform's `==` for these values: both are resolved, and at most one is a list or a map.
  */
 function canCompare(...both: HclValue[]): boolean {
+  const [a, b] = both;
+  // Terraform can have converted 1 to "1" on the way, as for the branches of a condition.
+  if (a !== b && both.every(fitsText) && String(a) === String(b)) return false;
   return !both.some(isOpen) && both.some((value) => value === null || typeof value !== 'object');
 }

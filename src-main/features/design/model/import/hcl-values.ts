@@ -38,6 +38,8 @@ export function isOpen(value: HclValue | undefined): boolean {
 
 /** Whether a value can stand in a text. An unresolved one stays visible there as `${…}`. */
 export function fitsText(value: HclValue | undefined): boolean {
+  // JavaScript writes very large and very small numbers with an exponent, and Terraform does not.
+  if (typeof value === 'number') return !String(value).includes('e');
   return value instanceof Open || (value !== undefined && typeof value !== 'object');
 }
 

@@ -8,7 +8,7 @@ import type { ImportSource } from './source.ts';
  */
 const VARIABLE = /\$\{[^{}]+\}|\$\([^()]+\)|\{\{[^{}]+\}\}|<[\w-]+>|(__|%|@)[A-Z][A-Z_]*\1/g;
 
-/** Matches a variable without braces, as Kotlin, PHP and shells write it, but not a prefix such as `$KV` or `$share`. */
+/** Matches a variable without braces, as Kotlin, PHP and shells write it, but no prefix such as `$KV` or `$share`. */
 export const BARE_VARIABLE = /\$(?!(?:SYS|JSC?|KV|O|SRV|NRG|MQTT|share|aws)\b)[A-Za-z_]\w*/g;
 
 /** Matches a value that is only a variable as `envsubst` reads it. A name such as `$MQTT_msgs` is literal. */
