@@ -191,3 +191,10 @@ test.each(['(true ? 1 : "x") == "1" ? "y" : "n"', '"a${1e21}"'])(
     expect(gapsOf(text)).toContain('a detail of stream A: description');
   },
 );
+
+test.each(['labels: { app: shop-nats }', 'labels: { note: for the nats server }', 'command: [--log=/nats/a.log]'])(
+  '%s is no command',
+  (setting) => {
+    expect(gapsOf(`${COMPOSE}  other: { ${setting} }`)).toBe('');
+  },
+);

@@ -12,6 +12,17 @@ import type { Surroundings } from './source.ts';
 /** Matches a Terraform override file. Its resources change those of the same address in the other files. */
 export const OVERRIDE = /(?:^|[/_])override\.tf(?:\.json)?$/;
 
+/** Matches a file of Compose, Helm or Spring, and captures what it shares with the files that can override it. */
+const LAYERED = /^((?:.*\/)?)(?:docker-)?(compose|values|application)(?:[.-][\w.-]+)?\.ya?ml$/;
+
+/** Says so if a file can replace the settings of one of the earlier files, or be an alternative to it. */
+export function assumedLayers(path: string, earlier: readonly string[]): Remark[] {
+  const familyOf = (one: string): string | undefined => LAYERED.exec(one)?.slice(1).join('');
+  const other = earlier.find((one) => familyOf(path) !== undefined && familyOf(one) === familyOf(path));
+  const text = `One of this file and ${other} can override the other. Jetlab does not apply that, and takes both.`;
+  return other === undefined ? [] : [{ ...assumed(text), part: path }];
+}
+
 /** Reads the consumers from each backup archive that has its backup.json beside it. Returns them as text, by path. */
 export function readArchives(files: readonly GivenFile[], Text: Decoder): ReadonlyMap<string, string> {
   const paths = new Set(files.map(({ path }) => path));

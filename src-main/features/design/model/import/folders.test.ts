@@ -96,3 +96,10 @@ test('two AsyncAPI documents with one title are both named', async () => {
 
   expect(account).toContain('b.yaml: a.yaml has the title API too.');
 });
+
+test.each(['compose.override.yaml', 'docker-compose.prod.yml'])('%s beside compose.yaml is assumed', async (path) => {
+  const compose = (name: string): string => `services:\n  s:\n    command: nats stream add ${name} --subjects ${name}`;
+  const { account } = await readFolder({ 'compose.yaml': compose('A'), [path]: compose('B') });
+
+  expect(account).toMatch(/Assumed.* can override the other/);
+});

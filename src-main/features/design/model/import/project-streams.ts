@@ -183,7 +183,11 @@ function isAsset(kind: 'stream' | 'consumer', config: Fields): boolean {
   const isNamed =
     typeof subjects === 'string' ||
     (Array.isArray(subjects) && subjects.every((subject) => typeof subject !== 'object'));
-  const hasPolicy = kind === 'consumer' && ('deliver_policy' in config || 'deliverPolicy' in config);
+  const hasPolicy =
+    kind === 'consumer' &&
+    ['deliver_policy', 'deliverPolicy', 'max_deliver', 'maxDeliver', 'ack_wait', 'ackWait'].some(
+      (name) => name in config,
+    );
   return (
     isNamed || hasPolicy || 'mirror' in config || 'sources' in config || 'ack_policy' in config || 'ackPolicy' in config
   );

@@ -101,7 +101,7 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
         }
         if (typeof inner !== 'string')
           walk(inner, isConditional || DATA.test(key) || ON_EVENT.test(key), Array.isArray(value) ? outerKey : key);
-        else if (!TITLES.test(key) && TOOLS.test(inner)) {
+        else if (!TITLES.test(key) && TOOLS.test(inner) && /\S\s+\S/.test(inner)) {
           const at = source.lineOf(value, Array.isArray(value) ? Number(key) : key) ?? 1;
           const isBlock = /[|>][-+\d]*\s*$/.test(lines[at - 1] ?? '');
           if (isCompose) remarks.push(...unescapedDollars(inner, at, source));
@@ -110,6 +110,9 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
           const isScript = own === '' || SCRIPT_KEYS.test(own) || inner.startsWith('#!');
           const doubt = isScript ? undefined : `Jetlab takes the text of ${own} as run.`;
           const found = commandsIn(asRun(inner));
+          // A label or an annotation can mention a tool without running it.
+          const runsTool = ({ words: written }: Command) => TOOLS.test(written[0] ?? '') || addsSomething(written);
+          if (!isScript && !found.some(runsTool)) continue;
           // Compose fills in a variable with a single `$` whatever quotes are around it.
           const filled = isCompose ? hostVariables(inner) : [];
           const isFolded = !/\|[-+\d]*\s*$/.test(lines[at - 1] ?? '');
