@@ -12,6 +12,7 @@ import { resolved, withoutIncluded, type IncludedText } from './includes.ts';
 import type { ImportResult } from './index.ts';
 import { mergeImport } from './merge-import.ts';
 import { assumed, changed, type Remark } from './remark.ts';
+import { replacingObjects } from './same-objects.ts';
 
 const NOTHING = 'Jetlab finds nothing for a design in it.';
 const MAX_REASONS = 10;
@@ -112,7 +113,12 @@ export async function importFolder(
     kinds.add(read.imported.kind);
     understood.push(...(read.imported.columns ?? []));
     const merge = mergeImport(design, read.imported, 'Another file');
-    const said = [...read.imported.remarks, ...merge.remarks];
+    const objects = results.slice(0, at).flatMap((earlier) => earlier.read.imported?.objects ?? []);
+    const said = [
+      ...read.imported.remarks,
+      ...merge.remarks,
+      ...replacingObjects(read.imported.objects ?? [], objects),
+    ];
     // A part can also be a sheet or an account, which several files can have.
     const inFile = (part: string): string => (paths.has(part) ? part : [place, part].filter(Boolean).join(', '));
     remarks.push(...said.map((remark) => ({ ...remark, part: inFile(remark.part) })));

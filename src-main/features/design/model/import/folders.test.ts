@@ -103,3 +103,17 @@ test.each(['compose.override.yaml', 'docker-compose.prod.yml'])('%s beside compo
 
   expect(account).toMatch(/Assumed.* can override the other/);
 });
+
+test.each([
+  ['jetstream.nats.io/v1beta2', 'Stream', 'name'],
+  ['kafka.strimzi.io/v1beta2', 'KafkaTopic', 'topicName'],
+])('two resources of %s with one name are assumed', async (apiVersion, kind, field) => {
+  const resource = (name: string, namespace = 'shop'): string =>
+    `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: { name: a, namespace: ${namespace} }\nspec: { ${field}: ${name} }`;
+  const isNamed = async (files: Record<string, string>) =>
+    (await readFolder(files)).account.includes('Kubernetes keeps one');
+
+  expect(await isNamed({ 'a.yaml': `${resource('A')}\n---\n${resource('B')}` })).toBe(true);
+  expect(await isNamed({ 'a.yaml': resource('A'), 'b.yaml': resource('B') })).toBe(true);
+  expect(await isNamed({ 'a.yaml': resource('A'), 'b.yaml': resource('B', 'other') })).toBe(false);
+});

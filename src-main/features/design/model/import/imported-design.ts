@@ -2,6 +2,7 @@ import { consumerFilters, emptyDesign, streamSubjects, type Design } from '../do
 import type { TextProblem } from '../text/whole-yaml.ts';
 import type { ReadColumn } from './column-uses.ts';
 import type { Remark } from './remark.ts';
+import type { KubernetesObject } from './same-objects.ts';
 import type { ImportSource } from './source.ts';
 
 export interface ImportedDesign {
@@ -23,6 +24,8 @@ export interface ImportedDesign {
   account?: string;
   /** Equal for two scripts that name the same servers and logins. It is a hash, because those can hold a secret. */
   connection?: number;
+  /** The Kubernetes resources, to compare them with those of other files. */
+  objects?: KubernetesObject[];
 }
 
 /** Whether the file has entries, but the import left all of them out and found no subject. */

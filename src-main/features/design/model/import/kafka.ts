@@ -41,7 +41,7 @@ function importResources(source: ImportSource): PartialImport | null {
     else found.leftOut(titleOf(resource), line, `Only the chart has its name: ${expression}.`);
   }
   found.remarks.push(...inFile.unread, ...(found.subjects.length > 0 ? assumedControl(source) : []));
-  return found.imported('Kafka topics', source.name);
+  return { ...found.imported('Kafka topics', source.name), objects: inFile.objects };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { conform } from './conform.ts';
 import { fields, items, text, type Fields } from './imported-design.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
+import { replacingObjects, type KubernetesObject } from './same-objects.ts';
 import { ImportSource } from './source.ts';
 import { unusedFields } from './unused-fields.ts';
 
@@ -8,6 +9,7 @@ import { unusedFields } from './unused-fields.ts';
 export interface Resource {
   apiVersion: string;
   kind: string;
+  namespace: string | undefined;
   /** Empty if the name comes from the values of a Helm chart. */
   name: string;
   /** The resource's `spec`, without the fields whose values come from the Helm chart. */
@@ -110,7 +112,7 @@ export function resourcesIn(
   groups: RegExp,
   kinds: RegExp,
   used: readonly string[],
-): { resources: Resource[]; misfits: Remark[]; unread: Remark[] } | null {
+): { resources: Resource[]; objects: KubernetesObject[]; misfits: Remark[]; unread: Remark[] } | null {
   if (!source.text.includes('apiVersion') || !groups.test(source.text)) return null;
   const expressions: string[] = [];
   const plain = isTemplate(source) ? withMarks(source, expressions) : source;
@@ -127,7 +129,18 @@ export function resourcesIn(
     return null;
   const misfits = conform(plain, used, { isOpen: (value) => MARK.test(value) });
   const unread = [...templateRemarks(source), ...unusedFields(plain.documents, used, plain.lineOf)];
-  return { resources: read(), misfits, unread };
+  const resources = read();
+  const objects = resources.filter(({ kind, name }) => kinds.test(kind) && name !== '').map(objectOf);
+  return { resources, objects, misfits, unread: [...unread, ...replacingObjects(objects)] };
+}
+
+function objectOf({ kind, namespace, name, spec, line }: Resource): KubernetesObject {
+  const own = spec['topicName'] ?? spec['durableName'] ?? spec['bucket'] ?? spec['name'] ?? name;
+  return {
+    id: `${kind} ${namespace ? `${namespace}/` : ''}${name}`,
+    creates: JSON.stringify([spec['streamName'], own]),
+    line,
+  };
 }
 
 /** Says that a text is a Helm template, and which branches are left out. Empty for any other text. */
@@ -163,6 +176,7 @@ function resourceOf(value: unknown, source: ImportSource, expressions: readonly 
     apiVersion: text(apiVersion) ?? '',
     kind: text(kind) ?? 'document',
     name: text(name) ?? '',
+    namespace: text(fields(metadata)['namespace']),
     spec: own,
     open,
     line: source.lineOfMap(value, 'kind'),

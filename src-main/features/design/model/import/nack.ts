@@ -62,7 +62,13 @@ export const importNack: ImportFormat = (source) => {
   }
   remarks.push(...inFile.unread, ...ofController(resources));
   if (streams.length + consumers.length > 0) remarks.push(...assumedControl(source));
-  return { kind: 'NACK resources', design: designOf({ name: source.name, streams, consumers }), remarks, lines };
+  return {
+    kind: 'NACK resources',
+    design: designOf({ name: source.name, streams, consumers }),
+    remarks,
+    lines,
+    objects: inFile.objects,
+  };
 };
 
 /** The fields that this importer reads. */
