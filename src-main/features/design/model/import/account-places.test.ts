@@ -198,3 +198,9 @@ test.each(['labels: { app: shop-nats }', 'labels: { note: for the nats server }'
     expect(gapsOf(`${COMPOSE}  other: { ${setting} }`)).toBe('');
   },
 );
+
+test('a comma inside a printed subject stays there', () => {
+  const text = 'Information for Stream A created 2024-01-01 10:00:00\n\n  Subjects: a.>, n.1,000';
+
+  expect(read(text).design.streams).toMatchObject([{ subjects: ['a.>', 'n.1,000'] }]);
+});

@@ -69,15 +69,17 @@ export const importPrintedInfo: ImportFormat = (source) => {
         );
       // Old versions of `nats` print storage and retention in one line: `Retention: File - Limits`.
       const [, storage, retention] = /^(File|Memory) - (\w+)$/.exec(value) ?? [];
-      const [, startSeq] = /^From Sequence (\d+)$/.exec(value) ?? [];
+      const [, startSeq] = /^From Sequence ([\d,]+)$/.exec(value) ?? [];
       if (label === 'Retention' && retention !== undefined) Object.assign(given, { storage, retention });
       else if (/^Acknowledge?ments$/.test(label)) given['no_ack'] = value === 'false';
       else if (value === 'New Per Subject') Object.assign(given, { discard: 'new', discard_new_per_subject: true });
       else if (label === 'Deliver Policy' && startSeq)
-        Object.assign(given, { deliver_policy: 'by_start_sequence', opt_start_seq: startSeq });
+        Object.assign(given, { deliver_policy: 'by_start_sequence', opt_start_seq: startSeq.replaceAll(',', '') });
       else if (REDUNDANT.test(label) && [name || stream, 'true'].includes(value)) continue;
       else if (REDUNDANT.test(label)) left.push(`${label} ${value}`);
       else if (label in given) left.push(`a second ${label}, ${value}`);
+      // A subject can have a comma. The command prints a blank after those between subjects.
+      else if (/^(?:Subjects|Filter Subjects?)$/.test(label)) given[label] = value.split(/,(?: +|$)/).filter(Boolean);
       else if (fieldNamed(kind, label) !== null && !DESCRIBED.has(fieldNamed(kind, label) ?? '')) given[label] = value;
       else left.push(`${label} ${value}`);
     }
