@@ -45,7 +45,14 @@ test('a user calls a Protobuf endpoint from its form, and from JSON', async ({ a
   await dialog.getByRole('textbox', { name: 'Payload' }).fill('{"id":7}');
   await dialog.getByRole('button', { name: 'Call', exact: true }).click();
   await expect(dialog).toContainText('got 090700000000000000');
-  await expect(dialog).not.toContainText('Does not fit');
+  await expect(dialog).toContainText('The body fits Scan');
+
+  connection.subscribe('raw', { callback: (_, message) => void message.respond(Uint8Array.of(0xff, 0x00, 0x7f)) });
+  await connection.flush();
+  await dialog.getByRole('textbox', { name: 'Subject' }).fill('raw');
+  await expect(dialog).toContainText('The fields are those of the subject before.');
+  await dialog.getByRole('button', { name: 'Call', exact: true }).click();
+  await expect(dialog).toContainText('ff 00 7f');
 
   await dialog.getByRole('radio', { name: 'Hex' }).click();
   await dialog.getByRole('textbox', { name: 'Payload' }).fill('ff0');

@@ -10,6 +10,7 @@ import {
   type RequestOutcome,
   type StepOutcome,
 } from '#features/project/model/request/outcome.ts';
+import { bytesOf } from '#renderer/ui/base64.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Chip } from '#renderer/ui/Chip.tsx';
 import { Code } from '#renderer/ui/Code.tsx';
@@ -126,9 +127,7 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
         </p>
       )}
       {text !== null && text !== '' && !isCompared && <Code label="answer" text={text} wrap />}
-      {text === null && result?.at === 'replied' && (
-        <p className="text-3 fs-12">The answer is no text, and is not shown.</p>
-      )}
+      {text === null && result?.at === 'replied' && <BinaryAnswer base64={result.payload} />}
       {differs && (
         <Button size="sm" variant="quiet" aria-expanded={isCompared} onPress={() => setCompared(!isCompared)}>
           {isCompared ? 'Show the answer' : 'Compare with the answer before'}
@@ -138,6 +137,18 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
         <DiffView label="Answers" before={earlier} after={text} beforeTitle="Before" afterTitle="This run" />
       )}
     </li>
+  );
+}
+
+/** Only a call has the bytes, and only if they are short and cannot have a secret. */
+function BinaryAnswer({ base64 }: { base64: string }) {
+  if (base64 === '') return <p className="text-3 fs-12">The answer is no text, and is not shown.</p>;
+  const hex = Array.from(bytesOf(base64), (byte) => byte.toString(16).padStart(2, '0')).join(' ');
+  return (
+    <>
+      <p className="text-2 fs-12">The answer is no text. Its bytes in hex:</p>
+      <Code label="answer" text={hex} wrap />
+    </>
   );
 }
 

@@ -41,7 +41,7 @@ export class RequestHistory {
    * @param outcomes newest first
    */
   add(path: string, outcomes: readonly RequestOutcome[]): void {
-    const newest = outcomes.slice(0, MAX_OUTCOMES).map(shortenedRun);
+    const newest = outcomes.slice(0, MAX_OUTCOMES).map(shortenedRun).map(withoutBinaryAnswers);
     mkdirSync(this.dir, { recursive: true, mode: 0o700 });
     const kept: KeptRuns = { path, outcomes: [...newest, ...this.of(path)].slice(0, MAX_OUTCOMES) };
     replaceFile(this.#fileOf(path), JSON.stringify(kept));
@@ -69,6 +69,14 @@ export function shortenedRun(outcome: RequestOutcome): RequestOutcome {
   return { ...outcome, steps: outcome.steps.map(shortened) };
 }
 
+/** Kept runs go into cases, whose masks cannot change bytes that are no text. */
+function withoutBinaryAnswers(outcome: RequestOutcome): RequestOutcome {
+  const steps = outcome.steps.map((step) =>
+    step.result?.at === 'replied' ? { ...step, result: { ...step.result, payload: '' } } : step,
+  );
+  return { ...outcome, steps };
+}
+
 function shortened(step: StepOutcome): StepOutcome {
   const { answer, result } = step;
   const isLong = answer !== null && answer.length > MAX_CHARACTERS;
@@ -77,6 +85,6 @@ function shortened(step: StepOutcome): StepOutcome {
     answer: isLong
       ? `${answer.slice(0, MAX_CHARACTERS)}\n… Jetlab keeps only the beginning of so long an answer.`
       : answer,
-    result: result?.at === 'replied' ? { ...result, payload: '' } : result,
+    result: result?.at === 'replied' && result.payload.length > MAX_CHARACTERS ? { ...result, payload: '' } : result,
   };
 }
