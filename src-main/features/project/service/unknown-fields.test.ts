@@ -37,12 +37,14 @@ test('a status code in place of expect is refused', () => {
   expect(parseRequest('jetlab: request\nsubject: a\nstatus: 500\n').problems).toMatchObject([{ line: 3 }]);
 });
 
-test.each(['owner', 'preconditions', 'status', 'reviewed_by', 'test_id', 'x-test-case'])(
-  'the note %s does not stop a request',
-  (field) => {
-    expect(request(field).problems).toEqual([]);
-  },
-);
+test.each(['owner', 'reviewed_by', 'test_id', 'x-test-case'])('the note %s does not stop a request', (field) => {
+  expect(request(field).problems).toEqual([]);
+});
+
+test.each(['preconditions', 'status'])('%s is only a note beside expect', (field) => {
+  expect(request(field).problems).toHaveLength(1);
+  expect(request(`expect: {}\n${field}`).problems).toEqual([]);
+});
 
 test('fields that << would merge are not passed over', () => {
   const steps = 'steps:\n  - &first { subject: a, expect: { stream: A } }\n  - { <<: *first, subject: b }\n';
@@ -76,7 +78,7 @@ test.each([
   'body: { expect: rain }',
   'body: { expect: { weather: rain } }',
   'body: { expect: { answer: 1 } }\nexpect: {}',
-  'body: b\ndata: a note',
+  'body: b\ndata: a note\nexpect: {}',
 ])('a request can have %j', (text) => {
   expect(parseRequest(`jetlab: request\nsubject: a\n${text}\n`).problems).toEqual([]);
 });

@@ -199,18 +199,23 @@ test.each(['require', 'status', 'schema', 'erwartet', 'afterwards'])('%s in plac
   expect(mock.problems).toMatchObject([{ line: 3, text: expect.stringContaining('name is when') }]);
 });
 
-test.each(['expect_id', 'expectedName', 'assert-url'])('%s is no note', (name) => {
+test.each(['expect_id', 'expectedName', 'assert-url', 'result_id'])('%s is no note', (name) => {
   expect(parseRequest(`jetlab: request\nsubject: a\n${name}: b`).problems).toMatchObject([{ line: 3 }]);
 });
 
-test.each([
-  ['schema: order.json', ['schema']],
-  ['status: 1.10', ['status']],
-  ['tags: [smoke]', undefined],
-  ['x-schema: { a: 1 }', undefined],
-  ['sample: &a { id: 1 }\nbody: *a', undefined],
-])('a step with %j has the unchecked fields %j', (field, names) => {
-  const { file } = parseRequest(`jetlab: request\nsubject: a\n${field}`);
+test.each(['schema: order.json', 'status: 1.10', 'ok: true', 'json: { id: 1 }'])(
+  '%j in place of expect or when fails once, at its line',
+  (field) => {
+    const mock = parseMock(`jetlab: mock\nsubject: a\nanswers:\n  - { body: b, ${field} }`);
 
-  expect(file?.steps.map((step) => step.unknownFields)).toEqual([names]);
-});
+    expect(parseRequest(`jetlab: request\nsubject: a\nbody: b\n${field}`).problems).toMatchObject([{ line: 4 }]);
+    expect(mock.problems).toMatchObject([{ line: 4 }]);
+  },
+);
+
+test.each(['tags: [smoke]', 'test_description: a', 'x-schema: { a: 1 }', 'sample: &a { id: 1 }\nbody: *a'])(
+  'a step without expect can have %j',
+  (field) => {
+    expect(parseRequest(`jetlab: request\nsubject: a\n${field}`).problems).toEqual([]);
+  },
+);

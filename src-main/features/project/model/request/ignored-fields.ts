@@ -1,5 +1,5 @@
 import { nearestName } from '#domain/text/nearest-name.ts';
-import { hasParts, textOf, type Json } from './json-value.ts';
+import { textOf, type Json } from './json-value.ts';
 
 type Path = readonly PropertyKey[];
 
@@ -57,9 +57,9 @@ export function errorOfUnknown(
   const words = wordsOf(name);
   // Refuse names that contain the section's name or a synonym, such as `expect_error` or `onlyIf`. Allow names that
   // look like annotations, such as `test_id` and `x-test-case`.
-  const isNote = words[0] === 'x' || /^(?:id|name|notes?|owner|by|on|url)$/.test(words.at(-1) ?? '');
   const isCompound =
-    (!isNote || /^(?:expect|assert|when|if$|match)/.test(words[0] ?? '')) && words.some((word) => names.includes(word));
+    (!isNote(name) || (names.includes(words[0] ?? '') && !DESCRIBED.test(words[0] ?? ''))) &&
+    words.some((word) => names.includes(word));
   const [meant] =
     Object.entries(section.otherWords ?? {}).find(
       ([field, others]) => known.includes(field) && others.includes(words.join('')),
@@ -73,6 +73,9 @@ export function errorOfUnknown(
   return isInItsPlace ? `${unknown}. The nearest known name is ${section.name}` : null;
 }
 
+/** Matches the synonyms of a section that also begin the names of notes, as in `test_id` and `request_id`. */
+const DESCRIBED = /^(?:test|check|request)$/;
+
 function wordsOf(name: string): string[] {
   return name.split(/[-_. ]|(?<![A-Z])(?=[A-Z])/).map((word) => word.toLowerCase());
 }
@@ -81,30 +84,23 @@ function wordsOf(name: string): string[] {
 const NOTE =
   /^(?:id|name|note|owner|by|on|at|url|about|description|desc|comment|title|summary|purpose|reason|why|todo|doc|tag|label|annotation|meta|metadata|author|team|ticket|issue|jira|link|ref|see|created|updated|date|since|priority|category|group|\$schema)s?$/;
 
-/**
- * Returns the unknown fields at `path` that can be meant as its missing section, whatever their names: all but notes,
- * and values that an alias brings into use.
- */
-export function standIns(unknown: readonly Unknown[], path: Path): Unknown[] {
-  return unknown.filter((field) => {
-    const words = wordsOf(field.name);
-    const isNote = words[0] === 'x' || NOTE.test(words.at(-1) ?? '');
-    const isUsed = () => leavesOf(field.value, field.path).some((leaf) => field.usesOf?.(leaf).length);
-    return field.path.slice(0, -1).join('.') === path.join('.') && !isNote && !isUsed();
-  });
+function isNote(name: string): boolean {
+  const words = wordsOf(name);
+  return words[0] === 'x' || NOTE.test(words.at(-1) ?? '');
 }
 
 /**
- * Refuses the fields in place of a missing section that have parts, as the section has.
+ * Refuses the unknown fields at `path`, because each can be meant as its missing section, whatever its name. Notes, and
+ * values that an alias brings into use, are allowed.
  *
- * @param others the names that stand for something else
+ * @param others the names that are refused for another reason
  */
 export function inPlaceOf(section: Section, unknown: readonly Unknown[], path: Path, others: readonly string[]) {
-  return standIns(unknown, path)
-    .filter(
-      (field) =>
-        hasParts(field.value as Json) && !others.includes(field.name) && errorOfUnknown(field, section) === null,
-    )
+  const isUsed = ({ value, path: own, usesOf }: Unknown) => leavesOf(value, own).some((leaf) => usesOf?.(leaf).length);
+  return unknown
+    .filter((field) => field.path.slice(0, -1).join('.') === path.join('.'))
+    .filter((field) => !isNote(field.name) && !isUsed(field))
+    .filter((field) => !others.includes(field.name) && errorOfUnknown(field, section) === null)
     .map(({ path: own, name }) => ({
       path: [...own],
       text: `Jetlab does not know the field ${name}. The nearest known name is ${section.name}. For a note, write x-${name}`,

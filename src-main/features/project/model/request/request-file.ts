@@ -119,10 +119,7 @@ export const RequestStep = z.object({
     .default({})
     .describe('values of the answer or the ack for later steps and files, by their path: orderId: answer.id'),
 });
-export type RequestStep = z.infer<typeof RequestStep> & {
-  /** The unknown fields of a step without `expect` that can be meant as expectations. */
-  unknownFields?: string[];
-};
+export type RequestStep = z.infer<typeof RequestStep>;
 
 const head = {
   jetlab: z.literal('request'),

@@ -152,7 +152,14 @@ export function parseMock(text: string): ReadYaml<MockFile> {
       ...neverFilled(answers, variables, subject),
       ...answers.flatMap(({ when, body }, i) => [
         ...(when === undefined ? indentedSection({ body }, ['answers', i], WHEN) : []),
-        ...(when === undefined ? inPlaceOf(WHEN, unknown, ['answers', i], BODY_NAMES) : []),
+        ...(when === undefined
+          ? inPlaceOf(
+              WHEN,
+              unknown.filter((field) => errorOfField(field) === null),
+              ['answers', i],
+              body === undefined ? BODY_NAMES : [],
+            )
+          : []),
         ...(body === undefined ? bodyUnderOtherName(unknown, ['answers', i], BODY_NAMES) : []),
       ]),
       ...unknown.flatMap((field) => {

@@ -9,7 +9,7 @@ import {
 import type { UnknownField } from '#platform/workspace/files/yaml/unknown-fields.ts';
 import { doubledHeaders } from '../../model/request/doubled-headers.ts';
 import { ANY, hasPartialAny, problemOfEscapedAny } from '../../model/request/fill-in.ts';
-import { errorOfUnknown, inPlaceOf, standIns } from '../../model/request/ignored-fields.ts';
+import { errorOfUnknown, inPlaceOf } from '../../model/request/ignored-fields.ts';
 import { textOf } from '../../model/request/json-value.ts';
 import { bodyUnderOtherName, indentedSection, nullBody, strayFields } from '../../model/request/misplaced-fields.ts';
 import {
@@ -20,7 +20,7 @@ import {
   RequestStep,
   TIMEOUT_MS,
 } from '../../model/request/request-file.ts';
-import { errorOfSwitch } from '../../model/request/switch-fields.ts';
+import { errorOfSwitch, isSwitch } from '../../model/request/switch-fields.ts';
 import {
   emptyLists,
   escapedFields,
@@ -39,6 +39,7 @@ type Single = typeof SingleRequest._output;
 
 const IN_EXPECT = 'in expect. Otherwise add expect: {}';
 
+const hasBody = ({ body, bodyFile }: RequestStep) => body !== undefined || bodyFile !== undefined;
 const freePartsOf = ({ body, headers }: RequestStep) => ({ body, headers });
 
 /** The fields of a body that have both the name and the form of an expectation. */
@@ -80,8 +81,15 @@ export function parseRequest(text: string, folder?: string): ReadYaml<RequestFil
         )
       : []),
     ...(step.expect === undefined ? strayFields(freePartsOf(step), path, expectationsIn(step.body), IN_EXPECT) : []),
-    ...(step.body === undefined && step.bodyFile === undefined ? bodyUnderOtherName(unknown, path, BODY_NAMES) : []),
-    ...(step.expect === undefined ? inPlaceOf(EXPECT, unknown, path, BODY_NAMES) : []),
+    ...(hasBody(step) ? [] : bodyUnderOtherName(unknown, path, BODY_NAMES)),
+    ...(step.expect === undefined
+      ? inPlaceOf(
+          EXPECT,
+          unknown.filter((field) => !isSwitch(field)),
+          path,
+          hasBody(step) ? [] : BODY_NAMES,
+        )
+      : []),
     ...(folder === undefined ? [] : bodyFileProblems(folder, step, path)),
   ];
   const remarksOf = (
@@ -102,18 +110,11 @@ export function parseRequest(text: string, folder?: string): ReadYaml<RequestFil
     ...(step.expect === undefined ? strayFields(freePartsOf(step), path, EXPECT.fields, IN_EXPECT) : []),
     ...(folder === undefined ? [] : bodyFileRemarks(folder, step, path)),
   ];
-  const problemsOfAll = (steps: [RequestStep, PropertyKey[]][], unknown: UnknownField[]): Wrong[] => {
-    for (const [step, path] of steps) {
-      const names = step.expect === undefined ? standIns(unknown, path).map(({ name }) => name) : [];
-      if (names.length > 0) step.unknownFields = names;
-    }
-    return [...steps.flatMap(([step, path]) => problemsOf(step, path, unknown)), ...wrongFields(unknown)];
-  };
   if (!text.includes('steps') || topFields(text)?.has('steps') !== true) {
     const read = readYamlFile<Single>(
       text,
       SingleRequest,
-      (step, unknown) => problemsOfAll([[step, []]], unknown),
+      (step, unknown) => [...problemsOf(step, [], unknown), ...wrongFields(unknown)],
       (file, isWritten) => [
         ...plainSecrets(file, []),
         ...remarksOf(file, [], { ...file.variables, ...file.keep }, isWritten),
@@ -125,11 +126,10 @@ export function parseRequest(text: string, folder?: string): ReadYaml<RequestFil
   const read = readYamlFile<Sequence>(
     text,
     RequestSequence,
-    ({ steps }, unknown) =>
-      problemsOfAll(
-        steps.map((step, i) => [step, ['steps', i]]),
-        unknown,
-      ),
+    ({ steps }, unknown) => [
+      ...steps.flatMap((step, i) => problemsOf(step, ['steps', i], unknown)),
+      ...wrongFields(unknown),
+    ],
     (file, isWritten) => {
       const variables = {
         ...file.variables,

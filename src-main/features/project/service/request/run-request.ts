@@ -8,7 +8,7 @@ import { optionHeaders, type PublishDraft } from '#features/message/model/publis
 import { ANY, Filler, withoutFields, type FillProblem } from '../../model/request/fill-in.ts';
 import { textOf, type Json } from '../../model/request/json-value.ts';
 import { nullChecks, patternChecks } from '../../model/request/loose-values.ts';
-import { failed, unchecked, type RequestOutcome, type StepOutcome } from '../../model/request/outcome.ts';
+import { failed, type RequestOutcome, type StepOutcome } from '../../model/request/outcome.ts';
 import {
   EVENTUALLY_MS,
   TIMEOUT_MS,
@@ -116,12 +116,6 @@ async function runStep(
     outcome.checks.push(
       ...nullChecks('the subject', step.subject, known),
       ...nullChecks('each header', [step.headers, step.options], known),
-      ...(step.unknownFields ?? []).map((name) =>
-        unchecked(
-          `Whether ${name} holds`,
-          `Jetlab does not know that field. Expectations go into expect; for a note, write x-${name}`,
-        ),
-      ),
     );
     if (step.bodyFile !== undefined)
       outcome.checks.push(...unfilledFields(step.bodyFile, Buffer.from(written.body, 'base64')));
