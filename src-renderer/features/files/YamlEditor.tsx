@@ -14,6 +14,8 @@ interface YamlEditorProps {
   onChange: (text: string) => void;
   /** `null` if the text is not checked yet, or if the check has failed. */
   problems: readonly FileProblem[] | null;
+  /** Whether `problems` are those of an earlier text. They stay listed, but “No problems” does not. */
+  isChecking: boolean;
   complete?: CodeEditorProps['complete'];
 }
 
@@ -21,7 +23,7 @@ interface YamlEditorProps {
  * An editor for a YAML file, with a list of the file's problems below it. Each problem links to its position in the
  * text.
  */
-export function YamlEditor({ label, text, onChange, problems, complete }: YamlEditorProps) {
+export function YamlEditor({ label, text, onChange, problems, isChecking, complete }: YamlEditorProps) {
   const [goTo, setGoTo] = useState<{ at: number } | null>(null);
   const marks = useMemo(
     () =>
@@ -43,24 +45,30 @@ export function YamlEditor({ label, text, onChange, problems, complete }: YamlEd
         goTo={goTo}
         complete={complete}
       />
-      <ProblemList problems={problems} onChoose={({ line, column }) => setGoTo({ at: offsetOf(text, line, column) })} />
+      <ProblemList
+        problems={isChecking && !problems?.length ? null : problems}
+        isChecking={isChecking}
+        onChoose={({ line, column }) => setGoTo({ at: offsetOf(text, line, column) })}
+      />
     </>
   );
 }
 
 interface ProblemListProps {
   problems: YamlEditorProps['problems'];
+  isChecking: boolean;
   onChoose: (problem: FileProblem) => void;
 }
 
 /** Lists the problems found in the YAML text. Clicking a problem moves the editor to its position. */
-function ProblemList({ problems, onChoose }: ProblemListProps) {
+function ProblemList({ problems, isChecking, onChoose }: ProblemListProps) {
   const hasProblems = problems !== null && problems.length > 0;
+  const unknown = isChecking ? 'Checking…' : 'Not checked';
   return (
     <section className={styles.problems} aria-label="Problems">
       <p role="status" className={cx(styles.count, hasProblems && styles.down)}>
         {problems !== null && <Icon name={hasProblems ? 'error' : 'check'} size={14} />}
-        {hasProblems ? counted(problems.length, 'problem') : problems ? 'No problems' : 'Not checked'}
+        {hasProblems ? counted(problems.length, 'problem') : problems ? 'No problems' : unknown}
       </p>
       {hasProblems && (
         <ul>

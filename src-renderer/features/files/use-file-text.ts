@@ -27,6 +27,8 @@ export interface FileText {
   isChanged: boolean;
   /** `null` if the check of a changed text has failed. */
   problems: readonly FileProblem[] | null;
+  /** Whether the check of the changed text has yet to answer. */
+  isChecking: boolean;
   error: ErrorData | null;
   /** Sets the draft text. `null` discards the changes. */
   change(text: string | null): void;
@@ -37,7 +39,7 @@ export function useFileText(source: FileSource): FileText {
   const { path, entry } = source;
   const draft = useDrafts((state) => state.drafts[path]);
   const [found, setFound] = useState<Pick<FileText, 'path' | 'text' | 'error'> | null>(null);
-  const [checked, setChecked] = useState<Pick<FileText, 'path' | 'problems'> | null>(null);
+  const [checked, setChecked] = useState<Pick<FileText, 'path' | 'text' | 'problems'> | null>(null);
   const read = useEffectEvent(() => source.read());
   const check = useEffectEvent((text: string) => source.check(text));
 
@@ -61,9 +63,9 @@ export function useFileText(source: FileSource): FileText {
     if (draft === undefined) return undefined;
     const timer = setTimeout(() => {
       check(draft)
-        .then((problems) => setChecked({ path, problems }))
+        .then((problems) => setChecked({ path, text: draft, problems }))
         // A failure means that the host cannot be reached. The connection banner says so.
-        .catch(() => setChecked({ path, problems: null }));
+        .catch(() => setChecked({ path, text: draft, problems: null }));
     }, CHECK_AFTER_MS);
     return () => clearTimeout(timer);
   }, [path, draft]);
@@ -74,6 +76,7 @@ export function useFileText(source: FileSource): FileText {
     text: draft ?? saved,
     isChanged: draft !== undefined,
     problems: draft !== undefined && checked?.path === path ? checked.problems : entry.problems,
+    isChecking: draft !== undefined && (checked?.path !== path || checked.text !== draft),
     error,
     change: (text) => useDrafts.getState().change(path, text === saved ? null : text),
   };

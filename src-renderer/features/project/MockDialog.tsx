@@ -107,6 +107,7 @@ export function MockDialog({ path, taken, onClose }: MockDialogProps) {
             text={text}
             onChange={(next) => change(path, { text: next, base })}
             problems={checked.answer?.problems ?? null}
+            isChecking={!checked.isCurrent}
           />
         )}
       </div>

@@ -157,6 +157,7 @@ export function RequestDetail({ path, found, onRename }: RequestDetailProps) {
               text={text}
               onChange={change}
               problems={problems}
+              isChecking={request.isChecking}
               // Ignore errors: the editor works without completions, and a banner reports when the host is unreachable.
               complete={(written, position) =>
                 host.call('request.complete', { text: written, position }).catch(() => null)

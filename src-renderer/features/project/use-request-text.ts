@@ -48,6 +48,7 @@ export function useRequestText(path: string, { files, change }: ValueOf<'request
     base: draft?.base?.text ?? '',
     isSaving: saving.isBusy,
     problems: checked.answer?.problems ?? null,
+    isChecking: !checked.isCurrent,
     remarks: checked.answer?.remarks ?? [],
     /** The version of `text`; `null` until the host has reported it. */
     version: (isChanged ? (checked.isCurrent ? checked.answer : null) : saved)?.version ?? null,

@@ -29,7 +29,7 @@ const NEEDS: Record<LabNeed, string> = {
 
 /** Shows one experiment: its hypothesis and explanation, the editor for its file, and its earlier runs. */
 export function FileDetail({ entry, runs }: FileDetailProps) {
-  const { text, isChanged, problems, error, change } = useExperimentText(entry);
+  const { text, isChanged, problems, isChecking, error, change } = useExperimentText(entry);
   const expected = entry.expected ? describeVerdict(entry.expected) : null;
   return (
     <section className="fill-column" aria-label={entry.name}>
@@ -70,7 +70,13 @@ export function FileDetail({ entry, runs }: FileDetailProps) {
       {error && <ErrorNote error={error} />}
       {text === null && !error && <Waiting what="the file" />}
       {text !== null && (
-        <YamlEditor label={`Text of ${entry.file}`} text={text} onChange={change} problems={problems} />
+        <YamlEditor
+          label={`Text of ${entry.file}`}
+          text={text}
+          onChange={change}
+          problems={problems}
+          isChecking={isChecking}
+        />
       )}
       <EarlierRuns name={entry.name} runs={runs} max={2} />
     </section>

@@ -119,7 +119,7 @@ function LectureText({ lecture, taken }: LectureDetailProps) {
     read: () => host.call('lecture.read', { file }),
     check: (text) => host.call('lecture.check', { text }),
   });
-  const { text, problems, error, change } = shown;
+  const { text, problems, isChecking, error, change } = shown;
   const isOwn = from === 'workspace';
   const save = async (now: string) => {
     // Overwrite only if the id in the text is unchanged. A changed id could belong to another lecture, which must not
@@ -138,14 +138,22 @@ function LectureText({ lecture, taken }: LectureDetailProps) {
         <FileButtons
           entry={lecture}
           text={shown}
-          canSave={!problems?.length}
+          canSave={problems?.length === 0}
           save={save}
           remove={remove}
           list={LECTURES}
         />
       </div>
       {error && <ErrorNote error={error} />}
-      {text !== null && <YamlEditor label={`Text of ${file}`} text={text} onChange={change} problems={problems} />}
+      {text !== null && (
+        <YamlEditor
+          label={`Text of ${file}`}
+          text={text}
+          onChange={change}
+          problems={problems}
+          isChecking={isChecking}
+        />
+      )}
     </>
   );
 }
