@@ -2,7 +2,14 @@ import { opendirSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { readBytes } from '#cli/text-file.ts';
 import { DESIGN_FILE } from '#domain/text/file-limit.ts';
-import { isToolEntry, MAX_BYTES, MAX_TOTAL_BYTES, MAX_FILES, type GivenFile } from '../model/import/given-file.ts';
+import {
+  isToolEntry,
+  MAX_BYTES,
+  MAX_TOTAL_BYTES,
+  MAX_FILES,
+  skippedByName,
+  type GivenFile,
+} from '../model/import/given-file.ts';
 
 /**
  * Reads the file or folder at `path`; `-` is standard input. If the folder has more than `MAX_FILES` files, returns
@@ -31,7 +38,8 @@ function entriesIn(folder: string, found: Entry[]): Entry[] {
     for (let dirent = open.readSync(); dirent !== null && found.length <= MAX_FILES; dirent = open.readSync()) {
       const file = join(folder, dirent.name);
       if (isToolEntry(dirent.name)) continue;
-      if (dirent.name.startsWith('.')) found.push({ file, skipped: 'hidden' });
+      const skipped = skippedByName(dirent.name);
+      if (skipped) found.push({ file, skipped });
       else if (dirent.isSymbolicLink()) found.push({ file, skipped: 'link' });
       else if (dirent.isDirectory()) entriesIn(file, found);
       else if (dirent.isFile()) found.push({ file });

@@ -3,6 +3,7 @@ import {
   MAX_BYTES,
   MAX_TOTAL_BYTES,
   MAX_FILES,
+  skippedByName,
   type GivenFile,
 } from '#features/design/model/import/given-file.ts';
 
@@ -50,17 +51,17 @@ export function givenIn(data: DataTransfer): Promise<Given> | null {
   return text.trim() === '' ? null : Promise.resolve(givenText(text));
 }
 
-/** A file that the user picked, dropped or pasted. `file` is `null` for a hidden entry of a folder. */
+/** A file that the user picked, dropped or pasted. For a skipped entry of a folder, `file` says why. */
 interface Entry {
   path: string;
-  file: File | null;
+  file: File | NonNullable<GivenFile['skipped']>;
 }
 
 export async function givenFiles(all: readonly Entry[]): Promise<Given> {
   let rest = MAX_TOTAL_BYTES;
   const files = await Promise.all(
     all.map(async ({ path, file }): Promise<GivenFile> => {
-      if (file === null) return { path, bytes: null, skipped: 'hidden' };
+      if (typeof file === 'string') return { path, bytes: null, skipped: file };
       const isRead = file.size <= (all.length === 1 ? MAX_OF_ONE : Math.min(MAX_BYTES, rest));
       if (isRead) rest -= file.size;
       return { path, bytes: isRead ? new Uint8Array(await file.arrayBuffer()) : null };
@@ -74,7 +75,8 @@ export async function givenFiles(all: readonly Entry[]): Promise<Given> {
 async function filesIn(entry: FileSystemEntry): Promise<Entry[]> {
   const path = entry.fullPath.replace(/^\//, '');
   if (isToolEntry(entry.name)) return [];
-  if (path.includes('/') && entry.name.startsWith('.')) return [{ path, file: null }];
+  const skipped = path.includes('/') ? skippedByName(entry.name) : undefined;
+  if (skipped) return [{ path, file: skipped }];
   if (entry.isFile) {
     const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject));
     return [{ path, file }];

@@ -35,6 +35,13 @@ export function doubtsOfRate(known: PlannedSubject, { rate, publishers = [] }: P
   return isRepeated ? [`Jetlab takes the rate of ${known.subject} once, and not for each publisher.`] : [];
 }
 
+/** Says so if only one of two definitions of a subject has a retention that deletes messages. */
+export function doubtsOfKeep(known: PlannedSubject, other: PlannedSubject): string[] {
+  const [keep, ...more] = [known, other].flatMap((one) => one.keep ?? []);
+  if (keep === undefined || keep === 'forever' || more.length > 0) return [];
+  return [`${known.subject} is named with the retention ${keep}, and without one. The design has ${keep}.`];
+}
+
 /** The subscribers of subjects, grouped by their name and queue group. */
 function subscribersOf(...subjects: Partial<PlannedSubject>[]): Subscriber[][] {
   const all = subjects.flatMap(({ subscribers = [] }) => subscribers);

@@ -15,7 +15,7 @@ import { readersOf } from '../system/consumer-readers.ts';
 import { placeholderNames } from '../tokens.ts';
 import { applyChange, changeBetween, type Change } from './change.ts';
 import { addSubjects } from './items.ts';
-import { conflictingFields, doubtsOfRate, joinSubject } from './join-subject.ts';
+import { conflictingFields, doubtsOfKeep, doubtsOfRate, joinSubject } from './join-subject.ts';
 import { completed, differingFields, ItemMerger, type MergeConflict } from './merge-items.ts';
 import { keepReaders, USE_FIELDS, withService, withUses } from './service-uses.ts';
 
@@ -105,6 +105,7 @@ function assumptionsOf(design: Design, other: Design): string[] {
       (name) => `The type of {${name}} also applies to the subjects that had this placeholder without one.`,
     ),
     ...other.subjects.flatMap((planned) => doubtsOfRate(known.get(planned.subject) ?? planned, planned)),
+    ...other.subjects.flatMap((planned) => doubtsOfKeep(known.get(planned.subject) ?? planned, planned)),
   ];
 }
 

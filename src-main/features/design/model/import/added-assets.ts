@@ -7,7 +7,7 @@ import { containerVariables } from './container-variables.ts';
 import type { Found } from './found.ts';
 import { assetOf } from './nats-asset.ts';
 import { connectionOf, doubtOfConnection, type Connection, type NatsCommand } from './nats-command.ts';
-import { assumed, assumedWildcard, changed, leftOut } from './remark.ts';
+import { assumed, assumedNanoseconds, assumedWildcard, changed, leftOut } from './remark.ts';
 import { UNDER_CONDITION, type Command } from './script-command.ts';
 import { doubtOfArguments, doubtOfRunner } from './shell-doubts.ts';
 import type { ImportSource } from './source.ts';
@@ -89,6 +89,7 @@ export class AddedAssets {
     found.remarks.push(
       ...this.#doubts(written, command, shown).map((doubt) => assumed(doubt, line)),
       ...commaFilters(command, line),
+      ...(asset.doubtfulDurations ?? []).map((key) => assumedNanoseconds(key, name, line)),
     );
     if (command.is !== is && problems.length > 0) found.remarks.push(assumedBucketDefaults(name, line));
     if (zeros) found.remarks.push(changed(zeros, line));

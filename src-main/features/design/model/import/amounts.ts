@@ -11,6 +11,8 @@ export interface AmountPlace {
    * `others` never remove the doubt about a separator.
    */
   isLimit: boolean;
+  /** Whether a program has saved the amount as a number, so that a point is a decimal mark. */
+  isNumber?: boolean;
   /** Whether `6m` can mean months here. */
   mayBeMonths: boolean;
   /** The neighbouring amounts, which help to decide whether `1.250` means 1.25 or 1250. */
@@ -50,7 +52,7 @@ const GROUPING_COMMA = /\d,\d{3}[.,]\d|\d,000(?!\d)|(?<![\d.])0\.\d|\d\.\d{1,2}(
  * @param parse converts the text. Points that separate thousands have already been removed from it
  */
 export function readAmount<T>(text: string, place: AmountPlace, parse: (text: string) => T): Amount<T> {
-  const hasPoints = pointsSeparateThousands(place.others);
+  const hasPoints = !place.isNumber && pointsSeparateThousands(place.others);
   const plain = hasPoints ? text.replaceAll('.', '') : text;
   const value = parse(plain);
   const doubts = [doubtOfUnit(plain, place), doubtOfSeparator(text, place, hasPoints)].filter((one) => one !== null);
@@ -70,9 +72,13 @@ function doubtOfUnit(text: string, { kind, hasUnit, mayBeMonths }: AmountPlace):
   return isMinutesOrMonths ? doubt('minutes', 'which can be minutes or months') : null;
 }
 
-function doubtOfSeparator(text: string, { kind, isLimit, others }: AmountPlace, hasPoints: boolean): Doubt | null {
+function doubtOfSeparator(
+  text: string,
+  { kind, isLimit, isNumber, others }: AmountPlace,
+  hasPoints: boolean,
+): Doubt | null {
   const [number, mark] = ONE_SEPARATOR.exec(text) ?? [];
-  if (number === undefined) return null;
+  if (number === undefined || isNumber) return null;
   // Messages and bytes are counted in whole numbers, so `100,000` has no fraction.
   if (isLimit && mark === ',' && number === text && (kind === 'count' || kind === 'size')) return null;
   const isShown = others.some((other) => (mark === '.' ? SETTLED_POINT : GROUPING_COMMA).test(other));

@@ -11,6 +11,8 @@ export interface Asset {
   defaults?: string[];
   /** A sentence about the options whose 0 sets no value. */
   zeros?: string | null;
+  /** The durations of a `--config` file that are taken as nanoseconds, and may be meant otherwise. */
+  doubtfulDurations?: string[];
   /** Why the command creates nothing. */
   refusal?: string;
 }

@@ -145,7 +145,8 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
       addFacts(planned, channel, root, onLoss);
       if (isVersion2) addOperations2(planned, channel, design.name, root, onLoss);
       const count = messagesOf(channel, root);
-      const first = count > 1 ? `It has ${count} messages, and the design has the payload of at most one.` : '';
+      const first =
+        count > 1 ? `It has ${count} messages, and the design has the payload of at most one, the first.` : '';
       const why = [lost, first, isKnown ? 'The same subject again.' : ''].filter(Boolean).join(' ');
       lines.push({
         part: '',

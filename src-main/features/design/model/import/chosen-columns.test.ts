@@ -29,3 +29,9 @@ test('choosing a column does not settle the length of its month', () => {
 
   expect(imported?.remarks).toMatchObject([{ kind: 'assumed', text: expect.stringContaining('month of 30 days') }]);
 });
+
+test('the account says why a chosen column is not read', () => {
+  const { imported } = importDesign('Subject,A,B\na.b,x,y', 'file', null, { a: 'owner', b: 'owner' });
+
+  expect(imported?.remarks[0]?.text).toContain('“B” as owner, because an earlier column');
+});

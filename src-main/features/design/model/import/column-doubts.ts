@@ -4,7 +4,7 @@ import { columnTitle, isRoughUnit, saysSubjects, unitOfTitle } from './column-ti
 import { columnKey, READER, type ChosenColumns, type ColumnUse } from './column-uses.ts';
 import { fieldNamed } from './field-names.ts';
 import { NEGATED, NO, YES } from './own-columns.ts';
-import { assumed, type Remark } from './remark.ts';
+import { assumed, leftOut, type Remark } from './remark.ts';
 import { isOwnTable } from './table-cells.ts';
 import { plainCell, type TextTable } from './table-text.ts';
 
@@ -34,6 +34,13 @@ export function doubtsOfColumns(table: TextTable, uses: readonly ColumnUse[], ch
   if (isOwnTable(table)) return [];
   return uses.flatMap((use, at) => {
     const title = table.heads[at] ?? '';
+    const wanted = Object.hasOwn(chosen, columnKey(title)) ? chosen[columnKey(title)] : undefined;
+    if (wanted !== undefined && wanted !== use) {
+      const why = uses.includes(wanted)
+        ? 'an earlier column has that meaning'
+        : 'this kind of table has no such column';
+      return leftOut(`Jetlab does not read “${title}” as ${wanted}, because ${why}.`, table.line);
+    }
     // Choosing a column does not say which way its answers go.
     if (use === 'durability' && columnTitle(title)?.id !== use && readsAnswers(table, at))
       return assumed(`Under “${title}”, Jetlab reads yes as loss-critical and no as loss-tolerant.`, table.line);
@@ -73,7 +80,7 @@ const ROUGH = /^(?:[~≈<>]|about|approx|circa|ca\b|up to|max)|\+$/i;
 const INEXACT: Partial<Record<ColumnId, RegExp>> = {
   rate: new RegExp(String.raw`${ROUGH.source}|month|\d ?m/|(?:/|per |every \d* ?)m$`, 'i'),
   size: ROUGH,
-  keep: /\d ?(?:years?|yrs?)\b/i,
+  keep: /\d ?(?:years?|yrs?|y)(?![a-z])/i,
   durability:
     /^(?!(?:yes|no|y|n|true|false|[x✓✔✅✗❌01]|(?:loss-)?(?:critical|tolerant)|at[- ](?:least|most)[- ]once|exactly[- ]once)$)/iu,
   kind: /^(?!(?:event|command|request|state)$)/i,

@@ -27,7 +27,9 @@ export function assumedMeanings(
     const isUncertain = UNCERTAIN.test(plainName(key)) && own[0] === config[field];
     const ofKey = isUncertain ? [assumed(`Jetlab reads “${key}” as ${field}.`, lineOfKeys ?? lineOf(key))] : [];
     const doubts = [
-      field === 'max_age' && /\d ?(?:years?|yrs?)\b/i.test(text) && `Jetlab reads “${text}” with years of 365 days.`,
+      knownField(kind, key)?.unit === 'nanos' &&
+        /\d ?(?:years?|yrs?|y)(?![a-z])/i.test(text) &&
+        `Jetlab reads “${text}” with years of 365 days.`,
       field.endsWith('subjects') &&
         /(?:^|\s)[^\s.,;]+\s|[^,;\s]\s+[^\s.]+$/.test(text.trim()) &&
         `Jetlab reads “${text}” as a list of subjects.`,

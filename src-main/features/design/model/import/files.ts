@@ -10,6 +10,7 @@ import { ImportSource } from './source.ts';
 
 const SKIPPED = {
   hidden: 'Jetlab reads no hidden files and folders. Import it by itself.',
+  packages: 'Jetlab does not search installed packages. Import their files by themselves.',
   link: 'Jetlab follows no links in a folder. Import it by itself.',
 };
 

@@ -40,3 +40,17 @@ test.each<Record<string, string>>([
 test('a subject that the server refuses is assumed, at its line', async () => {
   expect(await reportOf({ 'subjects.txt': 'a.b\na.b*' })).toMatch(/Assumed, line 2: .*Jetlab takes it anyway/);
 });
+
+test.each(['a.sh', 'z.sh'])('a retention that only %s gives is assumed', async (path) => {
+  const create = 'kafka-topics --create --topic a.b';
+
+  expect(await reportOf({ 'm.sh': create, [path]: `${create} --config retention.ms=1000` })).toMatch(
+    /Assumed.*retention 1s/,
+  );
+});
+
+test('Terraform in JSON is not read with the units of another format', async () => {
+  const resource = { jetstream_stream: { a: { name: 'A', subjects: ['a'], max_age: 1e9 } } };
+
+  expect(await reportOf({ 'a.tf.json': JSON.stringify({ resource }) })).toContain('Terraform in JSON');
+});

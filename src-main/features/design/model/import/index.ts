@@ -15,8 +15,9 @@ import { importMosquitto } from './mosquitto.ts';
 import { importNack } from './nack.ts';
 import { importNamedValues } from './named-values.ts';
 import { literalPlaceholders, openVariables, takenTags } from './open-variables.ts';
-import { isMakefile, otherKind, printedReport } from './other-kinds.ts';
+import { isMakefile, otherKind, printedReport, terraformAsJson } from './other-kinds.ts';
 import { importPage } from './page.ts';
+import { changedCharacters } from './plain-characters.ts';
 import { importPrintedInfo } from './printed-info.ts';
 import { importProjectStreams } from './project-streams.ts';
 import { importProse } from './prose.ts';
@@ -106,7 +107,7 @@ export function importDesign(
   const whole = new ImportSource(text, name, only, columns, around);
   const retracted = withoutRetracted(whole);
   const source = retracted.remarks.length === 0 ? whole : new ImportSource(retracted.text, name, only, columns, around);
-  const report = printedReport(source);
+  const report = printedReport(source) ?? terraformAsJson(source);
   if (report !== null) return fault(report);
   for (const format of FORMATS) {
     const read = format(source);
@@ -138,6 +139,7 @@ export function importDesign(
       ...unitsInComments(source),
       ...monthsInComments(source),
       ...octalNumbers(source),
+      ...changedCharacters(text),
       ...(isForeign || isPlainlyDesign(text) ? [] : openVariables(design, source)),
       ...refusedIn(design, entries),
     ];
@@ -233,7 +235,14 @@ function allLines(design: Design, lines: readonly ReadLine[], source: ImportSour
     ),
     ...design.mappings.flatMap((mapping) => add('mapping', mapping.subject)),
     ...design.roles.flatMap((role) => add('role', role.name)),
-    ...design.subjects.flatMap((subject) => add('subject', subject.subject)),
   ];
-  return all.toSorted((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity));
+  // A subject that is put together from variables is nowhere in the text, so it gets the line of its stream.
+  const placeOf = placesIn(all);
+  const streamOf = new Map(design.streams.flatMap((stream) => streamSubjects(stream).map((one) => [one, stream.name])));
+  const subjects = design.subjects
+    .flatMap(({ subject }) => add('subject', subject))
+    .map((entry) =>
+      entry.line === null ? { ...entry, ...placeOf('stream', streamOf.get(entry.became) ?? '') } : entry,
+    );
+  return [...all, ...subjects].toSorted((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity));
 }

@@ -21,3 +21,9 @@ test('files of one name in two folders are two files', () => {
 
   expect(importDesign(script, 'x').imported?.design.streams).toMatchObject([{ name: 'A' }, { name: 'B' }]);
 });
+
+test.each([360e6, 604.8e6, 500e6, 90.5e9])('the max_age %d of a file is named', (age) => {
+  const script = `cat > c.json <<EOF\n{"name":"A","max_age":${age}}\nEOF\nnats stream add --config c.json`;
+
+  expect(gapsOf(script)).toContain('max_age');
+});

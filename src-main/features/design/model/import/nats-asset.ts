@@ -31,7 +31,12 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
   if (is === 'stream') {
     const name = String(config['name'] ?? '');
     const sent = at < 0 ? withoutHalves(config, problems) : config;
-    return { name, ...asStated(is, { ...sent, name }, defaults), problems };
+    return {
+      name,
+      ...asStated(is, { ...sent, name }, defaults),
+      problems,
+      doubtfulDurations: at < 0 ? [] : doubtfulDurations(config),
+    };
   }
   // `nats` defaults to the ack policy `none` for a push consumer (natscli, consumer_command.go), and for a `--config`
   // file without `ack_policy`. Write `none` into the design, because a design defaults to `explicit`.
@@ -106,10 +111,17 @@ const OVER_FILE = new Map([
 
 /**
  * The `nats` command reads the durations of its file as nanoseconds. Its author has likely meant that if they are whole
- * milliseconds, and would not be whole days as milliseconds.
+ * milliseconds, and would not be whole hours as milliseconds.
  */
 function isPlausibleNanos(value: unknown): boolean {
-  return typeof value === 'number' && value >= 1e8 && value % 1e6 === 0 && value % 86_400_000 !== 0;
+  return typeof value === 'number' && value >= 1e8 && value % 1e6 === 0 && value % 3_600_000 !== 0;
+}
+
+/** The durations of a stream that only `isPlausibleNanos` has let through. */
+function doubtfulDurations(config: Fields): string[] {
+  return bareDurations('stream', config).filter(
+    (key) => readWritten('stream', { [key]: config[key] }, 'program').problems.length > 0,
+  );
 }
 
 /** Reads a command with `--config`. A name on the command line replaces the name in the file. */

@@ -81,6 +81,13 @@ export function printedReport({ text }: ImportSource): string | null {
     : null;
 }
 
+/** Refuses Terraform's JSON syntax. It looks like the streams of a project, but has other units and defaults. */
+export function terraformAsJson(source: ImportSource): string | null {
+  const isTerraform =
+    /"jetstream_(?:stream|consumer|kv_bucket)"\s*:/.test(source.text) && 'resource' in fields(source.documents[0]);
+  return isTerraform ? 'It is Terraform in JSON syntax. Jetlab reads only the syntax of .tf files.' : null;
+}
+
 /** Explains why a text that no importer accepts has nothing to import; `null` if Jetlab does not recognize its kind. */
 export function otherKind(source: ImportSource): string | null {
   const held = unusedConfigs(source, [], []).map(({ line, text }) => `Line ${line}: ${text}`);

@@ -14,8 +14,11 @@ export interface OwnColumn {
   id: ColumnId;
   /** The unit that the title names, in lower case; empty if it names none. */
   unit: string;
-  /** @param isOwn whether Jetlab wrote the table, in which `6m` is minutes */
-  read: (cell: string, isOwn: boolean) => Amount<ReadCell>;
+  /**
+   * @param isOwn whether Jetlab wrote the table, in which `6m` is minutes
+   * @param isNumber whether a spreadsheet has saved the cell as a number
+   */
+  read: (cell: string, isOwn: boolean, isNumber?: boolean) => Amount<ReadCell>;
 }
 
 /** Matches a title whose rate counts thousands or bytes: `Rate (k/s)`, `Throughput (MB/s)`. */
@@ -75,7 +78,8 @@ export function ownColumn(title: string, numbers: readonly string[], id: string)
   return {
     id: column.id,
     unit: of,
-    read: (cell, isOwn) => readAmount(cell, { ...place, mayBeMonths: kind === 'duration' && !isOwn }, parse),
+    read: (cell, isOwn, isNumber = false) =>
+      readAmount(cell, { ...place, isNumber, mayBeMonths: kind === 'duration' && !isOwn }, parse),
   };
 }
 

@@ -42,7 +42,9 @@ export function addBindings(found: Found, bindings: readonly Binding[], exchange
    * The exchanges whose name was left out of a subject. Each maps to the line of the first binding where that happened.
    */
   const dropped = new Map<string, number | null>();
-  for (const { vhost, exchange, key, destination, isToExchange, line } of bindings) {
+  const catchAlls: Binding[] = [];
+  for (const binding of bindings) {
+    const { vhost, exchange, key, destination, isToExchange, line } = binding;
     const types = typesIn(vhost, byName.get(exchange) ?? []);
     const type = types[0] ?? BUILT_IN.get(exchange);
     if (types.length > 1)
@@ -75,13 +77,14 @@ export function addBindings(found: Found, bindings: readonly Binding[], exchange
     else if (needsExchange)
       found.remarks.push(changed(`The key ${key} has the name of its exchange ${exchange} before it.`, line));
     else if (exchange !== '' && !dropped.has(exchange)) dropped.set(exchange, line);
+    if (key === '#' && (type ?? 'topic') === 'topic') catchAlls.push(binding);
     const doubt = type === 'fanout' || type === 'headers' ? null : doubtOfKey(key, type);
     if (doubt !== null) found.remarks.push(assumed(doubt, line));
     if (isToExchange)
       found.remarks.push(leftOut(`The design does not pass ${subject} on to the exchange ${destination}.`, line));
   }
-  for (const { key, exchange, destination, line } of bindings)
-    if (key === '#' && dropped.has(exchange))
+  for (const { exchange, destination, line } of catchAlls)
+    if (dropped.has(exchange))
       found.remarks.push(
         leftOut(`With #, ${destination} gets all keys of ${exchange}. In the design it gets only ${exchange}.>.`, line),
       );

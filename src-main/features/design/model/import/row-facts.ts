@@ -6,7 +6,7 @@ import { hasNumbers, ownColumn, servicesIn, type OwnColumn } from './own-columns
 import { assumed, changed, type Remark } from './remark.ts';
 import { assumedSize } from './size-units.ts';
 import { doubtsOfServices, isOwnTable } from './table-cells.ts';
-import { plainCell, type TableRow, type TextTable } from './table-text.ts';
+import { freeText, plainCell, type TableRow, type TextTable } from './table-text.ts';
 import { lostCompaction } from './topic-keep.ts';
 
 /** Matches a retention in months: `6 months`, `P6M`, or a number followed by a column title such as `Keep (months)`. */
@@ -29,11 +29,12 @@ interface Cell {
   title: string;
   column: OwnColumn;
   line: number;
+  isNumber: boolean;
 }
 
 /** Reads the cells that stand beside the subjects of a table, such as their rate, retention and services. */
 export class RowReader {
-  readonly #heads: readonly string[];
+  readonly #table: TextTable;
   readonly #columns: (OwnColumn | null)[];
   readonly #isOwn: boolean;
   readonly #report: (remark: Remark) => void;
@@ -43,9 +44,9 @@ export class RowReader {
   constructor(table: TextTable, uses: readonly ColumnUse[], report: (remark: Remark) => void) {
     const { heads, rows } = table;
     const numbers = uses.flatMap((use, i) =>
-      hasNumbers(use) ? rows.map(({ cells }) => plainCell(cells[i] ?? '')) : [],
+      hasNumbers(use) ? rows.flatMap((row) => (isNumberIn(row, i) ? [] : plainCell(row.cells[i] ?? ''))) : [],
     );
-    this.#heads = heads;
+    this.#table = table;
     this.#columns = uses.map((use, i) =>
       /^(?:subject|stream|ignore)$/.test(use) ? null : ownColumn(heads[i] ?? '', numbers, use),
     );
@@ -54,12 +55,16 @@ export class RowReader {
   }
 
   /** Reads one row, and reports what it assumes of its cells. */
-  read({ cells, line }: TableRow): RowFacts {
-    const heads = this.#heads;
+  read(given: TableRow): RowFacts {
+    const { cells, line } = given;
+    const { heads } = this.#table;
     const wrong = cells.slice(heads.length).flatMap((cell) => (cell === '' ? [] : `“${cell}” is in no column.`));
     const row: RowFacts = { facts: {}, wrong };
-    for (const [i, column] of this.#columns.entries())
-      if (column !== null) this.#addCell({ text: plainCell(cells[i] ?? ''), title: heads[i] ?? '', column, line }, row);
+    for (const [i, column] of this.#columns.entries()) {
+      if (column === null) continue;
+      const text = column.id === 'purpose' ? freeText(cells[i] ?? '', this.#table) : plainCell(cells[i] ?? '');
+      this.#addCell({ text, title: heads[i] ?? '', column, line, isNumber: isNumberIn(given, i) }, row);
+    }
     const policy = heads.findIndex((head) => CLEANUP.test(head));
     addCleanupPolicy(heads[policy] ?? '', cells[policy] ?? '', row);
     return row;
@@ -89,8 +94,8 @@ export class RowReader {
 
   #addValue(cell: Cell, { facts, wrong }: RowFacts): void {
     const { text, title, column, line } = cell;
-    const hasOwnUnits = this.#isOwn || this.#heads.includes('Msg/s');
-    const amount = column.read(text, hasOwnUnits);
+    const hasOwnUnits = this.#isOwn || this.#table.heads.includes('Msg/s');
+    const amount = column.read(text, hasOwnUnits, cell.isNumber);
     const [read, doubts] = 'value' in amount ? [amount.value, []] : [amount.guess, amount.doubts];
     if ('wrong' in read) wrong.push(`${title}: ${read.wrong}`);
     else if (column.id === 'keep' && doubts.length > 0)
@@ -108,6 +113,10 @@ export class RowReader {
   }
 }
 
+function isNumberIn({ cells, numbers = [] }: TableRow, column: number): boolean {
+  return numbers.includes(cells[column] ?? '');
+}
+
 function assumedOfValue(
   { text, title, column, line }: Cell,
   value: Partial<PlannedSubject>,
@@ -120,7 +129,7 @@ function assumedOfValue(
     isKeep && MONTHS.test(`${text} ${title}`)
       ? assumed(`${text} became ${value.keep}, with months of 30 days.`, line)
       : [],
-    inexact === null ? [] : assumed(`${title}: ${inexact}`, line),
+    inexact === null || (isKeep && hasOwnUnits && value.keep === text) ? [] : assumed(`${title}: ${inexact}`, line),
     column.id === 'size' && !hasOwnUnits ? assumedSize(withUnit(column.unit.toUpperCase()), value.size, line) : [],
   ].flat();
 }

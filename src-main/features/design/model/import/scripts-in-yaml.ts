@@ -101,7 +101,7 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
         }
         if (typeof inner !== 'string')
           walk(inner, isConditional || DATA.test(key) || ON_EVENT.test(key), Array.isArray(value) ? outerKey : key);
-        else if (!TITLES.test(key) && TOOLS.test(inner) && /\S\s+\S/.test(inner)) {
+        else if (!TITLES.test(key) && TOOLS.test(inner)) {
           const at = source.lineOf(value, Array.isArray(value) ? Number(key) : key) ?? 1;
           const isBlock = /[|>][-+\d]*\s*$/.test(lines[at - 1] ?? '');
           if (isCompose) remarks.push(...unescapedDollars(inner, at, source));
@@ -111,8 +111,10 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
           const doubt = isScript ? undefined : `Jetlab takes the text of ${own} as run.`;
           const found = commandsIn(asRun(inner));
           // A label or an annotation can mention a tool without running it.
-          const runsTool = ({ words: written }: Command) => TOOLS.test(written[0] ?? '') || addsSomething(written);
           if (!isScript && !found.some(runsTool)) continue;
+          // A single word in a list of arguments is no command of its own.
+          const isArgument = inner.startsWith('-') || (Number(key) > 0 && ARGUMENT_KEYS.includes(own));
+          if (isArgument && !/\S\s+\S/.test(inner)) continue;
           // Compose fills in a variable with a single `$` whatever quotes are around it.
           const filled = isCompose ? hostVariables(inner) : [];
           const isFolded = !/\|[-+\d]*\s*$/.test(lines[at - 1] ?? '');
@@ -148,6 +150,13 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
     ...otherEnvironments(adding.map((one) => ({ line: one.line, environment: environments.get(one) ?? [] }))),
   );
   return commands;
+}
+
+/** Whether a command calls a tool with arguments, directly or through a program such as `docker exec`. */
+function runsTool({ words }: Command): boolean {
+  const at = words.findIndex((word) => TOOLS.test(word));
+  const isCalled = at === 0 || /^(?:docker|podman|kubectl|oc|sudo|ssh|env|timeout)/.test(words[0] ?? '');
+  return addsSomething(words) || (isCalled && at >= 0 && words.length > 1);
 }
 
 function addsSomething(words: readonly string[]): boolean {

@@ -2,6 +2,7 @@ import { LinePositions } from '#domain/text/line-positions.ts';
 import { withoutFence } from '#domain/text/pasted-text.ts';
 import { readYamlDocuments, type TextDocuments, type TextProblem } from '../text/whole-yaml.ts';
 import type { ChosenColumns } from './column-uses.ts';
+import { plainCharacters } from './plain-characters.ts';
 
 /** Matches a text whose first line, apart from comments, looks like YAML or JSON. */
 const YAML = /^(?:[ \t]*(?:#.*)?\n)*[ \t]*(?:---|%YAML|[{[]|-[ \n]|["'\w$.~/<*-][^\n]*:(?:\s|$))/;
@@ -114,12 +115,7 @@ export class ImportSource {
  * Line numbers stay the same.
  */
 function plainText(text: string): string {
-  const plain = text
-    .normalize('NFC')
-    .replaceAll(/\r\n?/g, '\n')
-    .replaceAll('\u00a0', ' ')
-    .replaceAll(/[\u200b\ufeff]/g, '');
-  const unfenced = withoutFence(plain);
+  const unfenced = withoutFence(plainCharacters(text));
   const inner = BOX.test(unfenced) ? withoutBoxes(unfenced) : unfenced;
   // Remove comment lines from JSON. JSON does not allow them, but people write them.
   return /^(?:\s*\/\/.*\n)*\s*[{[]/.test(inner) ? inner.replaceAll(/^[ \t]*\/\/.*$/gm, '') : inner;

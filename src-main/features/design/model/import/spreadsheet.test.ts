@@ -33,11 +33,15 @@ async function imported(...sheets: [attributes: string, rows: string, columns?: 
   const { imported: read, fault } = await importSpreadsheet(bytes, 'file', null, {});
   if (read === null) throw new Error(fault);
   const gaps = accountOf(read).filter(({ kind }) => kind !== 'taken');
-  return { subjects: read.design.subjects.map(({ subject }) => subject), gaps: gaps.map(describeEntry).join('\n') };
+  return {
+    design: read.design,
+    subjects: read.design.subjects.map(({ subject }) => subject),
+    gaps: gaps.map(describeEntry).join('\n'),
+  };
 }
 
 test('a plain sheet needs no remark', async () => {
-  expect(await imported(['name="A"', TITLES + PAID], ['name="Empty"', ''])).toEqual({
+  expect(await imported(['name="A"', TITLES + PAID], ['name="Empty"', ''])).toMatchObject({
     subjects: ['orders.paid'],
     gaps: '',
   });
@@ -91,4 +95,14 @@ test('a hidden column is named', async () => {
   const { gaps } = await imported(['name="A"', TITLES + PAID, '<cols><col min="3" max="16384" hidden="1"/></cols>']);
 
   expect(gaps).toContain('hidden columns like the others: Message size (bytes).');
+});
+
+test('a cell that is saved as a number has a decimal point, whatever the texts beside it have', async () => {
+  const rows = [text('B1', 'Rate (msg/s)'), '<c r="B2"><v>1.125</v></c>', text('B3', '0,5'), text('B4', '7', 1)].map(
+    (cell, at) => row(at + 1, text(`A${at + 1}`, at === 0 ? 'Subject' : `a.n${at}`) + cell),
+  );
+  const { design, gaps } = await imported(['name="A"', rows.join('')]);
+
+  expect(design.subjects[0]?.rate).toBeCloseTo(1.125, 1);
+  expect(gaps).toBe('Left out, A: These cells have text that is struck through: B4.');
 });

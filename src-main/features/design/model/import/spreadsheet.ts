@@ -40,8 +40,14 @@ export async function importSpreadsheet(
     // Zip the files again without compression. To unpack compressed sheets, the xlsx library would start a web worker
     // from a code string, which Jetlab's window does not allow.
     const { buffer } = zipSync(files, { level: 0 });
-    const sheets = await readSheets(buffer as ArrayBuffer, { parseNumber: numberAsWritten });
-    const rows = sheets.map(({ data }) => data.map((row, at) => ({ cells: row.map(textOf), line: at + 1 })));
+    const sheets = await readSheets(buffer as ArrayBuffer, { parseNumber: (saved) => new NumberCell(saved) });
+    const rows = sheets.map(({ data }) =>
+      data.map((row, at) => ({
+        cells: row.map(textOf),
+        line: at + 1,
+        numbers: row.filter((cell) => cell instanceof NumberCell).map(textOf),
+      })),
+    );
     const marks = sheetMarks(files);
     const ofSheets = sheets.map(({ sheet }, at) => applyMarks(rows[at] ?? [], marks.get(sheet)));
     const tables = sheets.flatMap(({ sheet }, at) => tablesIn(sheet, rows[at] ?? [], columns));
@@ -111,8 +117,10 @@ function applyMarks(rows: readonly TableRow[], marks: SheetMarks | undefined): R
   const isFilled = (cell: string): boolean => Boolean(rows[placeOf(cell).row - 1]?.cells[placeOf(cell).column - 1]);
   const struck = marks.struck.filter(isFilled);
   for (const { row, column } of [...struck, ...marks.unsaved].map(placeOf)) {
-    const { cells = [] } = rows[row - 1] ?? {};
-    if (column > 0 && column <= cells.length) cells[column - 1] = '';
+    const own = rows[row - 1];
+    if (own === undefined || column < 1 || column > own.cells.length) continue;
+    own.cells[column - 1] = '';
+    (own.emptied ??= []).push(column - 1);
   }
   const hidden = marks.hiddenRows.filter((row) => rows[row - 1]?.cells.some(Boolean));
   add(assumed, 'Jetlab reads hidden rows like the others', hidden);
@@ -131,12 +139,18 @@ function applyMarks(rows: readonly TableRow[], marks: SheetMarks | undefined): R
   return remarks;
 }
 
-/**
- * Formats a number from a cell. Integers keep all their digits. Other numbers lose the floating-point noise with which
- * they are saved, such as 0.10000000000000001 for 0.1.
- */
-function numberAsWritten(saved: string): string {
-  return /^-?\d+$/.test(saved) ? saved : String(Number(saved));
+/** A cell that is saved as a number. */
+class NumberCell {
+  readonly #saved: string;
+
+  constructor(saved: string) {
+    this.#saved = saved;
+  }
+
+  /** Integers keep all their digits. Other numbers lose their floating-point noise, as in 0.10000000000000001. */
+  toString(): string {
+    return /^-?\d+$/.test(this.#saved) ? this.#saved : String(Number(this.#saved));
+  }
 }
 
 /**

@@ -30,3 +30,15 @@ test.each([
 test('minutes after years may be months', () => {
   expect(gapsOf('Stream,Subjects,Max age\nA,a.>,1y 6m')).toContain('minutes or months');
 });
+
+test.each(['Stream,Subjects,Max age\nA,a.>,1y', 'Subject,Retention\na.b,1y'])(
+  'the length of a year is assumed in %j',
+  (text) => {
+    expect(gapsOf(text)).toContain('365 days');
+  },
+);
+
+test.each(['**a**', '`a` and [b](./c)'])('the free text %s of a CSV file is no Markdown', (text) => {
+  expect(read(`Stream,Subjects,Description\nA,a.>,${text}`).design.streams).toMatchObject([{ description: text }]);
+  expect(read(`Subject,Purpose\na.b,${text}`).design.subjects).toMatchObject([{ purpose: text }]);
+});

@@ -43,7 +43,7 @@ export function withoutDittos(table: TextTable, uses: readonly ColumnUse[]): { t
     const title = table.heads[at] ?? '';
     const empty: number[] = [];
     let above = '';
-    for (const { cells, line } of items) {
+    for (const { cells, line, emptied = [] } of items) {
       const cell = plainCell(cells[at] ?? '');
       if (cell.split(/[,;\n]/).some((part) => UNDECIDED.test(part.trim())) && isOfRouting(use, title))
         remarks.push(assumed(`${title}: Jetlab takes what “${cell}” leaves open as nothing.`, line));
@@ -51,7 +51,7 @@ export function withoutDittos(table: TextTable, uses: readonly ColumnUse[]): { t
         remarks.push(leftOut(`${title}: Jetlab does not read ${cell} as the value above. Write the value.`, line));
         cells[at] = '';
       } else if (cell !== '') above = cell;
-      else if (!isNothing(above) && use !== 'subject') empty.push(line);
+      else if (!isNothing(above) && use !== 'subject' && !emptied.includes(at)) empty.push(line);
     }
     if (empty.length === 0) continue;
     const more = empty.length > MAX_LINES ? ` and ${empty.length - MAX_LINES} more` : '';

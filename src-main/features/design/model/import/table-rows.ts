@@ -14,7 +14,7 @@ import type { Reference } from './reference-tables.ts';
 import { assumed, assumedAckPolicy, assumedWildcard, changed, EPHEMERAL, leftOut, type Remark } from './remark.ts';
 import { settingNamed, splitUnit, withUnit } from './setting-titles.ts';
 import { isOwnTable } from './table-cells.ts';
-import { plainCell, TOTAL, type TableRow, type TextTable } from './table-text.ts';
+import { freeText, plainCell, TOTAL, type TableRow, type TextTable } from './table-text.ts';
 import { readWritten } from './written-config.ts';
 
 /** Whether a row follows others, begins with a word such as Total, and has no name of several tokens. */
@@ -61,7 +61,7 @@ export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], fo
 }
 
 /** Matches the words that set no value, and say more than an empty cell. */
-const NO_VALUE = /^(?:none|tbd|\?)$/i;
+const NO_VALUE = /^(?:none|tbd|n\/?a|[?*])$/i;
 /** Matches the words with which people say that a consumer gets all messages. */
 const NO_FILTER = /^(?:\(?(?:all|any|everything|no filter)\)?|\*|\(none\))$/i;
 /** The configuration fields that are filled from the dedicated columns for names and subjects. */
@@ -145,6 +145,7 @@ function settingsOf(table: TextTable, uses: readonly ColumnUse[], kind: Kind, { 
     else if (field === 'durable_name' && (YES.test(value) || NO.test(value))) isEphemeral = NO.test(value);
     else if (key in given ? given[key] !== value : OF_OWN_COLUMN[kind].includes(field) && value !== name)
       again.push(`“${value}” under ${title}, because Jetlab takes ${field} from another column`);
+    else if (field === 'description') given[key] = freeText(cells[i] ?? '', table);
     else given[key] = field === 'filter_subjects' ? filtersIn(cells[i] ?? '', line, found) : value;
   }
   return { given, again, noFilters, isEphemeral };

@@ -17,6 +17,10 @@ export interface TextTable {
 }
 
 export interface TableRow {
+  /** The cells that a spreadsheet has saved as numbers. A point in them is a decimal mark. */
+  numbers?: readonly string[];
+  /** The columns whose cell is empty only because the import has left it out. */
+  emptied?: number[];
   cells: string[];
   /** The line number, starting at 1. */
   line: number;
@@ -80,6 +84,11 @@ export function plainCell(cell: string): string {
     .replace(/^\*\*(.*)\*\*$/, '$1')
     .trim();
   return unescapeMarkdown(plain);
+}
+
+/** Returns a cell with free text, such as a description. Only that of a page is Markdown. */
+export function freeText(cell: string, { isOnPage }: Pick<TextTable, 'isOnPage'>): string {
+  return isOnPage ? plainCell(cell) : cell.trim();
 }
 
 /**

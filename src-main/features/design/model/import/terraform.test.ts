@@ -56,3 +56,9 @@ test('a number that is too long for JavaScript arrives as written', () => {
 test.each(['max_age = 3600 4', 'max_age = 60 * (1 + 1 }', 'max_msgs = 1_000'])('names the line of %s', (line) => {
   expect(gapsOf(resource('jetstream_stream', 'name = "A"', line))).toMatch(/^Assumed, line [34]: .*cannot read/m);
 });
+
+test('a subject that is put together has the line of its stream', () => {
+  const { lines } = read(`\n${resource('jetstream_stream', 'name = "A"', 'subjects = [lower("A.B")]')}`);
+
+  expect(lines).toContainEqual(expect.objectContaining({ became: 'a.b', line: 2 }));
+});

@@ -10,3 +10,10 @@ test.each([
 ])('a command that does not run as it reads is named: %j', (text, words) => {
   expect(gapsOf(text)).toContain(words);
 });
+
+test.each([
+  ['command: ./nats-init', 'nats-init'],
+  ['cleanup: docker exec k kafka-topics --delete --topic a', '--delete'],
+])('the other command in %j is named', (field, words) => {
+  expect(gapsOf(`services:\n  init:\n    command: ${ADD}\n  other:\n    ${field}`)).toContain(words);
+});

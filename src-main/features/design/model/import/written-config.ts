@@ -38,9 +38,7 @@ export function readWritten(kind: Kind, values: Record<string, unknown>, reader:
       const read = 'value' in amount ? amount.value : amount.guess;
       const name = field.name.replace('!', '');
       if (read === undefined)
-        problems.push(
-          `${key} is ${JSON.stringify(value)}, which Jetlab cannot read as a ${UNITS[field.unit] ?? (field.unit === 'text' ? 'text' : 'value of it')}`,
-        );
+        problems.push(`${key} is ${JSON.stringify(value)}, which Jetlab cannot read as ${expectedOf(field)}`);
       else if ('doubts' in amount)
         problems.push(`${key} is ${JSON.stringify(value)}, ${amount.doubts.map(({ reason }) => reason).join(' and ')}`);
       else {
@@ -68,6 +66,12 @@ export function readWritten(kind: Kind, values: Record<string, unknown>, reader:
     problems,
     unknown,
   };
+}
+
+/** What a value of a field must be, such as `a size` or `file or memory`. */
+function expectedOf({ unit, choices }: KnownField): string {
+  if (unit === 'choice' && choices) return choices.map(({ value }) => value).join(' or ');
+  return unit === 'switch' ? 'yes or no' : `a ${UNITS[unit] ?? (unit === 'text' ? 'text' : 'value of this field')}`;
 }
 
 /** Whether a value is yes or no. */
