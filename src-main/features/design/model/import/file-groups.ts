@@ -23,6 +23,15 @@ export function assumedLayers(path: string, earlier: readonly string[]): Remark[
   return other === undefined ? [] : [{ ...assumed(text), part: path }];
 }
 
+/** Matches the name of a backup copy, a sample or a file that is switched off. */
+const UNUSED_COPY = /(?:~|[._-](?:bak|backup|orig|old|disabled|off|example|sample|dist)(?:\.\w+)?)$/i;
+
+/** Says so if the name of a file suggests that it is not in use. */
+export function assumedInUse(path: string): Remark[] {
+  const text = 'By its name, this file may not be in use. Jetlab takes it like the others.';
+  return UNUSED_COPY.test(path) ? [{ ...assumed(text), part: path }] : [];
+}
+
 /** Reads the consumers from each backup archive that has its backup.json beside it. Returns them as text, by path. */
 export function readArchives(files: readonly GivenFile[], Text: Decoder): ReadonlyMap<string, string> {
   const paths = new Set(files.map(({ path }) => path));

@@ -54,3 +54,9 @@ test('Terraform in JSON is not read with the units of another format', async () 
 
   expect(await reportOf({ 'a.tf.json': JSON.stringify({ resource }) })).toContain('Terraform in JSON');
 });
+
+test.each(['a.csv.bak', 'a.csv~', 'a.old.csv'])('that %s is in use is assumed', async (path) => {
+  expect(await reportOf({ 'a.csv': 'Subject\na.b', [path]: 'Subject\na.c' })).toContain(
+    `Assumed, ${path}: By its name`,
+  );
+});
