@@ -1,10 +1,11 @@
 import { unzipSync, zipSync } from 'fflate';
 import readSheets from 'read-excel-file/universal';
 import type { Design } from '../document.ts';
+import { refusedIn } from './check-import.ts';
 import type { ChosenColumns } from './column-uses.ts';
 import { tablesIn } from './find-tables.ts';
 import { missingPart } from './imported-design.ts';
-import { askForColumns, refusedIn, type ImportResult } from './index.ts';
+import { askForColumns, type ImportResult } from './index.ts';
 import { literalPlaceholders, openVariables } from './open-variables.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { placeOf, sheetMarks, type SheetMarks } from './sheet-marks.ts';

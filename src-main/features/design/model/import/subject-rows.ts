@@ -4,12 +4,12 @@ import { withoutOverlap } from '../match/without-overlap.ts';
 import { toPattern } from '../tokens.ts';
 import { namesIn } from './cell-names.ts';
 import { isNothing, type ColumnUse } from './column-uses.ts';
-import { formatLines } from './format-lines.ts';
 import type { Found } from './found.ts';
 import { assumedHeadings } from './name-places.ts';
 import { doubtOfName } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
-import { assumed, changed, leftOut, type Remark } from './remark.ts';
+import { assumed, changed, leftOut } from './remark.ts';
+import { RepeatedRemarks } from './repeated-remarks.ts';
 import { RowReader, type RowFacts } from './row-facts.ts';
 import { isOwnTable } from './table-cells.ts';
 import { leaveOutRow } from './table-rows.ts';
@@ -32,18 +32,10 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
   const { heads, rows } = table;
   const { part } = found;
   const earlier = found.lines.length;
-  // An equal remark about a later row only adds its line to the first.
-  const said = new Map<string, { first: Remark; later: Set<number> }>();
-  const addOnce = (remark: Remark): void => {
-    const known = said.get(remark.text);
-    if (known === undefined) {
-      said.set(remark.text, { first: remark, later: new Set() });
-      found.remarks.push(remark);
-    } else if (remark.line !== null && remark.line !== known.first.line) known.later.add(remark.line);
-  };
-  const reader = new RowReader(table, uses, addOnce);
+  const repeated = new RepeatedRemarks(found.remarks);
+  const reader = new RowReader(table, uses, repeated.add);
   const prefix = table.prefix || prefixIn(heads[uses.indexOf('subject')] ?? '');
-  if (prefix !== '') addOnce(assumed(`Jetlab puts ${prefix} before each name of the table.`, table.line));
+  if (prefix !== '') repeated.add(assumed(`Jetlab puts ${prefix} before each name of the table.`, table.line));
   const patterns = new Set(prefix === '' ? [] : found.subjects.map((subject) => toPattern(subject.subject)));
   const stored: StoredSubject[] = [];
   const last = rows.findLast(({ cells }) => cells.some((cell) => cell !== ''))?.line;
@@ -61,7 +53,7 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
     for (const item of wrong)
       if (found.remarks.length < MAX_NOTES) found.remarks.push({ ...leftOut(`Line ${line}: ${item}`), isRepeat: true });
     const stream = plainCell(cells[uses.indexOf('stream')] ?? '');
-    if (!isNothing(stream) && isTaken) for (const doubt of doubtOfName(stream, 'stream', line)) addOnce(doubt);
+    if (!isNothing(stream) && isTaken) for (const doubt of doubtOfName(stream, 'stream', line)) repeated.add(doubt);
     for (const name of names) {
       const whole = prefix + name;
       const subject = subjectOf(whole);
@@ -72,15 +64,15 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
       else {
         const kept = isByKey(heads, cells) ? keepByKey(facts, subject) : { facts, why: '' };
         found.written(whole, line, kept.facts, [...wrong, kept.why].join(' ').trim());
-        if (kept.facts.keep === 'last' && isCompacted(cells)) addOnce(assumed(KEY_IN_SUBJECT, line));
+        if (kept.facts.keep === 'last' && isCompacted(cells)) repeated.add(assumed(KEY_IN_SUBJECT, line));
         if (hasTokens && heads.length > 1 && /^\p{Lu}\p{L}+$|^(?:subject|topic|string)$/u.test(whole))
-          addOnce(assumed(`Jetlab takes “${whole}” as a subject, and not as a title for the rows below.`, line));
+          repeated.add(assumed(`Jetlab takes “${whole}” as a subject, and not as a title for the rows below.`, line));
         // The name can have been left out, or have had a variable filled in.
         const added = found.lines.at(-1);
         if (!isNothing(stream) && added?.is === 'subject')
           stored.push({ stream, pattern: toPattern(added.became), part, line });
         else if (!isNothing(stream))
-          addOnce(leftOut(`The design does not have ${whole} in the stream ${stream}.`, line));
+          repeated.add(leftOut(`The design does not have ${whole} in the stream ${stream}.`, line));
       }
     }
     if (names.length === 0) leaveOutRow(row, found);
@@ -88,10 +80,11 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
   if (heads.length === 1) found.remarks.push(...assumedHeadings(found.lines.slice(earlier)));
   if (stored.length > 0 && uses.includes('keep') && found.subjects.some(({ keep }) => keep) && !isOwnTable(table)) {
     const title = heads[uses.indexOf('keep')] ?? '';
-    addOnce(changed(`Each row is a subject, so ${title} became its keep. The streams have no max_age.`, table.line));
+    repeated.add(
+      changed(`Each row is a subject, so ${title} became its keep. The streams have no max_age.`, table.line),
+    );
   }
-  for (const { first, later } of said.values())
-    if (later.size > 0) first.text = first.text.replace(/\.$/, ` (also ${formatLines(later)}).`);
+  repeated.finish();
   return stored;
 }
 

@@ -1,0 +1,133 @@
+import { consumerName, streamSubjects, type Design } from '../document.ts';
+import { lintDesign } from '../lint/lint-session.ts';
+import { roundedNumbers, unpaddedNumbers } from '../text/rounded-numbers.ts';
+import { isPlainlyDesign } from './design-text.ts';
+import { placesIn, type ImportedDesign, type ReadLine } from './imported-design.ts';
+import type { PartialImport } from './imported-design.ts';
+import { listsAsSubjects, monthsInComments, octalNumbers, unitsInComments } from './likely-slips.ts';
+import { literalPlaceholders, openVariables, takenTags } from './open-variables.ts';
+import { isMakefile } from './other-kinds.ts';
+import { changedCharacters } from './plain-characters.ts';
+import { assumed, changed, type Remark } from './remark.ts';
+import { repeatedJsonKeys } from './repeated-keys.ts';
+import { onceForEachUnit } from './size-units.ts';
+import { ImportSource } from './source.ts';
+import { withoutTwins } from './twins.ts';
+import { unaccounted } from './unaccounted.ts';
+import { withoutWrongValues } from './wrong-values.ts';
+
+const AS_SCRIPT = 'This looks like a Makefile. Jetlab reads it as a script, and so takes every target as run.';
+
+interface Origin {
+  /** The text before it was cleaned. */
+  given: string;
+  /** Whether the text has another format than a Jetlab design. */
+  isForeign: boolean;
+  /** The remarks about text that is commented out or struck through. */
+  retracted: readonly Remark[];
+}
+
+/** Runs the checks that every importer of a text shares, and completes the account of its result. */
+export function checkImport(
+  read: PartialImport,
+  source: ImportSource,
+  { given, isForeign, retracted }: Origin,
+): Pick<ImportedDesign, 'design' | 'remarks' | 'lines'> {
+  const { remarks = [], lines = [] } = read;
+  const { design: checked, wrong } = isForeign ? withoutWrongValues(read.design, lines) : { ...read, wrong: [] };
+  const { design, twins } = withoutTwins(checked, lines, isForeign);
+  const unpadded = unpaddedNumbers(source.text, design).filter(() => typeof source.documents[0] === 'object');
+  const entries = allLines(design, lines, source);
+  const reported = [
+    ...(read.kind === 'Commands' && isMakefile(source) ? [assumed(AS_SCRIPT)] : []),
+    ...(isForeign ? unaccounted(source.text, read) : []),
+    ...wrong,
+    ...onceForEachUnit(remarks),
+    ...retracted,
+    ...repeatedJsonKeys(source),
+    ...twins,
+    ...roundedNumbers(source.text, design).map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
+    ...unpadded.map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
+    ...(isForeign
+      ? [...openVariables(design, source), ...takenTags(design, source), ...namesAsSubjects(design, source, lines)]
+      : []),
+    ...literalPlaceholders(design, source),
+    ...listsAsSubjects(design, source),
+    ...unitsInComments(source),
+    ...monthsInComments(source),
+    ...octalNumbers(source),
+    ...changedCharacters(given),
+    ...(isForeign || isPlainlyDesign(given) ? [] : openVariables(design, source)),
+    ...refusedIn(design, entries),
+  ];
+  return { design, remarks: reported, lines: entries };
+}
+
+/**
+ * Reports the streams that have no subjects, mirror or sources. The server uses the name of such a stream as its
+ * subject.
+ */
+function namesAsSubjects({ streams }: Design, source: ImportSource, lines: readonly ReadLine[]): Remark[] {
+  // The subjects of a stream can be in the part that the import could not read.
+  const partlyRead = new Set(
+    lines
+      .filter(({ is, why }) => is === 'stream' && /subject|mirror|source|its file|argument|the line/i.test(why))
+      .map(({ became }) => became),
+  );
+  const hasPrompts = /^\s*\? Subjects/m.test(source.text);
+  const lineOf = (name: string): number | null =>
+    lines.find(({ is, became }) => is === 'stream' && became === name)?.line ?? source.lineWith(name);
+  return streams
+    .filter((stream) => !stream.subjects?.length && streamSubjects(stream).includes(stream.name))
+    .map(({ name }) =>
+      partlyRead.has(name) || hasPrompts
+        ? assumed(
+            `Jetlab found no subjects of ${name} here. Without any, a stream has its name as its subject.`,
+            lineOf(name),
+          )
+        : changed(
+            `In the design, ${name} has no subjects, mirror or sources. So it has its name as its subject, as on a server.`,
+            lineOf(name),
+          ),
+    );
+}
+
+/** Reports the subjects that the server would refuse, or whose placeholders would not work as wildcards. */
+export function refusedIn(design: Design, lines: readonly ReadLine[]): Remark[] {
+  const rules = new Set(['name-refused', 'partial-wildcard', 'reserved']);
+  const placeOf = placesIn(lines);
+  return lintDesign({ ...design, streams: [], consumers: [], roles: [], mappings: [] })
+    .filter((violation) => rules.has(violation.rule))
+    .map(({ text, target }) => ({
+      ...assumed(`${text} Jetlab takes it anyway.`),
+      ...(target.is === 'subject' && placeOf('subject', target.subject)),
+    }));
+}
+
+/**
+ * Returns the entries of the import's report in the order of the file. Adds an entry for each item of the design that
+ * has none yet.
+ */
+function allLines(design: Design, lines: readonly ReadLine[], source: ImportSource): ReadLine[] {
+  const named = new Set(lines.map((line) => `${line.is} ${line.became}`));
+  const add = (is: ReadLine['is'], became: string, word = became): ReadLine[] =>
+    named.has(`${is} ${became}`) ? [] : [{ part: '', line: source.lineWith(word), found: word, is, became, why: '' }];
+  const all = [
+    ...lines,
+    ...design.streams.flatMap((stream) => add('stream', stream.name)),
+    ...design.consumers.flatMap((consumer) =>
+      add('consumer', `${consumer.stream}/${consumerName(consumer)}`, consumerName(consumer)),
+    ),
+    ...design.mappings.flatMap((mapping) => add('mapping', mapping.subject)),
+    ...design.roles.flatMap((role) => add('role', role.name)),
+  ];
+  // A subject that is put together from variables is nowhere in the text, so it gets the line of its stream.
+  const placeOf = placesIn(all);
+  const streamOf = new Map(design.streams.flatMap((stream) => streamSubjects(stream).map((one) => [one, stream.name])));
+  const subjects = design.subjects
+    .flatMap(({ subject }) => add('subject', subject))
+    .map((entry) =>
+      entry.line === null ? { ...entry, ...placeOf('stream', streamOf.get(entry.became) ?? '') } : entry,
+    );
+  return [...all, ...subjects].toSorted((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity));
+}
