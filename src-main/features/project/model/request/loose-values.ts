@@ -2,7 +2,7 @@ import { hasWildcard } from '#domain/subject/subject.ts';
 import { hasAny } from './fill-in.ts';
 import { partAt, textOf } from './json-value.ts';
 import { unchecked } from './outcome.ts';
-import type { Expectation, Variables } from './request-file.ts';
+import type { Expectation, RequestStep, Variables } from './request-file.ts';
 import { fieldsIn, nullFieldsIn } from './weak-parts.ts';
 
 /** Returns a "not checked" for each field in `written` that becomes the text `null`. */
@@ -22,4 +22,24 @@ export function patternChecks({ answer, stored, keys }: Expectation, kept: Varia
     ...inSubjects.filter(({ value }) => hasWildcard(textOf(value))),
     ...inBodies.filter(({ value }) => textOf(value) === '{}' || hasAny(value)),
   ].map(({ name, value }) => unchecked(`Whether it has the value of ${name}`, `${textOf(value)} fits others too`));
+}
+
+/**
+ * Returns a "not checked" for each variable that a step sends, replaces with a part of the answer, and then expects.
+ * Its author may mean the value that was sent.
+ */
+export function replacedChecks(step: RequestStep, before: Variables, kept: Variables) {
+  const { subject, body, headers, expect } = step;
+  const sent = fieldsIn(JSON.stringify([subject, body, headers]));
+  const expected = new Set(fieldsIn(JSON.stringify([expect?.stored, expect?.keys, expect?.consumers])));
+  return [...expected]
+    .filter((name) => sent.includes(name))
+    .flatMap((name) => {
+      const [old, now] = [partAt(before, name), partAt(kept, name)];
+      if (old === undefined || now === undefined || textOf(old) === textOf(now)) return [];
+      return unchecked(
+        `Whether it has the ${name} that was sent`,
+        `keep has replaced it with ${textOf(now)}. Keep that under another name`,
+      );
+    });
 }

@@ -153,6 +153,7 @@ test('a mock echoes a binary request unchanged, and puts none into a text', asyn
 subject: echo.*
 answers:
   - { when: { subject: echo.whole }, body: '{{request}}' }
+  - { when: { subject: echo.field }, body: '{{request.n}}' }
   - { body: 'got {{request}}' }`;
   await lab.call('mock.start', { name: 'echo.yaml', text });
   const connection = await lab.connect(['n1']);
@@ -163,6 +164,8 @@ answers:
 
   expect([...((await ask('echo.whole'))?.data ?? [])]).toEqual([...bytes]);
   expect((await ask('echo.part'))?.headers?.get('Nats-Service-Error')).toContain('is no text');
+  const latin = await connection.request('echo.field', Buffer.from('{"n":"ä"}', 'latin1'));
+  expect(latin.headers?.get('Nats-Service-Error')).toContain('is no text');
   await connection.close();
 });
 

@@ -205,7 +205,10 @@ function replyOf(message: Msg, { body, headers, error }: MockAnswer, filler: Fil
   const isEcho = body === '{{request}}';
   const payload = isEcho ? message.data : body === undefined ? '' : filler.body(body);
   const refusal = error === undefined ? [] : errorHeaders(error.code, filler.text(error.description));
-  const needsText = !isEcho && /\{\{\s*request\s*\}\}/.test(JSON.stringify([body, headers, error]));
+  // Decoding has put U+FFFD in place of each byte that is no UTF-8.
+  const needsText =
+    JSON.stringify([isEcho ? '' : payload, pairs, refusal]).includes('\ufffd') &&
+    /\{\{\s*request\b/.test(JSON.stringify([body, headers, error]));
   const problem = needsText && !isUtf8(message.data) ? 'The payload of the request is no text.' : filler.problems[0];
   return { pairs, payload, refusal, problem };
 }

@@ -256,3 +256,16 @@ test('a wildcard that an earlier file has kept makes an expected subject not che
 
   expect(JSON.stringify(outcome.steps)).toContain('* fits others too');
 });
+
+test('a step that replaces a value which it has sent and expects is only partly checked', async () => {
+  const text = `jetlab: request
+variables: { n: none }
+subject: parcels.again
+headers: { N: '{{n}}' }
+body: PARCELS
+keep: { n: ack.stream }
+expect: { stored: [{ stream: PARCELS, subject: parcels.again, body: '{{n}}' }] }`;
+  const options = { host: lab.core.host, name: 'a', variables: {}, folder: '', secrets: NO_SECRETS };
+
+  expect(verdictOf(await runRequest(requireValid('a', text), options))).toBe('partly checked');
+});

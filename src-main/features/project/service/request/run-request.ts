@@ -7,7 +7,7 @@ import type { TemplateSources } from '#features/message/model/message-template.t
 import { optionHeaders, type PublishDraft } from '#features/message/model/publish-draft.ts';
 import { ANY, Filler, withoutFields, type FillProblem } from '../../model/request/fill-in.ts';
 import { textOf, type Json } from '../../model/request/json-value.ts';
-import { nullChecks, patternChecks } from '../../model/request/loose-values.ts';
+import { nullChecks, patternChecks, replacedChecks } from '../../model/request/loose-values.ts';
 import { failed, type RequestOutcome, type StepOutcome } from '../../model/request/outcome.ts';
 import {
   EVENTUALLY_MS,
@@ -162,6 +162,7 @@ async function runStep(
           [expect.keys.map(({ key }) => key), expect.stored.map((item) => item.subject)],
           { ...variables, ...kept },
         ),
+        ...replacedChecks(step, known, kept),
         ...patternChecks(expect, { ...options.kept?.inEffect(variables), ...kept }),
       );
       const ack = result.at === 'acked' && !result.ack.isUnconfirmed ? { ...result.ack, subject } : undefined;
