@@ -13,6 +13,9 @@ export interface Definition {
   isReadable: boolean;
 }
 
+/** The `words` of a command that creates a Kafka topic. */
+export const CREATES_TOPIC = 'kafka-topics --create';
+
 /**
  * Matches the gap between two words of a command: blanks, a line continuation, or the punctuation of a list in YAML or
  * JSON.
@@ -40,6 +43,9 @@ const WILDCARD_NAME = /^(?:\.[\w-]+)?\.[*>]/;
 /** Matches the calls and types with which the client libraries create, change and delete. */
 const CLIENT_CALL =
   /(?<=[.>])(?:(?:add|create|update|delete|(?:add|create|get)_?or_?(?:update|create))_?(?:stream|(?:push_?)?consumer|key_?value|object_?store)(?:_?async)?|(?:streams|consumers)\.(?:add|update|delete)|views\.(?:kv|os)|CreateStoreAsync)(?=\()|\b(?:kvm|objm)\.create(?=\()/gi;
+/** Matches a command that creates a Kafka topic with a plain name, and captures that. */
+const TOPIC =
+  /kafka-topics(?=(?:.|\\\n){0,400}?--create)(?:[^\n;&|]|\\\n){0,400}?--topic[ =]["']?([\w.-]+)(?![^\s"';])/g;
 const RESOURCE = /^[ \t]*resource[ \t]+"?(jetstream_\w+)/gm;
 const NACK_KIND = /\bkind"?:[ \t]*["']?(?:Stream|Consumer|KeyValue|ObjectStore)\b/g;
 
@@ -103,6 +109,9 @@ export function definitionsIn(whole: string, isScript: boolean): Definition[] {
       OF_PERMISSIONS.test(before) || WILDCARD_NAME.test(statement.slice(before.length + written.length));
     return isPermission ? null : { words: `$${subject}`, isReadable: false };
   });
+  scan(TOPIC, ([written, name = '']) =>
+    /--(?:describe|delete|alter)/.test(written) ? null : { words: CREATES_TOPIC, name },
+  );
   scan(CLIENT_CALL, () => ({ isReadable: false }));
   scan(RESOURCE, ([, type = '']) => ({ words: type }));
   if (text.includes('jetstream.nats.io')) scan(NACK_KIND, () => ({}));

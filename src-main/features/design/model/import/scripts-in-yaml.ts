@@ -109,7 +109,8 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
           const own = Array.isArray(value) ? outerKey : key;
           const isScript = own === '' || SCRIPT_KEYS.test(own) || inner.startsWith('#!');
           const doubt = isScript ? undefined : `Jetlab takes the text of ${own} as run.`;
-          const found = commandsIn(asRun(inner));
+          const script = isCompose && key === 'command' ? withoutOuterQuotes(inner) : inner;
+          const found = commandsIn(asRun(script));
           // A label or an annotation can mention a tool without running it.
           if (!isScript && !found.some(runsTool)) continue;
           // A single word in a list of arguments is no command of its own.
@@ -118,7 +119,7 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
           // Compose fills in a variable with a single `$` whatever quotes are around it.
           const filled = isCompose ? hostVariables(inner) : [];
           const isFolded = !/\|[-+\d]*\s*$/.test(lines[at - 1] ?? '');
-          const unfolded = isFolded ? linesOfFolded(found, inner, lines, before + 1) : new Map<Command, number>();
+          const unfolded = isFolded ? linesOfFolded(found, script, lines, before + 1) : new Map<Command, number>();
           for (const one of found) {
             const { line, outerLine = line, ownLine, ...command } = one;
             commands.push({
@@ -150,6 +151,12 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
     ...otherEnvironments(adding.map((one) => ({ line: one.line, environment: environments.get(one) ?? [] }))),
   );
   return commands;
+}
+
+/** Compose splits a command into words, so a script for the entrypoint `sh -c` is often in quotes as a whole. */
+function withoutOuterQuotes(command: string): string {
+  const [, before, double, single] = /^(\s*)(?:"((?:[^"\\]|\\[^])*)"|'([^']*)')\s*$/.exec(command) ?? [];
+  return before === undefined ? command : before + (double?.replaceAll(/\\(["$\\])/g, '$1') ?? single);
 }
 
 /** Whether a command calls a tool with arguments, directly or through a program such as `docker exec`. */

@@ -1,4 +1,4 @@
-import { definitionsIn, type Definition } from './definitions.ts';
+import { CREATES_TOPIC, definitionsIn, type Definition } from './definitions.ts';
 import type { PartialImport } from './imported-design.ts';
 import { leftOut, type Remark } from './remark.ts';
 import { isAboutFields } from './unused-fields.ts';
@@ -45,7 +45,9 @@ export function unaccounted(text: string, { kind, lines = [], remarks = [], foll
     takeEntry(place.firstLine, place.line, (entry) => !COMMAND.test(entry.text) || isOfCommand(entry, place));
   const isNamedNearby = (place: Definition): boolean =>
     takeEntry(place.line - MAX_DISTANCE, place.line + MAX_DISTANCE, (entry) => isOfCommand(entry, place));
-  const places = definitionsIn(text, kind === 'Commands');
+  const isTakenTopic = ({ words, name }: Definition): boolean =>
+    words === CREATES_TOPIC && lines.some(({ found }) => found.includes(name));
+  const places = definitionsIn(text, kind === 'Commands').filter((place) => !isTakenTopic(place));
   const named = new Set(places.filter((place) => place.isReadable && isNamedHere(place)));
   // A command in a loop has an entry for each turn. The further ones do not stand for a command nearby.
   for (const place of named) while (takeEntry(place.firstLine, place.line, (entry) => isOfCommand(entry, place)));
@@ -72,5 +74,6 @@ export function unreadDefinitions(text: string): string | null {
   if (places.length === 0) return null;
   const named = places.slice(0, MAX_NAMED).map(({ words, line }) => `${words} (line ${line})`);
   const more = places.length > MAX_NAMED ? ` and ${places.length - MAX_NAMED} more` : '';
-  return `It seems to add or change streams, consumers or buckets in a form that Jetlab does not read: ${named.join(', ')}${more}. There can be more.`;
+  const what = places.every(({ words }) => words === CREATES_TOPIC) ? 'topics' : 'streams, consumers or buckets';
+  return `It seems to add or change ${what} in a form that Jetlab does not read: ${named.join(', ')}${more}. There can be more.`;
 }

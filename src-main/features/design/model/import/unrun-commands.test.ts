@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { gapsOf } from './testing/read-import.ts';
+import { gapsOf, read } from './testing/read-import.ts';
 
 const ADD = 'nats stream add A --subjects a --defaults';
 
@@ -16,4 +16,18 @@ test.each([
   ['cleanup: docker exec k kafka-topics --delete --topic a', '--delete'],
 ])('the other command in %j is named', (field, words) => {
   expect(gapsOf(`services:\n  init:\n    command: ${ADD}\n  other:\n    ${field}`)).toContain(words);
+});
+
+test.each(['"', "'"])('the script of a Compose command is read inside %s', (quote) => {
+  const script = [quote, 'echo \\"ready\\"', 'kafka-topics --create --topic a.b', ADD, quote].join('\n      ');
+  const { design, lines } = read(`services:\n  init:\n    entrypoint: [sh, -c]\n    command: |\n      ${script}`);
+
+  expect(design.streams).toMatchObject([{ name: 'A' }]);
+  expect(lines).toContainEqual(expect.objectContaining({ became: 'a.b', line: 7 }));
+});
+
+test('a topic that no reader reaches is named', () => {
+  const compose = `x-init: kafka-topics --create --topic a.b\nservices:\n  init:\n    command: ${ADD}`;
+
+  expect(gapsOf(compose)).toContain('line 1: Jetlab does not follow kafka-topics --create a.b');
 });
