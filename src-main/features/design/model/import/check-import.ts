@@ -11,7 +11,7 @@ import { changedCharacters } from './plain-characters.ts';
 import { assumed, changed, type Remark } from './remark.ts';
 import { repeatedJsonKeys } from './repeated-keys.ts';
 import { onceForEachUnit } from './size-units.ts';
-import { ImportSource } from './source.ts';
+import type { ImportSource } from './source.ts';
 import { withoutTwins } from './twins.ts';
 import { unaccounted } from './unaccounted.ts';
 import { withoutWrongValues } from './wrong-values.ts';

@@ -8,10 +8,11 @@ import { missingPart, type ImportedDesign, type ImportFormat } from './imported-
 import { IMPORTS } from './imports.ts';
 import { importKafka } from './kafka.ts';
 import { isTemplate, KUSTOMIZE, RENDER } from './kubernetes.ts';
+import { importLooseList } from './loose-list.ts';
 import { importMosquitto } from './mosquitto.ts';
 import { importNack } from './nack.ts';
 import { importNamedValues } from './named-values.ts';
-import { isMakefile, otherKind, printedReport, terraformAsJson } from './other-kinds.ts';
+import { isMakefile, isMarkdown, otherKind, printedReport, terraformAsJson } from './other-kinds.ts';
 import { importPage } from './page.ts';
 import { importPrintedInfo } from './printed-info.ts';
 import { importProjectStreams } from './project-streams.ts';
@@ -55,6 +56,7 @@ const FORMATS: readonly ImportFormat[] = [
   importSubjectTree,
   importSubjectList,
   importTitledColumn,
+  importLooseList,
 ];
 
 /** The maximum length of a text to import. The YAML parser needs several seconds for a text of this length. */
@@ -100,7 +102,8 @@ export function importDesign(
   if (report !== null) return fault(report);
   for (const format of FORMATS) {
     const read = format(source);
-    if (read === null) continue;
+    // A sentence of a page can begin like a configuration, as with the word `accounts`.
+    if (read === null || ('offset' in read && format === importServerConf && isMarkdown(source))) continue;
     if ('offset' in read) return fault(isMakefile(source) ? MAKEFILE : source.problemAt(read));
     const { followed: _, hasPart = false, ...result } = read;
     const { parts = [] } = read;
@@ -118,7 +121,8 @@ export function importDesign(
   const [other, unread] = [otherKind(source), unreadDefinitions(source.text)];
   if (other !== null) return fault(other === KUSTOMIZE ? other : (unread ?? other));
   const [problem] = source.problems;
-  if (problem) return fault([source.problemAt(problem), isTemplate(source) ? RENDER : (unread ?? [])].flat().join(' '));
+  if (problem && !isMarkdown(source))
+    return fault([source.problemAt(problem), isTemplate(source) ? RENDER : (unread ?? [])].flat().join(' '));
   if (unread !== null) return fault(unread);
   const unclear = plainColumns(source);
   if (unclear.length > 0) return askForColumns(unclear);

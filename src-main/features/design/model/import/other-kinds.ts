@@ -76,6 +76,8 @@ const PRINTED =
  * If the text is a report printed by the `nats` command, explains why it cannot be imported; otherwise returns `null`.
  */
 export function printedReport({ text }: ImportSource): string | null {
+  // A page or a terminal session can show a report beside what Jetlab imports.
+  if (/^#{1,6} .*\n\n|^\s*```|\bnats .*\b(?:add|create)\b/m.test(text)) return null;
   return PRINTED.test(text) || /^\s*\|\s*Name\s*\|.*\|\s*Messages\s*\|/m.test(text)
     ? 'It is a report of the nats command, which has no configurations. Import what nats stream info NAME --json prints for each stream.'
     : null;
@@ -96,6 +98,11 @@ export function otherKind(source: ImportSource): string | null {
   const sentence = KINDS.find(([is]) => is(source, first))?.[1] ?? null;
   const unread = sentence === SERVER_CONF ? includesIn(source.text).join(', ') : '';
   return unread === '' ? sentence : `${SERVER_CONF} It includes ${unread}. Import a folder that has both.`;
+}
+
+/** Whether a text is Markdown. Its headings alone could be comments, so it must have further markup. */
+export function isMarkdown({ text }: ImportSource): boolean {
+  return /^#{1,6} /m.test(text) && /^(?:```|\| ?:?--|(?:[-*] )?(?:\*\*|`)\w|\p{Lu}[\p{L} ,]+ `)/mu.test(text);
 }
 
 /** Whether a text is a Makefile: it has a target, and below it a command that begins with a tab. */

@@ -18,3 +18,16 @@ test.each(['```nats stream ls```', '````md\n```sh\n````', '~~~\n```\n~~~'])('the
 
   expect(read(page).design.streams.map(({ name }) => name)).toEqual(['A', 'B']);
 });
+
+const ADD_PAID = 'nats stream add A --subjects orders.paid --defaults';
+const REPORT =
+  '╭─────────────────╮\n│     Streams     │\n├──────┬──────────┤\n│ Name │ Messages │\n├──────┼──────────┤\n│ A    │ 0        │\n╰──────┴──────────╯';
+
+test.each([
+  ['beside a report', `# Setup\n\n~~~\n${ADD_PAID}\n~~~\n\n~~~\n${REPORT}\n~~~`],
+  ['of a terminal session', `$ ${ADD_PAID}\n$ nats stream ls\n${REPORT}`],
+  ['in a block quote', `# Setup\n\n> ~~~sh\n> ${ADD_PAID}\n> ~~~`],
+  ['in the form of a design', '# Setup\n\n```yaml\nstreams:\n  - { name: A, subjects: [orders.paid] }\n```'],
+])('a stream %s is taken', (_, page) => {
+  expect(read(page).design.streams).toMatchObject([{ name: 'A', subjects: ['orders.paid'] }]);
+});

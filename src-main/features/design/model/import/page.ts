@@ -10,7 +10,7 @@ import { importMosquitto } from './mosquitto.ts';
 import { importNack } from './nack.ts';
 import { takenTags } from './open-variables.ts';
 import { importPrintedInfo } from './printed-info.ts';
-import { importProjectStreams } from './project-streams.ts';
+import { importStreamsOfBlock } from './project-streams.ts';
 import { importProse } from './prose.ts';
 import { leftOut, type Remark } from './remark.ts';
 import { repeatedJsonKeys } from './repeated-keys.ts';
@@ -30,7 +30,7 @@ const IN_BLOCKS: readonly ImportFormat[] = [
   importNack,
   importKafka,
   importConfigs,
-  importProjectStreams,
+  importStreamsOfBlock,
   importTerraform,
   importServerConf,
   importMosquitto,
@@ -41,6 +41,8 @@ const CONFIGURES =
   /apiVersion|subjects|resource "|accounts|authorization|mappings|Information for|^(?:topic|pattern) (?:read|write|deny)/m;
 /** Matches a line that opens or closes a code block. With further backticks, it is inline code. */
 const FENCE = /^\s*(`{3,}(?!.*`)|~{3,})/;
+/** Matches a code block inside a block quote. */
+const QUOTED_BLOCK = /^> ?(```|~~~).*\n(?:>.*\n)*?> ?\1$/gm;
 /** Matches the fence of a diagram or a program, whose lines are no commands. */
 const NO_SCRIPT =
   /^\W*(?:mermaid|plantuml|puml|dot|graphviz|d2|go|golang|java|kotlin|rust|csharp|python|typescript|ts|sql|protobuf)\b/i;
@@ -50,7 +52,7 @@ const NO_SCRIPT =
  * imports its prose.
  */
 export const importPage: ImportFormat = (source) => {
-  const lines = source.text.split('\n');
+  const lines = source.text.replaceAll(QUOTED_BLOCK, (block) => block.replaceAll(/^> ?/gm, '')).split('\n');
   const blocks = blocksIn(lines);
   if (blocks.length === 0 || typeof source.documents[0] === 'object') return null;
   const isInside = new Set(blocks.flatMap(({ from, to }) => range(from, to)));

@@ -37,14 +37,19 @@ interface Assets {
  * Imports streams as projects write them in their own YAML or JSON: anywhere under a key such as `streams`, as a list
  * or a map by name, with fields such as `replicas: 3` and `maxAge: 7d`, and with consumers inside.
  */
-export const importProjectStreams: ImportFormat = (source) => {
+export const importProjectStreams: ImportFormat = (source) => readStreams(source, false);
+
+/** Like `importProjectStreams`, for a code block of a page. There, streams in the form of a design are taken too. */
+export const importStreamsOfBlock: ImportFormat = (source) => readStreams(source, true);
+
+function readStreams(source: ImportSource, isForeign: boolean): ReturnType<ImportFormat> {
   if (isPlainlyDesign(source.text)) return null;
   const into: Assets = {
     found: new Found(),
     streams: [],
     consumers: [],
     source,
-    isForeign: false,
+    isForeign,
     others: [],
     taken: new Set(),
     lists: [],
@@ -59,7 +64,7 @@ export const importProjectStreams: ImportFormat = (source) => {
   for (const line of into.lists.slice(1))
     into.found.remarks.push(assumed('This is a further list of streams. The design has all in one cluster.', line));
   return into.found.withConfigs('Streams of a project', source.name, into.streams, into.consumers);
-};
+}
 
 /**
  * Returns the fields outside the streams and consumers, each with its line. A key that occurs again gets the key above

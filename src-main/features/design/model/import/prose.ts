@@ -42,7 +42,10 @@ export const importProse: ImportFormat = (source) => {
   const lines = source.text.split('\n');
   const streams = streamsIn(lines);
   const { mentions, passed } = mentionsIn(lines, new Set(streams.flatMap((stream) => stream.lines)), source.name);
-  if (mentions.length === 0 && streams.length === 0) return null;
+  // In a plain list of names, `#` begins a comment.
+  const isList = lines.some((line) => /^[\w-]+(?:[./][\w*>{}+#-]+)+(?:\s|$)/.test(line));
+  const isComment = ({ line }: Mention): boolean => isList && /^\s*#/.test(source.textOf(line));
+  if (streams.length === 0 && mentions.every(isComment)) return null;
   const found = new Found();
   found.remarks.push(...streams.flatMap(({ remarks }) => remarks));
   const patterns = patternsIn(mentions);
@@ -58,7 +61,8 @@ export const importProse: ImportFormat = (source) => {
           assumed(`Jetlab takes ${mention.name} as a subject, from the text around it.`, mention.line),
         );
       // Treat an indented item as a guess too: it usually describes the item above it, such as a field of the payload.
-      else if (!isSaid(mention.line) || /^\s{2,}[-*+]/.test(source.textOf(mention.line))) found.guessed();
+      // A name after a single `#` can be commented out.
+      else if (!isSaid(mention.line) || /^(?:\s{2,}[-*+]|\s*# )/.test(source.textOf(mention.line))) found.guessed();
     } else {
       const why =
         mention.is === 'general' ? 'It looks like the general form of others.' : 'Jetlab takes it as an example.';

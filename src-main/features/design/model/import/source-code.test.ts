@@ -85,3 +85,9 @@ test.each([
 ])('a Python module without a function is read: %j', (text) => {
   expect(subjectsOf(text)).toEqual(['orders.paid']);
 });
+
+test('the packages that a Go file imports are no subjects', () => {
+  const code = 'package a\n\nimport (\n\t"log/slog"\n)\n\nconst Paid = "orders.paid"\n';
+
+  expect(read(code, 'subjects').design.subjects).toEqual([{ subject: 'orders.paid' }]);
+});

@@ -40,6 +40,7 @@ const LABEL = /[\w\s>\])][=:]\s*[[{]?\s*$|@\w+\($/;
 const DECLARED = /\b(?:enum|class|object|struct|interface|const|let|var|val|func|function|def|fn|fun)\s+(\w+)/;
 /** Matches import statements, whose strings are names of files and packages. */
 const LOADS = /^\s*(?:import|from|package|using|use|require|#include|namespace)\b/;
+const GO_IMPORTS = /^import \([^()]*\)/gm;
 /** Matches a line that is only a comment, such as a constant that is no longer used. */
 const COMMENT = /^\s*(?:\/[/*]|\*\s|#\s|--\s)/;
 const MAX_NAMED = 20;
@@ -86,7 +87,7 @@ function* linesAboutSubjects(code: string, source: ImportSource): Generator<Code
   // a script that creates topics can have such a name too.
   const isOfSubjects = ABOUT.test(source.name) && !/\s--\w/.test(code);
   const around: { depth: number; isAbout: boolean }[] = [];
-  const codeLines = code.split('\n');
+  const codeLines = code.replaceAll(GO_IMPORTS, (block) => block.replaceAll(/.+/g, '')).split('\n');
   const lines = codeLines.map(withJoinedStrings);
   for (const [at, line] of lines.entries()) {
     if (line.trim() === '' || LOADS.test(line) || COMMENT.test(line)) continue;

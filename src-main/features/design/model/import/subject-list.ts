@@ -4,6 +4,7 @@ import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, type ImportFormat } from './imported-design.ts';
 import { BEFORE_ITEM, doubtsOfItems, withoutMarks } from './list-line.ts';
+import { importLooseList } from './loose-list.ts';
 import { assumedHeadings, underSubjects } from './name-places.ts';
 import { BEFORE_DESCRIPTION, isPlainSubject } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
@@ -21,6 +22,9 @@ const OPTION = /\s--?[a-z]/i;
 
 /** Matches the assignment of a list or a map. Its commas do not separate plain names. */
 const ASSIGNS_LIST = /=\s*[[({]\s*["']/;
+
+/** Matches an item that has a label or a remark beside its name: `Paid → orders.paid`, `Paid (orders.paid)`. */
+const WITH_LABEL = /\s(?:[→–—-]|[-=]>)\s|\s[(`]/;
 
 const SEPARATOR = /^(?:[-–—=:>→#]+|\/\/+|\s)+/;
 /** Matches a name of several tokens at the start of a purpose, or after a sign or a word that continues a list. */
@@ -59,10 +63,12 @@ export const importBullets: ImportFormat = (source) => {
   // Nested bullets are a tree, unless a heading of several words groups them.
   if (new Set(bullets.map((line) => line.indexOf('-'))).size > 1)
     return bullets.some((line) => /^\s*- \w+(?: [\w&]+)+\s*$/.test(line)) ? readList(source, undefined) : null;
-  if (titles.length === 0 && bullets.some((line) => /^\s*- \S+\.\S+ [^#]/.test(line)))
+  const isOfSubjects = titles.every((title) => /^[A-Z]/.test(title) && saysSubjects(title));
+  const hasHeadings = titles.length > 0 && /^\s*#/m.test(source.text);
+  if (isOfSubjects && (hasHeadings || bullets.some((line) => /^\s*- \S+\.\S+ [^#]/.test(line))))
     return readList(source, undefined);
   // Under other titles, a comment alone leaves open whether it is a file of settings.
-  const sign = titles.every((title) => /^[A-Z]/.test(title) && saysSubjects(title)) ? BEFORE_DESCRIPTION : /\s[-–—]+\s/;
+  const sign = isOfSubjects ? BEFORE_DESCRIPTION : /\s[-–—]+\s/;
   return bullets.some((line) => sign.test(line.trim().replace(/ # .*/, ' # '))) ? readList(source, undefined) : null;
 };
 
@@ -78,6 +84,8 @@ function readList(source: ImportSource, document: unknown): ReturnType<ImportFor
   const names: ListedName[] = isList
     ? document.map((name, at) => ({ name: withoutMarks(name), line: source.lineOf(document, at) ?? 1, remark: '' }))
     : namesIn(source.text);
+  const loose = names.length > 0 && names.every(({ name }) => WITH_LABEL.test(name)) ? importLooseList(source) : null;
+  if (loose !== null) return loose;
   const isSaid = underSubjects(source.text, source.name);
   const items = names.filter((listed) => !isDetail(listed, source));
   if (!names.every(hasTokens) && (plainColumns(source).length > 0 || !isMixedList(items, isSaid, isList))) return null;
@@ -105,7 +113,8 @@ function readList(source: ImportSource, document: unknown): ReturnType<ImportFor
   if (areKeys)
     found.remarks.push(assumed('Jetlab takes the keys of the file as subjects, and their values as purposes.'));
   if (isList) found.remarks.push(...furtherDocuments(source));
-  else found.addUnnamedLines(source.text);
+  // The comments of YAML can be the headings of Markdown.
+  found.addUnnamedLines(isList ? source.text.replaceAll(/^[[\]\-. ]+$/gm, '') : source.text);
   return found.imported('List of names', source.name);
 }
 

@@ -81,7 +81,7 @@ export function doubtsOfServices(
   const ofNames = names.split(', ').flatMap((name) => {
     const [service = '', queue] = name.split('/');
     if (queue === undefined || queues === 'never') return doubtOfName(name, 'service', line);
-    if (queues === 'maybe' && !cell.includes(`(queue ${queue})`))
+    if (queues === 'maybe' && cell.includes(name))
       return assumed(`Jetlab reads ${name} as a service and its queue group.`, line);
     return [...doubtOfName(service, 'service', line), ...doubtOfName(queue, 'queue group', line)];
   });
