@@ -21,6 +21,7 @@ import { uncalledFunctions, type ShellFunction } from './shell-functions.ts';
 import { scriptLines } from './shell-words.ts';
 import { ImportSource } from './source.ts';
 import { isJustfile, takenTasks } from './tasks.ts';
+import { unreadTexts } from './unread-texts.ts';
 import { unusedConfigs } from './unused-configs.ts';
 import { withShQuotes } from './windows-syntax.ts';
 import { filesIn, isInJson, writesConfig } from './written-files.ts';
@@ -101,9 +102,21 @@ function readCommands(
   found.remarks.push(...complexLines(source, entries, found));
   const variables = connectionVariables(source).map(({ name, value }) => [name, value]);
   const read = result();
+  const remarks = [...read.remarks];
+  if (isYaml) {
+    remarks.push(...namesBesideCommands(source, read.design));
+    const known = new Set([...read.lines, ...remarks].map(({ line }) => line));
+    remarks.push(
+      ...unreadTexts(
+        source,
+        known,
+        commands.flatMap(({ words }) => words),
+      ),
+    );
+  }
   return {
     ...read,
-    remarks: [...(read.remarks ?? []), ...(isYaml ? namesBesideCommands(source, read.design) : [])],
+    remarks,
     followed,
     connection: fnv1a(JSON.stringify([assets.connections, topics.brokers, variables])),
   };

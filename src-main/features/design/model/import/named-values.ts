@@ -8,6 +8,7 @@ import { assumedPlaceholders, doubtOfSubject, isNegated } from './plain-names.ts
 import { subjectOf } from './read-name.ts';
 import { assumed, changed, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
+import { topicsOfVariable } from './topic-variables.ts';
 import { listRemark, type FieldPlace } from './unused-fields.ts';
 
 /** Matches keys whose values are topic names: `state_topic`, `topics`, `subject`, `routingKey`. */
@@ -64,6 +65,8 @@ export const importNamedValues: ImportFormat = (source) => {
     found.remarks.push(...listRemark('Jetlab took only the names of topics, and left out', others));
     const above = source.documents.flatMap((document) => keysAbove(document, holdsNames, source));
     found.remarks.push(...listRemark('Jetlab takes no stream, consumer, service or direction from the keys', above));
+    // The comments of YAML can be the headings of Markdown.
+    found.addUnnamedLines(source.text.replaceAll(/^(?! *#{2,6} \S).+/gm, ''));
     if (!source.documents.every(isFlat)) found.remarks.push(assumed(BY_KEYS));
     return found.imported('Names of topics in YAML or JSON', source.name);
   }
@@ -134,7 +137,9 @@ function addOthers(
           (key === '~'
             ? typeof one === 'string'
             : /^(?:description|purpose|(?:.+\.)?destination)$/.test(key) && typeof one === 'string' && isTaken(one));
-    const scalars = [inner].flat(Infinity).filter((one) => one === null || typeof one !== 'object');
+    if (topicsOfVariable(value, key) !== null) continue;
+    const own = Array.isArray(inner) ? inner.filter((_, at) => topicsOfVariable(inner, String(at)) === null) : inner;
+    const scalars = [own].flat(Infinity).filter((one) => one === null || typeof one !== 'object');
     // A value such as `dlq: orders.failed` can repeat a name that was taken from another line.
     const isReference =
       typeof inner === 'string' && byName.get(inner)?.every(({ line }) => line !== source.lineOf(value, key));
@@ -170,9 +175,9 @@ function walk(value: unknown, source: ImportSource, found: Found, base: string, 
   if (value === null || typeof value !== 'object') return;
   const holder = value as Fields;
   const own = baseOf(value) || base;
-  const takeChecked = (from: Fields, key: string, isSaid: boolean): void => {
+  const takeChecked = (from: Fields, key: string, isSaid: boolean, given = from[key]): void => {
     const [lines, remarks] = [found.lines.length, found.remarks.length];
-    take(from[key], from, key, source, found, own);
+    take(given, from, key, source, found, own);
     const added = found.lines.slice(lines).filter(({ is }) => is === 'subject');
     const named = new Set(found.remarks.slice(remarks).map(({ line }) => line));
     for (const entry of added) {
@@ -183,7 +188,9 @@ function walk(value: unknown, source: ImportSource, found: Found, base: string, 
     }
   };
   for (const [key, inner] of Object.entries(holder)) {
-    if (NAMED.test(key) && isNegated(key))
+    const ofVariable = topicsOfVariable(holder, key);
+    if (ofVariable !== null) takeChecked(holder, key, false, ofVariable);
+    else if (NAMED.test(key) && isNegated(key))
       found.leftOut(key, source.lineOf(holder, key), 'It seems to list what is not used.');
     else if (NAMED.test(key) || SHORT.test(key)) takeChecked(holder, key, saysSo([...path, key]));
     else if (typeof inner === 'string' && DESTINATION.test([...path, key].join('.'))) takeChecked(holder, key, true);

@@ -35,6 +35,11 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
     KUSTOMIZE,
   ],
   [
+    ({ text }, { kind }) =>
+      kind !== undefined && /\.conf: *\|/.test(text) && /^ +(?:accounts|authorization|mappings)\b/m.test(text),
+    'It has a configuration of nats-server inside a Kubernetes resource. Save that as a file, and import it.',
+  ],
+  [
     (_, { apiVersion, kind }) => typeof apiVersion === 'string' && typeof kind === 'string',
     'It has Kubernetes resources, but Jetlab finds none of NACK, and no topics.',
   ],

@@ -19,7 +19,9 @@ import { commandsOf, quotedCommandsOf } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 
 /** Matches a text that may have commands that Jetlab imports. */
-export const TOOLS = /\b(?:nats|kafka-topics(?:\.sh)?|rpk|PartitionCount)\b/;
+export const TOOLS = /\b(?:nats|kafka-topics(?:\.sh)?|rpk|topic\W{1,20}create|PartitionCount)\b/;
+
+const IMPLIED_TOOLS = ['nats', 'rpk'];
 
 /** The keys that say what a container runs, in the order in which they are joined. */
 const ARGUMENT_KEYS = ['entrypoint', 'command', 'args'];
@@ -27,7 +29,7 @@ const ARGUMENT_KEYS = ['entrypoint', 'command', 'args'];
 /**
  * Matches the keys whose text, or list of texts, is known to be run: those of containers, CI systems and script files.
  */
-const SCRIPT_KEYS =
+export const SCRIPT_KEYS =
   /(?:^|[._-]|(?<=[a-z]))(?:commands?|args|argv|entrypoint|run|(?:run)?cmds?|scripts?|shell|(?:ba)?sh|exec|inline)$/i;
 /** Matches an item of a list of commands that ends a block of earlier items, or the whole script. */
 const ENDS_BLOCK = /^\s*(?:fi|done|esac|exit)\b|\bexit 0/;
@@ -89,10 +91,11 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
             remarks.push(
               assumed(`Jetlab takes ${key} as a script. Compose does not give it to a shell by itself.`, line),
             );
-          // The image's entrypoint, or another field, supplies the word `nats`.
-          if (natsCommandIn(own) === null && natsCommandIn(['nats', ...own]) !== null) {
+          // The image's entrypoint, or another field, supplies the name of the tool.
+          const tool = IMPLIED_TOOLS.find((name) => !addsSomething(own) && addsSomething([name, ...own]));
+          if (tool !== undefined) {
             const doubts = typeof inner === 'string' ? [doubtOfOperator(quotedCommandsOf(inner)[0] ?? [])] : [];
-            addWithoutShell({ words: ['nats', ...own], line, isConditional, doubts });
+            addWithoutShell({ words: [tool, ...own], line, isConditional, doubts });
             continue;
           }
           const script = own.find((word) => /^\S+\.sh$/.test(word) && !TOOLS.test(fileNameOf(word)));

@@ -1,0 +1,47 @@
+import type { Remark } from './remark.ts';
+import { SCRIPT_KEYS, TOOLS } from './scripts-in-yaml.ts';
+import type { ImportSource } from './source.ts';
+import { listRemark, type FieldPlace } from './unused-fields.ts';
+
+/** Matches a command of another tool or a script that may set up a broker. */
+const MAY_SET_UP = /(?<![a-z])(?:topics?|streams?|subjects?|rabbitmq\w*|terraform|apply)(?![a-z])|\.sh\b/i;
+/** Matches the key of a file that is embedded in a ConfigMap or a Compose file. */
+const EMBEDDED_FILE = /^content$|\w\.\w{2,10}$/;
+/** Matches an environment variable with names, such as `NATS_SUBJECT_ORDERS=orders.new`, and captures its name. */
+const VARIABLE = /^((?:[A-Z\d]+_)*(?:STREAM|SUBJECT|TOPIC)S?(?:_[A-Z\d]+)*)=(?!true$|false$)[A-Za-z]/;
+
+const lettersOf = (text: string): string => text.replaceAll(/\W/g, '');
+
+/**
+ * Names the texts of a YAML file with commands that may define streams or subjects too: the commands of other tools,
+ * embedded files, and environment variables.
+ *
+ * @param known the lines that the account has already
+ * @param words the words of the file's commands, which can name its embedded files
+ */
+export function unreadTexts(
+  source: ImportSource,
+  known: ReadonlySet<number | null>,
+  words: readonly string[],
+): Remark[] {
+  const embedded = source.text.match(/[\w.-]+(?=: *\|)/g) ?? [];
+  const read = lettersOf(words.join(''));
+  const isUnread = (key: string, text: string): boolean => {
+    if (TOOLS.test(text)) return false;
+    // An imported command can be split across `entrypoint`, `command` and `args`.
+    if (SCRIPT_KEYS.test(key) && read.includes(lettersOf(text))) return false;
+    if (SCRIPT_KEYS.test(key)) return MAY_SET_UP.test(text) && !embedded.some((name) => text.includes(`/${name}`));
+    return EMBEDDED_FILE.test(key) && text.includes('\n') && !words.some((word) => word.endsWith(key));
+  };
+  const placesIn = (holder: unknown): FieldPlace[] =>
+    Object.entries(typeof holder === 'object' ? (holder ?? {}) : {}).flatMap(([key, value]): FieldPlace[] => {
+      const line = source.lineOf(holder, Array.isArray(holder) ? Number(key) : key);
+      const text = [value]
+        .flat()
+        .filter((one) => typeof one === 'string')
+        .join(' ');
+      const name = isUnread(key, text) ? key : VARIABLE.exec(Array.isArray(holder) ? text : `${key}=${text}`)?.[1];
+      return name === undefined || known.has(line) ? placesIn(value) : [[name, line]];
+    });
+  return listRemark('Jetlab takes no streams or subjects from', source.documents.flatMap(placesIn));
+}
