@@ -89,7 +89,8 @@ function wireOf(field: KnownField, value: unknown): unknown {
     return parsed(parseBytes, text.replace(/(\d\s*[KMGT])i?$/i, '$1iB'));
   }
   if (unit === 'count' || unit === 'sequence' || unit === 'bits-per-second') {
-    const number = text === null ? value : countOf(text);
+    const number =
+      text === null ? value : countOf(field.name === 'num_replicas' ? text.replace(/^R(?=\d$)/, '') : text);
     return Number.isInteger(number) ? number : undefined;
   }
   if (unit === 'switch') {

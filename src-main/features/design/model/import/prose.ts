@@ -31,6 +31,8 @@ const ABOUT =
   /\b(?:subjects?|topics?|channels?|publish\w*|subscri\w*|listens?|emits?|sends?|receives?|requests?|events?)\b/i;
 /** Matches a heading or list item that consists of one name, optionally followed by a remark. */
 const NAME_ALONE = /^\s*(?:[-*+]|\d+[.)]|#+)\s+\**([^\s`*]\S*?)\**(?:\s*$|\s*:\s|\s+[-–—]|\s+(?=\())/;
+/** Matches a line that begins with a name of several tokens, or that is a single name. */
+const LIST_LINE = /^["'/$]?[\w-]+(?:[./][\w*>{}+#-]+)+(?:[\s"',]|$)|^[a-z][\w-]*$/;
 /** The languages of the code blocks that are searched for subject names. */
 const LISTS = /^(?:|text|txt|plaintext|plain|bash|sh|shell|console|nginx|nats)$/i;
 
@@ -43,7 +45,7 @@ export const importProse: ImportFormat = (source) => {
   const streams = streamsIn(lines);
   const { mentions, passed } = mentionsIn(lines, new Set(streams.flatMap((stream) => stream.lines)), source.name);
   // In a plain list of names, `#` begins a comment.
-  const isList = lines.some((line) => /^[\w-]+(?:[./][\w*>{}+#-]+)+(?:\s|$)/.test(line));
+  const isList = lines.some((line) => LIST_LINE.test(line));
   const isComment = ({ line }: Mention): boolean => isList && /^\s*#/.test(source.textOf(line));
   if (streams.length === 0 && mentions.every(isComment)) return null;
   const found = new Found();

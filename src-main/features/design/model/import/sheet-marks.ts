@@ -3,6 +3,8 @@ import { strFromU8 } from 'fflate';
 /** A sheet's metadata apart from its cell values, such as hidden rows and formatting. Cells are named like `B3`. */
 export interface SheetMarks {
   isHidden: boolean;
+  /** Whether a rule of conditional formatting can strike cells through. */
+  hasStrikeRule: boolean;
   hiddenRows: number[];
   /** Ranges of column numbers, starting at 1. */
   hiddenColumns: { min: number; max: number }[];
@@ -33,6 +35,7 @@ export function sheetMarks(files: Readonly<Record<string, Uint8Array>>): Map<str
       PERCENT.has(valueOf(style, 'numFmtId')) || SHOWS_MORE.test(formats.get(valueOf(style, 'numFmtId')) ?? ''),
   }));
   const struckTexts = elements(xml('xl/sharedStrings.xml'), 'si').map(isStruck);
+  const strikeFormats = elements(styles, 'dxf').flatMap((format, at) => (isStruck(format) ? String(at) : []));
   const relations = elements(xml('xl/_rels/workbook.xml.rels'), 'Relationship');
   const marks = new Map<string, SheetMarks>();
   for (const sheet of elements(xml('xl/workbook.xml'), 'sheet')) {
@@ -40,6 +43,7 @@ export function sheetMarks(files: Readonly<Record<string, Uint8Array>>): Map<str
     const data = xml(target.startsWith('/') ? target.slice(1) : `xl/${target}`);
     const own: SheetMarks = {
       isHidden: /hidden/i.test(valueOf(sheet, 'state')),
+      hasStrikeRule: elements(data, 'cfRule').some((rule) => strikeFormats.includes(valueOf(rule, 'dxfId'))),
       hiddenRows: [],
       hiddenColumns: elements(data, 'col')
         .filter(isHidden)

@@ -7,7 +7,8 @@ const MAIN = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"'
 const RELATIONS = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
 const STYLES = `<styleSheet ${MAIN}><numFmts><numFmt numFmtId="164" formatCode="0&quot; KB&quot;"/><numFmt numFmtId="165" formatCode="000"/></numFmts>
 <fonts><font/><font><strike/></font></fonts>
-<cellXfs><xf numFmtId="0" fontId="0"/><xf numFmtId="0" fontId="1"/><xf numFmtId="164" fontId="0"/><xf numFmtId="165" fontId="0"/><xf numFmtId="14" fontId="0"/></cellXfs></styleSheet>`;
+<cellXfs><xf numFmtId="0" fontId="0"/><xf numFmtId="0" fontId="1"/><xf numFmtId="164" fontId="0"/><xf numFmtId="165" fontId="0"/><xf numFmtId="14" fontId="0"/></cellXfs>
+<dxfs><dxf><font><strike/></font></dxf></dxfs></styleSheet>`;
 
 const text = (at: string, value: string, style = 0) =>
   `<c r="${at}" s="${style}" t="inlineStr"><is><t>${value}</t></is></c>`;
@@ -105,4 +106,11 @@ test('a cell that is saved as a number has a decimal point, whatever the texts b
 
   expect(design.subjects[0]?.rate).toBeCloseTo(1.125, 1);
   expect(gaps).toBe('Left out, A: These cells have text that is struck through: B4.');
+});
+
+test.each([
+  ['name="Deprecated"', '', 'By its name'],
+  ['name="A"', '<conditionalFormatting><cfRule dxfId="0"/></conditionalFormatting>', 'Conditional formatting'],
+])('rows that may be out of use are assumed: %s %s', async (name, rules, words) => {
+  expect((await imported([name, TITLES + PAID, rules])).gaps).toContain(words);
 });

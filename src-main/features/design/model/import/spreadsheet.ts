@@ -7,6 +7,7 @@ import { tablesIn } from './find-tables.ts';
 import { missingPart } from './imported-design.ts';
 import { askForColumns, type ImportResult } from './index.ts';
 import { literalPlaceholders, openVariables } from './open-variables.ts';
+import { isNegated } from './plain-names.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { placeOf, sheetMarks, type SheetMarks } from './sheet-marks.ts';
 import { ImportSource } from './source.ts';
@@ -77,6 +78,8 @@ export async function importSpreadsheet(
         : isFilled
           ? [leftOut('Jetlab finds no column of subjects in this sheet.')]
           : [];
+      if (isRead && only === null && isNegated(sheet))
+        own.push(assumed('By its name, this sheet may not be in use. Jetlab reads it like the others.'));
       return own.map((remark) => ({ ...remark, part: sheet }));
     });
     const { lines = [], remarks = [] } = read;
@@ -111,6 +114,8 @@ const MAX_NAMED = 12;
 function applyMarks(rows: readonly TableRow[], marks: SheetMarks | undefined): Remark[] {
   if (marks === undefined) return [];
   const remarks = marks.isHidden ? [assumed('The sheet is hidden. Jetlab reads it like the others.')] : [];
+  if (marks.hasStrikeRule)
+    remarks.push(assumed('Conditional formatting can strike cells through. Jetlab reads them like the others.'));
   const add = (remarkOf: typeof assumed, sentence: string, places: readonly (string | number)[]): void => {
     const more = places.length > MAX_NAMED ? ` and ${places.length - MAX_NAMED} more` : '';
     if (places.length > 0) remarks.push(remarkOf(`${sentence}: ${places.slice(0, MAX_NAMED).join(', ')}${more}.`));

@@ -42,3 +42,7 @@ test.each(['**a**', '`a` and [b](./c)'])('the free text %s of a CSV file is no M
   expect(read(`Stream,Subjects,Description\nA,a.>,${text}`).design.streams).toMatchObject([{ description: text }]);
   expect(read(`Subject,Purpose\na.b,${text}`).design.subjects).toMatchObject([{ purpose: text }]);
 });
+
+test('R3 is three replicas', () => {
+  expect(read('Stream,Subjects,Replicas\nA,a.>,R3').design.streams).toMatchObject([{ num_replicas: 3 }]);
+});

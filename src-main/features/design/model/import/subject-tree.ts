@@ -74,7 +74,9 @@ export const importSubjectTree: ImportFormat = (source) => {
   const own = isDrawn ? drawnLines(lines) : null;
   found.addUnnamedLines(
     source.text,
-    lines.flatMap((text, at) => (lineOf(text, at + 1) === null || own?.has(at) === false ? [] : [at + 1])),
+    lines.flatMap((text, at) =>
+      lineOf(text, at + 1) === null || /^\s*#/.test(text) || own?.has(at) === false ? [] : [at + 1],
+    ),
   );
   return found.imported('Tree of subjects', source.name);
 };
