@@ -48,7 +48,7 @@ export class AddedTopics {
   /** Takes the topics in the output of `kafka-topics --describe`. */
   addDescribed(lines: readonly string[]): void {
     for (const [at, line] of lines.entries()) {
-      const [, topic, configs = ''] = /^Topic:\s*(\S+)\s.*PartitionCount:(?:.*Configs:\s*(\S+))?/.exec(line) ?? [];
+      const [, topic, configs = ''] = /^\s*Topic:\s*(\S+)\s.*PartitionCount:(?:.*Configs:\s*(\S+))?/.exec(line) ?? [];
       if (topic === undefined) continue;
       const settings = Object.fromEntries(
         configs

@@ -6,11 +6,12 @@ import { connectionVariables, switchedConnections } from './connection-variables
 import { definitionsIn } from './definitions.ts';
 import { lineInChain } from './folded-lines.ts';
 import { Found } from './found.ts';
+import { plainDocuments } from './further-documents.ts';
 import type { ImportFormat, PartialImport } from './imported-design.ts';
 import { topicChangeIn, topicCommandIn, topicsIn } from './kafka-command.ts';
 import { namesBesideCommands } from './named-values.ts';
 import { natsChangeIn, natsCommandIn } from './nats-command.ts';
-import { otherCommands } from './other-commands.ts';
+import { otherCommands, printedFiles } from './other-commands.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import type { Command } from './script-command.ts';
 import { scriptsIn, TOOLS } from './scripts-in-yaml.ts';
@@ -98,13 +99,13 @@ function readCommands(
     found.remarks.push(leftOut(`The script never calls ${name}. The design lacks what it adds.`, body[0]?.line));
     followed.push(...body.map(({ line }) => line));
   }
-  found.remarks.push(...topics.remarks(), ...otherCommands(others, files));
+  found.remarks.push(...topics.remarks(), ...otherCommands(others, files), ...printedFiles(source));
   found.remarks.push(...complexLines(source, entries, found));
   const variables = connectionVariables(source).map(({ name, value }) => [name, value]);
   const read = result();
   const remarks = [...read.remarks];
   if (isYaml) {
-    remarks.push(...namesBesideCommands(source, read.design));
+    remarks.push(...namesBesideCommands(source, read.design), ...plainDocuments(source));
     const known = new Set([...read.lines, ...remarks].map(({ line }) => line));
     remarks.push(
       ...unreadTexts(

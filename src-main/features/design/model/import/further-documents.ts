@@ -10,3 +10,12 @@ export function furtherDocuments({ documents, lineOf }: ImportSource): Remark[] 
     return leftOut(`Jetlab reads only the first document of the file. Import document ${at + 2} by itself.`, line);
   });
 }
+
+/** Reports the documents that are only text, or lists of texts, for an importer that reads the keys of the others. */
+export function plainDocuments({ documents }: ImportSource): Remark[] {
+  const isPlain = (document: unknown): boolean => [document].flat().some((one) => typeof one === 'string');
+  if (documents.every((document) => document === null || isPlain(document))) return [];
+  return documents.flatMap((document, at) =>
+    isPlain(document) ? leftOut(`Jetlab takes no names from document ${at + 1} of the file. Import it by itself.`) : [],
+  );
+}

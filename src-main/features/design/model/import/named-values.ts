@@ -2,6 +2,7 @@ import { formatFew } from '#domain/text/count.ts';
 import type { Design } from '../document.ts';
 import { saysSubjects } from './column-titles.ts';
 import { Found } from './found.ts';
+import { plainDocuments } from './further-documents.ts';
 import { fields, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { keysAbove } from './keys-above.ts';
 import { assumedPlaceholders, doubtOfSubject, isNegated } from './plain-names.ts';
@@ -67,6 +68,7 @@ export const importNamedValues: ImportFormat = (source) => {
     found.remarks.push(...listRemark('Jetlab takes no stream, consumer, service or direction from the keys', above));
     // The comments of YAML can be the headings of Markdown.
     found.addUnnamedLines(source.text.replaceAll(/^(?! *#{2,6} \S).+/gm, ''));
+    found.remarks.push(...plainDocuments(source));
     if (!source.documents.every(isFlat)) found.remarks.push(assumed(BY_KEYS));
     return found.imported('Names of topics in YAML or JSON', source.name);
   }

@@ -2,6 +2,8 @@ import { formatLines } from './format-lines.ts';
 import { commandName, natsCommandIn, onlyLooks } from './nats-command.ts';
 import { leftOut, type Remark } from './remark.ts';
 import type { Command } from './script-command.ts';
+import type { ImportSource } from './source.ts';
+import { listRemark, type FieldPlace } from './unused-fields.ts';
 import { isInJson, type WrittenFile } from './written-files.ts';
 
 const MAX_NAMED = 20;
@@ -21,7 +23,7 @@ export function otherCommands(commands: readonly Command[], files: readonly Writ
   const linesByName = new Map<string, Set<number>>();
   for (const { words, line, ownLine = line } of commands) {
     const [first = ''] = words;
-    const name = files.some((file) => isInJson(file, line)) ? '' : commandName(words);
+    const name = files.some((file) => isInJson(file, line)) ? '' : commandName(words) || strayName(words);
     const isHidden = natsCommandIn(words.map((word) => word.replace(/^[({!@-]+(?=nats$)/, ''))) !== null;
     if (isHidden || COMPUTED_COMMAND.test(first)) computed.add(line);
     else if (/^--\w/.test(first)) remarks.push(leftOut(STRAY_OPTIONS, line));
@@ -34,4 +36,22 @@ export function otherCommands(commands: readonly Command[], files: readonly Writ
   const more = linesByName.size > MAX_NAMED ? ` and ${linesByName.size - MAX_NAMED} more` : '';
   if (named.length > 0) remarks.push(leftOut(`Jetlab left out the other commands: ${named.join(', ')}${more}.`));
   return remarks;
+}
+
+/** The name of several tokens in a line that is no plain command, such as `$DIR/more.sh` or `- orders.paid`. */
+function strayName([first = '', second = '']: readonly string[]): string {
+  const word = /^[-*]$/.test(first) ? second : first;
+  return /[a-z]\.[a-z*>]/i.test(word) && !/[=@]|:\/\//.test(word) ? word : '';
+}
+
+/** Matches `echo` or `printf` with a redirection to a file, and captures the file. */
+const PRINTS_TO_FILE =
+  /^[ \t]*(?:echo|printf) (?:[^'"\n>|;&#]|'[^']*'|"(?:[^"\\]|\\.)*")*>>? *["']?([\w$~./][^\s"';]*)/gm;
+
+/** Names the files that a script writes with `echo`, except logs and devices. */
+export function printedFiles(source: ImportSource): Remark[] {
+  const places = [...source.text.matchAll(PRINTS_TO_FILE)]
+    .map(({ 1: file = '', index }): FieldPlace => [file, source.lineAt(index)])
+    .filter(([file]) => !/^\/dev\/|(?<![a-z])log/i.test(file));
+  return listRemark('Jetlab does not read what the script prints into', places);
 }

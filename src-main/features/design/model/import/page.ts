@@ -79,6 +79,7 @@ export const importPage: ImportFormat = (source) => {
         });
         const own = [...(read.remarks ?? []), ...repeatedJsonKeys(ofBlock), ...takenTags(read.design, ofBlock)];
         const remarks = own.map((remark) => withMovedLines(remark, (line) => `${line + from + 1}`));
+        if (own.some(isAboutUnread)) remarks.push(leftOut('Jetlab reads only a part of this code block.', 1));
         parts.push({ ...read, lines: (read.lines ?? []).map(onPage), remarks: remarks.map(onPage) });
         taken.push(...range(from + 1, to + 1));
       }
@@ -122,9 +123,7 @@ export const importPage: ImportFormat = (source) => {
     design = applyChange(design, merge).design;
   }
   const read = parts.flatMap((part): readonly ReadLine[] => part.lines ?? []);
-  const remarks = parts
-    .flatMap((part) => part.remarks ?? [])
-    .filter(({ text }) => !text.startsWith('Jetlab took nothing from'));
+  const remarks = parts.flatMap((part) => part.remarks ?? []).filter((remark) => !isAboutUnread(remark));
   const unnamed = unnamedLines(source.text, read, taken);
   return {
     kind: `Page: ${[...new Set(parts.map((part) => part.kind))].join(', ')}`,
@@ -135,6 +134,11 @@ export const importPage: ImportFormat = (source) => {
     ...(first.columns === undefined ? {} : { columns: first.columns }),
   };
 };
+
+/** Whether a remark lists the unread lines of one part. The page has one such remark for all its parts. */
+function isAboutUnread({ text }: Remark): boolean {
+  return text.startsWith('Jetlab took nothing from');
+}
 
 function hasItems({ subjects, streams, consumers, mappings, roles }: Design): boolean {
   return subjects.length + streams.length + consumers.length + mappings.length + roles.length > 0;

@@ -41,7 +41,10 @@ export const importPrintedInfo: ImportFormat = (source) => {
     const below = lines.slice(start + 1, heads[i + 1]);
     const end = below.findIndex((text) => OTHER_HEAD.test(text));
     const rows = end < 0 ? below : below.slice(0, end);
-    read.push(start + 1, ...rows.map((_, at) => start + at + 2));
+    read.push(
+      start + 1,
+      ...rows.flatMap((text, at) => (/^\s/.test(text) || SECTION.test(text) || ROW.test(text) ? start + at + 2 : [])),
+    );
     if (kind === 'consumer' && !rows.some((text) => text.includes('Durable Name:')))
       found.remarks.push(assumed(`Jetlab takes ${name} as durable. The output does not say whether it is.`, start + 1));
     for (const [at, text] of rows.entries()) {

@@ -4,6 +4,7 @@ import { withTexts } from './config-texts.ts';
 import { isPlainlyDesign } from './design-text.ts';
 import { fieldNamed } from './field-names.ts';
 import { Found } from './found.ts';
+import { plainDocuments } from './further-documents.ts';
 import { fields, type Fields, type ImportFormat } from './imported-design.ts';
 import { isNegated } from './plain-names.ts';
 import { assumed, assumedAckPolicy, assumedNanoseconds, EPHEMERAL } from './remark.ts';
@@ -60,7 +61,7 @@ function readStreams(source: ImportSource, isForeign: boolean): ReturnType<Impor
     walk(document, into, 0);
   }
   if (into.streams.length + into.consumers.length === 0 || !into.isForeign) return null;
-  into.found.remarks.push(...fieldRemarks(otherFields(into)));
+  into.found.remarks.push(...fieldRemarks(otherFields(into)), ...plainDocuments(source));
   for (const line of into.lists.slice(1))
     into.found.remarks.push(assumed('This is a further list of streams. The design has all in one cluster.', line));
   return into.found.withConfigs('Streams of a project', source.name, into.streams, into.consumers);

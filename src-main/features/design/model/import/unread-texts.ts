@@ -24,14 +24,18 @@ export function unreadTexts(
   known: ReadonlySet<number | null>,
   words: readonly string[],
 ): Remark[] {
-  const embedded = source.text.match(/[\w.-]+(?=: *\|)/g) ?? [];
+  const embedded = source.text.match(/(?<=\s)[\w.-]+(?=: *\|)/g) ?? [];
   const read = lettersOf(words.join(''));
   const isUnread = (key: string, text: string): boolean => {
     if (TOOLS.test(text)) return false;
     // An imported command can be split across `entrypoint`, `command` and `args`.
     if (SCRIPT_KEYS.test(key) && read.includes(lettersOf(text))) return false;
     if (SCRIPT_KEYS.test(key)) return MAY_SET_UP.test(text) && !embedded.some((name) => text.includes(`/${name}`));
-    return EMBEDDED_FILE.test(key) && text.includes('\n') && !words.some((word) => word.endsWith(key));
+    return (
+      (EMBEDDED_FILE.test(key) || MAY_SET_UP.test(text)) &&
+      text.includes('\n') &&
+      !words.some((word) => word.endsWith(key))
+    );
   };
   const placesIn = (holder: unknown): FieldPlace[] =>
     Object.entries(typeof holder === 'object' ? (holder ?? {}) : {}).flatMap(([key, value]): FieldPlace[] => {

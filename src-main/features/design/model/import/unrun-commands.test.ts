@@ -31,3 +31,7 @@ test('a topic that no reader reaches is named', () => {
 
   expect(gapsOf(compose)).toContain('line 1: Jetlab does not follow kafka-topics --create a.b');
 });
+
+test.each(['echo \'{"name":"B"}\' > more.json', '"$DIR"/more.sh', '~/more.sh'])('the file in %s is named', (line) => {
+  expect(gapsOf(`${ADD}\n${line}`)).toContain('more.');
+});
