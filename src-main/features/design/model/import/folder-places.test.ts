@@ -60,3 +60,9 @@ test.each(['a.csv.bak', 'a.csv~', 'a.old.csv'])('that %s is in use is assumed', 
     `Assumed, ${path}: By its name`,
   );
 });
+
+test('a file whose names are all set elsewhere is refused with their lines', async () => {
+  expect(await reportOf({ 'a.yml': 'kafka:\n  topic: ${TOPIC}' })).toContain(
+    'Line 2: ${TOPIC}. Its value is set elsewhere.',
+  );
+});

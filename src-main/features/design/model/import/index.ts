@@ -11,7 +11,7 @@ import { isTemplate, KUSTOMIZE, RENDER } from './kubernetes.ts';
 import { importLooseList } from './loose-list.ts';
 import { importMosquitto } from './mosquitto.ts';
 import { importNack } from './nack.ts';
-import { importNamedValues } from './named-values.ts';
+import { importNamedValues, onlyLeftOut } from './named-values.ts';
 import { isMakefile, isMarkdown, otherKind, printedReport, terraformAsJson } from './other-kinds.ts';
 import { importPage } from './page.ts';
 import { importPrintedInfo } from './printed-info.ts';
@@ -123,7 +123,8 @@ export function importDesign(
   const [problem] = source.problems;
   if (problem && !isMarkdown(source))
     return fault([source.problemAt(problem), isTemplate(source) ? RENDER : (unread ?? [])].flat().join(' '));
-  if (unread !== null) return fault(unread);
+  const reason = unread ?? onlyLeftOut(source);
+  if (reason !== null) return fault(reason);
   const unclear = plainColumns(source);
   if (unclear.length > 0) return askForColumns(unclear);
   return { imported: null, fault: `Jetlab finds nothing to import in it. It reads ${IMPORTS}.`, isUnknown: true };

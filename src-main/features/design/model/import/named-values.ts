@@ -95,6 +95,16 @@ export function namesBesideCommands(source: ImportSource, { subjects }: Design):
   return listRemark('Jetlab took only the commands, and left out the names', places);
 }
 
+/** Says why each name of a file is left out, for a file of which nothing is taken; `null` if it has no names. */
+export function onlyLeftOut(source: ImportSource): string | null {
+  const reasons = findNames(source).lines.map(({ found, line, why }) => `Line ${line}: ${found}. ${why}`);
+  return reasons.length === 0
+    ? null
+    : ['Jetlab can take none of its names.', ...reasons.slice(0, MAX_REASONS)].join(' ');
+}
+
+const MAX_REASONS = 10;
+
 const holdsNames = (key: string): boolean => NAMED.test(key) || SHORT.test(key) || /(?:^|\.)destination$/.test(key);
 
 /** Whether each key of a document has a plain value or a list of them. Nested keys can mean anything. */

@@ -42,7 +42,7 @@ const CONFIGURES =
 /** Matches a line that opens or closes a code block. With further backticks, it is inline code. */
 const FENCE = /^\s*(`{3,}(?!.*`)|~{3,})/;
 /** Matches a code block inside a block quote. */
-const QUOTED_BLOCK = /^> ?(```|~~~).*\n(?:>.*\n)*?> ?\1$/gm;
+const QUOTED_BLOCK = /^> ?(```|~~~).*\n(?:>(?! ?\1).*\n)*> ?\1$/gm;
 /** Matches the fence of a diagram or a program, whose lines are no commands. */
 const NO_SCRIPT =
   /^\W*(?:mermaid|plantuml|puml|dot|graphviz|d2|go|golang|java|kotlin|rust|csharp|python|typescript|ts|sql|protobuf)\b/i;
