@@ -45,9 +45,9 @@ export class AddedAssets {
   constructor(source: ImportSource, files: readonly WrittenFile[], found: Found) {
     this.#found = found;
     this.#files = files;
-    this.#quotedDocuments = source.text.match(QUOTED_HERE_DOCUMENT) ?? [];
-    this.#expandedDocuments = source.text.match(EXPANDED_HERE_DOCUMENT) ?? [];
-    this.#quotedTexts = source.text.match(QUOTED_TEXT) ?? [];
+    this.#quotedDocuments = source.uncommented.match(QUOTED_HERE_DOCUMENT) ?? [];
+    this.#expandedDocuments = source.uncommented.match(EXPANDED_HERE_DOCUMENT) ?? [];
+    this.#quotedTexts = source.uncommented.match(QUOTED_TEXT) ?? [];
     this.#containerVariables = containerVariables(source);
   }
 

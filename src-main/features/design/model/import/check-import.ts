@@ -36,7 +36,7 @@ export function checkImport(
   const { remarks = [], lines = [] } = read;
   const { design: checked, wrong } = isForeign ? withoutWrongValues(read.design, lines) : { ...read, wrong: [] };
   const { design, twins } = withoutTwins(checked, lines, isForeign);
-  const unpadded = unpaddedNumbers(source.text, design).filter(() => typeof source.documents[0] === 'object');
+  const unpadded = unpaddedNumbers(source.uncommented, design).filter(() => typeof source.documents[0] === 'object');
   const entries = allLines(design, lines, source);
   const reported = [
     ...(read.kind === 'Commands' && isMakefile(source) ? [assumed(AS_SCRIPT)] : []),
@@ -46,7 +46,7 @@ export function checkImport(
     ...retracted,
     ...repeatedJsonKeys(source),
     ...twins,
-    ...roundedNumbers(source.text, design).map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
+    ...roundedNumbers(source.uncommented, design).map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
     ...unpadded.map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
     ...(isForeign
       ? [...openVariables(design, source), ...takenTags(design, source), ...namesAsSubjects(design, source, lines)]

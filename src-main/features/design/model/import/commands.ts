@@ -160,7 +160,7 @@ const SUBSTITUTED =
 function substitutedCommands(source: ImportSource, commands: readonly Command[]): Remark[] {
   const read = new Set(commands.filter(({ isCaptured }) => isCaptured).map(({ line, ownLine = line }) => ownLine));
   const text = 'Jetlab does not follow a command inside $(…) or backticks. The design lacks what it adds.';
-  return [...source.text.matchAll(SUBSTITUTED)]
+  return [...source.uncommented.matchAll(SUBSTITUTED)]
     .filter(([match]) => !match.startsWith('#'))
     .map(({ index }) => source.lineAt(index))
     .filter((line) => !read.delete(line))

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { accountOf, hasGaps } from './account.ts';
 import { importDesign } from './index.ts';
+import { read } from './testing/read-import.ts';
 
 /** Texts in different formats, with `@` for a name. */
 const TEXTS = [
@@ -33,3 +34,9 @@ test.each(['%\n%', '%\n---\n%', '%\n\n```\n%\n```', '# Subjects\n```\n%\n\n%\n``
     expect(silent).toEqual([]);
   },
 );
+
+test.each([...TEXTS, '# Subjects\n\n## @.x\n\nIt is sent once.'])('a margin changes nothing in %j', (form) => {
+  const text = form.replaceAll('@', 'qq');
+
+  expect(read(text.replaceAll(/^/gm, '    '))).toEqual(read(text));
+});

@@ -24,15 +24,15 @@ export function listsAsSubjects({ streams, consumers, roles }: Design, source: I
   return [...new Set(subjects.map(String))]
     .filter((subject) => /[\s,]/.test(subject.replaceAll(/\{[^{}]*\}/g, '')))
     .map((subject) => {
-      const at = source.text.indexOf(subject.trim().split(/\s/)[0] ?? '');
-      return assumed(`Jetlab takes “${subject}” as one subject.`, at < 0 ? null : source.lineAt(at));
+      const line = source.lineWithPart(subject) ?? source.lineWithPart(subject.trim().split(/\s/)[0] ?? '');
+      return assumed(`Jetlab takes “${subject}” as one subject.`, line);
     });
 }
 
 /** Reports each number whose unit stands in the comment after or above it, or in one about all sizes. */
 export function unitsInComments(source: ImportSource): Remark[] {
   const ofSizes = /^[ \t]*#.{0,200}?\bsizes\b.*/im.exec(source.text)?.[0] ?? '';
-  return [...source.text.matchAll(BARE_NUMBER)].flatMap(({ 1: number, 2: after = '', index }) => {
+  return [...source.uncommented.matchAll(BARE_NUMBER)].flatMap(({ 1: number, 2: after = '', index }) => {
     const line = source.lineAt(index);
     const field = source.textOf(line).split(/#|\/\//)[0] ?? '';
     const above = /^\s*(?:#|\/\/)(.*)/.exec(source.textOf(line - 1))?.[1] ?? '';
@@ -47,7 +47,7 @@ export function unitsInComments(source: ImportSource): Remark[] {
 
 /** Reports each duration such as `6m` whose comment speaks of months. */
 export function monthsInComments(source: ImportSource): Remark[] {
-  return Array.from(source.text.matchAll(/\b(\d+m)["',]* +(?:#|\/\/).{0,80}?month/g), ({ 1: duration, index }) =>
+  return Array.from(source.uncommented.matchAll(/\b(\d+m)["',]* +(?:#|\/\/).{0,80}?month/g), ({ 1: duration, index }) =>
     assumed(`The comment speaks of months, but ${duration} means minutes.`, source.lineAt(index)),
   );
 }
@@ -58,7 +58,7 @@ const OCTAL =
 
 /** Reports each value such as `0100`, which readers of YAML 1.1, as in Kubernetes, and flags in Go take as octal. */
 export function octalNumbers(source: ImportSource): Remark[] {
-  return Array.from(source.text.matchAll(OCTAL), ({ 1: written, index }) =>
+  return Array.from(source.uncommented.matchAll(OCTAL), ({ 1: written, index }) =>
     assumed(`Jetlab does not read ${written} as an octal number. The file's own tool may.`, source.lineAt(index)),
   );
 }

@@ -32,3 +32,9 @@ test.each([
 ])('a variable is named wherever it stands: %s', (text, variable) => {
   expect(gapsOf(text)).toContain(variable);
 });
+
+test.each(["'d.$AGE'", 'd.\\$AGE'])('the variable in %s is named at its own line', (subject) => {
+  const script = `AGE=1h # d.$AGE\nnats stream add A --subjects a --max-age $AGE\nnats stream add D --subjects ${subject}`;
+
+  expect(gapsOf(script)).toContain('line 3: Jetlab cannot work out what $AGE is');
+});

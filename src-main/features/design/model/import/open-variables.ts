@@ -30,11 +30,12 @@ export function openVariables(
     mappings,
     accounts,
   ]);
+  const descriptions = textsIn(configs.map((config) => config['description']));
   const variables = [
     ...texts.flatMap((text) => text.match(VARIABLE) ?? []),
     ...texts.flatMap((text) => text.match(text.includes('.') ? BARE_VARIABLE : WHOLE_VARIABLE) ?? []),
     // A description can have `<id>` or `$5` as plain text.
-    ...textsIn(configs.map((config) => config['description'])).flatMap((text) => text.match(/\$\{\w+\}/g) ?? []),
+    ...descriptions.flatMap((text) => text.match(/\$\{\w+\}/g) ?? []),
     // The configuration of a server also has variables in lower case.
     ...roles.flatMap(({ name }) => name.match(/^\$\w+$/) ?? []),
     ...textsIn(accounts).flatMap((text) => text.match(/^\$[a-z]\w*$/) ?? []),
@@ -43,8 +44,7 @@ export function openVariables(
   return [...new Set(variables)].map((variable) =>
     assumed(
       `Jetlab cannot work out what ${variable} is. The design has it as written.`,
-      // A server's configuration fills in a variable unless it is in quotes.
-      lineWithPart(source, `"${variable}"`) ?? source.lineWith(variable) ?? lineWithPart(source, variable),
+      lineOfVariable(variable, [...texts, ...descriptions], source),
     ),
   );
 }
@@ -66,10 +66,7 @@ export function literalPlaceholders(
   return [...new Set(texts)]
     .filter((text) => PLACEHOLDER.test(text) && !/\s.*\s/.test(text))
     .map((text) =>
-      assumed(
-        `The design has ${text} as written. The server's only wildcards are * and >.`,
-        lineWithPart(source, text),
-      ),
+      assumed(`The design has ${text} as written. The server's only wildcards are * and >.`, source.lineWithPart(text)),
     );
 }
 
@@ -79,9 +76,12 @@ function textsIn(value: unknown): string[] {
   return typeof value === 'object' && value !== null ? Object.entries(value).flat().flatMap(textsIn) : [];
 }
 
-function lineWithPart(source: ImportSource, part: string): number | null {
-  const offset = source.text.indexOf(part);
-  return offset < 0 ? null : source.lineAt(offset);
+/** The line of a variable that a text of the design has. Elsewhere in the file, the same variable can be filled in. */
+function lineOfVariable(variable: string, texts: readonly string[], source: ImportSource): number | null {
+  const whole = texts.find((text) => text.includes(variable)) ?? variable;
+  // Quotes and escapes are what keeps a shell or a server from filling it in.
+  const spellings = [`'${whole}'`, whole.replace(variable, () => `\\${variable}`), `"${whole}"`, whole, variable];
+  return spellings.reduce<number | null>((line, part) => line ?? source.lineWithPart(part), null);
 }
 
 /**

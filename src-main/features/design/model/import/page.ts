@@ -12,6 +12,7 @@ import { takenTags } from './open-variables.ts';
 import { importPrintedInfo } from './printed-info.ts';
 import { importStreamsOfBlock } from './project-streams.ts';
 import { importProse } from './prose.ts';
+import { importRabbitMq } from './rabbitmq.ts';
 import { leftOut, type Remark } from './remark.ts';
 import { repeatedJsonKeys } from './repeated-keys.ts';
 import { importServerConf } from './server-conf.ts';
@@ -29,6 +30,7 @@ import { unnamedLines } from './unnamed-lines.ts';
 const IN_BLOCKS: readonly ImportFormat[] = [
   importNack,
   importKafka,
+  importRabbitMq,
   importConfigs,
   importStreamsOfBlock,
   importTerraform,
@@ -38,7 +40,7 @@ const IN_BLOCKS: readonly ImportFormat[] = [
 ];
 /** The importers of `IN_BLOCKS` are tried only on code blocks that contain one of these words. */
 const CONFIGURES =
-  /apiVersion|subjects|resource "|accounts|authorization|mappings|Information for|^(?:topic|pattern) (?:read|write|deny)/m;
+  /apiVersion|subjects|durable_name|"bindings"|^projects:|resource "|accounts|authorization|mappings|Information for|^(?:topic|pattern) (?:read|write|deny)/m;
 /** Matches a line that opens or closes a code block. With further backticks, it is inline code. */
 const FENCE = /^\s*(`{3,}(?!.*`)|~{3,})/;
 /** Matches a code block inside a block quote. */

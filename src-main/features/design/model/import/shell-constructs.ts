@@ -13,6 +13,10 @@ const CONSTRUCTS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:readonly|declare +-r) +(\w+)\b[^]{0,5000}?^[ \t]*\1=/m, 'an assignment to a read-only variable'],
   [/\bIFS=(?!.*\bread\b)[^]{0,5000}?(?:\[\*\]|\$\*)/, 'how IFS joins a list'],
   [/^[ \t]*(\w+) +=[^]{0,5000}?\$\{?\1\b/m, 'that a shell assigns nothing if a blank stands before ='],
+  [
+    /^[ \t]*set +(?:-\w*e|-o errexit)[^]{0,5000}?^(?:false|test [^|&\n]+|\[[^|&\n]+\])[ \t]*$/m,
+    'that set -e ends the script after a test that fails',
+  ],
   [/%\w+:[^%\n]+%|!\w+!/, 'how a batch file changes or delays a variable'],
   [/\bnats .*\$'[^'\n]*\\/, "the escapes in $'…'"],
   [/\bnats .*\$\$(?![\w{(])/, 'the process id $$'],
@@ -42,7 +46,7 @@ export function unfollowedOnWindows({ text }: ImportSource): Remark[] {
 /** Returns a remark for each kind of construct in a script that the reader does not follow. */
 export function unfollowedConstructs(source: ImportSource): Remark[] {
   return CONSTRUCTS.flatMap(([pattern, what]) => {
-    const at = source.text.search(pattern);
+    const at = source.uncommented.search(pattern);
     return at < 0
       ? []
       : assumed(`Jetlab does not follow ${what}. Compare the design with the script.`, source.lineAt(at));

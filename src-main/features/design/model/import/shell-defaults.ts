@@ -33,8 +33,8 @@ export function usedDefaults(
       .map(([, , at]) => assumed(`Argument ${at} of the script is unknown, so Jetlab takes its default.`, line)),
   );
   const ofContainers = containerVariables(source);
-  const assigned = new Set(Array.from(source.text.matchAll(ASSIGNED), ([, name, ofLoop]) => name ?? ofLoop));
-  const ofVariables = [...source.text.matchAll(WITH_DEFAULT)].flatMap(({ 1: name, 2: value = '', index }) => {
+  const assigned = new Set(Array.from(source.uncommented.matchAll(ASSIGNED), ([, name, ofLoop]) => name ?? ofLoop));
+  const ofVariables = [...source.uncommented.matchAll(WITH_DEFAULT)].flatMap(({ 1: name, 2: value = '', index }) => {
     // Compose knows neither the variables of the container nor those of the script.
     const isOfShell = !isComposeFile(source) || source.text[index - 1] === '$';
     if (name === undefined || (isOfShell && ofContainers.has(name)) || isSkipped(name, value)) return [];

@@ -35,6 +35,7 @@ export class ImportSource {
   readonly #lines: LinePositions;
   #read: TextDocuments | null = null;
   #lineTexts: readonly string[] | null = null;
+  #uncommented: string | null = null;
   #words: ReadonlyMap<string, number> | null = null;
 
   /** The meanings that the user chose for the columns of tables. */
@@ -58,6 +59,11 @@ export class ImportSource {
   /** The parse errors that explain why `documents` is empty. */
   get problems(): readonly TextProblem[] {
     return this.#documents().problems;
+  }
+
+  /** The text with blanks in place of the lines that are only a comment. Offsets stay the same. */
+  get uncommented(): string {
+    return (this.#uncommented ??= this.text.replaceAll(/^[ \t]*#(?!!).*/gm, (line) => ' '.repeat(line.length)));
   }
 
   lineAt(offset: number): number {
@@ -100,6 +106,15 @@ export class ImportSource {
     return this.#words.get(word) ?? null;
   }
 
+  /** Like `lineWith`, for a text that can be a part of a word, or several words. */
+  lineWithPart(part: string): number | null {
+    for (let at = this.text.indexOf(part); at >= 0 && part !== ''; at = this.text.indexOf(part, at + 1)) {
+      const before = this.text.slice(this.text.lastIndexOf('\n', at) + 1, at);
+      if (!/(?:^|\s)(?:#|\/\/)(?:\s|$)|^\s*#/.test(before)) return this.lineAt(at);
+    }
+    return null;
+  }
+
   problemAt({ offset, text }: TextProblem): string {
     const { line, column } = this.#lines.at(Math.min(offset, this.text.length));
     return `Line ${line}, column ${column}: ${text}.`;
@@ -115,11 +130,23 @@ export class ImportSource {
  * Line numbers stay the same.
  */
 function plainText(text: string): string {
-  const unfenced = withoutFence(plainCharacters(text));
+  const unfenced = withoutMargin(withoutFence(plainCharacters(text)));
   const inner = BOX.test(unfenced) ? withoutBoxes(unfenced) : unfenced;
   // Remove comment lines from JSON. JSON does not allow them, but people write them.
   return /^(?:\s*\/\/.*\n)*\s*[{[]/.test(inner) ? inner.replaceAll(/^[ \t]*\/\/.*$/gm, '') : inner;
 }
+
+/** Removes the spaces with which all lines begin, as after copying from a page. */
+function withoutMargin(text: string): string {
+  if (/^[^ \n]/m.test(text)) return text;
+  const margin = (text.match(/^ +(?=[^ \n])/gm) ?? []).reduce(
+    (least, { length }) => Math.min(least, length),
+    MAX_MARGIN,
+  );
+  return text.replaceAll(new RegExp(`^ {1,${margin}}`, 'gm'), '');
+}
+
+const MAX_MARGIN = 80;
 
 /** The upper border of a table that a program has printed. */
 const BOX = /^\s*(?:[╭┌┏╔][─━═┬┳╦]+[╮┐┓╗]|\+(?:-{3,}\+)+)\s*$/m;

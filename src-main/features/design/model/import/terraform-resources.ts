@@ -68,6 +68,7 @@ export class ResourceReader {
     const { found } = this;
     const [type = '', label = ''] = block.labels;
     const leaveOut = (why: string): void => found.leftOut(`${type} ${label}`, line, why);
+    if (type === 'rabbitmq_exchange') return leaveOut('Jetlab reads only its name and type, for its bindings.');
     if (!isOfDesigns(type)) return leaveOut('Jetlab does not read this type.');
     if (block.isBroken) return leaveOut('Jetlab cannot read all of it.');
 

@@ -35,3 +35,20 @@ test('a topic that no reader reaches is named', () => {
 test.each(['echo \'{"name":"B"}\' > more.json', '"$DIR"/more.sh', '~/more.sh'])('the file in %s is named', (line) => {
   expect(gapsOf(`${ADD}\n${line}`)).toContain('more.');
 });
+
+test.each([
+  'cat > s.json <<EOF\n{"name":"A","subjects":["a"]}\nEOF\nnats stream add --config s.json',
+  `${ADD} --max-msgs 010`,
+  `declare -i N=1\n${ADD}`,
+])('a copy of %j that is commented out has no effect', (script) => {
+  const [commented, blank] = [
+    `${script.replaceAll(/^/gm, '# ')}\n${script}`,
+    `${script.replaceAll(/.+/g, '#')}\n${script}`,
+  ];
+
+  expect(read(commented)).toEqual(read(blank));
+});
+
+test.each(['false', '[ -n "$A" ]', 'test -f a'])('that set -e can end a script at %s is named', (check) => {
+  expect(gapsOf(`set -eu\n${check}\n${ADD}`)).toContain('set -e');
+});

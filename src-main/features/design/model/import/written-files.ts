@@ -7,7 +7,8 @@ import { fileNameOf, type Command } from './script-command.ts';
 import type { ImportSource } from './source.ts';
 
 /** Matches a here-document that `cat` writes to a file. The file can be before or after the `<<`. */
-const WRITTEN = /cat\s*(?:>\s*(\S+)\s*)?<<-?\s*(['"]?)(\w+)['"]?(?:[ \t]*>[ \t]*([^\s>]+))?\n([^]*?)\n\s*\3\n/g;
+const WRITTEN =
+  /cat(?<!^[ \t]*#.{0,200})\s*(?:>\s*(\S+)\s*)?<<-?\s*(['"]?)(\w+)['"]?(?:[ \t]*>[ \t]*([^\s>]+))?\n([^]*?)\n\s*\3\n/gm;
 /** Matches the file to which a command's output goes. Also matches comments, to skip them. */
 const REDIRECTED = /(?<!\S)#.*|>[ \t]*["']?([^\s"';|&>]+)/g;
 const NO_FILE = 'its file is not one that Jetlab finds in the script or beside it';
