@@ -63,7 +63,7 @@ export function withFilledCondition(answer: MockAnswer, filler: Filler): MockAns
   const when = {
     headers: filler.fields(headers, (value) => filler.text(value)),
     ...(subject !== undefined && { subject: filler.text(subject) }),
-    ...(body !== undefined && { body: filler.value(body) }),
+    ...(body !== undefined && { body: filler.expected(body) }),
   };
   return { ...answer, when };
 }

@@ -154,10 +154,14 @@ export class Filler {
   }
 }
 
+/** Matches one JSON string, or the outline of an object in which a field can stand for several members. */
+const LIKE_JSON = new RegExp(String.raw`^(?:${JSON_STRING.source}|(?=.*"\s*:)[[{].*[\]}])$`, 's');
+
 /** Whether a text with fields is one JSON document, or has one on each line. */
 function isJsonTemplate(text: string): boolean {
   const isJson = (part: string): boolean => hasParts(jsonOr(fieldsAsDigits(part)));
-  return text.includes('{{') && (isJson(text) || text.trim().split(/\n+/).every(isJson));
+  if (!text.includes('{{')) return false;
+  return isJson(text) || LIKE_JSON.test(fieldsAsDigits(text).trim()) || text.trim().split(/\n+/).every(isJson);
 }
 
 /** Escapes every `{{…}}` in a text, so that a template (message-template.ts) reproduces the text unchanged. */

@@ -74,7 +74,7 @@ export function errorOfUnknown(
 }
 
 /** Matches the synonyms of a section that also begin the names of notes, as in `test_id` and `request_id`. */
-const DESCRIBED = /^(?:test|check|request)$/;
+const DESCRIBED = /^(?:test|request)$/;
 
 function wordsOf(name: string): string[] {
   return name.split(/[-_. ]|(?<![A-Z])(?=[A-Z])/).map((word) => word.toLowerCase());
