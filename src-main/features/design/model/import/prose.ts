@@ -5,6 +5,7 @@ import { toPattern } from '../tokens.ts';
 import { Found } from './found.ts';
 import { designOf, isSystemSubject, type ImportFormat } from './imported-design.ts';
 import { underSubjects } from './name-places.ts';
+import { isMarkdown } from './other-kinds.ts';
 import { isFileOrHost, subjectOf } from './read-name.ts';
 import { assumed } from './remark.ts';
 import { streamsIn } from './stream-sections.ts';
@@ -45,7 +46,7 @@ export const importProse: ImportFormat = (source) => {
   const streams = streamsIn(lines);
   const { mentions, passed } = mentionsIn(lines, new Set(streams.flatMap((stream) => stream.lines)), source.name);
   // In a plain list of names, `#` begins a comment.
-  const isList = lines.some((line) => LIST_LINE.test(line));
+  const isList = !isMarkdown(source) && lines.some((line) => LIST_LINE.test(line));
   const isComment = ({ line }: Mention): boolean => isList && /^\s*#/.test(source.textOf(line));
   if (streams.length === 0 && mentions.every(isComment)) return null;
   const found = new Found();

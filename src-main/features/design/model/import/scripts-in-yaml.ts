@@ -24,7 +24,7 @@ export const TOOLS = /\b(?:nats|kafka-topics(?:\.sh)?|rpk|topic\W{1,20}create|Pa
 const IMPLIED_TOOLS = ['nats', 'rpk'];
 
 /** The keys that say what a container runs, in the order in which they are joined. */
-const ARGUMENT_KEYS = ['entrypoint', 'command', 'args'];
+export const ARGUMENT_KEYS = ['entrypoint', 'command', 'args'];
 
 /**
  * Matches the keys whose text, or list of texts, is known to be run: those of containers, CI systems and script files.

@@ -45,8 +45,8 @@ export function unaccounted(text: string, { kind, lines = [], remarks = [], foll
     takeEntry(place.firstLine, place.line, (entry) => !COMMAND.test(entry.text) || isOfCommand(entry, place));
   const isNamedNearby = (place: Definition): boolean =>
     takeEntry(place.line - MAX_DISTANCE, place.line + MAX_DISTANCE, (entry) => isOfCommand(entry, place));
-  const isTakenTopic = ({ words, name }: Definition): boolean =>
-    words === CREATES_TOPIC && lines.some(({ found }) => found.includes(name));
+  const topics = new Set(lines.flatMap(({ found }) => found.split(/[\s,]+/)));
+  const isTakenTopic = ({ words, name }: Definition): boolean => words === CREATES_TOPIC && topics.has(name);
   const places = definitionsIn(text, kind === 'Commands').filter((place) => !isTakenTopic(place));
   const named = new Set(places.filter((place) => place.isReadable && isNamedHere(place)));
   // A command in a loop has an entry for each turn. The further ones do not stand for a command nearby.

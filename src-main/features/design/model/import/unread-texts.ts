@@ -1,5 +1,6 @@
+import { fields, type Fields } from './imported-design.ts';
 import type { Remark } from './remark.ts';
-import { SCRIPT_KEYS, TOOLS } from './scripts-in-yaml.ts';
+import { ARGUMENT_KEYS, SCRIPT_KEYS, TOOLS } from './scripts-in-yaml.ts';
 import type { ImportSource } from './source.ts';
 import { listRemark, type FieldPlace } from './unused-fields.ts';
 
@@ -9,8 +10,6 @@ const MAY_SET_UP = /(?<![a-z])(?:topics?|streams?|subjects?|rabbitmq\w*|terrafor
 const EMBEDDED_FILE = /^content$|\w\.\w{2,10}$/;
 /** Matches an environment variable with names, such as `NATS_SUBJECT_ORDERS=orders.new`, and captures its name. */
 const VARIABLE = /^((?:[A-Z\d]+_)*(?:STREAM|SUBJECT|TOPIC)S?(?:_[A-Z\d]+)*)=(?!true$|false$)[A-Za-z]/;
-
-const lettersOf = (text: string): string => text.replaceAll(/\W/g, '');
 
 /**
  * Names the texts of a YAML file with commands that may define streams or subjects too: the commands of other tools,
@@ -25,11 +24,11 @@ export function unreadTexts(
   words: readonly string[],
 ): Remark[] {
   const embedded = source.text.match(/(?<=\s)[\w.-]+(?=: *\|)/g) ?? [];
-  const read = lettersOf(words.join(''));
-  const isUnread = (key: string, text: string): boolean => {
+  const isUnread = (holder: Fields, key: string, text: string): boolean => {
     if (TOOLS.test(text)) return false;
     // An imported command can be split across `entrypoint`, `command` and `args`.
-    if (SCRIPT_KEYS.test(key) && read.includes(lettersOf(text))) return false;
+    if (ARGUMENT_KEYS.includes(key) && TOOLS.test(JSON.stringify(ARGUMENT_KEYS.map((own) => holder[own]))))
+      return false;
     if (SCRIPT_KEYS.test(key)) return MAY_SET_UP.test(text) && !embedded.some((name) => text.includes(`/${name}`));
     return (
       (EMBEDDED_FILE.test(key) || MAY_SET_UP.test(text)) &&
@@ -44,7 +43,9 @@ export function unreadTexts(
         .flat()
         .filter((one) => typeof one === 'string')
         .join(' ');
-      const name = isUnread(key, text) ? key : VARIABLE.exec(Array.isArray(holder) ? text : `${key}=${text}`)?.[1];
+      const name = isUnread(fields(holder), key, text)
+        ? key
+        : VARIABLE.exec(Array.isArray(holder) ? text : `${key}=${text}`)?.[1];
       return name === undefined || known.has(line) ? placesIn(value) : [[name, line]];
     });
   return listRemark('Jetlab takes no streams or subjects from', source.documents.flatMap(placesIn));

@@ -138,7 +138,7 @@ function LectureText({ lecture, taken }: LectureDetailProps) {
         <FileButtons
           entry={lecture}
           text={shown}
-          canSave={problems?.length === 0}
+          canSave={!problems?.length}
           save={save}
           remove={remove}
           list={LECTURES}
