@@ -97,7 +97,7 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
     else if (name === '') names.push(word);
     else if (OF_EVERY_COMMAND.has(name)) rest.splice(0, given === undefined ? 1 : 0);
     else if (field === undefined || (no !== undefined && field.type !== 'boolean')) {
-      problems.push(`no option --${no ?? ''}${name}`);
+      problems.push(`--${no ?? ''}${name}, an option that Jetlab does not know`);
       // An unknown option usually has a value, so skip the next word too.
       if (field === undefined && given === undefined && !(rest[0] ?? '--').startsWith('--')) rest.shift();
     } else if (isSwitch(field) && given !== undefined && given !== 'true') problems.push(word);

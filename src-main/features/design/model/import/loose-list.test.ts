@@ -49,3 +49,7 @@ test.each(['', '- ', '* ', '1. ', '  - '])('a heading or comment between items w
       expect(isHeadingTaken || hasGaps(accountOf(imported)), text).toBe(true);
     }
 });
+
+test('the headings in a YAML list are named without the items between them', () => {
+  expect(gapsOf('topics:\n## Old\n- a.b\n## New\n- a.c')).toContain('these lines: 2, 4.');
+});

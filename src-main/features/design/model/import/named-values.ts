@@ -10,6 +10,7 @@ import { subjectOf } from './read-name.ts';
 import { assumed, changed, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { topicsOfVariable } from './topic-variables.ts';
+import { linesOtherThan } from './unnamed-lines.ts';
 import { listRemark, type FieldPlace } from './unused-fields.ts';
 
 /** Matches keys whose values are topic names: `state_topic`, `topics`, `subject`, `routingKey`. */
@@ -67,7 +68,7 @@ export const importNamedValues: ImportFormat = (source) => {
     const above = source.documents.flatMap((document) => keysAbove(document, holdsNames, source));
     found.remarks.push(...listRemark('Jetlab takes no stream, consumer, service or direction from the keys', above));
     // The comments of YAML can be the headings of Markdown.
-    found.addUnnamedLines(source.text.replaceAll(/^(?! *#{2,6} \S).+/gm, ''));
+    found.addUnnamedLines(source.text, linesOtherThan(/^ *#{2,6} \S/, source.text));
     found.remarks.push(...plainDocuments(source));
     if (!source.documents.every(isFlat)) found.remarks.push(assumed(BY_KEYS));
     return found.imported('Names of topics in YAML or JSON', source.name);

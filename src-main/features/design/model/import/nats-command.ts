@@ -65,6 +65,7 @@ const ONLY_LOOKS =
 export function onlyLooks(words: readonly string[]): boolean {
   if (words.some((word) => word.includes('kafka-topics')))
     return words.includes('--list') || words.includes('--describe');
+  if (/\brpk (?:topic|cluster) (?:list|ls|describe|info|health)\b/.test(words.join(' '))) return true;
   const at = Math.max(0, words.lastIndexOf('nats'));
   const inner = commandName(words.slice(at));
   return ONLY_LOOKS.test(commandName(words)) || (inner !== 'nats' && ONLY_LOOKS.test(inner));

@@ -38,6 +38,8 @@ const ENDS_BLOCK = /^\s*(?:fi|done|esac|exit)\b|\bexit 0/;
 const TITLES = /^(?:image|name|desc|description|summary|title|displayName)$/;
 /** Matches the keys whose values nothing runs, unless a command refers to them. */
 const DATA = /^(?:labels|annotations|env|environment|vars)$/;
+/** Matches the keys of Kubernetes labels, one of which is often `run`. */
+export const LABELS = /^(?:labels|matchLabels|selector)$/;
 /** Matches the keys with which Compose, Ansible and CI systems run a step only sometimes. */
 const CONDITIONS = /^(?:if|when|unless|profiles|rules|only|except|condition|preconditions|skip)$/;
 /** Matches the keys below which the commands run only on an event, or where a job refers to them. */
@@ -110,9 +112,11 @@ export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
           if (isCompose) remarks.push(...unescapedDollars(inner, at, source));
           const before = at - (isBlock ? 0 : 1);
           const own = Array.isArray(value) ? outerKey : key;
-          const isScript = own === '' || SCRIPT_KEYS.test(own) || inner.startsWith('#!');
+          const isScript = own === '' || (SCRIPT_KEYS.test(own) && !LABELS.test(outerKey)) || inner.startsWith('#!');
           const doubt = isScript ? undefined : `Jetlab takes the text of ${own} as run.`;
-          const script = isCompose && key === 'command' ? withoutOuterQuotes(inner) : inner;
+          const isForShell =
+            key === 'command' && /-\w*c$/.test(commandIn(fields(value)['entrypoint'], source).join(' '));
+          const script = isCompose && isForShell ? withoutOuterQuotes(inner) : inner;
           const found = commandsIn(asRun(script));
           // A label or an annotation can mention a tool without running it.
           if (!isScript && !found.some(runsTool)) continue;

@@ -46,3 +46,9 @@ test.each(['**a**', '`a` and [b](./c)'])('the free text %s of a CSV file is no M
 test('R3 is three replicas', () => {
   expect(read('Stream,Subjects,Replicas\nA,a.>,R3').design.streams).toMatchObject([{ num_replicas: 3 }]);
 });
+
+test('a second age in the list of a stream is named', () => {
+  const page = '## Stream `A`\n- **Subjects**: `a.>`\n- **Retention**: 7 days\n- **Max age**: 30 days';
+
+  expect(gapsOf(page)).toContain('Assumed, line 4: Jetlab takes max_age from an earlier item');
+});

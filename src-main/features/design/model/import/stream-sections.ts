@@ -29,6 +29,7 @@ export function streamsIn(lines: readonly string[]): StreamSection[] {
     const end = lines.findIndex((line, i) => i > at && /^#{1,6}\s/.test(line));
     const given: Fields = {};
     const known = new Set<string>();
+    const repeated: Remark[] = [];
     const read = [at + 1];
     for (const [i, line] of lines.slice(at + 1, end < 0 ? undefined : end).entries()) {
       // Stop at a paragraph after the list, because a later list can be about something else, such as a consumer.
@@ -37,7 +38,11 @@ export function streamsIn(lines: readonly string[]): StreamSection[] {
       const value = plainCell(written);
       // A retention with a number is the maximum age, not the retention policy.
       const field = /^retention$/i.test(title) && /^\d/.test(value) ? 'max_age' : fieldNamed('stream', title);
-      if (field === null || field.startsWith('!') || known.has(field) || value === '') continue;
+      if (field === null || field.startsWith('!') || value === '') continue;
+      if (known.has(field)) {
+        repeated.push(assumed(`Jetlab takes ${field} from an earlier item, and not “${value}”.`, at + 2 + i));
+        continue;
+      }
       known.add(field);
       given[fieldNamed('stream', title) === field ? title : field] = value;
       read.push(at + 2 + i);
@@ -53,7 +58,11 @@ export function streamsIn(lines: readonly string[]): StreamSection[] {
     if (others.length > 0) problems.push(`“${others.join(' ')}” among its subjects`);
     // `read` has the line of the heading, and then one for each key of `given`.
     const lineOf = (key: string): number | null => read[Object.keys(given).indexOf(key) + 1] ?? null;
-    const remarks = [...assumedSizes('stream', given, lineOf), ...assumedMeanings('stream', given, lineOf)];
+    const remarks = [
+      ...repeated,
+      ...assumedSizes('stream', given, lineOf),
+      ...assumedMeanings('stream', given, lineOf),
+    ];
     if (config['name'] === undefined && !isOnlyName(heading, name))
       remarks.push(assumed(`Jetlab takes “${name}” as the name of a stream.`, at + 1));
     return [{ stream: { ...config, name, subjects }, lines: read, problems, remarks }];

@@ -11,6 +11,7 @@ import { subjectOf } from './read-name.ts';
 import { assumed } from './remark.ts';
 import { ImportSource } from './source.ts';
 import { importTables, plainColumns } from './tables.ts';
+import { linesOtherThan } from './unnamed-lines.ts';
 
 const SEVERAL_TOKENS = /^(?![\d.]+$)[^\s.:]+(?:\.[^\s.]+)+$/;
 /** Matches a name without spaces, which may have only one token. */
@@ -114,7 +115,7 @@ function readList(source: ImportSource, document: unknown): ReturnType<ImportFor
     found.remarks.push(assumed('Jetlab takes the keys of the file as subjects, and their values as purposes.'));
   if (isList) found.remarks.push(...furtherDocuments(source));
   // The comments of YAML can be the headings of Markdown.
-  found.addUnnamedLines(isList ? source.text.replaceAll(/^[[\]\-. ]+$/gm, '') : source.text);
+  found.addUnnamedLines(source.text, isList ? linesOtherThan(/^\s*#/, source.text) : []);
   return found.imported('List of names', source.name);
 }
 

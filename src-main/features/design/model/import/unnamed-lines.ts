@@ -24,3 +24,8 @@ export function unnamedLines(text: string, lines: readonly ReadLine[], taken: re
   const more = ranges.length > MAX_NAMED ? ` and ${ranges.length - MAX_NAMED} other places` : '';
   return `Jetlab took nothing from these lines: ${named.join(', ')}${more}.`;
 }
+
+/** The numbers of the lines that do not match a pattern. */
+export function linesOtherThan(pattern: RegExp, text: string): number[] {
+  return text.split('\n').flatMap((line, at) => (pattern.test(line) ? [] : at + 1));
+}

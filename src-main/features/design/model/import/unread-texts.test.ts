@@ -15,9 +15,13 @@ test.each([
   expect(gapsBeside(field)).toContain('Left out, line 5');
 });
 
-test.each(['command: [-js, --jetstream]', 'command: npm start', 'environment: [OFFSETS_TOPIC_REPLICAS=1]'])(
-  '%j needs no remark',
-  (field) => {
-    expect(gapsBeside(field)).toBe('');
-  },
-);
+test.each([
+  'command: [-js, --jetstream]',
+  'command: npm start',
+  'labels: { run: shop-nats }',
+  'labels: { run: add-streams }',
+  'command: rpk topic list',
+  'environment: [OFFSETS_TOPIC_REPLICAS=1]',
+])('%j needs no remark', (field) => {
+  expect(gapsBeside(field)).toBe('');
+});

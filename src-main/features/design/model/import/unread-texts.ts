@@ -1,6 +1,6 @@
 import { fields, type Fields } from './imported-design.ts';
 import type { Remark } from './remark.ts';
-import { ARGUMENT_KEYS, SCRIPT_KEYS, TOOLS } from './scripts-in-yaml.ts';
+import { ARGUMENT_KEYS, LABELS, SCRIPT_KEYS, TOOLS } from './scripts-in-yaml.ts';
 import type { ImportSource } from './source.ts';
 import { listRemark, type FieldPlace } from './unused-fields.ts';
 
@@ -38,6 +38,7 @@ export function unreadTexts(
   };
   const placesIn = (holder: unknown): FieldPlace[] =>
     Object.entries(typeof holder === 'object' ? (holder ?? {}) : {}).flatMap(([key, value]): FieldPlace[] => {
+      if (LABELS.test(key)) return [];
       const line = source.lineOf(holder, Array.isArray(holder) ? Number(key) : key);
       const text = [value]
         .flat()
