@@ -1,6 +1,7 @@
-import { consumerName, streamSubjects, type Design } from '../document.ts';
+import { streamSubjects, type Design } from '../document.ts';
 import { lintDesign } from '../lint/lint-session.ts';
 import { roundedNumbers, unpaddedNumbers } from '../text/rounded-numbers.ts';
+import { allLines } from './all-lines.ts';
 import { isPlainlyDesign } from './design-text.ts';
 import { placesIn, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import type { PartialImport } from './imported-design.ts';
@@ -102,32 +103,4 @@ export function refusedIn(design: Design, lines: readonly ReadLine[]): Remark[] 
       ...assumed(`${text} Jetlab takes it anyway.`),
       ...(target.is === 'subject' && placeOf('subject', target.subject)),
     }));
-}
-
-/**
- * Returns the entries of the import's report in the order of the file. Adds an entry for each item of the design that
- * has none yet.
- */
-function allLines(design: Design, lines: readonly ReadLine[], source: ImportSource): ReadLine[] {
-  const named = new Set(lines.map((line) => `${line.is} ${line.became}`));
-  const add = (is: ReadLine['is'], became: string, word = became): ReadLine[] =>
-    named.has(`${is} ${became}`) ? [] : [{ part: '', line: source.lineWith(word), found: word, is, became, why: '' }];
-  const all = [
-    ...lines,
-    ...design.streams.flatMap((stream) => add('stream', stream.name)),
-    ...design.consumers.flatMap((consumer) =>
-      add('consumer', `${consumer.stream}/${consumerName(consumer)}`, consumerName(consumer)),
-    ),
-    ...design.mappings.flatMap((mapping) => add('mapping', mapping.subject)),
-    ...design.roles.flatMap((role) => add('role', role.name)),
-  ];
-  // A subject that is put together from variables is nowhere in the text, so it gets the line of its stream.
-  const placeOf = placesIn(all);
-  const streamOf = new Map(design.streams.flatMap((stream) => streamSubjects(stream).map((one) => [one, stream.name])));
-  const subjects = design.subjects
-    .flatMap(({ subject }) => add('subject', subject))
-    .map((entry) =>
-      entry.line === null ? { ...entry, ...placeOf('stream', streamOf.get(entry.became) ?? '') } : entry,
-    );
-  return [...all, ...subjects].toSorted((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity));
 }

@@ -31,3 +31,13 @@ test.each([
 ])('a stream %s is taken', (_, page) => {
   expect(read(page).design.streams).toMatchObject([{ name: 'A', subjects: ['orders.paid'] }]);
 });
+
+test.each([
+  ['subject', 'orders.paid', ADD_PAID],
+  ['role', 'pump', 'user pump\ntopic read a/b'],
+  ['subject', 'a.b', 'mappings { a.b: c.d }'],
+])('the %s %s has its line in the code block, not in the text above', (is, became, code) => {
+  const { lines } = read(`# About ${became} now\n\nWe use ${became} here.\n\n~~~\n${code}\n~~~`);
+
+  expect(lines.filter((entry) => entry.is === is && entry.became === became)).toMatchObject([{ line: 6 }]);
+});

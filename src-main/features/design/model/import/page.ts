@@ -1,5 +1,6 @@
 import { emptyDesign, type Design } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
+import { allLines } from './all-lines.ts';
 import { importCommands } from './commands.ts';
 import { importConfigs } from './configs.ts';
 import { withMovedLines } from './format-lines.ts';
@@ -82,7 +83,11 @@ export const importPage: ImportFormat = (source) => {
         const own = [...(read.remarks ?? []), ...repeatedJsonKeys(ofBlock), ...takenTags(read.design, ofBlock)];
         const remarks = own.map((remark) => withMovedLines(remark, (line) => `${line + from + 1}`));
         if (own.some(isAboutUnread)) remarks.push(leftOut('Jetlab reads only a part of this code block.', 1));
-        parts.push({ ...read, lines: (read.lines ?? []).map(onPage), remarks: remarks.map(onPage) });
+        parts.push({
+          ...read,
+          lines: allLines(read.design, read.lines ?? [], ofBlock).map(onPage),
+          remarks: remarks.map(onPage),
+        });
         taken.push(...range(from + 1, to + 1));
       }
       break;
