@@ -42,6 +42,8 @@ function rewritten(value: unknown): unknown {
   rewriteLimit(part, 'exclusiveMinimum', 'minimum');
   rewriteLimit(part, 'exclusiveMaximum', 'maximum');
   rewriteNullable(part);
+  // For an empty list, Ajv reuses the result of `contains` for the list before it.
+  if ('contains' in part && part['minContains'] !== 0) part['minItems'] ||= 1;
   const types = [part['type']].flat();
   if (types.includes('integer') && !types.includes('number')) part[WHOLE_NUMBER] = true;
   return part;

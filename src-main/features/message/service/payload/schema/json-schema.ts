@@ -1,6 +1,7 @@
 import { createContext, Script } from 'node:vm';
 import type { ErrorObject, ValidateFunction } from 'ajv';
 import { utf8 } from '../formats/format-value.ts';
+import { mayBeWrong } from './ajv-limits.ts';
 import { patternOf, readableByAjv, validatorFor } from './dialects.ts';
 import { asSentIn, exactKeywords, type AsSent } from './exact-keywords.ts';
 
@@ -76,6 +77,7 @@ function compiled(whole: WholeSchema): (value: unknown, asSent: AsSent) => strin
     ajv.removeKeyword(definition.keyword).addKeyword(definition);
   for (const [uri, file] of Object.entries(files)) ajv.addSchema(readableByAjv(file), uri);
   const validate = ajv.getSchema(whole.uri) as ValidateFunction;
+  const json = JSON.stringify(files);
   const fits = hasPatterns ? inTime(validate) : validate;
   return (value, asSent) => {
     present = asSent;
@@ -84,7 +86,9 @@ function compiled(whole: WholeSchema): (value: unknown, asSent: AsSent) => strin
     // inside `propertyNames`, which would read as errors of the object.
     const errors = validate.errors ?? [];
     const telling = errors.filter(({ keyword, propertyName }) => keyword !== 'if' && propertyName === undefined);
-    return [...new Set((telling.length > 0 ? telling : errors).map(formatProblem))];
+    // If no error remains, `doubtOfSchema` keeps the payload from passing as checked.
+    const sure = (telling.length > 0 ? telling : errors).filter((error) => !mayBeWrong(error, json));
+    return [...new Set(sure.map(formatProblem))];
   };
 }
 

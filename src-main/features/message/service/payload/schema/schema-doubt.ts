@@ -1,4 +1,5 @@
 import { nearestName } from '#domain/text/nearest-name.ts';
+import { limitOfAjv } from './ajv-limits.ts';
 import { documentOf, type WholeSchema } from './json-schema.ts';
 import { partOf, referred, type Part, type Placed } from './schema-parts.ts';
 
@@ -44,7 +45,7 @@ export function doubtOfSchema(whole: WholeSchema): string | null {
     if (doubt !== null) return doubt;
     for (const inner of subschemasOf({ part, uri }, files)) uris.set(inner.part, inner.uri);
   }
-  return null;
+  return limitOfAjv(JSON.stringify(files));
 }
 
 function doubtOfPart(part: Part): string | null {
