@@ -11,16 +11,34 @@ const NAMED = new Set(['properties', 'patternProperties', 'definitions', '$defs'
 const VALUES = new Set(['const', 'enum', 'dependentRequired']);
 const APPLIED = ['$ref', 'allOf', 'anyOf', 'oneOf', 'enum'];
 
+/** For each draft, the keywords of other drafts that it ignores. */
+const IGNORED = {
+  '7': 'prefixItems unevaluatedItems unevaluatedProperties dependentRequired dependentSchemas minContains maxContains',
+  '2019-09': 'prefixItems',
+  '2020-12': 'additionalItems',
+};
+
 /**
- * Returns the validator for the draft that the schema's `$schema` names. If it names none, the keywords of newer drafts
- * apply too, because ignoring them would let invalid payloads pass.
+ * Returns the draft that the schema's `$schema` names. If it names none, the keywords of newer drafts apply too,
+ * because ignoring them would let invalid payloads pass.
  */
+function draftOf(schema: unknown, files: readonly unknown[]): keyof typeof IGNORED {
+  const named = String((schema as Part | null)?.['$schema']);
+  if (/draft-0\d/.test(named)) return '7';
+  if (named.includes('2019-09')) return '2019-09';
+  return named.includes('2020-12') || JSON.stringify(files).includes('"prefixItems":[') ? '2020-12' : '2019-09';
+}
+
+/** Returns the validator for the draft of a schema. */
 export function validatorFor(schema: unknown, files: readonly unknown[], options: Options) {
-  const draft = String((schema as Part | null)?.['$schema']);
-  if (/draft-0\d/.test(draft)) return new Ajv({ ...options, ignoreKeywordsWithRef: true });
-  if (draft.includes('2019-09')) return new Ajv2019(options);
-  const isNewest = draft.includes('2020-12') || JSON.stringify(files).includes('"prefixItems":[');
-  return isNewest ? new Ajv2020(options) : new Ajv2019(options);
+  const draft = draftOf(schema, files);
+  if (draft === '7') return new Ajv({ ...options, ignoreKeywordsWithRef: true });
+  return draft === '2019-09' ? new Ajv2019(options) : new Ajv2020(options);
+}
+
+/** Returns the keywords of other drafts that check nothing in a schema. */
+export function ignoredByDraft(schema: unknown, files: readonly unknown[]): string[] {
+  return IGNORED[draftOf(schema, files)].split(' ');
 }
 
 /** Rewrites the constructs that are specific to draft 4 and OpenAPI, so that Ajv can read the schema file. */

@@ -1,9 +1,10 @@
 import { createContext, Script } from 'node:vm';
-import type { ErrorObject, ValidateFunction } from 'ajv';
+import type { Ajv, ErrorObject, ValidateFunction } from 'ajv';
 import { utf8 } from '../formats/format-value.ts';
-import { mayBeWrong } from './ajv-limits.ts';
+import { CannotCheck } from './cannot-check.ts';
 import { patternOf, readableByAjv, validatorFor } from './dialects.ts';
 import { asSentIn, exactKeywords, type AsSent } from './exact-keywords.ts';
+import { replaceUnevaluated } from './unevaluated.ts';
 
 /** A schema with everything that it refers to. */
 export interface WholeSchema {
@@ -34,12 +35,14 @@ const OPTIONS = {
 /** The time limit for one validation, because a schema's regular expression can take hours for a short text. */
 const TIMEOUT_MS = 1_000;
 const TIMED = new Script('run()');
+/** Matches the keywords that can fail because a skipped subschema has accepted a value. */
+const FAILS_BY_MATCH = /^(?:not|oneOf|if|contains|unevaluated\w+)$/;
 
 /**
  * Returns a function that lists the problems of a payload. The list is empty if the payload matches any of the schemas.
  * Otherwise it has the problems for the closest schema, which is the one with the fewest.
  *
- * @throws Error if a schema cannot be used. The returned function can throw the same error, or `InexactNumber`
+ * @throws Error if a schema cannot be used. The returned function can throw the same error, or `CannotCheck`
  */
 export function jsonChecker(schemas: readonly WholeSchema[]): (payload: Uint8Array) => string[] {
   const validators = schemas.map(compiled);
@@ -75,21 +78,38 @@ function compiled(whole: WholeSchema): (value: unknown, asSent: AsSent) => strin
   let present: AsSent | undefined;
   for (const definition of exactKeywords(whole.numbers ?? [], (parsed, pointer) => present?.(parsed, pointer)))
     ajv.removeKeyword(definition.keyword).addKeyword(definition);
-  for (const [uri, file] of Object.entries(files)) ajv.addSchema(readableByAjv(file), uri);
+  const readable = Object.fromEntries(Object.entries(files).map(([uri, file]) => [uri, readableByAjv(file)]));
+  replaceUnevaluated(ajv, readable);
+  checkTuplesLast(ajv);
+  // Ajv often resolves these to the wrong schema, so they accept anything.
+  const skipped: string[] = [];
+  for (const keyword of ['$dynamicRef', '$recursiveRef'])
+    ajv.removeKeyword(keyword).addKeyword({ keyword, validate: () => skipped.push(keyword) > 0 });
+  for (const [uri, file] of Object.entries(readable)) ajv.addSchema(file, uri);
   const validate = ajv.getSchema(whole.uri) as ValidateFunction;
-  const json = JSON.stringify(files);
-  const fits = hasPatterns ? inTime(validate) : validate;
+  // `unevaluated…` validates each branch again, which multiplies in a recursive schema.
+  const fits = hasPatterns || JSON.stringify(files).includes('"unevaluated') ? inTime(validate) : validate;
   return (value, asSent) => {
     present = asSent;
-    if (fits(value)) return [];
+    skipped.length = 0;
+    const errors = fits(value) ? [] : (validate.errors ?? []);
+    if (skipped.length > 0 && (errors.length === 0 || errors.some(({ keyword }) => FAILS_BY_MATCH.test(keyword))))
+      throw new CannotCheck(`Jetlab cannot follow the ${skipped[0]} of its schema`);
     // Leave out the errors of `if`, which only say that its `then` or `else` branch has errors. Also those
     // inside `propertyNames`, which would read as errors of the object.
-    const errors = validate.errors ?? [];
     const telling = errors.filter(({ keyword, propertyName }) => keyword !== 'if' && propertyName === undefined);
-    // If no error remains, `doubtOfSchema` keeps the payload from passing as checked.
-    const sure = (telling.length > 0 ? telling : errors).filter((error) => !mayBeWrong(error, json));
-    return [...new Set(sure.map(formatProblem))];
+    return [...new Set((telling.length > 0 ? telling : errors).map(formatProblem))];
   };
+}
+
+/** Inside `not` and `if`, Ajv skips the keywords after a tuple if the list is shorter than the tuple. */
+function checkTuplesLast(ajv: Ajv): void {
+  for (const keyword of ['items', 'prefixItems']) {
+    const known = ajv.getKeyword(keyword);
+    if (typeof known !== 'object') continue;
+    const { before: _before, ...definition } = known;
+    ajv.removeKeyword(keyword).addKeyword(definition);
+  }
 }
 
 function inTime(validate: ValidateFunction): (value: unknown) => boolean {
@@ -100,7 +120,7 @@ function inTime(validate: ValidateFunction): (value: unknown) => boolean {
       return TIMED.runInContext(context, { timeout: TIMEOUT_MS }) as boolean;
     } catch (cause) {
       if ((cause as { code?: unknown }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw cause;
-      throw new Error(`one of its patterns took longer than ${TIMEOUT_MS / 1_000} s`, { cause });
+      throw new Error(`one of its patterns or branches took longer than ${TIMEOUT_MS / 1_000} s`, { cause });
     }
   };
 }
@@ -115,8 +135,6 @@ function formatProblem({ instancePath, keyword, message = 'is wrong', params }: 
       return `${at(params['missingProperty'])} is missing`;
     case 'additionalProperties':
       return `${at(params['additionalProperty'])} is not in the schema`;
-    case 'unevaluatedProperties':
-      return `${at(params['unevaluatedProperty'])} is not in the schema`;
     case 'propertyNames':
       return `${at(params['propertyName'])} has a name that the schema does not allow`;
     case 'false schema':

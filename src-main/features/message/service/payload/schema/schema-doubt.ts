@@ -1,5 +1,5 @@
 import { nearestName } from '#domain/text/nearest-name.ts';
-import { limitOfAjv } from './ajv-limits.ts';
+import { ignoredByDraft } from './dialects.ts';
 import { documentOf, type WholeSchema } from './json-schema.ts';
 import { partOf, referred, type Part, type Placed } from './schema-parts.ts';
 
@@ -38,25 +38,28 @@ export function doubtOfSchema(whole: WholeSchema): string | null {
   if (!hasRules(root) && Object.keys(root).some((key) => !ANNOTATION.test(key)))
     return 'the schema has no rule that JSON Schema knows, so it accepts any JSON';
   const files = { ...whole.files, [whole.uri]: documentOf(whole) };
+  const ignored = ignoredByDraft(whole.schema, Object.values(files));
   // The loop also visits what it adds, and each subschema once.
   const uris = new Map([[root, whole.uri]]);
   for (const [part, uri] of uris) {
-    const doubt = doubtOfPart(part);
+    const doubt = doubtOfPart(part, ignored);
     if (doubt !== null) return doubt;
     for (const inner of subschemasOf({ part, uri }, files)) uris.set(inner.part, inner.uri);
   }
-  return limitOfAjv(JSON.stringify(files));
+  return null;
 }
 
-function doubtOfPart(part: Part): string | null {
+function doubtOfPart(part: Part, ignored: readonly string[]): string | null {
   for (const [key, value] of Object.entries(part)) {
     if (!RULES.includes(key) && !ANNOTATION.test(key)) {
       const meant = nearestName(key, LONG_RULES);
       return `the schema has ${key}, which checks nothing${meant === null ? '' : ` (the nearest keyword is ${meant})`}`;
     }
+    if (ignored.includes(key)) return `the schema has ${key}, which checks nothing in its draft`;
     if (NESTING.includes(key) && ![value].flat().every(isSchema)) return `${key} has a value that is no schema`;
     if (!MAPPING.includes(key)) continue;
     if (!isSchema(value)) return `${key} is no map of names and schemas`;
+    if (Object.hasOwn(partOf(value), '__proto__')) return 'Jetlab cannot check a field with the name __proto__';
     const [name] =
       Object.entries(partOf(value)).find(
         ([field, inner]) => !isSchema(inner) || (field === 'additionalProperties' && inner === false),
@@ -74,7 +77,19 @@ function subschemasOf({ part, uri }: Placed, files: Record<string, unknown>): Pl
   const own = [
     ...NESTING.flatMap((key) => part[key] ?? []),
     ...MAPPING.flatMap((key) => Object.values(partOf(part[key]))),
+    ...Object.values(partOf(part['dependencies'])).filter(isSchema),
   ];
-  const named = typeof part['$ref'] === 'string' ? referred(part['$ref'], uri, files) : [];
+  const named = typeof part['$ref'] === 'string' ? possibleTargets(part['$ref'], uri, files) : [];
   return [...own.map((inner) => ({ part: partOf(inner), uri })), ...named];
+}
+
+/** A reference by `$id` or by an anchor can mean any definition. */
+function possibleTargets(ref: string, from: string, files: Record<string, unknown>): Placed[] {
+  const found = /#[^/]/.test(ref) ? [] : referred(ref, from, files);
+  if (found.length > 0) return found;
+  return Object.entries(files).flatMap(([uri, file]) => {
+    const { $defs, definitions } = partOf(file);
+    const parts = [...Object.values(partOf($defs ?? definitions)), ...(hasRules(file) ? [file] : [])];
+    return parts.map((part) => ({ part: partOf(part), uri }));
+  });
 }

@@ -24,3 +24,8 @@ export function referred(ref: string, from: string, files: Record<string, unknow
 export function partOf(value: unknown): Part {
   return typeof value === 'object' && value !== null ? (value as Part) : {};
 }
+
+/** Escapes a name for a JSON pointer. */
+export function pointerStep(name: string): string {
+  return name.replaceAll('~', '~0').replaceAll('/', '~1');
+}

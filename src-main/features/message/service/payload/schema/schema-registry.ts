@@ -3,7 +3,7 @@ import type { JsonSchemas, SchemaField, SchemaVerdict } from '../../../model/pay
 import { sampleOfSchema } from '../../../model/schema-sample.ts';
 import type { ProtobufShapes } from '../formats/protobuf.ts';
 import { packingOf } from '../unpack.ts';
-import { INEXACT, InexactNumber } from './decimal.ts';
+import { CannotCheck } from './cannot-check.ts';
 import { jsonChecker, type WholeSchema } from './json-schema.ts';
 import { protobufChecker } from './protobuf-check.ts';
 import { protobufFields } from './protobuf-fields.ts';
@@ -98,11 +98,15 @@ export class SchemaRegistry {
     if (rule === undefined || (payload.length === 0 && subject.startsWith('$KV.'))) return null;
     const verdict = this.#checkBy(rule, payload);
     const fits = verdict.problems.length === 0;
-    const rival = others
+    const rivals = others
       .filter((other) => other.kind !== 'unread' && (fits ? other.source === rule.source : other.from === rule.from))
-      .map((other) => this.#checkBy(other, payload))
-      .find(({ problems, unchecked }) => unchecked === null && fits !== (problems.length === 0));
-    if (rival === undefined) return verdict;
+      .map((other) => this.#checkBy(other, payload));
+    const rival = rivals.find(({ problems, unchecked }) => unchecked === null && fits !== (problems.length === 0));
+    if (rival === undefined) {
+      const open = fits && !verdict.doubt ? rivals.find(({ unchecked, doubt }) => unchecked ?? doubt) : undefined;
+      if (open === undefined) return verdict;
+      return { ...verdict, doubt: `the subject has a second schema in ${open.from}: ${open.unchecked ?? open.doubt}` };
+    }
     const problems = [...verdict.problems, ...rival.problems].join('; ');
     const doubt = `the subject has a second schema in ${rival.from}, and the payload fits only one of them (${problems})`;
     return { ...verdict, problems: [], doubt };
@@ -126,7 +130,7 @@ export class SchemaRegistry {
         ...(doubt && { doubt }),
       };
     } catch (error) {
-      if (error instanceof InexactNumber) return { ...verdict, unchecked: INEXACT };
+      if (error instanceof CannotCheck) return { ...verdict, unchecked: error.message };
       if (error instanceof RangeError) return { ...verdict, unchecked: 'it or its schema is nested too deeply' };
       this.#checkers.set(rule, { reason: error instanceof Error ? error.message : String(error) });
       return this.#checkBy(rule, payload);

@@ -1,0 +1,88 @@
+import { Validator } from '@cfworker/json-schema';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { jsonRules, SchemaRegistry } from './schema-registry.ts';
+
+const NEWEST = 'https://json-schema.org/draft/2020-12/schema';
+const DRAFT_7 = 'http://json-schema.org/draft-07/schema#';
+
+function checkerOf(...schemas: object[]) {
+  const rules = schemas.map((schema) => ({ pattern: 'a', schemas: [{ $schema: NEWEST, ...schema }] }));
+  const registry = new SchemaRegistry(jsonRules({ from: 'a.json', rules }));
+  return (payload: unknown) => registry.check('a', Buffer.from(JSON.stringify(payload)));
+}
+
+const name = fc.constantFrom('a', 'b', 'c');
+const scalar = fc.constantFrom(0, 1, 1.5, 'a', '', true, null);
+const around = (inner: fc.Arbitrary<unknown>) =>
+  fc.oneof(scalar, fc.array(inner, { maxLength: 3 }), fc.dictionary(name, inner, { maxKeys: 3 }));
+const keywords = (names: string, value: fc.Arbitrary<unknown>) => fc.tuple(fc.constantFrom(...names.split(' ')), value);
+
+function schemas(depth: number, refs: string[]): fc.Arbitrary<object> {
+  const rules = [
+    keywords('type', fc.constantFrom('string', 'integer', 'array', 'object')),
+    keywords('required', fc.tuple(name)),
+    keywords('const minimum maxItems minProperties minContains maxContains', fc.nat(2)),
+    ...refs.map((ref) => keywords('$ref', fc.constant(ref))),
+  ];
+  if (depth > 0) {
+    const inner = fc.oneof(fc.boolean(), { arbitrary: schemas(depth - 1, refs), weight: 3 });
+    rules.push(
+      keywords('items contains additionalProperties propertyNames not', inner),
+      keywords('if then else', inner),
+      keywords('unevaluatedProperties unevaluatedItems', inner),
+      keywords('allOf anyOf oneOf prefixItems', fc.tuple(inner, inner)),
+      keywords('properties patternProperties dependentSchemas', fc.dictionary(name, inner, { maxKeys: 2 })),
+    );
+  }
+  return fc.array(fc.oneof(...rules), { minLength: 1, maxLength: 4 }).map(Object.fromEntries);
+}
+
+test('the verdict on generated schemas and payloads is that of another validator', () => {
+  const payloads = fc.array(around(around(scalar)), { minLength: 12 });
+  fc.assert(
+    fc.property(schemas(2, ['#/$defs/base']), schemas(1, []), payloads, (rules, base, values) => {
+      const schema = { ...rules, $defs: { base } };
+      const [check, oracle] = [checkerOf(schema), new Validator(structuredClone(schema), '2020-12')];
+      for (const value of values) {
+        const verdict = check(value);
+        expect(verdict?.unchecked ?? verdict?.doubt ?? verdict?.problems.length === 0).toBe(
+          oracle.validate(value).valid,
+        );
+      }
+    }),
+    { seed: 43, numRuns: 1_000 },
+  );
+});
+
+const having = (field: string) => ({ properties: { [field]: { type: 'integer' } }, required: [field] });
+const EITHER = {
+  $defs: { base: having('kind') },
+  $ref: '#/$defs/base',
+  oneOf: [having('a'), having('b')],
+  unevaluatedProperties: false,
+};
+
+test.each([
+  [{ items: { contains: { const: 1 } } }, [[1], []], ['1 must not have fewer than 1 items']],
+  [{ not: { prefixItems: [true, { const: 1 }], contains: false } }, [1], []],
+  [{ properties: { a: { $dynamicRef: '#n' } }, required: ['b'] }, { a: 1 }, ['b is missing']],
+  [EITHER, { kind: 1, b: 1 }, []],
+  [EITHER, { kind: 1, b: 1, a: 'x' }, ['a is not in the schema']],
+  [EITHER, { kind: 'x', b: 1 }, ['kind must be an integer']],
+  [{ items: { unevaluatedProperties: having('id') } }, [{ x: { id: '' } }], ['0.x.id must be an integer']],
+  [{ contains: { type: 'string' }, unevaluatedItems: false }, ['a', 1], ['1 is not in the schema']],
+])('by %j, %j has the problems %j', (schema, payload, problems) => {
+  expect(checkerOf(schema)(payload)).toEqual({ from: 'a.json', type: null, problems, unchecked: null });
+});
+
+test.each([
+  [[{ properties: { a: { $dynamicRef: '#n' } } }], 'cannot follow the $dynamicRef'],
+  [[{ $schema: DRAFT_7, unevaluatedProperties: false }], 'unevaluatedProperties, which checks nothing in its draft'],
+  [[{ $ref: '#n', $defs: { x: { $anchor: 'n', requried: ['b'] } } }], 'has requried'],
+  [[having('a'), { type: 'object', requried: ['b'] }], 'second schema in a.json: the schema has requried'],
+])('by %j, a payload is not checked', (all, reason) => {
+  const verdict = checkerOf(...all)({ a: 1 });
+
+  expect(verdict?.unchecked ?? verdict?.doubt).toContain(reason);
+});
