@@ -16,6 +16,7 @@ import { Chip } from '#renderer/ui/Chip.tsx';
 import { Code } from '#renderer/ui/Code.tsx';
 import { DiffView } from '#renderer/ui/diff/DiffView.tsx';
 import { EmptyState } from '#renderer/ui/EmptyState.tsx';
+import { hexLines } from '#renderer/ui/hex.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
@@ -143,7 +144,7 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
 /** Only a call has the bytes, and only if they are short and cannot have a secret. */
 function BinaryAnswer({ base64 }: { base64: string }) {
   if (base64 === '') return <p className="text-3 fs-12">The answer is no text, and is not shown.</p>;
-  const hex = Array.from(bytesOf(base64), (byte) => byte.toString(16).padStart(2, '0')).join(' ');
+  const hex = hexLines(bytesOf(base64));
   return (
     <>
       <p className="text-2 fs-12">The answer is no text. Its bytes in hex:</p>

@@ -1,5 +1,6 @@
 import { formatJson } from '#domain/text/json-text.ts';
 import { bytesOf } from '#renderer/ui/base64.ts';
+import { hexLines } from '#renderer/ui/hex.ts';
 
 const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
@@ -7,7 +8,7 @@ const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 export function comparableText(base64: string): string {
   const bytes = bytesOf(base64);
   const text = textOf(bytes);
-  if (text === null) return hexLines(bytes);
+  if (text === null) return hexLines(bytes.subarray(0, 64_000));
   const json = formatJson(text);
   return json.isJson && text.trim() !== '' ? json.text : text;
 }
@@ -19,12 +20,4 @@ export function textOf(bytes: Uint8Array): string | null {
   } catch {
     return null;
   }
-}
-
-function hexLines(bytes: Uint8Array): string {
-  const lines: string[] = [];
-  for (let at = 0; at < Math.min(bytes.length, 64_000); at += 16) {
-    lines.push([...bytes.subarray(at, at + 16)].map((byte) => byte.toString(16).padStart(2, '0')).join(' '));
-  }
-  return lines.join('\n');
 }

@@ -3,6 +3,7 @@ import { formatCount } from '#domain/text/count.ts';
 import { formatJson } from '#domain/text/json-text.ts';
 import { fieldsAsDigits } from '#features/message/model/message-template.ts';
 import { base64Of, bytesOf } from '#renderer/ui/base64.ts';
+import { hexLines } from '#renderer/ui/hex.ts';
 
 export type DraftForm = 'json' | 'text' | 'hex' | 'base64' | 'file';
 
@@ -90,16 +91,10 @@ export function draftOfBytes(bytes: Uint8Array): PayloadDraft {
 export function convertDraft(draft: PayloadDraft, form: Exclude<DraftForm, 'file'>): PayloadDraft {
   const bytes = draftBytes(draft);
   if (bytes === null) return { form, text: draft.text };
-  if (form === 'hex') return { form, text: hexOf(bytes) };
+  if (form === 'hex') return { form, text: hexLines(bytes) };
   if (form === 'base64') return { form, text: base64Of(bytes) };
   const as = draftOfBytes(bytes);
   return as.form === 'base64' ? { form, text: draft.text } : { form, text: as.text };
-}
-
-function hexOf(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0'))
-    .join(' ')
-    .replaceAll(/((?:.. ){15}..) /g, '$1\n');
 }
 
 /** Formats the size of a draft, such as "96 B". */

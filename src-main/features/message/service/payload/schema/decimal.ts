@@ -1,14 +1,10 @@
-import { CannotCheck } from './cannot-check.ts';
-
 /**
  * The reason to show for an unchecked payload, if the result depends on digits of a number that Jetlab does not know.
  */
 export const INEXACT = 'one of its numbers cannot be compared exactly with that of the schema';
 
-/** Thrown if a number cannot be compared exactly. */
-export class InexactNumber extends CannotCheck {
-  override message = INEXACT;
-}
+/** Thrown if a number cannot be compared exactly. It aborts the validation of one payload; the schema stays usable. */
+export class InexactNumber extends Error {}
 
 /** A number as it is written: `digits` times ten to the `power`. `digits` has no leading or trailing zeros. */
 interface Decimal {
