@@ -16,6 +16,12 @@ export interface FieldShape {
   repeated: boolean;
   /** Whether the field is `required`, which only proto2 allows. */
   isRequired?: boolean;
+  /** Whether the field is a group of proto2, or has the same encoding by a feature of an edition. */
+  isGroup?: boolean;
+  /** For an enum, the numbers of its values by their names, aliases too. */
+  values?: Record<string, number>;
+  /** Whether a list of numbers or enums is sent as one field. */
+  isPacked?: boolean;
   /** The name of the `oneof` that the field belongs to, if any. */
   oneof?: string | undefined;
   /** The type as the .proto file writes it: a scalar type, or the name of a message or enum. `of` has its full name. */

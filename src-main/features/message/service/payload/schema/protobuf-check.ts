@@ -24,7 +24,8 @@ export function protobufChecker(type: string, shapes: ProtobufShapes): (payload:
       fields = readFields(bytes);
     } catch (error) {
       if (!(error instanceof Malformed)) throw error;
-      return [`${at()} is not Protobuf`];
+      const hasGroups = Object.values(shape.fields).some(({ isGroup }) => isGroup);
+      return [`${at()} is not Protobuf${hasGroups ? ', or has a group, which Jetlab cannot read' : ''}`];
     }
     const present = new Set(fields.map(({ number }) => String(number)));
     const missing = Object.entries(shape.fields).filter(([number, shape]) => shape.isRequired && !present.has(number));
@@ -45,7 +46,7 @@ export function protobufChecker(type: string, shapes: ProtobufShapes): (payload:
       return field.kind === 'bytes' ? ofMessage(field.bytes, entryOf(known, known.mapKey), path) : wrong;
     const kind = kindOf(known, shapes);
     if (known.repeated && field.kind === 'bytes' && kind !== 'bytes') return isPacked(field.bytes, kind) ? [] : wrong;
-    if (field.kind !== kind) return wrong;
+    if (field.kind !== kind || known.isGroup) return wrong;
     if (field.kind === 'varint') {
       const value = Number(BigInt.asIntN(32, field.value));
       const isUnknown = known.of !== null && shapes.enums[known.of]?.[value] === undefined;
@@ -65,7 +66,7 @@ function shapeNamed(type: string, { messages }: ProtobufShapes): MessageShape | 
 
 /** Returns the shape of a map entry, which on the wire is a message with a key and a value. */
 function entryOf(map: FieldShape, keyType: string): MessageShape {
-  const value = { ...map, name: 'value', repeated: false, mapKey: null };
+  const value = { ...map, name: 'value', repeated: false, mapKey: null, isGroup: false };
   return { name: 'an entry of a map', fields: { 1: { ...value, name: 'key', type: keyType, of: null }, 2: value } };
 }
 

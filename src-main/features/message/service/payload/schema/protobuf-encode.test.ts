@@ -72,3 +72,26 @@ test('two spellings of one key of a map are refused', () => {
     'counts has the key 1 twice',
   ]);
 });
+
+const OLD = `syntax = "proto2";
+message Old {
+  optional State state = 1; repeated int32 sizes = 2 [packed = true]; optional float ratio = 3;
+  optional group Line = 4 { optional int32 n = 5; }
+}
+enum State { option allow_alias = true; OFF = 0; STARTED = 1; RUNNING = 1; }`;
+
+test.each([
+  [{ state: 'STARTED' }, '0801'],
+  [{ state: 'RUNNING' }, '0801'],
+  [{ sizes: [3, 270] }, '1203038e02'],
+  [{ ratio: '-Infinity' }, '1d000080ff'],
+  [{ ratio: '0x10' }, 'ratio must be of the type float'],
+  [{ line: { n: 1 } }, 'line is a group, which Jetlab cannot encode'],
+])('%j gives %s', (fields, result) => {
+  const own: ProtobufShapes = { messages: {}, enums: {} };
+  readProto('old.proto', own, (file) => ({ file, bytes: Buffer.from(OLD) }));
+
+  const { bytes, problems } = encodeProtobuf(fields, 'Old', own);
+
+  expect(problems[0] ?? Buffer.from(bytes).toString('hex')).toBe(result);
+});

@@ -29,6 +29,7 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
       // The fields that hold free JSON are not in what the user wrote.
       const at = holdsJson(shape.name) ? path : path === '' ? name : `${path}.${name}`;
       const [number, field] =
+        known.find(([, own]) => own.name === name) ??
         known.find(([, own]) => own.jsonName === name) ??
         known.find(([, own]) => camelCase(own.name) === camelCase(name)) ??
         [];
@@ -54,6 +55,8 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
   function writeField(number: number, field: FieldShape, item: unknown, path: string): void {
     const takesNull = wellKnownName(field.of) === 'Value' && !field.repeated && field.mapKey === null;
     if (item === null && !takesNull) return;
+    if (field.isGroup && field.mapKey === null)
+      return void problems.push(`${path} is a group, which Jetlab cannot encode`);
     if (field.mapKey !== null) {
       if (!isRecord(item)) return void problems.push(`${path} must be an object`);
       const keys = new Set<string>();
@@ -67,19 +70,26 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
         writer.ldelim();
       }
     } else if (!field.repeated) writeValue(number, field, item, path);
-    else if (Array.isArray(item))
-      for (const [i, one] of item.entries()) writeValue(number, field, one, `${path}[${i}]`);
+    else if (Array.isArray(item)) writeList(number, field, item, path);
     else problems.push(`${path} must be a list`);
   }
 
-  function writeValue(number: number, field: FieldShape, item: unknown, path: string): void {
-    writer.uint32(number * 8 + WIRE_TYPES[kindOf(field, shapes)]);
+  function writeList(number: number, field: FieldShape, list: readonly unknown[], path: string): void {
+    const isPacked = field.isPacked && kindOf(field, shapes) !== 'bytes' && list.length > 0;
+    if (isPacked) writer.uint32(number * 8 + WIRE_TYPES.bytes).fork();
+    for (const [i, one] of list.entries()) writeValue(isPacked ? null : number, field, one, `${path}[${i}]`);
+    if (isPacked) writer.ldelim();
+  }
+
+  /** @param number `null` inside a packed list, whose values have no tags */
+  function writeValue(number: number | null, field: FieldShape, item: unknown, path: string): void {
+    if (number !== null) writer.uint32(number * 8 + WIRE_TYPES[kindOf(field, shapes)]);
     const text = typeof item === 'string' ? item : JSON.stringify(item);
-    const names = field.of === null ? undefined : shapes.enums[field.of];
+    const names = field.of === null ? undefined : field.values;
     if (names !== undefined) {
-      const [found] = Object.entries(names).find((entry) => entry.includes(text)) ?? [];
-      if (found === undefined) problems.push(`${path} must be one of ${Object.values(names).join(', ')}`);
-      else writer.int32(Number(found));
+      const [, found] = Object.entries(names).find((entry) => entry.map(String).includes(text)) ?? [];
+      if (found === undefined) problems.push(`${path} must be one of ${Object.keys(names).join(', ')}`);
+      else writer.int32(found);
     } else if (field.of !== null && isWrapper(field.of) && !isRecord(item)) {
       const inner = shapes.messages[field.of]?.fields[1];
       writer.fork();
@@ -101,7 +111,7 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
 
   /** Writes a value of a scalar type. Returns `false` if the type cannot hold the value. */
   function writeScalar(scalar: string, text: string): boolean {
-    if (scalar === 'string') writer.string(text);
+    if (scalar === 'string' && text.isWellFormed()) writer.string(text);
     else if (scalar === 'bytes' && isBase64(text)) writer.bytes(Buffer.from(text, 'base64'));
     else if (scalar === 'bool' && ['true', 'false'].includes(text)) writer.bool(text === 'true');
     else if ((scalar === 'float' || scalar === 'double') && fitsDecimal(scalar, text)) writer[scalar](Number(text));
@@ -122,8 +132,9 @@ function fitsInteger(type: string, text: string): boolean {
 }
 
 function fitsDecimal(type: 'float' | 'double', text: string): boolean {
+  if (/^(?:NaN|-?Infinity)$/.test(text)) return true;
   const rounded = type === 'float' ? Math.fround(Number(text)) : Number(text);
-  if (text.trim() === '' || !Number.isFinite(rounded)) return false;
+  if (!/^[-+]?[\d.]+(?:e[-+]?\d+)?$/i.test(text) || !Number.isFinite(rounded)) return false;
   // A whole number can be an id, which must keep its digits.
   return !/^-?\d+$/.test(text) || BigInt(rounded) === BigInt(text);
 }

@@ -9,6 +9,9 @@ interface TextForm {
 
 const TIME = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d\d)$/;
 const DURATION = /^(-?)(\d{1,12})(?:\.(\d{1,9}))?s$/;
+/** The range of a Duration: 10,000 years. */
+const MAX_SECONDS = 315_576_000_000;
+const [FIRST_TIME, LAST_TIME] = [Date.parse('0001-01-01T00:00:00Z'), Date.parse('9999-12-31T23:59:59Z')];
 
 const TIMESTAMP_FORM: TextForm = {
   example: 'a time such as 2025-01-31T12:00:00Z',
@@ -17,6 +20,7 @@ const TIMESTAMP_FORM: TextForm = {
     const millis = Date.parse(`${local}${zone}`);
     // Reject dates that do not exist: `Date` would accept February 30 as a day in March.
     if (Number.isNaN(millis) || !new Date(`${local}Z`).toISOString().startsWith(`${local}`)) return null;
+    if (millis < FIRST_TIME || millis > LAST_TIME) return null;
     return { seconds: String(millis / 1_000), nanos: Number(fraction.padEnd(9, '0')) };
   },
 };
@@ -25,7 +29,7 @@ const DURATION_FORM: TextForm = {
   example: 'a number of seconds such as 1.5s',
   read(text) {
     const [, sign, whole, fraction = ''] = DURATION.exec(text) ?? [];
-    return whole === undefined
+    return whole === undefined || Number(whole) > MAX_SECONDS
       ? null
       : { seconds: `${sign}${whole}`, nanos: Number(`${sign}${fraction.padEnd(9, '0')}`) };
   },
