@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { z } from 'zod';
 import type { JsonSchemas } from '#features/message/model/payload-schema.ts';
 import { hasRules } from '#features/message/service/payload/schema/schema-doubt.ts';
-import { partOf } from '#features/message/service/payload/schema/schema-parts.ts';
+import { partOf, type Part } from '#features/message/service/payload/schema/schema-parts.ts';
 
 const Named = z.record(z.string(), z.unknown()).optional();
 /** The places in which a JSON Schema, or an OpenAPI document, has named schemas. */
@@ -29,7 +29,7 @@ export function jsonSchemaRules(from: string, pattern: string, document: unknown
   if (place !== undefined)
     return {
       from,
-      shared,
+      shared: withRoot(shared, document),
       rules: [{ pattern, schemas: [{ ...($schema && { $schema }), $ref: `#/${place}/${type}` }] }],
     };
   const names = places.flatMap(([, named]) => Object.keys(named));
@@ -40,4 +40,15 @@ export function jsonSchemaRules(from: string, pattern: string, document: unknown
       `type in jetlab.yaml must be ${hasRules(document) ? 'left out, or ' : ''}one of its schemas: ${names.join(', ')}`,
     );
   return { from, rules: [{ pattern, schemas: [document] }] };
+}
+
+/** Matches a reference to the root schema of a file, or to a part of it that is no named schema. */
+const TO_ROOT = /"\$ref":"#(?="|\/(?!(?:definitions|(?:\$|%24)defs|components)\/))/g;
+
+/** The named schema takes the place of the root, so a root that it refers to needs another place. */
+function withRoot(shared: Part, document: unknown): Part {
+  if (JSON.stringify(shared).search(TO_ROOT) < 0) return shared;
+  const root = Object.entries(partOf(document)).filter(([key]) => !(key in shared) && key !== '$id');
+  const json = JSON.stringify({ ...shared, 'x-root': Object.fromEntries(root) });
+  return JSON.parse(json.replaceAll(TO_ROOT, '$&/x-root')) as Part;
 }

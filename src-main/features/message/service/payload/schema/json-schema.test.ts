@@ -82,7 +82,9 @@ test.each([
   [[{ $ref: '#n', $defs: { x: { $anchor: 'n', requried: ['b'] } } }], 'has requried'],
   [[having('a'), { type: 'object', requried: ['b'] }], 'second schema in a.json: the schema has requried'],
 ])('by %j, a payload is not checked', (all, reason) => {
-  const verdict = checkerOf(...all)({ a: 1 });
-
-  expect(verdict?.unchecked ?? verdict?.doubt).toContain(reason);
+  expect(checkerOf(...all)({ a: 1 })).toMatchObject({
+    problems: [],
+    unchecked: null,
+    doubt: expect.stringContaining(reason),
+  });
 });

@@ -1,7 +1,6 @@
 import { createContext, Script } from 'node:vm';
 import type { Ajv, ErrorObject, ValidateFunction } from 'ajv';
 import { utf8 } from '../formats/format-value.ts';
-import { CannotCheck } from './cannot-check.ts';
 import { patternOf, readableByAjv, validatorFor } from './dialects.ts';
 import { asSentIn, exactKeywords, type AsSent } from './exact-keywords.ts';
 import { replaceUnevaluated } from './unevaluated.ts';
@@ -17,6 +16,9 @@ export interface WholeSchema {
   /** The numbers in these files, as they are written. Parsing loses the last digits of a number above 2^53. */
   numbers?: readonly string[];
 }
+
+/** Thrown if the verdict on a payload can depend on a `$dynamicRef` or `$recursiveRef`. The schema stays usable. */
+export class DynamicReference extends Error {}
 
 /**
  * The options for Ajv. Formats count only as annotations, and unknown keywords are ignored, because they belong to
@@ -42,7 +44,8 @@ const FAILS_BY_MATCH = /^(?:not|oneOf|if|contains|unevaluated\w+)$/;
  * Returns a function that lists the problems of a payload. The list is empty if the payload matches any of the schemas.
  * Otherwise it has the problems for the closest schema, which is the one with the fewest.
  *
- * @throws Error if a schema cannot be used. The returned function can throw the same error, or `CannotCheck`
+ * @throws Error if a schema cannot be used. The returned function can throw the same error, `InexactNumber` or
+ * `DynamicReference`
  */
 export function jsonChecker(schemas: readonly WholeSchema[]): (payload: Uint8Array) => string[] {
   const validators = schemas.map(compiled);
@@ -94,7 +97,7 @@ function compiled(whole: WholeSchema): (value: unknown, asSent: AsSent) => strin
     skipped.length = 0;
     const errors = fits(value) ? [] : (validate.errors ?? []);
     if (skipped.length > 0 && (errors.length === 0 || errors.some(({ keyword }) => FAILS_BY_MATCH.test(keyword))))
-      throw new CannotCheck(`Jetlab cannot follow the ${skipped[0]} of its schema`);
+      throw new DynamicReference(`Jetlab cannot follow the ${skipped[0]} of its schema`);
     // Leave out the errors of `if`, which only say that its `then` or `else` branch has errors. Also those
     // inside `propertyNames`, which would read as errors of the object.
     const telling = errors.filter(({ keyword, propertyName }) => keyword !== 'if' && propertyName === undefined);

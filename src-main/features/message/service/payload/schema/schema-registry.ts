@@ -3,8 +3,8 @@ import type { JsonSchemas, SchemaField, SchemaVerdict } from '../../../model/pay
 import { sampleOfSchema } from '../../../model/schema-sample.ts';
 import type { ProtobufShapes } from '../formats/protobuf.ts';
 import { packingOf } from '../unpack.ts';
-import { CannotCheck } from './cannot-check.ts';
-import { jsonChecker, type WholeSchema } from './json-schema.ts';
+import { INEXACT, InexactNumber } from './decimal.ts';
+import { DynamicReference, jsonChecker, type WholeSchema } from './json-schema.ts';
 import { protobufChecker } from './protobuf-check.ts';
 import { protobufFields } from './protobuf-fields.ts';
 import { narrowestFor, widthOf, type SubjectRange } from './rule-choice.ts';
@@ -130,7 +130,8 @@ export class SchemaRegistry {
         ...(doubt && { doubt }),
       };
     } catch (error) {
-      if (error instanceof CannotCheck) return { ...verdict, unchecked: error.message };
+      if (error instanceof InexactNumber) return { ...verdict, unchecked: INEXACT };
+      if (error instanceof DynamicReference) return { ...verdict, unchecked: null, doubt: error.message };
       if (error instanceof RangeError) return { ...verdict, unchecked: 'it or its schema is nested too deeply' };
       this.#checkers.set(rule, { reason: error instanceof Error ? error.message : String(error) });
       return this.#checkBy(rule, payload);
