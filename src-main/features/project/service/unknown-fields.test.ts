@@ -15,6 +15,9 @@ test.each([
   'ensure',
   'maxLatency',
   'postconditions',
+  'my_expected_title',
+  'test_reason',
+  'x-expect-id',
   'post_condition',
 ])('a request with %s in place of expect is refused', (field) => {
   expect(request(field).problems).toMatchObject([{ line: 4, text: expect.stringContaining('name is expect') }]);

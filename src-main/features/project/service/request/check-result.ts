@@ -168,7 +168,7 @@ function replyCheck({ answer, error }: Expected, result: PublishResult): Request
   const seen = describeResult(result);
   if (result.at !== 'replied')
     return failed(
-      result.at === 'indeterminate' && result.reason !== NO_REPLY ? 'No answer came' : 'No service answered',
+      result.at === 'indeterminate' && result.reason !== NO_REPLY ? 'The request got no answer' : 'No service answered',
       seen,
     );
   // A stream's ack does not count as a service's reply. If the step expects a specific body, a separate check compares
