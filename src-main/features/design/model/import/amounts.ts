@@ -125,3 +125,6 @@ export function listsAmounts(text: string, kind: AmountPlace['kind']): boolean {
   );
   return ranks.some((rank, at) => rank >= 0 && rank <= (ranks[at - 1] ?? -1));
 }
+
+/** Matches a duration in years, whose length varies. */
+export const YEARS = /\d ?(?:years?|yrs?|y)(?![a-z])/i;

@@ -1,5 +1,6 @@
 import type { PlannedSubject } from '../document.ts';
 import type { ColumnId } from '../table/columns.ts';
+import { YEARS } from './amounts.ts';
 import { columnTitle, isRoughUnit, saysSubjects, unitOfTitle } from './column-titles.ts';
 import { columnKey, READER, type ChosenColumns, type ColumnUse } from './column-uses.ts';
 import { fieldNamed } from './field-names.ts';
@@ -80,7 +81,7 @@ const ROUGH = /^(?:[~≈<>]|about|approx|circa|ca\b|up to|max)|\+$/i;
 const INEXACT: Partial<Record<ColumnId, RegExp>> = {
   rate: new RegExp(String.raw`${ROUGH.source}|month|\d ?m/|(?:/|per |every \d* ?)m$`, 'i'),
   size: ROUGH,
-  keep: /\d ?(?:years?|yrs?|y)(?![a-z])/i,
+  keep: YEARS,
   durability:
     /^(?!(?:yes|no|y|n|true|false|[x✓✔✅✗❌01]|(?:loss-)?(?:critical|tolerant)|at[- ](?:least|most)[- ]once|exactly[- ]once)$)/iu,
   kind: /^(?!(?:event|command|request|state)$)/i,

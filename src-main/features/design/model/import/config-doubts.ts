@@ -1,3 +1,4 @@
+import { YEARS } from './amounts.ts';
 import { fieldNamed, knownField, plainName, type Kind } from './field-names.ts';
 import { amountOf, innerDurations } from './field-values.ts';
 import { assumed, type Remark } from './remark.ts';
@@ -27,9 +28,7 @@ export function assumedMeanings(
     const isUncertain = UNCERTAIN.test(plainName(key)) && own[0] === config[field];
     const ofKey = isUncertain ? [assumed(`Jetlab reads “${key}” as ${field}.`, lineOfKeys ?? lineOf(key))] : [];
     const doubts = [
-      knownField(kind, key)?.unit === 'nanos' &&
-        /\d ?(?:years?|yrs?|y)(?![a-z])/i.test(text) &&
-        `Jetlab reads “${text}” with years of 365 days.`,
+      knownField(kind, key)?.unit === 'nanos' && YEARS.test(text) && `Jetlab reads “${text}” with years of 365 days.`,
       field.endsWith('subjects') &&
         /(?:^|\s)[^\s.,;]+\s|[^,;\s]\s+[^\s.]+$/.test(text.trim()) &&
         `Jetlab reads “${text}” as a list of subjects.`,

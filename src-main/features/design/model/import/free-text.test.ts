@@ -12,14 +12,14 @@ test('a line break separates services', () => {
   expect(gapsOf(text)).toBe('');
 });
 
-test.each(['billing/mail', 'billing + mail', 'billing → mail', 'all except mail', '`a` `b`', '*a*', 'ditto', '"'])(
+test.each(['billing/mail', 'billing + mail', 'billing → mail', 'all except mail', '`a` `b`', '*a', 'ditto', '"'])(
   'the subscribers %j are not taken in silence',
   (cell) => {
     expect(gapsOf(table(`a.b | ${cell} | 1d`))).toContain('line 3');
   },
 );
 
-test.each(['a.b†', 'a.b?', 'a.b (old)', '<code>a.b</code>', '`a.c` or ab.d', 'a.b.'])(
+test.each(['a.b†', 'a.b?', 'a.b (old)', '<kbd>a.b</kbd>', '`a.c` or ab.d', 'a.b.'])(
   'the subject %j is not taken in silence',
   (cell) => {
     expect(gapsOf(table(`${cell} | mail | 1d`))).toContain('line 3');

@@ -155,5 +155,9 @@ function readFile(kind: 'stream' | 'consumer', options: readonly string[], file:
   if (name !== undefined && (kind === 'stream' || typeof file === 'string' || key in config)) config[key] = name;
   else if (name !== undefined && name !== config['name'])
     problems.push(`the name ${name}, because its file has no durable_name`);
+  if (text(config[key]) && text(config['name']) && config['name'] !== config[key]) {
+    problems.push(`the name ${String(config['name'])} in its file, which differs from its durable name`);
+    delete config['name'];
+  }
   return { config, problems, defaults: [] };
 }

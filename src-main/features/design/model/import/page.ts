@@ -98,7 +98,7 @@ export const importPage: ImportFormat = (source) => {
   const isLastExit = (at: number): boolean => /^\W*exit\b/.test(lines[at] ?? '') && FENCE.test(lines[at + 1] ?? '');
   // People also put commands into a block with the wrong language.
   const isScript = (from: number, to: number): boolean =>
-    !NO_SCRIPT.test(lines[from] ?? '') ||
+    !(NO_SCRIPT.test(lines[from] ?? '') || isDrawing(lines.slice(from + 1, to))) ||
     lines.slice(from, to).some((line) => /^(?:\$ )?(?:nats \w+ \w|\S*kafka-topics|rpk )/.test(line));
   const inScript = new Set(blocks.flatMap(({ from, to }) => (isScript(from, to) ? range(from, to) : [])));
   const script = lines
@@ -145,6 +145,12 @@ export const importPage: ImportFormat = (source) => {
 /** Whether a remark lists the unread lines of one part. The page has one such remark for all its parts. */
 function isAboutUnread({ text }: Remark): boolean {
   return text.startsWith('Jetlab took nothing from');
+}
+
+/** Whether a code block is a drawing of boxes, and names no command that adds something. */
+function isDrawing(block: readonly string[]): boolean {
+  const text = block.join('\n');
+  return /^\s*[┌╔]/m.test(text) && !/\b(?:add|create)\b|\w=/.test(text);
 }
 
 function hasItems({ subjects, streams, consumers, mappings, roles }: Design): boolean {

@@ -21,6 +21,11 @@ import type { ImportSource } from './source.ts';
 /** Matches a text that may have commands that Jetlab imports. */
 export const TOOLS = /\b(?:nats|kafka-topics(?:\.sh)?|rpk|topic\W{1,20}create|PartitionCount)\b/;
 
+/** Whether a text names such a tool, other than as a host, or as a part of an address or a path. */
+export function namesTool(text: string): boolean {
+  return TOOLS.test(text.replaceAll(/\w{1,10}:\/\/[^\s",]*|\bnats[-./:_]\w+|-(?:host|server|url)\W{1,3}nats\b/g, ''));
+}
+
 const IMPLIED_TOOLS = ['nats', 'rpk'];
 
 /** The keys that say what a container runs, in the order in which they are joined. */
@@ -211,7 +216,7 @@ function splitCommandIn(container: Fields, source: ImportSource): { words: strin
 function doubtsOfContainer(container: Fields, source: ImportSource): Remark[] {
   const keys = ARGUMENT_KEYS.filter((key) => key in container);
   const words = keys.flatMap((key) => commandIn(container[key], source));
-  if (!words.some((word) => TOOLS.test(word))) return [];
+  if (!namesTool(words.join(' '))) return [];
   const doubt = doubtOfShellArguments(words) ?? (keys.length > 1 ? doubtOfProgram(words) : undefined);
   return doubt === undefined ? [] : [assumed(doubt, source.lineOf(container, keys.at(-1) ?? ''))];
 }

@@ -10,6 +10,8 @@ const ABOUT_UNIT = /^The unit \w+ can be decimal or binary\./;
  * number of bytes get no remark.
  */
 export function assumedSize(written: string, bytes: unknown, line: number | null): Remark[] {
+  if (/\d\s*[KMGT]ib$/.test(written.trim()) && typeof bytes === 'number')
+    return [assumed(`Jetlab reads ${written.trim()} as bytes, although its b can mean bits.`, line)];
   const unit = TWO_WAYS.exec(written.trim())?.[1]?.replace(' ', '').toUpperCase();
   if (unit === undefined || typeof bytes !== 'number' || bytes <= 0) return [];
   const reading = `${written.trim()} as ${bytes.toLocaleString('en-US')} bytes`;

@@ -52,6 +52,8 @@ export function markdownTables(text: string): TextTable[] {
   return tables;
 }
 
+const CODE_ELEMENT = /(?<!`)<code>([^<`]+)<\/code>/g;
+
 function markdownCells(line: string): string[] {
   const cells = line
     .trim()
@@ -59,8 +61,20 @@ function markdownCells(line: string): string[] {
     .replace(/(?<!\\)\|$/, '')
     .split(/(?<!\\)\|/);
   return cells.map((cell) =>
-    withShortCodeMarks(cell.trim()).replaceAll('\\|', '|').replaceAll('&lt;', '<').replaceAll('&gt;', '>'),
+    withoutEmphasis(withShortCodeMarks(cell.trim().replaceAll(CODE_ELEMENT, '`$1`')))
+      .replaceAll('\\|', '|')
+      .replaceAll('&lt;', '<')
+      .replaceAll('&gt;', '>'),
   );
+}
+
+/** Matches a code span, an escaped sign, or an item of a list that is one emphasized word. */
+const INLINE = /`[^`]*`|\\([*_>#+${}])|(?<=^|, ?)(?!_INBOX|_R_)(\*\*?|__?)([a-z](?:[\w./-]*[a-z\d])?)\2(?=,|$)/gi;
+
+/** Removes the marks that a rendered page does not show in a name. A cell that is bold as a whole can be a heading. */
+function withoutEmphasis(cell: string): string {
+  if (/^\*\*[^*]*\*\*$/.test(cell)) return cell;
+  return cell.replaceAll(INLINE, (span, sign?: string, _mark?: string, word?: string) => sign ?? word ?? span);
 }
 
 /**

@@ -246,5 +246,5 @@ function streamOf(id: HclValue | undefined, resources: readonly HclBlock[]): { s
   const index = id instanceof Open ? id.steps[1] : undefined;
   const copy = copies.find((own) => copies.length === 1 || keyOfInstance(own) === index);
   const name = copy === undefined ? null : plainText(block?.attributes(copy)['name']);
-  return { stream: name ?? label, isKnown: name !== null };
+  return { stream: name ?? label, isKnown: name !== null && /\.(?:id|name)$/.test(written) };
 }

@@ -22,6 +22,8 @@ export function keepOfTopic(config: Fields): Kept {
   const age = millis > 0 && millis <= MAX_MILLIS ? writeDuration(nanos({ millis })) : null;
   if (String(policy).includes('compact')) {
     if (age !== null && String(policy).includes('delete')) return { facts: { keep: age }, why: lostCompaction(age) };
+    if (retention === undefined && String(policy).includes('delete'))
+      return { facts: {}, why: `${lost('cleanup.policy')} The topic also deletes by the retention of its broker.` };
     const { facts, why } = keepByKey({ keep: 'last' }, '');
     return { facts, why: `${unread} ${why}`.trim() };
   }

@@ -7,9 +7,13 @@ const gapsBeside = (field: string): string =>
 test.each([
   'command: kafkactl create topic a.b',
   'command: [python, create_streams.py]',
+  'command: [python, create_streams.py, "nats://nats:4222"]',
+  'command: [python, create_streams.py, --host, nats]',
   'command: sh -c "sleep 3; /init/all.sh"',
   'environment: { NATS_SUBJECT_ORDERS: a.b }',
   'environment: [STREAMS=B]',
+  'command: [python, /nats/create_streams.py]',
+  'x-consumers: [{ name: c }]',
   'topics.txt: "a.b\\na.c"',
 ])('%j is named beside commands', (field) => {
   expect(gapsBeside(field)).toContain('Left out, line 5');

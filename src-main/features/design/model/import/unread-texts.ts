@@ -1,6 +1,6 @@
-import { fields, type Fields } from './imported-design.ts';
+import { fields, items, type Fields } from './imported-design.ts';
 import type { Remark } from './remark.ts';
-import { ARGUMENT_KEYS, LABELS, SCRIPT_KEYS, TOOLS } from './scripts-in-yaml.ts';
+import { ARGUMENT_KEYS, LABELS, namesTool, SCRIPT_KEYS, TOOLS } from './scripts-in-yaml.ts';
 import type { ImportSource } from './source.ts';
 import { listRemark, type FieldPlace } from './unused-fields.ts';
 
@@ -10,6 +10,8 @@ const MAY_SET_UP = /(?<![a-z])(?:topics?|streams?|subjects?|rabbitmq\w*|terrafor
 const EMBEDDED_FILE = /^content$|\w\.\w{2,10}$/;
 /** Matches an environment variable with names, such as `NATS_SUBJECT_ORDERS=orders.new`, and captures its name. */
 const VARIABLE = /^((?:[A-Z\d]+_)*(?:STREAM|SUBJECT|TOPIC)S?(?:_[A-Z\d]+)*)=(?!true$|false$)[A-Za-z]/;
+/** Matches the key of a list of consumers or the like. */
+const ASSETS = /(?:^|[-_])(?:streams|consumers|buckets|events|queues)$/i;
 
 /**
  * Names the texts of a YAML file with commands that may define streams or subjects too: the commands of other tools,
@@ -25,10 +27,9 @@ export function unreadTexts(
 ): Remark[] {
   const embedded = source.text.match(/(?<=\s)[\w.-]+(?=: *\|)/g) ?? [];
   const isUnread = (holder: Fields, key: string, text: string): boolean => {
-    if (TOOLS.test(text)) return false;
+    if (typeof holder[key] === 'string' ? TOOLS.test(text) : namesTool(text)) return false;
     // An imported command can be split across `entrypoint`, `command` and `args`.
-    if (ARGUMENT_KEYS.includes(key) && TOOLS.test(JSON.stringify(ARGUMENT_KEYS.map((own) => holder[own]))))
-      return false;
+    if (ARGUMENT_KEYS.includes(key) && namesTool(JSON.stringify(ARGUMENT_KEYS.map((own) => holder[own])))) return false;
     if (SCRIPT_KEYS.test(key)) return MAY_SET_UP.test(text) && !embedded.some((name) => text.includes(`/${name}`));
     return (
       (EMBEDDED_FILE.test(key) || MAY_SET_UP.test(text)) &&
@@ -44,9 +45,11 @@ export function unreadTexts(
         .flat()
         .filter((one) => typeof one === 'string')
         .join(' ');
-      const name = isUnread(fields(holder), key, text)
-        ? key
-        : VARIABLE.exec(Array.isArray(holder) ? text : `${key}=${text}`)?.[1];
+      const isList = ASSETS.test(key) && items(value).length > 0 && !namesTool(JSON.stringify(value));
+      const name =
+        isList || isUnread(fields(holder), key, text)
+          ? key
+          : VARIABLE.exec(Array.isArray(holder) ? text : `${key}=${text}`)?.[1];
       return name === undefined || known.has(line) ? placesIn(value) : [[name, line]];
     });
   return listRemark('Jetlab takes no streams or subjects from', source.documents.flatMap(placesIn));

@@ -33,7 +33,9 @@ export function withoutUnstated(kind: 'stream' | 'consumer', config: Values, fil
 
 /** Says which stated fields `withoutUnstated` has dropped, because they leave the choice to the server. */
 export function leftToServer(config: Values, kept: Values, filledIn: readonly string[]): string | null {
-  const names = Object.keys(config).filter((name) => config[name] === 0 && !(name in kept) && !filledIn.includes(name));
+  const names = Object.keys(config).filter(
+    (name) => (config[name] === 0 || config[name] === '0') && !(name in kept) && !filledIn.includes(name),
+  );
   return names.length === 0 ? null : `A 0 leaves ${names.join(' and ')} to the server, so the design sets no value.`;
 }
 

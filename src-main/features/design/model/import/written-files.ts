@@ -110,7 +110,7 @@ function jsonIn(json: string): Content | null {
     const beside = config === whole ? [] : Object.keys(fields(whole)).filter((key) => key !== 'config');
     const problems = [
       ...(Array.isArray(whole) ? ['the list in its file'] : []),
-      ...beside.map((key) => `${key} beside the config in its file`),
+      ...(beside.length > 0 ? [`${beside.join(', ')} beside the config in its file`] : []),
       ...keysAgainIn(json).map(({ key }) => `the earlier ${key} in its file`),
       ...roundedNumbers(json, config).map(({ offset }) => `the last digits of ${/\d+/.exec(json.slice(offset))?.[0]}`),
     ];
