@@ -6,7 +6,15 @@ import { WHOLE_NUMBER } from './exact-keywords.ts';
 type Part = Record<string, unknown>;
 
 /** The keywords whose value maps names to subschemas. Those names must not be treated as keywords. */
-const NAMED = new Set(['properties', 'patternProperties', 'definitions', '$defs', 'dependentSchemas', 'schemas']);
+const NAMED = new Set([
+  'properties',
+  'patternProperties',
+  'definitions',
+  '$defs',
+  'dependentSchemas',
+  'dependencies',
+  'schemas',
+]);
 /** The keywords whose value is plain data, not a subschema. */
 const VALUES = new Set(['const', 'enum', 'dependentRequired']);
 const APPLIED = ['$ref', 'allOf', 'anyOf', 'oneOf', 'enum'];

@@ -12,6 +12,8 @@ function checkerOf(...schemas: object[]) {
   return (payload: unknown) => registry.check('a', Buffer.from(JSON.stringify(payload)));
 }
 
+const having = (field: string) => ({ properties: { [field]: { type: 'integer' } }, required: [field] });
+
 const name = fc.constantFrom('a', 'b', 'c');
 const scalar = fc.constantFrom(0, 1, 1.5, 'a', '', true, null);
 const around = (inner: fc.Arbitrary<unknown>) =>
@@ -35,7 +37,10 @@ function schemas(depth: number, refs: string[]): fc.Arbitrary<object> {
       keywords('properties patternProperties dependentSchemas', fc.dictionary(name, inner, { maxKeys: 2 })),
     );
   }
-  return fc.array(fc.oneof(...rules), { minLength: 1, maxLength: 4 }).map(Object.fromEntries);
+  return fc
+    .array(fc.oneof(...rules), { minLength: 1, maxLength: 4 })
+    .map(Object.fromEntries)
+    .map((rules: object) => ('then' in rules || 'else' in rules ? { if: having('a'), ...rules } : rules));
 }
 
 test('the verdict on generated schemas and payloads is that of another validator', () => {
@@ -55,7 +60,6 @@ test('the verdict on generated schemas and payloads is that of another validator
   );
 });
 
-const having = (field: string) => ({ properties: { [field]: { type: 'integer' } }, required: [field] });
 const EITHER = {
   $defs: { base: having('kind') },
   $ref: '#/$defs/base',
@@ -79,6 +83,8 @@ test.each([
 test.each([
   [[{ properties: { a: { $dynamicRef: '#n' } } }], 'cannot follow the $dynamicRef'],
   [[{ $schema: DRAFT_7, unevaluatedProperties: false }], 'unevaluatedProperties, which checks nothing in its draft'],
+  [[{ type: 'object', $Ref: '#/a' }], 'has $Ref'],
+  [[{ else: false }], 'else without if'],
   [[{ $ref: '#n', $defs: { x: { $anchor: 'n', requried: ['b'] } } }], 'has requried'],
   [[having('a'), { type: 'object', requried: ['b'] }], 'second schema in a.json: the schema has requried'],
 ])('by %j, a payload is not checked', (all, reason) => {
@@ -87,4 +93,14 @@ test.each([
     unchecked: null,
     doubt: expect.stringContaining(reason),
   });
+});
+
+test('a deep payload of a recursive schema is checked', () => {
+  const schema = {
+    oneOf: [having('a'), { properties: { c: { $ref: '#' } }, required: ['c'] }],
+    unevaluatedProperties: false,
+  };
+  const payload = Array.from({ length: 100 }).reduce((c) => ({ c }), { a: 1 });
+
+  expect(checkerOf(schema)(payload)).toMatchObject({ problems: [], unchecked: null });
 });

@@ -90,8 +90,7 @@ function compiled(whole: WholeSchema): (value: unknown, asSent: AsSent) => strin
     ajv.removeKeyword(keyword).addKeyword({ keyword, validate: () => skipped.push(keyword) > 0 });
   for (const [uri, file] of Object.entries(readable)) ajv.addSchema(file, uri);
   const validate = ajv.getSchema(whole.uri) as ValidateFunction;
-  // `unevaluated…` validates each branch again, which multiplies in a recursive schema.
-  const fits = hasPatterns || JSON.stringify(files).includes('"unevaluated') ? inTime(validate) : validate;
+  const fits = hasPatterns ? inTime(validate) : validate;
   return (value, asSent) => {
     present = asSent;
     skipped.length = 0;
@@ -123,7 +122,7 @@ function inTime(validate: ValidateFunction): (value: unknown) => boolean {
       return TIMED.runInContext(context, { timeout: TIMEOUT_MS }) as boolean;
     } catch (cause) {
       if ((cause as { code?: unknown }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw cause;
-      throw new Error(`one of its patterns or branches took longer than ${TIMEOUT_MS / 1_000} s`, { cause });
+      throw new Error(`one of its patterns took longer than ${TIMEOUT_MS / 1_000} s`, { cause });
     }
   };
 }

@@ -22,7 +22,7 @@ const RULES = [
 const LONG_RULES = RULES.filter(({ length }) => length > 3);
 /** The keywords of JSON Schema, OpenAPI and AsyncAPI that are not meant to check anything. */
 const ANNOTATION =
-  /^(?:\$.*|x-.*|id|title|summary|description|examples?|default|format|nullable|deprecated|readOnly|writeOnly|content[A-Z]\w+|definitions|components|discriminator|externalDocs|xml)$/;
+  /^(?:\$(?!Ref$|REF$|refs$).*|x-.*|id|title|summary|description|examples?|default|format|nullable|deprecated|readOnly|writeOnly|content[A-Z]\w+|definitions|components|discriminator|externalDocs|xml)$/;
 
 /** Whether a schema has a keyword that can make a payload invalid. */
 export function hasRules(schema: unknown): boolean {
@@ -55,6 +55,7 @@ function doubtOfPart(part: Part, ignored: readonly string[]): string | null {
       const meant = nearestName(key, LONG_RULES);
       return `the schema has ${key}, which checks nothing${meant === null ? '' : ` (the nearest keyword is ${meant})`}`;
     }
+    if (/^(?:then|else)$/.test(key) && !('if' in part)) return `the schema has ${key} without if`;
     if (ignored.includes(key)) return `the schema has ${key}, which checks nothing in its draft`;
     if (NESTING.includes(key) && ![value].flat().every(isSchema)) return `${key} has a value that is no schema`;
     if (!MAPPING.includes(key)) continue;

@@ -82,9 +82,12 @@ export function replaceUnevaluated(ajv: Ajv, files: Record<string, object>): voi
       type: keyword === 'unevaluatedItems' ? 'array' : 'object',
       schemaType: ['object', 'boolean'],
       compile(_rule, schema, { baseId }) {
+        // Each branch is validated a second time, which would double the work at each level of a recursive schema.
+        const known = new WeakMap<object, Partial<ErrorObject>[]>();
         const validate = (value: object, place?: Place): boolean => {
-          const errors = errorsOf(keyword, schema, baseId, value, place as Place);
-          Object.assign(validate, { errors });
+          const errors = known.get(value) ?? errorsOf(keyword, schema, baseId, value, place as Place);
+          known.set(value, errors);
+          Object.assign(validate, { errors: [...errors] });
           return errors.length === 0;
         };
         return validate;
