@@ -1,5 +1,6 @@
 import { formatFew } from '#domain/text/count.ts';
 import type { Placeholder, PlannedSubject } from '../document.ts';
+import { includesVersion, versionLinks } from './catalog-versions.ts';
 import { conform } from './conform.ts';
 import { Found } from './found.ts';
 import { fields, items, text, type Fields, type PartialImport } from './imported-design.ts';
@@ -81,8 +82,8 @@ const OF_PAGES = ['id', 'name', 'version'];
 const OF_FACTS = [...OF_PAGES, 'summary', 'owners[]?', 'owners[]?/id'];
 const OF_MESSAGES = [...OF_FACTS, ...links('channels[]?')];
 /**
- * For each kind of page, the fields that are not reported as left out: those that the import reads, plus names and
- * version numbers, which EventCatalog uses only to display and link pages.
+ * For each kind of page, the fields that are not reported as left out: those that the import reads, plus names, which
+ * EventCatalog only displays.
  */
 const USED = {
   channels: [...OF_FACTS, 'address', ...['enum[]', 'description', 'examples[]'].map((item) => `parameters/*/${item}`)],
@@ -190,6 +191,8 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
   const remarks = [
     ...read.remarks,
     ...sharedIds(pages),
+    ...pages.flatMap((page) => otherVersions(page, messages, channels)),
+    ...borrowedParameters(placeholders, [...channels.values()]),
     ...lostParameters(placeholders, [...channels.values()]),
     ...pages.flatMap(({ misfits }) => misfits),
     ...ignoredFields(pages),
@@ -211,6 +214,18 @@ function ignoredFields(pages: readonly CatalogPage[]): Remark[] {
   return pages.flatMap(({ path, is, fields: own, lineOf }) => {
     const all = unusedFieldLines([own], USED[is], lineOf).map(([field, line]) => [`${is}.${field}`, line] as const);
     return fieldRemarks(all).map((remark) => ({ ...remark, part: path }));
+  });
+}
+
+type PagesById = ReadonlyMap<string, CatalogPage>;
+
+/** Reports the links to another version than that of the imported page, which can have another channel or address. */
+function otherVersions(page: CatalogPage, messages: PagesById, channels: PagesById): Remark[] {
+  return versionLinks(page.fields).flatMap(({ link, id, version, isChannel }) => {
+    const read = text((isChannel ? channels : messages).get(id)?.fields['version']);
+    if (read === undefined || includesVersion(version, read)) return [];
+    const said = `It names version ${version} of ${id}. Jetlab takes version ${read}.`;
+    return { ...assumed(said, page.lineOf(link, 'version')), part: page.path };
   });
 }
 
@@ -270,5 +285,15 @@ function lostParameters(placeholders: readonly Placeholder[], channels: readonly
       const why = kept === undefined ? 'is in no subject' : 'is in the design as another channel describes it';
       return { ...leftOut(`The parameter ${name} ${why}.`), part: channel.path };
     }),
+  );
+}
+
+/** Reports a parameter without `enum` that gets the values of another channel's parameter of the same name. */
+function borrowedParameters(placeholders: readonly Placeholder[], channels: readonly CatalogPage[]): Remark[] {
+  return channels.flatMap(({ path, fields: { address, parameters } }) =>
+    placeholders
+      .filter(({ name, values }) => values && text(address)?.includes(`{${name}}`))
+      .filter(({ name }) => !('enum' in fields(fields(parameters)[name])))
+      .map(({ name }) => ({ ...assumed(`{${name}} has the values that another channel gives it.`), part: path })),
   );
 }

@@ -1,0 +1,33 @@
+import { fields, text, type Fields } from './imported-design.ts';
+
+/** The lists in which a page of an EventCatalog links to others, each with whether these are channels. */
+const LINKS = { sends: false, receives: false, channels: true, to: true, from: true };
+
+/** A link to one version of a message or a channel. */
+export interface VersionLink {
+  link: Fields;
+  id: string;
+  version: string;
+  isChannel: boolean;
+}
+
+/** Returns the links with a version in the front matter of a page. */
+export function versionLinks(holder: Fields): VersionLink[] {
+  return Object.entries(LINKS).flatMap(([list, isChannel]) =>
+    [holder[list] ?? []]
+      .flat()
+      .map(fields)
+      .flatMap((link) => {
+        const [id, version] = [text(link['id']), text(link['version'])];
+        return [...(id && version ? [{ link, id, version, isChannel }] : []), ...versionLinks(link)];
+      }),
+  );
+}
+
+/** Whether the version of a link is known to include that of a page. Of ranges, only those such as `1.x` are known. */
+export function includesVersion(wanted: string, version: string): boolean {
+  const [, start] = /^((?:\d+\.)*)[x*](?:\.[x*])*$/.exec(wanted) ?? [];
+  return start === undefined
+    ? ['latest', version].includes(wanted.replace(/^(?:[~^]|>=)/, ''))
+    : version.startsWith(start);
+}
