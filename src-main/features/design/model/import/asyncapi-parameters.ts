@@ -1,6 +1,6 @@
 import { PLACEHOLDER_TYPES, type Placeholder } from '../document.ts';
 import { fields, text, type Fields } from './imported-design.ts';
-import { changed, leftOut, type Remark } from './remark.ts';
+import { assumed, leftOut, type Remark } from './remark.ts';
 import type { LineOf } from './unused-fields.ts';
 
 /**
@@ -27,7 +27,7 @@ export function addParameter(
       ),
     );
   else if (values?.length !== earlier.values?.length || values?.length !== own.values?.length)
-    remarks.push(changed(`{${name}} has other values in an earlier channel. The design allows all of them.`, line));
+    remarks.push(assumed(`{${name}} has other values in an earlier channel. The design allows all of them.`, line));
   for (const field of ['description', 'examples'] as const)
     if (own[field] !== undefined && String(own[field]) !== String(earlier[field]))
       remarks.push(leftOut(`The design lacks the ${field} of {${name}} here. It follows an earlier channel.`, line));

@@ -118,6 +118,7 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
       continue;
     }
     remarks.push(...named.flatMap((found) => assumedPlaceholders(found, lineOf(id))));
+    remarks.push(...read.flatMap(({ doubts }) => doubts.map((doubt) => assumed(doubt, lineOf(id)))));
     spellings.push(...named.map((found) => ({ part: '', line: lineOf(id), found, became: subjectOf(found) })));
     for (const name of named)
       if (subjectOf(name) !== name.split('/').filter(Boolean).join('.'))

@@ -12,7 +12,7 @@ import { droppedSlashes } from './dropped-slashes.ts';
 import { designOf, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import { BARE_VARIABLE } from './open-variables.ts';
 import { assumedPlaceholders, doubtOfSubject, isPurpose } from './plain-names.ts';
-import { readName } from './read-name.ts';
+import { readName, withoutPlaceholders } from './read-name.ts';
 import { assumed, changed, leftOut, type Remark } from './remark.ts';
 import { unnamedLines } from './unnamed-lines.ts';
 
@@ -61,7 +61,7 @@ export class Found {
       this.remarks.push(assumed(`${variable} has its default, ${value}.`, line));
       return value;
     });
-    const { subject, placeholders, lost, hasEmptyToken } = readName(withDefaults);
+    const { subject, placeholders, lost, doubts, hasEmptyToken } = readName(withDefaults);
     if (HTTP_ROUTE.test(name)) return this.leftOut(name, line, 'It looks like an HTTP route.');
     if (subject === '') return this.leftOut(name, line, 'It names no subject.');
     if (subject === '>')
@@ -77,6 +77,7 @@ export class Found {
       return this.leftOut(name, line, 'Kafka keeps its own state in it.');
     for (const [variable] of subject.matchAll(BARE_VARIABLE))
       this.remarks.push(assumed(`${variable} looks like a variable. The design has it as written.`, line));
+    this.remarks.push(...doubts.map((doubt) => assumed(doubt, line)));
     // A name that loses a part gets a separate remark.
     if (withDefaults.trim() !== subject && lost === '' && !hasEmptyToken)
       this.#add(this.#rewritten, `${name} as ${subject}`, line);
@@ -84,9 +85,7 @@ export class Found {
     this.#subjects.set(subject, known === undefined ? { ...facts, subject } : joinSubject(known, facts));
     if (known) this.remarks.push(...doubtsOfRate(known, facts).map((doubt) => assumed(doubt, line)));
     const used = new Set(placeholderNames(subject));
-    for (const placeholder of placeholders)
-      if (used.has(placeholder.name) && !this.#placeholders.has(placeholder.name))
-        this.#placeholders.set(placeholder.name, placeholder);
+    for (const placeholder of placeholders) if (used.has(placeholder.name)) this.#addPlaceholder(placeholder, line);
     const [again = '', dropped = ''] =
       known === undefined || isOnlyServices(facts) ? [] : ['The same subject again.', lostFacts(known, facts)];
     this.lines.push({
@@ -100,6 +99,13 @@ export class Found {
     });
   }
 
+  #addPlaceholder(placeholder: Placeholder, line: number | null): void {
+    const known = this.#placeholders.get(placeholder.name);
+    if (known === undefined) this.#placeholders.set(placeholder.name, placeholder);
+    else if (JSON.stringify(known) !== JSON.stringify(placeholder))
+      this.remarks.push(leftOut(`{${known.name}} has the values of an earlier placeholder of that name.`, line));
+  }
+
   /** Like `subject`, for a name from free text. A name that does not look like a subject is reported as assumed. */
   written(name: string, line: number, facts: Partial<PlannedSubject> = {}, why = ''): void {
     if (/^https?:\/\//i.test(name)) return this.leftOut(name, line, 'It is an address on the web.');
@@ -107,7 +113,7 @@ export class Found {
     const added = this.lines.at(-1);
     if (added?.is !== 'subject') return;
     this.remarks.push(...doubtOfSubject(name, added.became, line), ...assumedPlaceholders(name, line));
-    if (/^[^/]+\.[^/]+\/./.test(name))
+    if (/^[^/]+\.[^/]+\/./.test(withoutPlaceholders(name)))
       this.remarks.push(
         assumed(`Jetlab takes the / in ${name} as a separator of tokens. It can also list several names.`, line),
       );

@@ -29,7 +29,9 @@ function remarksOf({ conflicts, assumptions }: Merge, holder: string, lines: rea
   const notTaken = conflicts.map(({ kind, name, fields }) => {
     const differ = fields.length === 0 ? 'They differ.' : `They differ in ${fields.join(', ')}.`;
     return {
-      ...leftOut(`${holder} has the ${kind} ${name} too, and its values stay. ${differ}`),
+      ...leftOut(
+        `${holder} has the ${kind} ${name} too, and its values stay. ${differ}${kind === 'schema' ? ' The subjects of both have that schema.' : ''}`,
+      ),
       ...placeOf(kind, name),
     };
   });

@@ -2,7 +2,7 @@ import type { PlannedRole } from '#domain/access/roles.ts';
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
 import { doubtOfSubject } from './plain-names.ts';
-import { subjectOf } from './read-name.ts';
+import { gainsWildcard, subjectOf } from './read-name.ts';
 import { assumed, changed } from './remark.ts';
 
 const RULE = /^\s*(topic|pattern)\s+(?:(read|write|readwrite|deny)\s+)?(\S.*?)\s*$/;
@@ -40,7 +40,7 @@ export const importMosquitto: ImportFormat = (source) => {
       );
     else if (topic !== rule)
       found.remarks.push(assumed(`${name} has ${subject}, but Mosquitto fills in ${rule} only in a pattern.`, at + 1));
-    if (/(?:^|[./])(?:[*>]|\$?\{[^{}]*\})(?:[./]|$)/.test(rule))
+    if (gainsWildcard(rule, '/', /^[+#]$/))
       found.remarks.push(assumed(`${name} has ${subject}, but ${rule} has no such wildcard for Mosquitto.`, at + 1));
     // In MQTT, `a/#` matches `a` too.
     const subjects = rule.endsWith('/#') && subject !== '>' ? [subject, subject.slice(0, -'.>'.length)] : [subject];

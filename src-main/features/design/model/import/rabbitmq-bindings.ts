@@ -1,4 +1,5 @@
 import type { Found } from './found.ts';
+import { gainsWildcard } from './read-name.ts';
 import { assumed, changed, leftOut } from './remark.ts';
 
 /** A RabbitMQ binding. `exchange`, `key` and `destination` are empty strings if the file does not give them. */
@@ -109,5 +110,6 @@ function doubtOfKey(key: string, type = 'topic'): string | null {
   if (type !== 'topic' && type !== 'direct')
     return `Jetlab does not know exchanges of the type ${type}. It takes ${key === '' ? 'each queue as a subscriber' : `${key} as a routing key`}.`;
   const plain = key.split(/[./]/).find((token) => (type === 'direct' ? /^[*#+>]$/ : /^[+>]$/).test(token));
-  return plain === undefined ? null : `The design has a wildcard for ${plain} in ${key}. A ${type} exchange does not.`;
+  if (plain === undefined && !gainsWildcard(key, '.', /^[*#]$/)) return null;
+  return `The design has a wildcard ${plain === undefined ? '' : `for ${plain} `}in ${key}. A ${type} exchange does not.`;
 }

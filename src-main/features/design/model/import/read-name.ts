@@ -6,12 +6,15 @@ export interface ReadName {
   placeholders: Placeholder[];
   /** Sentences about the part of the name that a subject cannot express; empty if there is none. */
   lost: string;
+  /** Sentences about the parts of the name that can mean something else. */
+  doubts: string[];
   /** Whether the name has a slash at its start or its end, or two in a row. The subject has no token for that. */
   hasEmptyToken: boolean;
 }
 
 /** Placeholders as people and tools write them: `{id}`, `${id}`, `{{ id }}`, `<id>`, `[id]`, `%id%`. */
 const PLACEHOLDER = /\$?\{\{?[^{}]*\}?\}|<[^<>]*>|\[[^[\]]*\]|%[\w-]+%/g;
+const SCHEME = /^[a-z][a-z+]*:\/\//i;
 /** Characters that temporarily replace `.` and `/` inside a placeholder, so that the placeholder stays one token. */
 const SHIELDS = [
   ['.', '\u0001'],
@@ -23,10 +26,10 @@ const SHIELDS = [
  * `#` are wildcards. `#` becomes `>`, and tokens after it are dropped, because NATS allows `>` only at the end.
  */
 export function readName(name: string): ReadName {
-  const placeholders = new Map<string, Placeholder>();
+  const placeholders: Placeholder[] = [];
   const plain = name
     .trim()
-    .replace(/^[a-z][a-z+]*:\/\//i, '')
+    .replace(SCHEME, '')
     .replace(PLACEHOLDER, (match) =>
       SHIELDS.reduce((text, [separator, shield]) => text.replaceAll(separator, shield), match),
     );
@@ -35,9 +38,15 @@ export function readName(name: string): ReadName {
   const tokens = levels.map((level) => tokenOf(level, hasSlashes, placeholders));
   const rest = tokens.indexOf('>');
   const isCut = rest >= 0 && rest < tokens.length - 1;
+  const subject = (isCut ? tokens.slice(0, rest + 1) : tokens).join('.');
+  const isShortened = isCut || SCHEME.test(name.trim()) || (hasSlashes && /(?:^|[./])\.|\.(?:\/|$)/.test(plain));
   return {
-    subject: (isCut ? tokens.slice(0, rest + 1) : tokens).join('.'),
-    placeholders: [...placeholders.values()],
+    subject,
+    doubts: [
+      ...(isShortened ? [`Jetlab takes ${name} as ${subject}, without a part of it.`] : []),
+      ...(name.match(PLACEHOLDER) ?? []).flatMap(doubtOfPlaceholder),
+    ],
+    placeholders,
     hasEmptyToken: /^\/|\/\/|\/$/.test(plain),
     lost: [
       isCut && 'NATS has a wildcard for several tokens only at the end, so the subject covers more.',
@@ -46,7 +55,7 @@ export function readName(name: string): ReadName {
         !isCut &&
         `Unlike #, > does not match ${tokens.slice(0, rest).join('.')} itself.`,
       hasSlashes && /[^/]\.[^/]/.test(plain) && 'In NATS a dot separates tokens too.',
-      levels.some((level) => /\S\s+\S/.test(level.replace(PLACEHOLDER, 'x'))) && 'A subject cannot have spaces.',
+      levels.some((level) => /\S\s+\S/.test(withoutPlaceholders(level))) && 'A subject cannot have spaces.',
     ]
       .filter(Boolean)
       .join(' '),
@@ -71,26 +80,60 @@ export function isOnlyDescribed(name: string): boolean {
   return /^(?:\[[^[\]]*\]|<[^<>]*>)$/.test(name.trim());
 }
 
-function tokenOf(shielded: string, hasSlashes: boolean, placeholders: Map<string, Placeholder>): string {
+function tokenOf(shielded: string, hasSlashes: boolean, placeholders: Placeholder[]): string {
   const level = SHIELDS.reduce((text, [separator, shield]) => text.replaceAll(shield, separator), shielded);
   if (level === '+') return '*';
   if (level === '#') return '>';
   const plain = hasSlashes ? level.replace(/^:([A-Za-z]\w*)$/, '{$1}') : level;
   return plain
     .replace(PLACEHOLDER, (written) => {
-      const match = placeholderOf(written.replace(/^(?:\$?\{+|<|\[|%)/, '').replace(/(?:\}+|>|\]|%)$/, ''));
+      const match = placeholderOf(innerOf(written));
       if (match === null) return written;
-      placeholders.set(match.name, match);
+      placeholders.push(match);
       return `{${match.name}}`;
     })
     .trim()
     .replaceAll(/\s+/g, '-');
 }
 
+function innerOf(written: string): string {
+  return written.replace(/^(?:\$?\{+|<|\[|%)/, '').replace(/(?:\}+|>|\]|%)$/, '');
+}
+
+/** Only a name in brackets has one meaning. `{a/b}` can be two values or two tokens, and `{1-9}` a range or a text. */
+function doubtOfPlaceholder(written: string): string[] {
+  const inner = innerOf(written).trim();
+  const read = placeholderOf(inner);
+  // `assumedPlaceholders` reports a plain variable.
+  if (read === null || /^\$[^:]*$/.test(written)) return [];
+  if (/^[\p{L}_][\p{L}\p{N}_-]*$/u.test(inner) && !/^\[(?:\w-\w)+\]$/.test(written)) return [];
+  const value = read.values
+    ? `that is ${read.values.join(' or ')}`
+    : read.type === 'integer'
+      ? `from ${read.min} to ${read.max}`
+      : 'of any value';
+  return [`Jetlab takes ${written} as one placeholder ${value}.`];
+}
+
+/**
+ * Whether the subject of a name has a wildcard or a placeholder for something that its broker takes literally.
+ *
+ * @param wildcards matches a level of the name that is a wildcard for that broker
+ */
+export function gainsWildcard(name: string, separator: string, wildcards: RegExp): boolean {
+  const literal = name.split(separator).map((level) => (wildcards.test(level) ? 'x' : level));
+  return /(?:^|\.)(?:[*>]|\{[^{}]+\})(?:\.|$)/.test(subjectOf(literal.join(separator)));
+}
+
+/** Returns a name with `x` in place of each placeholder. */
+export function withoutPlaceholders(name: string): string {
+  return name.replace(PLACEHOLDER, 'x');
+}
+
 /** Parses the text inside a placeholder's brackets. Returns `null` if it contains no name. */
 function placeholderOf(inner: string): Placeholder | null {
   const [, min, max] = /^\s*(\d+)\s*(?:-|\.\.)\s*(\d+)\s*$/.exec(inner) ?? [];
-  if (min !== undefined) return { name: `${min}-${max}`, type: 'integer', min: Number(min), max: Number(max) };
+  if (Number(min) <= Number(max)) return { name: `${min}-${max}`, type: 'integer', min: Number(min), max: Number(max) };
   const values = inner.split(/[|/,]/).map((item) => item.trim());
   const isChoice = values.length > 1 && values.every((value) => /^[\w-]+$/.test(value));
   if (isChoice) return { name: nameOf(values.join('-')), type: 'enum', values };

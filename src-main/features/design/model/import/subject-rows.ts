@@ -8,7 +8,7 @@ import type { Found } from './found.ts';
 import { assumedHeadings } from './name-places.ts';
 import { doubtOfName } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
-import { assumed, changed, leftOut } from './remark.ts';
+import { assumed, leftOut } from './remark.ts';
 import { RepeatedRemarks } from './repeated-remarks.ts';
 import { RowReader, type RowFacts } from './row-facts.ts';
 import { isOwnTable } from './table-cells.ts';
@@ -81,7 +81,7 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
   if (stored.length > 0 && uses.includes('keep') && found.subjects.some(({ keep }) => keep) && !isOwnTable(table)) {
     const title = heads[uses.indexOf('keep')] ?? '';
     repeated.add(
-      changed(`Each row is a subject, so ${title} became its keep. The streams have no max_age.`, table.line),
+      assumed(`Each row is a subject, so ${title} became its keep. The streams have no max_age.`, table.line),
     );
   }
   repeated.finish();
