@@ -170,16 +170,17 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
       );
     for (const name of names) {
       const parameter = resolve(root, fields(channel['parameters'])[name]);
+      const inline = read.flatMap((one) => one.placeholders).find((one) => one.name === name && one.type !== 'string');
       // If the placeholder is already known and this channel does not define the parameter, keep the placeholder as it
       // is.
-      if (placeholders.has(name) && Object.keys(parameter).length === 0) {
+      if (!inline && placeholders.has(name) && Object.keys(parameter).length === 0) {
         if ((parameters.get(name)?.type ?? 'string') !== 'string')
           remarks.push(
             assumed(`{${name}} can be anything here. The design limits it as an earlier channel does.`, lineOf(id)),
           );
         continue;
       }
-      const own = placeholderOf(name, parameter);
+      const own = inline && Object.keys(parameter).length === 0 ? inline : placeholderOf(name, parameter);
       remarks.push(
         ...lostType(own, parameter, lineIn(channel['parameters'], name)),
         ...lostLists(name, parameter, lineIn),

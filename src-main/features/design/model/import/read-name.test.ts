@@ -46,3 +46,8 @@ test.each(['a/[id]', 'a/:id', 'a.+', 'a/*'])(
     expect(gapsOf(JSON.stringify({ exchanges: [], queues: [], bindings: [binding] }))).toContain('has a wildcard');
   },
 );
+
+test.each(Object.entries(FILES))('a placeholder (%s) has the values that the account says', (_, fileOf) => {
+  expect(gapsOf(fileOf('a.{x,y}'))).toContain('that is x or y');
+  expect(read(fileOf('a.{x,y}')).design.placeholders).toEqual([{ name: 'x-y', type: 'enum', values: ['x', 'y'] }]);
+});

@@ -44,7 +44,7 @@ export function readName(name: string): ReadName {
     subject,
     doubts: [
       ...(isShortened ? [`Jetlab takes ${name} as ${subject}, without a part of it.`] : []),
-      ...(name.match(PLACEHOLDER) ?? []).flatMap(doubtOfPlaceholder),
+      ...(name.match(PLACEHOLDER) ?? []).flatMap((written) => doubtOfPlaceholder(written, subject)),
     ],
     placeholders,
     hasEmptyToken: /^\/|\/\/|\/$/.test(plain),
@@ -101,18 +101,16 @@ function innerOf(written: string): string {
 }
 
 /** Only a name in brackets has one meaning. `{a/b}` can be two values or two tokens, and `{1-9}` a range or a text. */
-function doubtOfPlaceholder(written: string): string[] {
+function doubtOfPlaceholder(written: string, subject: string): string[] {
   const inner = innerOf(written).trim();
   const read = placeholderOf(inner);
+  if (read === null || !subject.includes(`{${read.name}}`)) return [];
   // `assumedPlaceholders` reports a plain variable.
-  if (read === null || /^\$[^:]*$/.test(written)) return [];
+  if (/^\$[^:]*$/.test(written)) return [];
   if (/^[\p{L}_][\p{L}\p{N}_-]*$/u.test(inner) && !/^\[(?:\w-\w)+\]$/.test(written)) return [];
-  const value = read.values
-    ? `that is ${read.values.join(' or ')}`
-    : read.type === 'integer'
-      ? `from ${read.min} to ${read.max}`
-      : 'of any value';
-  return [`Jetlab takes ${written} as one placeholder ${value}.`];
+  const values = read.values ? ` that is ${read.values.join(' or ')}` : '';
+  const range = read.type === 'integer' ? ` from ${read.min} to ${read.max}` : '';
+  return [`Jetlab takes ${written} as one placeholder${values}${range}.`];
 }
 
 /**
