@@ -84,3 +84,13 @@ test('a table can begin with a title that has a dot', () => {
     { subject: 'orders.new' },
   ]);
 });
+
+test.each(['', '  '])('nested bullets under a title are a tree, with the indentation %j', (indent) => {
+  const text = ['Subjects:', '- orders', '  - created', '  - paid'].join(`\n${indent}`);
+
+  expect(read(text).design.subjects.map(({ subject }) => subject)).toEqual(['orders.created', 'orders.paid']);
+});
+
+test('the levels of a tree with tabs and spaces are assumed', () => {
+  expect(read('Subjects:\norders\n  created\n    eu\n\tpaid\n').notes.join()).toContain('with tabs and with spaces');
+});

@@ -31,13 +31,31 @@ const CONSTANT =
  * Matches a function, an import or a constant of Python. In a file that has one, a line that begins with `#` is a
  * comment, not a Markdown heading.
  */
-const PYTHON = /^\s*def \w+\(.*:\s*$|^from [\w.]+ import |^import [\w.]+$|^[A-Z][A-Z\d_]*(?:: \w+)? = f?["']/m;
-const OTHER = /^#!.*sh\b|^```|^\s*\||^\s*syntax\s*=/m;
+const PYTHON = /^\s*def \w+\(.*:\s*$|^from [\w.]+ import |^import [\w.]+$|^[A-Z][A-Z\d_]*(?:: [\w.[\]]+)? = f?["']/m;
+/** Matches a line that neither YAML nor a page has, although a short program can be valid as either. */
+const ONLY_CODE = new RegExp(
+  [
+    /^def \w+\(|^class \w+(?:\(.*\))?:\s*$/,
+    /^[A-Z][A-Z\d_]*(?:: [\w.[\], ]+ = | = \{\s*["'])/,
+    /^(?:(?:export|const|val|let|var) )+\w+(?::[^=\n]+)? = /,
+    /^export (?:default|type) |^import .* from ["']|^(?:await )?\w+(?:\.\w+)+\(["']/,
+    /^(?:def)?module [A-Z][\w.:]*(?: do)?$/,
+    /^#define \w+\s+"|^\s*(?:static |inline )*constexpr /,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'm',
+);
+/** Matches a line of a shell script, a page, a table or a .proto file. */
+const OTHER = /^#!.*sh\b|^```|^~~~|^\s*\|(?!\|).*\|\s*$|^\s*\|\s*:?-|^\s*syntax\s*=/m;
 /** Lines with log or error messages. */
 const LOG_LINE = /\blog(?:ger|ging)?\b|Logger|\bconsole\b|(?<![Ss])print|Error\(/;
 /** Matches the syntax that precedes an assigned value, such as `name =` or `name:`. */
-const LABEL = /[\w\s>\])][=:]\s*[[{]?\s*$|@\w+\($/;
-const DECLARED = /\b(?:enum|class|object|struct|interface|const|let|var|val|func|function|def|fn|fun)\s+(\w+)/;
+const LABEL = /[\w\s>\])][=:]\s*[[{]?\s*$|@\w+[( ]$|^#define \w+\s+$/;
+const DECLARED =
+  /\b(?:enum|class|object|struct|interface|const|let|var|val|func|function|def|fn|fun|type|(?:def)?module)\s+(\w+)/;
+/** Matches the first line of a list or a map that is assigned without a keyword, as in Python. */
+const OPENS = /^\s*(\w+)(?::[^=]+)? = [[({]\s*$/;
 /** Matches import statements, whose strings are names of files and packages. */
 const LOADS = /^\s*(?:import|from|package|using|use|require|#include|namespace)\b/;
 const GO_IMPORTS = /^import \([^()]*\)/gm;
@@ -67,8 +85,9 @@ export const importSourceCode: ImportFormat = (source) => {
 
 function isProgram(source: ImportSource): boolean {
   const { text } = source;
-  const isData = !/;\s*$|^def \w+\(/m.test(text) && typeof source.documents[0] === 'object';
-  if (isData || OTHER.test(text)) return false;
+  if (OTHER.test(text)) return false;
+  if (ONLY_CODE.test(text)) return true;
+  if (!/;\s*$/m.test(text) && typeof source.documents[0] === 'object') return false;
   return PYTHON.test(text) || (!/^#{1,6}\s/m.test(text) && (CODE.test(text) || CONSTANT.test(text)));
 }
 
@@ -96,7 +115,7 @@ function* linesAboutSubjects(code: string, source: ImportSource): Generator<Code
     const words = line.replaceAll(TEXT, '');
     const isInside = around.at(-1)?.isAbout ?? false;
     const isAbout = isInside || ABOUT.test(words);
-    around.push({ depth, isAbout: isInside || ABOUT.test(DECLARED.exec(words)?.[1] ?? '') });
+    around.push({ depth, isAbout: isInside || ABOUT.test((DECLARED.exec(words) ?? OPENS.exec(words))?.[1] ?? '') });
     if (LOG_LINE.test(words) || !(isAbout || USES.test(words) || isOfSubjects)) continue;
     yield {
       number: at + 1,
@@ -123,7 +142,11 @@ function readLine(codeLine: CodeLine, constants: Constants, found: Found): void 
     end = index + quoted.length;
     const name = withWildcards(text);
     const isWhole = subjectOf(name).includes('.') || ((isInside || ABOUT.test(label)) && LABEL.test(label));
-    if (!isWhole || isFileOrHost(name) || !/^[^./:][^()=;,]*[^./:]$/.test(name)) {
+    // A topic can begin with a slash. In any other call, such a text is more likely a path.
+    const called = /(\w*[a-z]\w*)\([^()]*$/.exec(label)?.[1];
+    const isTopic = called === undefined ? isInside || LABEL.test(label) : /publish|subscribe/i.test(called);
+    const bare = isTopic ? name.replace(/^\//, '') : name;
+    if (!isWhole || isFileOrHost(name) || !/^[^./:][^()=;,]*[^./:]$/.test(bare)) {
       // A string before a colon or `=>` is a key, so do not report it.
       if (text !== '' && !/^\s*(?::|=>)/.test(line.slice(end))) passed.push(text);
       continue;
@@ -138,7 +161,7 @@ function readLine(codeLine: CodeLine, constants: Constants, found: Found): void 
     }
     found.written(name, number, purpose === '' ? {} : { purpose }, details && `Left out: ${details}.`);
     if (found.lines.at(-1)?.is !== 'subject') continue;
-    if (isGuessed(candidate)) found.guessed();
+    if (isGuessed(candidate) || (bare !== name && !isInside && !ABOUT.test(label))) found.guessed();
     found.remarks.push(...doubtsOf(candidate, constants).map((doubt) => assumed(doubt, number)));
     if (name !== text || (name.includes('*') && !written.includes(name)))
       found.remarks.push(assumedWildcard(subjectOf(name), 'a name that the program fills in', number));

@@ -9,7 +9,7 @@ export const USES = /\b(?:publish|subscribe|request)\w*\(|@(?:Message|Event)Patt
  * setting.
  */
 const OTHER_MEANING =
-  /mail|jwt|cert|tls|slack|schema|claim|config|setting|propert|header|regex|ignore|exclude|\b(?:type|class|description|handler)\W?:|(?<![a-z])env(?![a-z])/i;
+  /mail|jwt|cert|tls|slack|schema|claim|config|setting|propert(?:y|ies)|header|regex|ignore|exclude|\b(?:type|class|description|handler)\W?:|(?<![a-z])env(?![a-z])/i;
 /** Matches an identifier for an error, an environment variable or a field of a log, such as `ErrNoSubject`. */
 const OTHER_ROLE = /\b(?:Err|[Ee]nv)(?=[A-Z])|(?<=[a-z])(?:Env|EnvVar|Tag|Flag|Label|Field)\b/;
 /** Matches an identifier for a name that is often defined among subjects but is not one, such as a stream name. */

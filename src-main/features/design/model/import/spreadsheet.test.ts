@@ -105,7 +105,7 @@ test('a cell that is saved as a number has a decimal point, whatever the texts b
   const { design, gaps } = await imported(['name="A"', rows.join('')]);
 
   expect(design.subjects[0]?.rate).toBeCloseTo(1.125, 1);
-  expect(gaps).toBe('Left out, A: These cells have text that is struck through: B4.');
+  expect(gaps).toBe('Left out, A: Jetlab takes nothing from cells with text that is struck through: B4.');
 });
 
 test.each([

@@ -140,7 +140,7 @@ function applyMarks(rows: readonly TableRow[], marks: SheetMarks | undefined): R
     'Jetlab reads the saved numbers, without the unit, the scale or the leading zeros of their format',
     marks.formatted,
   );
-  add(leftOut, 'These cells have text that is struck through', struck);
+  add(leftOut, 'Jetlab takes nothing from cells with text that is struck through', struck);
   add(leftOut, 'These cells have an error, or a formula without a saved result', marks.unsaved);
   return remarks;
 }

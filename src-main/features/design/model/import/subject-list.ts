@@ -10,6 +10,7 @@ import { BEFORE_DESCRIPTION, isPlainSubject } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
 import { assumed } from './remark.ts';
 import { ImportSource } from './source.ts';
+import { importSubjectTree } from './subject-tree.ts';
 import { importTables, plainColumns } from './tables.ts';
 import { linesOtherThan } from './unnamed-lines.ts';
 
@@ -62,8 +63,10 @@ export const importBullets: ImportFormat = (source) => {
   );
   if (!titles.every((title) => /^\w[^:]*:\s*$/.test(title))) return null;
   // Nested bullets are a tree, unless a heading of several words groups them.
-  if (new Set(bullets.map((line) => line.indexOf('-'))).size > 1)
-    return bullets.some((line) => /^\s*- \w+(?: [\w&]+)+\s*$/.test(line)) ? readList(source, undefined) : null;
+  if (new Set(bullets.map((line) => line.indexOf('-'))).size > 1) {
+    if (bullets.some((line) => /^\s*- \w+(?: [\w&]+)+\s*$/.test(line))) return readList(source, undefined);
+    return titles.length > 0 && titles.every((title) => saysSubjects(title)) ? importSubjectTree(source) : null;
+  }
   const isOfSubjects = titles.every((title) => /^[A-Z]/.test(title) && saysSubjects(title));
   const hasHeadings = titles.length > 0 && /^\s*#/m.test(source.text);
   if (isOfSubjects && (hasHeadings || bullets.some((line) => /^\s*- \S+\.\S+ [^#]/.test(line))))

@@ -34,7 +34,7 @@ export const importSubjectTree: ImportFormat = (source) => {
   const lines = source.text.split('\n').map((line) => (line.startsWith('```') || isTitle(line) ? '' : line));
   // YAML joins nested bullets to one text.
   const isOutline =
-    lines.every((line) => /^\s*(?:- [^:]+|#.*)?$/.test(line)) && lines.some((line) => line.startsWith('- '));
+    lines.every((line) => /^\s*(?:- [^:]+|#.*)?$/.test(line)) && lines.some((line) => /^\s*- /.test(line));
   const isData =
     !isOutline &&
     typeof source.documents[0] === 'object' &&
@@ -71,6 +71,11 @@ export const importSubjectTree: ImportFormat = (source) => {
   const uneven = read.find(({ isUneven }) => isUneven);
   if (uneven)
     found.remarks.push(assumed('The indentation above is uneven, so a name there can lack a token.', uneven.line));
+  const tabbed = lines.findIndex((line) => /^ *\t\s*\S/.test(line));
+  if (!isContinued && tabbed >= 0 && lines.some((line) => /^\t* +\S/.test(line)))
+    found.remarks.push(
+      assumed('The tree is indented with tabs and with spaces, so a name can be at another level.', tabbed + 1),
+    );
   const own = isDrawn ? drawnLines(lines) : null;
   found.addUnnamedLines(
     source.text,
