@@ -141,6 +141,8 @@ test('a message that reaches nobody is not refused, unless the file gives that r
   expect(await reasons(`${request}expect: { refused: true }`)).toEqual([expect.stringContaining('was not refused')]);
   expect(await reasons('jetlab: request\nsubject: nobody\nhow: request\nexpect: { refused: true }')).toHaveLength(1);
   expect(await reasons(`${request}expect: { refused: No stream }`)).toEqual([]);
+  for (const word of ['message', 'stream'])
+    expect(await reasons(`${request}expect: { refused: ${word} }`)).toHaveLength(1);
   expect(await reasons(`${request.replace('parcles', 'parcels')}expect: { refused: true }`)).toEqual([]);
 });
 

@@ -30,6 +30,9 @@ const NOT_REACHED: ReadonlySet<string> = new Set([
   'no-responders',
 ]);
 
+/** Matches a reason that means such an error. A word such as `message` is in those of real refusals too. */
+const SAYS_NOT_REACHED = /\bno\b|nobody|nowhere|leader|offline|available|mapp|subscribe/i;
+
 const ACK_FIRST = 'the first answer is the ack of a stream, and only the first is compared';
 
 const IS_ERROR = 'Whether the answer is an error';
@@ -206,10 +209,14 @@ const isCode = (text: string): boolean => /^[-+]?\d+(?:\.\d+)?$/.test(text);
  * in the server's error description or, if there is none, in Jetlab's error message. A match within the subject or
  * another name in that message does not count.
  */
-function isReason(expected: string, { message, details }: Extract<PublishResult, { at: 'refused' }>['error']): boolean {
+function isReason(
+  expected: string,
+  { code, message, details }: Extract<PublishResult, { at: 'refused' }>['error'],
+): boolean {
   if (isCode(expected)) return message.includes(`(${expected})`) || String(details['serverCode']) === expected;
   // Reject an empty text, as from an empty variable, because it would match every message.
   if (expected === '') return false;
+  if (NOT_REACHED.has(code) && code !== 'invalid-config' && !SAYS_NOT_REACHED.test(expected)) return false;
   const { description, request, subject, to, stream } = details;
   if (typeof description === 'string')
     return description.includes(expected) || (message.includes(expected) && expected.includes(description));
