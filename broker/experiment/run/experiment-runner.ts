@@ -41,12 +41,12 @@ export class ExperimentRunner {
    * faults are cleared in this case too.
    */
   async run(): Promise<History> {
-    const { tracker, context, file, runId, leader } = this.#options;
+    const { tracker, context, file, runId, leader, peers } = this.#options;
     const run = this.#run;
     try {
       if (file.servers !== undefined) await this.#useServers(file.servers);
       if (file.users.length > 0) await run.guests.begin();
-      const nodes = await setUp(context, file, runId, leader);
+      const nodes = await setUp(context, file, runId, leader, peers);
       await this.#awaitLeader();
       if (leader !== undefined && nodes.includes(leader)) {
         await this.#moveLeader(leader);

@@ -27,6 +27,8 @@ export interface RunnerOptions {
   tracker: RunTracker;
   /** The node that should lead the stream when the steps begin. */
   leader?: NodeName | undefined;
+  /** With `leader`, the preferred nodes for the other replicas of the stream. */
+  peers?: readonly NodeName[] | undefined;
   /** Ends the run early. Jetlab then reads the stream and gives a verdict. */
   signal: AbortSignal;
 }

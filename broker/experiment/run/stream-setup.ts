@@ -18,6 +18,7 @@ const LEADER_MS = 15_000;
  * if the name belongs to a stream that does not come from an experiment.
  *
  * @param leader the node for a stream with one replica, whose leader cannot be moved later
+ * @param peers the preferred nodes for the other replicas
  * @returns the nodes that have a replica
  * @throws JetlabError `stream-exists` and other refusals of the server
  */
@@ -26,16 +27,36 @@ export async function setUp(
   file: ExperimentFile,
   runId: string,
   leader?: NodeName,
+  peers?: readonly NodeName[],
 ): Promise<NodeName[]> {
   const { name } = file.stream;
   await withRetry(() => removeLeftover(context, name));
   const config = streamConfig(file, runId, leader);
-  await withRetry(() => apiOf(context).createStream(name, config, `create ${name}`));
+  const isPlaceable = leader !== undefined && peers !== undefined && !('placement' in config);
+  const avoided = isPlaceable ? [...new Set([leader, ...peers, ...context.nodes])].slice(file.stream.num_replicas) : [];
+  if (avoided.length > 0 && (await createWithout(context, name, config, avoided)))
+    // The placement must not keep a later step from moving a replica.
+    await withRetry(() => apiOf(context).updateStream(name, config, `update ${name}`));
+  else await withRetry(() => apiOf(context).createStream(name, config, `create ${name}`));
   for (const consumer of file.consumers) {
     const body = { stream_name: name, config: consumerConfig(consumer), action: '' };
     await withRetry(() => apiOf(context).createConsumer(name, consumer.name, body, `create consumer ${consumer.name}`));
   }
   return replicasOf(context, name);
+}
+
+/** Creates a stream on other nodes than these. Returns `false` if the server cannot: old ones lack negated tags. */
+async function createWithout(context: ExperimentContext, name: string, config: object, nodes: readonly NodeName[]) {
+  const placement = { tags: nodes.map((node) => `!node:${node}`) };
+  return withRetry(async () => {
+    try {
+      await apiOf(context).createStream(name, { ...config, placement }, `create ${name}`);
+      return true;
+    } catch (error) {
+      if (isJetlabError(error, 'no-suitable-peers')) return false;
+      throw error;
+    }
+  });
 }
 
 /** Asks the leader of a stream, or of one of its consumers, to step down in favour of this node. */

@@ -50,6 +50,7 @@ export const experiment = {
       text,
       seed: z.number().int().min(0).max(0xffff_ffff).optional(),
       confirm: z.string().optional(),
+      peers: z.array(NodeName).optional().describe('With leader, the preferred nodes for the other replicas'),
       leader: NodeName.optional().describe(
         'the node that should lead its stream and consumers, if they have a replica there',
       ),

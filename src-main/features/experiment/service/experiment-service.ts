@@ -13,7 +13,7 @@ import {
   type RunSummary,
 } from '#domain/experiment/experiment.ts';
 import { NAMED_SHAPES, sitesOf } from '#domain/lab/lab-shape.ts';
-import type { Actor, NodeName } from '#domain/lab/node.ts';
+import type { Actor } from '#domain/lab/node.ts';
 import { mapNodeNames } from '#domain/member/map-node-names.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { ServerVersions } from '#features/cluster/service/server-versions.ts';
@@ -111,15 +111,12 @@ export class ExperimentService {
    * @throws JetlabError `experiment-invalid`, `experiment-running`, `experiment-needs-whole`, `experiment-too-wide`,
    *   `experiment-needs-logins`, `confirmation-mismatch`, `lab-not-running`
    */
-  start({ text, seed, confirm, leader }: InputOf<'experiment.start'>, by: Actor): { runId: string } {
+  start({ text, seed, confirm, leader, peers }: InputOf<'experiment.start'>, by: Actor): { runId: string } {
     const file = this.#requireStartable(text, confirm);
-    return this.#launch(
-      text,
-      mapNodeNames(file, this.#options.lab.status.snapshot.value),
-      seed ?? file.seed,
-      by,
+    return this.#launch(text, mapNodeNames(file, this.#options.lab.status.snapshot.value), seed ?? file.seed, by, {
       leader,
-    );
+      peers,
+    });
   }
 
   #requireStartable(text: string, confirm: string | undefined): ExperimentFile {
@@ -203,7 +200,13 @@ export class ExperimentService {
       throw experimentError('experiment-needs-logins', { needs: 'tls' });
   }
 
-  #launch(text: string, file: ExperimentFile, seed: number, by: Actor, leader?: NodeName): { runId: string } {
+  #launch(
+    text: string,
+    file: ExperimentFile,
+    seed: number,
+    by: Actor,
+    placement: Pick<InputOf<'experiment.start'>, 'leader' | 'peers'> = {},
+  ): { runId: string } {
     const { lab, entry, log } = this.#options;
     const runId = `r${randomUUID().slice(0, 7)}`;
     const schedule = scheduleOf(file, seed);
@@ -224,7 +227,7 @@ export class ExperimentService {
       context,
       entry,
       tracker,
-      leader,
+      ...placement,
       signal: stop.signal,
     });
     const over = this.#made

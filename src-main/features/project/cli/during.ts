@@ -8,12 +8,13 @@ import { isJetlabError } from '#domain/errors.ts';
 import type { ExperimentRun } from '#domain/experiment/experiment.ts';
 import type { Injection } from '#domain/lab/fault.ts';
 import type { NodeName } from '#domain/lab/node.ts';
-import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
+import { streamGroupId } from '#domain/lab/raft-view.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import type { RequestOutcome } from '../model/request/outcome.ts';
 import type { RequestFile } from '../model/request/request-file.ts';
 import { isNamedBy, isReachedBy, patternOf } from '../model/request/used-streams.ts';
 import { callOther, valueOfOther } from '../service/call-other.ts';
+import { commonNode, hitOf, type Hit, type Led } from './fault-hits.ts';
 
 /** The pause after a round that failed. A refusal comes at once, so an outage would give thousands of equal results. */
 const RETRY_MS = 100;
@@ -28,13 +29,10 @@ export interface ExperimentEnd extends Pick<ExperimentRun, 'name' | 'verdict' | 
   faults: string[];
   /** Whether a fault was set on a link. The link resets its connections when such a fault ends. */
   hasLinkFault: boolean;
-  /**
-   * The streams that the requests use. `isHit` is true if a fault hit the node that led the stream when the run began.
-   * `isOnlyLinks` is set if the faults hit only links of that node.
-   */
-  streams: { name: string; leader: NodeName | null; isHit: boolean; isOnlyLinks?: true }[];
+  /** The streams that the requests use. */
+  streams: Hit[];
   /** The leaders of the consumers that the requests' expectations name. A name has the form `STREAM/CONSUMER`. */
-  consumers: ExperimentEnd['streams'];
+  consumers: Hit[];
 }
 
 /**
@@ -68,12 +66,13 @@ export async function duringExperiment(
   const consumers = await consumerLeaders(lab, requests);
   const leader = commonNode(used, consumers);
   const streams = await moveLeaders(lab, used, leader);
+  const peers = used.find(({ replicas }) => replicas.length > 1 && replicas.includes(leader ?? ''))?.replicas ?? [];
   const startedAt = Date.now();
   const faults = new Map<string, Injection>();
   const stop = lab.host.watch('fault.injections', null, (active) => {
     for (const fault of active) if (fault.startedAt >= startedAt) faults.set(fault.id, fault);
   });
-  const { runId } = await callOther<{ runId: string }>(lab.host, 'experiment.start', { text, leader, confirm });
+  const { runId } = await callOther<{ runId: string }>(lab.host, 'experiment.start', { text, leader, peers, confirm });
   let isOver = false;
   const over = valueOfOther<{ at: string; run: ExperimentRun }>(
     lab.host,
@@ -97,12 +96,8 @@ export async function duringExperiment(
     if (outcomes.some(({ isMet }) => !isMet)) await delay(RETRY_MS);
   } while (!isOver && !isInterrupted);
   const { name, verdict, steps, findings, failure } = (await Promise.race([over, lab.lost]).finally(stop)).run;
-  const withHit = (own: (typeof streams)[number]) => {
-    const hits = [...faults.values()].filter((fault) => hitsLeader(fault, own));
-    const isHit = hits.length > 0;
-    const targets = new Set(hits.flatMap((fault) => fault.resolved));
-    return { ...own, isHit, ...(isHit && !targets.has(own.leader ?? '') && { isOnlyLinks: true as const }) };
-  };
+  const withHit = (own: Led) =>
+    hitOf([...faults.values()], own, all.find((one) => one.name === own.name.split('/')[0])?.replicas ?? []);
   return {
     name,
     verdict,
@@ -113,29 +108,9 @@ export async function duringExperiment(
     longestRoundMs,
     faults: [...faults.values()].map(({ title }) => title),
     hasLinkFault: [...faults.values()].some(({ recipe }) => recipe.kind.startsWith('link.')),
-    streams: [...streams, ...Array.from(later, (one) => ({ name: one.name, leader: one.leader }))].map(withHit),
+    streams: [...streams, ...later].map(withHit),
     consumers: consumers.map(withHit),
   };
-}
-
-/** Whether a fault hit the leader of a stream or consumer. A step-down leaves the node's other leaders alone. */
-function hitsLeader(
-  { recipe, nodes }: Injection,
-  { name, leader }: { name: string; leader: NodeName | null },
-): boolean {
-  if (!nodes.includes(leader ?? '')) return false;
-  const [stream = '', consumer] = name.split('/');
-  const group = consumer === undefined ? streamGroupId(stream) : consumerGroupId(stream, consumer);
-  return recipe.kind !== 'leader.step-down' || recipe.group === group;
-}
-
-/**
- * Chooses the node for the leaders. It prefers the leader of a consumer, because moving that would drop the waiting
- * pulls of the user's workers. Otherwise it takes the leader of the stream that has the fewest nodes to choose from.
- */
-function commonNode(used: readonly StreamSummary[], consumers: readonly { leader: NodeName | null }[]) {
-  const fitting = consumers.find(({ leader }) => used.every(({ replicas }) => replicas.includes(leader ?? '')));
-  return (fitting ?? used.toSorted((a, b) => a.num_replicas - b.num_replicas)[0])?.leader ?? undefined;
 }
 
 /** Moves the leaders of the streams to a node, and returns them. A stream without a replica there keeps its leader. */

@@ -72,17 +72,14 @@ export function describeExperiment(end: ExperimentEnd): string[] {
 
 /** Says for each stream and consumer of the requests whether the faults hit its leader. */
 export function describeHits({ streams, consumers }: ExperimentEnd): { text: string; isHit: boolean }[] {
-  const hits = [...streams, ...consumers].map(({ name, leader, isHit, isOnlyLinks }) => {
+  const hits = [...streams, ...consumers].map(({ name, leader, isHit, links }) => {
     const missed =
       leader === null
         ? `${name} had no known leader at the start.`
         : `No fault hit the leader of ${name} at the start, ${leader}.`;
-    return {
-      isHit,
-      text: isHit
-        ? `A fault hit ${isOnlyLinks ? 'one or more links of ' : ''}${leader}, the leader of ${name}.`
-        : missed,
-    };
+    const node = `${leader}, the leader of ${name}`;
+    const hit = links ? `A fault hit these links of ${node}: ${links.join(', ')}.` : `A fault hit ${node}.`;
+    return { isHit, text: isHit ? hit : missed };
   });
   const unaimed = {
     text: 'Jetlab found no stream that the requests use, so the faults were not aimed at them.',
