@@ -20,7 +20,7 @@ import { importProse } from './prose.ts';
 import { importRabbitMq } from './rabbitmq.ts';
 import { withoutRetracted } from './retracted.ts';
 import { importServerConf } from './server-conf.ts';
-import { importSourceCode } from './source-code.ts';
+import { importSourceCode, onlyLeftOutInCode } from './source-code.ts';
 import { ImportSource, type Surroundings } from './source.ts';
 import { importBullets, importSubjectList } from './subject-list.ts';
 import { importSubjectTree } from './subject-tree.ts';
@@ -123,7 +123,7 @@ export function importDesign(
   const [problem] = source.problems;
   if (problem && !isMarkdown(source))
     return fault([source.problemAt(problem), isTemplate(source) ? RENDER : (unread ?? [])].flat().join(' '));
-  const reason = unread ?? onlyLeftOut(source);
+  const reason = unread ?? onlyLeftOut(source) ?? onlyLeftOutInCode(source);
   if (reason !== null) return fault(reason);
   const unclear = plainColumns(source);
   if (unclear.length > 0) return askForColumns(unclear);

@@ -1,8 +1,10 @@
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
 import { BEFORE_ITEM } from './list-line.ts';
+import { underSubjects } from './name-places.ts';
 import { isMakefile, otherKind } from './other-kinds.ts';
 import { isFileOrHost } from './read-name.ts';
+import { assumed } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { plainColumns } from './tables.ts';
 import { unreadDefinitions } from './unaccounted.ts';
@@ -39,9 +41,11 @@ export const importLooseList: ImportFormat = (source) => {
   const items = likelySubjects(prose, source.name);
   if (items.length === 0) return null;
   const found = new Found();
+  const isSaid = underSubjects(source.text, source.name);
   for (const { name, line, others } of items) {
     found.written(name, line, {}, others && `Left out: “${others}”.`);
-    found.guessed();
+    if (isSaid(line)) found.remarks.push(assumed(`Jetlab picks ${name} from the words of its line.`, line));
+    else found.guessed();
   }
   found.addUnnamedLines(source.text);
   return found.imported('List of names', source.name);

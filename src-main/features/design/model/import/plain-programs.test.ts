@@ -43,3 +43,9 @@ test('a path in another call is no topic', () => {
 
   expect(read(code).design.subjects).toEqual([{ subject: 'a.b' }]);
 });
+
+test('a program that has only prefixes says so', () => {
+  expect(() => read('package a\n\nconst SubjectPrefix = "shop.orders"\n')).toThrow(
+    'Line 3: shop.orders. It looks like the beginning',
+  );
+});

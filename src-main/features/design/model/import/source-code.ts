@@ -73,15 +73,28 @@ export const NOT_PARSED =
  */
 export const importSourceCode: ImportFormat = (source) => {
   if (!isProgram(source)) return null;
-  const found = new Found();
-  const code = withoutBlockComments(source.text);
-  const constants = constantsOf(code);
-  for (const line of linesAboutSubjects(code, source)) readLine(line, constants, found);
+  const found = namesIn(source);
   if (found.subjects.length === 0) return null;
   found.addUnnamedLines(source.text);
   found.remarks.push(assumed(NOT_PARSED));
   return found.imported('Names in source code', source.name);
 };
+
+/** Says why a program gives no subject, if it has a name that was left out; otherwise `null`. */
+export function onlyLeftOutInCode(source: ImportSource): string | null {
+  const [first] = isProgram(source) ? namesIn(source).lines : [];
+  return first === undefined
+    ? null
+    : `Jetlab can take none of its names. Line ${first.line}: ${first.found}. ${first.why}`;
+}
+
+function namesIn(source: ImportSource): Found {
+  const found = new Found();
+  const code = withoutBlockComments(source.text);
+  const constants = constantsOf(code);
+  for (const line of linesAboutSubjects(code, source)) readLine(line, constants, found);
+  return found;
+}
 
 function isProgram(source: ImportSource): boolean {
   const { text } = source;
