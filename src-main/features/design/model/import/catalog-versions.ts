@@ -24,7 +24,7 @@ export function versionLinks(holder: Fields): VersionLink[] {
   );
 }
 
-/** Whether the version of a link is known to include that of a page. Of ranges, only those such as `1.x` are known. */
+/** Whether the version of a link is known to include that of a page. A range must be like `1.x`, or begin there. */
 export function includesVersion(wanted: string, version: string): boolean {
   const [, start] = /^((?:\d+\.)*)[x*](?:\.[x*])*$/.exec(wanted) ?? [];
   return start === undefined

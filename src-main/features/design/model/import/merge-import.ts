@@ -27,11 +27,10 @@ export function mergeImport(design: Design, imported: PartialImport, holder: str
 function remarksOf({ conflicts, assumptions }: Merge, holder: string, lines: readonly ReadLine[]): Remark[] {
   const placeOf = placesIn(lines);
   const notTaken = conflicts.map(({ kind, name, fields }) => {
+    const effect = kind === 'schema' ? ' The subjects of both have that schema.' : '';
     const differ = fields.length === 0 ? 'They differ.' : `They differ in ${fields.join(', ')}.`;
     return {
-      ...leftOut(
-        `${holder} has the ${kind} ${name} too, and its values stay. ${differ}${kind === 'schema' ? ' The subjects of both have that schema.' : ''}`,
-      ),
+      ...leftOut(`${holder} has the ${kind} ${name} too, and its values stay. ${differ}${effect}`),
       ...placeOf(kind, name),
     };
   });

@@ -49,3 +49,12 @@ test('a program that has only prefixes says so', () => {
     'Line 3: shop.orders. It looks like the beginning',
   );
 });
+
+test.each(['let n=1', 'type nats', 'python3 - <<X\nnc.publish("q.r", 1)\nX'])(
+  'a script with %j is no program',
+  (line) => {
+    const script = `${line}\nnats stream add A --subjects "a.b" --defaults \\\n  || true\n`;
+
+    expect(read(script).design.streams).toMatchObject([{ name: 'A' }]);
+  },
+);

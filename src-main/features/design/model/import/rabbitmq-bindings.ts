@@ -111,5 +111,6 @@ function doubtOfKey(key: string, type = 'topic'): string | null {
     return `Jetlab does not know exchanges of the type ${type}. It takes ${key === '' ? 'each queue as a subscriber' : `${key} as a routing key`}.`;
   const plain = key.split(/[./]/).find((token) => (type === 'direct' ? /^[*#+>]$/ : /^[+>]$/).test(token));
   if (plain === undefined && !gainsWildcard(key, '.', /^[*#]$/)) return null;
-  return `The design has a wildcard ${plain === undefined ? '' : `for ${plain} `}in ${key}. A ${type} exchange does not.`;
+  const place = plain === undefined ? `in ${key}` : `for ${plain} in ${key}`;
+  return `The design has a wildcard ${place}. A ${type} exchange does not.`;
 }

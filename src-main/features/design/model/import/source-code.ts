@@ -38,7 +38,7 @@ const ONLY_CODE = new RegExp(
     /^def \w+\(|^class \w+(?:\(.*\))?:\s*$/,
     /^[A-Z][A-Z\d_]*(?:: [\w.[\], ]+ = | = \{\s*["'])/,
     /^(?:(?:export|const|val|let|var) )+\w+(?::[^=\n]+)? = /,
-    /^export (?:default|type) |^import .* from ["']|^(?:await )?\w+(?:\.\w+)+\(["']/,
+    /^export (?:default|type) |^(?:await )?\w+(?:\.\w+)+\(["']/,
     /^(?:def)?module [A-Z][\w.:]*(?: do)?$/,
     /^#define \w+\s+"|^\s*(?:static |inline )*constexpr /,
   ]
@@ -46,8 +46,10 @@ const ONLY_CODE = new RegExp(
     .join('|'),
   'm',
 );
-/** Matches a line of a shell script, a page, a table or a .proto file. */
-const OTHER = /^#!.*sh\b|^```|^~~~|^\s*\|(?!\|).*\|\s*$|^\s*\|\s*:?-|^\s*syntax\s*=/m;
+/** Matches a line of a shell script, which can have a program in a here-document. */
+const SHELL = /^#!.*sh\b|^(?:nats \w+ \w|[\w/.]*kafka-topics|rpk )|^(?:fi|done|esac)$|\s--\w.*\\\n\s*\|/m;
+/** Matches a line of a page, a table or a .proto file. */
+const OTHER = /^```|^~~~|^\s*\|(?!\|).*\|\s*$|^\s*\|\s*:?-|^\s*syntax\s*=/m;
 /** Lines with log or error messages. */
 const LOG_LINE = /\blog(?:ger|ging)?\b|Logger|\bconsole\b|(?<![Ss])print|Error\(/;
 /** Matches the syntax that precedes an assigned value, such as `name =` or `name:`. */
@@ -98,7 +100,7 @@ function namesIn(source: ImportSource): Found {
 
 function isProgram(source: ImportSource): boolean {
   const { text } = source;
-  if (OTHER.test(text)) return false;
+  if (SHELL.test(text) || OTHER.test(text)) return false;
   if (ONLY_CODE.test(text)) return true;
   if (!/;\s*$/m.test(text) && typeof source.documents[0] === 'object') return false;
   return PYTHON.test(text) || (!/^#{1,6}\s/m.test(text) && (CODE.test(text) || CONSTANT.test(text)));
@@ -156,7 +158,7 @@ function readLine(codeLine: CodeLine, constants: Constants, found: Found): void 
     const name = withWildcards(text);
     const isWhole = subjectOf(name).includes('.') || ((isInside || ABOUT.test(label)) && LABEL.test(label));
     // A topic can begin with a slash. In any other call, such a text is more likely a path.
-    const called = /(\w*[a-z]\w*)\([^()]*$/.exec(label)?.[1];
+    const called = /\b(?![A-Z\d_]+\()(\w+)\([^()]*$/.exec(label)?.[1];
     const isTopic = called === undefined ? isInside || LABEL.test(label) : /publish|subscribe/i.test(called);
     const bare = isTopic ? name.replace(/^\//, '') : name;
     if (!isWhole || isFileOrHost(name) || !/^[^./:][^()=;,]*[^./:]$/.test(bare)) {

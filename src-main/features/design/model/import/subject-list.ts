@@ -62,12 +62,12 @@ export const importBullets: ImportFormat = (source) => {
     /^\s*- [^\s:"'{[][^\s:"']*(?:\s|$)|^\s*- \{\w+\}/.test(line) ? 'bullets' : 'titles',
   );
   if (!titles.every((title) => /^\w[^:]*:\s*$/.test(title))) return null;
+  const isOfSubjects = titles.every((title) => /^[A-Z]/.test(title) && saysSubjects(title));
   // Nested bullets are a tree, unless a heading of several words groups them.
   if (new Set(bullets.map((line) => line.indexOf('-'))).size > 1) {
     if (bullets.some((line) => /^\s*- \w+(?: [\w&]+)+\s*$/.test(line))) return readList(source, undefined);
-    return titles.length > 0 && titles.every((title) => saysSubjects(title)) ? importSubjectTree(source) : null;
+    return titles.length === 1 && isOfSubjects ? importSubjectTree(source) : null;
   }
-  const isOfSubjects = titles.every((title) => /^[A-Z]/.test(title) && saysSubjects(title));
   const hasHeadings = titles.length > 0 && /^\s*#/m.test(source.text);
   if (isOfSubjects && (hasHeadings || bullets.some((line) => /^\s*- \S+\.\S+ [^#]/.test(line))))
     return readList(source, undefined);

@@ -33,7 +33,6 @@ const WHEN = {
   forCodes: 'error',
   otherWords: {
     queue: ['queuegroup', 'queuename'],
-    body: ['bodyfile'],
     times: ['once', 'twice', 'repeat', 'count', 'limit', 'uses', 'maxuses', 'maxcalls', 'maxtimes'],
     when: [
       'enabled',
