@@ -57,9 +57,8 @@ export function errorOfUnknown(
   const words = wordsOf(name);
   // Refuse names that contain the section's name or a synonym, such as `expect_error` or `onlyIf`. Allow names that
   // look like annotations, such as `test_id` and `x-test-case`.
-  const isCompound = words.some(
-    (word, at) => names.includes(word) && !(isLabel(words) && mayDescribe(word, at, section)),
-  );
+  const isLabel = isNote(name) && words.at(-1) !== 'reason';
+  const isCompound = words.some((word, at) => names.includes(word) && !(isLabel && mayDescribe(word, at, section)));
   const [meant] =
     Object.entries(section.otherWords ?? {}).find(
       ([field, others]) => known.includes(field) && others.includes(words.join('')),
@@ -76,10 +75,6 @@ export function errorOfUnknown(
 /** Whether a synonym can be part of a note's name at this position, as in `test_id` and `last_check_at`. */
 function mayDescribe(word: string, at: number, section: Section): boolean {
   return at === 0 ? /^(?:test|request)$/.test(word) : !word.startsWith(section.name);
-}
-
-function isLabel(words: readonly string[]): boolean {
-  return words[0] === 'x' || /^(?:id|name|note|owner|by|on|at|url|description|title|tag)s?$/.test(words.at(-1) ?? '');
 }
 
 function wordsOf(name: string): string[] {

@@ -47,7 +47,9 @@ const TO_ROOT = /"\$ref":"#(?="|\/(?!(?:definitions|(?:\$|%24)defs|components)\/
 
 /** The named schema takes the place of the root, so a root that it refers to needs another place. */
 function withRoot(shared: Part, document: unknown): Part {
-  if (JSON.stringify(shared).search(TO_ROOT) < 0) return shared;
+  const named = JSON.stringify(shared);
+  // Inside a schema with an `$id`, `#` is that schema.
+  if (named.search(TO_ROOT) < 0 || /"\$id":"[^#]/.test(named)) return shared;
   const root = Object.entries(partOf(document)).filter(([key]) => !(key in shared) && key !== '$id');
   const json = JSON.stringify({ ...shared, 'x-root': Object.fromEntries(root) });
   return JSON.parse(json.replaceAll(TO_ROOT, '$&/x-root')) as Part;

@@ -29,8 +29,8 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
       // The fields that hold free JSON are not in what the user wrote.
       const at = holdsJson(shape.name) ? path : path === '' ? name : `${path}.${name}`;
       const [number, field] =
-        known.find(([, own]) => own.name === name) ??
         known.find(([, own]) => own.jsonName === name) ??
+        known.find(([, own]) => own.name === name) ??
         known.find(([, own]) => camelCase(own.name) === camelCase(name)) ??
         [];
       if (field?.oneof !== undefined && item !== null) {
