@@ -57,7 +57,7 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
     }
     if (how === 'request' && to.waitsForMoreReplies) {
       const [heard, confirmation] = [answersOf(message, to), confirmSent(to, subject)];
-      const answers = await withSenders(await heard, subject, to);
+      const answers = await withSenders(await heard, message, to);
       const [first, ...others] = answers;
       if (first === undefined) {
         const tookMs = took();
@@ -84,6 +84,7 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
       ? await bestAck(message, to)
       : await connection.request(subject, payload, { ...options, timeout: timeoutMs });
     if (answer === null) return { at: 'indeterminate', tookMs: took(), reason: NO_ACK };
+    if (mayBeBatchAck(answer, message)) return { at: 'indeterminate', tookMs: took(), reason: BATCH_ACK };
     return await ackOf(answer, { subject, tookMs: took() }, to);
   } catch (error) {
     return failure(error, { ...to, subject, tookMs: took() });
@@ -94,7 +95,8 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
  * Sends a request, and collects the answers that arrive within the timeout. Answers beyond a maximum number are only
  * counted.
  */
-export async function gatherReplies({ subject, payload, headers }: Outgoing, to: PublishTo) {
+export async function gatherReplies(message: Outgoing, to: PublishTo) {
+  const { subject, payload, headers } = message;
   const startedAt = performance.now();
   const answers: Answer[] = [];
   let leftOut = 0;
@@ -108,7 +110,7 @@ export async function gatherReplies({ subject, payload, headers }: Outgoing, to:
   } catch (error) {
     failed = failure(error, { ...to, subject, tookMs: performance.now() - startedAt });
   }
-  const replies = (await withSenders(answers, subject, to)).map((answer): Reply => {
+  const replies = (await withSenders(answers, message, to)).map((answer): Reply => {
     const { at: _at, subject: _inbox, ...reply } = replied(answer, startedAt);
     return reply;
   });
@@ -185,14 +187,22 @@ interface Answer {
   sender?: Sender | undefined;
 }
 
-async function withSenders(answers: readonly Answer[], subject: string, to: PublishTo): Promise<Answer[]> {
-  const captures = async (stream: string) => (await to.captures?.(stream, subject)) ?? null;
+async function withSenders(answers: readonly Answer[], message: Outgoing, to: PublishTo): Promise<Answer[]> {
+  const captures = async (stream: string) => (await to.captures?.(stream, message.subject)) ?? null;
   const senders = await sendersOf(
     answers.map(({ answer }) => answer),
     captures,
     to.hasEdges,
   );
-  return answers.map((answer, at) => ({ ...answer, sender: senders[at] }));
+  return answers.map((answer, at) => ({
+    ...answer,
+    sender: mayBeBatchAck(answer.answer, message) ? { is: 'unknown' } : senders[at],
+  }));
+}
+
+/** A stream acks each message of an atomic batch before the commit with an empty reply. */
+function mayBeBatchAck(answer: Msg, { headers }: Outgoing): boolean {
+  return headers?.has('Nats-Batch-Id') === true && answer.data.length === 0 && !hasHeaders(answer);
 }
 
 /**
@@ -213,7 +223,7 @@ async function answersOf(message: Outgoing, to: PublishTo) {
 async function serviceReply(message: Outgoing, to: PublishTo): Promise<Answer | null> {
   let ack: Answer | null = null;
   for await (const answer of await askAll(message, { ...to, moreRepliesMs: to.timeoutMs })) {
-    const [reply = null] = await withSenders([{ answer, at: performance.now() }], message.subject, to);
+    const [reply = null] = await withSenders([{ answer, at: performance.now() }], message, to);
     if (reply?.sender?.is === 'service') return reply;
     ack ??= reply;
   }
@@ -306,6 +316,7 @@ const NO_ACK =
   'No ack came in time. If a stream has this subject, the message may be stored: look at the stream. A second try is safe if both have the same message id. A plain subscriber sends no ack: publish to it with Core NATS.';
 const NO_INBOX =
   'So no answer can come, but the message was sent and may have taken effect. Give the connection an inbox prefix that the login may use.';
+const BATCH_ACK = 'The answer is empty, as from a stream that stores the batch only at its commit.';
 const NO_SERVER = 'No answer came, and the server did not respond either. The request may not have reached a service.';
 /** The failure reason for a request that was sent and timed out, as opposed to one whose connection was lost. */
 export const NO_REPLY =

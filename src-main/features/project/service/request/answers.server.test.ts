@@ -271,3 +271,15 @@ expect: { stored: [{ stream: PARCELS, subject: parcels.again, body: '{{n}}' }] }
 
   expect(verdictOf(await runRequest(requireValid('a', text), options))).toBe('partly checked');
 });
+
+test('the empty ack for a message of a batch is not taken as the answer of a service', async () => {
+  const config = { name: 'BATCHES', subjects: ['batches'], allow_atomic: true };
+  await lab.connection.request('$JS.API.STREAM.CREATE.BATCHES', JSON.stringify(config), { timeout: 15_000 });
+  const sent = (how: string) =>
+    reasons(
+      `jetlab: request\nsubject: batches\nhow: ${how}\nheaders: { Nats-Batch-Id: ${how}, Nats-Batch-Sequence: 1 }\n`,
+    );
+
+  expect(await sent('request')).toEqual([expect.stringContaining('cannot check')]);
+  expect(await sent('jetstream')).toEqual([expect.stringContaining('only at its commit')]);
+});
