@@ -90,3 +90,16 @@ test.each(['# include users.conf', 'note: "\ninclude users.conf\n"', 'include ..
     expect(imported?.design.roles).toEqual([]);
   },
 );
+
+test('an included file can use the variables of a file that it includes itself', async () => {
+  const files = given({
+    'server.conf': 'include auth.conf\n',
+    'auth.conf': 'include perms.conf\nauthorization { users: [{ user: u, permissions: $P }] }\n',
+    'perms.conf': 'P: { publish: "a.>" }\n',
+  });
+
+  const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+
+  expect(imported?.design.roles).toEqual([{ name: 'u', publish: { allow: ['a.>'] } }]);
+  expect(notesOf(imported ?? { remarks: [] }).join()).not.toContain('does not start');
+});

@@ -124,16 +124,20 @@ export function resolved(from: string, name: string): string {
 }
 
 /**
- * Returns a remark for each included file that uses a variable from another file. The server would not resolve it,
- * because it parses each included file separately.
+ * Returns a remark for each included file that uses a variable from outside itself and its own includes. The server
+ * would not resolve it, because it parses each included file separately.
  */
 export function crossFileVariableRemarks(parts: readonly IncludedText[]): string[] {
   const own = Map.groupBy(parts, ({ path }) => path);
-  const setIn = (text: string, name: string): boolean => new RegExp(`^\\s*["']?${name}["']?\\s*[:=]`, 'm').test(text);
+  const setIn = (texts: readonly IncludedText[], name: string): boolean =>
+    texts.some(({ text }) => new RegExp(`^\\s*["']?${name}["']?\\s*[:=]`, 'm').test(text));
   return [...own].slice(1).flatMap(([path, texts]) => {
     const text = texts.map((text) => text.text).join('\n');
     const used = new Set([...text.matchAll(/(?<=[\s:=,[{])\$([A-Za-z_]\w*)(?![\w.])/g)].map(([, name = '']) => name));
-    const lent = [...used].filter((name) => !setIn(text, name) && parts.some((part) => setIn(part.text, name)));
+    // The files that it includes stand between its first part and its last.
+    const isOwn = (part: IncludedText): boolean => part.path === path;
+    const inside = parts.slice(parts.findIndex(isOwn), parts.findLastIndex(isOwn) + 1);
+    const lent = [...used].filter((name) => !setIn(inside, name) && setIn(parts, name));
     return lent.length === 0
       ? []
       : [
