@@ -39,3 +39,16 @@ test('a registry with a version and its own form of subjects does not open as a 
 
   expect(opensAsDesign([{ path: 'registry.yaml', bytes }], TextDecoder)).toBe(false);
 });
+
+const gapsInEnvironment = (values: string): string =>
+  gapsOf(
+    `version: 1\nname: x\nenvironments: [{ name: prod }]\nstreams:\n  - name: S\n    environments:\n      prod: { ${values} }\n`,
+  );
+
+test.each(['num_replicas: three', 'max_agee: 1h'])('%s in an environment is named by its line', (values) => {
+  expect(gapsInEnvironment(values)).toContain(`line 7: ${values.split(':')[0]} of S`);
+});
+
+test('the valid values of an environment need no remark', () => {
+  expect(gapsInEnvironment('num_replicas: 1, max_age: 1h, max_bytes: 1GiB, placement: { tags: [ssd] }')).toBe('');
+});

@@ -62,9 +62,13 @@ function invalidFields({ streams, consumers }: Design, source: ImportSource): Re
     ...consumers.map((config) => ({ kind: 'consumer', config, name: consumerName(config) }) as const),
   ];
   return all.flatMap(({ kind, config, name }) =>
-    Object.entries(config).flatMap(([key, value]) => {
+    withEnvironments(config).flatMap(([key, value, environment]) => {
       if (!isServerField(key) || (kind === 'consumer' && key === 'stream')) return [];
-      const line = () => lineOfField(source, kind, name, config['stream'], key);
+      const line = () => {
+        const own = writtenConfig(source, kind, name, config['stream']);
+        const holder = environment === undefined ? own : fields(own['environments'])[environment];
+        return source.lineOf(holder, key) ?? source.lineWith(name);
+      };
       const misfit = misfitOf(kind, key, value);
       if (misfit !== undefined)
         return leftOut(
@@ -81,11 +85,18 @@ function invalidFields({ streams, consumers }: Design, source: ImportSource): Re
   );
 }
 
-/** Finds the line of a field of a stream or consumer. Its name alone can stand in an earlier line too. */
-function lineOfField(source: ImportSource, kind: string, name: string, stream: unknown, key: string): number | null {
+/** The fields of a stream or consumer, and then those that its environments set. */
+function withEnvironments(config: Fields): [key: string, value: unknown, environment?: string][] {
+  const own = Object.entries(fields(config['environments'])).flatMap(([environment, values]) =>
+    Object.entries(fields(values)).map(([key, value]): [string, unknown, string] => [key, value, environment]),
+  );
+  return [...Object.entries(config), ...own];
+}
+
+/** Finds a stream or consumer in the file. Its name alone can stand in an earlier line too. */
+function writtenConfig(source: ImportSource, kind: string, name: string, stream: unknown): Fields {
   const all = items(fields(source.documents[0])[`${kind}s`]).map(fields);
-  const own = all.find((one) => (one['durable_name'] ?? one['name']) === name && one['stream'] === stream);
-  return source.lineOf(own, key) ?? source.lineWith(name);
+  return all.find((one) => (one['durable_name'] ?? one['name']) === name && one['stream'] === stream) ?? {};
 }
 
 /** Reports the unknown fields of a role's permissions. A misspelt `allow` or `deny` allows more than it should. */
