@@ -42,12 +42,27 @@ export function assumedMeanings(
 
 /** The fields of a configuration that are or contain a duration written as a number without a unit. */
 export function bareDurations(kind: Kind, values: Record<string, unknown>): string[] {
+  return Object.keys(values).filter((key) => numbersIn(kind, key, values[key]).length > 0);
+}
+
+/**
+ * Returns the fields with a duration that is probably not in nanoseconds: it is no multiple of 100 ms, or would be
+ * whole hours as milliseconds and is no whole seconds. For example, 604800000 is seven days in milliseconds.
+ */
+export function oddDurations(kind: Kind, values: Record<string, unknown>): { key: string; nanos: number }[] {
+  const isOdd = (nanos: number): boolean => nanos % 1e8 > 0 || (nanos % 1e9 > 0 && nanos % 3_600_000 === 0);
   return Object.entries(values).flatMap(([key, value]) => {
-    const field = knownField(kind, key);
-    if (field === undefined || value === null) return [];
-    const durations = field.unit === 'nanos' ? [value] : innerDurations(field, value);
-    return durations.some((one) => typeof one === 'number' && one > 0) ? key : [];
+    const nanos = numbersIn(kind, key, value).find(isOdd);
+    return nanos === undefined ? [] : { key, nanos };
   });
+}
+
+/** The durations of a field that are numbers, also those inside a list or an object. */
+function numbersIn(kind: Kind, key: string, value: unknown): number[] {
+  const field = knownField(kind, key);
+  if (field === undefined || value == null) return [];
+  const durations = field.unit === 'nanos' ? [value] : innerDurations(field, value);
+  return durations.filter((one) => typeof one === 'number').filter((one) => one > 0);
 }
 
 /** Reports the sizes that `readWritten` takes from a configuration, and whose unit can be decimal or binary. */

@@ -1,8 +1,7 @@
 import { configIn } from '#features/config/model/config-in.ts';
 import { withoutServerFields } from '../cluster/live.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
-import { NANOS_FIELDS } from '../text/read-design.ts';
-import { assumedSizes } from './config-doubts.ts';
+import { assumedSizes, oddDurations } from './config-doubts.ts';
 import { withTexts } from './config-texts.ts';
 import { fieldNamed } from './field-names.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
@@ -83,7 +82,14 @@ export const importConfigs: ImportFormat = (source) => {
       lines.push({ part: asset.account, line, found: what, is: 'left out', became: '', why: reason });
       continue;
     }
-    if (!asset.isOfServer) remarks.push(...oddDurations(config).map((sentence) => assumed(sentence, line)));
+    for (const { key, nanos } of asset.isOfServer ? [] : oddDurations(kind, { ...config, ...written }))
+      if (key in config)
+        remarks.push(
+          assumed(
+            `${key} ${nanos} has no unit. The design has it in nanoseconds, as the server would: ${nanos / 1e6} ms.`,
+            line,
+          ),
+        );
     const put = (is: 'stream' | 'consumer', became: string): void => {
       const lineOf = (key: string): number | null => source.lineOf(asset.config, key);
       remarks.push(...assumedSizes(is, asset.config, lineOf), ...renamedFields(is, written, lineOf));
@@ -197,18 +203,6 @@ function packedConsumers({ type, created, config, state }: Fields, read: number)
   const [had, them] = count === 1 ? ['1 consumer', 'it'] : [`${count} consumers`, 'them'];
   const said = `The backup counts ${had} of ${text(fields(config)['name']) ?? 'the stream'} that the design lacks. Only its archive has ${them}, perhaps with more, and Jetlab could not read it. Import the whole folder of the backup. If its archive is larger than 5 MB, restore the backup in the lab and create the design from the cluster.`;
   return [leftOutItems(count, said)];
-}
-
-/**
- * Returns a remark for each duration that is probably not in nanoseconds: as nanoseconds, it would be below a second
- * and not a multiple of 100 ms. For example, 604800000 is seven days in milliseconds.
- */
-function oddDurations(config: Fields): string[] {
-  return Object.entries(config).flatMap(([field, value]) =>
-    NANOS_FIELDS.has(field) && typeof value === 'number' && value < 1e9 && value % 1e8 > 0
-      ? `${field} ${value} has no unit. The design has it in nanoseconds, as the server would: ${value / 1e6} ms.`
-      : [],
-  );
 }
 
 /** Whether a configuration is a consumer's, by its own fields or those of the request or response that holds it. */

@@ -1,6 +1,6 @@
 import { readNatsOptions, type ToolConfig } from '#features/codegen/model/config/read-tool.ts';
 import type { Asset } from './asset.ts';
-import { bareDurations } from './config-doubts.ts';
+import { bareDurations, oddDurations } from './config-doubts.ts';
 import { fieldNamed } from './field-names.ts';
 import { withoutIgnored } from './ignored-by-tools.ts';
 import { fields, items, text, type Fields } from './imported-design.ts';
@@ -35,7 +35,7 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
       name,
       ...asStated(is, { ...sent, name }, defaults),
       problems,
-      doubtfulDurations: at < 0 ? [] : doubtfulDurations(config),
+      doubtfulDurations: at < 0 ? [] : doubtfulDurations(is, config),
     };
   }
   // `nats` defaults to the ack policy `none` for a push consumer (natscli, consumer_command.go), and for a `--config`
@@ -51,7 +51,13 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
   const name = String(config['durable_name'] ?? config['name'] ?? '');
   if (config['ephemeral'] === true) return { name, stream: streamIn(own), config, problems, refusal: EPHEMERAL };
   const created = at < 0 ? asCreated({ config, problems, defaults }, own) : config;
-  return { name, stream: streamIn(own), ...asStated(is, created, defaults), problems };
+  return {
+    name,
+    stream: streamIn(own),
+    ...asStated(is, created, defaults),
+    problems,
+    doubtfulDurations: at < 0 ? [] : doubtfulDurations(is, config),
+  };
 }
 
 function asStated(kind: 'stream' | 'consumer', given: Fields, defaults: string[]) {
@@ -117,11 +123,12 @@ function isPlausibleNanos(value: unknown): boolean {
   return typeof value === 'number' && value >= 1e8 && value % 1e6 === 0 && value % 3_600_000 !== 0;
 }
 
-/** The durations of a stream that only `isPlausibleNanos` has let through. */
-function doubtfulDurations(config: Fields): string[] {
-  return bareDurations('stream', config).filter(
-    (key) => readWritten('stream', { [key]: config[key] }, 'program').problems.length > 0,
-  );
+/** The durations that only `isPlausibleNanos` has let through, or that are odd as nanoseconds. */
+function doubtfulDurations(kind: 'stream' | 'consumer', config: Fields): string[] {
+  return bareDurations(kind, config).filter((key) => {
+    const field = { [key]: config[key] };
+    return oddDurations(kind, field).length > 0 || readWritten(kind, field, 'program').problems.length > 0;
+  });
 }
 
 /** Reads a command with `--config`. A name on the command line replaces the name in the file. */
