@@ -1,4 +1,5 @@
 import type { Msg } from '@nats-io/transport-node';
+import type { Outgoing } from './outgoing.ts';
 
 /** Whether a stream takes the subject of a message; `null` if Jetlab cannot tell. */
 export type Captures = (stream: string) => Promise<boolean | null>;
@@ -16,15 +17,27 @@ const MAX_ACK_BYTES = 2_000;
  * @param hasEdges whether the lab has edge sites, so that several streams can have the same name. Without edges, only
  *   one ack per stream name is genuine
  */
-export async function sendersOf(answers: readonly Msg[], captures: Captures, hasEdges = false): Promise<Sender[]> {
+export async function sendersOf(
+  message: Outgoing,
+  answers: readonly Msg[],
+  captures: Captures,
+  hasEdges = false,
+): Promise<Sender[]> {
   const named = answers.map(streamNamedBy);
   const streams = [...new Set(named)].filter((stream) => stream !== null);
   const captured = new Map(await Promise.all(streams.map(async (stream) => [stream, await captures(stream)] as const)));
-  return named.map((stream, at): Sender => {
+  return answers.map((answer, at): Sender => {
+    if (mayBeBatchAck(answer, message)) return { is: 'unknown' };
+    const stream = named[at] ?? null;
     if (stream === null || captured.get(stream) === false) return { is: 'service' };
     const isRepeated = !hasEdges && named.indexOf(stream) < at;
     return captured.get(stream) === null || isRepeated ? { is: 'unknown' } : { is: 'stream', stream };
   });
+}
+
+/** A stream acks each message of an atomic batch before the commit with an empty reply. */
+export function mayBeBatchAck(answer: Msg, { headers }: Outgoing): boolean {
+  return headers?.has('Nats-Batch-Id') === true && answer.data.length === 0 && !hasHeaders(answer);
 }
 
 /** The subjects that Jetlab has found for the streams of a name. `isComplete` if no other message can reach them. */

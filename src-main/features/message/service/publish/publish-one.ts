@@ -7,7 +7,7 @@ import { translateServerError } from '#domain/server-errors.ts';
 import { messageError } from '../../model/errors.ts';
 import type { PublishResult, Reply } from '../../model/publish.ts';
 import { serviceErrorOf } from '../service-error.ts';
-import { hasHeaders, objectOf, sendersOf, type Sender } from './ack-sender.ts';
+import { hasHeaders, mayBeBatchAck, objectOf, sendersOf, type Sender } from './ack-sender.ts';
 import type { Outgoing } from './outgoing.ts';
 import { watchDenials, type Denials } from './watch-denials.ts';
 
@@ -189,20 +189,9 @@ interface Answer {
 
 async function withSenders(answers: readonly Answer[], message: Outgoing, to: PublishTo): Promise<Answer[]> {
   const captures = async (stream: string) => (await to.captures?.(stream, message.subject)) ?? null;
-  const senders = await sendersOf(
-    answers.map(({ answer }) => answer),
-    captures,
-    to.hasEdges,
-  );
-  return answers.map((answer, at) => ({
-    ...answer,
-    sender: mayBeBatchAck(answer.answer, message) ? { is: 'unknown' } : senders[at],
-  }));
-}
-
-/** A stream acks each message of an atomic batch before the commit with an empty reply. */
-function mayBeBatchAck(answer: Msg, { headers }: Outgoing): boolean {
-  return headers?.has('Nats-Batch-Id') === true && answer.data.length === 0 && !hasHeaders(answer);
+  const replies = answers.map(({ answer }) => answer);
+  const senders = await sendersOf(message, replies, captures, to.hasEdges);
+  return answers.map((answer, at) => ({ ...answer, sender: senders[at] }));
 }
 
 /**
