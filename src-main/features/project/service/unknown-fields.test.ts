@@ -16,6 +16,8 @@ test.each([
   'maxLatency',
   'postconditions',
   'my_expected_title',
+  'my_assert_title',
+  'x-should-id',
   'test_reason',
   'x-expect-id',
   'post_condition',

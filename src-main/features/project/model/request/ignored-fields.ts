@@ -58,7 +58,7 @@ export function errorOfUnknown(
   // Refuse names that contain the section's name or a synonym, such as `expect_error` or `onlyIf`. Allow names that
   // look like annotations, such as `test_id` and `x-test-case`.
   const isLabel = isNote(name) && words.at(-1) !== 'reason';
-  const isCompound = words.some((word, at) => names.includes(word) && !(isLabel && mayDescribe(word, at, section)));
+  const isCompound = words.some((word, at) => names.includes(word) && !(isLabel && mayDescribe(word, at)));
   const [meant] =
     Object.entries(section.otherWords ?? {}).find(
       ([field, others]) => known.includes(field) && others.includes(words.join('')),
@@ -73,8 +73,8 @@ export function errorOfUnknown(
 }
 
 /** Whether a synonym can be part of a note's name at this position, as in `test_id` and `last_check_at`. */
-function mayDescribe(word: string, at: number, section: Section): boolean {
-  return at === 0 ? /^(?:test|request)$/.test(word) : !word.startsWith(section.name);
+function mayDescribe(word: string, at: number): boolean {
+  return /^(?:test|request)$/.test(word) || (at > 0 && /^(?:check|on)$/.test(word));
 }
 
 function wordsOf(name: string): string[] {

@@ -22,7 +22,8 @@ export function valueToKeep(
 }
 
 function valueAt(path: string, result: PublishResult, answer: string): Json | undefined {
-  if (result.at === 'acked') return partAt({ ack: result.ack as unknown as Json }, path);
+  // `val` is the server's name for the value of a counter.
+  if (result.at === 'acked') return partAt({ ack: { ...result.ack, val: result.ack.value } as Json }, path);
   if (result.at !== 'replied') return undefined;
   // The name of a header can have dots.
   if (path.startsWith(HEADERS)) return new Map(result.headers).get(path.slice(HEADERS.length));

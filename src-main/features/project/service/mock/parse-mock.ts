@@ -13,18 +13,7 @@ import { emptyObjects } from '../../model/request/weak-parts.ts';
 import { nameFields } from '../name-fields.ts';
 import { plainSecrets } from '../request/plain-secrets.ts';
 
-const BODY_NAMES = [
-  'payload',
-  'data',
-  'json',
-  'answer',
-  'reply',
-  'response',
-  'output',
-  'result',
-  'returns',
-  'bodyFile',
-];
+const BODY_NAMES = ['payload', 'data', 'json', 'answer', 'reply', 'response', 'output', 'result', 'returns'];
 
 const WHEN = {
   name: 'when',
@@ -128,6 +117,7 @@ function errorOfField(field: Unknown): string | null {
   const { name, known } = field;
   if (known.includes('answers') && Object.hasOwn(MockAnswer.shape, name))
     return `The field ${name} belongs in an answer`;
+  if (name === 'bodyFile') return 'A mock has no bodyFile. The nearest known name is body';
   if (name === 'encoding' && field.value === 'base64') return 'A mock sends only text and JSON, and decodes no Base64';
   return errorOfUnknown(field, WHEN);
 }

@@ -35,6 +35,8 @@ const SAYS_NOT_REACHED = /\bno\b|nobody|nowhere|leader|offline|available|mapp|su
 
 const ACK_FIRST = 'the first answer is the ack of a stream, and only the first is compared';
 
+const CUT_OFF = 'A server does not see the clients of a node that is cut off.';
+
 const IS_ERROR = 'Whether the answer is an error';
 
 const LIKE_AN_ACK = 'an answer has the form of a stream’s ack, and Jetlab cannot tell whether a stream has sent it';
@@ -332,7 +334,7 @@ function describeResult(result: PublishResult): string {
       if (hasOnlyAcks(result)) return `${result.ackOf} sent its ack`;
       return result.error === null ? 'a service answered' : `the service refused: ${withCode(result.error, result)}`;
     case 'refused':
-      return result.error.message;
+      return result.error.code === 'no-responders' ? `${result.error.message} ${CUT_OFF}` : result.error.message;
     case 'indeterminate':
       return result.reason;
   }
