@@ -1,6 +1,7 @@
 import { YEARS } from './amounts.ts';
 import { fieldNamed, knownField, plainName, type Kind } from './field-names.ts';
 import { amountOf, innerDurations } from './field-values.ts';
+import { likelihoodOfNanos } from './nanoseconds.ts';
 import { assumed, type Remark } from './remark.ts';
 import { assumedSize } from './size-units.ts';
 import { readWritten } from './written-config.ts';
@@ -19,16 +20,16 @@ export function assumedMeanings(
   lineOf: (key: string) => number | null,
   lineOfKeys?: number,
 ): Remark[] {
-  const { config } = readWritten(kind, values, 'program');
   return Object.entries(values).flatMap(([key, value]) => {
     const field = fieldNamed(kind, key);
     const own = Object.values(readWritten(kind, { [key]: value }, 'program').config);
     if (field === null || own.length === 0) return [];
     const text = typeof value === 'string' ? value : '';
-    const isUncertain = UNCERTAIN.test(plainName(key)) && own[0] === config[field];
+    const isUncertain = UNCERTAIN.test(plainName(key)) && isTaken(kind, values, key);
     const ofKey = isUncertain ? [assumed(`Jetlab reads “${key}” as ${field}.`, lineOfKeys ?? lineOf(key))] : [];
     const doubts = [
       knownField(kind, key)?.unit === 'nanos' && YEARS.test(text) && `Jetlab reads “${text}” with years of 365 days.`,
+      /^(?:retention|keep)/i.test(key) && /^(?:none|never)$/i.test(text) && `Jetlab reads “${text}” as no limit.`,
       field.endsWith('subjects') &&
         /(?:^|\s)[^\s.,;]+\s|[^,;\s]\s+[^\s.]+$/.test(text.trim()) &&
         `Jetlab reads “${text}” as a list of subjects.`,
@@ -40,20 +41,30 @@ export function assumedMeanings(
   });
 }
 
+/** Whether the configuration has a field with the value of this key, and not with that of another key for it. */
+export function isTaken(kind: Kind, values: Record<string, unknown>, key: string): boolean {
+  const { config } = readWritten(kind, values, 'program');
+  return Object.entries(readWritten(kind, { [key]: values[key] }, 'program').config).some(
+    ([field, value]) => JSON.stringify(value) === JSON.stringify(config[field]),
+  );
+}
+
 /** The fields of a configuration that are or contain a duration written as a number without a unit. */
 export function bareDurations(kind: Kind, values: Record<string, unknown>): string[] {
   return Object.keys(values).filter((key) => numbersIn(kind, key, values[key]).length > 0);
 }
 
-/**
- * Returns the fields with a duration that is probably not in nanoseconds: it is no multiple of 100 ms, or would be
- * whole hours as milliseconds and is no whole seconds. For example, 604800000 is seven days in milliseconds.
- */
-export function oddDurations(kind: Kind, values: Record<string, unknown>): { key: string; nanos: number }[] {
-  const isOdd = (nanos: number): boolean => nanos % 1e8 > 0 || (nanos % 1e9 > 0 && nanos % 3_600_000 === 0);
+/** Returns the fields whose durations an import takes as nanoseconds, although they may be in another unit. */
+export function doubtfulDurations(
+  kind: Kind,
+  values: Record<string, unknown>,
+  isForServer = false,
+): { key: string; nanos: number }[] {
   return Object.entries(values).flatMap(([key, value]) => {
-    const nanos = numbersIn(kind, key, value).find(isOdd);
-    return nanos === undefined ? [] : { key, nanos };
+    const { doubtful: [nanos] = [], unlikely } = Object.groupBy(numbersIn(kind, key, value), (number) =>
+      likelihoodOfNanos(fieldNamed(kind, key) ?? key, number, isForServer),
+    );
+    return nanos === undefined || unlikely ? [] : { key, nanos };
   });
 }
 

@@ -1,7 +1,7 @@
 import { configIn } from '#features/config/model/config-in.ts';
 import { withoutServerFields } from '../cluster/live.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
-import { assumedSizes, oddDurations } from './config-doubts.ts';
+import { assumedMeanings, assumedSizes, doubtfulDurations, isTaken } from './config-doubts.ts';
 import { withTexts } from './config-texts.ts';
 import { fieldNamed } from './field-names.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
@@ -82,8 +82,8 @@ export const importConfigs: ImportFormat = (source) => {
       lines.push({ part: asset.account, line, found: what, is: 'left out', became: '', why: reason });
       continue;
     }
-    for (const { key, nanos } of asset.isOfServer ? [] : oddDurations(kind, { ...config, ...written }))
-      if (key in config)
+    for (const { key, nanos } of asset.isOfServer ? [] : doubtfulDurations(kind, written))
+      if (isTaken(kind, written, key))
         remarks.push(
           assumed(
             `${key} ${nanos} has no unit. The design has it in nanoseconds, as the server would: ${nanos / 1e6} ms.`,
@@ -93,6 +93,7 @@ export const importConfigs: ImportFormat = (source) => {
     const put = (is: 'stream' | 'consumer', became: string): void => {
       const lineOf = (key: string): number | null => source.lineOf(asset.config, key);
       remarks.push(...assumedSizes(is, asset.config, lineOf), ...renamedFields(is, written, lineOf));
+      if (!asset.isOfServer) remarks.push(...assumedMeanings(is, written, lineOf));
       const doubt = `Jetlab does not know ${kept}. The design keeps it as it is.`;
       if (kept !== '') remarks.push(assumed(`${is} ${became}: ${doubt}`, line));
       lines.push({ part: '', line, found: became, is, became, why });
@@ -156,13 +157,13 @@ export const importConfigs: ImportFormat = (source) => {
 
 /** Reports the fields that the import has renamed to their wire names. */
 function renamedFields(kind: 'stream' | 'consumer', config: Fields, lineOf: (key: string) => number | null): Remark[] {
-  return Object.entries(config).flatMap(([key, value]) => {
+  return Object.keys(config).flatMap((key) => {
     const field = fieldNamed(kind, key)?.replace('!', '') ?? key;
     const isOwn = field === key || key === 'filter_subject' || (kind === 'consumer' && key === 'stream');
-    const isTaken = () => Object.keys(readWritten(kind, { [key]: value }, 'program').config).length > 0;
-    if (isOwn || field in config || !isTaken()) return [];
+    if (isOwn || field in config || !isTaken(kind, config, key)) return [];
     const ignored = key.toLowerCase() === field ? '' : ` The server and the nats command do not know ${key}.`;
-    return changed(`${key} became ${field}.${ignored}`, lineOf(key));
+    const [became] = Object.keys(readWritten(kind, { [key]: config[key] }, 'program').config);
+    return changed(`${key} became ${became}.${ignored}`, lineOf(key));
   });
 }
 

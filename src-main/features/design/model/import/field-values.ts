@@ -8,6 +8,7 @@ import { streamFields } from '#features/stream/model/config/fields/all.ts';
 import { readNumber } from '../table/read-number.ts';
 import { listsAmounts, readAmount, type Amount, type AmountPlace } from './amounts.ts';
 import { plainName, type Kind, type KnownField } from './field-names.ts';
+import { likelihoodOfNanos } from './nanoseconds.ts';
 
 /** Whose conventions a value follows. See `readWritten`. */
 export type Reader = 'person' | 'program' | 'server';
@@ -20,20 +21,6 @@ export const UNITS: Partial<Record<FieldUnit, string>> = {
   sequence: 'number',
 };
 const NO_LIMIT = /^(?:-1|unlimited|no limit|none|infinite|forever|∞|never)$/i;
-/**
- * The smallest number without a unit that is accepted as a duration in nanoseconds: 1 ms. Configurations have no
- * shorter durations in practice.
- */
-const MIN_NANOS = 1e6;
-
-/**
- * Whether a duration without a unit can be read as nanoseconds. A misread `max_age` would delete messages, so it is
- * accepted only if it is a whole number of seconds. For example, 604800000 is far more likely a week in milliseconds
- * than 0.6 s in nanoseconds.
- */
-function isNanos({ name }: KnownField, value: number): boolean {
-  return value === 0 || (name === 'max_age' ? value > 0 && value % 1e9 === 0 : value >= MIN_NANOS);
-}
 
 /** The durations inside a field that is a list or an object. */
 export function innerDurations({ name }: KnownField, value: unknown): unknown[] {
@@ -79,9 +66,10 @@ function wireOf(field: KnownField, value: unknown): unknown {
   if (kind && listsAmounts(text ?? '', kind)) return undefined;
   if (innerDurations(field, value).some((one) => listsAmounts(String(one), 'duration'))) return undefined;
   if (text !== null && unlimited !== undefined && NO_LIMIT.test(text)) return unlimited;
-  if (innerDurations(field, value).some((one) => typeof one === 'number' && !isNanos(field, one))) return undefined;
+  const isUnlikely = (one: unknown) => typeof one === 'number' && likelihoodOfNanos(field.name, one) === 'unlikely';
+  if (innerDurations(field, value).some(isUnlikely)) return undefined;
   if (innerDurations(field, value).some((one) => typeof one === 'string')) return withParsedDurations(field, value);
-  if (unit === 'nanos' && text === null) return typeof value === 'number' && isNanos(field, value) ? value : undefined;
+  if (unit === 'nanos' && text === null) return typeof value === 'number' && !isUnlikely(value) ? value : undefined;
   if (unit === 'nanos') return parsed(parseDuration, text ?? '');
   if (unit === 'bytes') {
     if (text === null) return typeof value === 'number' ? value : undefined;

@@ -1,6 +1,6 @@
 import { readNatsOptions, type ToolConfig } from '#features/codegen/model/config/read-tool.ts';
 import type { Asset } from './asset.ts';
-import { bareDurations, oddDurations } from './config-doubts.ts';
+import { bareDurations, doubtfulDurations } from './config-doubts.ts';
 import { fieldNamed } from './field-names.ts';
 import { withoutIgnored } from './ignored-by-tools.ts';
 import { fields, items, text, type Fields } from './imported-design.ts';
@@ -16,9 +16,9 @@ import { misfitOf } from './wrong-values.ts';
 export function assetOf({ is, options }: NatsCommand, line: number, files: readonly WrittenFile[]): Asset {
   if (options.includes('--'))
     return { name: '', config: {}, problems: [], refusal: 'After --, the nats command reads no options.' };
-  if (is === 'kv' || is === 'object') return bucketOf(is, options);
-  const dry = options.map((word) => /^--(?:validate|output|help)(?==|$)/.exec(word)?.[0]).find(Boolean);
+  const dry = options.map((word) => /^(?:--(?:validate|output|help)|-h)(?==|$)/.exec(word)?.[0]).find(Boolean);
   if (dry !== undefined) return { name: '', config: {}, problems: [], refusal: `With ${dry}, it creates nothing.` };
+  if (is === 'kv' || is === 'object') return bucketOf(is, options);
   const at = options.findIndex((word) => word.startsWith('--config'));
   const inline = options[at]?.split('=')[1];
   const own = at < 0 ? options : options.toSpliced(at, inline === undefined ? 2 : 1);
@@ -35,7 +35,7 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
       name,
       ...asStated(is, { ...sent, name }, defaults),
       problems,
-      doubtfulDurations: at < 0 ? [] : doubtfulDurations(is, config),
+      doubtfulDurations: at < 0 ? [] : doubtfulFields(is, config),
     };
   }
   // `nats` defaults to the ack policy `none` for a push consumer (natscli, consumer_command.go), and for a `--config`
@@ -56,7 +56,7 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
     stream: streamIn(own),
     ...asStated(is, created, defaults),
     problems,
-    doubtfulDurations: at < 0 ? [] : doubtfulDurations(is, config),
+    doubtfulDurations: at < 0 ? [] : doubtfulFields(is, config),
   };
 }
 
@@ -115,20 +115,9 @@ const OVER_FILE = new Map([
   ['--replicas', 'num_replicas'],
 ]);
 
-/**
- * The `nats` command reads the durations of its file as nanoseconds. Its author has likely meant that if they are whole
- * milliseconds, and would not be whole hours as milliseconds.
- */
-function isPlausibleNanos(value: unknown): boolean {
-  return typeof value === 'number' && value >= 1e8 && value % 1e6 === 0 && value % 3_600_000 !== 0;
-}
-
-/** The durations that only `isPlausibleNanos` has let through, or that are odd as nanoseconds. */
-function doubtfulDurations(kind: 'stream' | 'consumer', config: Fields): string[] {
-  return bareDurations(kind, config).filter((key) => {
-    const field = { [key]: config[key] };
-    return oddDurations(kind, field).length > 0 || readWritten(kind, field, 'program').problems.length > 0;
-  });
+/** The fields of a `--config` file that the `nats` command reads as nanoseconds, perhaps against its author's intent. */
+function doubtfulFields(kind: 'stream' | 'consumer', config: Fields): string[] {
+  return doubtfulDurations(kind, config, true).map(({ key }) => key);
 }
 
 /** Reads a command with `--config`. A name on the command line replaces the name in the file. */
@@ -139,7 +128,8 @@ function readFile(kind: 'stream' | 'consumer', options: readonly string[], file:
     // Go reads the keys of JSON in any letter case.
     const key = fieldNamed(kind, written) === null ? written : written.toLowerCase();
     const misfit = misfitOf(kind, key, value);
-    const isBare = bareDurations(kind, { [key]: value }).length > 0 && !isPlausibleNanos(value);
+    const isBare =
+      bareDurations(kind, { [key]: value }).length > 0 && doubtfulFields(kind, { [key]: value }).length === 0;
     const doubts = isBare ? readWritten(kind, { [key]: value }, 'program').problems : [];
     if (doubts.length > 0) problems.push(...doubts);
     else if (misfit !== undefined)
