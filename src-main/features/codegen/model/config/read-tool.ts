@@ -153,7 +153,7 @@ function withBackoff({ config: all, defaults }: ToolConfig, given: Values): Valu
   const { backoff, backoff_steps: steps, backoff_min: from, backoff_max: to, ...config } = all;
   const amounts = [steps, from, to] as (number | undefined)[];
   const isKnown = ['steps', 'min', 'max'].every((name, at) => !(`backoff-${name}` in given) || Number(amounts[at]) > 0);
-  if (backoff === 'none') return config;
+  if (backoff === 'none' && amounts.every((amount) => amount === undefined)) return config;
   if (backoff !== 'linear' || !isKnown || Number(steps) > MAX_BACKOFF_STEPS) return all;
   const delays = linearBackoff(amounts[0], amounts[1], amounts[2]);
   if (!/^(?:-1|0)$/.test(String(given['max-deliver'] ?? 0))) return { ...config, backoff: delays };
@@ -233,7 +233,10 @@ export function readTool(values: Values, fields: ToolFields): ToolConfig {
     const read = wireOf(name, value, field, problems);
     if (read === undefined) {
       const wanted = field.enum ? `one of ${field.enum.join(', ')}` : (TYPE_NAMES[field.type] ?? `a ${field.type}`);
-      problems.push(`${name} is ${JSON.stringify(value)}, not ${wanted}`);
+      const isOpen = typeof value === 'string' && /[$`]/.test(value);
+      problems.push(
+        `${name} is ${JSON.stringify(value)}, ${isOpen ? 'which Jetlab cannot work out' : `not ${wanted}`}`,
+      );
       continue;
     }
     const path = field.wire.split('.');
@@ -287,7 +290,7 @@ function wireOf(name: string, value: unknown, field: ToolField, problems: string
           Object.entries(value ?? {}).flatMap(([key, item]) => (item === null ? [] : [[key, String(item)]])),
         );
       if (!value.every((item) => typeof item === 'string' && /[:=]/.test(item))) return undefined;
-      return Object.fromEntries((value as string[]).map((item) => item.split(/[:=]([^]*)/).slice(0, 2)));
+      return pairsOf(name, value as string[], problems);
     case 'object':
       if (Array.isArray(value) && value.length > 1) problems.push(`each further ${name}`);
       return inner(value);
@@ -298,16 +301,18 @@ function wireOf(name: string, value: unknown, field: ToolField, problems: string
   }
 }
 
-/**
- * Rewrites a size of the `nats` CLI with a binary unit: `5KB` becomes `5KiB`. The CLI reads all units as powers of
- * 1,024.
- */
-export function sizeOfNats(text: string): string {
-  return text.replace(/([KMGT])i?B?$/i, (_, unit: string) => `${unit}iB`);
+/** Reads the values of a repeated option such as `--metadata team=shop`. Of one key, the last counts. */
+function pairsOf(option: string, written: readonly string[], problems: string[]): Values {
+  const pairs = new Map<string, string>();
+  for (const [key = '', value = ''] of written.map((item) => item.split(/[:=]([^]*)/))) {
+    if ((pairs.get(key) ?? value) !== value) problems.push(`the earlier ${key} of --${option}`);
+    pairs.set(key, value);
+  }
+  return Object.fromEntries(pairs);
 }
 
 /** Expands the `nats` CLI's abbreviations for the kinds of storage: `f` to `file`, and `m` to `memory`. */
-export function storageOfNats(text: string): string {
+function storageOfNats(text: string): string {
   return text === 'f' ? 'file' : text === 'm' ? 'memory' : text;
 }
 

@@ -1,15 +1,28 @@
-import { sizeOfNats, storageOfNats } from '#features/codegen/model/config/read-tool.ts';
+import { readTool, type ToolFields } from '#features/codegen/model/config/read-tool.ts';
 import type { Asset } from './asset.ts';
 import { faultOfKv, kvStream, objectStream, UNKNOWN_HISTORY, withoutOptions } from './buckets.ts';
 import type { Fields } from './imported-design.ts';
-import { readWritten } from './written-config.ts';
 
-/** The options of `nats kv add` and `nats object add`. */
-const OF_BUCKETS = new Set(['ttl', 'replicas', 'max-bucket-size', 'description', 'storage']);
-const OF_KV = new Set(['history', 'max-value-size', 'marker-ttl']);
+type BucketOptions = Parameters<typeof kvStream>[1];
+
+/** The options of `nats object add` that have a value, each with its name in `BucketOptions`. */
+const OF_BUCKETS: ToolFields = {
+  description: { type: 'string', wire: 'description' },
+  ttl: { type: 'duration', wire: 'ttl' },
+  replicas: { type: 'integer', wire: 'replicas' },
+  'max-bucket-size': { type: 'bytes', wire: 'maxBytes' },
+  storage: { type: 'string', wire: 'storage', enum: ['file', 'f', 'memory', 'm'], words: { f: 'file', m: 'memory' } },
+};
+const OF_KV: ToolFields = {
+  ...OF_BUCKETS,
+  history: { type: 'integer', wire: 'history' },
+  'max-value-size': { type: 'bytes', wire: 'maxValueSize' },
+  'marker-ttl': { type: 'duration', wire: 'markerTtl' },
+};
 
 /** The stream that `nats kv add` or `nats object add` creates. */
 export function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset {
+  const fields = is === 'kv' ? OF_KV : OF_BUCKETS;
   const given: Fields = {};
   const problems: string[] = [];
   let name = '';
@@ -23,38 +36,15 @@ export function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset
     else if (option === '') others.push(word);
     else if (option === 'compress' && (value ?? 'true') !== 'true') problems.push(word);
     else if (option === 'compress') given[option] = no === undefined;
-    else if (OF_BUCKETS.has(option) || (is === 'kv' && OF_KV.has(option))) given[option] = value ?? rest.shift() ?? '';
+    else if (Object.hasOwn(fields, option)) given[option] = value ?? rest.shift() ?? '';
     else problems.push(`--${option} ${value ?? (rest[0]?.startsWith('--') === false ? rest.shift() : '')}`.trim());
   }
   problems.push(...others.map((word) => `the argument ${word}`));
   for (const [option, value] of Object.entries(given))
     if (value === '' && option !== 'description') problems.push(`--${option}, which has no value`);
-  const read = readWritten(
-    'stream',
-    {
-      max_age: given['ttl'],
-      num_replicas: given['replicas'],
-      max_bytes: sizeOfNats(String(given['max-bucket-size'] ?? '')),
-      max_msg_size: sizeOfNats(String(given['max-value-size'] ?? '')),
-      max_msgs_per_subject: given['history'],
-      storage: storageOfNats(String(given['storage'] ?? '')),
-      subject_delete_marker_ttl: given['marker-ttl'],
-    },
-    'program',
-  );
-  const { config } = read;
-  const number = (field: string): number | undefined => config[field] as number | undefined;
-  const bucket = {
-    description: given['description'] as string | undefined,
-    history: number('max_msgs_per_subject'),
-    ttl: number('max_age'),
-    markerTtl: number('subject_delete_marker_ttl'),
-    maxValueSize: number('max_msg_size'),
-    maxBytes: number('max_bytes'),
-    storage: config['storage'] as 'file' | 'memory' | undefined,
-    replicas: number('num_replicas'),
-    compression: given['compress'] === true,
-  };
+  const { compress, ...valued } = given;
+  const read = readTool(Object.fromEntries(Object.entries(valued).filter(([, value]) => value !== '')), fields);
+  const bucket = { ...(read.config as BucketOptions), compression: compress === true };
   if (!/^[\w-]+$/.test(name))
     return { name, config: {}, problems, refusal: 'The name of a bucket can have only letters, digits, - and _.' };
   const refusal = is === 'kv' ? faultOfKv(name, bucket) : null;
@@ -63,12 +53,8 @@ export function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset
   // A variable in the place of an option can set any of them.
   const hasOpenOptions = others.some((word) => /[$`]/.test(word));
   if (hasOpenOptions && is === 'kv' && !('history' in given)) read.problems.push(`possibly ${UNKNOWN_HISTORY}`);
-  const unread = Object.entries({
-    ...bucket,
-    'max-bucket-size': bucket.maxBytes,
-    'max-value-size': bucket.maxValueSize,
-  })
-    .filter(([option, value]) => (option in given || hasOpenOptions) && value === undefined)
+  const unread = Object.entries(fields)
+    .filter(([option, { wire }]) => (option in given || hasOpenOptions) && !(wire in read.config))
     .map(([option]) => option);
   const stream = withoutOptions((is === 'kv' ? kvStream : objectStream)(name, bucket), unread);
   return { name: stream.name, config: { ...stream }, problems: [...problems, ...read.problems] };
