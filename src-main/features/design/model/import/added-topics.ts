@@ -2,6 +2,7 @@ import { unset } from './command-values.ts';
 import type { Found } from './found.ts';
 import type { Fields } from './imported-design.ts';
 import { settingIn, type TopicCommand } from './kafka-command.ts';
+import { doubtOfTopic } from './plain-names.ts';
 import { assumed, type Remark } from './remark.ts';
 import { repeatedKey } from './repeated-keys.ts';
 import { UNDER_CONDITION, type Command } from './script-command.ts';
@@ -86,8 +87,7 @@ function addTopic(found: Found, topic: string, line: number, settings: Fields): 
   const unknown = `Jetlab cannot work out what ${open} is.`;
   if (open === topic || /\$(?!\{)|`/.test(topic)) return found.leftOut(`topic ${topic}`, line, unknown);
   if (open !== null) found.remarks.push(assumed(`${unknown} The subject has a placeholder for it.`, line));
-  else if (!/^[\w.-]*$/.test(topic))
-    found.remarks.push(assumed(`Jetlab takes “${topic}” as one topic. Kafka would refuse that name.`, line));
+  else found.remarks.push(...doubtOfTopic(topic, line));
   const { facts, why } = keepOfTopic(settings);
   const earlier = found.lines.find((read) => read.found === topic);
   const keep = earlier && found.subjects.find(({ subject }) => subject === earlier.became)?.keep;

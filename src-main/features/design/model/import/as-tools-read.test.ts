@@ -7,9 +7,9 @@ describe('the nats command', () => {
   const assetOf = (text: string) => read(text).design.consumers[0] ?? read(text).design.streams[0];
 
   test.each([
-    [stream('--max-age 1M'), { max_age: 30 * 86_400e9 }],
-    [stream('--max-age 1.1d'), { max_age: 26 * 3_600e9 }],
-    [stream('--tags ssd --tag eu'), { placement: { tags: ['ssd', 'eu'] } }],
+    [stream('--subjects a --max-age 1M'), { max_age: 30 * 86_400e9 }],
+    [stream('--subjects a --max-age 1.1d'), { max_age: 26 * 3_600e9 }],
+    [stream('--subjects a --tags ssd --tag eu'), { placement: { tags: ['ssd', 'eu'] } }],
     [stream(`--source '{"name":"B","opt_start_seq":5}'`), { sources: [{ name: 'B', opt_start_seq: 5 }] }],
     [stream(`--mirror '{"name":"B"}'`), { mirror: { name: 'B' } }],
     [consumer('--deliver next --max-outstanding 5 --wait=-1s'), { deliver_policy: 'new', max_ack_pending: 5 }],

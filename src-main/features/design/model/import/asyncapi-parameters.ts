@@ -72,6 +72,9 @@ export function placeholderOf(name: string, parameter: Fields): Placeholder {
 export function lostType({ name, type }: Placeholder, parameter: Fields, line: number | null): Remark[] {
   const schema = fields(parameter['schema']);
   const given = text(parameter['x-type']) ?? text(schema['format']) ?? text(schema['type']) ?? type;
+  const format = text(schema['format']) ?? type;
+  if (type !== 'string' && format !== type)
+    return [leftOut(`The design lacks the format ${format} of {${name}}.`, line)];
   return type === 'string' && given !== type
     ? [leftOut(`{${name}} is any text in the design, not ${given}.`, line)]
     : [];

@@ -18,7 +18,10 @@ test('each routing key is a subject, and the address that they replace is named'
   const { design, notes } = read(version2({ a: { publish: { bindings: { amqp: { cc: ['b', 'c'] } } } } }));
 
   expect(design.subjects).toMatchObject([{ subject: 'b' }, { subject: 'c' }]);
-  expect(notes).toEqual(['The design has b, c from a binding in place of a.']);
+  expect(notes).toEqual([
+    'The design has b, c from a binding in place of a.',
+    expect.stringContaining('no info.title'),
+  ]);
 });
 
 test.each([

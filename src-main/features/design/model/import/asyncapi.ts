@@ -134,6 +134,10 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     // framework adds to addresses.
     if (address !== undefined && !named.some((name) => `${address}:`.startsWith(`${name}:`)))
       remarks.push(assumed(`The design has ${named.join(', ')} from a binding in place of ${address}.`, lineOf(id)));
+    else if (address !== undefined && !named.includes(address))
+      remarks.push(changed(`The design has ${address} as ${named.join(', ')}, as its binding does.`, lineOf(id)));
+    else if (address === undefined && addresses !== null)
+      remarks.push(assumed(`${id} has no address. The design has ${named.join(', ')} from a binding.`, lineOf(id)));
     for (const other of [...destinationsOf(channel, root), ...routingKeysOf(channel, root)].filter(
       (name) => !named.includes(name),
     ))
@@ -237,6 +241,11 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
       remarks.push(leftOut(`No operation receives from ${id} in its queue group ${queue}.`, lineOf(id)));
   }
   design.subjects = [...subjects.values()];
+  if (
+    text(fields(root['info'])['title']) === undefined &&
+    design.subjects.some((one) => one.publishers ?? one.subscribers)
+  )
+    remarks.push(assumed(`The file has no info.title, so Jetlab calls its application ${design.name}.`));
   design.placeholders = [...placeholders.values()];
   const schemas = fields(fields(root['components'])['schemas']);
   design.schemas = Object.entries(schemas).flatMap(([name, payload]) => {

@@ -72,7 +72,11 @@ function namesAsSubjects({ streams }: Design, source: ImportSource, lines: reado
   // The subjects of a stream can be in the part that the import could not read.
   const partlyRead = new Set(
     lines
-      .filter(({ is, why }) => is === 'stream' && /subject|mirror|source|its file|argument|the line/i.test(why))
+      .filter(({ is }) => is === 'stream')
+      // The nats command asks for the subjects that it does not get.
+      .filter(
+        ({ found, why }) => found.startsWith('nats ') || /subject|mirror|source|its file|argument|the line/i.test(why),
+      )
       .map(({ became }) => became),
   );
   const hasPrompts = /^\s*\? Subjects/m.test(source.text);

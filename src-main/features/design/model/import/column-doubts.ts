@@ -79,7 +79,7 @@ function isCertain(title: string, use: ColumnUse, heads: readonly string[]): boo
 const ROUGH = /^(?:[~≈<>]|about|approx|circa|ca\b|up to|max)|\+$/i;
 /** For each column, matches the cells that Jetlab can convert only approximately. */
 const INEXACT: Partial<Record<ColumnId, RegExp>> = {
-  rate: new RegExp(String.raw`${ROUGH.source}|month|\d ?m/|(?:/|per |every \d* ?)m$`, 'i'),
+  rate: new RegExp(String.raw`${ROUGH.source}|month|\d ?m(?:/|$)|(?:/|per |every \d* ?)m$`, 'i'),
   size: ROUGH,
   keep: YEARS,
   durability:

@@ -68,7 +68,7 @@ function renameAliases(map: Record<string, unknown>, variables: ReadonlySet<stri
 }
 
 function oddValues(map: Record<string, unknown>, lineOf: LineOf): Remark[] {
-  const { weight, max, password } = map;
+  const { weight, max, password, users } = map;
   const remarks: Remark[] = [];
   for (const [key, value] of Object.entries({ weight, max })) {
     const written = typeof value === 'string' ? value : JSON.stringify(value);
@@ -86,9 +86,18 @@ function oddValues(map: Record<string, unknown>, lineOf: LineOf): Remark[] {
   for (const [key, first] of Object.entries(EXCLUDED_BY))
     if (key in map && first in map)
       remarks.push(leftOut(`Jetlab reads ${first}, and not ${key} beside it.`, lineOf(map, key)));
+  if (Array.isArray(users) && users.some((user) => !LOGINS.some((key) => hasKey(user, key))))
+    remarks.push(assumed('An item of users has no login. The design calls it user.', lineOf(map, 'users')));
   if (password !== undefined && !['user', 'username', 'nkey'].some((key) => key in map))
     remarks.push(
       assumed('A password has no user. In a list of users, the design calls it user.', lineOf(map, 'password')),
     );
   return remarks;
+}
+
+const LOGINS = ['user', 'username', 'nkey', 'password'];
+
+/** Whether a map has a key in any letter case. Any other value has a remark of its own, and passes. */
+function hasKey(map: unknown, key: string): boolean {
+  return typeof map !== 'object' || Object.keys(map ?? {}).some((own) => own.toLowerCase() === key);
 }

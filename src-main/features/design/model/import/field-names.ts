@@ -73,6 +73,8 @@ const OTHER_NAMES: Record<Kind, Readonly<Record<string, string>>> = {
     subject: 'filter_subjects',
     subjects: 'filter_subjects',
     filtersubject: 'filter_subjects',
+    subjectfilter: 'filter_subjects',
+    subjectpattern: 'filter_subjects',
     wait: 'ack_wait',
     acktimeout: 'ack_wait',
     acks: 'ack_policy',

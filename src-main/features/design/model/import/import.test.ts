@@ -63,7 +63,11 @@ test('AsyncAPI of FastStream: takes subjects and queue groups from the NATS bind
     "components": { "messages": { "orders.{id}.paid:Message": { "payload": { "type": "string" } } } }
   }`);
 
-  expect(notes).toEqual([expect.stringContaining('without their ids')]);
+  expect(notes).toEqual([
+    expect.stringContaining('paid:OnPaid as'),
+    expect.stringContaining('billed:Publisher as'),
+    expect.stringContaining('without their ids'),
+  ]);
   expect(design.subjects).toEqual([
     { subject: 'orders.{id}.paid', subscribers: [{ name: 'shop', queue: 'billing' }], schema: { type: 'string' } },
     { subject: 'orders.{id}.billed', publishers: ['shop'], schema: { type: 'object' } },
@@ -91,6 +95,7 @@ operations:
     { subject: 'logs.error', subscribers },
   ]);
   expect(notes).toEqual([
+    expect.stringContaining('has no address'),
     'Jetlab left out operation lost, because channels does not have its channel #/channels/gone.',
     expect.stringContaining('without their ids'),
   ]);

@@ -34,7 +34,7 @@ test('reads a configuration of nats-server with the files that it includes', asy
     expect.stringContaining('The file uses $MORE for subjects'),
     expect.stringContaining('denies > instead'),
     'Jetlab left out these fields: port, http.',
-    expect.stringContaining('conf/accounts.conf uses $ORDERS from the file that includes it.'),
+    expect.stringContaining('conf/accounts.conf uses $ORDERS from another file.'),
     expect.stringContaining('lacks the name of the account SHOP'),
   ]);
 });

@@ -141,7 +141,7 @@ export function crossFileVariableRemarks(parts: readonly IncludedText[]): string
     return lent.length === 0
       ? []
       : [
-          `${path} uses ${lent.map((name) => `$${name}`).join(', ')} from the file that includes it. nats-server 2.15 does not find it there and does not start: set it in ${path} itself.`,
+          `${path} uses ${lent.map((name) => `$${name}`).join(', ')} from another file. nats-server 2.15 does not find it there and does not start: set it in ${path} itself.`,
         ];
   });
 }

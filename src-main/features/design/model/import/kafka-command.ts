@@ -21,15 +21,16 @@ const WITHOUT_VALUE = new Set(['--compact', '--dry', '-d', '--force', '--help', 
 
 /** Parses a command of `kafka-topics` or `rpk` that creates topics; `null` for any other one. */
 export function topicCommandIn(words: readonly string[]): TopicCommand | null {
+  const verb = words.findIndex((word, at) => word === 'topic' && words[at + 1] === 'create');
   const tool = words.findIndex((word, at) =>
     KAFKA_TOPICS.test(word)
       ? words.includes('--create')
-      : RPK.test(word) && words[at + 1] === 'topic' && words[at + 2] === 'create',
+      : RPK.test(word) && verb > at && /^(?:topic$|-)/.test(words[at + 1] ?? ''),
   );
   if (tool < 0) return null;
   const isRpk = RPK.test(words[tool] ?? '');
   const command: TopicCommand = { runner: words.slice(0, tool), topics: [], settings: [], brokers: '', unread: [] };
-  const rest = words.slice(tool + (isRpk ? 3 : 1)).filter((word) => !WITHOUT_EFFECT.has(word));
+  const rest = (isRpk ? words.toSpliced(verb, 2) : words).slice(tool + 1).filter((word) => !WITHOUT_EFFECT.has(word));
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     const [, option, joined] = OPTION.exec(word) ?? [];
     if (option === undefined) {

@@ -4,8 +4,8 @@ import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, items, text, type Fields, type ImportFormat, type PartialImport } from './imported-design.ts';
 import { assumedControl, describeOpen, resourceFields, resourcesIn, titleOf } from './kubernetes.ts';
-import { assumedPlaceholders } from './plain-names.ts';
-import { leftOut } from './remark.ts';
+import { assumedPlaceholders, doubtOfTopic } from './plain-names.ts';
+import { assumed, leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { keepOfTopic } from './topic-keep.ts';
 import { unusedFields } from './unused-fields.ts';
@@ -33,7 +33,7 @@ function importResources(source: ImportSource): PartialImport | null {
       found.subject(topic, line, facts, why);
       const ofChart = describeOpen(resource);
       if (ofChart !== '') found.remarks.push(leftOut(ofChart, line));
-      found.remarks.push(...assumedPlaceholders(topic, line));
+      found.remarks.push(...assumedPlaceholders(topic, line), ...doubtOfTopic(topic, line));
       for (const [field, first] of Object.entries({ name: 'topicName', configs: 'config' }))
         if (spec[first] && spec[field] && JSON.stringify(spec[first]) !== JSON.stringify(spec[field]))
           found.remarks.push(leftOut(`Jetlab reads ${first}, and not ${field} beside it.`, resource.lineOf(field)));
@@ -77,7 +77,7 @@ function importJulie(source: ImportSource): PartialImport | null {
         ...servicesOf('subscribers', [...items(project['consumers']), ...items(topic['consumers'])]),
       });
   for (const topic of items(root['special_topics']).map(fields)) add(topic, [], {});
-  found.remarks.push(...furtherDocuments(source));
+  found.remarks.push(...furtherDocuments(source), ...doubtsOfDescriptor(root, source));
   if (items(root['projects']).some((project) => WITH_RIGHTS.some((key) => key in fields(project))))
     found.remarks.push(leftOut('Jetlab took the declared topics, and not those that only have access rights.'));
   addUnused(found, source, used);
@@ -128,4 +128,15 @@ function addUnused(found: Found, source: ImportSource, used: readonly string[]):
 function servicesOf(list: 'publishers' | 'subscribers', principals: readonly unknown[]): Partial<PlannedSubject> {
   const names = principals.flatMap((principal) => text(fields(principal)['principal'])?.replace(/^User:/, '') ?? []);
   return names.length === 0 ? {} : { [list]: [...new Set(names)] };
+}
+
+/** Reports the fields of a JulieOps descriptor that may be no part of its names, and services without a topic. */
+function doubtsOfDescriptor(root: Fields, { lineOf }: ImportSource): Remark[] {
+  const keys = Object.keys(root);
+  const late = keys.slice(keys.indexOf('projects')).filter((key) => key !== 'context' && text(root[key]) !== undefined);
+  const empty = items(root['projects']).filter((project) => items(fields(project)['topics']).length === 0);
+  return [
+    ...late.map((key) => assumed(`Jetlab takes ${key} as a part of the name of each topic.`, lineOf(root, key))),
+    ...empty.map((project) => leftOut('Jetlab takes nothing from a project without topics.', lineOf(project, 'name'))),
+  ];
 }

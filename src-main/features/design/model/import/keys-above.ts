@@ -27,7 +27,8 @@ export function keysAbove(value: unknown, holdsNames: (key: string) => boolean, 
   return places;
 }
 
-function isGroup(key: string, parent: string): boolean {
+/** Whether a key only groups settings, as `nats` and `app.config` do. */
+export function isGroup(key: string, parent = ''): boolean {
   const parts = [parent.split('.').at(-1), ...key.split('.')];
   // Only in the name of Spring Cloud Stream is "stream" no stream.
   return parts.slice(1).every((part = '', at) => GROUP.test(part) || (part === 'stream' && parts[at] === 'cloud'));

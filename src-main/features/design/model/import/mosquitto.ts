@@ -33,6 +33,10 @@ export const importMosquitto: ImportFormat = (source) => {
     if (subject === '>' || subject.startsWith('$SYS.'))
       found.lines.push({ part: '', line: at + 1, found: rule, is: 'role', became: name, why: '' });
     else found.subject(topic, at + 1);
+    if (subject === '>' && rule !== '#')
+      found.remarks.push(assumed(`${name} has >, which matches more than ${rule}.`, at + 1));
+    if (subject.startsWith('$SYS.'))
+      found.remarks.push(assumed(`${name} has ${subject} for ${rule}. In NATS, $SYS has other subjects.`, at + 1));
     if (/[\s"]/.test(rule)) found.remarks.push(...doubtOfSubject(rule, subject, at + 1));
     if (kind === 'pattern')
       found.remarks.push(

@@ -91,9 +91,8 @@ const DURATIONS =
 /** Reports durations such as `7d`, which Jetlab accepts and NACK refuses. */
 function refusedDurations({ spec, lineOf }: Resource): Remark[] {
   return Object.entries(spec).flatMap(([field, value]) => {
-    const odd = [value]
-      .flat()
-      .find((one) => DURATIONS.test(field) && typeof one === 'string' && !GO_DURATION.test(one));
+    const durations = DURATIONS.test(field) ? [value].flat() : [fields(value)['inactiveThreshold']];
+    const odd = durations.find((one) => typeof one === 'string' && !GO_DURATION.test(one));
     const text = `Jetlab takes ${field} ${String(odd)}. NACK refuses it, because it knows only units such as h, m and s.`;
     return odd === undefined ? [] : assumed(text, lineOf(field));
   });
@@ -314,7 +313,8 @@ function problemOfBucket(kind: string, field: string, value: unknown): string | 
     return 'must be a whole number';
   if (/^(?:mirror|sources)$/.test(field) && ![value].flat().every((origin) => text(fields(origin)['name'])))
     return 'each origin must have a name';
-  if (field === 'limitMarkerTtl' && typeof value !== 'string' && !Number.isInteger(value)) return 'must be a duration';
+  if (field === 'limitMarkerTtl' && typeof value !== 'string' && !(typeof value === 'number' && value % 1e9 === 0))
+    return 'must be a duration, or whole seconds in nanoseconds';
   if (field === 'ttl' && typeof value !== 'string' && value !== 0) return 'must have a unit';
   if (field === 'storage' && value !== 'file' && value !== 'memory') return 'must be file or memory';
   return field === 'compression' && typeof value !== 'boolean' ? 'must be true or false' : null;

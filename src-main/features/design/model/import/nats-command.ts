@@ -59,7 +59,7 @@ export function assetNamedBy({ is, options }: NatsCommand): string {
 
 /** Matches the name of a read-only `nats` command. */
 const ONLY_LOOKS =
-  /^nats(?:$| (?:rtt|account (?:info|report)|server (?:check|ping|info|ls|list|report)|\w+ (?:ls|list|info|report|state|status|find|view|get|keys|history|subjects))\b)/;
+  /^nats(?:$| (?:rtt|account (?:info|report)|server (?:check|ping|info|ls|list|report)|(?!pub|req|sub|reply)\w+ (?:ls|list|info|report|state|status|find|view|get|keys|history|subjects))\b)/;
 
 /** Whether a command only reads from NATS or Kafka, also through a runner such as `docker exec`. */
 export function onlyLooks(words: readonly string[]): boolean {

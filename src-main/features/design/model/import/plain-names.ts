@@ -15,11 +15,11 @@ const MARKED = /^-|^_.*_$|\p{No}|\[[./]|(?<!\$)\{\w+[?:*+]|^[<{[][\w-]+\.[\w.-]+
  * Matches a file name or host name by its ending. Endings that are also common last tokens of subjects, such as `json`
  * or `dev`, do not match.
  */
-const FILE = /\.(?:md|go|tsx?|js|mjs|py|rs|java|cs|sh|ya?ml|toml|html|txt|com|exe)$/;
+const FILE = /\.(?:md|go|tsx?|js|mjs|py|rs|java|cs|sh|ya?ml|toml|html|txt|tf|tfvars|tfstate|com|exe)$/;
 
 /** Matches the words that people write in place of a name. */
 const ANSWER =
-  /^(?:yes|no|true|false|all|any|anyone|everyone|nobody|none|nothing|everything|many|multiple|several|various|others?|internal|external|self|etc\.?|unknown|todo|tbd|tba|tbc|null|nil|nan|n[.-]a\.?)$/i;
+  /^(?:yes|no|true|false|all|any|anyone|everyone|nobody|none|nothing|everything|many|multiple|several|various|others?|internal|external|self|etc\.?|unknown|planned|future|deprecated|unused|unassigned|wip|todo|tbd|tba|tbc|null|nil|nan|n[.-]a\.?)$/i;
 
 /** Matches a kind of consumer or a number, which a column of names can have too. */
 const KIND_OR_COUNT = /^(?:ephemeral|ordered|durable|push|pull|temporary|dynamic|auto|[\d.-]+)$/i;
@@ -27,6 +27,11 @@ const KIND_OR_COUNT = /^(?:ephemeral|ordered|durable|push|pull|temporary|dynamic
 /** Whether a name of a service, a queue, a stream or a consumer has only letters, digits, `-`, `_` and `.`. */
 export function isPlainName(name: string): boolean {
   return NAME.test(name);
+}
+
+/** Whether a word stands in place of a name, as “unknown” does. */
+export function isNoName(word: string): boolean {
+  return ANSWER.test(word);
 }
 
 /** Whether each token of a subject is a word, a wildcard or has placeholders. */
@@ -84,3 +89,9 @@ export function isNegated(key: string): boolean {
 
 /** Matches the comment sign or the dash before a description. */
 export const BEFORE_DESCRIPTION = /\s(?:#+|\/\/+|[-–—]+)\s/;
+
+/** Returns a remark if Kafka does not allow a name for a topic. A `${NAME}` in it has a remark of its own. */
+export function doubtOfTopic(topic: string, line: number | null): Remark[] {
+  if (/^[\w.-]*$/.test(topic) || topic.includes('${')) return [];
+  return [assumed(`Jetlab takes “${topic}” as one topic. Kafka would refuse that name.`, line)];
+}

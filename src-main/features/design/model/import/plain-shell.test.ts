@@ -32,10 +32,10 @@ const change = filled(
 );
 const add = filled(
   oneOf(
-    'nats stream add NAME --description WORD --replicas 3',
-    'nats stream add NAME --description=WORD --replicas 3 2>&1',
-    'nats stream add NAME \\\n --description WORD\\\nx --replicas 3',
-    'nats stream add NAME§i --description dWORD \\\n --replicas 3 || true',
+    'nats stream add NAME --subjects a --description WORD --replicas 3',
+    'nats stream add NAME --subjects a --description=WORD --replicas 3 2>&1',
+    'nats stream add NAME --subjects a \\\n --description WORD\\\nx --replicas 3',
+    'nats stream add NAME§i --subjects a --description dWORD \\\n --replicas 3 || true',
   ),
 );
 const block = oneOf(

@@ -74,7 +74,7 @@ export const importPrintedInfo: ImportFormat = (source) => {
       const [, storage, retention] = /^(File|Memory) - (\w+)$/.exec(value) ?? [];
       const [, startSeq] = /^From Sequence ([\d,]+)$/.exec(value) ?? [];
       if (label === 'Retention' && retention !== undefined) Object.assign(given, { storage, retention });
-      else if (/^Acknowledge?ments$/.test(label)) given['no_ack'] = value === 'false';
+      else if (/^Acknowledge?ments$/.test(label) && /^(?:true|false)$/.test(value)) given['no_ack'] = value === 'false';
       else if (value === 'New Per Subject') Object.assign(given, { discard: 'new', discard_new_per_subject: true });
       else if (label === 'Deliver Policy' && startSeq)
         Object.assign(given, { deliver_policy: 'by_start_sequence', opt_start_seq: startSeq.replaceAll(',', '') });

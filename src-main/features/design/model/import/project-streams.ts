@@ -1,13 +1,13 @@
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
+import { doubtOfKeys } from './asset-keys.ts';
 import { assumedMeanings, assumedSizes, bareDurations } from './config-doubts.ts';
 import { withTexts } from './config-texts.ts';
 import { isPlainlyDesign } from './design-text.ts';
-import { fieldNamed } from './field-names.ts';
+import { fieldNamed, plainName } from './field-names.ts';
 import { Found } from './found.ts';
 import { plainDocuments } from './further-documents.ts';
 import { fields, type Fields, type ImportFormat } from './imported-design.ts';
-import { isNegated } from './plain-names.ts';
-import { assumed, assumedAckPolicy, assumedNanoseconds, EPHEMERAL } from './remark.ts';
+import { assumed, assumedAckPolicy, assumedNanoseconds, EPHEMERAL, leftOut } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { fieldRemarks } from './unused-fields.ts';
 import { isAnswer, readWritten } from './written-config.ts';
@@ -87,22 +87,21 @@ function otherFields({ others, taken, source }: Assets): [string, number | null]
 const isEmptyEntry = (value: unknown, depth: number): boolean =>
   depth > 0 && value === fields(value) && Object.keys(fields(value)).length === 0;
 
-function walk(value: unknown, into: Assets, depth: number, parent = ''): void {
+function walk(value: unknown, into: Assets, depth: number, path: readonly string[] = []): void {
   if (value === null || typeof value !== 'object') return;
+  const parent = path.at(-1) ?? '';
   for (const [key, inner] of Object.entries(value)) {
     const assets = STREAMS.test(key) && depth <= MAX_LEVELS ? assetsIn('stream', inner, into.source) : [];
     const hasScalar = [inner].flat(Infinity).some((item) => typeof item !== 'object') || isEmptyEntry(inner, depth);
     if (hasScalar && !Array.isArray(value)) into.others.push({ key, parent, offset: into.source.offsetOf(value, key) });
     if (assets.length === 0 && !(depth === 0 && key === 'consumers'))
-      walk(inner, into, depth + 1, Array.isArray(value) ? parent : key);
+      walk(inner, into, depth + 1, Array.isArray(value) ? path : [...path, key]);
     if (depth > 0 && holdsConsumers(key))
       for (const item of assetsIn('consumer', inner, into.source))
         into.found.leftOut(`consumer ${item.name}`, item.line, MISPLACED);
-    if (assets.length > 0 && isNegated(parent))
-      into.found.remarks.push(
-        assumed(`Jetlab takes these streams, although they are below ${parent}.`, into.source.lineOf(value, key)),
-      );
-    if (depth > 0 && assets.length > 0) into.isForeign = true;
+    const doubt = assets.length > 0 && doubtOfKeys('stream', [...path, key]);
+    if (doubt) into.found.remarks.push(assumed(doubt, into.source.lineOf(value, key)));
+    if ((depth > 0 || key !== 'streams') && assets.length > 0) into.isForeign = true;
     if (assets.length > 0 && (Array.isArray(inner) || assets[0]?.isByName))
       into.lists.push(into.source.lineOf(value, key));
     for (const asset of assets) {
@@ -199,7 +198,8 @@ function isAsset(kind: 'stream' | 'consumer', config: Fields): boolean {
   );
 }
 
-function addStream({ name, config, isByName, line }: Named, into: Assets): void {
+function addStream(named: Named, into: Assets): void {
+  const { name, config, isByName } = named;
   const own = Object.entries(asWritten('stream', config, into.source)).filter(([key]) => !holdsConsumers(key));
   const { config: read, problems, unknown } = readWritten('stream', Object.fromEntries(own), 'program');
   into.isForeign ||=
@@ -207,7 +207,7 @@ function addStream({ name, config, isByName, line }: Named, into: Assets): void 
   const remarks = [...problems, ...unknown];
   for (const key of unknown) delete read[key];
   into.streams.push({ ...read, name });
-  put(into, 'stream', name, { config, line }, remarks);
+  put(into, 'stream', name, named, remarks);
   for (const [key, inner] of Object.entries(config))
     if (holdsConsumers(key)) addConsumers(key, inner, name, into.source.lineOf(config, key), into);
 }
@@ -227,7 +227,10 @@ function holdsConsumers(key: string): boolean {
 }
 
 function addConsumers(key: string, value: unknown, stream: string, line: number | null, into: Assets): void {
-  for (const item of consumersIn(value, `${key} of ${stream}`, line, into)) addConsumer(item, stream, into);
+  const all = consumersIn(value, `${key} of ${stream}`, line, into);
+  const doubt = all.length > 0 && doubtOfKeys('consumer', [key]);
+  if (doubt) into.found.remarks.push(assumed(doubt, line));
+  for (const item of all) addConsumer(item, stream, into);
 }
 
 /**
@@ -246,7 +249,8 @@ function consumersIn(value: unknown, title: string, line: number | null, { found
   return all;
 }
 
-function addConsumer({ name, config, line }: Named, stream: string, into: Assets): void {
+function addConsumer(named: Named, stream: string, into: Assets): void {
+  const { name, config, line } = named;
   if (/^(?:true|yes)$/i.test(String(config['ephemeral'])) || /^(?:false|no)$/i.test(String(config['durable']))) {
     into.isForeign = true;
     return into.found.leftOut(`consumer ${stream}/${name}`, line, EPHEMERAL);
@@ -264,7 +268,7 @@ function addConsumer({ name, config, line }: Named, stream: string, into: Assets
     problems.push(`name ${name}, which differs from durable_name`);
   if (read['ack_policy'] === undefined) into.found.remarks.push(assumedAckPolicy(name, line));
   into.consumers.push(consumer);
-  put(into, 'consumer', `${stream}/${consumerName(consumer)}`, { config, line }, [...problems, ...unknown]);
+  put(into, 'consumer', `${stream}/${consumerName(consumer)}`, named, [...problems, ...unknown]);
 }
 
 function addTaken(value: unknown, into: Assets): void {
@@ -279,11 +283,13 @@ function put(
   into: Assets,
   is: 'stream' | 'consumer',
   became: string,
-  { config, line }: Pick<Named, 'config' | 'line'>,
+  { key: label, name, config, isByName, line }: Named,
   left: string[],
 ): void {
   const { found, source } = into;
   addTaken(config, into);
+  if (isByName && plainName(label) !== plainName(name))
+    found.remarks.push(leftOut(`The design has ${became} without its key ${label}.`, line));
   for (const key of bareDurations(is, config)) {
     // Treat a file with a unitless duration as not being a Jetlab design, so that this importer handles it and adds a
     // remark. Real Jetlab designs can have unitless durations too, but they have a `version` and never get here.

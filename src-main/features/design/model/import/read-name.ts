@@ -68,7 +68,7 @@ export function subjectOf(name: string): string {
 }
 
 const FILE_OR_HOST =
-  /\.(?:md|go|ts|tsx|js|mjs|py|rs|java|cs|sh|json|ya?ml|toml|conf|proto|html|css|txt|csv|sql|env|com|org|io|net|dev|local|internal|exe)$|^(?:www|https?|nats|github)\.|^https?:\/\//i;
+  /\.(?:md|go|ts|tsx|js|mjs|py|rs|java|cs|sh|json|ya?ml|toml|conf|proto|html|css|txt|csv|sql|tf|tfvars|tfstate|env|com|org|io|net|dev|local|internal|exe)$|^(?:www|https?|nats|github)\.|^https?:\/\//i;
 
 /** Whether a name with dots belongs to a file, a program or a host, and so is not a subject. */
 export function isFileOrHost(name: string): boolean {

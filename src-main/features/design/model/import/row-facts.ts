@@ -3,6 +3,7 @@ import { isBare } from './amounts.ts';
 import { readingOfCell } from './column-doubts.ts';
 import { isNothing, type ColumnUse } from './column-uses.ts';
 import { hasNumbers, ownColumn, servicesIn, type OwnColumn } from './own-columns.ts';
+import { isNoName } from './plain-names.ts';
 import { assumed, changed, type Remark } from './remark.ts';
 import { assumedSize } from './size-units.ts';
 import { doubtsOfServices, isOwnTable } from './table-cells.ts';
@@ -74,11 +75,12 @@ export class RowReader {
     const { text, title, column, line } = cell;
     if (column.id === 'keep' && /^none$/i.test(text))
       row.wrong.push(`${title}: left out ${text}, which can mean no limit or no storage.`);
-    if (/^(?:tbd|na|\?|\*)$/i.test(text))
+    if (text === '*') row.wrong.push(`${title}: left out *.`);
+    if (/^(?:tbd|na|\?)$/i.test(text))
       this.#report(changed(`The design has no value for “${text}” under ${title}.`, line));
     if (isNothing(text)) return;
     if (column.id === 'publishers' || column.id === 'subscribers') return this.#addServices(cell, row);
-    if (column.id === 'owner' && !this.#isOwn && /[^\p{L}\p{N} @_.-]/u.test(text))
+    if (column.id === 'owner' && !this.#isOwn && (isNoName(text) || /[^\p{L}\p{N} @_.-]| (?:and|or) /u.test(text)))
       this.#report(assumed(`Jetlab takes “${text}” as the name of one owner.`, line));
     this.#addValue(cell, row);
   }

@@ -178,7 +178,8 @@ function runsTool({ words }: Command): boolean {
   return addsSomething(words) || (isCalled && at >= 0 && words.length > 1);
 }
 
-function addsSomething(words: readonly string[]): boolean {
+/** Whether a command adds a stream, a consumer, a bucket or a topic. */
+export function addsSomething(words: readonly string[]): boolean {
   return (natsCommandIn(words) ?? topicCommandIn(words)) !== null;
 }
 

@@ -19,6 +19,10 @@ const CONSTRUCTS: readonly (readonly [RegExp, string])[] = [
   ],
   [/%\w+:[^%\n]+%|!\w+!/, 'how a batch file changes or delays a variable'],
   [/\bnats .*\$'[^'\n]*\\/, "the escapes in $'…'"],
+  [
+    /(?<!\|)\|[ \t]*nats \w+ add\b(?!(?:.|\\\n)*--config)|\bnats \w+ add\b(?!.*--config).* < *(?!\/dev\/null)[\w./]+[ \t]*$/m,
+    'the input of a nats command',
+  ],
   [/\bnats .*\$\$(?![\w{(])/, 'the process id $$'],
   [/^(CMD|ENTRYPOINT) [^]{0,5000}?^\1 /m, 'that only the last such instruction of an image runs'],
 ];

@@ -100,7 +100,7 @@ function namesIn(source: ImportSource): Found {
 
 function isProgram(source: ImportSource): boolean {
   const { text } = source;
-  if (SHELL.test(text) || OTHER.test(text)) return false;
+  if (SHELL.test(text) || OTHER.test(withoutBlockComments(text))) return false;
   if (ONLY_CODE.test(text)) return true;
   if (!/;\s*$/m.test(text) && typeof source.documents[0] === 'object') return false;
   return PYTHON.test(text) || (!/^#{1,6}\s/m.test(text) && (CODE.test(text) || CONSTANT.test(text)));

@@ -66,7 +66,7 @@ export const importBullets: ImportFormat = (source) => {
   // Nested bullets are a tree, unless a heading of several words groups them.
   if (new Set(bullets.map((line) => line.indexOf('-'))).size > 1) {
     if (bullets.some((line) => /^\s*- \w+(?: [\w&]+)+\s*$/.test(line))) return readList(source, undefined);
-    return titles.length === 1 && isOfSubjects ? importSubjectTree(source) : null;
+    return titles.length === 1 && /^[A-Z]/.test(titles[0] ?? '') ? importSubjectTree(source) : null;
   }
   const hasHeadings = titles.length > 0 && /^\s*#/m.test(source.text);
   if (isOfSubjects && (hasHeadings || bullets.some((line) => /^\s*- \S+\.\S+ [^#]/.test(line))))

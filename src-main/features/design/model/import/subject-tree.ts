@@ -3,7 +3,7 @@ import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
 import { BEFORE_ITEM, doubtsOfItems, withoutMarks } from './list-line.ts';
 import { assumedHeadings, underSubjects } from './name-places.ts';
-import { assumed } from './remark.ts';
+import { assumed, type Remark } from './remark.ts';
 
 /** Matches the branch lines that programs such as `tree` draw: `├── created`. */
 const DRAWN = /^[\s│┃|]*(?:[├└╰┣┗+`\\][─━-]+|\|[-_]+(?= ?[\w{<*>$]))\s*/;
@@ -71,6 +71,7 @@ export const importSubjectTree: ImportFormat = (source) => {
   const uneven = read.find(({ isUneven }) => isUneven);
   if (uneven)
     found.remarks.push(assumed('The indentation above is uneven, so a name there can lack a token.', uneven.line));
+  found.remarks.push(...skippedBranches(lines));
   const tabbed = lines.findIndex((line) => /^ *\t\s*\S/.test(line));
   if (!isContinued && tabbed >= 0 && lines.some((line) => /^\t* +\S/.test(line)))
     found.remarks.push(
@@ -86,9 +87,20 @@ export const importSubjectTree: ImportFormat = (source) => {
   return found.imported('Tree of subjects', source.name);
 };
 
+/** Reports each line without a name, such as `...` or a comment, if the next line is nested below it. */
+function skippedBranches(lines: readonly string[]): Remark[] {
+  return lines.flatMap((text, at) => {
+    const column = DRAWN.exec(text)?.[0].length ?? text.search(/[^\s│┃|]/);
+    const isBranch =
+      column > 0 && lineOf(text, at + 1) === null && (lineOf(lines[at + 1] ?? '', 0)?.column ?? 0) > column;
+    const doubt = 'Jetlab finds no name in this line, so the names below it can be in the wrong branch.';
+    return isBranch ? assumed(doubt, at + 1) : [];
+  });
+}
+
 /** Whether a line is a title such as `Subjects:` or `NATS subject tree`. */
 function isTitle(line: string): boolean {
-  if (/^[A-Z]\w*(?: \w+)+:\s*$/.test(line)) return true;
+  if (/^[A-Z]\w*(?: \w+)+:\s*$|^(?:Events|Messages|Channels):\s*$/.test(line)) return true;
   return /^\S.*:\s*$|^[A-Z](?:[a-z]|\w* \w)/.test(line) && saysSubjects(line.replace(/ (?:tree|hierarchy)\b/i, ''));
 }
 

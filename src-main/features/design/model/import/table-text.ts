@@ -64,7 +64,8 @@ function markdownCells(line: string): string[] {
     withoutEmphasis(withShortCodeMarks(cell.trim().replaceAll(CODE_ELEMENT, '`$1`')))
       .replaceAll('\\|', '|')
       .replaceAll('&lt;', '<')
-      .replaceAll('&gt;', '>'),
+      .replaceAll('&gt;', '>')
+      .replaceAll(/&amp;(?!#?\w+;)/g, '&'),
   );
 }
 

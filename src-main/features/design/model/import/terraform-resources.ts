@@ -4,6 +4,7 @@ import { Found } from './found.ts';
 import { fitsText, Open, openIn, plainText, type HclObject, type HclValue } from './hcl-values.ts';
 import { instancesOf, keyOfInstance, type HclBlock } from './hcl.ts';
 import { fields, text } from './imported-design.ts';
+import { doubtOfTopic } from './plain-names.ts';
 import type { Binding, Exchange } from './rabbitmq-bindings.ts';
 import { assumed, assumedWildcard, changed, leftOut } from './remark.ts';
 import { configOf } from './terraform-config.ts';
@@ -29,7 +30,8 @@ const NAME_FIELDS: Readonly<Record<string, string>> = {
   jetstream_kv_bucket: 'name',
 };
 /** The attributes of topics that this importer reads. */
-const OF_TOPICS = new Set(['topic_name', 'name', 'topic_id', 'config', 'for_each', 'count']);
+const OF_TOPICS = new Set(['config', 'for_each', 'count']);
+const NAMES_OF_TOPICS = ['topic_name', 'name', 'topic_id'];
 const NUMBERS_OF_BUCKETS = new Set(['history', 'ttl', 'max_value_size', 'max_bucket_size', 'replicas']);
 const OF_BUCKETS = new Set(['name', 'description', 'storage', 'count', 'for_each']);
 /** The provider's history of a bucket (jetstream/resource_kv_bucket.go). Clients keep only one revision by default. */
@@ -153,6 +155,8 @@ export class ResourceReader {
     } as const;
     const fault = faultOfKv(bucket, options);
     if (fault !== null) return this.#leaveOut(instance, fault);
+    if (values['name'] == null)
+      this.found.remarks.push(assumed(`${label} has no name, so the bucket gets that of the resource.`, instance.line));
     if (number('history') === undefined) this.toolDefaults.add(options, ['history'], instance.line);
     const lost = Object.entries(values).filter(([key, value]) =>
       NUMBERS_OF_BUCKETS.has(key)
@@ -170,19 +174,22 @@ export class ResourceReader {
 
   #topic(instance: Instance): void {
     const { values, type, label, line, block } = instance;
-    const name = values['topic_name'] ?? values['name'] ?? values['topic_id'];
+    const name = NAMES_OF_TOPICS.map((key) => values[key]).find((given) => given != null);
     const config = values['config'] instanceof Open ? {} : fields(values['config']);
     const { facts, why } = keepOfTopic(config);
     if (fitsText(name)) this.found.subject(String(name), line, facts, why);
     else this.#leaveOut(instance, 'Jetlab finds no name of it.');
     if (!/kafka|redpanda/.test(type))
       this.found.remarks.push(assumed(`Jetlab reads ${type} ${label} like a topic of Kafka.`, line));
+    else if (typeof name === 'string') this.found.remarks.push(...doubtOfTopic(name, line));
     for (const open of openIn(name))
       this.found.remarks.push(
         assumed(`Jetlab cannot work out what ${open} is. The subject has a placeholder for it.`, line),
       );
     if (values['config'] instanceof Open) this.unused.push([`config of ${type} ${label}`, line]);
-    const attributes = Object.keys(values).filter((key) => !OF_TOPICS.has(key));
+    const attributes = Object.keys(values).filter((key) =>
+      NAMES_OF_TOPICS.includes(key) ? values[key] !== name : !OF_TOPICS.has(key),
+    );
     for (const key of [...otherSettings(config), ...block.blocks.map((inner) => inner.type), ...attributes])
       this.unused.push([`${key} of ${type}`, line]);
   }

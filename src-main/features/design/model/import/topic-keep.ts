@@ -4,6 +4,8 @@ import type { Fields } from './imported-design.ts';
 
 /** The longest retention that fits into the 64 bits of a duration in nanoseconds: about 290 years. */
 const MAX_MILLIS = 9.2e12;
+/** Matches a whole number, also as Helm prints it: `6.048e+08`. In `86.400`, the point can separate thousands. */
+const WHOLE = /^\s*(?:-?\d+(?:\.0)?|\d(?:\.\d+)?e\+?\d+)\s*$/i;
 
 interface Kept {
   facts: Partial<PlannedSubject>;
@@ -17,7 +19,7 @@ export function keepOfTopic(config: Fields): Kept {
   const lost = (setting: string): string => `Left out: ${setting} ${String(config[setting])}.`;
   if (!/^(?:compact|delete|[\s,[\]])+$/.test(String(policy)))
     return { facts: {}, why: `${lost('cleanup.policy')} Without it, Jetlab does not know how long messages stay.` };
-  const millis = Number(retention ?? Number.NaN);
+  const millis = WHOLE.test(String(retention)) ? Number(retention) : Number.NaN;
   const unread = retention === undefined || millis === -1 ? '' : lost('retention.ms');
   const age = millis > 0 && millis <= MAX_MILLIS ? writeDuration(nanos({ millis })) : null;
   if (String(policy).includes('compact')) {

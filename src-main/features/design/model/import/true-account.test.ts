@@ -124,6 +124,7 @@ describe('YAML', () => {
 
 test('AsyncAPI: a reference can lead through another one', () => {
   const text = `asyncapi: 3.0.0
+info: { title: shop }
 channels: { a: { $ref: '#/components/channels/a' } }
 operations: { o: { action: send, channel: { $ref: '#/channels/a' }, messages: [{ $ref: '#/channels/a/messages/m' }] } }
 components: { channels: { a: { address: a.b, messages: { m: { payload: { type: string } } } } } }`;

@@ -1,6 +1,7 @@
 import { fields, items, type Fields } from './imported-design.ts';
+import { onlyLooks } from './nats-command.ts';
 import type { Remark } from './remark.ts';
-import { ARGUMENT_KEYS, LABELS, namesTool, SCRIPT_KEYS, TOOLS } from './scripts-in-yaml.ts';
+import { addsSomething, ARGUMENT_KEYS, LABELS, namesTool, SCRIPT_KEYS, TOOLS } from './scripts-in-yaml.ts';
 import type { ImportSource } from './source.ts';
 import { listRemark, type FieldPlace } from './unused-fields.ts';
 
@@ -27,9 +28,10 @@ export function unreadTexts(
 ): Remark[] {
   const embedded = source.text.match(/(?<=\s)[\w.-]+(?=: *\|)/g) ?? [];
   const isUnread = (holder: Fields, key: string, text: string): boolean => {
-    if (typeof holder[key] === 'string' ? TOOLS.test(text) : namesTool(text)) return false;
+    const parts = ARGUMENT_KEYS.includes(key) ? ARGUMENT_KEYS.map((own) => holder[own]) : [holder[key]];
+    if (typeof holder[key] === 'string' && TOOLS.test(text)) return false;
     // An imported command can be split across `entrypoint`, `command` and `args`.
-    if (ARGUMENT_KEYS.includes(key) && namesTool(JSON.stringify(ARGUMENT_KEYS.map((own) => holder[own])))) return false;
+    if (callsTool(parts.flat().filter((part) => typeof part === 'string'))) return false;
     if (SCRIPT_KEYS.test(key)) return MAY_SET_UP.test(text) && !embedded.some((name) => text.includes(`/${name}`));
     return (
       (EMBEDDED_FILE.test(key) || MAY_SET_UP.test(text)) &&
@@ -53,4 +55,10 @@ export function unreadTexts(
       return name === undefined || known.has(line) ? placesIn(value) : [[name, line]];
     });
   return listRemark('Jetlab takes no streams or subjects from', source.documents.flatMap(placesIn));
+}
+
+/** Whether the import has read a list of arguments or of commands. A tool's name can also be any program's argument. */
+function callsTool(words: readonly string[]): boolean {
+  const hasScript = words.some((word, at) => (at === 0 || /\s/.test(word)) && namesTool(word));
+  return hasScript || addsSomething(words) || onlyLooks(words);
 }

@@ -1,0 +1,16 @@
+import { isGroup } from './keys-above.ts';
+
+/**
+ * Says if the keys that lead to a project's streams or consumers may tell more than what these are. Such a key can be
+ * an environment or an account, or mean the opposite, as `disabled_streams` does.
+ *
+ * @param path the keys from the outermost to that of the list
+ */
+export function doubtOfKeys(kind: 'stream' | 'consumer', path: readonly string[]): string | null {
+  const others = path.map((key) => key.replace(OF_ASSETS, '')).filter((key) => key !== '' && !isGroup(key));
+  return others.length === 0
+    ? null
+    : `Jetlab takes what is under ${path.join('.')} as ${kind}s in use. The design does not have that key.`;
+}
+
+const OF_ASSETS = /^jetstreams?$|[._-]?(?:streams?|(?:durable[_-]?)?consumers?|durables?)$/i;

@@ -1,0 +1,91 @@
+import { describe, expect, test } from 'vitest';
+import { gapsOf, read } from './testing/read-import.ts';
+
+/** An input with `§` in place of a value, a value that is certain, a doubtful one, and a part of its remark. */
+type Case = [template: string, certain: string, doubtful: string, said: string];
+
+const STREAM = '{ name: A, subjects: [a], replicas: 3 }';
+const resource = (group: string, kind: string, spec: string) =>
+  `apiVersion: ${group}/v1beta2\nkind: ${kind}\nmetadata: { name: a }\nspec: { ${spec} }`;
+const nack = (kind: string, spec: string) => resource('jetstream.nats.io', kind, `storage: file, ${spec}`);
+const topic = (spec: string) => resource('kafka.strimzi.io', 'KafkaTopic', spec);
+const channel = (own: string) => `asyncapi: 3.0.0\ninfo: { title: t }\nchannels: { a: { ${own} } }`;
+const compose = (command: string) =>
+  `services:\n  a: { command: nats stream add A --subjects a }\n  b: { command: [${command}] }`;
+
+const CASES: Record<string, Case[]> = {
+  JSON: [
+    ['{"name":"A","subjects":["a"],"duplicateWindow":§}', '"1250ms"', '1250000000', 'has no unit'],
+    ['{"name":"A","subjects":["a"],"§":"1h"}', 'maxAge', 'ttl', '“ttl” as max_age'],
+  ],
+  'the YAML of a project': [
+    [`§: [${STREAM}]`, 'nats_streams', 'disabled_streams', 'under disabled_streams'],
+    [`§: { streams: [${STREAM}] }`, 'jetstream', 'prod', 'under prod.streams'],
+    [`streams: { §: ${STREAM} }`, 'a', 'legacy', 'without its key legacy'],
+    [
+      'streams: [{ name: A, subjects: [a], §: [{ name: c, ack_policy: all }] }]',
+      'consumers',
+      'old_consumers',
+      'under old',
+    ],
+    ['streams: [{ name: A, subjects: [a], retention_period: § }]', 'forever', 'none', 'as no limit'],
+  ],
+  commands: [
+    ['nats stream add A §', '--subjects a', '--defaults', 'no subjects of A'],
+    ['echo y § nats stream add A --subjects a', ';', '|', 'the input of a nats command'],
+    ['nats stream add A --subjects a < §', '/dev/null', 'answers.txt', 'the input of a nats command'],
+    ['nats stream add A --subjects a --max-age "§"', '1h', '$AGE', 'cannot work out'],
+    ['nats stream add A --subjects a --metadata a=1 --metadata §=2', 'b', 'a', 'the earlier a'],
+    ['nats consumer add A c --pull --backoff none §', '', '--backoff-steps 3', 'backoff_steps 3'],
+    ['nats kv add A --ttl "§"', '1M', '2 hours', 'not a duration'],
+    ['nats kv add A --max-bucket-size §', '1GB', '1.5GB', 'not a size'],
+    ['nats kv add A §', '', '--help', 'creates nothing'],
+    ['nats kv add A\nnats § ls', 'stream', 'pub', 'nats pub ls'],
+    [compose('§'), 'nats, stream, ls', 'node, setup.js, nats, --streams', 'line 3'],
+  ],
+  Kafka: [
+    [topic('config: { retention.ms: "§" }'), '6.048e+08', '86.400', 'retention.ms 86.400'],
+    [topic('topicName: "§"'), 'a.b', 'a.*', 'would refuse that name'],
+    ['resource "kafka_topic" "a" {\ntopic_name = "a"\nname = "§"\n}', 'a', 'b', 'name of kafka_topic'],
+    ['projects: [{ name: p, topics: [{ name: t }] }]\n§: c', 'context', 'owner', 'a part of the name'],
+    ['projects: [{ name: p, topics: [{ name: t }] }, { name: q, topics: [§] }]', '{ name: u }', '', 'without topics'],
+  ],
+  NACK: [
+    [nack('KeyValue', 'bucket: a, limitMarkerTtl: §'), '60000000000', '60000', 'whole seconds'],
+    [nack('Stream', 'name: A, subjects: [a], consumerLimits: { inactiveThreshold: § }'), '1h', '7d', 'NACK refuses'],
+  ],
+  AsyncAPI: [
+    [channel('address: §, bindings: { amqp: { queue: { name: q } } }'), 'q', 'null', 'from a binding'],
+    [channel('address: "a.{x}", parameters: { x: { schema: { type: integer§ } } }'), '', ', format: int8', 'int8'],
+  ],
+  permissions: [
+    ['authorization { users: [{ §permissions: { publish: a } }] }', 'User: a, ', '', 'has no login'],
+    ['user a\ntopic read §', '#', '/#', 'matches more'],
+    ['user a\ntopic read §/a', 'SYS', '$SYS', 'has other subjects'],
+  ],
+  'tables and trees': [
+    ['Subject,Owner\na.b,§', 'Team Shop', 'unknown', 'one owner'],
+    ['Subject,Consumers\na.b,§', 'billing', 'planned', 'one service'],
+    ['Subject,Consumers\na.b,§', '-', '*', 'left out *'],
+    ['Subject,Rate (msg/s)\na.b,§', '5k', '5m', '5000000'],
+    ['Subjects:\norders\n├── new\n├── §\n│   └── x\n└── paid', 'old', '...', 'wrong branch'],
+  ],
+};
+
+describe.each(Object.entries(CASES))('%s', (_, cases) => {
+  test.each(cases)('%j is certain with %j, and not with %j', (template, certain, doubtful, said) => {
+    expect(gapsOf(template.split('§').join(certain))).toBe('');
+    expect(gapsOf(template.split('§').join(doubtful))).toContain(said);
+  });
+});
+
+test.each([
+  'rpk --brokers kafka:9092 topic create a.b',
+  'Events:\n- a\n  - b\n  - c',
+  '"""Usage:\n```\nrun\n```\n"""\nimport os\nSUBJECT_A = "a.b"',
+  'package x\n/*\n| a | b |\n|---|---|\n*/\nconst SubjectA = "a.b"',
+  'Stream,Consumer,Subject Pattern\nA,c,a.b',
+  '# Streams\n\n```yaml\nstreams:\n  - { name: A, subject: a.b }\n```',
+])('%j has the subject a.b', (text) => {
+  expect(read(text).design.subjects[0]).toMatchObject({ subject: 'a.b' });
+});
