@@ -1,6 +1,5 @@
-import { PermissionList } from '#domain/access/roles.ts';
 import { consumerName, DESIGN_LISTS, isServerField, type Design, type DesignList } from '../document.ts';
-import { parseDesign } from '../text/parse.ts';
+import { parseDesign, type DesignProblem } from '../text/parse.ts';
 import { assumedSizes, bareDurations } from './config-doubts.ts';
 import { fieldNamed } from './field-names.ts';
 import { fields, items, type Fields, type ImportFormat } from './imported-design.ts';
@@ -33,9 +32,7 @@ export const importDesignText: ImportFormat = (source) => {
   if (!isPlainlyDesign(source.text) && !isDesign(source.documents.map(fields)[0], source.text)) return null;
   const { design, problems } = parseDesign(source.text);
   // Skip the problems about rounded numbers, because `importDesign` reports those for all formats.
-  const remarks = problems
-    .filter(({ kind }) => kind !== 'rounded')
-    .map(({ kind, line, text }) => (kind === 'newer' ? assumed : leftOut)(`Line ${line}: ${text}.`));
+  const remarks = problems.filter(({ kind }) => kind !== 'rounded').map(remarkOfProblem);
   if (design === null) return { offset: problems[0]?.offset ?? 0, text: problems[0]?.text ?? '' };
   return {
     kind: 'Jetlab design',
@@ -45,7 +42,6 @@ export const importDesignText: ImportFormat = (source) => {
       ...configRemarks('stream', source),
       ...configRemarks('consumer', source),
       ...invalidFields(design, source),
-      ...unknownPermissions(design, source),
     ],
   };
 };
@@ -99,21 +95,11 @@ function writtenConfig(source: ImportSource, kind: string, name: string, stream:
   return all.find((one) => (one['durable_name'] ?? one['name']) === name && one['stream'] === stream) ?? {};
 }
 
-/** Reports the unknown fields of a role's permissions. A misspelt `allow` or `deny` allows more than it should. */
-function unknownPermissions({ roles }: Design, source: ImportSource): Remark[] {
-  const written = items(fields(source.documents[0])['roles']);
-  return roles.flatMap((role, at) =>
-    (['publish', 'subscribe'] as const).flatMap((side) =>
-      Object.keys(role[side] ?? {})
-        .filter((key) => !(key in PermissionList.shape))
-        .map((key) =>
-          leftOut(
-            `${side}.${key} of ${role.name} has no effect. The fields here are allow and deny.`,
-            source.lineOf(fields(written[at])[side], key),
-          ),
-        ),
-    ),
-  );
+function remarkOfProblem({ kind, line, path, text }: DesignProblem): Remark {
+  // A misspelt `allow` or `deny` allows more than it should.
+  const permission = kind === 'newer' && /^roles\.\d+\.((?:publish|subscribe)\..*)/.exec(path)?.[1];
+  if (permission) return leftOut(`${permission} has no effect. The fields here are allow and deny.`, line);
+  return (kind === 'newer' ? assumed : leftOut)(`Line ${line}: ${text}.`);
 }
 
 /** Whether a text says that it is a design. Any other one may be in a project's own format. */

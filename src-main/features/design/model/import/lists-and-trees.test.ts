@@ -56,7 +56,7 @@ test('a comment in a design is no unknown field', () => {
 
 test('a misspelt permission of a design is named', () => {
   expect(gapsOf('version: 1\nname: d\nroles:\n  - { name: web, subscribe: { alow: [a.b] } }\n')).toContain(
-    'Left out, line 4: subscribe.alow of web has no effect',
+    'Left out, line 4: subscribe.alow has no effect',
   );
 });
 

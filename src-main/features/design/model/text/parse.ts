@@ -144,7 +144,13 @@ function readYaml(text: string): ReadText {
   }
   try {
     const { value, offsets } = readPlainYaml(text);
-    return { value, problems: [], offsetOf: (path) => plainOffset(text, offsets, path) };
+    let whole: ReadText | null = null;
+    // The fast reader knows the positions only down to the fields of an item.
+    const offsetOf: ReadText['offsetOf'] = (path) =>
+      path.length > 3 && text.length <= MAX_QUICK.plain
+        ? (whole ??= readWholeYaml(text)).offsetOf(path)
+        : plainOffset(text, offsets, path);
+    return { value, problems: [], offsetOf };
   } catch (error) {
     if (!(error instanceof NotPlain)) throw error;
     return readWholeYaml(text);

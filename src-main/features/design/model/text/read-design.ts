@@ -18,6 +18,7 @@ import {
 } from '../document.ts';
 import { tokenTreeOf } from '../tree/token-tree.ts';
 import { COMMENT_KEY } from './plain-yaml.ts';
+import { unknownPaths } from './unknown-paths.ts';
 import { wantsText } from './written-texts.ts';
 import '#domain/problem-texts.ts';
 
@@ -105,9 +106,12 @@ export function readDesign(value: Record<string, unknown>): { design: Design; is
       }
       design[key] = readList(key, given, issues, unreadItems);
     } else if (Object.hasOwn(Design.shape, key)) {
-      const read = Design.shape[key as 'name'].safeParse(given);
-      if (read.success) design[key] = read.data;
-      else {
+      const schema = Design.shape[key as 'name'];
+      const read = schema.safeParse(given);
+      if (read.success) {
+        design[key] = read.data;
+        issues.push(...unknownFields(schema, given, [key]));
+      } else {
         const kind = LATER_FIELDS.has(key) ? 'newer' : 'value';
         issues.push(...read.error.issues.map((issue): ReadIssue => ({ ...describe([key], issue), kind })));
         unread.push([key, given]);
@@ -147,7 +151,7 @@ function readItem(list: DesignList, raw: unknown, path: (string | number)[], iss
   const schema = ITEMS[list];
   const read = schema.safeParse(item);
   if (read.success) {
-    issues.push(...unknownFields(list, item, path));
+    issues.push(...unknownFields(schema, item, path));
     return item;
   }
   const bad = new Set(read.error.issues.map((issue) => String(issue.path[0])));
@@ -160,7 +164,7 @@ function readItem(list: DesignList, raw: unknown, path: (string | number)[], iss
     else define(kept, key, value);
   }
   kept[UNREAD_KEY] = unread;
-  issues.push(...unknownFields(list, kept, path));
+  issues.push(...unknownFields(schema, kept, path));
   return kept;
 }
 
@@ -245,15 +249,14 @@ function parsedOr(parse: (text: string) => number, value: unknown): unknown {
 }
 
 /**
- * Reports the fields of an item that the format does not define. Streams and consumers are exempt, because a newer
+ * Reports the fields of a value that the format does not define. Streams and consumers are exempt, because a newer
  * server may know more fields.
  */
-function unknownFields(list: DesignList, item: Fields, path: (string | number)[]): ReadIssue[] {
-  if (list === 'streams' || list === 'consumers') return [];
-  const known = (ITEMS[list] as z.ZodObject).shape;
-  return Object.keys(item)
-    .filter((key) => !Object.hasOwn(known, key) && key !== COMMENT_KEY && key !== UNREAD_KEY)
-    .map((key) => unknownField([...path, key]));
+function unknownFields(schema: z.ZodType, value: unknown, path: (string | number)[]): ReadIssue[] {
+  if (schema === PlannedStream || schema === PlannedConsumer) return [];
+  return unknownPaths(schema, value, path)
+    .filter((own) => own.at(-1) !== COMMENT_KEY && own.at(-1) !== UNREAD_KEY)
+    .map(unknownField);
 }
 
 function unknownField(path: (string | number)[]): ReadIssue {
