@@ -70,6 +70,7 @@ export const importConfigs: ImportFormat = (source) => {
       remarks.push(leftOutItems(count, said, source.lineOf(asset.config, 'consumers')));
       delete config['consumers'];
     }
+    if (asset.stream && config['stream_name'] === asset.stream) delete config['stream_name'];
     const kept = unknown.filter((key) => key in config).join(', ');
     const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
     const line = source.lineOfMap(asset.config);
@@ -132,6 +133,11 @@ export const importConfigs: ImportFormat = (source) => {
           assumed(`Jetlab found no name in the configuration, so it calls the stream ${name}, after the file.`, line),
         );
       if (isKnown(name, config, line)) continue;
+      if (
+        !/^\s*[{[]/.test(source.text) &&
+        Object.keys(config).every((key) => /^(?:name|subjects|description)$/.test(key))
+      )
+        remarks.push(assumed(`Jetlab takes ${name} as a stream, because it has subjects.`, line));
       streams.push({ ...config, name });
       put('stream', name);
     }
@@ -209,7 +215,13 @@ function packedConsumers({ type, created, config, state }: Fields, read: number)
 /** Whether a configuration is a consumer's, by its own fields or those of the request or response that holds it. */
 function isConsumerConfig(config: Fields, holder: Fields): boolean {
   const isInRequest = config !== holder && 'stream_name' in holder && 'durable_name' in config;
-  return 'ack_policy' in config || 'deliver_policy' in config || isInRequest;
+  // The settings of a program can have a `durable_name` too.
+  const isDurable = 'durable_name' in config && hasOnlyFields('consumer', config);
+  return 'ack_policy' in config || 'deliver_policy' in config || isInRequest || isDurable;
+}
+
+function hasOnlyFields(kind: 'stream' | 'consumer', config: Fields): boolean {
+  return Object.keys(config).every((key) => key === 'stream_name' || fieldNamed(kind, key) !== null);
 }
 
 /** The fields of an API response that describe the state of a stream or consumer, not its configuration. */
@@ -277,12 +289,17 @@ function assetOf(value: unknown, source: ImportSource): { stream: string | null;
   const stream = source.writtenOf(item, 'stream_name' in item ? 'stream_name' : 'stream');
   const own = fields(configIn(value));
   if (isConsumerConfig(own, item)) return { stream: stream ?? '', config: own };
-  const { subjects, mirror, sources, retention, storage } = own;
+  // The server reads the keys in any letter case.
+  const { subjects, mirror, sources, retention, storage, name } =
+    hasOnlyFields('stream', own) && Object.keys(own).length > 2
+      ? Object.fromEntries(Object.entries(own).map(([key, inner]) => [key.toLowerCase(), inner]))
+      : own;
+  const isNamed = name !== undefined && /^(?:file|memory)$/.test(String(storage)) && hasOnlyFields('stream', own);
   const isSubjects = Array.isArray(subjects) && subjects.every((subject) => typeof subject !== 'object');
   const isCopy = 'name' in fields(mirror) || Array.isArray(sources);
   const isSaid = Object.keys(own).some((key) => key !== 'subjects' && key !== 'description');
   const isStream =
     (isSubjects && isSaid) ||
-    (subjects === undefined && (isCopy || (retention !== undefined && storage !== undefined)));
+    (subjects === undefined && (isCopy || isNamed || (retention !== undefined && storage !== undefined)));
   return isStream && !('version' in own) ? { stream: null, config: own } : null;
 }

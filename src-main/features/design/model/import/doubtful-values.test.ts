@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { importFiles } from './files.ts';
 import { gapsOf, read } from './testing/read-import.ts';
 
 /** An input with `§` in place of a value, a value that is certain, a doubtful one, and a part of its remark. */
@@ -10,15 +11,30 @@ const resource = (group: string, kind: string, spec: string) =>
 const nack = (kind: string, spec: string) => resource('jetstream.nats.io', kind, `storage: file, ${spec}`);
 const topic = (spec: string) => resource('kafka.strimzi.io', 'KafkaTopic', spec);
 const channel = (own: string) => `asyncapi: 3.0.0\ninfo: { title: t }\nchannels: { a: { ${own} } }`;
+const design = (rest: string) => `version: 1\nname: a\n${rest}`;
+const terraform = (rest: string) => `resource "jetstream_stream" "a" {\nname = "A"\nsubjects = ["a"]\n${rest}\n}`;
 const compose = (command: string) =>
   `services:\n  a: { command: nats stream add A --subjects a }\n  b: { command: [${command}] }`;
 
 const CASES: Record<string, Case[]> = {
   JSON: [
+    ['{"name":"M","mirror":{"name":"A","opt_start_time":"2025-01-31§"}}', 'T12:00:00+01:00', '', 'must be a time'],
     ['{"name":"A","subjects":["a"],"duplicateWindow":§}', '"1250ms"', '1250000000', 'has no unit'],
     ['{"name":"A","subjects":["a"],"§":"1h"}', 'maxAge', 'ttl', '“ttl” as max_age'],
   ],
+  designs: [
+    [design('mappings: [{ subject: a, to: [{ subject: b, §: 3 }] }]'), 'weight', 'wieght', 'wieght'],
+    [design('subjects: [{ subject: a, subscribers: [{ name: b, §: c }] }]'), 'queue', 'group', 'field group'],
+    [design('accounts: [{ name: A, exports: [{ stream: a, §: [B] }] }]'), 'accounts', 'account', 'field account'],
+    [design('limits: { §: 3 }'), 'max_tokens', 'maxTokens', 'maxTokens'],
+  ],
+  Terraform: [
+    [terraform('metadata = { a = "1", § = "2" }'), 'b', 'a', 'metadata'],
+    [terraform('metadata = { for k in ["a", "§"] : k => "1" }'), 'b', 'a', 'metadata'],
+    [`locals { a = 1 }\nlocals { § = 2 }\n${terraform('max_age = local.a')}`, 'b', 'a', 'local.a'],
+  ],
   'the YAML of a project': [
+    ['name: A\nsubjects: [a]\n§: file', 'storage', 'description', 'A as a stream'],
     [`§: [${STREAM}]`, 'nats_streams', 'disabled_streams', 'under disabled_streams'],
     [`§: { streams: [${STREAM}] }`, 'jetstream', 'prod', 'under prod.streams'],
     [`streams: { §: ${STREAM} }`, 'a', 'legacy', 'without its key legacy'],
@@ -64,6 +80,7 @@ const CASES: Record<string, Case[]> = {
     ['user a\ntopic read §/a', 'SYS', '$SYS', 'has other subjects'],
   ],
   'tables and trees': [
+    ['Subject,Consumers\na.b,mail (queue §)', 'workers', 'group', 'left out queue group'],
     ['Subject,Owner\na.b,§', 'Team Shop', 'unknown', 'one owner'],
     ['Subject,Consumers\na.b,§', 'billing', 'planned', 'one service'],
     ['Subject,Consumers\na.b,§', '-', '*', 'left out *'],
@@ -88,4 +105,34 @@ test.each([
   '# Streams\n\n```yaml\nstreams:\n  - { name: A, subject: a.b }\n```',
 ])('%j has the subject a.b', (text) => {
   expect(read(text).design.subjects[0]).toMatchObject({ subject: 'a.b' });
+});
+
+test.each([
+  ['{"durable_name":"c","filter_subject":"a"}', { consumers: [{ durable_name: 'c' }] }],
+  ['{"name":"A","storage":"file"}', { streams: [{ name: 'A' }] }],
+  ['{"Name":"A","Subjects":["a"],"Storage":"file"}', { streams: [{ name: 'A', subjects: ['a'] }] }],
+  ['nats consumer add A 0 --pull --filter 0', { consumers: [{ durable_name: '0', filter_subject: '0' }] }],
+])('%s is taken', (text, expected) => {
+  expect(read(text).design).toMatchObject(expected);
+});
+
+test.each([
+  ['prod/b.json', []],
+  ['dev/b.json', [expect.stringContaining('different environments')]],
+  ['deprecated/b.json', [expect.stringContaining('may not be in use')]],
+])('a folder with prod/a.json and %s', async (other, said) => {
+  const files = ['prod/a.json', other].map((path, at) => ({
+    path,
+    bytes: new TextEncoder().encode(`{"name":"S${at}","subjects":["s${at}"]}`),
+  }));
+
+  const { imported } = await importFiles(files, 'folder', null, TextDecoder);
+
+  expect(imported?.remarks.map(({ text }) => text)).toEqual(said);
+});
+
+test('an unknown field deep in a design has its own line', () => {
+  expect(gapsOf(design('mappings:\n  - subject: a\n    to:\n      - subject: b\n        wieght: 3'))).toContain(
+    'Line 7',
+  );
 });

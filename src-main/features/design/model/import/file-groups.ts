@@ -25,11 +25,12 @@ export function assumedLayers(path: string, earlier: readonly string[]): Remark[
 
 /** Matches the name of a backup copy, a sample or a file that is switched off. */
 const UNUSED_COPY = /(?:~|[._-](?:bak|backup|orig|old|disabled|off|example|sample|dist)(?:\.\w+)?)$/i;
+const UNUSED_FOLDER = /(?:^|\/)_?(?:old|legacy|archived?|deprecated|disabled|obsolete|unused|examples?)\//i;
 
 /** Says so if the name of a file suggests that it is not in use. */
 export function assumedInUse(path: string): Remark[] {
   const text = 'By its name, this file may not be in use. Jetlab takes it like the others.';
-  return UNUSED_COPY.test(path) ? [{ ...assumed(text), part: path }] : [];
+  return UNUSED_COPY.test(path) || UNUSED_FOLDER.test(path) ? [{ ...assumed(text), part: path }] : [];
 }
 
 /** Reads the consumers from each backup archive that has its backup.json beside it. Returns them as text, by path. */
@@ -113,4 +114,14 @@ export async function readGroup(
     ...crossFileVariableRemarks(pieces ?? []).map((text) => assumed(text)),
   ];
   return { imported: { ...imported, lines, remarks }, fault: null };
+}
+
+const ENVIRONMENT = /(?<![a-z])(?:dev(?:elopment)?|test|qa|uat|stag(?:e|ing)|prod(?:uction)?|local)(?![a-z])/i;
+
+/** Reports a file whose path names another environment than that of an earlier file. */
+export function assumedEnvironments(path: string, earlier: readonly string[]): Remark[] {
+  const own = ENVIRONMENT.exec(path)?.[0];
+  const other = own && earlier.find((one) => (ENVIRONMENT.exec(one)?.[0] ?? own) !== own);
+  const text = `By their names, this file and ${other} are for different environments. The design has both in one cluster.`;
+  return other ? [{ ...assumed(text), part: path }] : [];
 }

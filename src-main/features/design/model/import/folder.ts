@@ -4,7 +4,15 @@ import { emptyDesign, type Design } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { catalogPage, importCatalog, type CatalogPage } from './event-catalog.ts';
-import { assumedInUse, assumedLayers, groupsOf, OVERRIDE, readArchives, readGroup } from './file-groups.ts';
+import {
+  assumedEnvironments,
+  assumedInUse,
+  assumedLayers,
+  groupsOf,
+  OVERRIDE,
+  readArchives,
+  readGroup,
+} from './file-groups.ts';
 import { FolderLinks } from './folder-links.ts';
 import type { GivenFile } from './given-file.ts';
 import { missingPart, type ImportedDesign, type ReadLine } from './imported-design.ts';
@@ -108,7 +116,8 @@ export async function importFolder(
       const text = `It names other servers, logins or accounts than ${other.path}. The design has both in one account.`;
       remarks.push({ ...assumed(text), part: path });
     }
-    if (only === null) remarks.push(...assumedLayers(path, parts), ...assumedInUse(path));
+    if (only === null)
+      remarks.push(...assumedLayers(path, parts), ...assumedEnvironments(path, parts), ...assumedInUse(path));
     parts.push(path);
     kinds.add(read.imported.kind);
     understood.push(...(read.imported.columns ?? []));

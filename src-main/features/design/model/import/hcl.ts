@@ -77,8 +77,7 @@ class Module {
     this.#onDefault = onDefault;
     for (const block of blocks.filter(({ isBroken }) => !isBroken)) {
       const [label = ''] = block.labels;
-      if (block.type === 'locals')
-        for (const [name, value] of block.attributes) this.#locals.set(`local.${name}`, value);
+      if (block.type === 'locals') for (const [name, value] of block.attributes) this.#addLocal(`local.${name}`, value);
       else if (block.type === 'resource') this.#named.set(block.labels.join('.'), block);
       else if (block.type === 'variable' && !setVariables.has(label)) this.#named.set(`var.${label}`, block);
     }
@@ -90,6 +89,11 @@ class Module {
       attributes: (own = {}) => this.#attributes(block, own),
       blocks: block.blocks.map((inner) => this.evaluated(inner)),
     };
+  }
+
+  /** Terraform refuses a local that is defined twice, so it has no known value. */
+  #addLocal(name: string, value: Expression): void {
+    this.#locals.set(name, this.#locals.has(name) ? { ...value, is: 'other' } : value);
   }
 
   #attributes({ attributes }: WrittenBlock, own: HclObject): HclObject {
@@ -121,7 +125,7 @@ class Module {
       case 'list':
         return expression.items.map(value);
       case 'object':
-        return Object.fromEntries(expression.entries.map(([key, inner]) => [String(value(key)), value(inner)]));
+        return mapOf(expression.entries.map(([key, inner]) => [String(value(key)), value(inner)]));
       case 'template': {
         const parts = expression.parts.map((part) => (typeof part === 'string' ? part : value(part)));
         // A value that is the only part of a text keeps its type, as in `"${var.subjects}"`.
@@ -183,7 +187,7 @@ class Module {
       if (typeof isTaken !== 'boolean' || this.#steps > MAX_STEPS) return undefined;
       if (isTaken) results.push([key === undefined ? '' : String(this.#value(key, inner)), this.#value(value, inner)]);
     }
-    return key === undefined ? results.map(([, result]) => result) : Object.fromEntries(results);
+    return key === undefined ? results.map(([, result]) => result) : mapOf(results);
   }
 
   /**
@@ -215,4 +219,10 @@ class Module {
     this.#onDefault(variable, value);
     return value;
   }
+}
+
+/** A map with a key twice has no known value, so that the import names it and drops no entry in silence. */
+function mapOf(entries: readonly [string, HclValue][]): HclObject | undefined {
+  const map = Object.fromEntries(entries);
+  return Object.keys(map).length === entries.length ? map : undefined;
 }

@@ -14,6 +14,7 @@ test('a folder names what a later file says otherwise of the same stream', async
   const files = [file('base.json', '1h'), file('dev.json', '1h'), file('prod.json', '30d')];
   const { imported } = await importFiles(files, 'shop', null, TextDecoder);
   expect(imported?.remarks).toMatchObject([
+    { kind: 'assumed' },
     { kind: 'left out', part: 'prod.json', text: expect.stringMatching(/stream A .* max_age/) },
   ]);
 });

@@ -9,7 +9,7 @@ type Values = Record<string, unknown>;
 export function withoutDefaults(kind: 'stream' | 'consumer', config: Values): Values {
   const usual = defaultsOf(kind);
   const isUsual = (name: string, value: unknown): boolean =>
-    value === usual.get(name) || UNSET.has(value) || (OFF.has(value) && !usual.get(name));
+    value === usual.get(name) || isZero(name, value) || UNSET.has(value) || (OFF.has(value) && !usual.get(name));
   return Object.fromEntries(
     Object.entries(config).filter(([name, value]) => name === 'ack_policy' || !isUsual(name, value)),
   );
@@ -34,7 +34,7 @@ export function withoutUnstated(kind: 'stream' | 'consumer', config: Values, fil
 /** Says which stated fields `withoutUnstated` has dropped, because they leave the choice to the server. */
 export function leftToServer(config: Values, kept: Values, filledIn: readonly string[]): string | null {
   const names = Object.keys(config).filter(
-    (name) => (config[name] === 0 || config[name] === '0') && !(name in kept) && !filledIn.includes(name),
+    (name) => isZero(name, config[name]) && !(name in kept) && !filledIn.includes(name),
   );
   return names.length === 0 ? null : `A 0 leaves ${names.join(' and ')} to the server, so the design sets no value.`;
 }
@@ -45,5 +45,10 @@ function defaultsOf(kind: 'stream' | 'consumer'): Map<string, unknown> {
 }
 
 /** Values that the server treats like a missing field. */
-const UNSET = new Set<unknown>([undefined, null, 0, '', '0']);
+const UNSET = new Set<unknown>([undefined, null, '']);
 const OFF = new Set<unknown>([false, -1]);
+
+/** Only `sample_freq` is a number in a text. A name or a subject can be `0`. */
+function isZero(name: string, value: unknown): boolean {
+  return value === 0 || (value === '0' && name === 'sample_freq');
+}

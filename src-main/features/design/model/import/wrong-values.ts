@@ -83,7 +83,12 @@ function misfitIn(owner: Owner, field: string, value: unknown, path = field): Mi
   if (unit === 'objects') return Array.isArray(value) ? value.map(inObject).find(Boolean) : unless(false, 'a list');
   if (unit === 'texts' || unit === 'subjects')
     return unless(Array.isArray(value) && value.every((item) => typeof item === 'string'), 'a list of texts');
-  if (unit === 'text' || unit === 'subject' || unit === 'time') return unless(typeof value === 'string', 'a text');
+  if (unit === 'time' && value !== '')
+    return unless(typeof value === 'string' && TIME.test(value), 'a time such as 2025-01-31T12:00:00Z');
+  if (unit === 'text' || unit === 'subject') return unless(typeof value === 'string', 'a text');
   if (unit === 'sequence' || unit === 'count') return unless(Number.isInteger(value), 'a whole number');
   return unit === 'switch' ? unless(typeof value === 'boolean', 'true or false') : undefined;
 }
+
+/** Matches a time of RFC 3339, the only form that the server takes. */
+const TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
