@@ -189,3 +189,15 @@ test.each([
 ])('what an alias brings into use can stand under any name: %j', (text) => {
   expect(parseRequest(`jetlab: request\n${text}\n`).problems).toEqual([]);
 });
+
+test.each([
+  ['strem', 'Jetlab does not know the field strem. The nearest known name is stream'],
+  ['in', 'Jetlab does not know the field in'],
+])('%s in place of a required field is named with its own line', (field, text) => {
+  const stored = `expect:\n  stored:\n    - subject: a\n      ${field}: A\n`;
+
+  expect(parseRequest(`jetlab: request\nsubject: a\n${stored}`).problems).toMatchObject([
+    { line: 5 },
+    { line: 6, text },
+  ]);
+});

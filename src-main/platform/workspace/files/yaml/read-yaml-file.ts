@@ -9,7 +9,7 @@ import { readAsWritten } from './as-written.ts';
 import { foreignTypes } from './foreign-types.ts';
 import { invalidKeys, misreadText, negations } from './misread-text.ts';
 import { respelledWords } from './respelled-words.ts';
-import { namesAt, unknownFields, type UnknownField } from './unknown-fields.ts';
+import { inPlaceOfMissing, namesAt, unknownFields, type UnknownField } from './unknown-fields.ts';
 
 /** An error in the text of a file. Line and column start at 1. */
 export interface YamlProblem {
@@ -131,6 +131,10 @@ function checkDocument<T>(
     const misfits = read.misfits.map(({ path, code, message }) =>
       problem(path, code === 'unrecognized_keys' ? notHere(path) : message),
     );
+    for (const field of read.misfits.flatMap(({ path }) => inPlaceOfMissing(schema, read.raw, path))) {
+      const own = problem(field.path, describeUnknown(field).text);
+      if (!misfits.some((misfit) => misfit.field === own.field)) misfits.push(own);
+    }
     // Text that YAML reads otherwise than it looks is the likely cause of a mistake in its line.
     return refused([...misfits, ...misread().filter(({ line }) => misfits.some((misfit) => misfit.line === line))]);
   }

@@ -30,6 +30,21 @@ export function unknownFields(
 }
 
 /**
+ * Finds the unknown field that probably stands in place of a missing one: the one with a similar name, or else the only
+ * one beside it. Returns none if the file has a value at that path.
+ */
+export function inPlaceOfMissing(schema: z.ZodType, raw: unknown, path: readonly PropertyKey[]): UnknownField[] {
+  const [above, missing] = [path.slice(0, -1), String(path.at(-1))];
+  const holder = above.reduce((value, key) => (isObject(value) ? value[String(key)] : undefined), raw);
+  if (!isObject(holder) || Object.hasOwn(holder, missing)) return [];
+  const unknown = Object.entries(holder)
+    .map(([key, value]) => ({ path: [...above, key], value, ...namesAt(schema, [...above, key]) }))
+    .filter(({ name, known }) => known.includes(missing) && !known.includes(name));
+  const similar = unknown.filter(({ nearest }) => nearest === missing);
+  return similar.length === 0 && unknown.length === 1 ? unknown : similar;
+}
+
+/**
  * Returns the name of the field at a path, the field names that the schema allows there, and the allowed name that is
  * most similar to the field's name without being equal to it.
  */
