@@ -205,7 +205,9 @@ function Fields(props: FieldsProps) {
         </fieldset>
       );
     const choices = field.choices.length === 0 && type === 'boolean' ? [true, false] : field.choices;
-    const options = choices.map((choice) => ({ id: JSON.stringify(choice), label: textOf(choice) }));
+    // Without quotes, 1 and "1" would look the same.
+    const labelOf = new Set(choices.map(textOf)).size < choices.length ? JSON.stringify : textOf;
+    const options = choices.map((choice) => ({ id: JSON.stringify(choice), label: labelOf(choice) }));
     const help = [
       [isRequired ? 'Required' : 'Optional', ...(options.length > 0 ? [] : [KINDS[type]])].join(', '),
       about,
