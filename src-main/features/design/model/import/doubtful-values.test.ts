@@ -136,3 +136,18 @@ test('an unknown field deep in a design has its own line', () => {
     'Line 7',
   );
 });
+
+test.each([
+  'PK,Subject\n1,a.b',
+  'SQLite,Subject\n1,a.b',
+  '| Name | Subject | Messages |\n|---|---|---|\n| x | a.b | 1 |',
+])('%j is not mistaken for another kind of file', async (text) => {
+  const { imported } = await importFiles(
+    [{ path: 'a', bytes: new TextEncoder().encode(text) }],
+    'a',
+    null,
+    TextDecoder,
+  );
+
+  expect(imported?.design.subjects).toEqual([{ subject: 'a.b' }]);
+});

@@ -4,7 +4,7 @@ import { catalogPage, faultOfPage, importCatalog } from './event-catalog.ts';
 import { MAX_BYTES, type GivenFile } from './given-file.ts';
 import { missingPart } from './imported-design.ts';
 import { importDesign, type ImportResult } from './index.ts';
-import { binaryKind, tooLarge } from './other-kinds.ts';
+import { binaryKind, isZip, tooLarge } from './other-kinds.ts';
 import { assumed, leftOut } from './remark.ts';
 import type { Surroundings } from './source.ts';
 
@@ -18,8 +18,7 @@ export async function importFile(
   around?: Surroundings,
 ): Promise<ImportResult> {
   if (bytes === null) return { imported: null, fault: tooLarge(path, MAX_BYTES) };
-  // Every zip archive, and so every spreadsheet, begins with these two bytes.
-  if (bytes[0] === 0x50 && bytes[1] === 0x4b) {
+  if (isZip(bytes)) {
     const { importSpreadsheet } = await import('./spreadsheet.ts');
     return importSpreadsheet(bytes, name, only, columns);
   }

@@ -5,7 +5,7 @@ import { importFile } from './file.ts';
 import { importFolder, leftOutLine } from './folder.ts';
 import { MAX_FILES, type GivenFile } from './given-file.ts';
 import { importDesign, isDesignText, type ImportResult } from './index.ts';
-import { binaryKind } from './other-kinds.ts';
+import { binaryKind, isZip } from './other-kinds.ts';
 import { ImportSource } from './source.ts';
 
 const SKIPPED = {
@@ -48,8 +48,7 @@ export async function importFiles(
 
 /** Whether the files are a single Jetlab design, which needs no import. The design can have errors. */
 export function isDesignFile([first, ...others]: readonly GivenFile[], Text: Decoder): boolean {
-  if (first?.bytes == null || others.length > 0 || first.bytes[0] === 0x50 || binaryKind(first.bytes) !== null)
-    return false;
+  if (first?.bytes == null || others.length > 0 || isZip(first.bytes) || binaryKind(first.bytes) !== null) return false;
   return isDesignText(savedText(first.path, first.bytes, Text).text);
 }
 

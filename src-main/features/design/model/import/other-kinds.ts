@@ -83,7 +83,7 @@ const PRINTED =
 export function printedReport({ text }: ImportSource): string | null {
   // A page or a terminal session can show a report beside what Jetlab imports.
   if (/^#{1,6} .*\n\n|^\s*```|\bnats .*\b(?:add|create)\b/m.test(text)) return null;
-  return PRINTED.test(text) || /^\s*\|\s*Name\s*\|.*\|\s*Messages\s*\|/m.test(text)
+  return PRINTED.test(text) || /^(?!.*(?:Subject|Topic))\s*\|\s*Name\s*\|.*\|\s*Messages\s*\|/m.test(text)
     ? 'It is a report of the nats command, which has no configurations. Import what nats stream info NAME --json prints for each stream.'
     : null;
 }
@@ -137,10 +137,15 @@ const SIGNATURES: readonly [bytes: readonly number[], sentence: string][] = [
   [[0x1f, 0x8b], 'It is a packed file. Unpack it first.'],
   [[0x28, 0xb5, 0x2f, 0xfd], 'It is a packed file. Unpack it first.'],
   [[0xff, 0x06, 0x00, 0x00], ARCHIVE],
-  [[0x53, 0x51, 0x4c, 0x69], 'It is an SQLite database.'],
+  [Array.from('SQLite format', (letter) => letter.charCodeAt(0)), 'It is an SQLite database.'],
 ];
 
 /** Explains why a file in a known binary format cannot be imported; `null` if the file may be text. */
 export function binaryKind(bytes: Uint8Array): string | null {
   return SIGNATURES.find(([signature]) => signature.every((byte, at) => bytes[at] === byte))?.[1] ?? null;
+}
+
+/** Whether a file is a zip archive, as every spreadsheet is. A text can begin with the letters PK too. */
+export function isZip([first, second, third = 0xff]: Uint8Array): boolean {
+  return first === 0x50 && second === 0x4b && third < 0x09;
 }

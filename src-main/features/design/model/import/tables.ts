@@ -5,6 +5,7 @@ import { headsOf, isEmpty, tablesIn } from './find-tables.ts';
 import { flattenedTree } from './flattened-tree.ts';
 import { Found } from './found.ts';
 import { designOf, type ImportFormat, type PartialImport } from './imported-design.ts';
+import { isMarkdown } from './other-kinds.ts';
 import { ownHeadings, storedColumn, storedOtherwise, summaryRemark } from './own-page.ts';
 import { BEFORE_DESCRIPTION } from './plain-names.ts';
 import { readReference, type Reference } from './reference-tables.ts';
@@ -32,6 +33,8 @@ function readTables(source: ImportSource, takesTitled: boolean): ReturnType<Impo
   if (tables.length === 0 && (typeof source.documents[0] === 'object' || /^apiVersion: /m.test(source.text)))
     return null;
   const found = tables.length > 0 ? tables : tablesIn('', csvRows(source.text), source.columns);
+  // The sentences of a page have commas too.
+  if (tables.length === 0 && isMarkdown(source) && found.every(({ heads }) => /`.*`/.test(heads.join()))) return null;
   const [title, ...otherTitles] = tables.length > 0 ? [] : (found[0]?.heads ?? []);
   const isOneColumn = title !== undefined && otherTitles.length === 0;
   const isTitled =
