@@ -91,10 +91,16 @@ export function jsonSchemaOf(message: Fields, root: Fields, onLoss: OnLoss): unk
   // Version 3 wraps the schema and its format in the payload. Version 2 has the format beside the payload.
   const wrapped = text(fields(payload)['schemaFormat']);
   const format = wrapped ?? text(resolve(root, payload)['schemaFormat']) ?? text(message['schemaFormat']);
-  if (format === undefined || /asyncapi|openapi|application\/schema\+/.test(format))
-    return wrapped === undefined ? payload : fields(payload)['schema'];
-  onLoss(`has a payload of the format ${format}, and a design takes only JSON Schema.`);
-  return undefined;
+  if (format !== undefined && !/asyncapi|openapi|application\/schema\+/.test(format)) {
+    onLoss(`has a payload of the format ${format}, and a design takes only JSON Schema.`);
+    return undefined;
+  }
+  const { schema, schemaFormat: _, ...others } = fields(payload);
+  const beside = Object.keys(others).join(', ');
+  // The format is optional, and JSON Schema has no keyword `schema`.
+  if (wrapped === undefined) return schema !== undefined && beside === '' ? schema : payload;
+  if (beside !== '') onLoss(`has ${beside} beside schemaFormat, where Jetlab reads only schema.`);
+  return schema;
 }
 
 /** Adds the `publish` and `subscribe` operations of a channel of AsyncAPI 2 to its subject. */

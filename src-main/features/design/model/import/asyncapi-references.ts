@@ -94,15 +94,15 @@ export function lostTargets(root: Fields, schemas: readonly unknown[], lineOf: L
  */
 export function unusedComponents(root: Fields): [part: string, name: string][] {
   const used = new Set<string>();
-  const walk = (value: unknown): void => {
+  const walk = (value: unknown, isInBinding: boolean): void => {
     if (typeof value !== 'object' || value === null) return;
     const [, place, part, name = ''] = text(fields(value)['$ref'])?.split('/') ?? [];
-    if (place === 'components') used.add(`${part} ${keyIn(name)}`);
     // The import takes no message from a binding.
-    for (const [key, inner] of Object.entries(value)) if (key !== 'bindings') walk(inner);
+    if (place === 'components' && (!isInBinding || part?.endsWith('Bindings'))) used.add(`${part} ${keyIn(name)}`);
+    for (const [key, inner] of Object.entries(value)) walk(inner, isInBinding || key === 'bindings');
   };
-  walk(root);
-  return ['channels', 'operations', 'messages', 'parameters'].flatMap((part) =>
+  walk(root, false);
+  return ['channels', 'operations', 'messages', 'parameters', 'channelBindings', 'operationBindings'].flatMap((part) =>
     Object.keys(fields(fields(root['components'])[part]))
       .filter((name) => !used.has(`${part} ${name}`))
       .map((name): [string, string] => [part, name]),
@@ -121,4 +121,33 @@ function decoded(part: string): string {
     // Decoding failed, so the percent sign is part of the name.
     return part;
   }
+}
+
+/** For each key, the part of `components` that a reference below it must point to. */
+const PARTS = new Map([
+  ['channels', 'channels'],
+  ['operations', 'operations'],
+  ['publish', 'operations'],
+  ['subscribe', 'operations'],
+  ['message', 'messages'],
+  ['messages', 'messages'],
+  ['oneOf', 'messages'],
+  ['parameters', 'parameters'],
+]);
+
+/** Reports the references to another kind of component than their place takes, such as a schema for a message. */
+export function misplacedReferences(holder: unknown, lineOf: LineOf): Remark[] {
+  return Object.entries(fields(holder)).flatMap(([key, value]) => {
+    const wanted = PARTS.get(key);
+    if (wanted === undefined) return key === 'components' ? misplacedReferences(value, lineOf) : [];
+    const owners: unknown[] = /s$|Of$/.test(key) ? Object.values(value ?? {}) : [value];
+    return owners.flatMap((owner) => {
+      const [ref, part = wanted] = /^#\/components\/(\w+)\/[^/]+$/.exec(text(fields(owner)['$ref']) ?? '') ?? [];
+      if (part === wanted) return misplacedReferences(owner, lineOf);
+      return leftOut(
+        `${ref} is not one of the ${wanted}, so the design can lack what it says here.`,
+        lineOf(owner, '$ref'),
+      );
+    });
+  });
 }

@@ -19,6 +19,7 @@ import { addParameter, lostLists, lostType, placeholderOf } from './asyncapi-par
 import {
   keyIn,
   lostTargets,
+  misplacedReferences,
   missingTargets,
   resolve,
   unfollowedReferences,
@@ -205,6 +206,10 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
   for (const [id, raw] of Object.entries(fields(root['operations']))) {
     const operation = resolve(root, raw);
     const line = lineIn(root['operations'], id);
+    if (text(operation['$ref'])?.startsWith('#') === false && !('channel' in operation)) {
+      remarks.push(leftOut(`Operation ${id} is in another file, ${String(operation['$ref'])}.`, line));
+      continue;
+    }
     const ref = text(fields(operation['channel'])['$ref']) ?? '';
     const on = ref.startsWith('#/channels/')
       ? byChannel.get(keyIn(ref.slice('#/channels/'.length)))
@@ -251,7 +256,9 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
   design.schemas = Object.entries(schemas).flatMap(([name, payload]) => {
     const onLoss: OnLoss = (sentence) => remarks.push(leftOut(`The schema ${name} ${sentence}`, lineIn(schemas, name)));
     const schema = jsonSchemaOf({ payload }, root, onLoss);
-    return schema === undefined ? [] : { name, schema };
+    const isSchema = typeof schema === 'boolean' || schema === fields(schema);
+    if (!isSchema && schema !== undefined && name !== '$ref') onLoss('is no JSON Schema.');
+    return isSchema ? { name, schema } : [];
   });
   // Check only the imported channels, because the skipped ones are already reported.
   const taken = [...byChannel.values()].flatMap(({ channel, planned }) => (planned.length > 0 ? channel : []));
@@ -273,6 +280,7 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
   remarks.push(
     ...droppedSlashes(spellings),
     ...unfollowedReferences(root, lineIn),
+    ...misplacedReferences(root, lineIn),
     ...ignoredFields(root, isVersion2, lineIn),
   );
   return { kind: `AsyncAPI ${version}`.trim(), design, remarks, lines, parts: [] };

@@ -71,10 +71,30 @@ const CASES: Record<string, Case[]> = {
     [nack('Stream', 'name: A, subjects: [a], consumerLimits: { inactiveThreshold: § }'), '1h', '7d', 'NACK refuses'],
   ],
   AsyncAPI: [
+    [
+      `${channel('address: a, messages: { m: { $ref: "#/components/§/A" } }')}\ncomponents: { §: { A: {} } }`,
+      'messages',
+      'schemas',
+      'not one of the messages',
+    ],
+    [`${channel('address: a')}\ncomponents: { schemas: { A: § } }`, 'true', 'order', 'no JSON Schema'],
+    [
+      `${channel('address: a§')}\ncomponents: { channelBindings: { b: { nats: { subject: a } } } }`,
+      ', bindings: { $ref: "#/components/channelBindings/b" }',
+      '',
+      'Nothing refers',
+    ],
+    [
+      channel('address: a, messages: { m: { payload: { schemaFormat: application/schema+json, §: {} } } }'),
+      'schema',
+      'properties',
+      'properties beside',
+    ],
     [channel('address: §, bindings: { amqp: { queue: { name: q } } }'), 'q', 'null', 'from a binding'],
     [channel('address: "a.{x}", parameters: { x: { schema: { type: integer§ } } }'), '', ', format: int8', 'int8'],
   ],
   permissions: [
+    ['mappings { a: [{ §weight: 10 }] }', 'dest: b, ', '', 'no subject of a destination'],
     ['authorization { users: [{ §permissions: { publish: a } }] }', 'User: a, ', '', 'has no login'],
     ['user a\ntopic read §', '#', '/#', 'matches more'],
     ['user a\ntopic read §/a', 'SYS', '$SYS', 'has other subjects'],

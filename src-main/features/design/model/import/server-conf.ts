@@ -187,14 +187,14 @@ function rolesOf(parts: readonly Part[], source: ImportSource): { roles: Planned
         whyIs: 'changed',
       });
     }
-    for (const [at, { subject }] of mappings.entries())
+    for (const [at, { subject, to }] of mappings.entries())
       lines.push({
         part,
         line: mappingLines[at] ?? source.lineWith(subject),
         found: subject,
         is: 'mapping',
         became: subject,
-        why: '',
+        why: to.length > 0 && to.every((target) => target.subject) ? '' : 'Jetlab finds no subject of a destination.',
       });
   }
   return { roles: [...roles.values()], lines };
@@ -258,7 +258,9 @@ function lostImports({ account, imports, importLines }: Part, names: ReadonlySet
     const from = stream ?? service;
     if (from === undefined || names.has(from.account)) return [];
     return leftOut(
-      `${account} imports ${from.subject} from ${from.account}, which is not in the design.`,
+      from.account === ''
+        ? `An import of ${account} names no account.`
+        : `${account} imports ${from.subject} from ${from.account}, which is not in the design.`,
       importLines[at] ?? null,
     );
   });
