@@ -72,6 +72,14 @@ export class Filler {
     return this.#render(written, this.#texts);
   }
 
+  /** Like `text`, for a name or a subject, which cannot be empty. */
+  name(written: string): string {
+    const name = this.text(written);
+    const text = `${written} is empty, so it names nothing.`;
+    if (name === '') this.#problems.set(text, { text });
+    return name;
+  }
+
   /** Fills in a field whose value must be a sequence number. */
   sequence(written: number | string | null): number | null {
     if (typeof written !== 'string') return written;

@@ -1,5 +1,5 @@
 import { hasWildcard } from '#domain/subject/subject.ts';
-import { hasAny } from './fill-in.ts';
+import { hasAny, type Filler } from './fill-in.ts';
 import { partAt, textOf } from './json-value.ts';
 import { unchecked } from './outcome.ts';
 import type { Expectation, RequestStep, Variables } from './request-file.ts';
@@ -10,6 +10,20 @@ export function nullChecks(what: string, written: unknown, variables: Variables)
   return nullFieldsIn(JSON.stringify(written), variables).map((name) =>
     unchecked(`Whether ${what} is the intended one`, `${name} is null`),
   );
+}
+
+/** Returns a "not checked" for each option that sends no header, and each filled-in value that loses its blanks. */
+export function unsentChecks({ options, headers }: RequestStep, filler: Filler) {
+  const sent = (value: string | number | null | undefined): string => filler.text(String(value ?? ''));
+  const empty = Object.entries(options).filter(([, value]) => sent(value).trim() === '');
+  // The parser names the blanks that the file itself has.
+  const padded = Object.entries({ ...headers, messageId: options.messageId ?? '' }).filter(([, values]) =>
+    [values].flat().some((value) => /^\s|\s$/.test(sent(value.trim()))),
+  );
+  return [
+    ...empty.map(([name]) => unchecked(`Whether the option ${name} has its effect`, 'it is empty')),
+    ...padded.map(([name]) => unchecked(`Whether ${name} is the intended one`, 'the blanks around it are not sent')),
+  ];
 }
 
 /** Returns a "not checked" for each kept value that an expectation takes as a pattern, so that other values fit too. */

@@ -7,7 +7,7 @@ import type { TemplateSources } from '#features/message/model/message-template.t
 import { optionHeaders, type PublishDraft } from '#features/message/model/publish-draft.ts';
 import { ANY, Filler, withoutFields, type FillProblem } from '../../model/request/fill-in.ts';
 import { textOf, type Json } from '../../model/request/json-value.ts';
-import { nullChecks, patternChecks, replacedChecks } from '../../model/request/loose-values.ts';
+import { nullChecks, patternChecks, replacedChecks, unsentChecks } from '../../model/request/loose-values.ts';
 import { failed, type RequestOutcome, type StepOutcome } from '../../model/request/outcome.ts';
 import {
   EVENTUALLY_MS,
@@ -116,6 +116,7 @@ async function runStep(
     outcome.checks.push(
       ...nullChecks('the subject', step.subject, known),
       ...nullChecks('each header', [step.headers, step.options], known),
+      ...unsentChecks(step, filler),
     );
     if (step.bodyFile !== undefined)
       outcome.checks.push(...unfilledFields(step.bodyFile, Buffer.from(written.body, 'base64')));
@@ -242,11 +243,13 @@ function hasRandomField(expect: Expectation, variables: Variables, sources: Temp
 }
 
 const BODIES = new Set(['answer', 'body', 'value']);
+const NAMES = new Set(['stream', 'subject', 'bucket', 'key', 'consumer']);
 
 function filled<T extends object>(filler: Filler, values: T): T {
   // A variable keeps its JSON type only inside the fields named in `BODIES`. In any other field it becomes a string.
   const fill = (value: unknown, name: string): unknown => {
     if (BODIES.has(name)) return filler.expected(value as Json);
+    if (typeof value === 'string' && NAMES.has(name)) return filler.name(value);
     if (typeof value === 'string') return value === ANY ? value : filler.text(value);
     if (Array.isArray(value)) return value.map((item) => fill(item, ''));
     if (typeof value !== 'object' || value === null) return value;
