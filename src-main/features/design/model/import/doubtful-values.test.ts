@@ -47,6 +47,7 @@ const CASES: Record<string, Case[]> = {
     ['streams: [{ name: A, subjects: [a], retention_period: § }]', 'forever', 'none', 'as no limit'],
   ],
   commands: [
+    ['f() {\nlocal R=3\nnats kv add A --replicas $R\n}\nreadonly N=1 §=1\nf', 'S', 'R', 'read-only'],
     ['nats stream add A §', '--subjects a', '--defaults', 'no subjects of A'],
     ['echo y § nats stream add A --subjects a', ';', '|', 'the input of a nats command'],
     ['nats stream add A --subjects a < §', '/dev/null', 'answers.txt', 'the input of a nats command'],
@@ -170,4 +171,9 @@ test.each([
   );
 
   expect(imported?.design.subjects).toEqual([{ subject: 'a.b' }]);
+});
+
+test('a script in a list of arguments is not said to be unread', () => {
+  expect(gapsOf(compose('sh, -c, "nats stream add B --subjects b\\nnats stream ls\\n"'))).toBe('');
+  expect(gapsOf('command:\n  - |\n    nats stream add A --subjects a\n    nats stream ls\n')).toBe('');
 });

@@ -10,7 +10,6 @@ import { withShQuotes } from './windows-syntax.ts';
 const CONSTRUCTS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:declare|local|typeset) +-\w*n\b/, 'a reference to another variable'],
   [/\b(?:declare|local|typeset) +-\w*[ilu]\w* +(\w+)\b[^]{0,5000}?\s\1=/, 'the attributes of a variable'],
-  [/\b(?:readonly|declare +-r) +(\w+)\b[^]{0,5000}?^[ \t]*\1=/m, 'an assignment to a read-only variable'],
   [/\bIFS=(?!.*\bread\b)[^]{0,5000}?(?:\[\*\]|\$\*)/, 'how IFS joins a list'],
   [/^[ \t]*(\w+) +=[^]{0,5000}?\$\{?\1\b/m, 'that a shell assigns nothing if a blank stands before ='],
   [
@@ -49,12 +48,26 @@ export function unfollowedOnWindows({ text }: ImportSource): Remark[] {
 
 /** Returns a remark for each kind of construct in a script that the reader does not follow. */
 export function unfollowedConstructs(source: ImportSource): Remark[] {
-  return CONSTRUCTS.flatMap(([pattern, what]) => {
-    const at = source.uncommented.search(pattern);
-    return at < 0
-      ? []
-      : assumed(`Jetlab does not follow ${what}. Compare the design with the script.`, source.lineAt(at));
-  });
+  const places = [
+    ...CONSTRUCTS.map(([pattern, what]) => [source.uncommented.search(pattern), what] as const),
+    [changedReadOnly(source.uncommented), 'an assignment to a read-only variable'] as const,
+  ];
+  return places.flatMap(([at, what]) =>
+    at < 0 ? [] : assumed(`Jetlab does not follow ${what}. Compare the design with the script.`, source.lineAt(at)),
+  );
+}
+
+/** The offset of the first `readonly` of a variable that the script sets in several places or later; else -1. */
+function changedReadOnly(script: string): number {
+  const sets = Map.groupBy(script.matchAll(/(?<![\w-])\w+(?==)|(?<=\b(?:for|local|unset) )\w+/g), ([name]) => name);
+  const changed = [...script.matchAll(/\b(?:readonly|declare +-r) +([^\n;]*)/g)].find(
+    ({ 0: whole, 1: rest = '', index }) =>
+      rest.split(' ').some((word) => {
+        const [first, second] = sets.get(word.replace(/=.*/, '')) ?? [];
+        return second !== undefined || (first?.index ?? 0) > index + whole.length;
+      }),
+  );
+  return changed?.index ?? -1;
 }
 
 /** Names the lines of an sh script that may be misread, unless the account has a gap there already. */

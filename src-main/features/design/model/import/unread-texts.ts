@@ -29,7 +29,7 @@ export function unreadTexts(
   const embedded = source.text.match(/(?<=\s)[\w.-]+(?=: *\|)/g) ?? [];
   const isUnread = (holder: Fields, key: string, text: string): boolean => {
     const parts = ARGUMENT_KEYS.includes(key) ? ARGUMENT_KEYS.map((own) => holder[own]) : [holder[key]];
-    if (typeof holder[key] === 'string' && TOOLS.test(text)) return false;
+    if (!Array.isArray(holder[key]) && TOOLS.test(text)) return false;
     // An imported command can be split across `entrypoint`, `command` and `args`.
     if (callsTool(parts.flat().filter((part) => typeof part === 'string'))) return false;
     if (SCRIPT_KEYS.test(key)) return MAY_SET_UP.test(text) && !embedded.some((name) => text.includes(`/${name}`));
