@@ -47,6 +47,13 @@ const CASES: Record<string, Case[]> = {
     ['streams: [{ name: A, subjects: [a], retention_period: § }]', 'forever', 'none', 'as no limit'],
   ],
   commands: [
+    ['f() {\nnats kv add A --description "$§"\n}\nf a', '1', '0', '$0'],
+    ['f() {\nnats kv add "A${1:?}"\n}\nf §', 'a', '', '${1:?}'],
+    ['f() {\nshift §\nnats kv add A$1\n}\nf a b', '1', '3', '$1'],
+    ['f() {\nnats kv add A\n}\n§f\n', '', 'sudo ', 'sudo cannot call'],
+    ['for i in {1..§}; do nats kv add A$i; done', '2', '02', '$i'],
+    ['L=(a b)\n§=c\nfor i in "${L[@]}"; do nats kv add A$i; done', 'M', 'L', '$i'],
+    ['§=a\nnats kv add A$§', 'TEAM', 'GROUPS', 'bash sets itself'],
     ['f() {\nlocal R=3\nnats kv add A --replicas $R\n}\nreadonly N=1 §=1\nf', 'S', 'R', 'read-only'],
     ['nats stream add A §', '--subjects a', '--defaults', 'no subjects of A'],
     ['echo y § nats stream add A --subjects a', ';', '|', 'the input of a nats command'],
@@ -119,6 +126,8 @@ describe.each(Object.entries(CASES))('%s', (_, cases) => {
 
 test.each([
   'rpk --brokers kafka:9092 topic create a.b',
+  `S=x # the '90s\nS=a.b # it's new\nnats stream add A --subjects $S`,
+  'rem=a.b\nnats stream add A --subjects $rem',
   'Events:\n- a\n  - b\n  - c',
   '"""Usage:\n```\nrun\n```\n"""\nimport os\nSUBJECT_A = "a.b"',
   'package x\n/*\n| a | b |\n|---|---|\n*/\nconst SubjectA = "a.b"',

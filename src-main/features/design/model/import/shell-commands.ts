@@ -225,7 +225,9 @@ class ScriptReader {
     for (const command of this.#flow.loopCommands)
       addDoubt(command, 'The loop changes its arguments. The design lacks what the later turns add.');
     if (!runsOnce) return null;
-    if (name === 'shift') return /^\d*$/.test(second) ? given.slice(Number(second || 1)) : null;
+    // Bash refuses to shift more arguments than there are.
+    const count = Number(second || 1);
+    if (name === 'shift') return count <= given.length || given.length === 0 ? given.slice(count) : null;
     const values = this.#expand(rest);
     return second === '--' && !/[$`]/.test(values.join()) ? values : null;
   }
@@ -264,7 +266,8 @@ class ScriptReader {
     const known = first.includes('=') ? variables : new Map(variables);
     for (const { name, given } of assignmentsIn(words)) {
       const growsInLoop = this.#flow.isInLoop && new RegExp(`\\$\\{?${name}\\b`).test(given);
-      const isArray = text.includes(`${name}=(`);
+      // A plain assignment to an array replaces only its first item.
+      const isArray = text.includes(`${name}=(`) || (variables.get(name)?.length ?? 0) > 1;
       const isSure = isPlain && !isArray && staysInShell(text) && this.#flow.isSure && !growsInLoop;
       const assigned = expanded(given, known).join(' ');
       if (first.startsWith('$') || first === 'set') forgetOtherCases(name, variables);

@@ -10,6 +10,11 @@ import { withShQuotes } from './windows-syntax.ts';
 const CONSTRUCTS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:declare|local|typeset) +-\w*n\b/, 'a reference to another variable'],
   [/\b(?:declare|local|typeset) +-\w*[ilu]\w* +(\w+)\b[^]{0,5000}?\s\1=/, 'the attributes of a variable'],
+  [
+    /^[ \t]*(?:export )?(RANDOM|E?UID|GROUPS|SECONDS|LINENO|PPID|_)=[^]{0,5000}?\$\{?\1\b/m,
+    'the variables that bash sets itself',
+  ],
+  [/\b(\w+) ?\(\)[^]{0,5000}?\bsudo \1\s/, 'that sudo cannot call a function'],
   [/\bIFS=(?!.*\bread\b)[^]{0,5000}?(?:\[\*\]|\$\*)/, 'how IFS joins a list'],
   [/^[ \t]*(\w+) +=[^]{0,5000}?\$\{?\1\b/m, 'that a shell assigns nothing if a blank stands before ='],
   [

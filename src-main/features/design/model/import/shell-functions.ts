@@ -134,9 +134,11 @@ export function withArguments(word: string, given: readonly string[]): string[] 
   if (slice !== null) return given.slice(Number(slice[1] ?? 1) - 1);
   return [
     word.replaceAll(
-      /\$(\d)|\$\{(\d)(?:(:?)-((?:[^{}]|\{[^{}]*\})*)|:?\?[^{}]*)?\}/g,
+      /\$([1-9])|\$\{([1-9])(?:(:?)-((?:[^{}]|\{[^{}]*\})*)|:?\?[^{}]*)?\}/g,
       (use, bare?: string, braced?: string, colon?: string, usual: string = '', at: number = 0) => {
         const argument = given[Number(bare ?? braced) - 1];
+        // `${1:?}` ends the script if the argument is missing, so it has no value.
+        if (!argument && /^\$\{\d:?\?/.test(use)) return use;
         // An empty argument gets the default with `${1:-x}`, but not with `${1-x}`.
         return delimited((colon ? argument || undefined : argument) ?? usual, word.slice(at + use.length));
       },

@@ -36,7 +36,7 @@ export function loopValues(words: readonly string[], variables: ReadonlyMap<stri
   const values = words.flatMap((word) => expanded(word, variables));
   const [, from = '1', to] =
     /^(?:\$\(|`)seq (?:(\d+) )?(\d+)[)`]$/.exec(values.join(' ')) ??
-    /^\{(0|[1-9]\d*)\.\.(\d+)\}$/.exec(values.join(' ')) ??
+    /^\{(0|[1-9]\d*)\.\.(0|[1-9]\d*)\}$/.exec(words.join(' ')) ??
     [];
   const length = Number(to) - Number(from) + 1;
   if (length <= MAX_TURNS) return Array.from({ length }, (_, at) => String(Number(from) + at));

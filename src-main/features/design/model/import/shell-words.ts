@@ -46,7 +46,7 @@ export function scriptLines(text: string): ScriptLine[] {
   for (let at = 0; at < lines.length; at += 1) {
     const line = at + 1;
     let whole = lines[at] ?? '';
-    if (/^\s*(?:#|::|rem\b)/i.test(whole)) continue;
+    if (/^\s*(?:#|::|rem(?:\s|$))/i.test(whole)) continue;
     for (;;) {
       // A backslash at the end of a comment continues nothing.
       const code = withoutComment(whole);
@@ -85,7 +85,7 @@ function withoutComment(line: string): string {
  * The index of the line that closes this line's open quote. Returns `at` if no quote is open, or if it is never closed.
  */
 function closingLine(whole: string, lines: readonly string[], at: number): number {
-  if (!isOpen(whole)) return at;
+  if (!isOpen(withoutComment(whole))) return at;
   let text = whole;
   for (let end = at + 1; end < Math.min(lines.length, at + MAX_QUOTED); end += 1) {
     text += `\n${lines[end] ?? ''}`;
