@@ -30,6 +30,7 @@ export function assumedMeanings(
     const doubts = [
       knownField(kind, key)?.unit === 'nanos' && YEARS.test(text) && `Jetlab reads “${text}” with years of 365 days.`,
       /^(?:retention|keep)/i.test(key) && /^(?:none|never)$/i.test(text) && `Jetlab reads “${text}” as no limit.`,
+      knownField(kind, key)?.unit === 'count' && /\d ?m$/.test(text) && `Jetlab reads “${text}” as millions.`,
       field.endsWith('subjects') &&
         /(?:^|\s)[^\s.,;]+\s|[^,;\s]\s+[^\s.]+$/.test(text.trim()) &&
         `Jetlab reads “${text}” as a list of subjects.`,

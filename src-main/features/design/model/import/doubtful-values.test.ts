@@ -108,6 +108,11 @@ const CASES: Record<string, Case[]> = {
     ['user a\ntopic read §/a', 'SYS', '$SYS', 'has other subjects'],
   ],
   'tables and trees': [
+    ['Subject,Ordering key\na.b,§', 'id', 'no', 'an ordering key'],
+    ['Subject,Consumers\na.b,"mail (queue: §)"', 'one', 'one, two', 'left out queue: one, two'],
+    ['Stream,Consumer,Ack policy,Queue\nA,c,all,§', 'workers', 'tbc', 'one queue group'],
+    ['Stream,Consumer,Ack policy,Max deliver\nA,c,all,§', '5', '5m', 'as millions'],
+    ['### Stream `ONE`\n- Subjects: `a.b`\n- Name: §', 'ONE', 'TWO', '“TWO” as the name'],
     ['Subject,Consumers\na.b,mail (queue §)', 'workers', 'group', 'left out queue group'],
     ['Subject,Owner\na.b,§', 'Team Shop', 'unknown', 'one owner'],
     ['Subject,Consumers\na.b,§', 'billing', 'planned', 'one service'],

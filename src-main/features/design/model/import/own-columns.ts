@@ -113,7 +113,7 @@ const SOURCE_LOCATION = /^[\w.-]+(?:\/[\w.-]+){2,}|\.\w{1,5}:\d+$/;
 export function servicesIn(cell: string): { names: string; others: string[] } {
   const others: string[] = [];
   const plain = cell
-    .replaceAll(/\s*\(queue(?: group)?:? (?!(?:groups?|consumers?|sub(?:scri\w+)?)\))([^()]+)\)/g, '/$1')
+    .replaceAll(/\s*\(queue(?: group)?:? (?!(?:groups?|consumers?|sub(?:scri\w+)?)\))([^(),;/]+)\)/g, '/$1')
     .replaceAll(/\s*\(((?:[^()]|\([^()]*\))*)\)/g, (_, remark: string) => {
       others.push(remark);
       return '';

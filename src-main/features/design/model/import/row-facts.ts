@@ -82,6 +82,8 @@ export class RowReader {
     if (column.id === 'publishers' || column.id === 'subscribers') return this.#addServices(cell, row);
     if (column.id === 'owner' && !this.#isOwn && (isNoName(text) || /[^\p{L}\p{N} @_.-]| (?:and|or) /u.test(text)))
       this.#report(assumed(`Jetlab takes “${text}” as the name of one owner.`, line));
+    if (column.id === 'order' && isNoName(text))
+      this.#report(assumed(`Jetlab takes “${text}” as an ordering key.`, line));
     this.#addValue(cell, row);
   }
 

@@ -63,7 +63,7 @@ export function streamsIn(lines: readonly string[]): StreamSection[] {
       ...assumedSizes('stream', given, lineOf),
       ...assumedMeanings('stream', given, lineOf),
     ];
-    if (config['name'] === undefined && !isOnlyName(heading, name))
+    if (config['name'] === undefined ? !isOnlyName(heading, name) : !heading.toLowerCase().includes(name.toLowerCase()))
       remarks.push(assumed(`Jetlab takes “${name}” as the name of a stream.`, at + 1));
     return [{ stream: { ...config, name, subjects }, lines: read, problems, remarks }];
   });

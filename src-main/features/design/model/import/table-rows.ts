@@ -100,6 +100,8 @@ export function readAssets(table: TextTable, { is, uses }: TableForm, into: Refe
       found.remarks.push(...doubts);
       found.remarks.push(...noFilters, ...doubtOfName(stream, 'stream', line));
       if (kind === 'consumer') found.remarks.push(...doubtOfName(name, kind, line));
+      const queue = config['deliver_group'];
+      if (typeof queue === 'string') found.remarks.push(...doubtOfName(queue, 'queue group', line));
       if (kind === 'consumer' && config['ack_policy'] === undefined) found.remarks.push(assumedAckPolicy(name, line));
       for (const subject of [config['subjects'], config['filter_subject'], config['filter_subjects']].flat())
         if (typeof subject === 'string') found.remarks.push(...doubtOfSubject(subject, subject, line));

@@ -12,14 +12,17 @@ export function nullChecks(what: string, written: unknown, variables: Variables)
   );
 }
 
-/** Returns a "not checked" for each option that sends no header, and each filled-in value that loses its blanks. */
+const PADDED = /^\s|\s$/;
+
+/** Returns a "not checked" for each option that sends no header, and each value that loses its blanks. */
 export function unsentChecks({ options, headers }: RequestStep, filler: Filler) {
   const sent = (value: string | number | null | undefined): string => filler.text(String(value ?? ''));
   const empty = Object.entries(options).filter(([, value]) => sent(value).trim() === '');
-  // The parser names the blanks that the file itself has.
-  const padded = Object.entries({ ...headers, messageId: options.messageId ?? '' }).filter(([, values]) =>
-    [values].flat().some((value) => /^\s|\s$/.test(sent(value.trim()))),
-  );
+  const padded = [
+    ...Object.entries(options).filter(([, value]) => PADDED.test(sent(value))),
+    // The parser names the blanks that a header has in the file.
+    ...Object.entries(headers).filter(([, values]) => [values].flat().some((value) => PADDED.test(sent(value.trim())))),
+  ];
   return [
     ...empty.map(([name]) => unchecked(`Whether the option ${name} has its effect`, 'it is empty')),
     ...padded.map(([name]) => unchecked(`Whether ${name} is the intended one`, 'the blanks around it are not sent')),
