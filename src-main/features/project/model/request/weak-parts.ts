@@ -65,7 +65,7 @@ export function escapedFields(step: RequestStep, path: readonly PropertyKey[]): 
 }
 
 /** Finds header values that begin or end with a blank. Clients and servers remove those. */
-export function paddedHeaders({ headers }: RequestStep, path: readonly PropertyKey[]): Doubt[] {
+export function paddedHeaders({ headers }: Pick<RequestStep, 'headers'>, path: readonly PropertyKey[]): Doubt[] {
   return Object.entries(headers)
     .filter(([, value]) => [value].flat().some((text) => text !== text.trim()))
     .map(([name]) => ({

@@ -7,3 +7,9 @@ test('a body that is indented into when is named, unless the answer has one too'
   expect(parseMock(text)).toMatchObject({ remarks: [{ line: 6, text: expect.stringContaining('is a condition') }] });
   expect(parseMock(`${text}    body: ''\n`)).not.toHaveProperty('remarks');
 });
+
+test('blanks around the header of an answer are named', () => {
+  expect(parseMock("jetlab: mock\nsubject: a\nanswers: [{ headers: { Id: ' 7' } }]\n")).toMatchObject({
+    remarks: [{ line: 3, text: expect.stringContaining('blanks') }],
+  });
+});

@@ -9,7 +9,7 @@ import { errorOfUnknown, inPlaceOf, type Unknown } from '../../model/request/ign
 import { partAt } from '../../model/request/json-value.ts';
 import { bodyUnderOtherName, indentedSection, nullBody, strayFields } from '../../model/request/misplaced-fields.ts';
 import type { Variables } from '../../model/request/request-file.ts';
-import { emptyObjects } from '../../model/request/weak-parts.ts';
+import { emptyObjects, paddedHeaders } from '../../model/request/weak-parts.ts';
 import { nameFields } from '../name-fields.ts';
 import { plainSecrets } from '../request/plain-secrets.ts';
 
@@ -165,6 +165,7 @@ export function parseMock(text: string): ReadYaml<MockFile> {
         when?.body === null ? { path: ['answers', i, 'when', 'body'], text: ONLY_NULL } : [],
       ),
       ...misleadingNames(file),
+      ...file.answers.flatMap((answer, i) => paddedHeaders(answer, ['answers', i])),
       ...file.answers.flatMap(({ when }, i) => emptyObjects(when?.body, ['answers', i, 'when', 'body'])),
       ...file.answers.flatMap(({ body, headers, error }, i) => [
         ...(error === undefined && hasErrorIn(body)
