@@ -1,23 +1,14 @@
-import { subscriberQueue, type Placeholder, type PlannedSubject } from '../document.ts';
+import type { Placeholder, PlannedSubject } from '../document.ts';
 import { OWN_PARTS } from '../export/asyncapi.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { readDesign } from '../text/read-design.ts';
 import { placeholderNames } from '../tokens.ts';
-import { addressesOf, destinationsOf, inlineBindings, queueOf, routingKeysOf } from './asyncapi-bindings.ts';
-import {
-  addFacts,
-  addOperations2,
-  addService,
-  foreignMessages,
-  jsonSchemaOf,
-  messagesOf,
-  QUEUE_OF_SENDER,
-  type OnLoss,
-} from './asyncapi-channel.ts';
+import { addressesOf, destinationsOf, inlineBindings, routingKeysOf } from './asyncapi-bindings.ts';
+import { addFacts, addOperations2, jsonSchemaOf, messagesOf, type OnLoss } from './asyncapi-channel.ts';
 import { ignoredFields, usedFields } from './asyncapi-fields.ts';
+import { addOperations3, type ReadChannel } from './asyncapi-operations.ts';
 import { addParameter, lostLists, lostType, placeholderOf } from './asyncapi-parameters.ts';
 import {
-  keyIn,
   lostTargets,
   misplacedReferences,
   missingTargets,
@@ -28,7 +19,7 @@ import {
 import { conform } from './conform.ts';
 import { droppedSlashes } from './dropped-slashes.ts';
 import { furtherDocuments } from './further-documents.ts';
-import { fields, text, type Fields, type ImportedDesign, type ImportFormat, type ReadLine } from './imported-design.ts';
+import { fields, text, type ImportedDesign, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { assumedPlaceholders } from './plain-names.ts';
 import { isOnlyDescribed, readName, subjectOf } from './read-name.ts';
 import { assumed, changed, leftOut, type Remark } from './remark.ts';
@@ -91,7 +82,7 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
   const proposed: string[] = [];
   let hasSlashes = false;
   const spellings: Pick<ReadLine, 'part' | 'line' | 'found' | 'became'>[] = [];
-  const byChannel = new Map<string, { channel: Fields; planned: PlannedSubject[] }>();
+  const byChannel = new Map<string, ReadChannel>();
   for (const [id, raw] of Object.entries(fields(root['channels']))) {
     const channel = resolve(root, raw);
     const leaveOut = (why: string): void =>
@@ -203,48 +194,7 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
       ),
     );
   }
-  for (const [id, raw] of Object.entries(fields(root['operations']))) {
-    const operation = resolve(root, raw);
-    const line = lineIn(root['operations'], id);
-    if (text(operation['$ref'])?.startsWith('#') === false && !('channel' in operation)) {
-      remarks.push(leftOut(`Operation ${id} is in another file, ${String(operation['$ref'])}.`, line));
-      continue;
-    }
-    const ref = text(fields(operation['channel'])['$ref']) ?? '';
-    const on = ref.startsWith('#/channels/')
-      ? byChannel.get(keyIn(ref.slice('#/channels/'.length)))
-      : [...byChannel.values()].find(({ channel }) => channel === resolve(root, operation['channel']));
-    if (on === undefined) {
-      remarks.push(
-        leftOut(
-          `Jetlab left out operation ${id}, because channels does not have its channel ${ref || '(none)'}.`,
-          line,
-        ),
-      );
-      continue;
-    }
-    for (const message of on.planned.length === 0 ? [] : foreignMessages(operation, on.channel, root))
-      remarks.push(leftOut(`Operation ${id} has the message ${message}, which its channel does not list.`, line));
-    if (operation['action'] !== 'send' && operation['action'] !== 'receive')
-      remarks.push(
-        assumed(`The action of operation ${id} is neither send nor receive. Jetlab takes it as receive.`, line),
-      );
-    // Without `x-service`, take the service from the operation id, which Jetlab's own export writes as
-    // `billing.receive.ordersPaid`.
-    const service = text(operation['x-service']) ?? /^(.+?)\.(?:send|receive)\./.exec(id)?.[1] ?? design.name;
-    if (service !== design.name && operation['x-service'] === undefined && !(OWN_PARTS in root))
-      remarks.push(assumed(`Jetlab takes ${service}, from the id ${id}, as the name of a service.`, line));
-    if (operation['action'] === 'send' && queueOf(operation, root) !== undefined)
-      remarks.push(...on.planned.map(({ subject }) => leftOut(`${subject} ${QUEUE_OF_SENDER}`, line)));
-    const queue = queueOf(operation, root) ?? queueOf(on.channel, root);
-    for (const planned of on.planned) addService(planned, operation['action'] === 'send', service, queue);
-  }
-  for (const [id, { channel, planned }] of byChannel) {
-    const queue = queueOf(channel, root);
-    const isUsed = planned.every(({ subscribers = [] }) => subscribers.some((own) => subscriberQueue(own) === queue));
-    if (queue !== undefined && !isUsed)
-      remarks.push(leftOut(`No operation receives from ${id} in its queue group ${queue}.`, lineOf(id)));
-  }
+  remarks.push(...addOperations3(root, byChannel, design.name, lineIn));
   design.subjects = [...subjects.values()];
   if (
     text(fields(root['info'])['title']) === undefined &&

@@ -12,27 +12,6 @@ import type { Surroundings } from './source.ts';
 /** Matches a Terraform override file. Its resources change those of the same address in the other files. */
 export const OVERRIDE = /(?:^|[/_])override\.tf(?:\.json)?$/;
 
-/** Matches a file of Compose, Helm or Spring, and captures what it shares with the files that can override it. */
-const LAYERED = /^((?:.*\/)?)(?:docker-)?(compose|values|application)(?:[.-][\w.-]+)?\.ya?ml$/;
-
-/** Says so if a file can replace the settings of one of the earlier files, or be an alternative to it. */
-export function assumedLayers(path: string, earlier: readonly string[]): Remark[] {
-  const familyOf = (one: string): string | undefined => LAYERED.exec(one)?.slice(1).join('');
-  const other = earlier.find((one) => familyOf(path) !== undefined && familyOf(one) === familyOf(path));
-  const text = `One of this file and ${other} can override the other. Jetlab does not apply that, and takes both.`;
-  return other === undefined ? [] : [{ ...assumed(text), part: path }];
-}
-
-/** Matches the name of a backup copy, a sample or a file that is switched off. */
-const UNUSED_COPY = /(?:~|[._-](?:bak|backup|orig|old|disabled|off|example|sample|dist)(?:\.\w+)?)$/i;
-const UNUSED_FOLDER = /(?:^|\/)_?(?:old|legacy|archived?|deprecated|disabled|obsolete|unused|examples?)\//i;
-
-/** Says so if the name of a file suggests that it is not in use. */
-export function assumedInUse(path: string): Remark[] {
-  const text = 'By its name, this file may not be in use. Jetlab takes it like the others.';
-  return UNUSED_COPY.test(path) || UNUSED_FOLDER.test(path) ? [{ ...assumed(text), part: path }] : [];
-}
-
 /** Reads the consumers from each backup archive that has its backup.json beside it. Returns them as text, by path. */
 export function readArchives(files: readonly GivenFile[], Text: Decoder): ReadonlyMap<string, string> {
   const paths = new Set(files.map(({ path }) => path));
@@ -114,14 +93,4 @@ export async function readGroup(
     ...crossFileVariableRemarks(pieces ?? []).map((text) => assumed(text)),
   ];
   return { imported: { ...imported, lines, remarks }, fault: null };
-}
-
-const ENVIRONMENT = /(?<![a-z])(?:dev(?:elopment)?|test|qa|uat|stag(?:e|ing)|prod(?:uction)?|local)(?![a-z])/i;
-
-/** Reports a file whose path names another environment than that of an earlier file. */
-export function assumedEnvironments(path: string, earlier: readonly string[]): Remark[] {
-  const own = ENVIRONMENT.exec(path)?.[0];
-  const other = own && earlier.find((one) => (ENVIRONMENT.exec(one)?.[0] ?? own) !== own);
-  const text = `By their names, this file and ${other} are for different environments. The design has both in one cluster.`;
-  return other ? [{ ...assumed(text), part: path }] : [];
 }

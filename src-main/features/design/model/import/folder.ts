@@ -4,21 +4,14 @@ import { emptyDesign, type Design } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { catalogPage, importCatalog, type CatalogPage } from './event-catalog.ts';
-import {
-  assumedEnvironments,
-  assumedInUse,
-  assumedLayers,
-  groupsOf,
-  OVERRIDE,
-  readArchives,
-  readGroup,
-} from './file-groups.ts';
+import { groupsOf, OVERRIDE, readArchives, readGroup } from './file-groups.ts';
 import { FolderLinks } from './folder-links.ts';
 import type { GivenFile } from './given-file.ts';
 import { missingPart, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import { resolved, withoutIncluded, type IncludedText } from './includes.ts';
 import type { ImportResult } from './index.ts';
 import { mergeImport } from './merge-import.ts';
+import { doubtsOfPath } from './path-doubts.ts';
 import { assumed, changed, type Remark } from './remark.ts';
 import { replacingObjects } from './same-objects.ts';
 
@@ -116,8 +109,7 @@ export async function importFolder(
       const text = `It names other servers, logins or accounts than ${other.path}. The design has both in one account.`;
       remarks.push({ ...assumed(text), part: path });
     }
-    if (only === null)
-      remarks.push(...assumedLayers(path, parts), ...assumedEnvironments(path, parts), ...assumedInUse(path));
+    if (only === null) remarks.push(...doubtsOfPath(path, parts));
     parts.push(path);
     kinds.add(read.imported.kind);
     understood.push(...(read.imported.columns ?? []));
