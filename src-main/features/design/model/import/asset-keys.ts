@@ -13,4 +13,4 @@ export function doubtOfKeys(kind: 'stream' | 'consumer', path: readonly string[]
     : `Jetlab takes what is under ${path.join('.')} as ${kind}s in use. The design does not have that key.`;
 }
 
-const OF_ASSETS = /^jetstreams?$|[._-]?(?:streams?|(?:durable[_-]?)?consumers?|durables?)$/i;
+const OF_ASSETS = /[._-]?(?:(?:jet)?streams?|(?:durable[_-]?)?consumers?|durables?)$/i;

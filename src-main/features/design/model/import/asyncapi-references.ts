@@ -94,18 +94,22 @@ export function lostTargets(root: Fields, schemas: readonly unknown[], lineOf: L
  */
 export function unusedComponents(root: Fields): [part: string, name: string][] {
   const used = new Set<string>();
+  // `inlineBindings` has replaced the reference to one protocol of a binding with its target.
+  const bound = new Set<unknown>();
   const walk = (value: unknown, isInBinding: boolean): void => {
     if (typeof value !== 'object' || value === null) return;
     const [, place, part, name = ''] = text(fields(value)['$ref'])?.split('/') ?? [];
+    if (isInBinding) bound.add(value);
     // The import takes no message from a binding.
     if (place === 'components' && (!isInBinding || part?.endsWith('Bindings'))) used.add(`${part} ${keyIn(name)}`);
     for (const [key, inner] of Object.entries(value)) walk(inner, isInBinding || key === 'bindings');
   };
   walk(root, false);
   return ['channels', 'operations', 'messages', 'parameters', 'channelBindings', 'operationBindings'].flatMap((part) =>
-    Object.keys(fields(fields(root['components'])[part]))
-      .filter((name) => !used.has(`${part} ${name}`))
-      .map((name): [string, string] => [part, name]),
+    Object.entries(fields(fields(root['components'])[part]))
+      .filter(([name]) => !used.has(`${part} ${name}`))
+      .filter(([, own]) => !part.endsWith('Bindings') || !Object.values(fields(own)).some((one) => bound.has(one)))
+      .map(([name]): [string, string] => [part, name]),
   );
 }
 

@@ -6,7 +6,7 @@ import type { PlannedStream } from '../document.ts';
 import { plainName } from './field-names.ts';
 import { assumed, type Remark } from './remark.ts';
 
-interface BucketOptions {
+export interface BucketOptions {
   description?: string | undefined;
   history?: number | undefined;
   /** In nanoseconds. */

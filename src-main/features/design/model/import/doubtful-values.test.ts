@@ -80,6 +80,12 @@ const CASES: Record<string, Case[]> = {
   ],
   AsyncAPI: [
     [
+      `${channel('address: a§')}\ncomponents: { channelBindings: { b: { nats: { subject: a } } } }`,
+      ', bindings: { nats: { $ref: "#/components/channelBindings/b/nats" } }',
+      '',
+      'Nothing refers',
+    ],
+    [
       `${channel('address: a, messages: { m: { $ref: "#/components/§/A" } }')}\ncomponents: { §: { A: {} } }`,
       'messages',
       'schemas',
@@ -152,7 +158,7 @@ test.each([
 });
 
 test.each([
-  ['prod/b.json', []],
+  ['Production/b.json', []],
   ['dev/b.json', [expect.stringContaining('different environments')]],
   ['deprecated/b.json', [expect.stringContaining('may not be in use')]],
 ])('a folder with prod/a.json and %s', async (other, said) => {

@@ -1,9 +1,7 @@
 import { readTool, type ToolFields } from '#features/codegen/model/config/read-tool.ts';
 import type { Asset } from './asset.ts';
-import { faultOfKv, kvStream, objectStream, UNKNOWN_HISTORY, withoutOptions } from './buckets.ts';
+import { faultOfKv, kvStream, objectStream, UNKNOWN_HISTORY, withoutOptions, type BucketOptions } from './buckets.ts';
 import type { Fields } from './imported-design.ts';
-
-type BucketOptions = Parameters<typeof kvStream>[1];
 
 /** The options of `nats object add` that have a value, each with its name in `BucketOptions`. */
 const OF_BUCKETS: ToolFields = {

@@ -24,7 +24,7 @@ const CONSTRUCTS: readonly (readonly [RegExp, string])[] = [
   [/%\w+:[^%\n]+%|!\w+!/, 'how a batch file changes or delays a variable'],
   [/\bnats .*\$'[^'\n]*\\/, "the escapes in $'…'"],
   [
-    /(?<!\|)\|[ \t]*nats \w+ add\b(?!(?:.|\\\n)*--config)|\bnats \w+ add\b(?!.*--config).* < *(?!\/dev\/null)[\w./]+[ \t]*$/m,
+    /(?<!\|)\|[ \t]*nats \w+ add\b(?!(?:.|\\\n)*--config|.*\|$)|\bnats \w+ add\b(?!.*--config).* < *(?!\/dev\/null)[\w./]+[ \t]*$/m,
     'the input of a nats command',
   ],
   [/\bnats .*\$\$(?![\w{(])/, 'the process id $$'],
@@ -55,7 +55,7 @@ export function unfollowedOnWindows({ text }: ImportSource): Remark[] {
 export function unfollowedConstructs(source: ImportSource): Remark[] {
   const places = [
     ...CONSTRUCTS.map(([pattern, what]) => [source.uncommented.search(pattern), what] as const),
-    [changedReadOnly(source.uncommented), 'an assignment to a read-only variable'] as const,
+    [changedReadOnly(source.uncommented), 'whether a read-only variable is set again'] as const,
   ];
   return places.flatMap(([at, what]) =>
     at < 0 ? [] : assumed(`Jetlab does not follow ${what}. Compare the design with the script.`, source.lineAt(at)),

@@ -188,7 +188,7 @@ export class ResourceReader {
       );
     if (values['config'] instanceof Open) this.unused.push([`config of ${type} ${label}`, line]);
     const attributes = Object.keys(values).filter((key) =>
-      NAMES_OF_TOPICS.includes(key) ? values[key] !== name : !OF_TOPICS.has(key),
+      NAMES_OF_TOPICS.includes(key) ? (values[key] ?? name) !== name : !OF_TOPICS.has(key),
     );
     for (const key of [...otherSettings(config), ...block.blocks.map((inner) => inner.type), ...attributes])
       this.unused.push([`${key} of ${type}`, line]);

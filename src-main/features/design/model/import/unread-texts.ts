@@ -1,5 +1,5 @@
 import { fields, items, type Fields } from './imported-design.ts';
-import { onlyLooks } from './nats-command.ts';
+import { natsChangeIn, onlyLooks } from './nats-command.ts';
 import type { Remark } from './remark.ts';
 import { addsSomething, ARGUMENT_KEYS, LABELS, namesTool, SCRIPT_KEYS, TOOLS } from './scripts-in-yaml.ts';
 import type { ImportSource } from './source.ts';
@@ -60,5 +60,5 @@ export function unreadTexts(
 /** Whether the import has read a list of arguments or of commands. A tool's name can also be any program's argument. */
 function callsTool(words: readonly string[]): boolean {
   const hasScript = words.some((word, at) => (at === 0 || /\s/.test(word)) && namesTool(word));
-  return hasScript || addsSomething(words) || onlyLooks(words);
+  return hasScript || addsSomething(words) || natsChangeIn(words) !== null || onlyLooks(words);
 }

@@ -144,13 +144,7 @@ function readYaml(text: string): ReadText {
   }
   try {
     const { value, offsets } = readPlainYaml(text);
-    let whole: ReadText | null = null;
-    // The fast reader knows the positions only down to the fields of an item.
-    const offsetOf: ReadText['offsetOf'] = (path) =>
-      path.length > 3 && text.length <= MAX_QUICK.plain
-        ? (whole ??= readWholeYaml(text)).offsetOf(path)
-        : plainOffset(text, offsets, path);
-    return { value, problems: [], offsetOf };
+    return { value, problems: [], offsetOf: (path) => plainOffset(text, offsets, path) };
   } catch (error) {
     if (!(error instanceof NotPlain)) throw error;
     return readWholeYaml(text);
@@ -175,7 +169,16 @@ function plainOffset(text: string, offsets: Map<string, number[]>, path: readonl
   if (field === undefined) return start;
   const next = starts?.[(index as number) + 1] ?? text.length;
   const found = new RegExp(`^(?: {4}|.{0,8}- )"?${escaped(String(field))}"?:`, 'm').exec(text.slice(start - 2, next));
-  return found === null ? start : start - 2 + found.index + found[0].search(/[^ -]/);
+  if (found === null) return start;
+  const offset = start - 2 + found.index + found[0].search(/[^ -]/);
+  return path.length > 3 ? offset + innerOffset(text.slice(offset, next), String(path.at(-1))) : offset;
+}
+
+/** The offset of a key in the value of the field with which a text begins; 0 unless the value has that key once. */
+function innerOffset(text: string, key: string): number {
+  const [value = ''] = text.split(/\n {0,4}[^\s#-]/, 1);
+  const [first, second] = value.matchAll(new RegExp(`(?<=[\\s{,])"?${escaped(key)}"?:`, 'g'));
+  return second === undefined ? (first?.index ?? 0) : 0;
 }
 
 function sectionOffset(text: string, section: string): number {

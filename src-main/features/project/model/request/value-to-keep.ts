@@ -23,7 +23,7 @@ export function valueToKeep(
 
 function valueAt(path: string, result: PublishResult, answer: string): Json | undefined {
   // `val` is the server's name for the value of a counter.
-  if (result.at === 'acked') return partAt({ ack: { ...result.ack, val: result.ack.value } as Json }, path);
+  if (result.at === 'acked') return partAt({ ack: result.ack as Json }, path === 'ack.val' ? 'ack.value' : path);
   if (result.at !== 'replied') return undefined;
   // The name of a header can have dots.
   if (path.startsWith(HEADERS)) return new Map(result.headers).get(path.slice(HEADERS.length));
