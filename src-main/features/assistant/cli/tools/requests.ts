@@ -87,6 +87,7 @@ export const runRequests = tool({
       asExpected: results.has(false) ? false : results.has(null) ? null : true,
       notice: DATA_NOTICE,
       ...(remarks.length > 0 && { remarks: remarks.slice(0, MAX_REMARKS) }),
+      ...(remarks.length > MAX_REMARKS && { moreRemarks: remarks.length - MAX_REMARKS }),
       // A long list is cut at its end, so put the requests that did not pass first.
       requests:
         requests.length > MAX_IN_ORDER
@@ -102,6 +103,7 @@ function briefOf({ file, outcome: { isMet, steps, unsent } }: Sent) {
     const lines = checks.flatMap(({ result, text, found }) => (result === wanted ? `${text}: ${found}` : []));
     return lines.length > 0 ? lines : undefined;
   };
+  const answer = steps.at(-1)?.answer;
   const caveats = checks.flatMap(({ hasCaveat, text }) => (hasCaveat ? text : []));
   const headers = steps.flatMap(({ result }) => result?.headers ?? []);
   const mockNames = new Set(headers.flatMap(([name, value]) => (name === MOCK_HEADER ? value : [])));
@@ -115,7 +117,8 @@ function briefOf({ file, outcome: { isMet, steps, unsent } }: Sent) {
     notSent: unsent?.length ? unsent : undefined,
     caveats: caveats.length > 0 ? caveats : undefined,
     answeredByMocks: mockNames.size > 0 ? [...mockNames] : undefined,
-    lastAnswer: steps.at(-1)?.answer?.slice(0, MAX_ANSWER),
+    lastAnswer: answer?.slice(0, MAX_ANSWER),
+    isAnswerCut: (answer?.length ?? 0) > MAX_ANSWER || undefined,
   };
 }
 
@@ -167,7 +170,7 @@ export const mocks = tool({
         const live = now.find(({ file }) => file === path);
         return {
           path,
-          subject,
+          subject: live?.subject ?? subject,
           isRunning: live !== undefined,
           requests: live?.calls,
           problem: problem ?? live?.problem ?? undefined,
