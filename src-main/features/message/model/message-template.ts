@@ -100,6 +100,9 @@ function fieldOf(inside: string): Part | { problem: string; unknown?: string } {
       return ({ random }) => uuid(random);
     case 'n':
     case 'counter':
+      // A counter can begin with a 64-bit id, whose last digits a number would lose.
+      if (/^\d{16,}(?: -?\d+)?$/.test(given.join(' ')))
+        return ({ index }) => String(BigInt(given[0] ?? 1) + BigInt(index) * BigInt(given[1] ?? 1));
       return numbers(
         given,
         [1, 1],

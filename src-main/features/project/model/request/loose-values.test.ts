@@ -26,3 +26,9 @@ test('an empty variable is no name', () => {
 
   expect(filler.problems).toEqual(['{{id}} is empty, so it names nothing.']);
 });
+
+test('a counter keeps the digits of a long first value', () => {
+  expect(new Filler({}, { index: 2, now: 0, random: () => 0 }).body({ id: '{{n 1234567890123456781}}' })).toBe(
+    '{"id":1234567890123456783}',
+  );
+});
