@@ -68,6 +68,10 @@ const CASES: Record<string, Case[]> = {
     [compose('§'), 'nats, stream, ls', 'node, setup.js, nats, --streams', 'line 3'],
   ],
   Kafka: [
+    [topic('§: b'), 'topicName', 'name', 'Strimzi does not know'],
+    [`${topic('')}\n---\n${resource('§', 'Topic', 'name: b')}`, 'redpanda.com', 'sns.aws', 'like a topic of Kafka'],
+    ['context: "§"\nprojects: [{ name: p, topics: [{ name: t }] }]', 'dev', '${ENV}', 'cannot work out'],
+    ['resource "kafka_topic" "a" {\nname = "a"\nconfig = §\n}', '{}', '"a=b"', 'config of kafka_topic'],
     [topic('config: { retention.ms: "§" }'), '6.048e+08', '86.400', 'retention.ms 86.400'],
     [topic('topicName: "§"'), 'a.b', 'a.*', 'would refuse that name'],
     ['resource "kafka_topic" "a" {\ntopic_name = "a"\nname = "§"\n}', 'a', 'b', 'name of kafka_topic'],
@@ -75,6 +79,12 @@ const CASES: Record<string, Case[]> = {
     ['projects: [{ name: p, topics: [{ name: t }] }, { name: q, topics: [§] }]', '{ name: u }', '', 'without topics'],
   ],
   NACK: [
+    [
+      resource('jetstream.nats.io', 'Consumer', 'streamName: "§", durableName: c, ackPolicy: none'),
+      'A',
+      '',
+      'is empty',
+    ],
     [nack('KeyValue', 'bucket: a, limitMarkerTtl: §'), '60000000000', '60000', 'whole seconds'],
     [nack('Stream', 'name: A, subjects: [a], consumerLimits: { inactiveThreshold: § }'), '1h', '7d', 'NACK refuses'],
   ],
@@ -196,4 +206,17 @@ test.each([
 test('a script in a list of arguments is not said to be unread', () => {
   expect(gapsOf(compose('sh, -c, "nats stream add B --subjects b\\nnats stream ls\\n"'))).toBe('');
   expect(gapsOf('command:\n  - |\n    nats stream add A --subjects a\n    nats stream ls\n')).toBe('');
+});
+
+test.each([
+  ['a.{id}', false],
+  ['${env}.b', true],
+  ['a..b', true],
+  ['a.b, a.c', true],
+])('the address %s of an EventCatalog is assumed: %s', async (address, isAssumed) => {
+  const bytes = new TextEncoder().encode(`---\nid: c\nversion: 1.0.0\naddress: "${address}"\n---\n`);
+
+  const { imported } = await importFiles([{ path: 'channels/c/index.md', bytes }], 'a', null, TextDecoder);
+
+  expect(imported?.remarks.some(({ kind }) => kind === 'assumed')).toBe(isAssumed);
 });

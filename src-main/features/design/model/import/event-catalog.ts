@@ -1,9 +1,12 @@
 import { formatFew } from '#domain/text/count.ts';
 import type { Placeholder, PlannedSubject } from '../document.ts';
 import { includesVersion, versionLinks } from './catalog-versions.ts';
+import { refusedIn } from './check-import.ts';
 import { conform } from './conform.ts';
 import { Found } from './found.ts';
 import { fields, items, text, type Fields, type PartialImport } from './imported-design.ts';
+import { assumedPlaceholders, doubtOfSubject } from './plain-names.ts';
+import { subjectOf } from './read-name.ts';
 import { assumed, changed, leftOut, type Remark } from './remark.ts';
 import { ImportSource } from './source.ts';
 import { fieldRemarks, unusedFieldLines, type LineOf } from './unused-fields.ts';
@@ -190,6 +193,8 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
   const placeholders = read.design.placeholders.map((placeholder) => withValues(placeholder, [...channels.values()]));
   const remarks = [
     ...read.remarks,
+    ...[...channels.values()].flatMap(doubtsOfAddress),
+    ...refusedIn(read.design, read.lines),
     ...sharedIds(pages),
     ...pages.flatMap((page) => otherVersions(page, messages, channels)),
     ...borrowedParameters(placeholders, [...channels.values()]),
@@ -215,6 +220,13 @@ function ignoredFields(pages: readonly CatalogPage[]): Remark[] {
     const all = unusedFieldLines([own], USED[is], lineOf).map(([field, line]) => [`${is}.${field}`, line] as const);
     return fieldRemarks(all).map((remark) => ({ ...remark, part: path }));
   });
+}
+
+function doubtsOfAddress({ path, fields: own, lineOf }: CatalogPage): Remark[] {
+  const [address, line] = [text(own['address']), lineOf(own, 'address')];
+  if (address === undefined) return [];
+  const doubts = [...doubtOfSubject(address, subjectOf(address), line), ...assumedPlaceholders(address, line)];
+  return doubts.map((remark) => ({ ...remark, part: path }));
 }
 
 type PagesById = ReadonlyMap<string, CatalogPage>;

@@ -3,7 +3,7 @@ import { conform } from './conform.ts';
 import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, items, text, type Fields, type ImportFormat, type PartialImport } from './imported-design.ts';
-import { assumedControl, describeOpen, resourceFields, resourcesIn, titleOf } from './kubernetes.ts';
+import { assumedControl, describeOpen, resourceFields, resourcesIn, titleOf, type Resource } from './kubernetes.ts';
 import { assumedPlaceholders, doubtOfTopic } from './plain-names.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
@@ -18,7 +18,7 @@ export const importKafka: ImportFormat = (source) =>
   importResources(source) ?? importJulie(source) ?? importTopicctl(source);
 
 function importResources(source: ImportSource): PartialImport | null {
-  const inFile = resourcesIn(source, /kafka|confluent|redpanda|aiven/, /Topic$/, RESOURCES);
+  const inFile = resourcesIn(source, GROUPS, /Topic$/, RESOURCES);
   if (inFile === null) return null;
   const found = new Found();
   found.remarks.push(...inFile.misfits);
@@ -30,11 +30,11 @@ function importResources(source: ImportSource): PartialImport | null {
     if (!kind.endsWith('Topic')) found.leftOut(titleOf(resource), line, 'It is no topic.');
     else if (topic !== '') {
       const { facts, why } = keepOfTopic(fields(spec['config'] ?? spec['configs']));
-      found.subject(topic, line, facts, why);
+      addTopic(found, topic, line, facts, why);
       const ofChart = describeOpen(resource);
       if (ofChart !== '') found.remarks.push(leftOut(ofChart, line));
-      found.remarks.push(...assumedPlaceholders(topic, line), ...doubtOfTopic(topic, line));
-      for (const [field, first] of Object.entries({ name: 'topicName', configs: 'config' }))
+      found.remarks.push(...doubtsOfResource(resource));
+      for (const [field, first] of OTHER_NAMES)
         if (spec[first] && spec[field] && JSON.stringify(spec[first]) !== JSON.stringify(spec[field]))
           found.remarks.push(leftOut(`Jetlab reads ${first}, and not ${field} beside it.`, resource.lineOf(field)));
     } else if (expression === undefined) found.leftOut(titleOf(resource), line, 'Jetlab found no name of it.');
@@ -67,7 +67,7 @@ function importJulie(source: ImportSource): PartialImport | null {
     const parts = [...path, topic['name'], topic['dataType']].filter(isPart);
     const line = source.lineOf(topic, 'name') ?? source.lineOfMap(topic);
     const kept = keepOfTopic(fields(topic['config']));
-    if (isPart(topic['name'])) found.subject(parts.join('.'), line, { ...facts, ...kept.facts }, kept.why);
+    if (isPart(topic['name'])) addTopic(found, parts.join('.'), line, { ...facts, ...kept.facts }, kept.why);
     else found.leftOut('topic', line, 'Jetlab found no name of it.');
   };
   for (const project of items(root['projects']).map(fields))
@@ -93,7 +93,7 @@ function importTopicctl(source: ImportSource): PartialImport | null {
   for (const document of source.documents.map(fields)) {
     const [name, line] = [text(fields(document['meta'])['name']), source.lineOf(document['meta'], 'name')];
     if (name === undefined) continue;
-    if (isTopic(document)) found.subject(name, line);
+    if (isTopic(document)) addTopic(found, name, line);
     else found.leftOut(name, line, 'Jetlab finds no partitions, and does not take it as a topic.');
   }
   addUnused(found, source, ['meta/name']);
@@ -139,4 +139,28 @@ function doubtsOfDescriptor(root: Fields, { lineOf }: ImportSource): Remark[] {
     ...late.map((key) => assumed(`Jetlab takes ${key} as a part of the name of each topic.`, lineOf(root, key))),
     ...empty.map((project) => leftOut('Jetlab takes nothing from a project without topics.', lineOf(project, 'name'))),
   ];
+}
+
+function addTopic(
+  found: Found,
+  name: string,
+  line: number | null,
+  facts: Partial<PlannedSubject> = {},
+  why = '',
+): void {
+  found.subject(name, line, facts, why);
+  found.remarks.push(...assumedPlaceholders(name, line), ...doubtOfTopic(name, line));
+}
+
+const GROUPS = /kafka|confluent|redpanda|aiven/;
+/** The fields of other operators, each with its name in Strimzi. */
+const OTHER_NAMES = Object.entries({ name: 'topicName', configs: 'config' });
+
+/** Reports a topic of another broker, and the fields of other operators in a topic of Strimzi. */
+function doubtsOfResource(resource: Resource): Remark[] {
+  const { apiVersion, spec, line, lineOf } = resource;
+  if (!GROUPS.test(apiVersion)) return [assumed(`Jetlab reads ${titleOf(resource)} like a topic of Kafka.`, line)];
+  return OTHER_NAMES.filter(([field, own]) => apiVersion.includes('strimzi') && field in spec && !(own in spec)).map(
+    ([field, own]) => assumed(`Jetlab reads ${field} as ${own}. Strimzi does not know it.`, lineOf(field)),
+  );
 }

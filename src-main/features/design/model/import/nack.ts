@@ -193,6 +193,7 @@ function assetOf(
     if (isUnreadable('storage', resource, remarks)) delete config['storage'];
     return { stream: { ...config, ...(Boolean(spec['maxAge']) && { max_age: age as number }), name: own } };
   }
+  if (!read.stream) return 'Its streamName is empty.';
   const ignored: string[] = [];
   const given: Fields = { ack_policy: 'none', ...read.config };
   if (isUnreadable('ackPolicy', resource, remarks)) delete given['ack_policy'];
@@ -218,7 +219,7 @@ function assetOf(
         ),
       );
   }
-  return { consumer: { ...config, stream: read.stream ?? '' } };
+  return { consumer: { ...config, stream: read.stream } };
 }
 
 /** Whether a field is empty or comes from the chart, so that NACK's default does not apply. Reports an empty one. */

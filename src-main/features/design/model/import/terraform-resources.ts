@@ -163,6 +163,7 @@ export class ResourceReader {
         ? value !== null && number(key) === undefined
         : !OF_BUCKETS.has(key) ||
           openIn(value).length > 0 ||
+          (key === 'description' && value !== null && plainText(value) === null) ||
           (key === 'storage' && !/^(?:file|memory|null)$/.test(String(value))),
     );
     const unread = lost.map(([key]) => key);
@@ -186,7 +187,7 @@ export class ResourceReader {
       this.found.remarks.push(
         assumed(`Jetlab cannot work out what ${open} is. The subject has a placeholder for it.`, line),
       );
-    if (values['config'] instanceof Open) this.unused.push([`config of ${type} ${label}`, line]);
+    if (values['config'] != null && values['config'] !== config) this.unused.push([`config of ${type} ${label}`, line]);
     const attributes = Object.keys(values).filter((key) =>
       NAMES_OF_TOPICS.includes(key) ? (values[key] ?? name) !== name : !OF_TOPICS.has(key),
     );
