@@ -3,7 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Svcm } from '@nats-io/services';
-import { connect } from '@nats-io/transport-node';
+import { connect, headers } from '@nats-io/transport-node';
 import { expect, test } from '../../fixtures.ts';
 
 const CLI = join(import.meta.dirname, '../../../out/main/cli.js');
@@ -47,12 +47,17 @@ test('a user calls a Protobuf endpoint from its form, and from JSON', async ({ a
   await expect(dialog).toContainText('got 090700000000000000');
   await expect(dialog).toContainText('The body fits Scan');
 
-  connection.subscribe('raw', { callback: (_, message) => void message.respond(Uint8Array.of(0xff, 0x00, 0x7f)) });
+  const traced = { headers: headers() };
+  traced.headers.set('Trace', '007');
+  connection.subscribe('raw', {
+    callback: (_, message) => void message.respond(Uint8Array.of(0xff, 0x00, 0x7f), traced),
+  });
   await connection.flush();
   await dialog.getByRole('textbox', { name: 'Subject' }).fill('raw');
   await expect(dialog).toContainText('The fields are those of the subject before.');
   await dialog.getByRole('button', { name: 'Call', exact: true }).click();
   await expect(dialog).toContainText('ff 00 7f');
+  await expect(dialog).toContainText('Trace: 007');
 
   await dialog.getByRole('radio', { name: 'Hex' }).click();
   await dialog.getByRole('textbox', { name: 'Payload' }).fill('ff0');

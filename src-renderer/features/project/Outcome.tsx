@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { formatJson } from '#domain/text/json-text.ts';
-import { whoAnswered } from '#features/project/model/mock/who-answered.ts';
+import { MOCK_HEADER, whoAnswered } from '#features/project/model/mock/who-answered.ts';
 import { whyOtherRun, type PresentRequest } from '#features/project/model/request/other-run.ts';
 import {
   countExpectations,
@@ -127,6 +127,7 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
           {result.ack.seq}.
         </p>
       )}
+      {result?.at === 'replied' && <ReplyHeaders headers={result.headers} />}
       {text !== null && text !== '' && !isCompared && <Code label="answer" text={text} wrap />}
       {text === null && result?.at === 'replied' && <BinaryAnswer base64={result.payload} />}
       {differs && (
@@ -139,6 +140,12 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
       )}
     </li>
   );
+}
+
+/** Leaves out the headers that mark a mock, because a sentence names it. */
+function ReplyHeaders({ headers }: { headers: readonly (readonly [string, string])[] }) {
+  const lines = headers.flatMap(([name, value]) => (name.startsWith(MOCK_HEADER) ? [] : `${name}: ${value}`));
+  return lines.length > 0 && <Code label="reply headers" text={lines.join('\n')} wrap />;
 }
 
 /** Only a call has the bytes, and only if they are short and cannot have a secret. */
