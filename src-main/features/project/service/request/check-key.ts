@@ -64,6 +64,8 @@ export async function checkKey(
   const { bucket, key, exists } = wanted;
   // Fail for a key with a wildcard, such as `order.*`. It is never found, so `exists: false` would always pass.
   if (/[*>]/.test(key)) return failed(`${bucket} cannot have a key ${key}`, 'a key has no wildcards');
+  if (key.startsWith(subjectOfKey(bucket, '')))
+    return failed(`${key} is a subject, and no key`, `write it without ${subjectOfKey(bucket, '')}`);
   const { entry, wasMissing } = await watchKey(wanted, before.revision, waits, read);
   // In a failover, a former leader answers with an earlier state.
   if (newest < ackedSeq)

@@ -151,6 +151,14 @@ test('a key with a wildcard is not proved to be missing', async () => {
   expect(await reasons(text)).toEqual([expect.stringContaining('tracking cannot have a key p*')]);
 });
 
+test('the subject of a key is not proved to be a missing key', async () => {
+  const keys = '[{ bucket: tracking, key: $KV.tracking.p1, exists: false }]';
+
+  expect(await reasons(`jetlab: request\nsubject: parcels.p1\nexpect: { keys: ${keys} }`)).toEqual([
+    expect.stringContaining('is a subject, and no key'),
+  ]);
+});
+
 test('a consumer that gets a second message a moment later has not got exactly one', async () => {
   const { host } = lab.core;
   const consumers = [{ stream: 'PARCELS', consumer: 'sorter', gets: 1 }];
