@@ -22,23 +22,28 @@ export function allLines(design: Design, lines: readonly ReadLine[], source: Imp
   const owners = ownersOf(design, all);
   const subjects = design.subjects
     .flatMap(({ subject }) => add('subject', subject))
-    .map((entry) => ({ ...entry, line: lineOfSubject(entry, owners.get(entry.became) ?? null, source) }));
+    .map((entry) => ({
+      ...entry,
+      line: lineOfSubject(entry, owners.get(entry.became)?.line ?? null, source),
+      part: owners.get(entry.became)?.part ?? '',
+    }));
   const placed = all.map((entry) =>
-    entry.is === 'subject' ? { ...entry, line: entry.line ?? owners.get(entry.became) ?? null } : entry,
+    entry.is === 'subject' ? { ...entry, line: entry.line ?? owners.get(entry.became)?.line ?? null } : entry,
   );
   return [...placed, ...subjects].toSorted((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity));
 }
 
-/** Maps each subject to the line of the first stream, mapping or role that has it. */
-function ownersOf({ streams, mappings, roles }: Design, lines: readonly ReadLine[]): Map<string, number | null> {
+/** Maps each subject to the place of the first stream, mapping, role or consumer that has it. */
+function ownersOf({ streams, consumers, mappings, roles }: Design, lines: readonly ReadLine[]) {
   const placeOf = placesIn(lines);
   const entries = (kind: string, name: string, own: Partial<Design>) =>
-    designOf({ ...own, name }).subjects.map(({ subject }) => [subject, placeOf(kind, name).line] as const);
+    designOf({ ...own, name }).subjects.map(({ subject }) => [subject, placeOf(kind, name)] as const);
   return new Map(
     [
       ...streams.flatMap((stream) => entries('stream', stream.name, { streams: [stream] })),
       ...mappings.flatMap((mapping) => entries('mapping', mapping.subject, { mappings: [mapping] })),
       ...roles.flatMap((role) => entries('role', role.name, { roles: [role] })),
+      ...consumers.flatMap((one) => entries('consumer', `${one.stream}/${consumerName(one)}`, { consumers: [one] })),
     ].toReversed(),
   );
 }

@@ -10,6 +10,8 @@ export interface SheetMarks {
   hiddenColumns: { min: number; max: number }[];
   /** The cells in which any text is struck through. */
   struck: string[];
+  /** The cells with raised or lowered text, such as an exponent or the mark of a footnote. */
+  raised: string[];
   /** The cells whose format shows another number or a unit, as `0 "days"` and `0%` do. */
   formatted: string[];
   /** The cells with an error, or with a formula whose result is not saved. */
@@ -19,7 +21,10 @@ export interface SheetMarks {
 /** The built-in number formats for percentages. */
 const PERCENT = new Set(['9', '10']);
 /** Matches a number format that has a word or a percent sign, divides by thousands, or adds leading zeros. */
-const SHOWS_MORE = /(?:"|&quot;)[ /]*\p{L}|\\\p{L}|%|[0#],+(?![0#,])|^00/u;
+const SHOWS_MORE = /(?:"|&quot;)[ /]*\p{L}|\\\p{L}|%|[0#],+(?![0#,])|^00|\[\$\p{L}/u;
+/** Matches a format that shows more before or after a text, such as `"orders."@`. */
+const ADDS_TO_TEXT = /(?:"|&quot;|\\\S)@|@(?:"|&quot;|\\\S)/;
+const RAISED = /<(?:\w+:)?vertAlign\s+val=["']su/;
 
 /** Reads the marks of each sheet from the unpacked files of an xlsx file, by the name of the sheet. */
 export function sheetMarks(files: Readonly<Record<string, Uint8Array>>): Map<string, SheetMarks> {
@@ -31,10 +36,11 @@ export function sheetMarks(files: Readonly<Record<string, Uint8Array>>): Map<str
   );
   const looks = elements(elements(styles, 'cellXfs')[0] ?? '', 'xf').map((style) => ({
     isStruck: isStruck(fonts[Number(valueOf(style, 'fontId'))] ?? ''),
+    addsToText: ADDS_TO_TEXT.test(formats.get(valueOf(style, 'numFmtId')) ?? ''),
     showsMore:
       PERCENT.has(valueOf(style, 'numFmtId')) || SHOWS_MORE.test(formats.get(valueOf(style, 'numFmtId')) ?? ''),
   }));
-  const struckTexts = elements(xml('xl/sharedStrings.xml'), 'si').map(isStruck);
+  const texts = elements(xml('xl/sharedStrings.xml'), 'si');
   const strikeFormats = elements(styles, 'dxf').flatMap((format, at) => (isStruck(format) ? String(at) : []));
   const relations = elements(xml('xl/_rels/workbook.xml.rels'), 'Relationship');
   const marks = new Map<string, SheetMarks>();
@@ -49,6 +55,7 @@ export function sheetMarks(files: Readonly<Record<string, Uint8Array>>): Map<str
         .filter(isHidden)
         .map((range) => ({ min: Number(valueOf(range, 'min')), max: Number(valueOf(range, 'max')) })),
       struck: [],
+      raised: [],
       formatted: [],
       unsaved: [],
     };
@@ -57,15 +64,25 @@ export function sheetMarks(files: Readonly<Record<string, Uint8Array>>): Map<str
       for (const cell of elements(row, 'c')) {
         const [name, type, look] = [valueOf(cell, 'r'), valueOf(cell, 't'), looks[Number(valueOf(cell, 's'))]];
         const saved = /<(?:\w+:)?v>([^<]+)/.exec(cell)?.[1];
-        if (look?.isStruck || isStruck(cell) || (type === 's' && struckTexts[Number(saved)])) own.struck.push(name);
+        const content = type === 's' ? (texts[Number(saved)] ?? '') : cell;
+        if (look?.isStruck || isStruck(content)) own.struck.push(name);
+        else if (RAISED.test(content)) own.raised.push(name);
         else if (type === 'e' || (saved === undefined && type !== 'str' && /<(?:\w+:)?f[\s>/]/.test(cell)))
           own.unsaved.push(name);
-        else if (look?.showsMore && saved !== undefined && /^n?$/.test(type)) own.formatted.push(name);
+        else if (/^n?$/.test(type) ? look?.showsMore && saved !== undefined : look?.addsToText)
+          own.formatted.push(name);
       }
     }
     marks.set(withoutEntities(valueOf(sheet, 'name')), own);
   }
   return marks;
+}
+
+/** Whether a drawing of a workbook has a text. */
+export function hasTextBox(files: Readonly<Record<string, Uint8Array>>): boolean {
+  return Object.entries(files).some(
+    ([path, bytes]) => path.startsWith('xl/drawings/') && elements(strFromU8(bytes), 't').length > 0,
+  );
 }
 
 /** The row and the column of a cell such as `B3`, both starting at 1. */

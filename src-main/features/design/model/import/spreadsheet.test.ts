@@ -5,9 +5,9 @@ import { importSpreadsheet } from './spreadsheet.ts';
 
 const MAIN = 'xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"';
 const RELATIONS = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
-const STYLES = `<styleSheet ${MAIN}><numFmts><numFmt numFmtId="164" formatCode="0&quot; KB&quot;"/><numFmt numFmtId="165" formatCode="000"/></numFmts>
+const STYLES = `<styleSheet ${MAIN}><numFmts><numFmt numFmtId="164" formatCode="0&quot; KB&quot;"/><numFmt numFmtId="165" formatCode="000"/><numFmt numFmtId="166" formatCode="&quot;shop.&quot;@"/></numFmts>
 <fonts><font/><font><strike/></font></fonts>
-<cellXfs><xf numFmtId="0" fontId="0"/><xf numFmtId="0" fontId="1"/><xf numFmtId="164" fontId="0"/><xf numFmtId="165" fontId="0"/><xf numFmtId="14" fontId="0"/></cellXfs>
+<cellXfs><xf numFmtId="0" fontId="0"/><xf numFmtId="0" fontId="1"/><xf numFmtId="164" fontId="0"/><xf numFmtId="165" fontId="0"/><xf numFmtId="14" fontId="0"/><xf numFmtId="166" fontId="0"/></cellXfs>
 <dxfs><dxf><font><strike/></font></dxf></dxfs></styleSheet>`;
 
 const text = (at: string, value: string, style = 0) =>
@@ -36,6 +36,9 @@ async function imported(...sheets: [attributes: string, rows: string, columns?: 
   const gaps = accountOf(read).filter(({ kind }) => kind !== 'taken');
   return {
     design: read.design,
+    taken: accountOf(read)
+      .filter(({ kind }) => kind === 'taken')
+      .map(describeEntry),
     subjects: read.design.subjects.map(({ subject }) => subject),
     gaps: gaps.map(describeEntry).join('\n'),
   };
@@ -68,6 +71,7 @@ test('a cell that is struck through is left out', async () => {
 test.each([
   [row(4, text('B4', 'a.b'), ' hidden="1"'), 'hidden rows like the others: 4'],
   [row(4, `${text('B4', 'a.b')}<c r="C4" s="2"><v>2</v></c>`), 'their format: C4'],
+  [row(4, text('B4', 'a.b', 5)), 'their format: B4'],
   [row(4, '<c r="B4"><f>B3&amp;".v2"</f></c>'), 'saved result: B4'],
   [row(4, '<c r="B4" t="e"><f>X</f><v>#REF!</v></c>'), 'saved result: B4'],
 ])('what a cell shows otherwise than it is saved is named: %#', async (more, said) => {
@@ -113,4 +117,23 @@ test.each([
   ['name="A"', '<conditionalFormatting><cfRule dxfId="0"/></conditionalFormatting>', 'Conditional formatting'],
 ])('rows that may be out of use are assumed: %s %s', async (name, rules, words) => {
   expect((await imported([name, TITLES + PAID, rules])).gaps).toContain(words);
+});
+
+test('an exponent is not joined to its number', async () => {
+  const power = '<r><t>10</t></r><r><rPr><vertAlign val="superscript"/></rPr><t>3</t></r>';
+  const cells = `${text('B3', 'a.b')}<c r="C3" t="inlineStr"><is>${power}</is></c>`;
+
+  const { design, gaps } = await imported(['name="A"', TITLES + row(3, cells)]);
+
+  expect(design.subjects).toEqual([{ subject: 'a.b' }]);
+  expect(gaps).toContain('superscript or subscript: C3');
+});
+
+test('the subjects of a stream count as taken', async () => {
+  const rows = row(1, text('A1', 'Stream') + text('B1', 'Subjects')) + row(2, text('A2', 'ONE') + text('B2', 'a.b'));
+
+  expect((await imported(['name="A"', rows], ['name="B"', ''])).taken).toEqual([
+    'Taken, A, line 2: stream ONE',
+    'Taken, A, line 2: subject a.b',
+  ]);
 });

@@ -1,15 +1,17 @@
 import { unzipSync, zipSync } from 'fflate';
 import readSheets from 'read-excel-file/universal';
 import type { Design } from '../document.ts';
+import { allLines } from './all-lines.ts';
 import { refusedIn } from './check-import.ts';
 import type { ChosenColumns } from './column-uses.ts';
 import { tablesIn } from './find-tables.ts';
 import { missingPart } from './imported-design.ts';
 import { askForColumns, type ImportResult } from './index.ts';
+import { listsAsSubjects } from './likely-slips.ts';
 import { literalPlaceholders, openVariables } from './open-variables.ts';
 import { isNegated } from './plain-names.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
-import { placeOf, sheetMarks, type SheetMarks } from './sheet-marks.ts';
+import { hasTextBox, placeOf, sheetMarks, type SheetMarks } from './sheet-marks.ts';
 import { ImportSource } from './source.ts';
 import type { TableRow } from './table-text.ts';
 import { columnsOfRows, importRows } from './tables.ts';
@@ -96,10 +98,14 @@ export async function importSpreadsheet(
         : '',
       name,
     );
-    all.push(...literalPlaceholders(design, cells), ...openVariables(design, cells));
+    all.push(...literalPlaceholders(design, cells), ...openVariables(design, cells), ...listsAsSubjects(design, cells));
     if (Object.keys(files).some((path) => path.startsWith('xl/comments')))
       all.push(leftOut('The file has comments on cells, which Jetlab does not read.'));
-    return { imported: { ...read, design, lines, remarks: all, parts }, fault: null };
+    if (hasTextBox(files)) all.push(leftOut('The file has text boxes, which Jetlab does not read.'));
+    const entries = allLines(design, lines, cells).toSorted(
+      (a, b) => withTables.indexOf(a.part) - withTables.indexOf(b.part),
+    );
+    return { imported: { ...read, design, lines: entries, remarks: all, parts }, fault: null };
   } catch {
     return fault('It is a damaged spreadsheet or archive.');
   }
@@ -122,7 +128,7 @@ function applyMarks(rows: readonly TableRow[], marks: SheetMarks | undefined): R
   };
   const isFilled = (cell: string): boolean => Boolean(rows[placeOf(cell).row - 1]?.cells[placeOf(cell).column - 1]);
   const struck = marks.struck.filter(isFilled);
-  for (const { row, column } of [...struck, ...marks.unsaved].map(placeOf)) {
+  for (const { row, column } of [...struck, ...marks.raised, ...marks.unsaved].map(placeOf)) {
     const own = rows[row - 1];
     if (own === undefined || column < 1 || column > own.cells.length) continue;
     own.cells[column - 1] = '';
@@ -137,10 +143,11 @@ function applyMarks(rows: readonly TableRow[], marks: SheetMarks | undefined): R
   add(assumed, 'Jetlab reads hidden columns like the others', columns);
   add(
     assumed,
-    'Jetlab reads the saved numbers, without the unit, the scale or the leading zeros of their format',
+    'Jetlab reads the saved values, without the unit, the text, the scale or the leading zeros of their format',
     marks.formatted,
   );
   add(leftOut, 'Jetlab takes nothing from cells with text that is struck through', struck);
+  add(leftOut, 'Jetlab takes nothing from cells with superscript or subscript', marks.raised);
   add(leftOut, 'These cells have an error, or a formula without a saved result', marks.unsaved);
   return remarks;
 }
