@@ -150,8 +150,9 @@ function guessForm(table: TextTable, chosen: ChosenColumns): TableForm | null {
     consumer >= 0 &&
     stream >= 0 &&
     isOfConsumers &&
-    areNames(named(consumer).flatMap((cell) => (isOf('consumer') ? cell.split(/, ?/) : cell))) &&
-    areNames(named(stream))
+    [consumer, stream].every((at) =>
+      areNames(named(at).flatMap((cell) => (isOf('consumer') ? cell.split(/, ?/) : cell))),
+    )
   ) {
     put(stream, 'stream');
     put(consumer, 'consumer');

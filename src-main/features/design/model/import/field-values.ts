@@ -21,6 +21,8 @@ export const UNITS: Partial<Record<FieldUnit, string>> = {
   sequence: 'number',
 };
 const NO_LIMIT = /^(?:-1|unlimited|no limit|none|infinite|forever|∞|never)$/i;
+/** Matches a list such as `1s, 5s`. In `1,5s` and `1m 5s`, it is unclear where an item ends. */
+const DURATIONS = /^(?:\d+ ?[a-z]+(?:[,;] ?|$))+$/;
 
 /** The durations inside a field that is a list or an object. */
 export function innerDurations({ name }: KnownField, value: unknown): unknown[] {
@@ -62,6 +64,8 @@ export function amountOf(field: KnownField, key: string, value: unknown, reader:
 function wireOf(field: KnownField, value: unknown): unknown {
   const text = typeof value === 'string' ? value.trim() : null;
   const { unit, unlimited } = field;
+  if (unit === 'nanos-list' && text !== null)
+    return DURATIONS.test(text) ? wireOf(field, text.split(/[,;] ?/)) : undefined;
   const kind = AMOUNTS[unit];
   if (kind && listsAmounts(text ?? '', kind)) return undefined;
   if (innerDurations(field, value).some((one) => listsAmounts(String(one), 'duration'))) return undefined;

@@ -319,6 +319,7 @@ test('reads what a team says about its topics in its own words', () => {
     expect.stringContaining('An empty cell'),
     'Jetlab left out the columns Ticket, Consumers.',
     expect.stringContaining('1,5 KB as 1,500 bytes'),
+    'Critical?: Jetlab reads “x” as loss-critical.',
   ]);
 });
 

@@ -50,7 +50,7 @@ export function openVariables(
 }
 
 /** Matches a placeholder or another broker's wildcard, such as `{id}`, `:id` or `#`, but no variable. */
-const PLACEHOLDER = /(?<![${])\{[\w-]+\}|[./](?:[+#]|:\w+|\[[\w-]+\])(?:[./]|$)/;
+const PLACEHOLDER = /(?<![${])\{[^{}]+\}|[./](?:[+#]|:\w+|\[[^[\]]+\]|\(?[\w-]+(?:\|[\w-]+)+\)?|\*\*)(?:[./]|$)/;
 
 /** Names the subjects with a placeholder in the parts of a design that go to a server, for which it is plain text. */
 export function literalPlaceholders(

@@ -8,7 +8,7 @@ import type { Found } from './found.ts';
 import { assumedHeadings } from './name-places.ts';
 import { doubtOfName } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
-import { assumed, leftOut } from './remark.ts';
+import { assumed, assumedWildcard, leftOut } from './remark.ts';
 import { RepeatedRemarks } from './repeated-remarks.ts';
 import { RowReader, type RowFacts } from './row-facts.ts';
 import { isOwnTable } from './table-cells.ts';
@@ -22,6 +22,8 @@ const MAX_NOTES = 100;
 /** A subject whose row names its stream. */
 export interface StoredSubject {
   stream: string;
+  subject: string;
+  /** The subject with wildcards in place of its placeholders. */
   pattern: string;
   part: string;
   line: number;
@@ -70,7 +72,7 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
         // The name can have been left out, or have had a variable filled in.
         const added = found.lines.at(-1);
         if (!isNothing(stream) && added?.is === 'subject')
-          stored.push({ stream, pattern: toPattern(added.became), part, line });
+          stored.push({ stream, subject: added.became, pattern: toPattern(added.became), part, line });
         else if (!isNothing(stream))
           repeated.add(leftOut(`The design does not have ${whole} in the stream ${stream}.`, line));
       }
@@ -98,6 +100,11 @@ export function addNamedStreams(stored: readonly StoredSubject[], streams: Plann
       const patterns = new Set(own.map(({ pattern }) => pattern));
       const subjects = withoutOverlap([...patterns]);
       streams.push({ name, subjects });
+      for (const { subject, pattern, ...place } of own.filter((one) => one.subject !== one.pattern))
+        found.remarks.push({
+          ...assumedWildcard(pattern, `${subject} for the stream ${name}`, place.line),
+          part: place.part,
+        });
       for (const wider of subjects.filter((subject) => !patterns.has(subject)))
         found.remarks.push({ ...assumed(`Subjects of ${name} overlap, so it has the wider ${wider}.`, line), part });
       found.lines.push({ part, line, found: name, is: 'stream', became: name, why: '' });

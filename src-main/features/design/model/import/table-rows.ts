@@ -144,6 +144,8 @@ function settingsOf(table: TextTable, uses: readonly ColumnUse[], kind: Kind, { 
       again.push(`“${value}” under ${title}, because ${heads[rival]} has “${plainCell(cells[rival] ?? '')}”`);
     else if (field === 'filter_subjects' && NO_FILTER.test(value))
       noFilters.push(assumed(`Jetlab takes “${value}” under ${title} as no filter.`, line));
+    else if (field === 'durable_name' && /^x$/i.test(value) && value !== name)
+      again.push(`“${value}” under ${title}, which can mean yes or no`);
     else if (field === 'durable_name' && (YES.test(value) || NO.test(value))) isEphemeral = NO.test(value);
     else if (key in given ? given[key] !== value : OF_OWN_COLUMN[kind].includes(field) && value !== name)
       again.push(`“${value}” under ${title}, because Jetlab takes ${field} from another column`);
