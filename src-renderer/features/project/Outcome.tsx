@@ -127,9 +127,9 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
           {result.ack.seq}.
         </p>
       )}
-      {result?.at === 'replied' && <ReplyHeaders headers={result.headers} />}
       {text !== null && text !== '' && !isCompared && <Code label="answer" text={text} wrap />}
       {text === null && result?.at === 'replied' && <BinaryAnswer base64={result.payload} />}
+      {result?.at === 'replied' && <ReplyHeaders headers={result.headers} />}
       {differs && (
         <Button size="sm" variant="quiet" aria-expanded={isCompared} onPress={() => setCompared(!isCompared)}>
           {isCompared ? 'Show the answer' : 'Compare with the answer before'}
@@ -145,7 +145,13 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
 /** Leaves out the headers that mark a mock, because a sentence names it. */
 function ReplyHeaders({ headers }: { headers: readonly (readonly [string, string])[] }) {
   const lines = headers.flatMap(([name, value]) => (name.startsWith(MOCK_HEADER) ? [] : `${name}: ${value}`));
-  return lines.length > 0 && <Code label="reply headers" text={lines.join('\n')} wrap />;
+  if (lines.length === 0) return null;
+  return (
+    <>
+      <p className="text-2 fs-12">The headers of the answer:</p>
+      <Code label="headers" text={lines.join('\n')} wrap />
+    </>
+  );
 }
 
 /** Only a call has the bytes, and only if they are short and cannot have a secret. */
