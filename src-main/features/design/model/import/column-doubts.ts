@@ -83,7 +83,7 @@ const INEXACT: Partial<Record<ColumnId, RegExp>> = {
   size: ROUGH,
   keep: YEARS,
   durability:
-    /^(?!(?:yes|no|y|n|true|false|[✓✔✅✗❌01]|(?:loss-)?(?:critical|tolerant)|at[- ](?:least|most)[- ]once|exactly[- ]once)$)/iu,
+    /^(?!(?:yes|no|y|n|true|false|[✓✔✅✗❌]|(?:loss-)?(?:critical|tolerant)|at[- ](?:least|most)[- ]once)$)/iu,
   kind: /^(?!(?:event|command|request|state)$)/i,
 };
 

@@ -34,6 +34,9 @@ export function assumedMeanings(
       field.endsWith('subjects') &&
         /(?:^|\s)[^\s.,;]+\s|[^,;\s]\s+[^\s.]+$/.test(text.trim()) &&
         `Jetlab reads “${text}” as a list of subjects.`,
+      field === 'deliver_subject' &&
+        /^\(?(?:pull|push|inbox|auto)\)?$/i.test(text) &&
+        `Jetlab takes “${text}” under ${key} as a subject.`,
       field === 'filter_subjects' &&
         /^(?:all|any|none|everything)$/i.test(text) &&
         `Jetlab takes “${text}” under ${key} as a subject. Remove it for no filter.`,

@@ -131,6 +131,12 @@ const CASES: Record<string, Case[]> = {
     ['user a\ntopic read §/a', 'SYS', '$SYS', 'has other subjects'],
   ],
   'tables and trees': [
+    ['Subject,Stored\na.b,§', 'no', '0', 'as loss-tolerant'],
+    ['Service,Publishes\nshop,§\nmail,a.b', 'orders', 'mail', 'a service has that name'],
+    ['Consumer,Stream,Ack policy,Deliver subject\nc,ONE,all,§', 'out.c', 'pull', '“pull” under'],
+    ['Subject,Consumers\na.b,mail§', '2', '²', 'one service'],
+    ['Subject,Consumers\na.b,"order§\nservice"', '', '-', 'one service'],
+    ['Subject,Delivery guarantee\na.b,§ once', 'at least', 'exactly', 'as loss-critical'],
     ['Subject,Critical\na.b,✓\na.c,§', '✗', 'X', '“X” as loss-critical'],
     ['Consumer,Stream,Ack policy,Durable\nc,ONE,all,§', '✓', 'X', 'yes or no'],
     ['Subject,Stream\na.§.x,ONE', 'eu', '{eu|us}', 'a.*.x in place of a.{eu-us}.x for the stream ONE'],

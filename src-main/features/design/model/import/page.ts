@@ -41,7 +41,7 @@ const IN_BLOCKS: readonly ImportFormat[] = [
 ];
 /** The importers of `IN_BLOCKS` are tried only on code blocks that contain one of these words. */
 const CONFIGURES =
-  /apiVersion|subjects|durable_name|"stream_name"|"num_replicas"|"mirror": *\{|^\s*streams:|"bindings"|^projects:|resource "|accounts|authorization|mappings|Information for|^(?:topic|pattern) (?:read|write|deny)/im;
+  /apiVersion|subjects|durable_name|"stream_name"|"num_replicas"|"storage": *"(?:file|memory)"|"mirror": *\{|^\s*streams:|"bindings"|^projects:|resource "|accounts|authorization|mappings|Information for|^(?:topic|pattern) (?:read|write|deny)/im;
 /** Matches a line that opens or closes a code block. With further backticks, it is inline code. */
 const FENCE = /^\s*(`{3,}(?!.*`)|~{3,})/;
 /** Matches a code block inside a block quote. */

@@ -1,6 +1,7 @@
 import { assumed, type Remark } from './remark.ts';
 
-const NAME = /^[\p{L}\p{N}_][\p{L}\p{N}_.-]*$/u;
+/** A raised digit is the mark of a footnote. A sign at the end belongs to a sentence, or to a line break. */
+const NAME = /^[\p{L}\p{Nd}_][\p{L}\p{Nd}_.-]*(?<![.-])$/u;
 const TOKEN = /^(?:[*>]|\$?(?:[\p{L}\p{N}_-]|\{[^{}]+\})+)$/u;
 /** Matches HTML tags and footnotes, which could be mistaken for placeholders in brackets. */
 const TAG = /<\/\w+>|<br\s*\/?>|\[\^\w+\]/i;
@@ -9,7 +10,7 @@ const TAG = /<\/\w+>|<br\s*\/?>|\[\^\w+\]/i;
  * Matches signs that more likely say something about a name than belong to it: a bullet, emphasis, a footnote, an
  * optional part, the type of a placeholder, or brackets around the whole.
  */
-const MARKED = /^-|^_.*_$|\p{No}|\[[./]|(?<!\$)\{\w+[?:*+]|^[<{[][\w-]+\.[\w.-]+[>}\]]$/u;
+const MARKED = /^-|-$|^_.*_$|\p{No}|\[[./]|(?<!\$)\{\w+[?:*+]|^[<{[][\w-]+\.[\w.-]+[>}\]]$/u;
 
 /**
  * Matches a file name or host name by its ending. Endings that are also common last tokens of subjects, such as `json`
@@ -19,7 +20,7 @@ const FILE = /\.(?:md|go|tsx?|js|mjs|py|rs|java|cs|sh|ya?ml|toml|html|txt|tf|tfv
 
 /** Matches the words that people write in place of a name. */
 const ANSWER =
-  /^(?:yes|no|true|false|all|any|anyone|everyone|nobody|none|nothing|everything|many|multiple|several|various|others?|internal|external|self|etc\.?|unknown|planned|future|deprecated|unused|unassigned|wip|todo|tbd|tba|tbc|null|nil|nan|n[.-]a\.?)$/i;
+  /^(?:yes|no|true|false|all|any|anyone|everyone|everybody|anybody|itself|nobody|none|nothing|everything|many|multiple|several|various|others?|internal|external|self|etc\.?|unknown|planned|future|deprecated|unused|unassigned|wip|todo|tbd|tba|tbc|null|nil|nan|n[.-]a\.?)$/i;
 
 /** Matches a kind of consumer or a number, which a column of names can have too. */
 const KIND_OR_COUNT = /^(?:ephemeral|ordered|durable|push|pull|temporary|dynamic|auto|[\d.-]+)$/i;
@@ -48,7 +49,7 @@ export function doubtOfName(name: string, of: string, line: number): Remark[] {
   const isWord =
     ANSWER.test(name) ||
     KIND_OR_COUNT.test(name) ||
-    (of === 'stream' && /^(?:[Cc]ore|[Jj]et[Ss]tream|NATS|KV|[xynXYN])$/.test(name));
+    (of === 'stream' && /^(?:[Cc]ore|[Jj]et[Ss]tream|[Mm]emory|[Ff]ile|default|new|NATS|KV|[xynXYN])$/.test(name));
   return isPlainName(name) && !isWord ? [] : [assumed(`Jetlab takes “${name}” as the name of one ${of}.`, line)];
 }
 

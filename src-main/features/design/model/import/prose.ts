@@ -155,7 +155,7 @@ function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>, fileNa
     } else if (fence !== null) {
       const [name = '', ...words] = text.trim().split(/\s+/);
       const remark = words.join(' ').replace(/^(?:[-–—=:>→#]+|\/\/+|\s)+/, '');
-      if (fence.isList)
+      if (fence.isList && !name.startsWith('#!'))
         add(name, fence.isGeneral && /[{<[]/.test(name) ? 'general' : 'example', remark, fence.isScript);
     } else if (!taken.has(at + 1)) {
       const codes = [...text.matchAll(/`([^`]+)`/g)];

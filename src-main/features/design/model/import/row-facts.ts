@@ -80,7 +80,7 @@ export class RowReader {
       this.#report(changed(`The design has no value for “${text}” under ${title}.`, line));
     if (isNothing(text)) return;
     if (column.id === 'publishers' || column.id === 'subscribers') return this.#addServices(cell, row);
-    if (column.id === 'owner' && !this.#isOwn && (isNoName(text) || /[^\p{L}\p{N} @_.-]| (?:and|or) /u.test(text)))
+    if (column.id === 'owner' && !this.#isOwn && (isNoName(text) || /[^\p{L}\p{Nd} @_.-]| (?:and|or) /u.test(text)))
       this.#report(assumed(`Jetlab takes “${text}” as the name of one owner.`, line));
     if (column.id === 'order' && isNoName(text))
       this.#report(assumed(`Jetlab takes “${text}” as an ordering key.`, line));

@@ -31,7 +31,7 @@ export function scopeOfScript(text: string): Scope {
     given: null,
     called: { lines: 0 },
     splitting: splittingOf(text),
-    isBash: /^#!.*\bbash\b/.test(text) && !/posix/i.test(text),
+    isBash: /^\n*#!.*\bbash\b/.test(text) && !/posix/i.test(text),
     exited: 'no',
     locals: new Map(),
   };

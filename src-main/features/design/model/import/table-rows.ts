@@ -36,6 +36,7 @@ export function leaveOutRow({ cells, line }: TableRow, found: Found, missing = '
 
 /** Reads a table in which each row is a service with the subjects that it uses. */
 export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], found: Found): void {
+  const services = new Set(rows.map(({ cells }) => plainCell(cells[uses.indexOf('service')] ?? '')));
   for (const row of rows) {
     const { cells, line } = row;
     const service = plainCell(cells[uses.indexOf('service')] ?? '');
@@ -50,6 +51,8 @@ export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], fo
         count += 1;
         const side = use === 'publishes' ? 'publishers' : 'subscribers';
         found.written(name, line, isNothing(service) ? {} : { [side]: [service] });
+        if (services.has(name))
+          found.remarks.push(assumed(`Jetlab takes ${name} as a subject, although a service has that name.`, line));
       }
     }
     for (const extra of cells.slice(uses.length).filter(Boolean))
