@@ -80,6 +80,10 @@ function oddValues(map: Record<string, unknown>, lineOf: LineOf): Remark[] {
         ),
       );
   }
+  if ((confNumber(weight) ?? 0) > 100)
+    remarks.push(
+      assumed(`Jetlab takes the weight ${String(weight)}, although the most is 100.`, lineOf(map, 'weight')),
+    );
   for (const [key, list] of Object.entries(map))
     if (OF_PERMISSIONS.test(key) && Array.isArray(list) && list.some((item) => typeof item === 'object'))
       remarks.push(leftOut(`The list of ${key} has an item that is no subject.`, lineOf(map, key)));

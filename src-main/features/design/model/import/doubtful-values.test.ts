@@ -118,6 +118,7 @@ const CASES: Record<string, Case[]> = {
     [channel('address: "a.{x}", parameters: { x: { schema: { type: integer§ } } }'), '', ', format: int8', 'int8'],
   ],
   permissions: [
+    ['mappings { a: [{ dest: b, weight: § }] }', '100', '101', 'the most is 100'],
     ['Role,Publish,Subscribe\nr,"`o.>` except `o.§`",`a`', 'eu', '{eu,us}', 'only wildcards'],
     [
       'authorization { users: [{ user: a, permissions: { publish: { deny: "o.§" } } }] }',
@@ -131,6 +132,9 @@ const CASES: Record<string, Case[]> = {
     ['user a\ntopic read §/a', 'SYS', '$SYS', 'has other subjects'],
   ],
   'tables and trees': [
+    ['Subject,Stream\na.*,ONE\n§.c,-', 'b', 'a', 'ONE also stores a.c'],
+    ['Role,Publish,Subscribe\nr,`a`,`§`', 'b', 'none', '“none” under Subscribe'],
+    ['Subject,Description\na.b,"one§\na.c,§two"', '"', '', 'not as rows'],
     ['Subject,Stored\na.b,§', 'no', '0', 'as loss-tolerant'],
     ['Service,Publishes\nshop,§\nmail,a.b', 'orders', 'mail', 'a service has that name'],
     ['Consumer,Stream,Ack policy,Deliver subject\nc,ONE,all,§', 'out.c', 'pull', '“pull” under'],

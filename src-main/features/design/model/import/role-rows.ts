@@ -4,7 +4,7 @@ import { REPLIES, UNRESTRICTED } from '../export/unrestricted.ts';
 import { saysSubjects } from './column-titles.ts';
 import { columnKey } from './column-uses.ts';
 import type { Found } from './found.ts';
-import { doubtOfName } from './plain-names.ts';
+import { doubtOfName, isNoName } from './plain-names.ts';
 import { assumed } from './remark.ts';
 import { plainCell, type TableRow } from './table-text.ts';
 
@@ -48,6 +48,8 @@ export function readRole(
     if (allow.length + deny.length === 0)
       assumptions.push(`${title} of ${role.name} has no subject, so the role allows every subject there.`);
     else role[side] = { ...(allow.length > 0 && { allow }), ...(deny.length > 0 && { deny }) };
+    for (const word of [...allow, ...deny].filter((one) => one === '-' || isNoName(one)))
+      assumptions.push(`Jetlab takes “${word}” under ${title} as a subject.`);
     for (const subject of implied)
       assumptions.push(`${title} of ${role.name} denies ${subject}, like the subject before it.`);
   }

@@ -17,6 +17,8 @@ const MONTHS = /^\d+ ?months?\b|^P(?:\d+Y)?\d+M|^\d+ .*\(months?\)$/i;
  * key.
  */
 export const CLEANUP = /^cleanup[ _.]policy$/i;
+/** Matches a further row inside a cell, as after a stray quote. */
+const HAS_ROW = /\n[\w-]+(?:\.[\w*>{}-]+)+[,;\t]/;
 
 /** What a row of a table says about its subjects. */
 export interface RowFacts {
@@ -82,6 +84,8 @@ export class RowReader {
     if (column.id === 'publishers' || column.id === 'subscribers') return this.#addServices(cell, row);
     if (column.id === 'owner' && !this.#isOwn && (isNoName(text) || /[^\p{L}\p{Nd} @_.-]| (?:and|or) /u.test(text)))
       this.#report(assumed(`Jetlab takes “${text}” as the name of one owner.`, line));
+    if (column.id === 'purpose' && HAS_ROW.test(text))
+      this.#report(assumed(`${title}: Jetlab takes all lines between the quotes as one text, and not as rows.`, line));
     if (column.id === 'order' && isNoName(text))
       this.#report(assumed(`Jetlab takes “${text}” as an ordering key.`, line));
     this.#addValue(cell, row);

@@ -137,3 +137,7 @@ test('the subjects of a stream count as taken', async () => {
     'Taken, A, line 2: subject a.b',
   ]);
 });
+
+test('a sheet whose only subject is left out is refused with that reason', async () => {
+  await expect(imported(['name="A"', TITLES + row(3, text('B3', 'a.b', 1))])).rejects.toThrow('struck through: B3');
+});

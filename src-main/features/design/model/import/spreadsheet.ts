@@ -66,6 +66,13 @@ export async function importSpreadsheet(
       columns,
     );
     const [unclear = []] = rows.map(columnsOfRows).filter((item) => item.length > 0);
+    const emptied = ofSheets.flat().flatMap(({ kind, text }) => (kind === 'left out' ? text : []));
+    if (read === null && emptied.length > 0)
+      return {
+        imported: null,
+        fault: ['Jetlab finds no subjects in the cells that it reads.', ...emptied].join(' '),
+        ...(unclear.length > 0 && { columns: unclear }),
+      };
     if (read === null && rows.some(hasTransposed)) return fault(TRANSPOSED);
     if (read === null)
       return unclear.length > 0

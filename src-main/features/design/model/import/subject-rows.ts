@@ -1,14 +1,15 @@
-import { isSubset } from '#domain/subject/subject.ts';
+import { hasWildcard, isSubset } from '#domain/subject/subject.ts';
 import type { PlannedStream, PlannedSubject } from '../document.ts';
 import { withoutOverlap } from '../match/without-overlap.ts';
 import { toPattern } from '../tokens.ts';
 import { namesIn } from './cell-names.ts';
 import { isNothing, type ColumnUse } from './column-uses.ts';
 import type { Found } from './found.ts';
+import type { ReadLine } from './imported-design.ts';
 import { assumedHeadings } from './name-places.ts';
 import { doubtOfName } from './plain-names.ts';
 import { subjectOf } from './read-name.ts';
-import { assumed, assumedWildcard, leftOut } from './remark.ts';
+import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
 import { RepeatedRemarks } from './repeated-remarks.ts';
 import { RowReader, type RowFacts } from './row-facts.ts';
 import { isOwnTable } from './table-cells.ts';
@@ -93,6 +94,8 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
 /** Adds the streams that the rows of all tables name. A stream that has a row of its own stays as it is there. */
 export function addNamedStreams(stored: readonly StoredSubject[], streams: PlannedStream[], found: Found): void {
   const described = Map.groupBy(streams, ({ name }) => name);
+  const named = new Set(stored.map(({ subject }) => subject));
+  const unstored = found.lines.filter(({ is, became }) => is === 'subject' && !named.has(became));
   for (const [name, own] of Map.groupBy(stored, ({ stream }) => stream)) {
     const [known] = described.get(name) ?? [];
     if (known === undefined) {
@@ -107,6 +110,7 @@ export function addNamedStreams(stored: readonly StoredSubject[], streams: Plann
         });
       for (const wider of subjects.filter((subject) => !patterns.has(subject)))
         found.remarks.push({ ...assumed(`Subjects of ${name} overlap, so it has the wider ${wider}.`, line), part });
+      found.remarks.push(...capturedToo(name, subjects, unstored));
       found.lines.push({ part, line, found: name, is: 'stream', became: name, why: '' });
       continue;
     }
@@ -144,4 +148,15 @@ const EACH_GETS_ALL = 'The row has several subjects. Jetlab gives each the whole
 /** Whether the values of a row may be meant as a sum for its subjects, or one for each. */
 function mayDivide({ rate, size, publishers, subscribers }: Partial<PlannedSubject>, subjects: number): boolean {
   return (rate ?? size) !== undefined || [publishers, subscribers].some((services) => services?.length === subjects);
+}
+
+/** Reports the subjects whose rows name no stream, but that a wildcard of this stream matches. */
+function capturedToo(stream: string, subjects: readonly string[], unstored: readonly ReadLine[]): Remark[] {
+  const wildcards = subjects.filter(hasWildcard);
+  return unstored
+    .filter(({ became }) => wildcards.some((wildcard) => isSubset(toPattern(became), wildcard)))
+    .map(({ became, part, line }) => ({
+      ...assumed(`${stream} also stores ${became}, whose row names no stream.`, line),
+      part,
+    }));
 }
