@@ -14,3 +14,10 @@ export function doubtOfKeys(kind: 'stream' | 'consumer', path: readonly string[]
 }
 
 const OF_ASSETS = /[._-]?(?:(?:jet)?streams?|(?:durable[_-]?)?consumers?|durables?)$/i;
+
+/** Whether the key of a stream or consumer can also hold the settings of all, or those of an environment. */
+export function mayBeSection(key: string): boolean {
+  return /^[_.*]|^(?:x-.*|defaults?|common|base|template|configs?|settings|options|spec|dev|development|test|staging|prod|production|local)$/.test(
+    key,
+  );
+}

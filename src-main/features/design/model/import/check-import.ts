@@ -16,6 +16,7 @@ import type { ImportSource } from './source.ts';
 import { withoutTwins } from './twins.ts';
 import { unaccounted } from './unaccounted.ts';
 import { withoutWrongValues } from './wrong-values.ts';
+import { yamlSlips } from './yaml-slips.ts';
 
 const AS_SCRIPT = 'This looks like a Makefile. Jetlab reads it as a script, and so takes every target as run.';
 
@@ -49,7 +50,7 @@ export function checkImport(
     ...twins,
     ...roundedNumbers(source.uncommented, design).map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
     ...unpadded.map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
-    ...(isForeign
+    ...(isForeign || !isPlainlyDesign(given)
       ? [...openVariables(design, source), ...takenTags(design, source), ...namesAsSubjects(design, source, lines)]
       : []),
     ...literalPlaceholders(design, source),
@@ -57,8 +58,8 @@ export function checkImport(
     ...unitsInComments(source),
     ...monthsInComments(source),
     ...octalNumbers(source),
+    ...(/^(?:List|Tree) of/.test(read.kind) ? [] : yamlSlips(design, source)),
     ...changedCharacters(given),
-    ...(isForeign || isPlainlyDesign(given) ? [] : openVariables(design, source)),
     ...refusedIn(design, entries),
   ];
   return { design, remarks: reported, lines: entries };

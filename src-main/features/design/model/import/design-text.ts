@@ -1,9 +1,10 @@
 import { consumerName, DESIGN_LISTS, isServerField, type Design, type DesignList } from '../document.ts';
 import { parseDesign, type DesignProblem } from '../text/parse.ts';
-import { assumedSizes, bareDurations } from './config-doubts.ts';
+import { assumedMeanings, assumedSizes, bareDurations } from './config-doubts.ts';
 import { fieldNamed } from './field-names.ts';
 import { fields, items, type Fields, type ImportFormat } from './imported-design.ts';
-import { assumed, assumedNanoseconds, leftOut, type Remark } from './remark.ts';
+import { assumed, assumedAckPolicy, assumedNanoseconds, leftOut, type Remark } from './remark.ts';
+import { respelledIn, respelledRemarks } from './respelled-numbers.ts';
 import type { ImportSource } from './source.ts';
 import { readWritten } from './written-config.ts';
 import { misfitOf, unknownIn } from './wrong-values.ts';
@@ -42,6 +43,8 @@ export const importDesignText: ImportFormat = (source) => {
       ...configRemarks('stream', source),
       ...configRemarks('consumer', source),
       ...invalidFields(design, source),
+      ...(isDeclaredDesign(source) ? [] : missingAckPolicies(source)),
+      ...respelledPayloads(source),
     ],
   };
 };
@@ -91,8 +94,27 @@ function withEnvironments(config: Fields): [key: string, value: unknown, environ
 
 /** Finds a stream or consumer in the file. Its name alone can stand in an earlier line too. */
 function writtenConfig(source: ImportSource, kind: string, name: string, stream: unknown): Fields {
-  const all = items(fields(source.documents[0])[`${kind}s`]).map(fields);
+  const all = writtenItems(source, `${kind}s`);
   return all.find((one) => (one['durable_name'] ?? one['name']) === name && one['stream'] === stream) ?? {};
+}
+
+/** The items of a list, as the file has them. */
+function writtenItems(source: ImportSource, list: string): Fields[] {
+  return items(fields(source.documents[0])[list]).map(fields);
+}
+
+/** A design's consumer acks explicitly unless it says otherwise. A project's own format can mean the server's `none`. */
+function missingAckPolicies(source: ImportSource): Remark[] {
+  return writtenItems(source, 'consumers')
+    .filter((own) => own['ack_policy'] === undefined)
+    .map((own) => assumedAckPolicy(String(own['durable_name'] ?? own['name'] ?? 'A consumer'), source.lineOfMap(own)));
+}
+
+function respelledPayloads(source: ImportSource): Remark[] {
+  const holders = ['subjects', 'schemas'].flatMap((list) => writtenItems(source, list));
+  return respelledRemarks(
+    holders.flatMap((own) => ['schema', 'example'].flatMap((key) => respelledIn(source, own, key))),
+  );
 }
 
 function remarkOfProblem({ kind, line, path, text }: DesignProblem): Remark {
@@ -110,29 +132,27 @@ export function isDeclaredDesign(source: ImportSource): boolean {
 /** Reports what is valid in the streams or consumers of a design, and in their environments, but is probably a mistake. */
 function configRemarks(kind: 'stream' | 'consumer', source: ImportSource): Remark[] {
   const isDeclared = isDeclaredDesign(source);
-  return items(fields(source.documents[0])[`${kind}s`])
-    .map(fields)
-    .flatMap((own) => {
-      const name = [own['stream'], own['durable_name'] ?? own['name']].filter(Boolean).join('/');
-      return [own, ...Object.values(fields(own['environments'])).map(fields)].flatMap((config) =>
-        Object.keys(config).flatMap((key) => {
-          const line = source.lineOf(config, key);
-          const field = fieldNamed(kind, key) ?? key;
-          // The server has both `filter_subject` and `filter_subjects`.
-          if (field !== key && key !== 'filter_subject')
-            return leftOut(`${key} of ${name} has no effect. A design calls it ${field}.`, line);
-          const unknown = unknownIn(kind, key, config[key]).map((path) =>
-            assumed(`Jetlab does not know ${path} of ${name}, and a server may refuse it. The design keeps it.`, line),
-          );
-          if (bareDurations(kind, { [key]: config[key] }).length > 0)
-            return [...unknown, assumedNanoseconds(key, name, line)];
-          return [
-            ...unknown,
-            ...(isDeclared ? [] : doubtsOfAmount(kind, key, source.writtenOf(config, key) ?? '', line)),
-          ];
-        }),
-      );
-    });
+  return writtenItems(source, `${kind}s`).flatMap((own) => {
+    const name = [own['stream'], own['durable_name'] ?? own['name']].filter(Boolean).join('/');
+    return [own, ...Object.values(fields(own['environments'])).map(fields)].flatMap((config) =>
+      Object.keys(config).flatMap((key) => {
+        const line = source.lineOf(config, key);
+        const field = fieldNamed(kind, key) ?? key;
+        // The server has both `filter_subject` and `filter_subjects`.
+        if (field !== key && key !== 'filter_subject')
+          return leftOut(`${key} of ${name} has no effect. A design calls it ${field}.`, line);
+        const unknown = unknownIn(kind, key, config[key]).map((path) =>
+          assumed(`Jetlab does not know ${path} of ${name}, and a server may refuse it. The design keeps it.`, line),
+        );
+        if (bareDurations(kind, { [key]: config[key] }).length > 0)
+          return [...unknown, assumedNanoseconds(key, name, line)];
+        return [
+          ...unknown,
+          ...(isDeclared ? [] : doubtsOfAmount(kind, key, source.writtenOf(config, key) ?? '', line)),
+        ];
+      }),
+    );
+  });
 }
 
 /** Reports an amount that a project's own format may mean otherwise than a design does. */
@@ -141,6 +161,7 @@ function doubtsOfAmount(kind: 'stream' | 'consumer', key: string, written: strin
   const { problems } = readWritten(kind, { [key]: written }, 'program');
   return [
     ...problems.map((problem) => assumed(`${problem}. Jetlab reads it by the rules of a design.`, line)),
+    ...assumedMeanings(kind, { [key]: written }, () => line),
     // A design does not accept a bare unit such as `G`.
     ...(/b$/i.test(written) ? assumedSizes(kind, { [key]: written }, () => line) : []),
   ];

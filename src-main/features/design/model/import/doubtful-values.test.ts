@@ -34,6 +34,14 @@ const CASES: Record<string, Case[]> = {
     [`locals { a = 1 }\nlocals { § = 2 }\n${terraform('max_age = local.a')}`, 'b', 'a', 'local.a'],
   ],
   'the YAML of a project': [
+    ['streams:\n  - name: A\n    subjects:\n      - §\n      - a', 'b', '>', 'line 4: YAML reads > as an empty text'],
+    ['streams:\n  - description: >\n§    name: A\n    subjects: [a]', '\n      Text\n', '', 'reads > as'],
+    ['streams:\n  - name: A\n    subjects:\n      - §a.b', '', '!', 'reads !a.b as'],
+    ['streams:\n  - name: A\n    subjects: [a]\n    description: Ticket #§12', ' ', '', '#12 and the rest'],
+    ['streams: [{ name: A, subjects: [§a] }]', '', '!env ', '!env a'],
+    ['streams: [{ name: A, subject: "§" }]', 'a.b,a.c', 'a.{b,c}', 'a.{b,c} as written'],
+    ['streams: { §: { subjects: [a] } }', 'orders', 'defaults', 'the key defaults'],
+    ['consumers: [{ stream: A, name: c§ }]', ', ack_policy: all', '', 'sets no ack policy'],
     ['name: A\nsubjects: [a]\n§: file', 'storage', 'description', 'A as a stream'],
     [`§: [${STREAM}]`, 'nats_streams', 'disabled_streams', 'under disabled_streams'],
     [`§: { streams: [${STREAM}] }`, 'jetstream', 'prod', 'under prod.streams'],
@@ -241,4 +249,10 @@ test.each([
   const { imported } = await importFiles([{ path: 'channels/c/index.md', bytes }], 'a', null, TextDecoder);
 
   expect(imported?.remarks.some(({ kind }) => kind === 'assumed')).toBe(isAssumed);
+});
+
+test('a number that loses its spelling in an example of a design is named', () => {
+  expect(read(design('subjects: [{ subject: a, example: { v: 1.10 } }]')).notes).toEqual([
+    expect.stringContaining('1.10'),
+  ]);
 });

@@ -115,7 +115,7 @@ function wireOf(field: KnownField, value: unknown): unknown {
     return text === null
       ? value
       : text
-          .split(/[,;\s]+/)
+          .split(/[,;\s]+(?![^{}]{0,200}\})/)
           .map((item) => item.replaceAll('`', ''))
           .filter((item) => item !== '');
   if (unit !== 'text' && unit !== 'subject') return value;

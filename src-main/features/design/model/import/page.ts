@@ -23,6 +23,7 @@ import { importTables, linesOfTables } from './tables.ts';
 import { importTerraform } from './terraform.ts';
 import { withoutTwins } from './twins.ts';
 import { unnamedLines } from './unnamed-lines.ts';
+import { yamlSlips } from './yaml-slips.ts';
 
 /**
  * The importers to try on each code block of a page. A block that only lists subject names is left to `importProse`,
@@ -80,7 +81,12 @@ export const importPage: ImportFormat = (source) => {
           ...entry,
           line: entry.line === null ? null : entry.line + from + 1,
         });
-        const own = [...(read.remarks ?? []), ...repeatedJsonKeys(ofBlock), ...takenTags(read.design, ofBlock)];
+        const own = [
+          ...(read.remarks ?? []),
+          ...repeatedJsonKeys(ofBlock),
+          ...takenTags(read.design, ofBlock),
+          ...yamlSlips(read.design, ofBlock),
+        ];
         const remarks = own.map((remark) => withMovedLines(remark, (line) => `${line + from + 1}`));
         if (own.some(isAboutUnread)) remarks.push(leftOut('Jetlab reads only a part of this code block.', 1));
         parts.push({

@@ -1,5 +1,5 @@
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
-import { doubtOfKeys } from './asset-keys.ts';
+import { doubtOfKeys, mayBeSection } from './asset-keys.ts';
 import { assumedMeanings, assumedSizes, bareDurations } from './config-doubts.ts';
 import { withTexts } from './config-texts.ts';
 import { isPlainlyDesign } from './design-text.ts';
@@ -290,6 +290,8 @@ function put(
   addTaken(config, into);
   if (isByName && plainName(label) !== plainName(name))
     found.remarks.push(leftOut(`The design has ${became} without its key ${label}.`, line));
+  else if (isByName && !('name' in config) && mayBeSection(label))
+    found.remarks.push(assumed(`Jetlab takes the key ${label} as the name of a ${is}.`, line));
   for (const key of bareDurations(is, config)) {
     // Treat a file with a unitless duration as not being a Jetlab design, so that this importer handles it and adds a
     // remark. Real Jetlab designs can have unitless durations too, but they have a `version` and never get here.
