@@ -37,6 +37,9 @@ export function assumedMeanings(
       field === 'deliver_subject' &&
         /^\(?(?:pull|push|inbox|auto)\)?$/i.test(text) &&
         `Jetlab takes “${text}” under ${key} as a subject.`,
+      /^(?:subjects|deliver_subject|deliver_group)$/.test(field) &&
+        /^(?:none|all)$/i.test(text) &&
+        `Jetlab takes “${text}” under ${key} as a name.`,
       field === 'filter_subjects' &&
         /^(?:all|any|none|everything)$/i.test(text) &&
         `Jetlab takes “${text}” under ${key} as a subject. Remove it for no filter.`,

@@ -34,6 +34,12 @@ const CASES: Record<string, Case[]> = {
     [`locals { a = 1 }\nlocals { § = 2 }\n${terraform('max_age = local.a')}`, 'b', 'a', 'local.a'],
   ],
   'the YAML of a project': [
+    [`streams: [${STREAM}]\nkv:§`, '', '\n  sessions:', 'sessions'],
+    ['streams: [{ name: "A_§", subject: a }]', 'EU', '$ENV', 'what $ENV is'],
+    ['streams: [{ name: A, subject: "§.a" }]', 'eu', '%s', 'what %s is'],
+    ['streams: [{ name: A, subject: § }]', 'a', 'none', '“none” under subject'],
+    ['streams: [{ name: A, subject: a, max_bytes: §5 }]', '', '!mb ', '!mb 5'],
+    ['streams: [{ name: A, subject: a, consumers: [{ name: c, ack: all, durable: "§" }] }]', 'c', '', 'as durable'],
     ['streams:\n  - name: A\n    subjects:\n      - §\n      - a', 'b', '>', 'line 4: YAML reads > as an empty text'],
     ['streams:\n  - description: >\n§    name: A\n    subjects: [a]', '\n      Text\n', '', 'reads > as'],
     ['streams:\n  - name: A\n    subjects:\n      - §a.b', '', '!', 'reads !a.b as'],

@@ -34,6 +34,9 @@ export function openVariables(
   const variables = [
     ...texts.flatMap((text) => text.match(VARIABLE) ?? []),
     ...texts.flatMap((text) => text.match(text.includes('.') ? BARE_VARIABLE : WHOLE_VARIABLE) ?? []),
+    ...textsIn(configs.map(({ name, durable_name: durable, subjects: own }) => [name, durable, own])).flatMap(
+      (text) => [...(text.match(BARE_VARIABLE) ?? []), ...(text.match(/%(?:\(\w+\))?[sdv](?![a-z\d])/g) ?? [])],
+    ),
     // A description can have `<id>` or `$5` as plain text.
     ...descriptions.flatMap((text) => text.match(/\$\{\w+\}/g) ?? []),
     // The configuration of a server also has variables in lower case.
@@ -96,8 +99,9 @@ const TAGGED = /#.*|(?<=[:,[-] {0,20})(![A-Za-z]\w*) +["']?([^\s"',\]}]+)/g;
 export function takenTags(design: Design, source: ImportSource): Remark[] {
   const tagged = typeof source.documents[0] === 'object' ? [...source.text.matchAll(TAGGED)] : [];
   const taken = tagged.length === 0 ? '' : JSON.stringify(design);
+  const numbers = new Set(taken.match(/(?<=(?<!"version"):)\d+/g));
   return tagged
-    .filter(([, tag, value]) => tag !== undefined && taken.includes(`"${value}"`))
+    .filter(([, tag, value]) => tag !== undefined && (taken.includes(`"${value}"`) || numbers.has(value ?? '')))
     .map(({ 1: tag, 2: value, index }) =>
       assumed(`Jetlab cannot work out what ${tag} ${value} is. The design has ${value}.`, source.lineAt(index)),
     );

@@ -83,9 +83,9 @@ function otherFields({ others, taken, source }: Assets): [string, number | null]
   });
 }
 
-/** Whether a nested key has an empty map, as a bucket without settings has. */
+/** Whether a nested key has no value or an empty map, as a bucket without settings has. */
 const isEmptyEntry = (value: unknown, depth: number): boolean =>
-  depth > 0 && value === fields(value) && Object.keys(fields(value)).length === 0;
+  depth > 0 && typeof value === 'object' && !Array.isArray(value) && Object.keys(fields(value)).length === 0;
 
 function walk(value: unknown, into: Assets, depth: number, path: readonly string[] = []): void {
   if (value === null || typeof value !== 'object') return;
@@ -190,9 +190,7 @@ function isAsset(kind: 'stream' | 'consumer', config: Fields): boolean {
     (Array.isArray(subjects) && subjects.every((subject) => typeof subject !== 'object'));
   const hasPolicy =
     kind === 'consumer' &&
-    ['deliver_policy', 'deliverPolicy', 'max_deliver', 'maxDeliver', 'ack_wait', 'ackWait'].some(
-      (name) => name in config,
-    );
+    Object.keys(config).some((name) => /_policy$|^(?:max_deliver|ack_wait)$/.test(fieldNamed(kind, name) ?? ''));
   return (
     isNamed || hasPolicy || 'mirror' in config || 'sources' in config || 'ack_policy' in config || 'ackPolicy' in config
   );
@@ -266,6 +264,8 @@ function addConsumer(named: Named, stream: string, into: Assets): void {
   const consumer = { durable_name: name, ...read, stream };
   if (written !== undefined && consumer.durable_name !== name)
     problems.push(`name ${name}, which differs from durable_name`);
+  if (['durable', 'durable_name'].some((key) => config[key] === '' || config[key] === null))
+    into.found.remarks.push(assumed(`Jetlab takes ${name} as durable, although its durable name is empty.`, line));
   if (read['ack_policy'] === undefined) into.found.remarks.push(assumedAckPolicy(name, line));
   into.consumers.push(consumer);
   put(into, 'consumer', `${stream}/${consumerName(consumer)}`, named, [...problems, ...unknown]);
