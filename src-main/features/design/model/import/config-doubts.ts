@@ -9,6 +9,13 @@ import { readWritten } from './written-config.ts';
 /** Matches the field aliases that are ambiguous. For example, `age` can also mean how old a stream is. */
 const UNCERTAIN = /^(?:age|keep|ttl|r|replica|duplicates|maxsize|wait|target|maxpending|ratelimit)$/;
 
+/** For a field that takes a name, matches the words that more likely describe it. */
+const NO_NAMES: Readonly<Record<string, RegExp>> = {
+  subjects: /^(?:none|all)$/i,
+  deliver_group: /^(?:none|all)$/i,
+  deliver_subject: /^\(?(?:none|all|pull|push|inbox|auto)\)?$/i,
+};
+
 /**
  * Reports the ambiguous keys and values that `readWritten` accepts from a configuration.
  *
@@ -34,12 +41,7 @@ export function assumedMeanings(
       field.endsWith('subjects') &&
         /(?:^|\s)[^\s.,;]+\s|[^,;\s]\s+[^\s.]+$/.test(text.trim()) &&
         `Jetlab reads “${text}” as a list of subjects.`,
-      field === 'deliver_subject' &&
-        /^\(?(?:pull|push|inbox|auto)\)?$/i.test(text) &&
-        `Jetlab takes “${text}” under ${key} as a subject.`,
-      /^(?:subjects|deliver_subject|deliver_group)$/.test(field) &&
-        /^(?:none|all)$/i.test(text) &&
-        `Jetlab takes “${text}” under ${key} as a name.`,
+      NO_NAMES[field]?.test(text) === true && `Jetlab takes “${text}” under ${key} as a name.`,
       field === 'filter_subjects' &&
         /^(?:all|any|none|everything)$/i.test(text) &&
         `Jetlab takes “${text}” under ${key} as a subject. Remove it for no filter.`,

@@ -103,7 +103,7 @@ function writtenItems(source: ImportSource, list: string): Fields[] {
   return items(fields(source.documents[0])[list]).map(fields);
 }
 
-/** A design's consumer acks explicitly unless it says otherwise. A project's own format can mean the server's `none`. */
+/** The default of a design is `explicit`, but a project's own format can mean the server's `none`. */
 function missingAckPolicies(source: ImportSource): Remark[] {
   return writtenItems(source, 'consumers')
     .filter((own) => own['ack_policy'] === undefined)

@@ -115,7 +115,7 @@ const OVER_FILE = new Map([
   ['--replicas', 'num_replicas'],
 ]);
 
-/** The fields of a `--config` file that the `nats` command reads as nanoseconds, perhaps against its author's intent. */
+/** The fields of a `--config` file that the `nats` command reads as nanoseconds, but that may be meant otherwise. */
 function doubtfulFields(kind: 'stream' | 'consumer', config: Fields): string[] {
   return doubtfulDurations(kind, config, true).map(({ key }) => key);
 }

@@ -18,3 +18,17 @@ test.each([
 test('a value is not escaped in other text', () => {
   expect(filler.body('{{more}} "k": "{{p}}" {{more}}')).toContain(p);
 });
+
+test('an empty variable is no name', () => {
+  const filler = new Filler({ id: '' }, { index: 0, now: 0, random: () => 0 });
+
+  filler.name('{{id}}');
+
+  expect(filler.problems).toEqual(['{{id}} is empty, so it names nothing.']);
+});
+
+test('a counter keeps the digits of a long first value', () => {
+  expect(new Filler({}, { index: 2, now: 0, random: () => 0 }).body({ id: '{{n 1234567890123456781}}' })).toBe(
+    '{"id":1234567890123456783}',
+  );
+});

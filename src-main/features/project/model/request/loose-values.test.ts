@@ -18,17 +18,3 @@ test('blanks that a variable puts around a header are named', () => {
   expect(reasons({ headers: { Id: ['{{id}}'] } }, 'a b')).toEqual([]);
   expect(reasons({ headers: { Id: ['{{id}}'] } }, 'a ')).toEqual(['the blanks around it are not sent']);
 });
-
-test('an empty variable is no name', () => {
-  const filler = fillerOf('');
-
-  filler.name('{{id}}');
-
-  expect(filler.problems).toEqual(['{{id}} is empty, so it names nothing.']);
-});
-
-test('a counter keeps the digits of a long first value', () => {
-  expect(new Filler({}, { index: 2, now: 0, random: () => 0 }).body({ id: '{{n 1234567890123456781}}' })).toBe(
-    '{"id":1234567890123456783}',
-  );
-});
