@@ -14,7 +14,7 @@ import type { RequestOutcome } from '../model/request/outcome.ts';
 import type { RequestFile } from '../model/request/request-file.ts';
 import { isNamedBy, isReachedBy, patternOf } from '../model/request/used-streams.ts';
 import { callOther, valueOfOther } from '../service/call-other.ts';
-import { commonNode, hitOf, type Hit, type Led } from './fault-hits.ts';
+import { commonNode, hitOf, isClientLink, type Hit, type Led } from './fault-hits.ts';
 
 /** The pause after a round that failed. A refusal comes at once, so an outage would give thousands of equal results. */
 const RETRY_MS = 100;
@@ -29,6 +29,7 @@ export interface ExperimentEnd extends Pick<ExperimentRun, 'name' | 'verdict' | 
   faults: string[];
   /** Whether a fault was set on a link. The link resets its connections when such a fault ends. */
   hasLinkFault: boolean;
+  hasClientFault: boolean;
   /** The streams that the requests use. */
   streams: Hit[];
   /** The leaders of the consumers that the requests' expectations name. A name has the form `STREAM/CONSUMER`. */
@@ -107,7 +108,10 @@ export async function duringExperiment(
     isInterrupted,
     longestRoundMs,
     faults: [...faults.values()].map(({ title }) => title),
-    hasLinkFault: [...faults.values()].some(({ recipe }) => recipe.kind.startsWith('link.')),
+    hasLinkFault: [...faults.values()].some(
+      ({ recipe, resolved }) => recipe.kind.startsWith('link.') && !resolved.every(isClientLink),
+    ),
+    hasClientFault: [...faults.values()].some(({ resolved }) => resolved.some(isClientLink)),
     streams: [...streams, ...later].map(withHit),
     consumers: consumers.map(withHit),
   };

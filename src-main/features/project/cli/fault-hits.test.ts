@@ -25,3 +25,12 @@ test('the leaders go to a node that all streams have', () => {
 
   expect(commonNode(streams, [])).toBe('n3');
 });
+
+test('a fault of a client link misses the requests, which do not use it', () => {
+  const recipe = FaultRecipe.parse({ kind: 'split', groups: [[{ by: 'node', node: 'n1' }]] });
+  const linksHitBy = (resolved: string[]) =>
+    hitOf([{ recipe, nodes: NODES, resolved }], { name: 'S', leader: 'n1' }, NODES).links;
+
+  expect(linksHitBy(['client-n1'])).toBeUndefined();
+  expect(linksHitBy(['client-n1', 'n1-n2'])).toEqual(['n1-n2']);
+});

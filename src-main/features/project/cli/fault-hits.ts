@@ -32,6 +32,7 @@ function targetsOf({ recipe, nodes, resolved }: Fault, name: string, leader: Nod
   // A step-down leaves the node's other leaders alone.
   if (recipe.kind === 'leader.step-down' && recipe.group !== group) return [];
   return resolved.filter((target) => {
+    if (isClientLink(target)) return false;
     const ends = nodes.filter((node) => `-${target}-`.includes(`-${node}-`));
     if (ends.length === 0) return true;
     return ends.includes(leader) && (replicas.length < 2 || ends.every((node) => replicas.includes(node)));
@@ -46,4 +47,9 @@ export function commonNode(streams: readonly (Led & { replicas: readonly NodeNam
   const leaders = [...consumers, ...streams].flatMap(({ leader }) => leader ?? []);
   const countOn = (node: NodeName): number => streams.filter(({ replicas }) => replicas.includes(node)).length;
   return [...leaders, ...streams.flatMap(({ replicas }) => replicas)].toSorted((a, b) => countOn(b) - countOn(a))[0];
+}
+
+/** Whether a fault's target is the link from programs to a node. Requests and mocks connect to the node directly. */
+export function isClientLink(target: string): boolean {
+  return target.startsWith('client-');
 }

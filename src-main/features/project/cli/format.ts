@@ -55,13 +55,16 @@ export function totalLine(all: readonly Sent[], style: Style): string {
 
 /** Says how the experiment of `--during` ended, and which faults it set. */
 export function describeExperiment(end: ExperimentEnd): string[] {
-  const { name, verdict, isInterrupted, faults, hasLinkFault } = end;
+  const { name, verdict, isInterrupted, faults, hasLinkFault, hasClientFault } = end;
   const reason = verdict === null || verdict.word === 'pass' ? '' : ` ${verdict.because}`;
   return [
     `The experiment “${name}” ${isInterrupted ? 'was interrupted' : 'ended'}. Its own verdict, apart from the requests: ${verdict?.word ?? 'none'}.${reason}`,
     ...causesOf(end).map((text) => `  ${text}`),
     `Faults: ${faults.join(', ') || 'none on the servers'}.`,
     `The longest round of requests took ${formatLength(end.longestRoundMs)}. A shorter outage can fall between two messages.`,
+    ...(hasClientFault
+      ? ['Requests and mocks do not use the links of clients, so they were not tested against faults there.']
+      : []),
     ...(hasLinkFault
       ? [
           'A fault of a link, even a delay, also resets its connections, at the latest when it ends. Requests can fail for that.',
