@@ -61,6 +61,9 @@ const CASES: Record<string, Case[]> = {
     ['streams: [{ name: A, subjects: [a], retention_period: § }]', 'forever', 'none', 'as no limit'],
   ],
   commands: [
+    ['§=:\nf() {\nnats stream add "$1" --subjects a\n}\nS=a:b\nf $S', 'SEP', 'IFS', 'splits a value'],
+    ['f() {\nnats kv add A --ttl $2\n}\nf §$LABEL§ 1h 2h', '"', '', 'may misread'],
+    ['f() {\nshift §\nnats kv add A --ttl ${1:-1h}\n}\nf 2h', '1', '3', 'may misread'],
     ['f() {\nnats kv add A --description "$§"\n}\nf a', '1', '0', '$0'],
     ['f() {\nnats kv add "A${1:?}"\n}\nf §', 'a', '', '${1:?}'],
     ['f() {\nshift §\nnats kv add A$1\n}\nf a b', '1', '3', '$1'],

@@ -211,9 +211,10 @@ class ScriptReader {
     if (first === 'for' || first === 'select') this.#beginLoop(statement);
     else if (first === 'break' || first === 'continue') this.#flow.interruptLoop();
     else if (first === 'done') this.#flow.endLoop();
-    else if (scope.given !== null && changesArguments(words))
+    else if (scope.given !== null && changesArguments(words)) {
       scope.given = this.#argumentsAfter(statement, scope.given);
-    else if (first.includes('=') && scope.functions.has(withoutAssignments(words)[0] ?? ''))
+      if (scope.given === null) this.#markComplex(statement.line);
+    } else if (first.includes('=') && scope.functions.has(withoutAssignments(words)[0] ?? ''))
       this.#callWithAssignments(statement);
     else if (assignmentsIn(words).length > 0 && !words.some((word) => /(?:^|\/)nats$/.test(word)))
       this.#assign(statement);
@@ -328,7 +329,10 @@ class ScriptReader {
     else this.#addInnerScript(words, inner, statement);
   }
 
-  #addCall(called: ShellFunction, given: string[], { line, isConditional, runsOnce }: Statement): void {
+  #addCall(called: ShellFunction, given: string[], { line, isConditional, runsOnce, written }: Statement): void {
+    // An unknown variable without quotes can be any number of arguments.
+    const open = this.#expand(written.filter((word) => UNQUOTED.test(word))).flatMap(variablesIn);
+    if (open.some((name) => !this.#flow.isOfLoop(name))) this.#markComplex(line);
     const { commands, exited } = commandsOfCall(called, given, this.#scope, runsOnce, readLines);
     this.#flow.afterChange((name) => setsVariable(called, name));
     for (const command of commands)

@@ -15,7 +15,7 @@ const CONSTRUCTS: readonly (readonly [RegExp, string])[] = [
     'the variables that bash sets itself',
   ],
   [/\b(\w+) ?\(\)[^]{0,5000}?\bsudo \1\s/, 'that sudo cannot call a function'],
-  [/\bIFS=(?!.*\bread\b)[^]{0,5000}?(?:\[\*\]|\$\*)/, 'how IFS joins a list'],
+  [/\bIFS=(?!(?:\$?'[^']*'|"[^"]*"|[^\s;]*) +read\b)/, 'how IFS joins a list or splits a value'],
   [/^[ \t]*(\w+) +=[^]{0,5000}?\$\{?\1\b/m, 'that a shell assigns nothing if a blank stands before ='],
   [
     /^[ \t]*set +(?:-\w*e|-o errexit)[^]{0,5000}?^(?:false|test [^|&\n]+|\[[^|&\n]+\])[ \t]*$/m,

@@ -86,6 +86,11 @@ export class ShellFlow {
     return this.#loops.length > 0;
   }
 
+  /** Whether a variable gets its values when an open loop ends. */
+  isOfLoop(name: string): boolean {
+    return this.#loops.some((loop) => loop.name === name);
+  }
+
   get openSubshells(): number {
     return this.#beforeSubshells.length;
   }
