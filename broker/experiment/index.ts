@@ -1,5 +1,6 @@
 /** Runs an experiment on a lab, writes its report, and verifies existing reports. */
 export { type Schedule, scheduleOf } from './schedule/schedule.ts';
+export { faultAimsOf } from './schedule/fault-aims.ts';
 export { ExperimentRunner } from './run/experiment-runner.ts';
 export { tearDown } from './run/stream-setup.ts';
 export { RunTracker } from './run/run-tracker.ts';

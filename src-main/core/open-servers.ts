@@ -71,6 +71,10 @@ export function openServers(
         faults: () => valueOf(router.source('fault.injections', null)),
       },
       clientUrls: () => clientLinks().map(({ url }) => url),
+      clientLinks: () =>
+        clientLinks()
+          .filter(({ node }) => lab.run.servers.some((server) => server.node === node))
+          .map(({ node, url }) => ({ node, address: new URL(url).host })),
       open: (id) => remotes.open(id),
     },
     ends,

@@ -33,6 +33,7 @@ import { accountFacts } from '#features/target/service/account-facts.ts';
 import { namesAsTheyAre, type SubjectNames } from '#features/target/service/subject-names.ts';
 import type { OpenedTarget, Target } from '#features/target/service/target.ts';
 import { journalJobs } from '#features/timeline/service/journal-jobs.ts';
+import type { Server } from '#platform/nats/dial.ts';
 import { createPartOfHost } from '#platform/rpc/create-host.ts';
 import { serve, type ItemSource, type Served } from '#platform/rpc/serve.ts';
 import type { ActionListener } from '#platform/rpc/with-timeline.ts';
@@ -53,6 +54,8 @@ export interface TargetServiceOptions {
   past: Past;
   /** Returns the URLs at which applications connect to this target. */
   clientUrls(): string[];
+  /** The client links of the nodes that have the account's streams. Only the lab has them. */
+  clientLinks?: () => Server[];
   /** Opens a connection to other servers, or the lab if `id` is `null`. */
   open(id: ConnectionId | null): Promise<OpenedTarget>;
   listener?: ActionListener;
@@ -126,6 +129,7 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
     store,
     extras: options.extras,
     streams: () => streams.list,
+    clientLinks: options.clientLinks,
     predict: async (context) => (await diagnosis['doctor.publish'].handler(context, { actor: 'app' })).outcome,
   });
   const playground = new PlaygroundService(target);

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { ErrorValue } from '#domain/error-value.ts';
 import { FileProblem } from '#domain/yaml/file-problem.ts';
+import { NodeName } from '../lab/node.ts';
 import { InvariantResult, VerdictFigures, VerdictWord } from './experiment-verdict.ts';
 
 /** Milliseconds since the start of the run. */
@@ -124,6 +125,15 @@ export const ExperimentRun = z.object({
   failure: ErrorValue.nullable(),
 });
 export type ExperimentRun = z.infer<typeof ExperimentRun>;
+
+/** What an experiment's file says about the nodes that its faults will hit. */
+export const FaultAims = z.object({
+  /** The node of the first fault that is aimed at one, if the file gives its name. */
+  node: NodeName.nullable(),
+  /** Set if a fault is aimed at a client link. `node` is `null` unless the file gives its name. */
+  clientLink: z.object({ node: NodeName.nullable() }).nullable(),
+});
+export type FaultAims = z.infer<typeof FaultAims>;
 
 export const ExperimentStatus = z.discriminatedUnion('at', [
   z.object({ at: z.literal('idle') }),

@@ -4,6 +4,7 @@ import {
   ExperimentFileName,
   ExperimentRun,
   ExperimentStatus,
+  FaultAims,
   RunId,
   RunSummary,
 } from '#domain/experiment/experiment.ts';
@@ -61,7 +62,7 @@ export const experiment = {
   'experiment.checkStart': command({
     effect: 'local',
     input: z.object({ text, confirm: z.string().optional() }),
-    output: z.null(),
+    output: FaultAims,
   }),
   /** Ends the run early: the host clears the faults, reads the stream and gives a verdict. */
   'experiment.stop': command({ effect: 'write', input: z.null(), output: z.null() }),

@@ -1,6 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { cpus } from 'node:os';
-import { ExperimentRunner, reportOf, reportPage, RunTracker, scheduleOf } from '#broker/experiment/index.ts';
+import {
+  ExperimentRunner,
+  faultAimsOf,
+  reportOf,
+  reportPage,
+  RunTracker,
+  scheduleOf,
+} from '#broker/experiment/index.ts';
 import { restoreSize } from '#broker/member/index.ts';
 import type { CoreServices } from '#core/feature.ts';
 import { commandError } from '#domain/command-errors.ts';
@@ -97,7 +104,8 @@ export class ExperimentService {
         endWithCaller(caller, () => this.#running?.tracker.run.runId === runId && this.#running.stop.abort());
         return { runId };
       },
-      'experiment.checkStart': ({ text, confirm }) => void this.#requireStartable(text, confirm),
+      'experiment.checkStart': ({ text, confirm }) =>
+        faultAimsOf(mapNodeNames(this.#requireStartable(text, confirm), this.#options.lab.status.snapshot.value)),
       'experiment.stop': () => {
         if (!this.#running) throw experimentError('experiment-not-running', {});
         this.#running.stop.abort();

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { NodeName } from '#domain/lab/node.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import { PublishDraft, PublishCheckContext } from '../model/publish-draft.ts';
 import {
@@ -22,6 +23,15 @@ export const publish = {
     input: z.object({ bytes: z.number().nonnegative() }),
     output: PublishCheckContext,
   }),
+  /**
+   * Connects through the lab's client links, as an application does, until the caller ends. Tries the link of `node`
+   * first, and returns the node that it has reached.
+   */
+  'publish.connectByLink': command({
+    effect: 'read',
+    input: z.object({ node: NodeName.optional() }),
+    output: z.object({ node: NodeName.nullable() }),
+  }),
   /** Publishes one message. A refusal by the server is a result, not an error. */
   'publish.send': command({
     effect: 'write',
@@ -36,6 +46,8 @@ export const publish = {
       moreRepliesMs: z.number().min(0).optional(),
       /** Returns at the ack, without looking whether the stream has deleted the message or raised its TTL. */
       skipsLookup: z.boolean().optional(),
+      /** Uses the connection of `publish.connectByLink`. */
+      isByLink: z.boolean().optional(),
     }),
     output: PublishResult,
   }),

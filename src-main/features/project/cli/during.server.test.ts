@@ -70,6 +70,17 @@ test('the step-down of another stream is no hit', async () => {
   expect(out).toContain('No fault hit the leader of NOTES');
 }, 180_000);
 
+test('a delay on a client link delays the requests', async () => {
+  const file = join(lab.cli.workspace, 'delay.yaml');
+  const fault = 'kind: link.latency, ms: 600, link: { client: { by: node, node: n2 } }';
+  writeFileSync(file, STEP_DOWN.replace('kind: leader.step-down, group: stream/EXP_S', fault));
+
+  const { code, out } = await lab.during(file);
+
+  expect(out).toContain('A fault hit the client link of n2');
+  expect([code, out]).toEqual([1, expect.stringContaining('No ack came in time')]);
+}, 120_000);
+
 test('requests to a stream with one replica fail while its node is stopped', async () => {
   const { cli } = lab;
   await cli.json('stream', 'add', 'SINGLE', '--subjects', 'single', '--replicas', '1');

@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
+import { pollUntil } from '#broker/wait/index.ts';
 import type { Cli } from '#cli/cli.ts';
 import { confirmExperiment } from '#cli/confirm-stop.ts';
 import { pollLab, valueOf, type Lab } from '#cli/lab.ts';
 import { readTextFile } from '#cli/text-file.ts';
 import { isJetlabError } from '#domain/errors.ts';
-import type { ExperimentRun } from '#domain/experiment/experiment.ts';
+import type { ExperimentRun, FaultAims } from '#domain/experiment/experiment.ts';
 import type { Injection } from '#domain/lab/fault.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
@@ -14,10 +15,11 @@ import type { RequestOutcome } from '../model/request/outcome.ts';
 import type { RequestFile } from '../model/request/request-file.ts';
 import { isNamedBy, isReachedBy, patternOf } from '../model/request/used-streams.ts';
 import { callOther, valueOfOther } from '../service/call-other.ts';
-import { commonNode, hitOf, isClientLink, type Hit, type Led } from './fault-hits.ts';
+import { commonNode, hitOf, hitsClientLink, type Hit, type Led } from './fault-hits.ts';
 
 /** The pause after a round that failed. A refusal comes at once, so an outage would give thousands of equal results. */
 const RETRY_MS = 100;
+const ELECTION = { timeoutMs: 15_000, everyMs: 250 };
 
 /** The outcome of an experiment that ran while the project's requests were being sent. */
 export interface ExperimentEnd extends Pick<ExperimentRun, 'name' | 'verdict' | 'steps' | 'findings' | 'failure'> {
@@ -29,7 +31,8 @@ export interface ExperimentEnd extends Pick<ExperimentRun, 'name' | 'verdict' | 
   faults: string[];
   /** Whether a fault was set on a link. The link resets its connections when such a fault ends. */
   hasLinkFault: boolean;
-  hasClientFault: boolean;
+  /** The client link through which the requests connected; `null` if no fault is aimed at one. */
+  clientLink: { node: NodeName | null; isHit: boolean } | null;
   /** The streams that the requests use. */
   streams: Hit[];
   /** The leaders of the consumers that the requests' expectations name. A name has the form `STREAM/CONSUMER`. */
@@ -47,17 +50,16 @@ export async function duringExperiment(
   cli: Cli,
   { experiment, confirm }: { experiment: string; confirm: string | undefined },
   requests: readonly RequestFile[],
-  round: () => Promise<RequestOutcome[]>,
+  round: (isByLink: boolean) => Promise<RequestOutcome[]>,
 ): Promise<ExperimentEnd> {
   const file = /\.ya?ml$/i.test(experiment) ? experiment : `${experiment}.yaml`;
   const { text } = existsSync(file)
     ? { text: readTextFile(file) }
     : await callOther<{ text: string }>(lab.host, 'experiment.read', { file, from: 'catalogue' });
-  await callOther(lab.host, 'experiment.checkStart', { text, confirm });
-  await pollLab(lab, cli);
-  const named = (await valueOf(lab, 'stream.list', null)).flatMap((one) => (isNamedBy(one, requests) ? one.name : []));
+  const aims = await callOther<FaultAims>(lab.host, 'experiment.checkStart', { text, confirm });
+  const named = (await namedStreams(lab, cli, requests)).map(({ name }) => name);
   await confirmExperiment(lab, cli, { text, confirm }, named);
-  const first = await round();
+  const first = await round(false);
   // The requests can have created a stream.
   await pollLab(lab, cli);
   const all = await valueOf(lab, 'stream.list', null);
@@ -65,9 +67,11 @@ export async function duringExperiment(
   const inMemory = used.flatMap(({ name, storage }) => (storage === 'memory' && !named.includes(name) ? name : []));
   if (inMemory.length > 0) await confirmExperiment(lab, cli, { text, confirm }, inMemory);
   const consumers = await consumerLeaders(lab, requests);
-  const leader = commonNode(used, consumers);
+  const leader = commonNode(used, consumers, aims.node);
   const streams = await moveLeaders(lab, used, leader);
   const peers = used.find(({ replicas }) => replicas.length > 1 && replicas.includes(leader ?? ''))?.replicas ?? [];
+  const link =
+    aims.clientLink && (await lab.host.call('publish.connectByLink', { node: aims.clientLink.node ?? leader }));
   const startedAt = Date.now();
   const faults = new Map<string, Injection>();
   const stop = lab.host.watch('fault.injections', null, (active) => {
@@ -91,7 +95,7 @@ export async function duringExperiment(
   let longestRoundMs = 0;
   do {
     const beganAt = performance.now();
-    const outcomes = await round();
+    const outcomes = await round(link !== null);
     longestRoundMs = Math.max(longestRoundMs, performance.now() - beganAt);
     for (const stream of all) if (!used.includes(stream) && isReachedBy(stream, outcomes)) later.add(stream);
     if (outcomes.some(({ isMet }) => !isMet)) await delay(RETRY_MS);
@@ -108,13 +112,20 @@ export async function duringExperiment(
     isInterrupted,
     longestRoundMs,
     faults: [...faults.values()].map(({ title }) => title),
-    hasLinkFault: [...faults.values()].some(
-      ({ recipe, resolved }) => recipe.kind.startsWith('link.') && !resolved.every(isClientLink),
-    ),
-    hasClientFault: [...faults.values()].some(({ resolved }) => resolved.some(isClientLink)),
+    hasLinkFault: [...faults.values()].some(({ recipe }) => recipe.kind.startsWith('link.')),
+    clientLink: link && { ...link, isHit: hitsClientLink([...faults.values()], link.node) },
     streams: [...streams, ...later].map(withHit),
     consumers: consumers.map(withHit),
   };
+}
+
+/** Returns the streams that the requests name. Waits for their leaders, as after an earlier experiment. */
+function namedStreams(lab: Lab, cli: Cli, requests: readonly RequestFile[]): Promise<StreamSummary[]> {
+  const read = async () => {
+    await pollLab(lab, cli);
+    return (await valueOf(lab, 'stream.list', null)).filter((stream) => isNamedBy(stream, requests));
+  };
+  return pollUntil(read, (streams) => streams.every(({ leader }) => leader !== null), ELECTION);
 }
 
 /** Moves the leaders of the streams to a node, and returns them. A stream without a replica there keeps its leader. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { FaultRecipe } from '#domain/lab/fault.ts';
-import { commonNode, hitOf } from './fault-hits.ts';
+import { commonNode, hitOf, hitsClientLink } from './fault-hits.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
@@ -23,14 +23,15 @@ test('the leaders go to a node that all streams have', () => {
     { name: 'B', leader: 'n5', replicas: ['n3', 'n4', 'n5'] },
   ];
 
-  expect(commonNode(streams, [])).toBe('n3');
+  expect(commonNode(streams, [], null)).toBe('n3');
+  expect(commonNode(streams, [], 'n2')).toBe('n2');
+  expect(commonNode(streams, [], 'n9')).toBe('n3');
 });
 
-test('a fault of a client link misses the requests, which do not use it', () => {
-  const recipe = FaultRecipe.parse({ kind: 'split', groups: [[{ by: 'node', node: 'n1' }]] });
-  const linksHitBy = (resolved: string[]) =>
-    hitOf([{ recipe, nodes: NODES, resolved }], { name: 'S', leader: 'n1' }, NODES).links;
+test('a fault of a client link hits that link, and no leader', () => {
+  const recipe = FaultRecipe.parse({ kind: 'link.cut', link: { client: { by: 'node', node: 'n1' } } });
+  const faults = [{ recipe, nodes: ['n1'], resolved: ['client-n1'] }];
 
-  expect(linksHitBy(['client-n1'])).toBeUndefined();
-  expect(linksHitBy(['client-n1', 'n1-n2'])).toEqual(['n1-n2']);
+  expect(NODES.filter((node) => hitsClientLink(faults, node))).toEqual(['n1']);
+  expect(hitOf(faults, { name: 'S', leader: 'n1' }, NODES).isHit).toBe(false);
 });

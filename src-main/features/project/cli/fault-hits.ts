@@ -26,13 +26,12 @@ export function hitOf(faults: readonly Fault[], { name, leader }: Led, replicas:
 }
 
 function targetsOf({ recipe, nodes, resolved }: Fault, name: string, leader: NodeName, replicas: readonly NodeName[]) {
-  if (!nodes.includes(leader)) return [];
+  if (!nodes.includes(leader) || isOfClientLink(recipe)) return [];
   const [stream = '', consumer] = name.split('/');
   const group = consumer === undefined ? streamGroupId(stream) : consumerGroupId(stream, consumer);
   // A step-down leaves the node's other leaders alone.
   if (recipe.kind === 'leader.step-down' && recipe.group !== group) return [];
   return resolved.filter((target) => {
-    if (isClientLink(target)) return false;
     const ends = nodes.filter((node) => `-${target}-`.includes(`-${node}-`));
     if (ends.length === 0) return true;
     return ends.includes(leader) && (replicas.length < 2 || ends.every((node) => replicas.includes(node)));
@@ -42,14 +41,25 @@ function targetsOf({ recipe, nodes, resolved }: Fault, name: string, leader: Nod
 /**
  * Chooses the node for the leaders: one that has a replica of the most streams. Among those it prefers the leader of a
  * consumer, because moving that would drop the waiting pulls of the user's workers, and then that of a stream.
+ *
+ * @param aimed the node that the experiment names. It comes first, if a stream has a replica there
  */
-export function commonNode(streams: readonly (Led & { replicas: readonly NodeName[] })[], consumers: readonly Led[]) {
+export function commonNode(
+  streams: readonly (Led & { replicas: readonly NodeName[] })[],
+  consumers: readonly Led[],
+  aimed: NodeName | null,
+) {
   const leaders = [...consumers, ...streams].flatMap(({ leader }) => leader ?? []);
   const countOn = (node: NodeName): number => streams.filter(({ replicas }) => replicas.includes(node)).length;
+  if (aimed !== null && countOn(aimed) > 0) return aimed;
   return [...leaders, ...streams.flatMap(({ replicas }) => replicas)].toSorted((a, b) => countOn(b) - countOn(a))[0];
 }
 
-/** Whether a fault's target is the link from programs to a node. Requests and mocks connect to the node directly. */
-export function isClientLink(target: string): boolean {
-  return target.startsWith('client-');
+/** Whether the faults hit the client link of a node. */
+export function hitsClientLink(faults: readonly Fault[], node: NodeName | null): boolean {
+  return faults.some(({ recipe, nodes }) => isOfClientLink(recipe) && node !== null && nodes.includes(node));
+}
+
+function isOfClientLink(recipe: Fault['recipe']): boolean {
+  return 'link' in recipe && 'client' in recipe.link;
 }

@@ -55,16 +55,13 @@ export function totalLine(all: readonly Sent[], style: Style): string {
 
 /** Says how the experiment of `--during` ended, and which faults it set. */
 export function describeExperiment(end: ExperimentEnd): string[] {
-  const { name, verdict, isInterrupted, faults, hasLinkFault, hasClientFault } = end;
+  const { name, verdict, isInterrupted, faults, hasLinkFault } = end;
   const reason = verdict === null || verdict.word === 'pass' ? '' : ` ${verdict.because}`;
   return [
     `The experiment “${name}” ${isInterrupted ? 'was interrupted' : 'ended'}. Its own verdict, apart from the requests: ${verdict?.word ?? 'none'}.${reason}`,
     ...causesOf(end).map((text) => `  ${text}`),
     `Faults: ${faults.join(', ') || 'none on the servers'}.`,
     `The longest round of requests took ${formatLength(end.longestRoundMs)}. A shorter outage can fall between two messages.`,
-    ...(hasClientFault
-      ? ['Requests and mocks do not use the links of clients, so they were not tested against faults there.']
-      : []),
     ...(hasLinkFault
       ? [
           'A fault of a link, even a delay, also resets its connections, at the latest when it ends. Requests can fail for that.',
@@ -73,8 +70,8 @@ export function describeExperiment(end: ExperimentEnd): string[] {
   ];
 }
 
-/** Says for each stream and consumer of the requests whether the faults hit its leader. */
-export function describeHits({ streams, consumers }: ExperimentEnd): { text: string; isHit: boolean }[] {
+/** Says for each stream and consumer of the requests whether the faults hit its leader, and their client link. */
+export function describeHits({ streams, consumers, clientLink }: ExperimentEnd): { text: string; isHit: boolean }[] {
   const hits = [...streams, ...consumers].map(({ name, leader, isHit, links }) => {
     const missed =
       leader === null
@@ -88,7 +85,11 @@ export function describeHits({ streams, consumers }: ExperimentEnd): { text: str
     text: 'Jetlab found no stream that the requests use, so the faults were not aimed at them.',
     isHit: false,
   };
-  return streams.length === 0 ? [...hits, unaimed] : hits;
+  const ofLink = [clientLink ?? []].flat().map(({ node, isHit }) => ({
+    isHit,
+    text: `${isHit ? 'A' : 'No'} fault hit the client link of ${node}, through which the requests connected at the start. Mocks do not use such links.`,
+  }));
+  return [...ofLink, ...hits, ...(streams.length === 0 && !clientLink?.isHit ? [unaimed] : [])];
 }
 
 /** The details behind a verdict other than pass, or behind a missing one. */

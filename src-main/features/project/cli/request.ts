@@ -167,8 +167,8 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
     };
     if (options.during === undefined) return sendAll(lab, requests, sends, print);
     const all: Outcomes = [];
-    const round = async () => {
-      const sent = await sendAll(lab, requests, { ...sends, skipsLookup: true }, (one) => report.add(one));
+    const round = async (isByLink: boolean) => {
+      const sent = await sendAll(lab, requests, { ...sends, skipsLookup: true, isByLink }, (one) => report.add(one));
       all.push(...sent);
       return sent.map(({ outcome }) => outcome);
     };
@@ -182,9 +182,10 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
     report.isInterrupted = end.isInterrupted;
     for (const text of describeExperiment(end)) report.note({ file: '', text });
     for (const { text } of describeHits(end)) report.note({ file: '', text });
-    const { name: experiment, verdict, faults, streams, consumers, longestRoundMs } = end;
-    out.answer({ experiment, verdict, faults, streams, consumers, longestRoundMs, requests: all }, (style) =>
-      duringLines(end, all, style),
+    const { name: experiment, verdict, faults, streams, consumers, clientLink, longestRoundMs } = end;
+    out.answer(
+      { experiment, verdict, faults, streams, consumers, clientLink, longestRoundMs, requests: all },
+      (style) => duringLines(end, all, style),
     );
     return all;
   }).catch((error: unknown) => {
@@ -266,7 +267,10 @@ function remember(workspace: string, requests: readonly NamedRequest[], outcomes
   }
 }
 
-interface SendOptions extends Pick<RunOptions, 'skipsLookup' | 'secrets' | 'environment' | 'outsideValues'> {
+interface SendOptions extends Pick<
+  RunOptions,
+  'skipsLookup' | 'isByLink' | 'secrets' | 'environment' | 'outsideValues'
+> {
   variablesFor(file: RequestFile): Variables;
 }
 

@@ -3,34 +3,39 @@ import { waitUntil } from '#broker/wait/index.ts';
 import { translateClientError } from '#domain/client-errors.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { connectionError } from '#features/connection/model/errors.ts';
-import { dial } from '#platform/nats/dial.ts';
+import { dial, type Server } from '#platform/nats/dial.ts';
 import type { Target } from './target.ts';
 
 /** How long a connection may take to move to another node. The client waits up to 250 ms between two attempts. */
 const RECONNECT = { timeoutMs: 2_000, everyMs: 10 };
 
+interface TaskOptions {
+  name: string;
+  account?: 'lab' | 'system';
+  first?: NodeName | undefined;
+  /** The lab's client links. Through them the connection meets their faults, and has the pings of an application. */
+  links?: readonly Server[];
+}
+
 /**
- * Opens a separate connection for one task, directly to any server that answers, so that high traffic does not delay
+ * Opens a separate connection for one task to any server that answers, so that high traffic does not delay
  * other work. The caller must close it. It also closes when the lab stops or the target disconnects.
  *
  * @throws JetlabError `lab-not-running`, `server-disconnected`, `server-timeout`, `lab-only` without a system account
  */
-export async function openTaskConnection(
-  target: Target,
-  options: { name: string; account?: 'lab' | 'system'; first?: NodeName | undefined },
-): Promise<NatsConnection> {
+export async function openTaskConnection(target: Target, options: TaskOptions): Promise<NatsConnection> {
   const { run } = target;
   const login = options.account === 'system' ? run.logins.system : run.logins.account;
   if (login === null) throw connectionError('lab-only', { what: 'the traffic of the system account' });
-  const servers = run.servers.toSorted((a, b) => Number(b.node === options.first) - Number(a.node === options.first));
+  const servers = (options.links ?? run.servers).toSorted(
+    (a, b) => Number(b.node === options.first) - Number(a.node === options.first),
+  );
   const opened = await dial(servers, login, {
     ...(options.first === undefined ? {} : { noRandomize: true }),
     name: `jetlab-${options.name}`,
     ignoreClusterUpdates: true,
     resolve: false,
-    timeout: run.pace.dialMs * 2,
-    pingInterval: run.pace.pingMs,
-    maxPingOut: 2,
+    ...(options.links === undefined && { timeout: run.pace.dialMs * 2, pingInterval: run.pace.pingMs, maxPingOut: 2 }),
     maxReconnectAttempts: -1,
     reconnectTimeWait: run.pace.redialMs,
     reconnectJitter: 50,

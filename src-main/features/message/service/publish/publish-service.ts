@@ -6,11 +6,13 @@ import { explainLimit } from '#domain/limits/explain-limit.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { mapSubject } from '#domain/subject/transform/mapping.ts';
+import { connectionError } from '#features/connection/model/errors.ts';
 import type { PublishOutcome } from '#features/diagnosis/model/publish/outcome.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { whyDown } from '#features/stream/service/require-up.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { nodeOfConnection, openTaskConnection, untilReconnected } from '#features/target/service/task-connection.ts';
+import type { Server } from '#platform/nats/dial.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { endWithCaller, serve, type Served } from '#platform/rpc/serve.ts';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
@@ -31,6 +33,8 @@ import { gatherReplies, publishOne, type PublishTo } from './publish-one.ts';
 import { PublishRun } from './publish-run.ts';
 import { formatResult, SavedMessages } from './saved-messages.ts';
 
+type Sending = Pick<PublishDraft, 'how' | 'timeoutMs'> & { isByLink?: boolean | undefined };
+
 /** Publishes single messages, repeated ones, and batches. */
 export class PublishService {
   readonly served: Served<typeof publishPart>;
@@ -41,6 +45,8 @@ export class PublishService {
   readonly #status = new Cell<PublishRunStatus>({ at: 'idle' });
   readonly #predict: (context: ReturnType<typeof firstMessageOf>) => Promise<PublishOutcome | undefined>;
   #connection: Promise<NatsConnection> | null = null;
+  readonly #clientLinks: (() => Server[]) | undefined;
+  #byLink: NatsConnection | undefined;
   #run: PublishRun | null = null;
   #playing: Promise<void> = Promise.resolve();
 
@@ -53,10 +59,13 @@ export class PublishService {
     store: TargetStore;
     extras: { readonly present: AccountExtras } | null;
     streams(): readonly StreamSummary[];
+    /** Only the lab has client links. */
+    clientLinks?: (() => Server[]) | undefined;
     /** Predicts the outcome of publishing a message, without sending it. */
     predict(context: ReturnType<typeof firstMessageOf>): Promise<PublishOutcome | undefined>;
   }) {
     this.#predict = options.predict;
+    this.#clientLinks = options.clientLinks;
     this.#target = options.target;
     this.#streams = options.streams;
     this.#extras = options.extras;
@@ -73,8 +82,8 @@ export class PublishService {
   }
 
   /** Returns the connection and options for publishing a draft, for other services that publish. */
-  async to(draft: Pick<PublishDraft, 'how' | 'timeoutMs'>): Promise<PublishTo> {
-    const connection = await this.#connected();
+  async to(draft: Sending): Promise<PublishTo> {
+    const connection = (draft.isByLink ? this.#byLink : undefined) ?? (await this.#connected());
     await untilReconnected(connection, this.#target);
     return {
       connection,
@@ -119,7 +128,7 @@ export class PublishService {
   }
 
   /** Like `to`, but adds `captures`, which verifies that an ack really comes from a stream. */
-  async #toChecked(draft: Pick<PublishDraft, 'how' | 'timeoutMs'>): Promise<PublishTo> {
+  async #toChecked(draft: Sending): Promise<PublishTo> {
     const askServers = capturesBy(
       (stream) => this.#subjectsOf(stream),
       (patterns, subject) => this.#takes(patterns, subject),
@@ -133,10 +142,18 @@ export class PublishService {
   #serve(): Served<typeof publishPart> {
     return serve(publishPart, {
       'publish.place': ({ bytes }) => this.checkContext(bytes),
-      'publish.send': async ({ isKept, moreRepliesMs, skipsLookup, ...draft }) => {
+      'publish.connectByLink': async ({ node }, caller) => {
+        const links = this.#clientLinks?.();
+        if (links === undefined) throw connectionError('lab-only', { what: 'client links' });
+        const connection = await openTaskConnection(this.#target, { name: 'requests', first: node, links });
+        endWithCaller(caller, () => connection.close());
+        this.#byLink = connection;
+        return { node: nodeOfConnection(connection) };
+      },
+      'publish.send': async ({ isKept, moreRepliesMs, skipsLookup, isByLink, ...draft }) => {
         await this.check(draft);
         const message = outgoingOf(draft)({ index: 0, now: Date.now(), random: Math.random });
-        const to = await this.#toChecked(draft);
+        const to = await this.#toChecked({ ...draft, isByLink });
         const answer = await publishOne(message, { ...to, waitsForMoreReplies: true, moreRepliesMs });
         // Skip the lookup of the stored message if the lab has edges, because it is unknown which site's JetStream has
         // the stream.

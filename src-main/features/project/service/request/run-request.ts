@@ -45,6 +45,8 @@ export interface RunOptions extends VariableSources {
   checkByService?: CheckByService | undefined;
   /** Set during an experiment, where a lookup after the ack would wait for the whole outage, and so hide it. */
   skipsLookup?: boolean;
+  /** Set during an experiment with a fault of a client link, which a direct connection would miss. */
+  isByLink?: boolean;
 }
 
 const NOT_SENT = 'Jetlab cannot send the message';
@@ -137,6 +139,7 @@ async function runStep(
       ...draft,
       isKept: false,
       skipsLookup: options.skipsLookup,
+      isByLink: options.isByLink,
       ...counting,
     });
     const waitedMs =
