@@ -135,6 +135,9 @@ export const FaultAims = z.object({
 });
 export type FaultAims = z.infer<typeof FaultAims>;
 
+export const StartCheck = z.object({ aims: FaultAims, warnings: z.array(z.string()) });
+export type StartCheck = z.infer<typeof StartCheck>;
+
 export const ExperimentStatus = z.discriminatedUnion('at', [
   z.object({ at: z.literal('idle') }),
   z.object({ at: z.literal('run'), run: ExperimentRun }),

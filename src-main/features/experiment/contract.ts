@@ -4,7 +4,7 @@ import {
   ExperimentFileName,
   ExperimentRun,
   ExperimentStatus,
-  FaultAims,
+  StartCheck,
   RunId,
   RunSummary,
 } from '#domain/experiment/experiment.ts';
@@ -58,11 +58,11 @@ export const experiment = {
     }),
     output: z.object({ runId: RunId }),
   }),
-  /** Refuses as `experiment.start` would, but starts nothing. For a caller that changes the lab before the start. */
+  /** Refuses as `experiment.start` would, but starts nothing. Returns what a caller should know before. */
   'experiment.checkStart': command({
     effect: 'local',
     input: z.object({ text, confirm: z.string().optional() }),
-    output: FaultAims,
+    output: StartCheck,
   }),
   /** Ends the run early: the host clears the faults, reads the stream and gives a verdict. */
   'experiment.stop': command({ effect: 'write', input: z.null(), output: z.null() }),

@@ -70,6 +70,8 @@ const CODES: Record<VerdictWord, number> = {
 
 async function run(lab: Lab, cli: Cli, file: string, options: RunOptions): Promise<void> {
   const text = await experimentText(lab, file);
+  const { warnings } = await lab.host.call('experiment.checkStart', { text, confirm: options.confirm });
+  for (const warning of warnings) cli.out.remark(warning);
   await confirmExperiment(lab, cli, { text, ...options }, []);
   const interrupted = cli.interrupt.requested();
   const { runId } = await lab.host.call('experiment.start', { text, ...options });

@@ -33,7 +33,7 @@ import type { LabStore } from '#platform/workspace/lab-store.ts';
 import { experiment } from '../contract.ts';
 import { ExperimentFiles, isDestructive, needsOf } from './experiment-files.ts';
 import { editExperiment } from './file/edit-experiment.ts';
-import { parseExperiment } from './file/parse-experiment.ts';
+import { parseExperiment, warningsOf } from './file/parse-experiment.ts';
 import { labContext } from './lab-context.ts';
 import { MadeStream } from './made-stream.ts';
 import { removeGuests } from './remove-guests.ts';
@@ -104,8 +104,10 @@ export class ExperimentService {
         endWithCaller(caller, () => this.#running?.tracker.run.runId === runId && this.#running.stop.abort());
         return { runId };
       },
-      'experiment.checkStart': ({ text, confirm }) =>
-        faultAimsOf(mapNodeNames(this.#requireStartable(text, confirm), this.#options.lab.status.snapshot.value)),
+      'experiment.checkStart': ({ text, confirm }) => ({
+        aims: faultAimsOf(mapNodeNames(this.#requireStartable(text, confirm), this.#options.lab.status.snapshot.value)),
+        warnings: warningsOf(text),
+      }),
       'experiment.stop': () => {
         if (!this.#running) throw experimentError('experiment-not-running', {});
         this.#running.stop.abort();

@@ -6,7 +6,7 @@ import { confirmExperiment } from '#cli/confirm-stop.ts';
 import { pollLab, valueOf, type Lab } from '#cli/lab.ts';
 import { readTextFile } from '#cli/text-file.ts';
 import { isJetlabError } from '#domain/errors.ts';
-import type { ExperimentRun, FaultAims } from '#domain/experiment/experiment.ts';
+import type { ExperimentRun, StartCheck } from '#domain/experiment/experiment.ts';
 import type { Injection } from '#domain/lab/fault.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
@@ -56,7 +56,8 @@ export async function duringExperiment(
   const { text } = existsSync(file)
     ? { text: readTextFile(file) }
     : await callOther<{ text: string }>(lab.host, 'experiment.read', { file, from: 'catalogue' });
-  const aims = await callOther<FaultAims>(lab.host, 'experiment.checkStart', { text, confirm });
+  const { aims, warnings } = await callOther<StartCheck>(lab.host, 'experiment.checkStart', { text, confirm });
+  for (const warning of warnings) cli.out.remark(warning);
   const named = (await namedStreams(lab, cli, requests)).map(({ name }) => name);
   await confirmExperiment(lab, cli, { text, confirm }, named);
   const first = await round(false);

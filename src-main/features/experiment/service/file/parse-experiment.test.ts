@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { editExperiment } from './edit-experiment.ts';
-import { parseExperiment } from './parse-experiment.ts';
+import { parseExperiment, warningsOf } from './parse-experiment.ts';
 
 const text = `# What happens to a stream whose leader dies.
 name: Kill the leader
@@ -102,4 +102,13 @@ test('reports more replicas than the lab has nodes, but accepts them without a l
     { line: 13, field: 'consumers.0.num_replicas', text: '4 replicas need 4 nodes, but the lab has 3' },
   ]);
   expect(parseExperiment(wide).problems).toEqual([]);
+});
+
+test('an unknown field of a fault is named, with the nearest field of that kind of fault', () => {
+  const latency = (field: string) =>
+    text.replace(/node\.kill, aim: (\{.*?\})/, `link.latency, link: { around: $1 }, ms: 5, ${field}: 5`);
+
+  expect(warningsOf(latency('jitterMs'))).toEqual([]);
+  expect(warningsOf(latency('jitter'))).toEqual([expect.stringMatching(/^Line 16.*name is jitterMs/)]);
+  expect(warningsOf(latency('delay'))).toEqual([expect.stringMatching(/the field delay\.$/)]);
 });

@@ -3,14 +3,24 @@ import { readYamlFile, type ReadYaml, type YamlSource } from '#platform/workspac
 import { checkReferences, checkReplicas } from './check-references.ts';
 
 /**
- * Parses the YAML of an experiment. Returns either the experiment, or its problems in the order of the text.
+ * Parses the YAML of an experiment. Returns either the experiment, or its problems in the order of the text. An
+ * unknown field of a fault is only a warning, because released versions ran such files.
  *
  * @param nodes the number of nodes in the lab; more replicas than that are a problem. If omitted, replicas are not
  * checked
  */
 export function parseExperiment(source: YamlSource, nodes = Infinity): ReadYaml<ExperimentFile> {
-  return readYamlFile<ExperimentFile>(source, ExperimentFile as never, (file) => [
-    ...checkReferences(file),
-    ...checkReplicas(file, nodes),
-  ]);
+  return readYamlFile<ExperimentFile>(
+    source,
+    ExperimentFile as never,
+    (file) => [...checkReferences(file), ...checkReplicas(file, nodes)],
+    () => [],
+  );
+}
+
+/** Returns a sentence for each probable mistake in an experiment that can run. */
+export function warningsOf(source: YamlSource): string[] {
+  const read = parseExperiment(source);
+  const remarks = read.file === null ? [] : (read.remarks ?? []);
+  return remarks.map(({ line, text }) => `Line ${line} of the experiment: ${text}.`);
 }

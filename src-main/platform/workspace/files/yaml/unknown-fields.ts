@@ -15,18 +15,17 @@ export interface UnknownField {
 }
 
 /** Finds the fields that the schema does not define, by comparing its input (`raw`) with its output (`kept`). */
-export function unknownFields(
-  schema: z.ZodType,
-  raw: unknown,
-  kept: unknown,
-  path: PropertyKey[] = [],
-): UnknownField[] {
-  if (!isObject(raw) || !isObject(kept)) return [];
-  return Object.entries(raw).flatMap(([key, value]) => {
-    const here = [...path, Array.isArray(raw) ? Number(key) : key];
-    if (Object.hasOwn(kept, key)) return unknownFields(schema, value, kept[key], here);
-    return { path: here, value, ...namesAt(schema, here) };
-  });
+export function unknownFields(schema: z.ZodType, raw: unknown, kept: unknown): UnknownField[] {
+  const below = (given: unknown, read: unknown, path: PropertyKey[]): UnknownField[] => {
+    if (!isObject(given) || !isObject(read)) return [];
+    return Object.entries(given).flatMap(([key, value]) => {
+      const here = [...path, Array.isArray(given) ? Number(key) : key];
+      return Object.hasOwn(read, key)
+        ? below(value, read[key], here)
+        : { path: here, value, ...namesAt(schema, here, given) };
+    });
+  };
+  return below(raw, kept, []);
 }
 
 /**
@@ -38,7 +37,7 @@ export function inPlaceOfMissing(schema: z.ZodType, raw: unknown, path: readonly
   const holder = above.reduce((value, key) => (isObject(value) ? value[String(key)] : undefined), raw);
   if (!isObject(holder) || Object.hasOwn(holder, missing)) return [];
   const unknown = Object.entries(holder)
-    .map(([key, value]) => ({ path: [...above, key], value, ...namesAt(schema, [...above, key]) }))
+    .map(([key, value]) => ({ path: [...above, key], value, ...namesAt(schema, [...above, key], holder) }))
     .filter(({ name, known }) => known.includes(missing) && !known.includes(name));
   const similar = unknown.filter(({ nearest }) => nearest === missing);
   return similar.length === 0 && unknown.length === 1 ? unknown : similar;
@@ -47,11 +46,20 @@ export function inPlaceOfMissing(schema: z.ZodType, raw: unknown, path: readonly
 /**
  * Returns the name of the field at a path, the field names that the schema allows there, and the allowed name that is
  * most similar to the field's name without being equal to it.
+ *
+ * @param holder the object that has the field. A value such as its `kind` selects among the options of a union
  */
-export function namesAt(schema: z.ZodType, path: readonly PropertyKey[]): Omit<UnknownField, 'path' | 'value'> {
+export function namesAt(
+  schema: z.ZodType,
+  path: readonly PropertyKey[],
+  holder: Record<string, unknown> = {},
+): Omit<UnknownField, 'path' | 'value'> {
   const name = String(path.at(-1));
   const holders = schemasAt(schema, path.slice(0, -1)).filter((one) => one instanceof z.ZodObject);
-  const known = [...new Set(holders.flatMap(({ shape }) => Object.keys(shape)))];
+  const selected = holders.filter(({ shape }) =>
+    Object.entries(shape).some(([key, own]) => own instanceof z.ZodLiteral && own.safeParse(holder[key]).success),
+  );
+  const known = [...new Set((selected.length > 0 ? selected : holders).flatMap(({ shape }) => Object.keys(shape)))];
   const others = known.filter((other) => other !== name);
   return { name, known, nearest: nearestName(name, others) };
 }
