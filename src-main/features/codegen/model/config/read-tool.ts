@@ -88,7 +88,7 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
   const names: string[] = [];
   const values: Values = {};
   const problems: string[] = [];
-  const rest = words.filter((word) => word !== '--defaults' && word !== '--pull');
+  const rest = words.filter((word) => word !== '--defaults' && !(word === '--pull' && kind === 'consumer'));
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     const [, no, written = '', , given] = /^--(no-)?([\w-]+)(=([^]*))?$/.exec(word) ?? [];
     const name = OLDER_NAMES.get(written) ?? written;

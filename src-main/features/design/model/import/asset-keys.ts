@@ -1,4 +1,5 @@
 import { isGroup } from './keys-above.ts';
+import { ENVIRONMENT } from './path-doubts.ts';
 
 /**
  * Says if the keys that lead to a project's streams or consumers may tell more than what these are. Such a key can be
@@ -17,7 +18,8 @@ const OF_ASSETS = /[._-]?(?:(?:jet)?streams?|(?:durable[_-]?)?consumers?|durable
 
 /** Whether the key of a stream or consumer can also hold the settings of all, or those of an environment. */
 export function mayBeSection(key: string): boolean {
-  return /^[_.*]|^(?:x-.*|defaults?|common|base|template|configs?|settings|options|spec|dev|development|test|staging|prod|production|local)$/.test(
-    key,
+  return (
+    /^[_.*]|^(?:x-.*|defaults?|common|base|template|configs?|settings|options|spec)$/.test(key) ||
+    ENVIRONMENT.exec(key)?.[0].toLowerCase() === key
   );
 }

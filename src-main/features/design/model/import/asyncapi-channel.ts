@@ -95,6 +95,10 @@ export function jsonSchemaOf(message: Fields, root: Fields, onLoss: OnLoss): unk
     onLoss(`has a payload of the format ${format}, and a design takes only JSON Schema.`);
     return undefined;
   }
+  if (resolve(root, payload)['type'] === 'record') {
+    onLoss('has a payload that looks like Avro, and a design takes only JSON Schema.');
+    return undefined;
+  }
   const { schema, schemaFormat: _, ...others } = fields(payload);
   const beside = Object.keys(others).join(', ');
   // The format is optional, and JSON Schema has no keyword `schema`.

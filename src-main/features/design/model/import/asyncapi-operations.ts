@@ -47,7 +47,8 @@ export function addOperations3(
     }
     for (const message of on.planned.length === 0 ? [] : foreignMessages(operation, on.channel, root))
       remarks.push(leftOut(`Operation ${id} has the message ${message}, which its channel does not list.`, line));
-    if (operation['action'] !== 'send' && operation['action'] !== 'receive')
+    const action = text(operation['action'])?.toLowerCase();
+    if (action !== 'send' && action !== 'receive')
       remarks.push(
         assumed(`The action of operation ${id} is neither send nor receive. Jetlab takes it as receive.`, line),
       );
@@ -56,10 +57,10 @@ export function addOperations3(
     const service = text(operation['x-service']) ?? /^(.+?)\.(?:send|receive)\./.exec(id)?.[1] ?? application;
     if (service !== application && operation['x-service'] === undefined && !(OWN_PARTS in root))
       remarks.push(assumed(`Jetlab takes ${service}, from the id ${id}, as the name of a service.`, line));
-    if (operation['action'] === 'send' && queueOf(operation, root) !== undefined)
+    if (action === 'send' && queueOf(operation, root) !== undefined)
       remarks.push(...on.planned.map(({ subject }) => leftOut(`${subject} ${QUEUE_OF_SENDER}`, line)));
     const queue = queueOf(operation, root) ?? queueOf(on.channel, root);
-    for (const planned of on.planned) addService(planned, operation['action'] === 'send', service, queue);
+    for (const planned of on.planned) addService(planned, action === 'send', service, queue);
   }
   for (const [id, { channel, planned }] of byChannel) {
     const queue = queueOf(channel, root);

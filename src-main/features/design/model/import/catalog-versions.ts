@@ -24,6 +24,17 @@ export function versionLinks(holder: Fields): VersionLink[] {
   );
 }
 
+/** Returns the holders and names of the lists of channels in which a link has no id. */
+export function listsWithoutId(page: Fields): [holder: Fields, list: string][] {
+  const holders = [page, page['sends'], page['receives']].flat().map(fields);
+  const lacksId = (link: unknown): boolean => link === fields(link) && !text(fields(link)['id']);
+  return holders.flatMap((holder) =>
+    Object.entries(LINKS)
+      .filter(([list, isChannel]) => isChannel && [holder[list]].flat().some(lacksId))
+      .map(([list]): [Fields, string] => [holder, list]),
+  );
+}
+
 /** Whether the version of a link is known to include that of a page. A range must be like `1.x`, or begin there. */
 export function includesVersion(wanted: string, version: string): boolean {
   const [, start] = /^((?:\d+\.)*)[x*](?:\.[x*])*$/.exec(wanted) ?? [];

@@ -61,7 +61,7 @@ const IN_TITLE = /^[\s-]*(?:name|desc|description|summary|title|displayName):/;
  * `echo` or a similar command. Such a definition is only printed, unless the output goes to a pipe or a file.
  */
 const IN_PRINT =
-  /\b(?:echo|printf|Write-Host|Write-Output)\s(?:[^;&|"'`(]|"[^"]*"|'[^']*')*(?:"(?:[^"$]|\$(?!\())*|'[^']*)?$/i;
+  /\b(?:echo|printf|Write-Host|Write-Output|(?:log\w*|warn\w*|info|error|die)(?= +["']))\s(?:[^;&|"'`(]|"[^"]*"|'[^']*')*(?:"(?:[^"$]|\$(?!\())*|'[^']*)?$/i;
 const PASSED_ON = /(?<!\|)\|(?!\|)|["']\s+>>?\s*[\w./$]/;
 /** How many characters are examined on each side of a match. A line of JSON can be megabytes long. */
 const AROUND = 400;

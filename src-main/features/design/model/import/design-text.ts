@@ -121,7 +121,7 @@ function remarkOfProblem({ kind, line, path, text }: DesignProblem): Remark {
   // A misspelt `allow` or `deny` allows more than it should.
   const permission = kind === 'newer' && /^roles\.\d+\.((?:publish|subscribe)\..*)/.exec(path)?.[1];
   if (permission) return leftOut(`${permission} has no effect. The fields here are allow and deny.`, line);
-  return (kind === 'newer' ? assumed : leftOut)(`Line ${line}: ${text}.`);
+  return (kind === 'newer' ? assumed : leftOut)(`${text}.`, line);
 }
 
 /** Whether a text says that it is a design. Any other one may be in a project's own format. */

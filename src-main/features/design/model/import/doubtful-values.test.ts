@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { importFiles } from './files.ts';
 import { gapsOf, read } from './testing/read-import.ts';
 
 /** An input with `§` in place of a value, a value that is certain, a doubtful one, and a part of its remark. */
@@ -18,6 +17,7 @@ const compose = (command: string) =>
 
 const CASES: Record<string, Case[]> = {
   JSON: [
+    ['{"name":"A","subjects":["a","§"]}', 'b', '', '“” as one subject'],
     ['{"name":"M","mirror":{"name":"A","opt_start_time":"2025-01-31§"}}', 'T12:00:00+01:00', '', 'must be a time'],
     ['{"name":"A","subjects":["a"],"duplicateWindow":§}', '"1250ms"', '1250000000', 'has no unit'],
     ['{"name":"A","subjects":["a"],"§":"1h"}', 'maxAge', 'ttl', '“ttl” as max_age'],
@@ -61,6 +61,8 @@ const CASES: Record<string, Case[]> = {
     ['streams: [{ name: A, subjects: [a], retention_period: § }]', 'forever', 'none', 'as no limit'],
   ],
   commands: [
+    ['nats stream add A --subjects a§', '', ' --pull', '--pull'],
+    ['warn() { echo "$1"; }\nnats stream add A --subjects a\n§ "nats stream edit A"', 'warn', 'sh -c', 'stream edit'],
     ['§=:\nf() {\nnats stream add "$1" --subjects a\n}\nS=a:b\nf $S', 'SEP', 'IFS', 'splits a value'],
     ['f() {\nnats kv add A --ttl $2\n}\nf §$LABEL§ 1h 2h', '"', '', 'may misread'],
     ['f() {\nshift §\nnats kv add A --ttl ${1:-1h}\n}\nf 2h', '1', '3', 'may misread'],
@@ -106,6 +108,13 @@ const CASES: Record<string, Case[]> = {
     [nack('Stream', 'name: A, subjects: [a], consumerLimits: { inactiveThreshold: § }'), '1h', '7d', 'NACK refuses'],
   ],
   AsyncAPI: [
+    [channel('address: a, messages: { m: { payload: { type: § } } }'), 'object', 'record', 'Avro'],
+    [
+      `${channel('address: a')}\noperations: { o: { action: §, channel: { $ref: "#/channels/a" } } }`,
+      'Send',
+      'emit',
+      'neither',
+    ],
     [
       `${channel('address: a§')}\ncomponents: { channelBindings: { b: { nats: { subject: a } } } }`,
       ', bindings: { nats: { $ref: "#/components/channelBindings/b/nats" } }',
@@ -149,6 +158,7 @@ const CASES: Record<string, Case[]> = {
     ['user a\ntopic read §/a', 'SYS', '$SYS', 'has other subjects'],
   ],
   'tables and trees': [
+    ['Subject,Retention\na.b,2 §', 'days', 'mays', 'not valid'],
     ['Subject,Stream\na.*,ONE\n§.c,-', 'b', 'a', 'ONE also stores a.c'],
     ['Role,Publish,Subscribe\nr,`a`,`§`', 'b', 'none', '“none” under Subscribe'],
     ['Subject,Description\na.b,"one§\na.c,§two"', '"', '', 'not as rows'],
@@ -184,80 +194,15 @@ describe.each(Object.entries(CASES))('%s', (_, cases) => {
   });
 });
 
-test.each([
-  'rpk --brokers kafka:9092 topic create a.b',
-  `S=x # the '90s\nS=a.b # it's new\nnats stream add A --subjects $S`,
-  'rem=a.b\nnats stream add A --subjects $rem',
-  'Events:\n- a\n  - b\n  - c',
-  '"""Usage:\n```\nrun\n```\n"""\nimport os\nSUBJECT_A = "a.b"',
-  'package x\n/*\n| a | b |\n|---|---|\n*/\nconst SubjectA = "a.b"',
-  'Stream,Consumer,Subject Pattern\nA,c,a.b',
-  '# Streams\n\n```yaml\nstreams:\n  - { name: A, subject: a.b }\n```',
-])('%j has the subject a.b', (text) => {
-  expect(read(text).design.subjects[0]).toMatchObject({ subject: 'a.b' });
-});
-
-test.each([
-  ['{"durable_name":"c","filter_subject":"a"}', { consumers: [{ durable_name: 'c' }] }],
-  ['{"name":"A","storage":"file"}', { streams: [{ name: 'A' }] }],
-  ['{"Name":"A","Subjects":["a"],"Storage":"file"}', { streams: [{ name: 'A', subjects: ['a'] }] }],
-  ['nats consumer add A 0 --pull --filter 0', { consumers: [{ durable_name: '0', filter_subject: '0' }] }],
-])('%s is taken', (text, expected) => {
-  expect(read(text).design).toMatchObject(expected);
-});
-
-test.each([
-  ['Production/b.json', []],
-  ['dev/b.json', [expect.stringContaining('different environments')]],
-  ['deprecated/b.json', [expect.stringContaining('may not be in use')]],
-])('a folder with prod/a.json and %s', async (other, said) => {
-  const files = ['prod/a.json', other].map((path, at) => ({
-    path,
-    bytes: new TextEncoder().encode(`{"name":"S${at}","subjects":["s${at}"]}`),
-  }));
-
-  const { imported } = await importFiles(files, 'folder', null, TextDecoder);
-
-  expect(imported?.remarks.map(({ text }) => text)).toEqual(said);
-});
-
 test('an unknown field deep in a design has its own line', () => {
   expect(gapsOf(design('mappings:\n  - subject: a\n    to:\n      - subject: b\n        wieght: 3'))).toContain(
-    'Line 7',
+    'line 7',
   );
-});
-
-test.each([
-  'PK,Subject\n1,a.b',
-  'SQLite,Subject\n1,a.b',
-  '| Name | Subject | Messages |\n|---|---|---|\n| x | a.b | 1 |',
-])('%j is not mistaken for another kind of file', async (text) => {
-  const { imported } = await importFiles(
-    [{ path: 'a', bytes: new TextEncoder().encode(text) }],
-    'a',
-    null,
-    TextDecoder,
-  );
-
-  expect(imported?.design.subjects).toEqual([{ subject: 'a.b' }]);
 });
 
 test('a script in a list of arguments is not said to be unread', () => {
   expect(gapsOf(compose('sh, -c, "nats stream add B --subjects b\\nnats stream ls\\n"'))).toBe('');
   expect(gapsOf('command:\n  - |\n    nats stream add A --subjects a\n    nats stream ls\n')).toBe('');
-});
-
-test.each([
-  ['a.{id}', false],
-  ['${env}.b', true],
-  ['a..b', true],
-  ['a.b, a.c', true],
-])('the address %s of an EventCatalog is assumed: %s', async (address, isAssumed) => {
-  const bytes = new TextEncoder().encode(`---\nid: c\nversion: 1.0.0\naddress: "${address}"\n---\n`);
-
-  const { imported } = await importFiles([{ path: 'channels/c/index.md', bytes }], 'a', null, TextDecoder);
-
-  expect(imported?.remarks.some(({ kind }) => kind === 'assumed')).toBe(isAssumed);
 });
 
 test('a number that loses its spelling in an example of a design is named', () => {

@@ -1,6 +1,6 @@
 import { formatFew } from '#domain/text/count.ts';
 import type { Placeholder, PlannedSubject } from '../document.ts';
-import { includesVersion, versionLinks } from './catalog-versions.ts';
+import { includesVersion, listsWithoutId, versionLinks } from './catalog-versions.ts';
 import { refusedIn } from './check-import.ts';
 import { conform } from './conform.ts';
 import { Found } from './found.ts';
@@ -57,7 +57,10 @@ function pageIn(path: string, page: string): (CatalogPage & { problem: string | 
   const own = fields(source.documents[0]);
   const is = (PATH.exec(path)?.[1] as CatalogPage['is'] | undefined) ?? kindOf(own);
   if (is === null) return null;
-  const misfits = conform(source, USED[is]).map((remark) => ({ ...remark, part: path }));
+  const unlinked = listsWithoutId(own).map(([holder, list]) =>
+    leftOut(`An item of ${list} has no id.`, source.lineOf(holder, list)),
+  );
+  const misfits = [...unlinked, ...conform(source, USED[is])].map((remark) => ({ ...remark, part: path }));
   return {
     path,
     is,

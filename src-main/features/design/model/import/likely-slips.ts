@@ -11,20 +11,20 @@ const BARE_NUMBER = /[:=][ \t]*["']?([1-9]\d*)["']?,?[ \t]*(?:(?<=[ \t])(?:#|\/\
 const UNIT =
   /(?:(\d[\d.]{0,20})[ -]?|\b)([KMGT]i?B|(?:kilo|mega|giga)bytes?|ms|milliseconds?|minutes?|hours?|days?|weeks?|thousands|millions)\b/i;
 
-/** Reports each subject of a configuration that looks like a list. */
+/** Reports each subject of a configuration that is empty, or looks like a list. */
 export function listsAsSubjects({ streams, consumers, roles }: Design, source: ImportSource): Remark[] {
   const subjects = [
     ...streams.flatMap(streamSubjects),
-    ...consumers.flatMap(consumerFilters),
+    ...consumers.flatMap(consumerFilters).filter(Boolean),
     ...roles.flatMap(({ publish, subscribe }) => [
       ...[publish?.allow ?? [], publish?.deny ?? []].flat(),
       ...[subscribe?.allow ?? [], subscribe?.deny ?? []].flat().map(String).map(withoutQueue),
     ]),
   ];
   return [...new Set(subjects.map(String))]
-    .filter((subject) => /[\s,]/.test(subject.replaceAll(/\{[^{}]*\}/g, '')))
+    .filter((subject) => subject === '' || /[\s,]/.test(subject.replaceAll(/\{[^{}]*\}/g, '')))
     .map((subject) => {
-      const line = source.lineWithPart(subject) ?? source.lineWithPart(subject.trim().split(/\s/)[0] ?? '');
+      const line = source.lineWithPart(subject || '""') ?? source.lineWithPart(subject.trim().split(/\s/)[0] ?? '');
       return assumed(`Jetlab takes “${subject}” as one subject.`, line);
     });
 }

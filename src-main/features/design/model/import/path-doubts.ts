@@ -26,7 +26,8 @@ function assumedInUse(path: string): Remark[] {
   return UNUSED_COPY.test(path) || UNUSED_FOLDER.test(path) ? [{ ...assumed(text), part: path }] : [];
 }
 
-const ENVIRONMENT = /(?<![a-z])(?:dev(?:elopment)?|test|qa|uat|stag(?:e|ing)|prod(?:uction)?|local)(?![a-z])/i;
+/** Matches the usual name of an environment. */
+export const ENVIRONMENT = /(?<![a-z])(?:dev(?:elopment)?|test|qa|uat|stag(?:e|ing)|prod(?:uction)?|local)(?![a-z])/i;
 
 /** Reports a file whose path names another environment than that of an earlier file. */
 function assumedEnvironments(path: string, earlier: readonly string[]): Remark[] {

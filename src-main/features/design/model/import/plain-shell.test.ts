@@ -11,6 +11,7 @@ const oneOf = (...lines: string[]) => fc.constantFrom(...lines.join('  ').replac
 
 const plainPart = oneOf(
   `x  _y  1  -  §A  §B  "§A"  "§B"  §{A}  "§{B}"  '§A'  "p q"  ''  \\§A  "§A"z  §A'z'  "§{C:?no}"  "'§B'"  x#y`,
+  '§3  §{2-d}  "§{3:-p q}"  §{A:-d}  "§{A-d}"  §@  "§{1:?}"  §10  "§1§2"  "x§@"  "x§{L[@]}"  §0',
   `"§i"z  §{A}x  §{1}x  §i  "§i"  §{i}  §1  "§2"  "§{2:-d}"  "§@"  "§{L[@]}"  §{L[@]}  §L  %A%  "a;b"  "a #b"  "\\"q"  §?  §#`,
 );
 const otherPart = oneOf(
@@ -25,6 +26,8 @@ const filled = (templates: fc.Arbitrary<string>) =>
 const change = filled(
   oneOf(
     'local B=WORD  local i  g WORD | cat  true && B=WORD  B=§(echo q)  L=WORD  A=(o WORD)  L=()  export A  shift 2',
+    'IFS=:  IFS=1  A=c:d  A="c d"  shift 3  readonly B  readonly A=WORD  local A  local A="§2" B=§{3:-e}  B=§{2-e}  return',
+    'shift; B=§1  set -u  set -e  false  continue  break  B=§U  i=§1  export A="§B" B="§A"  L=("§@")  L=(§A "§B")  ! true',
     'i=p§i  A=§i  B=§A§i  for i in m n; do true; done',
     'A=WORD  B=WORD  i=WORD  export B=WORD  A=n B=WORD  A=  L=(m WORD)  A+=WORD  A=WORD true  unset A  shift',
     'set -- WORD  read A <<< WORD  declare B=WORD  echo WORD  A=WORD | true  true  A=WORD # B=c  g  g WORD',
@@ -41,6 +44,9 @@ const add = filled(
 const block = oneOf(
   'for i in u v; do\nfor B in §i w; do\nBODY\ndone\ndone  for i in "§{L[@]}" "p q"; do\nBODY\ndone',
   'for i in {2..1}; do\nBODY\ndone  for i in §(seq 1 2); do\nBODY\ndone  f() {\nBODY\n}\nh() { f "§@" k; }\nh "" j\nf n',
+  'f() {\nBODY\n}\nf a §U b  f() {\nBODY\n}\nf §A§B "" c  f() {\nBODY\n}\nf  f() {\nBODY\n}\nf "§{L[@]}"; f z',
+  'f() {\nBODY\n}\nfor i in "u 1" v; do f §i; done  f() {\nBODY\n}\nh() { local A=k; f §2 §1; }\nh m\nh n o',
+  'f() {\nBODY\n}\nA=w f 1 2 3  f() {\nBODY\n}\nf 1 2 | cat  f() {\nBODY\n}\nf 1 && f 2 3  for i in u v; do\nBODY\ndone | cat',
   'f() {\nfor i in "§@"; do\nBODY\ndone\n}\nfor i in u v; do f §i t; done',
   'BODY  BODY  for i in u v; do\nBODY\ndone  for i in §A "§B"; do\nBODY\ndone  f() {\nBODY\n}\nf "§B" §A',
   'f() {\nlocal A=§1\nBODY\n}\nfor i in u v; do f §i; done  f() {\nBODY\n}\nf "r s"  {\nBODY\n}',
@@ -65,13 +71,19 @@ test.skipIf(process.platform !== 'linux')(
       const { imported } = importDesign(script, 'file');
       return imported === null || hasGaps(accountOf(imported)) ? [] : { script, streams: imported.design.streams };
     });
-    const input = ['exec 9>&1', NATS, ...certain.map(({ script }) => `(\n${script}) >/dev/null\necho ---`)].join('\n');
+    const input = [
+      'exec 9>&1',
+      NATS,
+      ...certain.map(({ script }) => `(\n${script}echo '# end' >&9) >/dev/null\necho ---`),
+    ].join('\n');
     const runs = spawnSync('bash', { input, env: { PATH: process.env['PATH'] }, encoding: 'utf8' }).stdout.split(
       '---\n',
     );
 
     const wrong = certain
       .map((one, at) => ({ ...one, run: runs[at] ?? '' }))
+      // The design is that of a script that succeeds.
+      .filter(({ run }) => run.endsWith('# end\n'))
       .filter(({ streams, run }) => !isDeepStrictEqual(streams, importDesign(run, 'file').imported?.design.streams));
 
     expect(certain.length).toBeGreaterThan(100);

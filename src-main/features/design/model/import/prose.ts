@@ -164,7 +164,7 @@ function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>, fileNa
       if (codes.length === 0 && (hasTopics || !alone.includes('/')))
         add(alone, 'defined', remarkIn(text.slice(start.length)));
       const isItem = /^\s*(?:[-*+]|\d+[.)]|#+)\s+(?:\*\*)?`/.test(text);
-      const remark = isItem && codes.length === 1 ? remarkIn(text.replace(/^.*?`[^`]+`/, '')) : '';
+      const remark = isItem ? remarkIn(text.replace(/^.*?`[^`]+`/, '')) : '';
       const label = text.slice(0, codes[0]?.index ?? 0);
       const is = GENERAL.test(label) ? 'general' : EXAMPLE.test(label) ? 'example' : 'defined';
       if (
@@ -173,7 +173,7 @@ function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>, fileNa
         ABOUT.test(label) ||
         (/^\s*[-*+] .*[:–—-][\s*]+$/.test(label) && isSaid(at + 1))
       )
-        for (const [i, [, name = '']] of codes.entries()) add(name, is, remark, !isItem || i > 0);
+        for (const [i, [, name = '']] of codes.entries()) add(name, is, i === 0 ? remark : '', !isItem || i > 0);
     }
     if (text.trim() !== '' && fence === null) before = text;
   }

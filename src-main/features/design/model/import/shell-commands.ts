@@ -224,7 +224,7 @@ class ScriptReader {
   /** Returns the arguments of a function after `shift` or `set`; `null` if they are unknown. */
   #argumentsAfter({ words: [name, second = '', ...rest], runsOnce }: Statement, given: string[]): string[] | null {
     for (const command of this.#flow.loopCommands)
-      addDoubt(command, 'The loop changes its arguments. The design lacks what the later turns add.');
+      addDoubt(command, 'The loop changes its arguments. What the later turns add is missing or wrong.');
     if (!runsOnce) return null;
     // Bash refuses to shift more arguments than there are.
     const count = Number(second || 1);

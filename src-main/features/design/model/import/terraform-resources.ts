@@ -196,7 +196,7 @@ export class ResourceReader {
   }
 
   #binding(instance: Instance): void {
-    const { values, type, label, line } = instance;
+    const { block, values, type, label, line } = instance;
     const open = NAMES_OF_BINDINGS.filter((name) => openIn(values[name]).length > 0);
     if (open.includes('routing_key'))
       return this.#leaveOut(instance, 'Jetlab cannot work out what its routing_key is.');
@@ -205,7 +205,8 @@ export class ResourceReader {
     this.bindings.push({ vhost: text(values['vhost']), exchange, key, destination, isToExchange, line });
     for (const name of open)
       this.found.remarks.push(leftOut(`Jetlab cannot work out what the ${name} of ${label} is.`, line));
-    for (const name of Object.keys(values)) if (!OF_BINDINGS.has(name)) this.unused.push([`${name} of ${type}`, line]);
+    for (const name of [...Object.keys(values), ...block.blocks.map((inner) => inner.type)])
+      if (!OF_BINDINGS.has(name)) this.unused.push([`${name} of ${type}`, line]);
   }
 
   /** Reads a stream or a consumer. If it has no name, it gets the label of its resource. */

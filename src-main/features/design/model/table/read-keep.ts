@@ -8,7 +8,7 @@ const WORDS: readonly (readonly [keep: string, pattern: RegExp])[] = [
   ['last', /^(?:(?:only )?(?:the )?(?:last|latest|newest)(?: (?:one|value|message|state|only))*|compact(?:ed)?)$/],
   ['done', /^(?:until |when |till )?(?:it is |it was )?(?:done|processed|acked|consumed|handled)$/],
 ];
-const UNIT = /\s*\b(s|m|h|d|w|y)(?:ec(?:ond)?s?|in(?:ute)?s?|(?:ou)?rs?|ays?|eeks?|ea?rs?)?\b[\s,]*/g;
+const UNIT = /\s*\b(?=([smhdwy]))(?:sec(?:ond)?s?|min(?:ute)?s?|h(?:ou)?rs?|days?|weeks?|y(?:ea)?rs?|.)\b[\s,]*/g;
 /** `6M` and `1y6m` are months to a person, and minutes to NATS. */
 const MONTHS_OR_MINUTES = /^[\d.]+ ?M$|^\d+ ?[yY] ?\d+ ?[mM]$/;
 

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { importFiles } from './files.ts';
+
+test.each([
+  ['Production/b.json', []],
+  ['dev/b.json', [expect.stringContaining('different environments')]],
+  ['deprecated/b.json', [expect.stringContaining('may not be in use')]],
+])('a folder with prod/a.json and %s', async (other, said) => {
+  const files = ['prod/a.json', other].map((path, at) => ({
+    path,
+    bytes: new TextEncoder().encode(`{"name":"S${at}","subjects":["s${at}"]}`),
+  }));
+
+  const { imported } = await importFiles(files, 'folder', null, TextDecoder);
+
+  expect(imported?.remarks.map(({ text }) => text)).toEqual(said);
+});
+
+test.each([
+  ['a.{id}', false],
+  ['${env}.b', true],
+  ['a..b', true],
+  ['a.b, a.c', true],
+])('the address %s of an EventCatalog is assumed: %s', async (address, isAssumed) => {
+  const bytes = new TextEncoder().encode(`---\nid: c\nversion: 1.0.0\naddress: "${address}"\n---\n`);
+
+  const { imported } = await importFiles([{ path: 'channels/c/index.md', bytes }], 'a', null, TextDecoder);
+
+  expect(imported?.remarks.some(({ kind }) => kind === 'assumed')).toBe(isAssumed);
+});
+
+test('a link of an EventCatalog without an id is named', async () => {
+  const bytes = new TextEncoder().encode('---\nid: e\nversion: 1.0.0\nchannels: [{ version: 1.0.0 }]\n---\n');
+
+  const { imported } = await importFiles([{ path: 'events/e/index.md', bytes }], 'a', null, TextDecoder);
+
+  expect(imported?.remarks).toContainEqual(
+    expect.objectContaining({ line: 4, text: 'An item of channels has no id.' }),
+  );
+});
