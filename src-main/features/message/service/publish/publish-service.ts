@@ -84,7 +84,8 @@ export class PublishService {
   /** Returns the connection and options for publishing a draft, for other services that publish. */
   async to(draft: Sending): Promise<PublishTo> {
     const connection = (draft.isByLink ? this.#byLink : undefined) ?? (await this.#connected());
-    await untilReconnected(connection, this.#target);
+    // Waiting for a client link would hide its outage from `within` and the timeout.
+    if (!draft.isByLink) await untilReconnected(connection, this.#target);
     return {
       connection,
       how: draft.how,
