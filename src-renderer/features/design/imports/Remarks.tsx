@@ -20,6 +20,9 @@ export function Remarks({ remarks }: { remarks: readonly string[] }) {
           {remarks.slice(MAX_REMARKS, MAX_FOLDED).map((remark) => (
             <p key={remark}>{remark}</p>
           ))}
+          {remarks.length > MAX_FOLDED && (
+            <p>The list ends here, without {counted(remarks.length - MAX_FOLDED, 'further remark')}.</p>
+          )}
         </details>
       )}
     </>

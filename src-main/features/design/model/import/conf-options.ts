@@ -17,7 +17,7 @@ const MAX_LEVELS = 4;
  * a design uses.
  */
 export function optionsIn(source: ImportSource): ReturnType<typeof readConf> | null {
-  const conf = PLANNED.test(source.text) ? readConf(source.text) : null;
+  const conf = PLANNED.test(source.text) ? readConf(entryOfConfigMap(source)?.text ?? source.text) : null;
   // Prefer the server's syntax: some configurations are valid YAML too, but YAML has no variables.
   if (
     conf !== null &&
@@ -27,6 +27,18 @@ export function optionsIn(source: ImportSource): ReturnType<typeof readConf> | n
     return conf;
   const inYaml = source.documents.map((document) => accountsIn(document, 0)).find((fields) => fields !== null);
   return inYaml === undefined ? conf : plainConf(inYaml as ConfMap);
+}
+
+/** Matches an entry of YAML with a literal block. Captures the line with its key, the key, and the block. */
+const LITERAL_BLOCK = /^(( +)([\w.-]+): *\|[-+]? *\n)((?:\2 .*\n?| *\n)+)/gm;
+
+/** The only configuration in a ConfigMap. Blanks before its `text` keep the offsets of the file. */
+export function entryOfConfigMap({ text }: ImportSource): { key: string; offset: number; text: string } | null {
+  if (!/^kind: *ConfigMap$/m.test(text)) return null;
+  const [entry, other] = [...text.matchAll(LITERAL_BLOCK)].filter(({ 4: block = '' }) => PLANNED.test(block));
+  if (entry === undefined || other !== undefined) return null;
+  const { 1: head = '', 3: key = '', 4: block = '', index: offset } = entry;
+  return { key, offset, text: ' '.repeat(offset + head.length) + block };
 }
 
 /** The part of a YAML file that has the options of the server, such as the values of a Helm chart. */

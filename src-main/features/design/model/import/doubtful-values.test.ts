@@ -61,6 +61,9 @@ const CASES: Record<string, Case[]> = {
     ['streams: [{ name: A, subjects: [a], retention_period: § }]', 'forever', 'none', 'as no limit'],
   ],
   commands: [
+    ['g() { nats stream add A --subjects a; }\nf() §\nf', '{ B=1; g; }', '( B=1; g )', 'body is a subshell'],
+    ['nats stream add A --subjects §', '"*"', '*', 'names of files'],
+    ['sleep §\nnats stream add A --subjects a', '2', 'infinity', 'may not run'],
     ['nats stream add A --subjects a§', '', ' --pull', '--pull'],
     ['warn() { echo "$1"; }\nnats stream add A --subjects a\n§ "nats stream edit A"', 'warn', 'sh -c', 'stream edit'],
     ['§=:\nf() {\nnats stream add "$1" --subjects a\n}\nS=a:b\nf $S', 'SEP', 'IFS', 'splits a value'],

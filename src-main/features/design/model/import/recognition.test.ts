@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { importFiles } from './files.ts';
-import { read } from './testing/read-import.ts';
+import { gapsOf, read } from './testing/read-import.ts';
 
 test.each([
   'rpk --brokers kafka:9092 topic create a.b',
@@ -37,4 +37,14 @@ test.each([
   );
 
   expect(imported?.design.subjects).toEqual([{ subject: 'a.b' }]);
+});
+
+test('the keys of a ConfigMap are not read as options of its configuration', () => {
+  const text = 'kind: ConfigMap\ndata:\n  a.conf: |\n    mappings { a: b }\n    debug: true\n  b: c\n';
+
+  expect(read(text).design.mappings).toHaveLength(1);
+  expect(gapsOf(text).split('\n')).toEqual([
+    'Left out, line 3: Jetlab left out all of the file but the entry a.conf.',
+    'Left out, line 5: Jetlab left out these fields: debug.',
+  ]);
 });

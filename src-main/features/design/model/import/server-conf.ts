@@ -3,7 +3,7 @@ import type { PlannedAccount } from '../document.ts';
 import { importCommands } from './commands.ts';
 import { lostNKeys, readPart, unusedPermissions, USED, type Part } from './conf-account.ts';
 import { normalizeOptions } from './conf-keys.ts';
-import { besideOptions, hasConfText, optionsIn, PLANNED } from './conf-options.ts';
+import { besideOptions, entryOfConfigMap, hasConfText, optionsIn, PLANNED } from './conf-options.ts';
 import { removeOpenSubjects } from './conf-variables.ts';
 import { conform } from './conform.ts';
 import { designOf, fields, hasInside, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
@@ -147,6 +147,9 @@ export const importServerConf: ImportFormat = (source) => {
     hasInside(document, root) ? besideOptions(document, root, lineOf) : [],
   );
   remarks.push(...otherDocuments(source, root));
+  const entry = entryOfConfigMap(source);
+  if (entry !== null)
+    remarks.push(leftOut(`Jetlab left out all of the file but the entry ${entry.key}.`, source.lineAt(entry.offset)));
   const variables = [...read.used].flatMap((name) =>
     ['', 'authorization/', 'accounts/*/'].map((map) => `${map}${name}/**`),
   );

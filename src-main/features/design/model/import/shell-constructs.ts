@@ -15,6 +15,7 @@ const CONSTRUCTS: readonly (readonly [RegExp, string])[] = [
     'the variables that bash sets itself',
   ],
   [/\b(\w+) ?\(\)[^]{0,5000}?\bsudo \1\s/, 'that sudo cannot call a function'],
+  [/^[ \t]*(?:function )?[\w-]+ ?\(\)\s*\(/m, 'the calls and variables of a function whose body is a subshell'],
   [/\bIFS=(?!(?:\$?'[^']*'|"[^"]*"|[^\s;]*) +read\b)/, 'how IFS joins a list or splits a value'],
   [/^[ \t]*(\w+) +=[^]{0,5000}?\$\{?\1\b/m, 'that a shell assigns nothing if a blank stands before ='],
   [

@@ -48,9 +48,12 @@ export function doubtOfOtherShell(text: string, variables: ReadonlyMap<string, u
 const PROTECTED = /'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]|\$\{[^{}]*\}/g;
 
 /**
- * Returns a warning if a word has an unquoted `>`, as in `orders.>`, or `&`, because a shell reads that as an operator.
+ * Returns a warning if a word has an unquoted `>`, as in `orders.>`, or `&`, or is a lone `*`. A shell does not pass
+ * these on.
  */
 export function doubtOfOperator(written: readonly string[]): string | undefined {
+  if (written.includes('*'))
+    return 'Jetlab takes * as it is written. A shell puts the names of files there. Put it in quotes.';
   for (const word of written) {
     const [operator] = /(?<=[.=,])>|^>$|(?<=\w)&/.exec(word.replaceAll(PROTECTED, '_')) ?? [];
     if (operator !== undefined)

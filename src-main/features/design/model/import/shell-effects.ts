@@ -93,7 +93,7 @@ export type Ending = 'no' | 'maybe' | 'yes';
  * @param isCertain whether the command always runs
  */
 export function endingOf([name = '', code = '0']: readonly string[], isCertain: boolean): Ending {
-  if (name === 'goto') return 'maybe';
+  if (name === 'goto' || /^(?:sleep infinity|tail -f)$/.test(`${name} ${code}`)) return 'maybe';
   if (name !== 'exit' && name !== 'return') return 'no';
   // In a batch file, `exit /b` is followed by the routines that the script calls.
   if (isCertain && !code.startsWith('/')) return 'yes';
