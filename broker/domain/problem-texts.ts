@@ -63,7 +63,7 @@ function brief(value: unknown): string {
 const MAX_LISTED = 12;
 
 function oneOf(values: readonly unknown[], found: unknown): string {
-  const names = values.map(String);
+  const names = values.map((value) => String(value) || '""');
   const isLong = names.length > MAX_LISTED;
   const shown = isLong ? mostAlike(names, typeof found === 'string' ? found : '') : names;
   const wanted = `${isLong ? 'a known name such as ' : ''}${new Intl.ListFormat('en', { type: 'disjunction' }).format(shown)}`;

@@ -42,7 +42,7 @@ describe('reports a problem with its line and column', () => {
     ['an unknown kind of fault', 'node.kill', 'node.kil', 16, 44, 'such as node.kill, not "node.kil"'],
     ['a group of another stream', 'stream/EXP', 'stream/X', 16, 81, 'There is no group stream/X. Choose'],
     ['a word instead of a number', 'rate: 200', 'rate: fast', 11, 11, 'it must be a number, not "fast"'],
-    ['a missing field', '    rate: 200\n', '', 9, 5, 'it is missing, and must be a number'],
+    ['a missing field', '    rate: 200\n', '', 9, 5, 'publishers.0.rate is missing, and must be a number'],
     ['an unknown field', 'id: kill, fault', 'id: kill, typo: 1, fault', 16, 35, 'The field typo does not exist'],
     ['a subject that the stream does not store', 'exp.a', 'other.a', 10, 16, 'EXP does not store other.a'],
     ['an unknown publisher', 'publisher: p1', 'publisher: p2', 17, 35, 'There is no publisher p2'],

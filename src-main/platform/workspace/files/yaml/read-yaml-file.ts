@@ -129,7 +129,7 @@ function checkDocument<T>(
     const notHere = (path: PropertyKey[]) =>
       `The field ${String(path.at(-1))} does not exist here${hintFor(namesAt(schema, path))}`;
     const misfits = read.misfits.map(({ path, code, message }) =>
-      problem(path, code === 'unrecognized_keys' ? notHere(path) : message),
+      problem(path, code === 'unrecognized_keys' ? notHere(path) : namingMissing(path, message)),
     );
     for (const field of read.misfits.flatMap(({ path }) => inPlaceOfMissing(schema, read.raw, path))) {
       const own = problem(field.path, describeUnknown(field).text);
@@ -160,6 +160,11 @@ function checkDocument<T>(
 /** @public for optional features */
 export function describeUnknown(field: UnknownField): Wrong {
   return { path: field.path, text: `Jetlab does not know the field ${field.name}${hintFor(field)}` };
+}
+
+/** A missing field has no line of its own, so its problem needs its name. */
+function namingMissing(path: readonly PropertyKey[], message: string): string {
+  return message.replace(/^it(?= is missing)/, () => `The field ${path.map(String).join('.')}`);
 }
 
 function hintFor({ nearest }: Pick<UnknownField, 'nearest'>): string {
