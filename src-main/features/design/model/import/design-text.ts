@@ -32,8 +32,11 @@ export function isPlainlyDesign(text: string): boolean {
 export const importDesignText: ImportFormat = (source) => {
   if (!isPlainlyDesign(source.text) && !isDesign(source.documents.map(fields)[0], source.text)) return null;
   const { design, problems } = parseDesign(source.text);
-  // Skip the problems about rounded numbers, because `importDesign` reports those for all formats.
-  const remarks = problems.filter(({ kind }) => kind !== 'rounded').map(remarkOfProblem);
+  // Skip the problems about rounded numbers, because `importDesign` reports those for all formats, and
+  // those about unknown fields of the server, about which `invalidFields` says more.
+  const remarks = problems
+    .filter(({ kind, path }) => kind !== 'rounded' && !(kind === 'newer' && /^(?:streams|consumers)\./.test(path)))
+    .map(remarkOfProblem);
   if (design === null) return { offset: problems[0]?.offset ?? 0, text: problems[0]?.text ?? '' };
   return {
     kind: 'Jetlab design',

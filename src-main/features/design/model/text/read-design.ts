@@ -17,6 +17,7 @@ import {
   type DesignList,
 } from '../document.ts';
 import { tokenTreeOf } from '../tree/token-tree.ts';
+import { misspeltFields } from './misspelt-fields.ts';
 import { COMMENT_KEY } from './plain-yaml.ts';
 import { unknownPaths } from './unknown-paths.ts';
 import { wantsText } from './written-texts.ts';
@@ -248,12 +249,13 @@ function parsedOr(parse: (text: string) => number, value: unknown): unknown {
   }
 }
 
-/**
- * Reports the fields of a value that the format does not define. Streams and consumers are exempt, because a newer
- * server may know more fields.
- */
+/** Reports the fields of a value that the format does not define. */
 function unknownFields(schema: z.ZodType, value: unknown, path: (string | number)[]): ReadIssue[] {
-  if (schema === PlannedStream || schema === PlannedConsumer) return [];
+  if (schema === PlannedStream || schema === PlannedConsumer)
+    return misspeltFields(schema === PlannedStream ? 'stream' : 'consumer', value as PlannedStream).map((field) => {
+      const issue = unknownField([...path, ...field.path]);
+      return { ...issue, text: `${issue.text}. The nearest known name is ${field.nearest}` };
+    });
   return unknownPaths(schema, value, path)
     .filter((own) => own.at(-1) !== COMMENT_KEY && own.at(-1) !== UNREAD_KEY)
     .map(unknownField);
