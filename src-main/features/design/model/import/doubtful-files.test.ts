@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { accountOf, hasGaps } from './account.ts';
 import { importFiles } from './files.ts';
 
 test.each([
@@ -37,4 +38,24 @@ test('a link of an EventCatalog without an id is named', async () => {
   expect(imported?.remarks).toContainEqual(
     expect.objectContaining({ line: 4, text: 'An item of channels has no id.' }),
   );
+});
+
+test.each([
+  ['', 'a.json', /^$/],
+  ['', './a.json', /^$/],
+  ['', '../shared/a.json', /cannot read its name/],
+  ['', '/a.json', /may get another file/],
+  ['', 'other/a.json', /may get another file/],
+  ['cd ../shared', 'a.json', /may get another file/],
+])('after %j, --config %s is the a.json beside the script only if it leads there', async (before, written, said) => {
+  const texts = {
+    'a.json': '{"name":"A","subjects":["a"]}',
+    'up.sh': `${before}\nnats stream add --config ${written}`,
+  };
+  const files = Object.entries(texts).map(([path, text]) => ({ path, bytes: new TextEncoder().encode(text) }));
+
+  const { imported } = await importFiles(files, 'a', null, TextDecoder);
+
+  const gaps = imported && accountOf(imported).filter((entry) => hasGaps([entry]));
+  expect(gaps?.map(({ text }) => text).join()).toMatch(said);
 });

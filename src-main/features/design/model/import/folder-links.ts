@@ -1,9 +1,11 @@
 import { savedText, type Decoder } from '#domain/text/file-text.ts';
 import type { GivenFile } from './given-file.ts';
 import { readHcl } from './hcl.ts';
-import { resolved } from './includes.ts';
+import { includedPath, resolved } from './includes.ts';
 import { binaryKind } from './other-kinds.ts';
 import type { Surroundings } from './source.ts';
+
+const WORKING_FOLDER = /^\$(?:\(pwd\)|PWD|\{PWD\})\//;
 
 /** The references between the files of a folder: `--config` files of scripts, and Terraform variables. */
 export class FolderLinks {
@@ -51,7 +53,9 @@ export class FolderLinks {
    * Returns the text of a file that a script names. The script's working directory is unknown, so the file is used only
    * if no other file has the same name.
    */
-  #configFile(script: string, written: string): string | null {
+  #configFile(script: string, written: string): ReturnType<Surroundings['configFile']> {
+    const target = written.startsWith('/') ? null : includedPath(script, written.replace(WORKING_FOLDER, ''));
+    if (target === null && written.startsWith('../')) return null;
     const given = `/${written.replace(/^(?:\.\.?\/)+/, '')}`;
     const name = given.slice(given.lastIndexOf('/'));
     const [path, ...others] = [...this.#texts.keys()].filter((one) => `/${one}`.endsWith(name));
@@ -61,7 +65,7 @@ export class FolderLinks {
     // Mark the file as used only if it is JSON. Jetlab reads only JSON as a `--config` file, so any other file must
     // still be imported separately.
     if (isJson(text)) this.usedFiles.add(path);
-    return text;
+    return { text, isAtPath: target === path };
   }
 }
 

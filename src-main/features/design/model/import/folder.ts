@@ -87,7 +87,7 @@ export async function importFolder(
   for (const [at, { path, place, read }] of results.entries()) {
     if (links.usedFiles.has(path)) {
       remarks.push({
-        ...changed('Jetlab reads this file only for the commands that name it with --config.'),
+        ...changed('Jetlab reads this file only for the commands whose --config has its name.'),
         part: path,
       });
       continue;

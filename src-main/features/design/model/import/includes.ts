@@ -106,7 +106,7 @@ function withoutOuterBraces(text: string): string {
  * Returns the path of an included file; `null` if it is outside the imported folder. The server resolves the name
  * relative to the including file's folder, even if the name begins with a slash.
  */
-function includedPath(from: string, name: string): string | null {
+export function includedPath(from: string, name: string): string | null {
   // No file has this name, so a path that leaves the folder cannot come back into it.
   const root = '\0/';
   const path = resolved(root + from, `./${name}`);

@@ -16,8 +16,8 @@ const HEAD = 50_000;
 export interface Surroundings {
   /** The Terraform variables that another file sets. Their defaults are ignored. */
   setVariables: ReadonlySet<string>;
-  /** The text of a file that a script names; `null` if the file cannot be identified in the folder with certainty. */
-  configFile(path: string): string | null;
+  /** The only file of the name that a script gives. `isAtPath` if the path leads there from the script's folder. */
+  configFile(path: string): { text: string; isAtPath: boolean } | null;
 }
 
 const ALONE: Surroundings = { setVariables: new Set(), configFile: () => null };

@@ -22,7 +22,7 @@ describe('a script', () => {
 
     expect([design?.streams, said]).toEqual([
       [{ name: 'A', subjects: ['a.x'] }],
-      expect.stringMatching(/^Changed, .* with --config\.$/),
+      expect.stringMatching(/^Changed, .* --config has its name\.$/),
     ]);
   });
 

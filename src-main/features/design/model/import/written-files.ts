@@ -11,7 +11,7 @@ const WRITTEN =
   /cat(?<!^[ \t]*#.{0,200})\s*(?:>\s*(\S+)\s*)?<<-?\s*(['"]?)(\w+)['"]?(?:[ \t]*>[ \t]*([^\s>]+))?\n([^]*?)\n\s*\3\n/gm;
 /** Matches the file to which a command's output goes. Also matches comments, to skip them. */
 const REDIRECTED = /(?<!\S)#.*|>[ \t]*["']?([^\s"';|&>]+)/g;
-const NO_FILE = 'its file is not one that Jetlab finds in the script or beside it';
+const NO_FILE = 'its file is not one that Jetlab can identify in the script or beside it';
 /** Matches a program that can change or replace a file that its arguments name. */
 const EDITS = /^(?:sed|perl|yq|jq|awk|mv|cp|tee|sponge|python3?|node|curl|wget|ln|install|Out-File|Set-Content)$/;
 
@@ -32,8 +32,8 @@ export interface WrittenFile {
   isSure: boolean;
   /** A command that may change the file after it is written, such as `sed`. */
   editor: string | undefined;
-  /** Whether the script changes its working directory after it has written the file. */
-  isBeforeCd?: boolean;
+  /** Whether a command can reach another file by `path`, as after a `cd`. */
+  mayBeElsewhere?: boolean;
   /** `null` if the file is not JSON. */
   content: Content | null;
 }
@@ -54,6 +54,7 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
   const editorOf = (name: string): string | undefined =>
     commands.find(({ words }) => EDITS.test(words[0] ?? '') && words.some((word) => fileNameOf(word) === name))
       ?.words[0] ?? (redirected.has(name) ? 'a redirection' : undefined);
+  const moves = commands.filter(({ words }) => /^(?:cd|pushd|popd)$/.test(words[0] ?? ''));
   const written = Array.from(
     source.text.matchAll(WRITTEN),
     ({ 0: whole, 1: before, 2: quote, 4: after, 5: inner = '', index }) => {
@@ -67,7 +68,7 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
         line,
         lastLine,
         isSure: sure.has(line),
-        isBeforeCd: commands.some((later) => later.line > line && /^(?:cd|pushd|popd)$/.test(later.words[0] ?? '')),
+        mayBeElsewhere: !path.startsWith('/') && moves.some((later) => later.line > line),
         editor: editorOf(name),
         content: jsonIn(quote ? inner : asExpanded(inner)),
       };
@@ -80,8 +81,9 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
     const [place, editor] = [{ name, path, line: 0, lastLine: 0, isSure: true }, editorOf(name)];
     if (editor !== undefined) return { ...place, editor, content: null };
     const isShared = [...paths].some((other) => other !== path && fileNameOf(other) === name);
-    const json = isShared ? null : source.around.configFile(path);
-    return json === null ? [] : { ...place, editor, content: jsonIn(json) };
+    const file = isShared ? null : source.around.configFile(path);
+    if (file === null) return [];
+    return { ...place, editor, content: jsonIn(file.text), mayBeElsewhere: !file.isAtPath || moves.length > 0 };
   });
   return [...written, ...beside];
 }
@@ -162,7 +164,7 @@ export function doubtOfConfig({ options, before }: NatsCommand, files: readonly 
   const path = configPathIn(options) ?? '';
   const named = files.filter(({ name, content }) => name !== '' && name === fileNameOf(path) && content !== null);
   const isHere = !before.some((word) => /^(?:docker|podman|nerdctl|kubectl|oc$|ssh$)/.test(fileNameOf(word)));
-  const isSame = named.some((file) => isSamePath(file.path, path) && (!file.isBeforeCd || path.startsWith('/')));
+  const isSame = named.some((file) => isSamePath(file.path, path) && !file.mayBeElsewhere);
   if (named.length === 0 || (isHere && isSame)) return undefined;
   return `Jetlab finds ${path} by its name. The command may get another file, because its folder or machine can differ.`;
 }
