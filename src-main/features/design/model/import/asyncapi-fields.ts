@@ -99,7 +99,8 @@ export function ignoredFields(root: Fields, isVersion2: boolean, lineOf: LineOf)
     ...(isOwn && areTitlesDerived ? ['operations/*/title'] : []),
   ];
   const hasIds = !areTitlesDerived || (!isOwn && (!isVersion2 || messages.length > 0));
-  const text = 'The design has channels, messages and operations without their ids, and no info.version.';
+  const ofVersion = implied.includes('info/version') ? ', and no info.version' : '';
+  const text = `The design has channels, messages and operations without their ids${ofVersion}.`;
   const ids = hasIds ? [changed(text, lineOf(root, 'operations') ?? lineOf(root, 'channels'))] : [];
   return [...unusedFields([root], [...usedFields(isVersion2), ...implied], lineOf), ...ids];
 }

@@ -48,3 +48,7 @@ test('the keys of a ConfigMap are not read as options of its configuration', () 
     'Left out, line 5: Jetlab left out these fields: debug.',
   ]);
 });
+
+test('a lone include is no subject', () => {
+  expect(() => read('include ../shared/auth.conf\n')).toThrow('only includes others');
+});

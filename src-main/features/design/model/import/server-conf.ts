@@ -45,6 +45,9 @@ export const importServerConf: ImportFormat = (source) => {
   if (PLANNED.test(source.text) && SCRIPT.test(source.text)) return importWritingScript(source);
   const embedding = source.documents.some(hasConfText) ? importWritingScript(source) : null;
   if (embedding !== null && !('offset' in embedding)) return embedding;
+  const statements = source.uncommented.trim().split(/\n\s*/);
+  if (statements.every((line) => /^include\s+\S+\.conf\b/.test(line)))
+    return { offset: 0, text: 'The file only includes others. Import a folder that has them all' };
   const read = optionsIn(source);
   if (read !== null && 'offset' in read && TEMPLATE.test(source.text))
     return {
@@ -153,7 +156,8 @@ export const importServerConf: ImportFormat = (source) => {
   const variables = [...read.used].flatMap((name) =>
     ['', 'authorization/', 'accounts/*/'].map((map) => `${map}${name}/**`),
   );
-  remarks.push(...unusedFields([root], [...USED, ...variables], lineOf, new Map(beside)));
+  const unchosen = all.filter((one) => !taken.includes(one)).map(([account]) => `accounts/${account}/**`);
+  remarks.push(...unusedFields([root], [...USED, ...variables, ...unchosen], lineOf, new Map(beside)));
   const choices = all.length > 1 ? all.map(([account]) => account) : [];
   const named = !areApart && only?.[0] === design.name ? { account: design.name } : {};
   return {

@@ -73,3 +73,11 @@ test('the name of the only account is named as left out where the design has ano
     'the name of the account APP',
   );
 });
+
+test('the fields of another account do not count against the chosen one', () => {
+  const text = 'accounts { A { users: [{user: a}], jetstream: on }, B { users: [{user: b}] } }';
+  const remarksOf = (part: string) => JSON.stringify(importDesign(text, 'a', part).imported?.remarks);
+
+  expect(remarksOf('A')).toContain('jetstream');
+  expect(remarksOf('B')).toBe('[]');
+});
