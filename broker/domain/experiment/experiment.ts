@@ -135,6 +135,7 @@ export const FaultAims = z.object({
 });
 export type FaultAims = z.infer<typeof FaultAims>;
 
+/** What is known about an experiment that can start. `warnings` are probable mistakes in its file. */
 export const StartCheck = z.object({ aims: FaultAims, warnings: z.array(z.string()) });
 export type StartCheck = z.infer<typeof StartCheck>;
 

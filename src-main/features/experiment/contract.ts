@@ -4,9 +4,9 @@ import {
   ExperimentFileName,
   ExperimentRun,
   ExperimentStatus,
-  StartCheck,
   RunId,
   RunSummary,
+  StartCheck,
 } from '#domain/experiment/experiment.ts';
 import { NodeName } from '#domain/lab/node.ts';
 import { FileProblem } from '#domain/yaml/file-problem.ts';
@@ -58,7 +58,7 @@ export const experiment = {
     }),
     output: z.object({ runId: RunId }),
   }),
-  /** Refuses as `experiment.start` would, but starts nothing. Returns what a caller should know before. */
+  /** Refuses as `experiment.start` would, but starts nothing. For a caller that changes the lab before the start. */
   'experiment.checkStart': command({
     effect: 'local',
     input: z.object({ text, confirm: z.string().optional() }),

@@ -11,6 +11,7 @@ import type { VerdictWord } from '#domain/experiment/experiment-verdict.ts';
 import type { ExperimentRun } from '#domain/experiment/experiment.ts';
 import { recordingError } from '#features/recording/model/errors.ts';
 import { EXPERIMENT_FILE } from '../model/file-limit.ts';
+import { warningsOf } from '../service/file/parse-experiment.ts';
 import { experimentLines, runLines, stepLine, verdictLines } from './format.ts';
 
 interface RunOptions {
@@ -70,8 +71,7 @@ const CODES: Record<VerdictWord, number> = {
 
 async function run(lab: Lab, cli: Cli, file: string, options: RunOptions): Promise<void> {
   const text = await experimentText(lab, file);
-  const { warnings } = await lab.host.call('experiment.checkStart', { text, confirm: options.confirm });
-  for (const warning of warnings) cli.out.remark(warning);
+  for (const warning of warningsOf(text)) cli.out.remark(warning);
   await confirmExperiment(lab, cli, { text, ...options }, []);
   const interrupted = cli.interrupt.requested();
   const { runId } = await lab.host.call('experiment.start', { text, ...options });

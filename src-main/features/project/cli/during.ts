@@ -48,7 +48,7 @@ export interface ExperimentEnd extends Pick<ExperimentRun, 'name' | 'verdict' | 
 export async function duringExperiment(
   lab: Lab,
   cli: Cli,
-  { experiment, confirm }: { experiment: string; confirm: string | undefined },
+  { experiment, confirm, warn }: { experiment: string; confirm: string | undefined; warn: (text: string) => void },
   requests: readonly RequestFile[],
   round: (isByLink: boolean) => Promise<RequestOutcome[]>,
 ): Promise<ExperimentEnd> {
@@ -57,7 +57,7 @@ export async function duringExperiment(
     ? { text: readTextFile(file) }
     : await callOther<{ text: string }>(lab.host, 'experiment.read', { file, from: 'catalogue' });
   const { aims, warnings } = await callOther<StartCheck>(lab.host, 'experiment.checkStart', { text, confirm });
-  for (const warning of warnings) cli.out.remark(warning);
+  for (const warning of warnings) warn(warning);
   const named = (await namedStreams(lab, cli, requests)).map(({ name }) => name);
   await confirmExperiment(lab, cli, { text, confirm }, named);
   const first = await round(false);

@@ -175,7 +175,7 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
     const end = await duringExperiment(
       lab,
       cli,
-      { experiment: options.during, confirm: options.confirm },
+      { experiment: options.during, confirm: options.confirm, warn: (text) => warn({ file: '', text }) },
       files,
       round,
     ).finally(() => save(all));
