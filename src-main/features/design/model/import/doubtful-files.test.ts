@@ -46,6 +46,8 @@ test.each([
   ['', '../shared/a.json', /cannot read its name/],
   ['', '/a.json', /may get another file/],
   ['', 'other/a.json', /may get another file/],
+  ['ssh host <<EOF', 'a.json', /may get another file/],
+  ['FROM nats-box', 'a.json', /may get another file/],
   ['cd ../shared', 'a.json', /may get another file/],
 ])('after %j, --config %s is the a.json beside the script only if it leads there', async (before, written, said) => {
   const texts = {

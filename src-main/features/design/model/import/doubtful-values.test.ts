@@ -5,6 +5,7 @@ import { gapsOf, read } from './testing/read-import.ts';
 type Case = [template: string, certain: string, doubtful: string, said: string];
 
 const STREAM = '{ name: A, subjects: [a], replicas: 3 }';
+const WRITE = 'cat > a.json <<EOF\n{"name":"A","subjects":["a"]}\nEOF';
 const resource = (group: string, kind: string, spec: string) =>
   `apiVersion: ${group}/v1beta2\nkind: ${kind}\nmetadata: { name: a }\nspec: { ${spec} }`;
 const nack = (kind: string, spec: string) => resource('jetstream.nats.io', kind, `storage: file, ${spec}`);
@@ -61,6 +62,9 @@ const CASES: Record<string, Case[]> = {
     ['streams: [{ name: A, subjects: [a], retention_period: § }]', 'forever', 'none', 'as no limit'],
   ],
   commands: [
+    [`§${WRITE}\nnats stream add --config a.json`, '', '[ -f a.json ] || ', 'another file'],
+    [`§\n${WRITE}\nnats stream add --config a.json`, '', 'nats stream add B --config a.json', 'another file'],
+    [`${WRITE}\n§sh -c "nats stream add --config a.json"`, '', 'docker exec box ', 'another file'],
     ['g() { nats stream add A --subjects a; }\nf() §\nf', '{ B=1; g; }', '( B=1; g )', 'body is a subshell'],
     ['nats stream add A --subjects §', '"*"', '*', 'names of files'],
     ['sleep §\nnats stream add A --subjects a', '2', 'infinity', 'may not run'],

@@ -4,6 +4,7 @@ import { fields, type Fields } from './imported-design.ts';
 import { natsCommandIn, type NatsCommand } from './nats-command.ts';
 import { keysAgainIn } from './repeated-keys.ts';
 import { fileNameOf, type Command } from './script-command.ts';
+import { variablesIn } from './shell-variables.ts';
 import type { ImportSource } from './source.ts';
 
 /** Matches a here-document that `cat` writes to a file. The file can be before or after the `<<`. */
@@ -14,6 +15,10 @@ const REDIRECTED = /(?<!\S)#.*|>[ \t]*["']?([^\s"';|&>]+)/g;
 const NO_FILE = 'its file is not one that Jetlab can identify in the script or beside it';
 /** Matches a program that can change or replace a file that its arguments name. */
 const EDITS = /^(?:sed|perl|yq|jq|awk|mv|cp|tee|sponge|python3?|node|curl|wget|ln|install|Out-File|Set-Content)$/;
+
+/** Matches a program that runs a command on another machine or in another folder. */
+const RUNS_ELSEWHERE =
+  /\b(?:docker(?:-compose)?|podman|nerdctl|kubectl|oc|ssh|chroot|su|env -C|sudo -i\w*) |--chdir|^FROM /m;
 
 /** The configuration in a JSON file. */
 export interface Content {
@@ -32,7 +37,7 @@ export interface WrittenFile {
   isSure: boolean;
   /** A command that may change the file after it is written, such as `sed`. */
   editor: string | undefined;
-  /** Whether a command can reach another file by `path`, as after a `cd`. */
+  /** Whether a command can get another file by `path`, as after a `cd`. */
   mayBeElsewhere?: boolean;
   /** `null` if the file is not JSON. */
   content: Content | null;
@@ -55,6 +60,7 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
     commands.find(({ words }) => EDITS.test(words[0] ?? '') && words.some((word) => fileNameOf(word) === name))
       ?.words[0] ?? (redirected.has(name) ? 'a redirection' : undefined);
   const moves = commands.filter(({ words }) => /^(?:cd|pushd|popd)$/.test(words[0] ?? ''));
+  const runsElsewhere = RUNS_ELSEWHERE.test(source.uncommented);
   const written = Array.from(
     source.text.matchAll(WRITTEN),
     ({ 0: whole, 1: before, 2: quote, 4: after, 5: inner = '', index }) => {
@@ -68,7 +74,11 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
         line,
         lastLine,
         isSure: sure.has(line),
-        mayBeElsewhere: !path.startsWith('/') && moves.some((later) => later.line > line),
+        mayBeElsewhere:
+          runsElsewhere ||
+          (!path.startsWith('/') && moves.some((later) => later.line > line)) ||
+          variablesIn(path).some((variable) => source.uncommented.split(new RegExp(`\\b${variable}=`)).length > 2) ||
+          !isWrittenFirst(name, line, commands),
         editor: editorOf(name),
         content: jsonIn(quote ? inner : asExpanded(inner)),
       };
@@ -83,9 +93,22 @@ export function filesIn(source: ImportSource, commands: readonly Command[]): Wri
     const isShared = [...paths].some((other) => other !== path && fileNameOf(other) === name);
     const file = isShared ? null : source.around.configFile(path);
     if (file === null) return [];
-    return { ...place, editor, content: jsonIn(file.text), mayBeElsewhere: !file.isAtPath || moves.length > 0 };
+    // The commands of a YAML file run in a container or on a build server.
+    const isHere = moves.length === 0 && !runsElsewhere && typeof source.documents[0] !== 'object';
+    return { ...place, editor, content: jsonIn(file.text), mayBeElsewhere: !file.isAtPath || !isHere };
   });
   return [...written, ...beside];
+}
+
+/** Whether the command in this line always writes its file, and the first `cat` comes before its first use. */
+function isWrittenFirst(name: string, line: number, commands: readonly Command[]): boolean {
+  const writers = commands.filter(({ words }) => words[0] === 'cat');
+  const first = commands.find((command) => writers.includes(command) || configNameOf(command) === name);
+  return first === writers[0] && !writers.some((own) => (own.ownLine ?? own.line) === line && own.isConditional);
+}
+
+function configNameOf({ words }: Command): string {
+  return fileNameOf(configPathIn(natsCommandIn(words)?.options ?? []) ?? '');
 }
 
 /**
@@ -127,9 +150,7 @@ export function writesConfig(line: number, files: readonly WrittenFile[], comman
   const file = files.find((one) => one.line === line);
   if (!file?.content || file.name === '' || files.some((other) => other !== file && other.name === file.name))
     return false;
-  return commands.some(
-    ({ words }) => fileNameOf(configPathIn(natsCommandIn(words)?.options ?? []) ?? '') === file.name,
-  );
+  return commands.some((command) => configNameOf(command) === file.name);
 }
 
 /** The value of `--config`. */
@@ -166,7 +187,7 @@ export function doubtOfConfig({ options, before }: NatsCommand, files: readonly 
   const isHere = !before.some((word) => /^(?:docker|podman|nerdctl|kubectl|oc$|ssh$)/.test(fileNameOf(word)));
   const isSame = named.some((file) => isSamePath(file.path, path) && !file.mayBeElsewhere);
   if (named.length === 0 || (isHere && isSame)) return undefined;
-  return `Jetlab finds ${path} by its name. The command may get another file, because its folder or machine can differ.`;
+  return `Jetlab finds ${path} by its name. The command may get another file: an earlier one, or one of another folder or machine.`;
 }
 
 function isSamePath(one: string, other: string): boolean {
