@@ -5,7 +5,7 @@ import { allLines } from './all-lines.ts';
 import { isPlainlyDesign } from './design-text.ts';
 import { placesIn, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import type { PartialImport } from './imported-design.ts';
-import { listsAsSubjects, monthsInComments, octalNumbers, unitsInComments } from './likely-slips.ts';
+import { impossibleOrigins, listsAsSubjects, monthsInComments, octalNumbers, unitsInComments } from './likely-slips.ts';
 import { literalPlaceholders, openVariables, takenTags } from './open-variables.ts';
 import { isMakefile } from './other-kinds.ts';
 import { changedCharacters } from './plain-characters.ts';
@@ -55,6 +55,7 @@ export function checkImport(
       : []),
     ...literalPlaceholders(design, source),
     ...listsAsSubjects(design, source),
+    ...impossibleOrigins(design, source),
     ...unitsInComments(source),
     ...monthsInComments(source),
     ...octalNumbers(source),

@@ -62,6 +62,10 @@ const CASES: Record<string, Case[]> = {
     ['streams: [{ name: A, subjects: [a], retention_period: § }]', 'forever', 'none', 'as no limit'],
   ],
   commands: [
+    ['kubectl run x §-- nats stream add A --subjects a', '', '--dry-run=client ', 'whether and when'],
+    ['docker § box nats stream add A --subjects a', 'run', 'create', 'whether and when'],
+    ['docker exec box §nats stream add A --subjects a', '', 'echo ', 'whether and when'],
+    ['nats stream add A --mirror §', 'B', 'b.json', 'No stream can have'],
     [`§${WRITE}\nnats stream add --config a.json`, '', '[ -f a.json ] || ', 'another file'],
     [`§\n${WRITE}\nnats stream add --config a.json`, '', 'nats stream add B --config a.json', 'another file'],
     [`${WRITE}\n§sh -c "nats stream add --config a.json"`, '', 'docker exec box ', 'another file'],

@@ -1,5 +1,5 @@
 import { consumerFilters, streamSubjects, type Design } from '../document.ts';
-import { withoutQueue } from './imported-design.ts';
+import { fields, text, withoutQueue } from './imported-design.ts';
 import { assumed, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 
@@ -27,6 +27,20 @@ export function listsAsSubjects({ streams, consumers, roles }: Design, source: I
       const line = source.lineWithPart(subject || '""') ?? source.lineWithPart(subject.trim().split(/\s/)[0] ?? '');
       return assumed(`Jetlab takes “${subject}” as one subject.`, line);
     });
+}
+
+/** Reports each mirror or source whose name no stream can have, such as that of a file or a subject. */
+export function impossibleOrigins({ streams }: Design, source: ImportSource): Remark[] {
+  const origins = streams.flatMap((stream) => [stream['mirror'], stream['sources']].flat());
+  return origins
+    .flatMap((origin) => text(fields(origin)['name']) ?? [])
+    .filter((name) => /^[^${]*[./*>]/.test(name))
+    .map((name) =>
+      assumed(
+        `Jetlab takes “${name}” as a stream to copy from. No stream can have that name.`,
+        source.lineWithPart(name),
+      ),
+    );
 }
 
 /** Reports each number whose unit stands in the comment after or above it, or in one about all sizes. */

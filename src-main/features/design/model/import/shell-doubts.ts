@@ -4,6 +4,9 @@ import type { NatsCommand } from './nats-command.ts';
 const RUNNER =
   /^(?:\S*\/)?(?:(?:ba|da|a|z)?sh|docker(?:-compose)?|podman(?:-compose)?|nerdctl|kubectl|oc|ssh|env|timeout|nohup|nice|command|call|cmd|pwsh|powershell|eval|RUN|CMD|ENTRYPOINT|&)$/;
 
+/** Matches the words with which such a program only prints, checks or prepares the command. */
+const DOES_NOT_RUN = /(?:[ =/](?:echo|printf)| create| --dry-run\S*|^command -[vV]|\b(?:ba)?sh -[a-z]*n[a-z]*)(?: |$)/;
+
 /**
  * Says why a command may not run, if it is an argument of a program that Jetlab does not know, such as `trap`.
  *
@@ -11,7 +14,7 @@ const RUNNER =
  */
 export function doubtOfRunner(before: readonly string[]): string | undefined {
   const runner = before.find((word) => !/^\w+=/.test(word));
-  if (runner === undefined || RUNNER.test(runner)) return undefined;
+  if (runner === undefined || (RUNNER.test(runner) && !DOES_NOT_RUN.test(before.join(' ')))) return undefined;
   return `Jetlab does not know whether and when ${runner} runs the command. It takes it as run.`;
 }
 
