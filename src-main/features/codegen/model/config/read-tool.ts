@@ -93,7 +93,7 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
     const [, no, written = '', , given] = /^--(no-)?([\w-]+)(=([^]*))?$/.exec(word) ?? [];
     const name = OLDER_NAMES.get(written) ?? written;
     const field = Object.hasOwn(fields, name) ? fields[name] : undefined;
-    if (name === '' && word.startsWith('-')) problems.push(`the option ${word.slice(0, 2)}`);
+    if (name === '' && word.startsWith('-')) problems.push(describeUnread(word));
     else if (name === '') names.push(word);
     else if (OF_EVERY_COMMAND.has(name)) rest.splice(0, given === undefined ? 1 : 0);
     else if (field === undefined || (no !== undefined && field.type !== 'boolean')) {
@@ -319,4 +319,12 @@ function storageOfNats(text: string): string {
 /** Whether an option is on by its presence, and takes no value. */
 function isSwitch({ type }: ToolFields[string]): boolean {
   return type === 'boolean' || type === 'switch';
+}
+
+/** Names the options in a word that is no plain long option. Omits their values, which can be secrets. */
+function describeUnread(word: string): string {
+  const long = word.match(/(?<!\S)--[\w-]+/g);
+  return long === null
+    ? `the option ${word.slice(0, 2)}`
+    : `a word with ${long.join(' and ')}, which Jetlab cannot split`;
 }

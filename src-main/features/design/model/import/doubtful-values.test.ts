@@ -18,6 +18,7 @@ const compose = (command: string) =>
 
 const CASES: Record<string, Case[]> = {
   JSON: [
+    ['{"name":"A","subjects":["a"],"sources":[{"name":"B"},§]}', '{"name":"C"}', '"C"', 'has no sources'],
     ['{"name":"A","subjects":["a","§"]}', 'b', '', '“” as one subject'],
     ['{"name":"M","mirror":{"name":"A","opt_start_time":"2025-01-31§"}}', 'T12:00:00+01:00', '', 'must be a time'],
     ['{"name":"A","subjects":["a"],"duplicateWindow":§}', '"1250ms"', '1250000000', 'has no unit'],
@@ -62,6 +63,7 @@ const CASES: Record<string, Case[]> = {
     ['streams: [{ name: A, subjects: [a], retention_period: § }]', 'forever', 'none', 'as no limit'],
   ],
   commands: [
+    ['O="--replicas 3 --max-age 1h"\nnats stream add A --subjects a $O\n§', '', 'IFS=,', '--replicas and --max-age'],
     ['kubectl run x §-- nats stream add A --subjects a', '', '--dry-run=client ', 'whether and when'],
     ['docker § box nats stream add A --subjects a', 'run', 'create', 'whether and when'],
     ['docker exec box §nats stream add A --subjects a', '', 'echo ', 'whether and when'],

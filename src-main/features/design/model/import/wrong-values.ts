@@ -23,7 +23,7 @@ export function withoutWrongValues(design: Design, lines: readonly ReadLine[]): 
         wrong.push(assumed(text, line));
       }
       if (misfit === undefined) return true;
-      const lost = misfit.path === field ? '' : ` The design has no ${field}.`;
+      const lost = misfit.value === value ? '' : ` The design has no ${field}.`;
       const text = `${misfit.path} of ${name} is ${JSON.stringify(misfit.value ?? null)}, but must be ${misfit.expected}.${lost}`;
       wrong.push(leftOut(text, line));
       return false;
