@@ -5,10 +5,9 @@ import { PLAIN } from '#cli/format/style.ts';
 import { withLab } from '#cli/lab.ts';
 import type { Design } from '../model/document.ts';
 import { environmentOn, inEnvironment } from '../model/environment.ts';
-import { unsetFields } from '../model/export/assets.ts';
+import { differencesOfExport } from '../model/export/differences.ts';
 import { EXPORTS, type ExportFormat } from '../model/export/index.ts';
 import { lintDesign } from '../model/lint/lint-session.ts';
-import { consumerPath } from '../model/system/consumer-readers.ts';
 import { printDesign } from '../model/text/print.ts';
 import { requireComplete } from '../model/text/require-complete.ts';
 import { addAdviseCommand } from './advise.ts';
@@ -125,11 +124,7 @@ export function designCommand(design: Command, cli: () => Cli): void {
       if (options.as !== 'design') requireComplete(file, problems, 'whole');
       const text = options.as === 'design' ? printDesign(planned) : EXPORTS[options.as].text(planned);
       putText(cli(), text, options.out, { format: options.as });
-      const unset = options.as === 'nack' || options.as === 'terraform' ? unsetFields(planned, options.as) : [];
-      if (unset.length > 0) cli().out.remark(`The export lacks values of ${unset.join(', ')}. Its comments say where.`);
-      if (options.as === 'terraform')
-        for (const consumer of planned.consumers.filter(({ durable_name }) => !durable_name))
-          cli().out.remark(`The export lacks ${consumerPath(consumer)}: the provider creates only durable consumers.`);
+      if (options.as !== 'design') for (const said of differencesOfExport(planned, options.as)) cli().out.remark(said);
     });
 
   addDiscoverCommand(design, cli);

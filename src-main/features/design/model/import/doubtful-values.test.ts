@@ -36,6 +36,10 @@ const CASES: Record<string, Case[]> = {
     [`locals { a = 1 }\nlocals { § = 2 }\n${terraform('max_age = local.a')}`, 'b', 'a', 'local.a'],
   ],
   'the YAML of a project': [
+    ['streams: [{ max_bytes: 512, name: A, subject: a }] # §', '7 days', 'MB', 'no unit from a comment'],
+    ['# §\nstreams: [{ max_bytes: 512, name: A, subject: a }]', 'small', 'in MB', 'no unit from a comment'],
+    ['streams: [{ max_age: 6m, name: A, subject: a }] # six §', 'min', 'months', 'means minutes'],
+    ['streams: [{ name: A, subject: a, max_bytes: 512 }] # §', 'small', 'MB', 'no unit from a comment'],
     [`streams: [${STREAM}]\nkv:§`, '', '\n  sessions:', 'sessions'],
     ['streams: [{ name: "A_§", subject: a }]', 'EU', '$ENV', 'what $ENV is'],
     ['streams: [{ name: A, subject: "§.a" }]', 'eu', '%s', 'what %s is'],
@@ -63,6 +67,7 @@ const CASES: Record<string, Case[]> = {
     ['streams: [{ name: A, subjects: [a], retention_period: § }]', 'forever', 'none', 'as no limit'],
   ],
   commands: [
+    ['nats stream add A --max-bytes 512 --subjects a # §', 'small', 'MB', 'no unit from a comment'],
     ['O="--replicas 3 --max-age 1h"\nnats stream add A --subjects a $O\n§', '', 'IFS=,', '--replicas and --max-age'],
     ['kubectl run x §-- nats stream add A --subjects a', '', '--dry-run=client ', 'whether and when'],
     ['docker § box nats stream add A --subjects a', 'run', 'create', 'whether and when'],
@@ -157,6 +162,7 @@ const CASES: Record<string, Case[]> = {
     [channel('address: "a.{x}", parameters: { x: { schema: { type: integer§ } } }'), '', ', format: int8', 'int8'],
   ],
   permissions: [
+    ['accounts { § { users: [{user: a}] } }', 'SHOP', 'shop', 'its only account, shop'],
     ['mappings { a: [{ dest: b, weight: § }] }', '100', '101', 'the most is 100'],
     ['Role,Publish,Subscribe\nr,"`o.>` except `o.§`",`a`', 'eu', '{eu,us}', 'only wildcards'],
     [

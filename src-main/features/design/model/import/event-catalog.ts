@@ -57,10 +57,11 @@ function pageIn(path: string, page: string): (CatalogPage & { problem: string | 
   const own = fields(source.documents[0]);
   const is = (PATH.exec(path)?.[1] as CatalogPage['is'] | undefined) ?? kindOf(own);
   if (is === null) return null;
+  const wrong = conform(source, USED[is]);
   const unlinked = listsWithoutId(own).map(([holder, list]) =>
     leftOut(`An item of ${list} has no id.`, source.lineOf(holder, list)),
   );
-  const misfits = [...unlinked, ...conform(source, USED[is])].map((remark) => ({ ...remark, part: path }));
+  const misfits = [...wrong, ...unlinked].map((remark) => ({ ...remark, part: path }));
   return {
     path,
     is,

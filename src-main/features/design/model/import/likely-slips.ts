@@ -6,7 +6,10 @@ import type { ImportSource } from './source.ts';
 /* The functions in this file name what is taken as it is written, although its author probably meant something else. */
 
 /** Matches a field with a bare number, and captures the number and the comment after it. */
-const BARE_NUMBER = /[:=][ \t]*["']?([1-9]\d*)["']?,?[ \t]*(?:(?<=[ \t])(?:#|\/\/)(.*))?$/gm;
+const BARE_NUMBER = /[:=][ \t]*["']?([1-9]\d*)["']?[ }\],]{0,6}[ \t]*(?:(?<=[ \t])(?:#|\/\/)(.*))?$/gm;
+/** The same for a size anywhere in its line, as in a map between braces or among the options of a command. */
+const BARE_SIZE =
+  /(?:bytes|size)["']?[ :=]{1,9}["']?([1-9]\d*)(?![\w.]| [KMGT]?i?B\b)(?=.{0,300}?[ \t](?:#|\/\/)(.*)|)/gi;
 /** Matches a unit, and captures the number before it too. */
 const UNIT =
   /(?:(\d[\d.]{0,20})[ -]?|\b)([KMGT]i?B|(?:kilo|mega|giga)bytes?|ms|milliseconds?|minutes?|hours?|days?|weeks?|thousands|millions)\b/i;
@@ -46,7 +49,10 @@ export function impossibleOrigins({ streams }: Design, source: ImportSource): Re
 /** Reports each number whose unit stands in the comment after or above it, or in one about all sizes. */
 export function unitsInComments(source: ImportSource): Remark[] {
   const ofSizes = /^[ \t]*#.{0,200}?\bsizes\b.*/im.exec(source.text)?.[0] ?? '';
-  return [...source.uncommented.matchAll(BARE_NUMBER)].flatMap(({ 1: number, 2: after = '', index }) => {
+  if (!/#|\/\//.test(source.text)) return [];
+  const matches = [BARE_SIZE, BARE_NUMBER].flatMap((pattern) => [...source.uncommented.matchAll(pattern)]);
+  const numbers = new Map(matches.map((match) => [`${source.lineAt(match.index)} ${match[1]}`, match]));
+  return [...numbers.values()].flatMap(({ 1: number, 2: after = '', index }) => {
     const line = source.lineAt(index);
     const field = source.textOf(line).split(/#|\/\//)[0] ?? '';
     const above = /^\s*(?:#|\/\/)(.*)/.exec(source.textOf(line - 1))?.[1] ?? '';
@@ -61,8 +67,10 @@ export function unitsInComments(source: ImportSource): Remark[] {
 
 /** Reports each duration such as `6m` whose comment speaks of months. */
 export function monthsInComments(source: ImportSource): Remark[] {
-  return Array.from(source.uncommented.matchAll(/\b(\d+m)["',]* +(?:#|\/\/).{0,80}?month/g), ({ 1: duration, index }) =>
-    assumed(`The comment speaks of months, but ${duration} means minutes.`, source.lineAt(index)),
+  return Array.from(
+    source.uncommented.matchAll(/\b(\d+m)\b.{0,300}? (?:#|\/\/).{0,80}?month/g),
+    ({ 1: duration, index }) =>
+      assumed(`The comment speaks of months, but ${duration} means minutes.`, source.lineAt(index)),
   );
 }
 

@@ -102,9 +102,11 @@ export const importPage: ImportFormat = (source) => {
   // Read all code blocks as one script, so that a variable set in one block is known in the next. Drop an `exit` at the
   // end of a block, because a person following the page would still run the next block.
   const isLastExit = (at: number): boolean => /^\W*exit\b/.test(lines[at] ?? '') && FENCE.test(lines[at + 1] ?? '');
+  const isOnlyConfig = (from: number, to: number): boolean =>
+    taken.includes(from + 1) && !lines.slice(from, to).some((line) => /\b(?:nats|rpk|kafka-topics\S*|cat) /.test(line));
   // People also put commands into a block with the wrong language.
   const isScript = (from: number, to: number): boolean =>
-    !(NO_SCRIPT.test(lines[from] ?? '') || isDrawing(lines.slice(from + 1, to))) ||
+    !(NO_SCRIPT.test(lines[from] ?? '') || isOnlyConfig(from, to) || isDrawing(lines.slice(from + 1, to))) ||
     lines.slice(from, to).some((line) => /^(?:\$ )?(?:nats \w+ \w|\S*kafka-topics|rpk )/.test(line));
   const inScript = new Set(blocks.flatMap(({ from, to }) => (isScript(from, to) ? range(from, to) : [])));
   const script = lines

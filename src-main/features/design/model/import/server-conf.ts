@@ -1,5 +1,6 @@
 import type { PlannedRole } from '#domain/access/roles.ts';
-import type { PlannedAccount } from '../document.ts';
+import type { Design, PlannedAccount } from '../document.ts';
+import { accountName } from '../isolation/accounts.ts';
 import { importCommands } from './commands.ts';
 import { lostNKeys, readPart, unusedPermissions, USED, type Part } from './conf-account.ts';
 import { normalizeOptions } from './conf-keys.ts';
@@ -104,10 +105,10 @@ export const importServerConf: ImportFormat = (source) => {
   const parts = everyPart.filter((part) => part.account !== '' || part.users.length + part.mappings.length > 0);
   const areApart = parts.length > 1;
   if (areApart && parts[0]?.account === '') {
-    parts[0].account = WITHOUT_ACCOUNT;
-    remarks.push(
-      changed(`Users and mappings outside of the accounts are in the account ${WITHOUT_ACCOUNT} of the design.`),
-    );
+    let name = WITHOUT_ACCOUNT;
+    while (Object.hasOwn(fields(root['accounts']), name)) name += '_';
+    parts[0].account = name;
+    remarks.push(changed(`Users and mappings outside of the accounts are in the account ${name} of the design.`));
   }
   const names = new Set(parts.map((part) => part.account));
   const sharing = parts.filter((part) => part.shared.length > 0).map((part) => part.account);
@@ -158,6 +159,8 @@ export const importServerConf: ImportFormat = (source) => {
   );
   const unchosen = all.filter((one) => !taken.includes(one)).map(([account]) => `accounts/${account}/**`);
   remarks.push(...unusedFields([root], [...USED, ...variables, ...unchosen], lineOf, new Map(beside)));
+  if (!areApart && only !== undefined)
+    remarks.push(...lostAccountName(only[0], design, lineOf(root['accounts'], only[0])));
   const choices = all.length > 1 ? all.map(([account]) => account) : [];
   const named = !areApart && only?.[0] === design.name ? { account: design.name } : {};
   return {
@@ -170,6 +173,12 @@ export const importServerConf: ImportFormat = (source) => {
     ...named,
   };
 };
+
+/** A design with one account lists none. On a server, an account under another name does not have its streams. */
+function lostAccountName(account: string, design: Design, line: number | null): Remark[] {
+  const said = `The design does not list its only account, ${account}, and an export names it otherwise. To keep the name, add it under accounts.`;
+  return accountName(design) === account ? [] : [leftOut(said, line)];
+}
 
 /** Converts each user to a role with a unique name, and lists what became of each user and mapping. */
 function rolesOf(parts: readonly Part[], source: ImportSource): { roles: PlannedRole[]; lines: ReadLine[] } {

@@ -81,3 +81,9 @@ test('the fields of another account do not count against the chosen one', () => 
   expect(remarksOf('A')).toContain('jetstream');
   expect(remarksOf('B')).toBe('[]');
 });
+
+test('the global account stays apart from one that is called DEFAULT', () => {
+  const { design } = read('authorization { users: [{user: g}] }\naccounts { DEFAULT { users: [{user: a}] } }');
+
+  expect(design.roles.map(({ account }) => account)).toEqual(['DEFAULT_', 'DEFAULT']);
+});

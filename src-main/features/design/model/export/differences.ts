@@ -1,0 +1,25 @@
+import { passwordVariable } from '#domain/access/roles.ts';
+import type { Design } from '../document.ts';
+import { accountName, accountsOf } from '../isolation/accounts.ts';
+import { consumerPath } from '../system/consumer-readers.ts';
+import { unsetFields } from './assets.ts';
+import type { ExportFormat } from './index.ts';
+
+/** Says what an export for a server or its tools lacks of the design, and what it adds. */
+export function differencesOfExport(design: Design, format: ExportFormat): string[] {
+  if (format === 'server-conf') {
+    const isUnnamed = accountsOf(design).some(({ name }) => name === '');
+    const ofName = `The account is named ${accountName(design)}, after the design. It does not get the streams that a server has under another name.`;
+    const shared = [...Map.groupBy(design.roles, ({ name }) => passwordVariable(name))]
+      .filter(([, roles]) => roles.length > 1)
+      .map(([variable, roles]) => `${roles.map(({ name }) => name).join(' and ')} get one password, from ${variable}.`);
+    return [...(isUnnamed ? [ofName] : []), ...shared, 'The export enables JetStream for each account.'];
+  }
+  if (format !== 'nack' && format !== 'terraform') return [];
+  const unset = unsetFields(design, format);
+  const ephemeral = format === 'terraform' ? design.consumers.filter(({ durable_name }) => !durable_name) : [];
+  return [
+    ...(unset.length > 0 ? [`The export lacks values of ${unset.join(', ')}. Its comments say where.`] : []),
+    ...ephemeral.map((one) => `The export lacks ${consumerPath(one)}: the provider creates only durable consumers.`),
+  ];
+}
