@@ -46,7 +46,11 @@ export function translateServerError(error: ServerError, context: RequestContext
     case 10058:
       return natsError('stream-exists', { stream, serverCode, description }, words);
     case 10059:
-      return natsError('stream-not-found', { stream, serverCode, description }, words);
+      return natsError(
+        'stream-not-found',
+        { stream: context.stream ?? 'of that name', serverCode, description },
+        words,
+      );
     case 10013:
     case 10148:
       return natsError(

@@ -74,6 +74,7 @@ describe('the text of the rules', () => {
     ],
     ['form: a.b\ntokens:\n  c: { is: word }', '3:6 tokens.c: no form has this token'],
     ['form: a\ntokens:\n  a: { pattern: "[" }', '3:6 tokens.a: [ is not a valid regular expression'],
+    ['version: 1\nsevrity: error', '2:1 the field sevrity does not exist here. The nearest known name is severity'],
     ['colour: red', '1:1 the field colour does not exist here'],
     ['case: [', '1:8'],
   ])('%j is refused with its line', (text, wanted) => {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { nearestName } from '#domain/text/nearest-name.ts';
 import { patternFault } from '#features/message/model/token-pattern.ts';
 import { COMMENT_KEY } from '../text/plain-yaml.ts';
 import { readWholeYaml } from '../text/whole-yaml.ts';
@@ -75,9 +76,17 @@ export function parseHouseRules(text: string): { rules: HouseRules | null; probl
   );
   const parsed = HouseRules.safeParse(given);
   if (!parsed.success) {
-    const problems = parsed.error.issues.map(({ path, message }) =>
-      at(read.offsetOf(path), path.length === 0 ? message : `${path.map(String).join('.')}: ${message}`),
-    );
+    const problems = parsed.error.issues.flatMap((issue) => {
+      const { path } = issue;
+      const above = path.length === 0 ? '' : `${path.map(String).join('.')}: `;
+      if (issue.code !== 'unrecognized_keys') return at(read.offsetOf(path), above + issue.message);
+      return issue.keys.map((key) => {
+        const nearest = nearestName(key, Object.keys((path.length === 0 ? HouseRules : TokenRule).shape));
+        const hint = nearest === null ? '' : `. The nearest known name is ${nearest}`;
+        const offset = Math.max(0, text.lastIndexOf(key, read.offsetOf([...path, key])));
+        return at(offset, `${above}the field ${key} does not exist here${hint}`);
+      });
+    });
     return { rules: null, problems };
   }
   const problems = faults(parsed.data).map(({ path, message }) =>
