@@ -106,3 +106,15 @@ test('two services can share an id, and a record with a name and an id is no ser
 
   expect(found.map(({ name }) => name).toSorted()).toEqual(['billing', 'orders']);
 });
+
+test('a far instance is found beside a near one', async () => {
+  await using server = await ConfiguredServer.start('authorization { user: "root", password: "root" }');
+  const connection = await server.connect({ user: 'root', pass: 'root' });
+  await new Svcm(connection).add({ name: 'geo', version: '1.0.0' });
+  const far = JSON.stringify({ name: 'geo', id: 'far', version: '2.0.0', endpoints: [] });
+  connection.subscribe('$SRV.*', { callback: (_, asked) => void delay(600).then(() => asked.respond(far)) });
+
+  const found = await findServices(connection);
+
+  expect(found.map(({ instance }) => instance.version).toSorted()).toEqual(['1.0.0', '2.0.0']);
+});

@@ -2,9 +2,9 @@ import type { Msg, NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
 import { endpointKey, type ServiceInstance } from '../../model/micro/service.ts';
 
-/** When no further response has arrived for this long, Jetlab assumes that all services have responded. */
+/** A search that does not wait for late answers ends when no further response has arrived for this long. */
 const STALL_MS = 300;
-/** How long to wait for the first response, and for the response of an instance that is asked by its id. */
+/** How long to wait for the responses of all services, and for that of an instance that is asked by its id. */
 const MAX_WAIT_MS = 1_500;
 /** How long to wait for INFO or STATS of an instance that has answered the other one. */
 const LATE_MS = 3_000;
@@ -58,7 +58,7 @@ export const instanceKey = ({ name, id }: Named): string => JSON.stringify([name
 interface FindOptions {
   /** The instances that answered the last poll. One that is silent now is asked by its id, because it may be slow. */
   expected?: readonly Named[];
-  /** Whether to wait for the second answer of an instance that has answered only INFO or only STATS. */
+  /** Whether to wait for slow instances, and for the second answer of one that has answered only INFO or STATS. */
   waitsForLate?: boolean;
   /** Called when the first round of answers is over, with a function that returns what is known so far. */
   onFirstRound?: (soFar: () => FoundInstance[]) => void;
@@ -73,7 +73,7 @@ export async function findServices(
   /** The errors of the requests to all services. A login may be allowed only one of the two. */
   const refused = new Map<Verb, unknown>();
   const askAll = async (verb: Verb) => {
-    const options = { strategy: 'stall', stall: STALL_MS, maxWait: MAX_WAIT_MS } as const;
+    const options = { strategy: waitsForLate ? 'timer' : 'stall', stall: STALL_MS, maxWait: MAX_WAIT_MS } as const;
     for await (const one of reportsIn(connection.requestMany(`$SRV.${verb}`, '', options)))
       heard[verb].set(instanceKey(one), one);
   };

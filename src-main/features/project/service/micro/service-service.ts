@@ -42,6 +42,7 @@ export class ServiceService {
   /** Returns what the running poll has found so far; `null` until its first round of answers is over. */
   #soFar: (() => FoundInstance[]) | null = null;
   #lastAt = 0;
+  #askedAt = 0;
   #connection: Promise<NatsConnection> | null = null;
   #looking: Promise<void> | null = null;
   #timer: NodeJS.Timeout | undefined;
@@ -64,6 +65,8 @@ export class ServiceService {
     this.served = serve(part, {
       'service.list': () => this.#list,
       'service.look': async (limit) => {
+        // A running poll has figures from before this call.
+        if (!limit) await this.#looking;
         const late = limit ? [delay(limit.withinMs, 'late', { ref: false })] : [];
         if ((await Promise.race([this.#poll(), ...late])) === 'late') return this.#unfinished();
         return { ...this.#list.value, lookedAt: this.#lastAt || null };
@@ -148,12 +151,13 @@ export class ServiceService {
   #next(): void {
     clearTimeout(this.#timer);
     this.#timer = this.#list.isWatched
-      ? setTimeout(() => void this.#poll(), POLL_MS)
+      ? setTimeout(() => void this.#poll(), Math.max(0, this.#askedAt + POLL_MS - performance.now()))
       : setTimeout(() => this.#rest(), IDLE_MS);
     this.#timer.unref();
   }
 
   async #ask(): Promise<void> {
+    this.#askedAt = performance.now();
     try {
       this.#target.requireRunning();
       this.#connection ??= openTaskConnection(this.#target, { name: 'services' });
