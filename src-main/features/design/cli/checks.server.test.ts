@@ -48,7 +48,7 @@ test('checks designs against the rules of a team, reports them for services, and
   );
   expect(github.out).toContain('::a:b,c%25 has only one token.');
   expect(unreadable).toMatchObject({ code: 1, out: '' });
-  expect(unreadable.err).toContain('Line 1, column 1: the field colour does not exist here');
+  expect(unreadable.err).toContain('Line 2, column 1: the field colour does not exist here');
   expect(odd.code).toBe(2);
 
   // Check the fields that the SARIF 2.1.0 schema and GitHub's code scanning require.
