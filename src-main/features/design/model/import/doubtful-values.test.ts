@@ -177,6 +177,7 @@ const CASES: Record<string, Case[]> = {
     ['user a\ntopic read §/a', 'SYS', '$SYS', 'has other subjects'],
   ],
   'tables and trees': [
+    ['# Subjects\n\nThe shop.§\n\n## Subjects\n\n| Subject |\n|---|\n| a.b |', '', '\n- `a.c`', 'the introduction'],
     ['Subject,Retention\na.b,2 §', 'days', 'mays', 'not valid'],
     ['Subject,Stream\na.*,ONE\n§.c,-', 'b', 'a', 'ONE also stores a.c'],
     ['Role,Publish,Subscribe\nr,`a`,`§`', 'b', 'none', '“none” under Subscribe'],

@@ -41,3 +41,15 @@ test.each([
 
   expect(lines.filter((entry) => entry.is === is && entry.became === became)).toMatchObject([{ line: 6 }]);
 });
+
+const PARAGRAPHS = ['# Shop', 'The shop.', 'It sells.', '## Subjects', '| Subject |\n|---|\n| a.b |', 'The end.'];
+
+test.each(PARAGRAPHS.map((_, at) => at + 1))('an unread code block after paragraph %i is named', (at) => {
+  const page = PARAGRAPHS.toSpliced(at, 0, block('a.lost -> billing')).join('\n\n');
+  const line = page.split('\n').indexOf('a.lost -> billing') + 1;
+
+  const ranges = [...gapsOf(page).matchAll(/(\d+)–(\d+)/g)];
+
+  expect(ranges.some(([, from, to]) => Number(from) <= line && line <= Number(to))).toBe(true);
+  expect(read(page).design.description ?? '').not.toMatch(/\n{3}|\n$/);
+});

@@ -66,7 +66,8 @@ export const importPage: ImportFormat = (source) => {
   const tables = importTables(new ImportSource(page, source.name, source.only, source.columns));
   if (tables !== null && 'design' in tables) {
     parts.push(tables);
-    taken.push(...linesOfTables(page));
+    // The introduction can enclose a code block, which `page` has as empty lines.
+    taken.push(...linesOfTables(page).filter((line) => !isInside.has(line - 1)));
   }
   for (const { from, to } of blocks) {
     const block = lines.slice(from + 1, to).join('\n');

@@ -45,9 +45,10 @@ export const importProse: ImportFormat = (source) => {
   const lines = source.text.split('\n');
   const streams = streamsIn(lines);
   const { mentions, passed } = mentionsIn(lines, new Set(streams.flatMap((stream) => stream.lines)), source.name);
-  // In a plain list of names, `#` begins a comment.
-  const isList = !isMarkdown(source) && lines.some((line) => LIST_LINE.test(line));
-  const isComment = ({ line }: Mention): boolean => isList && /^\s*#/.test(source.textOf(line));
+  // In a plain list of names and in a configuration, `#` begins a comment.
+  const isConf = /^\w+:? *\{$/m.test(source.text) && !/^\s*(?:```|~~~)/m.test(source.text);
+  const hasComments = isConf || (!isMarkdown(source) && lines.some((line) => LIST_LINE.test(line)));
+  const isComment = ({ line }: Mention): boolean => hasComments && /^\s*#/.test(source.textOf(line));
   if (streams.length === 0 && mentions.every(isComment)) return null;
   const found = new Found();
   found.remarks.push(...streams.flatMap(({ remarks }) => remarks));

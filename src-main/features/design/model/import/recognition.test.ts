@@ -52,3 +52,7 @@ test('the keys of a ConfigMap are not read as options of its configuration', () 
 test('a lone include is no subject', () => {
   expect(() => read('include ../shared/auth.conf\n')).toThrow('only includes others');
 });
+
+test('the comments of a configuration give no subjects', () => {
+  expect(() => read('# v0.1.0 - adds a token\nport: 4222\njetstream {\n}\n')).toThrow('configuration of nats-server');
+});

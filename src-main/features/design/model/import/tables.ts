@@ -14,7 +14,7 @@ import { CLEANUP } from './row-facts.ts';
 import { onceForEachUnit } from './size-units.ts';
 import type { ImportSource } from './source.ts';
 import { addNamedStreams, readSubjects, type StoredSubject } from './subject-rows.ts';
-import { withoutDittos } from './table-cells.ts';
+import { isOwnTable, withoutDittos } from './table-cells.ts';
 import { doubtsOfLayout } from './table-layout.ts';
 import { readAssets, readServices } from './table-rows.ts';
 import { csvRows, markdownTables, plainCell, type TableRow, type TextTable } from './table-text.ts';
@@ -47,14 +47,25 @@ function readTables(source: ImportSource, takesTitled: boolean): ReturnType<Impo
     return { ...read, remarks: [...(read.remarks ?? []), ...flattenedTree(read.lines ?? [], source)] };
   if (read === null || tables.length === 0) return read;
   const taken = linesOfTables(source.text);
-  const [, , description] = INTRODUCTION.exec(source.text) ?? [];
-  if (description !== undefined) read.design.description = unescapeMarkdown(description);
+  const [, before = '', description] = INTRODUCTION.exec(source.text) ?? [];
+  if (description !== undefined)
+    read.design.description = unescapeMarkdown(description.trimEnd().replaceAll(/\n{4,}/g, '\n\n'));
   const remark = unnamedLines(source.text, read.lines ?? [], taken);
-  return remark === null ? read : { ...read, remarks: [...(read.remarks ?? []), leftOut(remark)] };
+  const remarks = [...(read.remarks ?? []), ...(remark === null ? [] : [leftOut(remark)])];
+  if (MAY_NAME_SUBJECTS.test(description ?? '') && !tables.every(isOwnTable))
+    remarks.push(
+      leftOut(
+        'Jetlab takes the introduction as a description, and no subjects or settings from it.',
+        before.split('\n').length,
+      ),
+    );
+  return { ...read, remarks };
 }
 
 /** Matches the introduction of a Markdown page: the text between its title and the next heading. */
 const INTRODUCTION = /^(# [^\n]*\n\n)((?![#|`\-*])[^]{1,1000}?)\n\n#/;
+/** Matches inline code, an item of a list, a name of several tokens or a number. */
+const MAY_NAME_SUBJECTS = /`|^\s*[-*+] |\w[./][\w*>{#+]|\d/m;
 
 /**
  * Returns the line numbers of these parts of a Markdown page: all tables with their title rows, the page's
