@@ -75,7 +75,7 @@ export function asyncApi(design: Design): string {
 }
 
 /** The fields of a design that need no place in `OWN_PARTS`. */
-const IN_ASYNCAPI = new Set(['version', 'name', 'description', 'subjects', 'schemas']);
+export const IN_ASYNCAPI = new Set(['version', 'name', 'description', 'subjects', 'schemas']);
 
 function ownParts(design: Design): object | undefined {
   const filled = Object.keys(Design.shape)
@@ -97,7 +97,8 @@ function channelOf(planned: PlannedSubject, message: string, placeholders: Reado
   };
 }
 
-function parameterOf(placeholder: Placeholder | undefined): object {
+/** Converts a placeholder to the parameter of a channel. */
+export function parameterOf(placeholder: Placeholder | undefined): object {
   if (placeholder === undefined) return {};
   return {
     description: placeholder.description ?? placeholder.type,

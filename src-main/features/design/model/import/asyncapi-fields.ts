@@ -1,5 +1,6 @@
 import { PLACEHOLDER_TYPES } from '../document.ts';
 import { CHANNEL_EXTENSIONS, OWN_PARTS } from '../export/asyncapi.ts';
+import { resolve } from './asyncapi-references.ts';
 import { fields, type Fields } from './imported-design.ts';
 import { changed, type Remark } from './remark.ts';
 import { unusedFields, type LineOf } from './unused-fields.ts';
@@ -89,18 +90,26 @@ export function ignoredFields(root: Fields, isVersion2: boolean, lineOf: LineOf)
   const isJson = !/"(?:defaultContentType|contentType)":"(?!application\/json")/.test(JSON.stringify(root));
   const messages = Object.entries(fields(fields(root['components'])['messages']));
   const areNamedById = messages.every(([id, message]) => id === (fields(message)['name'] ?? id));
-  const areTitlesDerived = Object.keys(fields(root['operations'])).every((id) => /\.(?:send|receive)\./.test(id));
+  const areIdsDerived = Object.keys(fields(root['operations'])).every((id) => /\.(?:send|receive)\./.test(id));
   // The export makes names and titles from the subjects, so those of any other document are lost.
   const isOwn = OWN_PARTS in root;
   const implied = [
     ...(isJson ? CONTENT_TYPES : []),
     ...(fields(root['info'])['version'] === '1.0.0' ? ['info/version'] : []),
     ...(isOwn && areNamedById ? ['components/messages/*/name'] : []),
-    ...(isOwn && areTitlesDerived ? ['operations/*/title'] : []),
+    ...(isOwn && Object.entries(fields(root['operations'])).every((entry) => hasOwnTitle(entry, root))
+      ? ['operations/*/title']
+      : []),
   ];
-  const hasIds = !areTitlesDerived || (!isOwn && (!isVersion2 || messages.length > 0));
+  const hasIds = !areIdsDerived || (!isOwn && (!isVersion2 || messages.length > 0));
   const ofVersion = implied.includes('info/version') ? ', and no info.version' : '';
   const text = `The design has channels, messages and operations without their ids${ofVersion}.`;
   const ids = hasIds ? [changed(text, lineOf(root, 'operations') ?? lineOf(root, 'channels'))] : [];
   return [...unusedFields([root], [...usedFields(isVersion2), ...implied], lineOf), ...ids];
+}
+
+/** Whether an operation has the title that Jetlab's export gives it. */
+function hasOwnTitle([id, operation]: [string, unknown], root: Fields): boolean {
+  const { title, action, channel, 'x-service': service = id.split(/\.(?:send|receive)\./)[0] } = fields(operation);
+  return title === [service, action === 'send' ? 'publishes' : 'receives', resolve(root, channel)['address']].join(' ');
 }

@@ -1,4 +1,5 @@
 import { PLACEHOLDER_TYPES, type Placeholder } from '../document.ts';
+import { OWN_PARTS, parameterOf } from '../export/asyncapi.ts';
 import { fields, text, type Fields } from './imported-design.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import type { LineOf } from './unused-fields.ts';
@@ -28,11 +29,15 @@ export function addParameter(
     );
   else if (values?.length !== earlier.values?.length || values?.length !== own.values?.length)
     remarks.push(assumed(`{${name}} has other values in an earlier channel. The design allows all of them.`, line));
-  for (const field of ['description', 'examples'] as const)
+  for (const field of ['description', 'examples', 'distinct'] as const)
     if (own[field] !== undefined && String(own[field]) !== String(earlier[field]))
       remarks.push(leftOut(`The design lacks the ${field} of {${name}} here. It follows an earlier channel.`, line));
   parameters.set(name, { ...earlier, ...(values && { values }) });
   const known = placeholders.get(name);
+  if (known !== undefined && earlier === own && JSON.stringify(parameterOf(known)) !== JSON.stringify(parameterOf(own)))
+    remarks.push(
+      leftOut(`{${name}} differs between this channel and ${OWN_PARTS}. The design has only one form of it.`, line),
+    );
   if (known === undefined) placeholders.set(name, own);
   else if (known.type === 'enum' && values !== undefined) placeholders.set(name, { ...known, values });
   return remarks;

@@ -1,12 +1,11 @@
 import type { Placeholder, PlannedSubject } from '../document.ts';
-import { OWN_PARTS } from '../export/asyncapi.ts';
 import { placeholdersByName } from '../placeholder.ts';
-import { readDesign } from '../text/read-design.ts';
 import { placeholderNames } from '../tokens.ts';
 import { addressesOf, destinationsOf, inlineBindings, routingKeysOf } from './asyncapi-bindings.ts';
 import { addFacts, addOperations2, jsonSchemaOf, messagesOf, type OnLoss } from './asyncapi-channel.ts';
 import { ignoredFields, usedFields } from './asyncapi-fields.ts';
 import { addOperations3, type ReadChannel } from './asyncapi-operations.ts';
+import { readOwnParts } from './asyncapi-own-parts.ts';
 import { addParameter, lostLists, lostType, placeholderOf } from './asyncapi-parameters.ts';
 import {
   lostTargets,
@@ -22,7 +21,7 @@ import { furtherDocuments } from './further-documents.ts';
 import { fields, text, type ImportedDesign, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { assumedPlaceholders } from './plain-names.ts';
 import { isOnlyDescribed, readName, subjectOf } from './read-name.ts';
-import { assumed, changed, leftOut, type Remark } from './remark.ts';
+import { assumed, changed, leftOut } from './remark.ts';
 import type { LineOf } from './unused-fields.ts';
 
 /** Imports an AsyncAPI document in YAML or JSON. */
@@ -59,10 +58,8 @@ function isChannel(value: unknown): boolean {
 export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): ImportedDesign {
   const root = fields(document);
   const lineOf = (channel: string): number | null => lineIn(root['channels'], channel);
-  const remarks: Remark[] = [];
   const lines: ReadLine[] = [];
-  const { design, issues } = readDesign(fields(root[OWN_PARTS]));
-  remarks.push(...issues.map((issue) => leftOut(`${OWN_PARTS}: ${issue.text}.`)));
+  const { design, remarks } = readOwnParts(root, lineIn);
   design.name = text(fields(root['info'])['title']) ?? 'imported';
   const description = text(fields(root['info'])['description']);
   if (description !== undefined) design.description = description;

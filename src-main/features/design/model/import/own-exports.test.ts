@@ -1,8 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { emptyDesign } from '../document.ts';
 import { unsetFields } from '../export/assets.ts';
 import { EXPORTS } from '../export/index.ts';
-import { read } from './testing/read-import.ts';
+import { gapsOf, read } from './testing/read-import.ts';
 
 const TEXTS = ['$USD', '${x}', '`x`', 'a %AB%', `it's "$a"`, '{a,b}', '~~a~~', '<!-- a', 'our nats stream', 'a\n$b'];
 /** The `nats` command has no option for this, so its script gets a JSON file. */
@@ -29,4 +30,32 @@ test('an export knows the fields that its tool cannot set', () => {
     ['max_age', 'duplicate_window'],
     [],
   ]);
+});
+
+const ORDERS = read(readFileSync(new URL('../../../../../resources/designs/orders.yaml', import.meta.url), 'utf8'));
+const ASYNCAPI = EXPORTS.asyncapi.text(ORDERS.design);
+
+test(
+  'an edit of each kind of field in an AsyncAPI export changes the design, or is named',
+  { timeout: 120_000 },
+  () => {
+    const lines = ASYNCAPI.split('\n');
+    // The indentation and the key tell the kind of a field.
+    const kinds = lines.map((line) => /^ *(?:"[^"]*":|")?/.exec(line)?.[0] ?? '');
+    const before = JSON.stringify(read(ASYNCAPI).design);
+
+    const silent = lines.filter((line, at) => {
+      if (kinds.indexOf(kinds[at] ?? '') < at) return false;
+      const edited = lines.with(at, line.replace(/(?=",?$)|(?<=\d)(?=,?$)/, '1')).join('\n');
+      return edited !== ASYNCAPI && gapsOf(edited) === '' && JSON.stringify(read(edited).design) === before;
+    });
+
+    expect(gapsOf(ASYNCAPI)).toBe('');
+    // The versions of the format and of its bindings say nothing about the design.
+    expect(silent.filter((line) => !/"(?:asyncapi|bindingVersion)"/.test(line))).toEqual([]);
+  },
+);
+
+test.each([604_800_000, 604_800, 7])('a max_age of %i under x-jetlab is assumed', (age) => {
+  expect(gapsOf(ASYNCAPI.replace(/(?<="max_age": )\d+/, String(age)))).toMatch(/^Assumed, line \d+: .*nanoseconds/);
 });
