@@ -1,5 +1,6 @@
 import type { NatsConnection } from '@nats-io/transport-node';
 import type { AccountExtras } from '#domain/access/lab-access.ts';
+import { commandError } from '#domain/command-errors.ts';
 import { isJetlabError, type JetlabError } from '#domain/errors.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
 import { explainLimit } from '#domain/limits/explain-limit.ts';
@@ -83,7 +84,9 @@ export class PublishService {
 
   /** Returns the connection and options for publishing a draft, for other services that publish. */
   async to(draft: Sending): Promise<PublishTo> {
-    const connection = (draft.isByLink ? this.#byLink : undefined) ?? (await this.#connected());
+    const connection = draft.isByLink ? this.#byLink : await this.#connected();
+    if (connection === undefined)
+      throw commandError('bad-input', { name: 'publish.send', issues: ['isByLink needs publish.connectByLink first'] });
     // Waiting for a client link would hide its outage from `within` and the timeout.
     if (!draft.isByLink) await untilReconnected(connection, this.#target);
     return {
