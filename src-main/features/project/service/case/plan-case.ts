@@ -124,6 +124,8 @@ export async function planCase(
     notes.push(
       'The copy has new times, no gaps and no delivery counts. Each consumer goes on at its first message without an ack.',
     );
+    for (const { config } of streams.filter((stream) => stream.config.allow_msg_counter))
+      notes.push(`The copy lacks the values of the counters in ${config.name}.`);
     if (hasPaths) notes.push('Messages that are not JSON are left out, because Jetlab cannot mask them.');
   }
   if (mask !== null)
