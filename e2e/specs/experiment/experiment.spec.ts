@@ -120,3 +120,15 @@ test('the editor shows the line and column of an error in an experiment', async 
   await problem.first().press('Enter');
   await expect(app.lab.editor).toBeFocused();
 });
+
+test('the editor warns of an unknown field of a fault, and the experiment can still run', async ({ app }) => {
+  await app.ready();
+  await app.lab.open('Experiments');
+  const text = killTheLeader({ name: 'X', replicas: 3, publishGap: '1s', meanwhile: '{ do: pause, for: 1s }' });
+  await app.lab.write(text);
+
+  await app.lab.editor.fill(text.replace('{ kind: ', '{ colour: red, kind: '));
+
+  await expect(app.page.getByText('Jetlab does not know the field colour')).toBeVisible();
+  await expect(app.lab.runButton).toBeEnabled();
+});

@@ -98,6 +98,7 @@ export class ExperimentService {
         publishFiles();
       },
       'experiment.check': ({ text }) => parseExperiment(text, this.#nodes).problems,
+      'experiment.warnings': ({ text }) => warningsOf(text),
       'experiment.edit': ({ text, path, value }) => ({ text: editExperiment(text, path, value) }),
       'experiment.start': (input, caller) => {
         const { runId } = this.start(input, caller.actor);

@@ -3,9 +3,11 @@ import { ActionButton } from '#renderer/actions/index.ts';
 import { FileButtons } from '#renderer/features/files/FileButtons.tsx';
 import { useFileText, type FileText } from '#renderer/features/files/use-file-text.ts';
 import { YamlEditor } from '#renderer/features/files/YamlEditor.tsx';
+import { useAnswer, useCall, useTopic } from '#renderer/host/index.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { Chip } from '#renderer/ui/Chip.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
+import { Note } from '#renderer/ui/Note.tsx';
 import { onEntry, startExperiment } from '../experiment-actions.tsx';
 import { LIST_PATH, pathOfFile } from '../lab-path.ts';
 import { EarlierRuns } from '../run/EarlierRuns.tsx';
@@ -30,6 +32,7 @@ const NEEDS: Record<LabNeed, string> = {
 /** Shows one experiment: its hypothesis and explanation, the editor for its file, and its earlier runs. */
 export function FileDetail({ entry, runs }: FileDetailProps) {
   const { text, isChanged, problems, isChecking, error, change } = useExperimentText(entry);
+  const warnings = useAnswer('experiment.warnings', text === null ? undefined : { text }, { quietMs: 250 }).answer;
   const expected = entry.expected ? describeVerdict(entry.expected) : null;
   return (
     <section className="fill-column" aria-label={entry.name}>
@@ -77,6 +80,11 @@ export function FileDetail({ entry, runs }: FileDetailProps) {
           problems={problems}
           isChecking={isChecking}
         />
+      )}
+      {warnings !== null && warnings.length > 0 && (
+        <Note kind="late" title="The experiment can run, but perhaps not as you mean it">
+          {warnings.join(' ')}
+        </Note>
       )}
       <EarlierRuns name={entry.name} runs={runs} max={2} />
     </section>

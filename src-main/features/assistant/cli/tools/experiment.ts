@@ -49,6 +49,7 @@ export const runExperiment = tool({
         name: 'run_experiment',
         issues: problems.map((problem) => `line ${problem.line}: ${problem.text}`),
       });
+    const warnings = await callOther<string[]>(lab, 'experiment.warnings', { text });
     const act = own === undefined ? `run the experiment ${name}` : 'run an experiment that it has written';
     const deletes = 'It deletes or damages stored data of a node, also that of your streams.';
     const memory = await lossByRestarts(text, call);
@@ -76,6 +77,7 @@ export const runExperiment = tool({
     );
     const { verdict, hypothesis, expected, figures, findings, steps, why, cannotSay, report, failure } = run;
     return {
+      ...(warnings.length > 0 && { warnings }),
       hypothesis,
       verdict: verdict?.word ?? null,
       because: verdict?.because ?? failure?.message,
