@@ -198,7 +198,7 @@ function ServiceDetail({ service, lookedAt, onClose }: ServiceDetailProps) {
             <Button
               size="sm"
               icon="send"
-              aria-label={`Call ${item.name}`}
+              aria-label={`Call ${item.name} on ${item.subject}`}
               isDisabled={isReadOnly}
               onPress={() => call(item)}
             >
