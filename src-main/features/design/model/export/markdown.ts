@@ -14,6 +14,21 @@ import {
 import { Coverage } from '../match/coverage.ts';
 import { REPLIES, UNRESTRICTED } from './unrestricted.ts';
 
+/** The columns of a table of subjects. */
+export const SUBJECT_TITLES = [
+  'Subject',
+  'Purpose',
+  'Kind',
+  'Durability',
+  'Retention',
+  'Stored in',
+  'Rate',
+  'Size',
+  'Owner',
+  'Publishers',
+  'Subscribers',
+];
+
 /** The design as a readable page: subjects by their first token, then streams, consumers, mappings, roles. */
 export function markdown(design: Design): string {
   const coverage = new Coverage(design);
@@ -24,19 +39,7 @@ export function markdown(design: Design): string {
     out.push(`## ${text(first)}`, '');
     table(
       out,
-      [
-        'Subject',
-        'Purpose',
-        'Kind',
-        'Durability',
-        'Retention',
-        'Stored in',
-        'Rate',
-        'Size',
-        'Owner',
-        'Publishers',
-        'Subscribers',
-      ],
+      SUBJECT_TITLES,
       subjects.map((subject) => [
         code(subject.subject),
         ...[

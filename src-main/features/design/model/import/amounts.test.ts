@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { EXPORTS } from '../export/index.ts';
 import { gapsOf, read } from './testing/read-import.ts';
 
 /** Each form in which people write a limit of a stream. */
@@ -61,7 +62,7 @@ test('a limit that has one reading is taken', () => {
 });
 
 test("6m is minutes in Jetlab's own table of streams", () => {
-  const text = 'Stream,Subjects,Retention,Storage,Replicas,Max age\nA,a.>,limits,file,1,6m';
+  const text = EXPORTS.markdown.text(read('nats stream add A --subjects a.b --max-age 6m').design);
 
   expect(read(text).design.streams).toMatchObject([{ max_age: 360e9 }]);
 });

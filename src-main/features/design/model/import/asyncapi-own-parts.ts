@@ -13,7 +13,10 @@ export function readOwnParts(root: Fields, lineOf: LineOf): { design: Design; re
   const own = fields(root[OWN_PARTS]);
   const { design, issues } = readDesign(own);
   const remarks = [
-    ...issues.map(({ path, text }) => leftOut(`${OWN_PARTS}: ${text}.`, lineOf(own, String(path[0])))),
+    ...(own === (root[OWN_PARTS] ?? own) ? [] : [leftOut(`${OWN_PARTS} must be a map.`, lineOf(root, OWN_PARTS))]),
+    ...issues.map(({ kind, path, text }) =>
+      (kind === 'newer' ? assumed : leftOut)(`${OWN_PARTS}: ${text}.`, lineAt(own, path, lineOf)),
+    ),
     ...Object.keys(own)
       .filter((key) => IN_ASYNCAPI.has(key) && key !== 'version')
       .map((key) => leftOut(`The fields of AsyncAPI go before ${OWN_PARTS}.${key}.`, lineOf(own, key))),
@@ -22,6 +25,12 @@ export function readOwnParts(root: Fields, lineOf: LineOf): { design: Design; re
     ),
   ];
   return { design, remarks };
+}
+
+/** The line of a nested field, or of the nearest field above it that the file has. */
+function lineAt(holder: unknown, [key, ...rest]: readonly (string | number)[], lineOf: LineOf): number | null {
+  if (key === undefined || typeof holder !== 'object' || holder === null) return null;
+  return lineAt((holder as Fields)[key], rest, lineOf) ?? lineOf(holder, String(key));
 }
 
 function doubtsOfItem(kind: Kind, item: Fields, lineOf: LineOf): Remark[] {
@@ -40,4 +49,13 @@ function doubtsOfItem(kind: Kind, item: Fields, lineOf: LineOf): Remark[] {
 function mayBeOtherUnit(kind: Kind, field: Fields): boolean {
   if (bareDurations(kind, field).length === 0) return false;
   return doubtfulDurations(kind, field).length + readWritten(kind, field, 'program').problems.length > 0;
+}
+
+const UNITS = { 'x-rate': 'messages per second', 'x-size': 'bytes' };
+
+/** Reports the numbers of a channel that have a unit only in Jetlab's own export. */
+export function assumedUnits(channel: Fields, root: Fields, lineOf: LineOf): Remark[] {
+  return Object.entries(OWN_PARTS in root ? {} : UNITS)
+    .filter(([key]) => typeof channel[key] === 'number')
+    .map(([key, unit]) => assumed(`Jetlab reads ${key} as ${unit}, as in its own export.`, lineOf(channel, key)));
 }

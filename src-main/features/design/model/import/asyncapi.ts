@@ -5,7 +5,7 @@ import { addressesOf, destinationsOf, inlineBindings, routingKeysOf } from './as
 import { addFacts, addOperations2, jsonSchemaOf, messagesOf, type OnLoss } from './asyncapi-channel.ts';
 import { ignoredFields, usedFields } from './asyncapi-fields.ts';
 import { addOperations3, type ReadChannel } from './asyncapi-operations.ts';
-import { readOwnParts } from './asyncapi-own-parts.ts';
+import { assumedUnits, readOwnParts } from './asyncapi-own-parts.ts';
 import { addParameter, lostLists, lostType, placeholderOf } from './asyncapi-parameters.ts';
 import {
   lostTargets,
@@ -108,6 +108,9 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     }
     remarks.push(...named.flatMap((found) => assumedPlaceholders(found, lineOf(id))));
     remarks.push(...read.flatMap(({ doubts }) => doubts.map((doubt) => assumed(doubt, lineOf(id)))));
+    remarks.push(...assumedUnits(channel, root, lineIn));
+    for (const { subject } of read.filter((one) => /[,;|?]|^(?:tbd|todo)$/i.test(one.subject)))
+      remarks.push(assumed(`Jetlab takes “${subject}” as one subject.`, lineOf(id)));
     spellings.push(...named.map((found) => ({ part: '', line: lineOf(id), found, became: subjectOf(found) })));
     for (const name of named)
       if (subjectOf(name) !== name.split('/').filter(Boolean).join('.'))

@@ -1,9 +1,10 @@
 import { streamSubjects, type Design } from '../document.ts';
 import { lintDesign } from '../lint/lint-session.ts';
+import { readDesign } from '../text/read-design.ts';
 import { roundedNumbers, unpaddedNumbers } from '../text/rounded-numbers.ts';
 import { allLines } from './all-lines.ts';
 import { isPlainlyDesign } from './design-text.ts';
-import { placesIn, type ImportedDesign, type ReadLine } from './imported-design.ts';
+import { fields, items, placesIn, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import type { PartialImport } from './imported-design.ts';
 import { impossibleOrigins, listsAsSubjects, monthsInComments, octalNumbers, unitsInComments } from './likely-slips.ts';
 import { literalPlaceholders, openVariables, takenTags } from './open-variables.ts';
@@ -36,7 +37,11 @@ export function checkImport(
   { given, isForeign, retracted }: Origin,
 ): Pick<ImportedDesign, 'design' | 'remarks' | 'lines'> {
   const { remarks = [], lines = [] } = read;
-  const { design: checked, wrong } = isForeign ? withoutWrongValues(read.design, lines) : { ...read, wrong: [] };
+  // An importer need not list its streams and consumers.
+  const placed = lines.some(({ is }) => is === 'stream' || is === 'consumer')
+    ? lines
+    : allLines({ ...read.design, subjects: [] }, [], source);
+  const { design: checked, wrong } = isForeign ? withoutWrongValues(read.design, placed) : { ...read, wrong: [] };
   const { design, twins } = withoutTwins(checked, lines, isForeign);
   const unpadded = unpaddedNumbers(source.uncommented, design).filter(() => typeof source.documents[0] === 'object');
   const entries = allLines(design, lines, source);
@@ -63,7 +68,21 @@ export function checkImport(
     ...changedCharacters(given),
     ...refusedIn(design, entries),
   ];
-  return { design, remarks: reported, lines: entries };
+  const mistakes = isForeign ? mistakesIn(design, reported, source) : [];
+  return { design, remarks: [...reported, ...mistakes], lines: entries };
+}
+
+/** Reports the mistakes that the saved design would have when it is opened, unless a remark names them already. */
+export function mistakesIn(design: Design, reported: readonly Remark[], source: ImportSource): Remark[] {
+  return readDesign(design)
+    .issues.filter(({ kind, text }) => kind !== 'newer' && !reported.some((remark) => remark.text.includes(text)))
+    .map(({ path: [list = '', at], text }) => {
+      const { name, subject } = fields(items(fields(design)[list])[Number(at)]);
+      return assumed(
+        `The design has a mistake in its ${list}. ${text}.`,
+        source.lineWithPart(String(name ?? subject ?? list)),
+      );
+    });
 }
 
 /**

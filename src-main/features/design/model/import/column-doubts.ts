@@ -1,5 +1,6 @@
 import type { PlannedSubject } from '../document.ts';
-import type { ColumnId } from '../table/columns.ts';
+import { SUBJECT_TITLES } from '../export/markdown.ts';
+import { TABLE_COLUMNS, type ColumnId } from '../table/columns.ts';
 import { YEARS } from './amounts.ts';
 import { columnTitle, isRoughUnit, saysSubjects, unitOfTitle } from './column-titles.ts';
 import { columnKey, READER, type ChosenColumns, type ColumnUse } from './column-uses.ts';
@@ -23,6 +24,7 @@ const READINGS: Partial<Record<ColumnUse, string>> = {
   owner: 'the owner',
   order: 'the key by which messages stay in order',
 };
+const OWN_COLUMNS = new Set([...SUBJECT_TITLES, ...TABLE_COLUMNS.map(({ title }) => title)]);
 /** The settings that both streams and consumers have. */
 const SHARED = new Set<string | null>(['num_replicas', 'max_bytes', 'metadata']);
 const SIDE = /^(?:publish|subscribe|produce|consume|emit|listen)|(?:subject|topic)s?$/;
@@ -32,7 +34,7 @@ const SIDE = /^(?:publish|subscribe|produce|consume|emit|listen)|(?:subject|topi
  * chosen a meaning.
  */
 export function doubtsOfColumns(table: TextTable, uses: readonly ColumnUse[], chosen: ChosenColumns): Remark[] {
-  if (isOwnTable(table)) return [];
+  const isOwn = isOwnTable(table);
   return uses.flatMap((use, at) => {
     const title = table.heads[at] ?? '';
     const wanted = Object.hasOwn(chosen, columnKey(title)) ? chosen[columnKey(title)] : undefined;
@@ -42,6 +44,8 @@ export function doubtsOfColumns(table: TextTable, uses: readonly ColumnUse[], ch
         : 'this kind of table has no such column';
       return leftOut(`Jetlab does not read “${title}” as ${wanted}, because ${why}.`, table.line);
     }
+    // A person can have added columns to a table of Jetlab.
+    if (isOwn && OWN_COLUMNS.has(title)) return [];
     // Choosing a column does not say which way its answers go.
     if (use === 'durability' && columnTitle(title)?.id !== use && readsAnswers(table, at))
       return assumed(`Under “${title}”, Jetlab reads yes as loss-critical and no as loss-tolerant.`, table.line);

@@ -33,6 +33,11 @@ export const importConfigs: ImportFormat = (source) => {
         `The design has the streams of the accounts ${accounts.join(', ')} in one account. Take one alone to keep them apart.`,
       ),
     );
+  const alone = source.only ?? (accounts.length === 1 ? accounts[0] : undefined);
+  if (alone !== undefined && alone !== '$G')
+    remarks.push(
+      changed(`The design has the streams of the account ${alone} without its name.`, source.lineWith(alone)),
+    );
   /** Maps each stream name to the first account that has a stream of that name. */
   const owners = new Map<string, string>();
   const known = new Map<string, string>();

@@ -35,8 +35,10 @@ export function switchedConnections(source: ImportSource, firstLine: number, isY
   const inFunctions = withFunctions(scriptLines(source.text)).flatMap((part) => ('body' in part ? part.body : []));
   const isLater = ({ line }: { line: number }): boolean =>
     line > firstLine || inFunctions.some((one) => one.line === line);
+  const isOfContainer = (line: number): boolean => isYaml && !/\bexport |^\s*NATS_\w+=/.test(source.textOf(line));
   return [...Map.groupBy(all, ({ name }) => name)].flatMap(([name, own]) => {
-    const first = own.findLast((one) => !isLater(one)) ?? own.find(({ line }) => isYaml || line <= firstLine);
+    const first =
+      own.findLast((one) => !isLater(one)) ?? own.find(({ line }) => isOfContainer(line) || line <= firstLine);
     const text = /URL|CONTEXT/.test(name)
       ? 'The script names other servers from here on. The design has everything in one cluster.'
       : 'The script has another login from here on, perhaps of another account. The design has everything in one account.';

@@ -31,6 +31,7 @@ const CASES: Record<string, Case[]> = {
     [design('limits: { §: 3 }'), 'max_tokens', 'maxTokens', 'maxTokens'],
   ],
   Terraform: [
+    [`${terraform('')}\n§`, '', 'max_age = 60', 'cannot read this line'],
     [terraform('metadata = { a = "1", § = "2" }'), 'b', 'a', 'metadata'],
     [terraform('metadata = { for k in ["a", "§"] : k => "1" }'), 'b', 'a', 'metadata'],
     [`locals { a = 1 }\nlocals { § = 2 }\n${terraform('max_age = local.a')}`, 'b', 'a', 'local.a'],
@@ -67,6 +68,15 @@ const CASES: Record<string, Case[]> = {
     ['streams: [{ name: A, subjects: [a], retention_period: § }]', 'forever', 'none', 'as no limit'],
   ],
   commands: [
+    ['run: |\n  nats kv add A\n  §\n  nats kv add B', '', 'export NATS_URL=b', 'other servers from here on'],
+    ['nats stream add A --subjects a\n§', '', 'max_age: 7d', 'max_age: (line 2)'],
+    [
+      'cat >a.json <<EOF\n{"name":"A","subjects":["a"]}\nEOF\nnats stream add A --config§ a.json',
+      '',
+      '-file',
+      '--config-file',
+    ],
+    ['cat >a.json <<EOF\n{"name":"A","subjects":["a"]}\nEOF\nnats stream add A --config a.json §', '', '-r 3', '-r'],
     ['nats stream add A --max-bytes 512 --subjects a # §', 'small', 'MB', 'no unit from a comment'],
     ['O="--replicas 3 --max-age 1h"\nnats stream add A --subjects a $O\n§', '', 'IFS=,', '--replicas and --max-age'],
     ['kubectl run x §-- nats stream add A --subjects a', '', '--dry-run=client ', 'whether and when'],
@@ -126,6 +136,9 @@ const CASES: Record<string, Case[]> = {
     [nack('Stream', 'name: A, subjects: [a], consumerLimits: { inactiveThreshold: § }'), '1h', '7d', 'NACK refuses'],
   ],
   AsyncAPI: [
+    [channel('address: a, §'), 'x-owner: me', 'x-size: 2', 'x-size as bytes'],
+    [channel('address: "a§b"'), '.', ',', 'as one subject'],
+    [`${channel('address: a')}\nx-jetlab: §`, '{}', '[1]', 'must be a map'],
     [channel('address: a, messages: { m: { payload: { type: § } } }'), 'object', 'record', 'Avro'],
     [
       `${channel('address: a')}\noperations: { o: { action: §, channel: { $ref: "#/channels/a" } } }`,
@@ -177,6 +190,15 @@ const CASES: Record<string, Case[]> = {
     ['user a\ntopic read §/a', 'SYS', '$SYS', 'has other subjects'],
   ],
   'tables and trees': [
+    ['Stream,Subjects,Retention,Storage,Replicas,Max age\nA,a.>,limits,file,3,§', '6h', '6m', '6m'],
+    ['| Topic | Description |\n|---|---|\n| § | x |', '`Security`', 'Security', 'the word “Security”'],
+    ['| From | To |\n|---|---|\n| `a.b` | `c` 50% |\n| `a.§` | `d` 50% |', 'c', 'b', 'a.b is listed twice'],
+    [
+      '| Subject |\n|---|\n| a.{id} |\n\n| Name | Type | Values | Distinct |\n|-|-|-|-|\n| id | enum | a§ b | |',
+      ',',
+      ';',
+      'one value of id',
+    ],
     ['# Subjects\n\nThe shop.§\n\n## Subjects\n\n| Subject |\n|---|\n| a.b |', '', '\n- `a.c`', 'the introduction'],
     ['Subject,Retention\na.b,2 §', 'days', 'mays', 'not valid'],
     ['Subject,Stream\na.*,ONE\n§.c,-', 'b', 'a', 'ONE also stores a.c'],

@@ -50,7 +50,7 @@ test('of two AsyncAPI channels with one address, the one that is named as left o
     `  c${n}: { address: a.b, description: d${n}, x-rate: ${n}, messages: { m: { examples: [{ payload: e${n} }] } } }\n`;
   const text = `asyncapi: 3.0.0\ninfo: { title: a }\nchannels:\n${channel(1)}${channel(2)}`;
   expect(read(text).design.subjects).toEqual([{ subject: 'a.b', purpose: 'd1', rate: 1, example: 'e1' }]);
-  expect(gapsOf(text).match(/line \d/g)).toEqual(['line 5', 'line 5', 'line 5']);
+  expect(gapsOf(text).match(/(?<=Left out, )line \d/g)).toEqual(['line 5', 'line 5', 'line 5']);
 });
 
 test('a rule of an access list that ends with # also covers its parent topic', () => {

@@ -54,8 +54,8 @@ function readEntry(scanner: HclScanner, outer: WrittenBlock): void {
   const offset = scanner.at;
   const name = scanner.need(NAME);
   if (scanner.take(/=/y) !== undefined) {
-    // Terraform refuses an attribute that is set twice.
-    if (outer.attributes.has(name)) scanner.fail();
+    // Terraform refuses an attribute that is set twice, or outside a block.
+    if (outer.attributes.has(name) || outer.type === '') scanner.fail();
     outer.attributes.set(name, readExpression(scanner));
     scanner.need(/\n|(?=\})|$/y);
     return;

@@ -9,7 +9,7 @@ import type { NatsCommand } from './nats-command.ts';
 import { EPHEMERAL } from './remark.ts';
 import { leftToServer, withoutUnstated } from './without-defaults.ts';
 import { readWritten } from './written-config.ts';
-import { configPathIn, contentOf, type Content, type WrittenFile } from './written-files.ts';
+import { configPathIn, contentOf, isConfigOption, type Content, type WrittenFile } from './written-files.ts';
 import { misfitOf } from './wrong-values.ts';
 
 /** The stream or consumer that the `nats` command in this line creates. */
@@ -19,7 +19,7 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
   const dry = options.map((word) => /^(?:--(?:validate|output|help)|-h)(?==|$)/.exec(word)?.[0]).find(Boolean);
   if (dry !== undefined) return { name: '', config: {}, problems: [], refusal: `With ${dry}, it creates nothing.` };
   if (is === 'kv' || is === 'object') return bucketOf(is, options);
-  const at = options.findIndex((word) => word.startsWith('--config'));
+  const at = options.findIndex(isConfigOption);
   const inline = options[at]?.split('=')[1];
   const own = at < 0 ? options : options.toSpliced(at, inline === undefined ? 2 : 1);
   const file = contentOf(configPathIn(options) ?? '', line, files);
@@ -140,7 +140,9 @@ function readFile(kind: 'stream' | 'consumer', options: readonly string[], file:
       if (value !== null) config[key] = value;
     } else problems.push(`${written} in its file, which is no field of the server`);
   }
-  const given = readNatsOptions(kind, options).config;
+  const { config: given, problems: unread } = readNatsOptions(kind, options);
+  // The loop below names the long options.
+  problems.push(...unread.filter((problem) => !problem.startsWith('--')));
   for (const option of options.flatMap((word) => /^--(?!defaults$|pull$)[\w-]+/.exec(word)?.[0] ?? [])) {
     const field = kind === 'stream' ? OVER_FILE.get(option) : undefined;
     if (field !== undefined && given[field] !== undefined) config[field] = given[field];

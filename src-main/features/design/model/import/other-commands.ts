@@ -1,3 +1,4 @@
+import { fieldNamed } from './field-names.ts';
 import { formatLines } from './format-lines.ts';
 import { commandName, natsCommandIn, onlyLooks } from './nats-command.ts';
 import { leftOut, type Remark } from './remark.ts';
@@ -38,8 +39,10 @@ export function otherCommands(commands: readonly Command[], files: readonly Writ
   return remarks;
 }
 
-/** The name of several tokens in a line that is no plain command, such as `$DIR/more.sh` or `- orders.paid`. */
+/** The name in a line that is no plain command, such as `$DIR/more.sh`, `- orders.paid` or `max_age: 7d`. */
 function strayName([first = '', second = '']: readonly string[]): string {
+  if (first.endsWith(':') && second !== '' && (fieldNamed('stream', first) ?? fieldNamed('consumer', first)))
+    return first;
   const word = /^[-*]$/.test(first) ? second : first;
   return /[a-z]\.[a-z*>]/i.test(word) && !/[=@]|:\/\//.test(word) ? word : '';
 }

@@ -59,3 +59,14 @@ test(
 test.each([604_800_000, 604_800, 7])('a max_age of %i under x-jetlab is assumed', (age) => {
   expect(gapsOf(ASYNCAPI.replace(/(?<="max_age": )\d+/, String(age)))).toMatch(/^Assumed, line \d+: .*nanoseconds/);
 });
+
+test.each([
+  ['another title', (page: string) => page.replaceAll('| Rate |', '| Peak rate |'), 'Peak rate'],
+  ['a ditto', (page: string) => page.replace(/\| checkout \|/, '| ditto |'), 'ditto'],
+  ['a list in the introduction', (page: string) => page.replace('\n\n## ', '\n- `a.b`\n\n## '), 'introduction'],
+])('%s in a Markdown export is named', (_, edit, said) => {
+  const page = EXPORTS.markdown.text(ORDERS.design);
+
+  expect(gapsOf(page)).not.toContain(said);
+  expect(gapsOf(edit(page))).toContain(said);
+});

@@ -1,9 +1,9 @@
 import { unescapeMarkdown } from '#domain/text/markdown.ts';
-import { PLACEHOLDER_TYPES, type Design } from '../document.ts';
-import { readNumber } from '../table/read-number.ts';
+import type { Design } from '../document.ts';
 import { columnKey } from './column-uses.ts';
 import type { Found } from './found.ts';
 import type { ReadLine } from './imported-design.ts';
+import { readPlaceholder } from './placeholder-rows.ts';
 import { assumed, leftOut } from './remark.ts';
 import { isRoleTable, readRole, roleColumns } from './role-rows.ts';
 import { plainCell, type TextTable } from './table-text.ts';
@@ -56,20 +56,7 @@ export function readReference({ heads, rows, isOnPage }: TextTable, into: Refere
     for (const extra of cells.filter((text, at) => text !== '' && !heads[at]))
       remark(leftOut, `“${extra}” is in no column.`, line);
     if (isPlaceholders) {
-      const [, word = '', form = ''] = /^(\w+)(?: `(.*)`)?$/.exec(cells[1] ?? '') ?? [];
-      const type = PLACEHOLDER_TYPES.find((type) => type === word) ?? 'string';
-      if (type !== word) remark(assumed, `Jetlab reads the type “${cell(1)}” as string.`, line);
-      const values = cell(2) === '' ? undefined : cell(2).split(cell(2).includes(', ') ? ', ' : ',');
-      const [distinct, range] = [readNumber(cell(3)), rangeOf(form)];
-      if (cell(3) !== '' && !Number.isInteger(distinct)) remark(leftOut, `“${cell(3)}” is no whole number.`, line);
-      if (form !== '' && type === 'integer' && !range) remark(leftOut, `“${form}” is no range such as 1..5.`, line);
-      into.placeholders.push({
-        name: cell(0).replaceAll(/[{}]/g, ''),
-        type,
-        ...(values === undefined ? {} : type === 'enum' ? { values } : { examples: values }),
-        ...(form === '' ? {} : type === 'integer' ? range : { pattern: unescapeMarkdown(form) }),
-        ...(Number.isInteger(distinct) && { distinct }),
-      });
+      into.placeholders.push(...readPlaceholder({ cells, line }, found));
     } else if (isMappings) {
       const targets = [...(cells[to] ?? '').matchAll(DESTINATION)];
       const subject = cell(from);
@@ -91,10 +78,4 @@ export function readReference({ heads, rows, isOnPage }: TextTable, into: Refere
     }
   }
   return true;
-}
-
-function rangeOf(form: string): { min?: number; max?: number } | null {
-  const [, min, max] = /^(-?\d*)\.\.(-?\d*)$/.exec(form) ?? [];
-  if (min === undefined) return null;
-  return { ...(min === '' ? {} : { min: Number(min) }), ...(max === '' ? {} : { max: Number(max) }) };
 }

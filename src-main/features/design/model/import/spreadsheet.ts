@@ -2,12 +2,12 @@ import { unzipSync, zipSync } from 'fflate';
 import readSheets from 'read-excel-file/universal';
 import type { Design } from '../document.ts';
 import { allLines } from './all-lines.ts';
-import { refusedIn } from './check-import.ts';
+import { mistakesIn, refusedIn } from './check-import.ts';
 import type { ChosenColumns } from './column-uses.ts';
 import { tablesIn } from './find-tables.ts';
 import { missingPart } from './imported-design.ts';
 import { askForColumns, type ImportResult } from './index.ts';
-import { listsAsSubjects } from './likely-slips.ts';
+import { impossibleOrigins, listsAsSubjects } from './likely-slips.ts';
 import { literalPlaceholders, openVariables } from './open-variables.ts';
 import { isNegated } from './plain-names.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
@@ -106,6 +106,7 @@ export async function importSpreadsheet(
       name,
     );
     all.push(...literalPlaceholders(design, cells), ...openVariables(design, cells), ...listsAsSubjects(design, cells));
+    all.push(...impossibleOrigins(design, cells), ...mistakesIn(design, all, cells));
     if (Object.keys(files).some((path) => path.startsWith('xl/comments')))
       all.push(leftOut('The file has comments on cells, which Jetlab does not read.'));
     if (hasTextBox(files)) all.push(leftOut('The file has text boxes, which Jetlab does not read.'));

@@ -70,6 +70,9 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
         if (kept.facts.keep === 'last' && isCompacted(cells)) repeated.add(assumed(KEY_IN_SUBJECT, line));
         if (hasTokens && heads.length > 1 && /^\p{Lu}\p{L}+$|^(?:subject|topic|string)$/u.test(whole))
           repeated.add(assumed(`Jetlab takes “${whole}” as a subject, and not as a title for the rows below.`, line));
+        // On a page, Topic and Subject are also everyday words, as in a table of contents.
+        else if (table.isOnPage && /^\p{Lu}[\p{L}-]+$/u.test(whole) && !cells.includes(`\`${whole}\``))
+          repeated.add(assumed(`Jetlab takes the word “${whole}” as a subject.`, line));
         // The name can have been left out, or have had a variable filled in.
         const added = found.lines.at(-1);
         if (!isNothing(stream) && added?.is === 'subject')

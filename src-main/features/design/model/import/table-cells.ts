@@ -10,15 +10,16 @@ const JOINED = /\s(\/|&|\+|and)\s/;
 const MAX_LINES = 12;
 
 /** Titles that only Jetlab's own tables have in this order: those of the Designer and of the Markdown export. */
-const OWN_TITLES =
-  /^Subject,Declared,|,Durability,Retention,Stored in,|^Stream,Subjects,Retention,Storage,Replicas,Max age$|^Consumer,Stream,Filters$/;
+const OWN_TITLES = /^Subject,Declared,|^Subject,Purpose,Kind,Durability,Retention,Stored in,/;
+/** The other titles of the Markdown export. People write these too. */
+const EXPORTED_TITLES = /^Stream,Subjects,Retention,Storage,Replicas,Max age$|^Consumer,Stream,Filters$/;
 
 /**
  * Whether Jetlab wrote the table. If so, an empty cell is simply empty (not a merged cell), and `a/b` means the service
  * `a` with the queue group `b`.
  */
-export function isOwnTable({ heads }: TextTable): boolean {
-  return OWN_TITLES.test(heads.join(','));
+export function isOwnTable({ heads, isInExport = false }: TextTable): boolean {
+  return OWN_TITLES.test(heads.join()) || (isInExport && EXPORTED_TITLES.test(heads.join()));
 }
 
 const UNDECIDED = /^(?:tbd|\?)$/i;
@@ -34,7 +35,6 @@ function isOfRouting(use: ColumnUse, title: string): boolean {
  */
 export function withoutDittos(table: TextTable, uses: readonly ColumnUse[]): { table: TextTable; remarks: Remark[] } {
   const remarks: Remark[] = [];
-  if (isOwnTable(table)) return { table, remarks };
   const rows = table.rows.map((row) => ({ ...row, cells: [...row.cells] }));
   const items = rows.filter(({ cells }) => cells.some(Boolean) && !cells.some((cell) => TOTAL.test(plainCell(cell))));
   const places: string[] = [];
@@ -58,7 +58,7 @@ export function withoutDittos(table: TextTable, uses: readonly ColumnUse[]): { t
     const lines = `${empty.length > 1 ? 'lines' : 'line'} ${empty.slice(0, MAX_LINES).join(', ')}${more}`;
     places.push(`${title} (${lines})`);
   }
-  if (places.length > 0)
+  if (places.length > 0 && !isOwnTable(table))
     remarks.push(assumed(`An empty cell means no value, and not the one above: ${places.join(', ')}.`));
   return { table: { ...table, rows }, remarks };
 }

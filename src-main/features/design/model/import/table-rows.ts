@@ -138,8 +138,7 @@ function settingsOf(table: TextTable, uses: readonly ColumnUse[], kind: Kind, { 
     // Elsewhere, “none” means that the cell is empty.
     const isNoAcks = field === 'ack_policy' && /^none$/i.test(value);
     const isUnset = use === 'setting' && field !== 'filter_subjects' && !isNoAcks && NO_VALUE.test(value);
-    if (isUnset && !isOwnTable(table))
-      found.remarks.push(changed(`The design has no value for “${value}” under ${title}.`, line));
+    if (isUnset) found.remarks.push(changed(`The design has no value for “${value}” under ${title}.`, line));
     if (use !== 'setting' || (isNothing(value) && !isNoAcks && !(field === 'filter_subjects' && value === '*')))
       continue;
     if (field === null) again.push(`“${value}” under ${title}, whose title Jetlab does not understand`);

@@ -12,6 +12,8 @@ export interface TextTable {
   prefix: string;
   /** Whether the table is on a Markdown page, where it may be unrelated to subjects. */
   isOnPage?: boolean;
+  /** Whether its page has a table of subjects as Jetlab's Markdown export writes it. */
+  isInExport?: boolean;
   /** The rows above the row of column titles. */
   above?: readonly TableRow[];
 }
@@ -34,6 +36,7 @@ const PREFIX = /^\W*(?:(?:base|topic|subject|common)\s+)*prefix(?:\W*:[\s*]*`?|[
 export function markdownTables(text: string): TextTable[] {
   const lines = text.split('\n');
   const tables: TextTable[] = [];
+  const isInExport = /\| Durability +\| Retention +\| Stored in +\|/.test(text);
   let prefix = '';
   for (let at = 0; at < lines.length; at += 1) {
     const line = lines[at] ?? '';
@@ -41,7 +44,7 @@ export function markdownTables(text: string): TextTable[] {
     prefix = PREFIX.exec(line)?.[1] ?? prefix;
     const titles = lines[at - 1] ?? '';
     if (!line.includes('|') || !titles.includes('|') || !RULER.test(line.trim())) continue;
-    const heads = { part: '', heads: markdownCells(titles), line: at, isOnPage: true, prefix };
+    const heads = { part: '', heads: markdownCells(titles), line: at, isOnPage: true, isInExport, prefix };
     const rows: TableRow[] = [];
     while (lines[at + 1]?.includes('|') === true) {
       at += 1;

@@ -52,7 +52,11 @@ function readTables(source: ImportSource, takesTitled: boolean): ReturnType<Impo
     read.design.description = unescapeMarkdown(description.trimEnd().replaceAll(/\n{4,}/g, '\n\n'));
   const remark = unnamedLines(source.text, read.lines ?? [], taken);
   const remarks = [...(read.remarks ?? []), ...(remark === null ? [] : [leftOut(remark)])];
-  if (MAY_NAME_SUBJECTS.test(description ?? '') && !tables.every(isOwnTable))
+  // Jetlab's export escapes code and lists, so a person has added any that its introduction has.
+  if (
+    MAY_NAME_SUBJECTS.test(description ?? '') &&
+    (!tables.every(isOwnTable) || /(?<!\\)`|^[-*+] /m.test(description ?? ''))
+  )
     remarks.push(
       leftOut(
         'Jetlab takes the introduction as a description, and no subjects or settings from it.',

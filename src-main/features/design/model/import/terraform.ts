@@ -11,7 +11,7 @@ const RESOURCE = /^\s*(?:resource|module|variable|locals|provider|data)\b[^\n={]
 const MODULE =
   'Jetlab does not follow the call of a module. If its files are in the folder, the design has once what needs none of its arguments.';
 const UNREADABLE =
-  'Jetlab cannot read this line or the one before. It leaves out that block, and what follows can be missing.';
+  'Jetlab cannot read this line or the one before. It leaves out a block that has it, and what follows can be missing.';
 
 /**
  * Imports from Terraform: streams, consumers and buckets of the JetStream provider, and topics and bindings of the

@@ -18,7 +18,7 @@ const EDITS = /^(?:sed|perl|yq|jq|awk|mv|cp|tee|sponge|python3?|node|curl|wget|l
 
 /** Matches a program that runs a command on another machine or in another folder. */
 const RUNS_ELSEWHERE =
-  /\b(?:docker(?:-compose)?|podman|nerdctl|kubectl|oc|ssh|chroot|su|env -C|sudo -i\w*) |--chdir|^FROM /m;
+  /\b(?:(?:docker|podman|nerdctl|kubectl)(?:-compose|\.exe)?|oc|ssh|chroot|su|env -C|sudo -i\w*) |--chdir|^FROM /m;
 
 /** The configuration in a JSON file. */
 export interface Content {
@@ -155,8 +155,13 @@ export function writesConfig(line: number, files: readonly WrittenFile[], comman
 
 /** The value of `--config`. */
 export function configPathIn(options: readonly string[]): string | undefined {
-  const at = options.findIndex((word) => word.startsWith('--config'));
-  return at < 0 ? undefined : (options[at]?.split('=')[1] ?? options[at + 1]);
+  const at = options.findIndex(isConfigOption);
+  return at < 0 ? undefined : (/=(.*)/.exec(options[at] ?? '')?.[1] ?? options[at + 1]);
+}
+
+/** Whether a word is the option `--config`, with or without its value. */
+export function isConfigOption(word: string): boolean {
+  return /^--config(?:=|$)/.test(word);
 }
 
 /** Whether a line is in the JSON that a script writes to a file, or ends a here-document, and so is no command. */
@@ -184,7 +189,7 @@ export function contentOf(path: string, line: number, files: readonly WrittenFil
 export function doubtOfConfig({ options, before }: NatsCommand, files: readonly WrittenFile[]): string | undefined {
   const path = configPathIn(options) ?? '';
   const named = files.filter(({ name, content }) => name !== '' && name === fileNameOf(path) && content !== null);
-  const isHere = !before.some((word) => /^(?:docker|podman|nerdctl|kubectl|oc$|ssh$)/.test(fileNameOf(word)));
+  const isHere = !RUNS_ELSEWHERE.test(`${before.join(' ')} `);
   const isSame = named.some((file) => isSamePath(file.path, path) && !file.mayBeElsewhere);
   if (named.length === 0 || (isHere && isSame)) return undefined;
   return `Jetlab finds ${path} by its name. The command may get another file: an earlier one, or one of another folder or machine.`;
