@@ -92,6 +92,10 @@ test('a user creates, fixes, applies, loads, changes and exports a design by key
   await page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Save apply.sh' }).focus();
   await keyboard.press('Enter');
   expect((await saved).suggestedFilename()).toBe('apply.sh');
+  await page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Format' }).press('Enter');
+  await page.getByRole('option', { name: /\.conf/ }).press('Enter');
+  await expect(page.getByText('The export enables JetStream for each account.')).toBeVisible();
+  await expect(page.getByRole('option')).toHaveCount(0);
   await keyboard.press('Escape');
 
   await test.step('a new role opens in its name, and renaming or Esc leaves the focus in the form', async () => {

@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { Design } from '#features/design/model/document.ts';
 import { environmentNames, inEnvironment } from '#features/design/model/environment.ts';
+import { differencesOfExport } from '#features/design/model/export/differences.ts';
 import { EXPORTS } from '#features/design/model/export/index.ts';
 import { leavesOut } from '#features/design/model/text/read-design.ts';
 import { announce } from '#renderer/ui/announcer.ts';
@@ -39,12 +40,11 @@ export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDia
   const isImage = chosen === 'svg' || chosen === 'png';
   const made = useMemo(() => {
     try {
-      return {
-        text: ALL[chosen].text(environment === null ? design : inEnvironment(design, environment)),
-        wrong: null,
-      };
+      const planned = environment === null ? design : inEnvironment(design, environment);
+      const differences = chosen === 'png' ? [] : differencesOfExport(planned, chosen);
+      return { text: ALL[chosen].text(planned), differences, wrong: null };
     } catch (error) {
-      return { text: '', wrong: error instanceof Error ? error.message : String(error) };
+      return { text: '', differences: [], wrong: error instanceof Error ? error.message : String(error) };
     }
   }, [chosen, design, environment]);
   const isIncomplete = useMemo(() => leavesOut(design), [design]);
@@ -80,6 +80,11 @@ export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDia
         {isIncomplete && (
           <Note kind="late" title="The design has invalid values">
             The export does not contain them. Open the Text view to see and correct them.
+          </Note>
+        )}
+        {made.differences.length > 0 && (
+          <Note kind="late" title="The export differs from the design">
+            {made.differences.join(' ')}
           </Note>
         )}
         {isImage && made.wrong === null ? (
