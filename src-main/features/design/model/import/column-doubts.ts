@@ -7,7 +7,7 @@ import { columnKey, READER, type ChosenColumns, type ColumnUse } from './column-
 import { fieldNamed } from './field-names.ts';
 import { NEGATED, NO, YES } from './own-columns.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
-import { isOwnTable } from './table-cells.ts';
+import { isOfDesigner, isOwnTable } from './table-cells.ts';
 import { plainCell, type TextTable } from './table-text.ts';
 
 /** For each column use, the words that a remark uses to say how Jetlab interpreted a column with an ambiguous title. */
@@ -54,7 +54,7 @@ export function doubtsOfColumns(table: TextTable, uses: readonly ColumnUse[], ch
     const unit = use === 'rate' || use === 'keep' ? unitOfTitle(use, title) : '';
     const isSettled = Object.hasOwn(chosen, columnKey(title)) && !isRoughUnit(use, unit);
     if (reading === undefined || isSettled || isCertain(title, use, table.heads)) return [];
-    if (title === 'Bytes' && table.heads.includes('Msg/s')) return [];
+    if (title === 'Bytes' && isOfDesigner(table)) return [];
     const units: Record<string, string> = { s: 'second', min: 'minute', month: 'month of 30 days' };
     const how =
       unit === '' ? '' : use === 'rate' ? ` per ${units[unit] ?? unit}` : `, in ${unit.replace(/^min$/, 'minutes')}`;

@@ -190,6 +190,7 @@ const CASES: Record<string, Case[]> = {
     ['user a\ntopic read §/a', 'SYS', '$SYS', 'has other subjects'],
   ],
   'tables and trees': [
+    ['Subject,Msg/s,Retention\na.b,1,§', '6h', '6m', 'minutes or months'],
     ['Stream,Subjects,Retention,Storage,Replicas,Max age\nA,a.>,limits,file,3,§', '6h', '6m', '6m'],
     ['| Topic | Description |\n|---|---|\n| § | x |', '`Security`', 'Security', 'the word “Security”'],
     ['| From | To |\n|---|---|\n| `a.b` | `c` 50% |\n| `a.§` | `d` 50% |', 'c', 'b', 'a.b is listed twice'],

@@ -6,7 +6,7 @@ import { hasNumbers, ownColumn, servicesIn, type OwnColumn } from './own-columns
 import { isNoName } from './plain-names.ts';
 import { assumed, changed, type Remark } from './remark.ts';
 import { assumedSize } from './size-units.ts';
-import { doubtsOfServices, isOwnTable } from './table-cells.ts';
+import { doubtsOfServices, isOfDesigner, isOwnTable } from './table-cells.ts';
 import { freeText, plainCell, type TableRow, type TextTable } from './table-text.ts';
 import { lostCompaction } from './topic-keep.ts';
 
@@ -102,7 +102,7 @@ export class RowReader {
 
   #addValue(cell: Cell, { facts, wrong }: RowFacts): void {
     const { text, title, column, line } = cell;
-    const hasOwnUnits = this.#isOwn || this.#table.heads.includes('Msg/s');
+    const hasOwnUnits = this.#isOwn || isOfDesigner(this.#table);
     const amount = column.read(text, hasOwnUnits, cell.isNumber);
     const [read, doubts] = 'value' in amount ? [amount.value, []] : [amount.guess, amount.doubts];
     if ('wrong' in read) wrong.push(`${title}: ${read.wrong}`);

@@ -1,3 +1,4 @@
+import { TABLE_COLUMNS } from '../table/columns.ts';
 import { isNothing, type ColumnUse } from './column-uses.ts';
 import { doubtOfName } from './plain-names.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
@@ -20,6 +21,11 @@ const EXPORTED_TITLES = /^Stream,Subjects,Retention,Storage,Replicas,Max age$|^C
  */
 export function isOwnTable({ heads, isInExport = false }: TextTable): boolean {
   return OWN_TITLES.test(heads.join()) || (isInExport && EXPORTED_TITLES.test(heads.join()));
+}
+
+/** Whether a table has some columns of the Designer's table, with its title for the rate, and no others. */
+export function isOfDesigner({ heads }: TextTable): boolean {
+  return heads.includes('Msg/s') && heads.every((head) => TABLE_COLUMNS.some(({ title }) => title === head));
 }
 
 const UNDECIDED = /^(?:tbd|\?)$/i;
