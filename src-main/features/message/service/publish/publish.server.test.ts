@@ -423,3 +423,7 @@ test('with a share, an ack that Jetlab cannot confirm is marked, and a real one 
   expect(run.value).toMatchObject({ acked: 4, unconfirmed: 2 });
   await connection.close();
 });
+
+test('a message for a client link is refused while nothing is connected through one', async () => {
+  await expect(lab.call('publish.send', { ...draft(), isByLink: true })).rejects.toMatchObject({ code: 'bad-input' });
+});

@@ -424,3 +424,14 @@ expect: { keys: [{ bucket: tracking, key: '{{id}}', exists: false }], eventually
   expect(isMet).toBe(true);
   expect(tookMs).toBeGreaterThanOrEqual(300);
 });
+
+test('the plan of a masked case says that counters lose their values', async () => {
+  await lab.manager.streams.add({ name: 'VISITS', subjects: ['visits.>'], allow_msg_counter: true });
+
+  const note = await until('the plan names the stream', async () => {
+    const { notes } = await lab.core.call('case.plan', { masks: ['Trace'], withData: true, withRecording: false });
+    return notes.find((one) => one.includes('VISITS'));
+  });
+
+  expect(note).toContain('lacks the values of the counters');
+});
