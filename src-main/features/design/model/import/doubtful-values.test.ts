@@ -31,6 +31,12 @@ const CASES: Record<string, Case[]> = {
     [design('limits: { §: 3 }'), 'max_tokens', 'maxTokens', 'maxTokens'],
   ],
   Terraform: [
+    [
+      'resource "rabbitmq_binding" "a" {\n  routing_key = "a.b"\n  destination = "q"\n  §\n}',
+      '',
+      'lifecycle {}',
+      'lifecycle of',
+    ],
     [`${terraform('')}\n§`, '', 'max_age = 60', 'cannot read this line'],
     [terraform('metadata = { a = "1", § = "2" }'), 'b', 'a', 'metadata'],
     [terraform('metadata = { for k in ["a", "§"] : k => "1" }'), 'b', 'a', 'metadata'],

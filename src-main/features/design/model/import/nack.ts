@@ -113,7 +113,9 @@ const IDENTIFYING = new Map([
 function missingIn({ open, spec }: Resource): string | null {
   const hasOwnName = Boolean(spec['name'] ?? spec['bucket'] ?? spec['durableName']);
   const field = [...NEEDED, ...(hasOwnName ? [] : ['metadata.name'])].find((item) => open.has(item));
-  return field === undefined ? null : `Only the chart has its ${field}: ${open.get(field) ?? ''}.`;
+  return field === undefined
+    ? null
+    : `Only the chart has its ${field}: ${open.get(field)?.replace(/^\.$/, '{{ . }}') ?? ''}.`;
 }
 
 /**

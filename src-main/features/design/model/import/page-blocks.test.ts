@@ -53,3 +53,10 @@ test.each(PARAGRAPHS.map((_, at) => at + 1))('an unread code block after paragra
   expect(ranges.some(([, from, to]) => Number(from) <= line && line <= Number(to))).toBe(true);
   expect(read(page).design.description ?? '').not.toMatch(/\n{3}|\n$/);
 });
+
+test('a configuration in a code block without a language is not read as commands too', () => {
+  const page = '```\nmappings { a: b }\n```\n\n```\nnats kv add A\n```\n';
+
+  expect(read(page).design.mappings).toHaveLength(1);
+  expect(gapsOf(page)).toBe('');
+});
