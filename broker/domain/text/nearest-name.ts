@@ -7,6 +7,11 @@ export function nearestName(name: string, known: readonly string[]): string | nu
   return near.toSorted((a, b) => a.edits - b.edits)[0]?.other ?? null;
 }
 
+/** The words that follow a sentence about an unknown name; empty if no known name is near. */
+export function hintAt(nearest: string | null): string {
+  return nearest === null ? '' : `. The nearest known name is ${nearest}`;
+}
+
 /**
  * The edit distance: how many letters must be added, removed, changed or swapped with their neighbour to turn `a` into
  * `b`. `Infinity` if the lengths differ by more than 2.

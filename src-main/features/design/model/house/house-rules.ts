@@ -1,6 +1,7 @@
 import { z } from 'zod';
-import { nearestName } from '#domain/text/nearest-name.ts';
+import { hintAt, nearestName } from '#domain/text/nearest-name.ts';
 import { patternFault } from '#features/message/model/token-pattern.ts';
+import { choicesOf, putKnownCase } from '../text/letter-case.ts';
 import { COMMENT_KEY } from '../text/plain-yaml.ts';
 import { readWholeYaml } from '../text/whole-yaml.ts';
 import { putWrittenTexts, wantsText } from '../text/written-texts.ts';
@@ -68,10 +69,16 @@ export function parseHouseRules(text: string): { rules: HouseRules | null; probl
   const isMap = read.value !== null && typeof read.value === 'object' && !Array.isArray(read.value);
   const { [COMMENT_KEY]: _comments, ...fields } = isMap ? (read.value as Record<string, unknown>) : {};
   const given = isMap ? fields : (read.value ?? {});
-  const notTexts = HouseRules.safeParse(given).error?.issues.filter(wantsText) ?? [];
+  const refused = HouseRules.safeParse(given).error?.issues ?? [];
+  // In the name of a letter case the letters count: `SNAKE_CASE` need not mean `snake_case`.
+  const choices = refused.map((issue) => ({ path: issue.path, choices: choicesOf(issue) }));
+  putKnownCase(
+    given,
+    choices.filter((place) => !place.choices?.includes('snake_case')),
+  );
   putWrittenTexts(
     given,
-    notTexts.map(({ path }) => path),
+    refused.filter(wantsText).map(({ path }) => path),
     (path) => read.writtenAt(path),
   );
   const parsed = HouseRules.safeParse(given);
@@ -82,9 +89,8 @@ export function parseHouseRules(text: string): { rules: HouseRules | null; probl
       if (issue.code !== 'unrecognized_keys') return at(read.offsetOf(path), above + issue.message);
       return issue.keys.map((key) => {
         const nearest = nearestName(key, Object.keys((path.length === 0 ? HouseRules : TokenRule).shape));
-        const hint = nearest === null ? '' : `. The nearest known name is ${nearest}`;
         const offset = Math.max(0, text.lastIndexOf(key, read.offsetOf([...path, key])));
-        return at(offset, `${above}the field ${key} does not exist here${hint}`);
+        return at(offset, `${above}the field ${key} does not exist here${hintAt(nearest)}`);
       });
     });
     return { rules: null, problems };

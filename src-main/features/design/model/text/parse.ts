@@ -1,6 +1,7 @@
 import { LinePositions } from '#domain/text/line-positions.ts';
 import { NotPlain } from '#domain/yaml/plain-reader.ts';
 import { DESIGN_VERSION, type Design } from '../document.ts';
+import { configChoices, putKnownCase } from './letter-case.ts';
 import { keysInMemory, readPlainYaml } from './plain-yaml.ts';
 import { readDesign } from './read-design.ts';
 import { roundedNumbers } from './rounded-numbers.ts';
@@ -116,14 +117,16 @@ export function isQuickToParse(text: string): boolean {
 
 /**
  * Like `readDesign`, but where the schema expects a string, an unquoted value such as `007` or `1.10` is taken as
- * written instead of as a number. Only a file with such values is parsed a second time.
+ * written instead of as a number. Only a file with such values is parsed a second time. A choice such as `File` can
+ * have any letter case.
  */
 function readWithTexts(value: Record<string, unknown>, text: string): ReturnType<typeof readDesign> {
   const first = readDesign(value);
   const paths = [...first.issues.filter((issue) => issue.wantsText).map(({ path }) => path), ...configTextPaths(value)];
   let whole: WholeYaml | null = null;
   const hasChanged = putWrittenTexts(value, paths, (path) => (whole ??= readWholeYaml(text)).writtenAt(path));
-  return hasChanged ? readDesign(value) : first;
+  const hasOtherCase = putKnownCase(value, [...first.issues, ...configChoices(value)]);
+  return hasChanged || hasOtherCase ? readDesign(value) : first;
 }
 
 interface ReadText {

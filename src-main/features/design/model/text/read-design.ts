@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import { PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
 import { parseBytes } from '#domain/text/bytes.ts';
 import { parseDuration } from '#domain/text/duration.ts';
+import { hintAt } from '#domain/text/nearest-name.ts';
 import {
   Design,
   DESIGN_LISTS,
@@ -17,6 +18,7 @@ import {
   type DesignList,
 } from '../document.ts';
 import { tokenTreeOf } from '../tree/token-tree.ts';
+import { choicesOf } from './letter-case.ts';
 import { misspeltFields } from './misspelt-fields.ts';
 import { COMMENT_KEY } from './plain-yaml.ts';
 import { unknownPaths } from './unknown-paths.ts';
@@ -34,6 +36,8 @@ export interface ReadIssue {
   kind: 'value' | 'newer' | 'twice';
   text: string;
   wantsText?: boolean;
+  /** The values that the field can have, if it has another one. */
+  choices?: readonly unknown[] | undefined;
 }
 
 const ITEMS: Record<DesignList, z.ZodType> = {
@@ -254,7 +258,7 @@ function unknownFields(schema: z.ZodType, value: unknown, path: (string | number
   if (schema === PlannedStream || schema === PlannedConsumer)
     return misspeltFields(schema === PlannedStream ? 'stream' : 'consumer', value as PlannedStream).map((field) => {
       const issue = unknownField([...path, ...field.path]);
-      return { ...issue, text: `${issue.text}. The nearest known name is ${field.nearest}` };
+      return { ...issue, text: issue.text + hintAt(field.nearest) };
     });
   return unknownPaths(schema, value, path)
     .filter((own) => own.at(-1) !== COMMENT_KEY && own.at(-1) !== UNREAD_KEY)
@@ -268,7 +272,13 @@ function unknownField(path: (string | number)[]): ReadIssue {
 function describe(above: readonly (string | number)[], issue: z.core.$ZodIssue): ReadIssue {
   const path = [...above, ...issue.path.map((step) => (typeof step === 'number' ? step : String(step)))];
   const field = issue.path.length === 0 ? String(above.at(-1)) : issue.path.map(String).join('.');
-  return { path, kind: 'value', text: `${field}: ${issue.message}`, wantsText: wantsText(issue) };
+  return {
+    path,
+    kind: 'value',
+    text: `${field}: ${issue.message}`,
+    wantsText: wantsText(issue),
+    choices: choicesOf(issue),
+  };
 }
 
 /** Reports names that must be unique but occur twice. The first occurrence is the one that counts. */

@@ -1,7 +1,7 @@
 import { isScalar, visit, type Document } from 'yaml';
 import type { z } from 'zod';
 
-type Path = readonly PropertyKey[];
+export type Path = readonly PropertyKey[];
 
 /** Returns the source text of a node that YAML reads as a number or a boolean; `null` for any other node. */
 export function writtenOf(node: unknown): string | null {
@@ -77,6 +77,8 @@ export function configTextPaths(design: unknown): Path[] {
 }
 
 const isTyped = (value: unknown): boolean => typeof value === 'number' || typeof value === 'boolean';
-const isHolder = (value: unknown): value is object => typeof value === 'object' && value !== null;
-const fieldOf = (holder: unknown, key: PropertyKey): unknown =>
+/** Whether a value is a map or a list. */
+export const isHolder = (value: unknown): value is object => typeof value === 'object' && value !== null;
+/** The value of a key; `undefined` if the holder is no map or list. */
+export const fieldOf = (holder: unknown, key: PropertyKey): unknown =>
   isHolder(holder) ? Reflect.get(holder, key) : undefined;

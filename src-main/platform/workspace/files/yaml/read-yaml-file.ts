@@ -1,6 +1,7 @@
 import { LineCounter, type Document } from 'yaml';
 import type { z } from 'zod';
 import { isJetlabError } from '#domain/errors.ts';
+import { hintAt } from '#domain/text/nearest-name.ts';
 import { pastedYaml } from '#domain/text/pasted-text.ts';
 import { offsetsIn } from '#domain/yaml/parse-yaml.ts';
 import { parseTypedYaml } from '#domain/yaml/typed-yaml.ts';
@@ -127,7 +128,7 @@ function checkDocument<T>(
   const misread = () => misreadText(document, source).map(({ offset, text }) => ({ ...at(offset), field: '', text }));
   if (read.misfits) {
     const notHere = (path: PropertyKey[]) =>
-      `The field ${String(path.at(-1))} does not exist here${hintFor(namesAt(schema, path))}`;
+      `The field ${String(path.at(-1))} does not exist here${hintAt(namesAt(schema, path).nearest)}`;
     const misfits = read.misfits.map(({ path, code, message }) =>
       problem(path, code === 'unrecognized_keys' ? notHere(path) : namingMissing(path, message)),
     );
@@ -159,16 +160,12 @@ function checkDocument<T>(
 
 /** @public for optional features */
 export function describeUnknown(field: UnknownField): Wrong {
-  return { path: field.path, text: `Jetlab does not know the field ${field.name}${hintFor(field)}` };
+  return { path: field.path, text: `Jetlab does not know the field ${field.name}${hintAt(field.nearest)}` };
 }
 
 /** A missing field has no line of its own, so its problem needs its name. */
 function namingMissing(path: readonly PropertyKey[], message: string): string {
   return message.replace(/^it(?= is missing)/, () => `The field ${path.map(String).join('.')}`);
-}
-
-function hintFor({ nearest }: Pick<UnknownField, 'nearest'>): string {
-  return nearest === null ? '' : `. The nearest known name is ${nearest}`;
 }
 
 function refusedWhole(text: string): Refused {
