@@ -129,6 +129,6 @@ test('the editor warns of an unknown field of a fault, and the experiment can st
 
   await app.lab.editor.fill(text.replace('{ kind: ', '{ colour: red, kind: '));
 
-  await expect(app.page.getByText('Jetlab does not know the field colour')).toBeVisible();
+  await expect(app.lab.problems).toContainText('Jetlab does not know the field colour');
   await expect(app.lab.runButton).toBeEnabled();
 });

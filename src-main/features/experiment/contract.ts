@@ -33,7 +33,7 @@ export const experiment = {
   /** Checks the text of an experiment file, and returns its errors in the order of the text; empty if it is valid. */
   'experiment.check': command({ effect: 'local', input: z.object({ text }), output: z.array(FileProblem) }),
   /** Returns the probable mistakes of an experiment that can run, such as an unknown field of a fault. */
-  'experiment.warnings': command({ effect: 'local', input: z.object({ text }), output: z.array(z.string()) }),
+  'experiment.warnings': command({ effect: 'local', input: z.object({ text }), output: z.array(FileProblem) }),
   /**
    * Changes the value at `path` in an experiment's text, and keeps comments and everything else. If `value` is omitted,
    * removes the value at `path`.

@@ -33,7 +33,7 @@ import type { LabStore } from '#platform/workspace/lab-store.ts';
 import { experiment } from '../contract.ts';
 import { ExperimentFiles, isDestructive, needsOf } from './experiment-files.ts';
 import { editExperiment } from './file/edit-experiment.ts';
-import { parseExperiment, warningsOf } from './file/parse-experiment.ts';
+import { parseExperiment, remarksOf, warningsOf } from './file/parse-experiment.ts';
 import { labContext } from './lab-context.ts';
 import { MadeStream } from './made-stream.ts';
 import { removeGuests } from './remove-guests.ts';
@@ -98,7 +98,7 @@ export class ExperimentService {
         publishFiles();
       },
       'experiment.check': ({ text }) => parseExperiment(text, this.#nodes).problems,
-      'experiment.warnings': ({ text }) => warningsOf(text),
+      'experiment.warnings': ({ text }) => remarksOf(text),
       'experiment.edit': ({ text, path, value }) => ({ text: editExperiment(text, path, value) }),
       'experiment.start': (input, caller) => {
         const { runId } = this.start(input, caller.actor);

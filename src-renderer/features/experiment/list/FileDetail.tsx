@@ -3,11 +3,9 @@ import { ActionButton } from '#renderer/actions/index.ts';
 import { FileButtons } from '#renderer/features/files/FileButtons.tsx';
 import { useFileText, type FileText } from '#renderer/features/files/use-file-text.ts';
 import { YamlEditor } from '#renderer/features/files/YamlEditor.tsx';
-import { useAnswer, useCall, useTopic } from '#renderer/host/index.ts';
-import { useHost } from '#renderer/host/index.ts';
+import { useAnswer, useHost } from '#renderer/host/index.ts';
 import { Chip } from '#renderer/ui/Chip.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
-import { Note } from '#renderer/ui/Note.tsx';
 import { onEntry, startExperiment } from '../experiment-actions.tsx';
 import { LIST_PATH, pathOfFile } from '../lab-path.ts';
 import { EarlierRuns } from '../run/EarlierRuns.tsx';
@@ -32,7 +30,9 @@ const NEEDS: Record<LabNeed, string> = {
 /** Shows one experiment: its hypothesis and explanation, the editor for its file, and its earlier runs. */
 export function FileDetail({ entry, runs }: FileDetailProps) {
   const { text, isChanged, problems, isChecking, error, change } = useExperimentText(entry);
-  const warnings = useAnswer('experiment.warnings', text === null ? undefined : { text }, { quietMs: 250 }).answer;
+  const warnings = useAnswer('experiment.warnings', text === null ? undefined : { text }, { quietMs: 250 });
+  // Warnings are listed with the problems, but do not keep the experiment from running.
+  const listed = problems?.length === 0 ? (warnings.isCurrent ? warnings.answer : null) : problems;
   const expected = entry.expected ? describeVerdict(entry.expected) : null;
   return (
     <section className="fill-column" aria-label={entry.name}>
@@ -77,14 +77,9 @@ export function FileDetail({ entry, runs }: FileDetailProps) {
           label={`Text of ${entry.file}`}
           text={text}
           onChange={change}
-          problems={problems}
-          isChecking={isChecking}
+          problems={listed}
+          isChecking={isChecking || !warnings.isCurrent}
         />
-      )}
-      {warnings !== null && warnings.length > 0 && (
-        <Note kind="late" title="The experiment can run, but perhaps not as you mean it">
-          {warnings.join(' ')}
-        </Note>
       )}
       <EarlierRuns name={entry.name} runs={runs} max={2} />
     </section>

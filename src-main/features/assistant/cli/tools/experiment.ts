@@ -43,13 +43,9 @@ export const runExperiment = tool({
     const lab = await call.lab();
     const text = own ?? (await textOf(lab, name ?? ''));
     if (isOnlyText) return { text };
-    const problems = await callOther<{ line: number; text: string }[]>(lab, 'experiment.check', { text });
-    if (problems.length > 0)
-      throw commandError('bad-input', {
-        name: 'run_experiment',
-        issues: problems.map((problem) => `line ${problem.line}: ${problem.text}`),
-      });
-    const warnings = await callOther<string[]>(lab, 'experiment.warnings', { text });
+    const issues = await problemsOf(lab, 'experiment.check', text);
+    if (issues.length > 0) throw commandError('bad-input', { name: 'run_experiment', issues });
+    const warnings = await problemsOf(lab, 'experiment.warnings', text);
     const act = own === undefined ? `run the experiment ${name}` : 'run an experiment that it has written';
     const deletes = 'It deletes or damages stored data of a node, also that of your streams.';
     const memory = await lossByRestarts(text, call);
@@ -94,6 +90,11 @@ export const runExperiment = tool({
     };
   },
 });
+
+async function problemsOf(lab: Lab, command: string, text: string): Promise<string[]> {
+  const problems = await callOther<{ line: number; text: string }[]>(lab, command, { text });
+  return problems.map((problem) => `line ${problem.line}: ${problem.text}`);
+}
 
 /** Returns a warning if the experiment restarts nodes and memory streams would lose their messages. */
 async function lossByRestarts(text: string, call: Call): Promise<string | null> {

@@ -1,5 +1,10 @@
 import { ExperimentFile } from '#domain/experiment/experiment-file.ts';
-import { readYamlFile, type ReadYaml, type YamlSource } from '#platform/workspace/files/yaml/read-yaml-file.ts';
+import {
+  readYamlFile,
+  type ReadYaml,
+  type YamlProblem,
+  type YamlSource,
+} from '#platform/workspace/files/yaml/read-yaml-file.ts';
 import { checkReferences, checkReplicas } from './check-references.ts';
 
 /**
@@ -18,9 +23,13 @@ export function parseExperiment(source: YamlSource, nodes = Infinity): ReadYaml<
   );
 }
 
-/** Returns a sentence for each probable mistake in an experiment that can run. */
-export function warningsOf(source: YamlSource): string[] {
+/** Returns the probable mistakes in an experiment that can run. */
+export function remarksOf(source: YamlSource): YamlProblem[] {
   const read = parseExperiment(source);
-  const remarks = read.file === null ? [] : (read.remarks ?? []);
-  return remarks.map(({ line, text }) => `Line ${line} of the experiment: ${text}.`);
+  return read.file === null ? [] : (read.remarks ?? []);
+}
+
+/** Like `remarksOf`, as sentences. */
+export function warningsOf(source: YamlSource): string[] {
+  return remarksOf(source).map(({ line, text }) => `Line ${line} of the experiment: ${text}.`);
 }
