@@ -1,3 +1,4 @@
+import { capturesOutput } from './captured-output.ts';
 import { withoutPrinted } from './shell-words.ts';
 
 /** A place in a text that looks like the definition or the change of a stream, a consumer or a bucket. */
@@ -74,8 +75,10 @@ const MAX_CONTINUED = 60;
  * @param isScript whether the text is known to have commands. Then the word `nats` can be missing, as after an alias
  */
 export function definitionsIn(whole: string, isScript: boolean): Definition[] {
-  const text = withoutPrinted(whole).replaceAll(/^[ \t]*\/\*(?:(?!\/\*)[^]){0,20000}?\*\//gm, (all) =>
-    all.replaceAll(/[^\n]/g, ''),
+  const isCaptured = isScript && capturesOutput(whole);
+  const text = (isCaptured ? whole : withoutPrinted(whole)).replaceAll(
+    /^[ \t]*\/\*(?:(?!\/\*)[^]){0,20000}?\*\//gm,
+    (all) => all.replaceAll(/[^\n]/g, ''),
   );
   const lines = text.split('\n');
   const found: Definition[] = [];
@@ -89,8 +92,8 @@ export function definitionsIn(whole: string, isScript: boolean): Definition[] {
       const column = match.index - start;
       const before = (lines[at] ?? '').slice(Math.max(0, column - AROUND), column);
       const after = (lines[at] ?? '').slice(column, column + AROUND);
-      if (IN_COMMENT.test(before) || IN_TITLE.test(before) || (IN_PRINT.test(before) && !PASSED_ON.test(after)))
-        continue;
+      const isPrinted = !isCaptured && IN_PRINT.test(before) && !PASSED_ON.test(after);
+      if (IN_COMMENT.test(before) || IN_TITLE.test(before) || isPrinted) continue;
       let first = at;
       while (at - first < MAX_CONTINUED && /[\\`^]$/.test((lines[first - 1] ?? '').trimEnd())) first -= 1;
       const own = read(match, before + after, before);

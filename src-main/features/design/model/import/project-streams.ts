@@ -202,7 +202,7 @@ function addStream(named: Named, into: Assets): void {
   const { config: read, problems, unknown } = readWritten('stream', Object.fromEntries(own), 'program');
   into.isForeign ||=
     isByName || own.some(([key]) => fieldNamed('stream', key) !== key) || own.length < Object.keys(config).length;
-  const remarks = [...problems, ...unknown];
+  const remarks = [...unknown, ...problems];
   for (const key of unknown) delete read[key];
   into.streams.push({ ...read, name });
   put(into, 'stream', name, named, remarks);
@@ -268,7 +268,7 @@ function addConsumer(named: Named, stream: string, into: Assets): void {
     into.found.remarks.push(assumed(`Jetlab takes ${name} as durable, although its durable name is empty.`, line));
   if (read['ack_policy'] === undefined) into.found.remarks.push(assumedAckPolicy(name, line));
   into.consumers.push(consumer);
-  put(into, 'consumer', `${stream}/${consumerName(consumer)}`, named, [...problems, ...unknown]);
+  put(into, 'consumer', `${stream}/${consumerName(consumer)}`, named, [...unknown, ...problems]);
 }
 
 function addTaken(value: unknown, into: Assets): void {
