@@ -31,6 +31,9 @@ export function parseExactJson(text: string, keeps: 'digits' | 'value'): unknown
   });
 }
 
+/** Matches the texts that `exactNumber` takes. */
+export const JSON_NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?$/;
+
 /** Wraps a number's source text in an object that `JSON.stringify` writes with the same digits. */
 export function exactNumber(source: string): unknown {
   return json.rawJSON(source);

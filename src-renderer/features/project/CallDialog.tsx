@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { hasWildcard } from '#domain/subject/subject.ts';
-import type { SchemaField } from '#features/message/model/payload-schema.ts';
+import { choicesAsWritten, type SchemaField } from '#features/message/model/payload-schema.ts';
 import { differences } from '#features/project/model/request/differences.ts';
 import { jsonOr, textOf, type Json } from '#features/project/model/request/json-value.ts';
 import type { RequestOutcome } from '#features/project/model/request/outcome.ts';
@@ -204,7 +204,7 @@ function Fields(props: FieldsProps) {
           <Fields {...props} object={path} />
         </fieldset>
       );
-    const choices = field.choices.length === 0 && type === 'boolean' ? [true, false] : field.choices;
+    const choices = field.choices.length === 0 && type === 'boolean' ? [true, false] : choicesAsWritten(field);
     // Without quotes, 1 and "1" would look the same.
     const labelOf = new Set(choices.map(textOf)).size < choices.length ? JSON.stringify : textOf;
     const options = choices.map((choice) => ({ id: JSON.stringify(choice), label: labelOf(choice) }));

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { parseExactJson } from '#domain/text/exact-json.ts';
 
 /** What a wildcard of a pattern stands for: a token with this start and end, and usually one of `values`. */
 export const TokenForm = z.object({
@@ -50,9 +51,20 @@ export const SchemaField = z.object({
   type: z.enum(['string', 'number', 'integer', 'boolean', 'object', 'json']),
   isRequired: z.boolean(),
   choices: z.array(z.json()),
+  /** `choices` as JSON, if parsing changes a number among them, such as `1.10` or a 64-bit id. */
+  exactChoices: z.string().optional(),
   about: z.string(),
 });
 export type SchemaField = z.infer<typeof SchemaField>;
+
+/**
+ * The choices of a field, with numbers that `JSON.stringify` writes as the schema does.
+ *
+ * @public for optional features
+ */
+export function choicesAsWritten({ choices, exactChoices }: SchemaField): SchemaField['choices'] {
+  return exactChoices === undefined ? choices : (parseExactJson(exactChoices, 'digits') as SchemaField['choices']);
+}
 
 /**
  * The validation results of the messages published since the check began, grouped by the subject patterns that have a

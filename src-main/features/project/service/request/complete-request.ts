@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { OutputOf } from '#features/contracts.ts';
 import { TEMPLATE_FIELDS } from '#features/message/model/message-template.ts';
-import type { SchemaField } from '#features/message/model/payload-schema.ts';
+import { choicesAsWritten, type SchemaField } from '#features/message/model/payload-schema.ts';
 import { keysIn, cursorContextAt, type CursorContext } from '../../model/request/cursor-context.ts';
 import { RequestSequence, SingleRequest } from '../../model/request/request-file.ts';
 
@@ -62,7 +62,7 @@ function bodyOptions(fields: readonly SchemaField[], path: readonly string[], cu
   const isAt = (steps: readonly string[]): boolean => steps.join('\n') === path.join('\n');
   if (cursor.isValue) {
     const field = fields.find((field) => isAt(field.path));
-    return valueOptions(field?.choices ?? [], field?.type);
+    return valueOptions(field ? choicesAsWritten(field) : [], field?.type);
   }
   return fields
     .filter((field) => isAt(field.path.slice(0, -1)) && !cursor.siblings.includes(field.path.at(-1) ?? ''))

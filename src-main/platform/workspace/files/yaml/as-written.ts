@@ -1,6 +1,6 @@
 import { visit, type Document } from 'yaml';
 import type { z } from 'zod';
-import { exactNumber } from '#domain/text/exact-json.ts';
+import { exactNumber, JSON_NUMBER } from '#domain/text/exact-json.ts';
 import '#domain/problem-texts.ts';
 
 /** A reason why a value does not fit its schema. */
@@ -11,7 +11,6 @@ export interface Misfit {
   message: string;
 }
 
-const JSON_NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?$/;
 /** `.5` and `5.` are not valid JSON, but people mean them as numbers. */
 const SHORT_DECIMAL = /^-?(\.\d+|[1-9]\d*\.)$/;
 const WRONG_KIND = new Set(['invalid_type', 'invalid_union', 'invalid_value']);

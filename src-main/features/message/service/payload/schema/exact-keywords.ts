@@ -52,12 +52,7 @@ const hasParts = (value: unknown): value is Record<string, unknown> =>
  * @param numbers the numbers in the schema's files, as they are written there
  */
 export function exactKeywords(numbers: readonly string[], asSent: AsSent) {
-  const spellings = Map.groupBy(numbers, Number);
-  const knownDigits = (number: number): string | null => {
-    const [first, ...others] = spellings.get(number) ?? [];
-    if (first === undefined) return isExact(number) ? String(number) : null;
-    return others.every((other) => compareDecimals(first, other) === 0) ? first : null;
-  };
+  const knownDigits = digitsAmong(numbers);
   const digitsOf = (number: number): string => {
     const digits = knownDigits(number);
     if (digits === null) throw new InexactNumber();
@@ -133,4 +128,18 @@ function keyOf(value: unknown): string {
   if (!hasParts(value)) return JSON.stringify(value);
   const fields = Object.entries(value).map(([name, item]) => `${JSON.stringify(name)}:${keyOf(item)}`);
   return `{${fields.toSorted().join()}}`;
+}
+
+/**
+ * Returns a function that finds how a parsed number is written in a schema. It gives `null` if digits may be lost.
+ *
+ * @param numbers the numbers in the schema's files, as they are written there
+ */
+export function digitsAmong(numbers: readonly string[]): (number: number) => string | null {
+  const spellings = Map.groupBy(numbers, Number);
+  return (number) => {
+    const [first, ...others] = spellings.get(number) ?? [];
+    if (first === undefined) return isExact(number) ? String(number) : null;
+    return others.every((other) => compareDecimals(first, other) === 0) ? first : null;
+  };
 }

@@ -1,4 +1,6 @@
+import { exactNumber, isExact, JSON_NUMBER } from '#domain/text/exact-json.ts';
 import type { SchemaField } from '../../../model/payload-schema.ts';
+import { digitsAmong } from './exact-keywords.ts';
 import { documentOf, type WholeSchema } from './json-schema.ts';
 import { partOf, referred, type Placed } from './schema-parts.ts';
 
@@ -15,6 +17,7 @@ const TYPES = ['string', 'number', 'integer', 'boolean'] as const;
 export function schemaFields(whole: WholeSchema): SchemaField[] {
   const files = { ...whole.files, [whole.uri]: documentOf(whole) };
   const fields: SchemaField[] = [];
+  const knownDigits = digitsAmong(whole.numbers ?? []);
 
   /** Returns the subschema itself, and all subschemas that it includes with `$ref` and `allOf`. */
   const partsOf = ({ part, uri }: Placed, steps = 0): Placed[] => {
@@ -48,11 +51,32 @@ export function schemaFields(whole: WholeSchema): SchemaField[] {
         isRequired: required.has(name),
         about: typeof about === 'string' ? about : '',
         type: isObject ? 'object' : (TYPES.find((type) => [reported('type')].flat().includes(type)) ?? 'json'),
-        choices: (Array.isArray(choices) ? choices : only === undefined ? [] : [only]) as SchemaField['choices'],
+        ...asWritten(Array.isArray(choices) ? choices : only === undefined ? [] : [only], knownDigits),
       });
       if (isObject) add(inner, path);
     }
   };
   add(partsOf({ part: partOf(files[whole.uri]), uri: whole.uri }), []);
   return fields;
+}
+
+/** Gives choices the digits of their schema. If those of one are unknown, the field has no choices, and is typed in. */
+function asWritten(
+  choices: unknown[],
+  knownDigits: ReturnType<typeof digitsAmong>,
+): Pick<SchemaField, 'choices' | 'exactChoices'> {
+  const unknown: number[] = [];
+  const exactChoices = JSON.stringify(choices, (_, value: unknown) => {
+    // A small whole number needs no lookup, which could find the `1.0` of another field.
+    if (typeof value !== 'number' || Number.isSafeInteger(value)) return value;
+    const digits = knownDigits(value);
+    if (digits !== null && JSON_NUMBER.test(digits)) return exactNumber(digits);
+    if (digits === null || !isExact(value)) unknown.push(value);
+    return value;
+  });
+  if (unknown.length > 0) return { choices: [] };
+  return {
+    choices: choices as SchemaField['choices'],
+    ...(exactChoices !== JSON.stringify(choices) && { exactChoices }),
+  };
 }
