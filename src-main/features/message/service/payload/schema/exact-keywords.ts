@@ -46,12 +46,12 @@ const hasParts = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !isExactNumber(value);
 
 /**
- * Returns exact replacements for Ajv's keywords that compare numbers, because Ajv calculates with doubles. They throw
- * `InexactNumber` if the result depends on unknown digits of a number in the schema.
+ * Returns exact replacements for Ajv's keywords that compare numbers, because Ajv calculates with doubles.
  *
  * @param numbers the numbers in the schema's files, as they are written there
+ * @param onInexact called if a result depends on unknown digits. The keyword then accepts the value
  */
-export function exactKeywords(numbers: readonly string[], asSent: AsSent) {
+export function exactKeywords(numbers: readonly string[], asSent: AsSent, onInexact: (error: InexactNumber) => void) {
   const knownDigits = digitsAmong(numbers);
   const digitsOf = (number: number): string => {
     const digits = knownDigits(number);
@@ -83,8 +83,15 @@ export function exactKeywords(numbers: readonly string[], asSent: AsSent) {
     ...about,
     errors: false,
     error: { message: ({ schema }) => message(schema as Value) },
-    validate: (value: Value, parsed: unknown, _schema?: unknown, place?: { instancePath: string }) =>
-      fits(asSent(parsed, place?.instancePath ?? ''), value),
+    validate: (value: Value, parsed: unknown, _schema?: unknown, place?: { instancePath: string }) => {
+      try {
+        return fits(asSent(parsed, place?.instancePath ?? ''), value);
+      } catch (error) {
+        if (!(error instanceof InexactNumber)) throw error;
+        onInexact(error);
+        return true;
+      }
+    },
   });
   return [
     define<unknown>({ keyword: 'const' }, (value) => `must be ${shown(value)}`, isEqual),

@@ -104,3 +104,15 @@ test('a deep payload of a recursive schema is checked', () => {
 
   expect(checkerOf(schema)(payload)).toMatchObject({ problems: [], unchecked: null });
 });
+
+test.each([
+  { enum: [2 ** 60] },
+  { maximum: 2 ** 60 },
+  { not: { const: 2 ** 60 } },
+  { anyOf: [{ type: 'string' }, { not: { const: 2 ** 60 } }] },
+])('unknown digits in %j leave only their own field open', (id) => {
+  const check = checkerOf({ properties: { id }, required: ['total'] });
+
+  expect(check({ id: 2 ** 60 })).toMatchObject({ problems: ['total is missing'], unchecked: null });
+  expect(check({ id: 2 ** 60, total: 1 })).toMatchObject({ problems: [], unchecked: expect.any(String) });
+});

@@ -79,29 +79,43 @@ function compiled(whole: WholeSchema): (value: unknown, asSent: AsSent) => strin
   const files = { ...whole.files, [whole.uri]: documentOf(whole) };
   const ajv = validatorFor(whole.schema, Object.values(files), { ...OPTIONS, code: { regExp } });
   let present: AsSent | undefined;
-  for (const definition of exactKeywords(whole.numbers ?? [], (parsed, pointer) => present?.(parsed, pointer)))
+  /** Why keywords have accepted a value of the present payload without checking it. */
+  const skipped: Error[] = [];
+  const skip = (reason: Error): boolean => skipped.push(reason) > 0;
+  for (const definition of exactKeywords(whole.numbers ?? [], (parsed, pointer) => present?.(parsed, pointer), skip))
     ajv.removeKeyword(definition.keyword).addKeyword(definition);
   const readable = Object.fromEntries(Object.entries(files).map(([uri, file]) => [uri, readableByAjv(file)]));
   replaceUnevaluated(ajv, readable);
   checkTuplesLast(ajv);
   // Ajv often resolves these to the wrong schema, so they accept anything.
-  const skipped: string[] = [];
-  for (const keyword of ['$dynamicRef', '$recursiveRef'])
-    ajv.removeKeyword(keyword).addKeyword({ keyword, validate: () => skipped.push(keyword) > 0 });
+  for (const keyword of ['$dynamicRef', '$recursiveRef']) {
+    const reason = new DynamicReference(`Jetlab cannot follow the ${keyword} of its schema`);
+    ajv.removeKeyword(keyword).addKeyword({ keyword, validate: () => skip(reason) });
+  }
   for (const [uri, file] of Object.entries(readable)) ajv.addSchema(file, uri);
   const validate = ajv.getSchema(whole.uri) as ValidateFunction;
   const fits = hasPatterns ? inTime(validate) : validate;
   return (value, asSent) => {
     present = asSent;
     skipped.length = 0;
-    const errors = fits(value) ? [] : (validate.errors ?? []);
-    if (skipped.length > 0 && (errors.length === 0 || errors.some(({ keyword }) => FAILS_BY_MATCH.test(keyword))))
-      throw new DynamicReference(`Jetlab cannot follow the ${skipped[0]} of its schema`);
+    const all = fits(value) ? [] : (validate.errors ?? []);
+    const [reason] = skipped;
+    const errors = reason === undefined ? all : certainAmong(all);
+    if (reason !== undefined && errors.length === 0) throw reason;
     // Leave out the errors of `if`, which only say that its `then` or `else` branch has errors. Also those
     // inside `propertyNames`, which would read as errors of the object.
     const telling = errors.filter(({ keyword, propertyName }) => keyword !== 'if' && propertyName === undefined);
     return [...new Set((telling.length > 0 ? telling : errors).map(formatProblem))];
   };
+}
+
+/** The errors that hold whatever the skipped keywords would have said. */
+function certainAmong(errors: readonly ErrorObject[]): ErrorObject[] {
+  if (!errors.some(({ keyword }) => FAILS_BY_MATCH.test(keyword))) return [...errors];
+  // An alternative can have failed only by such a keyword, so the errors of the others prove nothing either.
+  const open = errors.filter(({ keyword }) => FAILS_BY_MATCH.test(keyword) || keyword === 'anyOf');
+  const paths = [...new Set(open.map(({ instancePath }) => `${instancePath}/`))];
+  return errors.filter(({ instancePath }) => !paths.some((path) => `${instancePath}/`.startsWith(path)));
 }
 
 /** Inside `not` and `if`, Ajv skips the keywords after a tuple if the list is shorter than the tuple. */
