@@ -63,7 +63,7 @@ export function requestCommand(request: Command, cli: () => Cli): void {
     .option('--var <name=value>', 'a variable for the fields; can be repeated', appended)
     .option('--junit <file>', 'also write the results for a build server')
     .option('--during <experiment>', 'repeat the requests while this experiment runs: one of the catalogue, or a file')
-    .option('--confirm <name>', 'repeat the name of the experiment of --during, if it deletes stored data')
+    .option('--confirm <name>', 'repeat the name in the file of --during, if it deletes stored data')
     .action(async (paths: string[], _: Flags, command: Command) => {
       const typed = command.optsWithGlobals<Omit<Flags, 'var'> & { var?: string[] }>();
       const { out } = cli();
