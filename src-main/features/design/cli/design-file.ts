@@ -1,3 +1,4 @@
+import type { Cli } from '#cli/cli.ts';
 import { readTextFile, writeTextFile } from '#cli/text-file.ts';
 import { DESIGN_FILE } from '#domain/text/file-limit.ts';
 import type { Design } from '../model/document.ts';
@@ -19,6 +20,14 @@ export function readDesignFile(file: string, text = readTextFile(file, DESIGN_FI
     throw designError('design-unreadable', { name: file, line, column, reason });
   }
   return { ...parsed, design: parsed.design, text };
+}
+
+/** Like `readDesignFile`, and prints the warnings, such as a misspelt field or a rounded number. */
+export function readAndWarn({ out }: Cli, file: string): ReadDesign {
+  const read = readDesignFile(file);
+  for (const { severity, line, text } of read.problems)
+    if (severity === 'warning') out.remark(`${file}:${line}: ${text}.`);
+  return read;
 }
 
 /**

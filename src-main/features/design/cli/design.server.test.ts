@@ -253,3 +253,17 @@ function spreadsheet(rows: readonly string[][]): Uint8Array {
   };
   return zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)])));
 }
+
+test('an export names the misspelt fields and the rounded numbers of its design', async () => {
+  await using lab = await CliLab.make();
+  const file = join(lab.workspace, 'shop.yaml');
+  writeFileSync(
+    file,
+    'roles: [{ name: a, publish: { dney: [a] } }]\nsubjects: [{ subject: a, example: 1234567890123456789 }]\n',
+  );
+
+  const { code, err } = await lab.run('design', 'export', file, '--as', 'asyncapi');
+
+  expect(code).toBe(0);
+  expect(err).toMatch(/:1: .*dney[^]*:2: The number 1234567890123456789 /);
+});

@@ -13,7 +13,7 @@ import { requireComplete } from '../model/text/require-complete.ts';
 import { addAdviseCommand } from './advise.ts';
 import { addCheckTrafficCommand } from './check-traffic.ts';
 import { confirmOption, requireConfirmed } from './confirm-steps.ts';
-import { assetsText, readDesignFile as read } from './design-file.ts';
+import { assetsText, readAndWarn } from './design-file.ts';
 import { addDiscoverCommand } from './discover.ts';
 import { addEnvironmentsCommand } from './environments.ts';
 import { differenceLines, keptLines, lintData, reportLines, violationLines } from './format/design.ts';
@@ -54,7 +54,7 @@ export function designCommand(design: Command, cli: () => Cli): void {
     .option(...ENVIRONMENT)
     .action((file: string, options: { environment?: string }) =>
       withLab(cli(), async (lab) => {
-        const parsed = read(file);
+        const parsed = readAndWarn(cli(), file);
         const text = assetsText(file, parsed);
         const environment = environmentFor(cli(), parsed.design, options.environment);
         const compared = await lab.host.call('design.compare', { design: { text }, environment });
@@ -88,7 +88,7 @@ export function designCommand(design: Command, cli: () => Cli): void {
     .addOption(confirmOption())
     .action((file: string, options: ApplyOptions) =>
       withLab(cli(), async (lab) => {
-        const parsed = read(file);
+        const parsed = readAndWarn(cli(), file);
         const text = assetsText(file, parsed);
         const errors = lintDesign(parsed.design).filter((violation) => violation.severity === 'error');
         if (errors.length > 0 && options.despiteErrors !== true) {
@@ -118,7 +118,7 @@ export function designCommand(design: Command, cli: () => Cli): void {
     .option('--environment <name>', 'use the values of this environment (default: the common ones)')
     .action((file: string, options: { as: ExportFormat | 'design'; out?: string; environment?: string }) => {
       if (options.as !== 'design') protectInputs(options.out, [file]);
-      const { design: whole, problems } = read(file);
+      const { design: whole, problems } = readAndWarn(cli(), file);
       const planned = options.environment === undefined ? whole : inEnvironment(whole, options.environment);
       // If some values of the design could not be read, refuse every format except `design`.
       if (options.as !== 'design') requireComplete(file, problems, 'whole');

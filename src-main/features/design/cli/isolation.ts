@@ -6,7 +6,7 @@ import { describeAccess } from '../model/isolation/describe.ts';
 import { isolationOf, type Isolation } from '../model/isolation/isolation.ts';
 import { acrossTenants, tenantPlaceholder } from '../model/isolation/tenants.ts';
 import { requireComplete } from '../model/text/require-complete.ts';
-import { readDesignFile, type ReadDesign } from './design-file.ts';
+import { readAndWarn, type ReadDesign } from './design-file.ts';
 import { isolationLines } from './format/isolation.ts';
 
 /** Adds the command `jetlab design isolation`. */
@@ -21,7 +21,7 @@ export function addIsolationCommand(design: Command, cli: () => Cli): void {
     )
     .option('--strict', 'end with exit code 10 if a role can do more than the design plans')
     .action(async (file: string, options: { try?: boolean; tenants?: string; strict?: boolean }) => {
-      const read = readDesignFile(file);
+      const read = readAndWarn(cli(), file);
       // Refuse an incomplete design: a role whose permissions could not all be read would be allowed more than
       // intended.
       requireComplete(file, read.problems, 'applied');

@@ -27,3 +27,12 @@ test('users whose passwords come from one variable are reported', () => {
 
   expect(differencesOfExport({ ...design, roles }, 'server-conf').join()).toContain('svc-a and svc_a get one password');
 });
+
+test.each([
+  [2 ** 50, 0],
+  [2 ** 60, 1],
+])('an example of %d gives %i remarks on digits', (id, count) => {
+  expect(differencesOfExport({ ...design, subjects: [{ subject: 'a', example: { id } }] }, 'asyncapi')).toHaveLength(
+    count,
+  );
+});

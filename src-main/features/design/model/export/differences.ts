@@ -1,4 +1,5 @@
 import { passwordVariable } from '#domain/access/roles.ts';
+import { isExact } from '#domain/text/exact-json.ts';
 import type { Design } from '../document.ts';
 import { accountName, accountsOf } from '../isolation/accounts.ts';
 import { consumerPath } from '../system/consumer-readers.ts';
@@ -15,6 +16,8 @@ export function differencesOfExport(design: Design, format: ExportFormat): strin
       .map(([variable, roles]) => `${roles.map(({ name }) => name).join(' and ')} get one password, from ${variable}.`);
     return [...(isUnnamed ? [ofName] : []), ...shared, 'The export enables JetStream for each account.'];
   }
+  if (format === 'asyncapi' && hasLongNumber([design.subjects, design.schemas]))
+    return ['A number above 2^53 in a schema or an example can lack its last digits.'];
   if (format !== 'nack' && format !== 'terraform') return [];
   const unset = unsetFields(design, format);
   const ephemeral = format === 'terraform' ? design.consumers.filter(({ durable_name }) => !durable_name) : [];
@@ -22,4 +25,9 @@ export function differencesOfExport(design: Design, format: ExportFormat): strin
     ...(unset.length > 0 ? [`The export lacks values of ${unset.join(', ')}. Its comments say where.`] : []),
     ...ephemeral.map((one) => `The export lacks ${consumerPath(one)}: the provider creates only durable consumers.`),
   ];
+}
+
+function hasLongNumber(value: unknown): boolean {
+  if (typeof value === 'number') return !isExact(value);
+  return typeof value === 'object' && value !== null && Object.values(value).some(hasLongNumber);
 }
