@@ -6,7 +6,14 @@ import { allLines } from './all-lines.ts';
 import { isPlainlyDesign } from './design-text.ts';
 import { fields, items, placesIn, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import type { PartialImport } from './imported-design.ts';
-import { impossibleOrigins, listsAsSubjects, monthsInComments, octalNumbers, unitsInComments } from './likely-slips.ts';
+import {
+  impossibleOrigins,
+  listsAsSubjects,
+  monthsInComments,
+  numbersWithCommas,
+  octalNumbers,
+  unitsInComments,
+} from './likely-slips.ts';
 import { literalPlaceholders, openVariables, takenTags } from './open-variables.ts';
 import { isMakefile } from './other-kinds.ts';
 import { changedCharacters } from './plain-characters.ts';
@@ -64,6 +71,7 @@ export function checkImport(
     ...unitsInComments(source),
     ...monthsInComments(source),
     ...octalNumbers(source),
+    ...numbersWithCommas(source),
     ...(/^(?:List|Tree) of/.test(read.kind) ? [] : yamlSlips(design, source)),
     ...changedCharacters(given),
     ...refusedIn(design, entries),

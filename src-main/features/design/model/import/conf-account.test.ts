@@ -34,3 +34,9 @@ test('each of many ignored options is named', () => {
 
   expect(options.filter((name) => !gaps.includes(name))).toEqual([]);
 });
+
+test('an import with a prefix gives the subject that its account sees too', () => {
+  const { design } = read('accounts { B { imports: [{ stream: { account: A, subject: ev.> }, prefix: from }] } }');
+
+  expect(design.subjects).toEqual([{ subject: 'ev.>' }, { subject: 'from.ev.>' }]);
+});

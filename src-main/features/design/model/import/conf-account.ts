@@ -77,9 +77,9 @@ export function readPart(account: string, own: Fields, authorization: Fields, li
     mappingLines: Object.keys(mappings).map((subject) => lineOf(mappings, subject)),
     importLines: imports.map((item) => lineOf(item, 'stream' in item ? 'stream' : 'service')),
     usual: [...(usual?.publish?.allow ?? []), ...(usual?.subscribe?.allow ?? [])],
-    shared: [...exports, ...imports].flatMap(({ service, stream, to }) => [
+    shared: [...exports, ...imports].flatMap(({ service, stream, to, prefix }) => [
       subjectIn(service ?? stream),
-      text(to) ?? '',
+      text(to) ?? (text(prefix) ? `${text(prefix)}.${subjectIn(stream)}` : ''),
     ]),
     exports: exports.map(({ stream, service, accounts }) => ({
       ...(stream === undefined ? { service: text(service) } : { stream: text(stream) }),

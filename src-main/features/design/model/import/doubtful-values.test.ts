@@ -43,6 +43,7 @@ const CASES: Record<string, Case[]> = {
     [`locals { a = 1 }\nlocals { § = 2 }\n${terraform('max_age = local.a')}`, 'b', 'a', 'local.a'],
   ],
   'the YAML of a project': [
+    ['streams: [{ name: A, subject: a, max_msgs: 1§000 }]', '', ',', 'between braces as 1'],
     ['streams: [{ max_bytes: 512, name: A, subject: a }] # §', '7 days', 'MB', 'no unit from a comment'],
     ['# §\nstreams: [{ max_bytes: 512, name: A, subject: a }]', 'small', 'in MB', 'no unit from a comment'],
     ['streams: [{ max_age: 6m, name: A, subject: a }] # six §', 'min', 'months', 'means minutes'],

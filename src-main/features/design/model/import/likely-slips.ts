@@ -84,3 +84,16 @@ export function octalNumbers(source: ImportSource): Remark[] {
     assumed(`Jetlab does not read ${written} as an octal number. The file's own tool may.`, source.lineAt(index)),
   );
 }
+
+/** Reports each number such as `1,000` in a map between braces, where YAML ends the value at the comma. */
+export function numbersWithCommas(source: ImportSource): Remark[] {
+  const has = (value: unknown, key: string): boolean =>
+    typeof value === 'object' &&
+    value !== null &&
+    (fields(value)[key] === null || Object.values(value).some((inner) => has(inner, key)));
+  return [...source.uncommented.matchAll(/: (\d+),(\d\w*)(?=[, }])/g)]
+    .filter(([, , rest = '']) => has(source.documents, rest))
+    .map(({ 1: first, 2: rest, index }) =>
+      assumed(`YAML reads ${first},${rest} between braces as ${first}.`, source.lineAt(index)),
+    );
+}
