@@ -4,7 +4,7 @@ import { patternFault } from '#features/message/model/token-pattern.ts';
 import { choicesOf, putKnownCase } from '../text/letter-case.ts';
 import { COMMENT_KEY } from '../text/plain-yaml.ts';
 import { readWholeYaml } from '../text/whole-yaml.ts';
-import { putWrittenTexts, wantsText } from '../text/written-texts.ts';
+import { putWrittenTexts, textPathsOf } from '../text/written-texts.ts';
 import { parseForm } from './form.ts';
 import { LETTER_CASES } from './letter-case.ts';
 import { TokenRule } from './token-rule.ts';
@@ -78,7 +78,7 @@ export function parseHouseRules(text: string): { rules: HouseRules | null; probl
   );
   putWrittenTexts(
     given,
-    refused.filter(wantsText).map(({ path }) => path),
+    refused.flatMap((issue) => textPathsOf(issue)),
     (path) => read.writtenAt(path),
   );
   const parsed = HouseRules.safeParse(given);

@@ -10,7 +10,7 @@ const SPELLINGS = [
 const DESIGN = `version: 1
 name: File
 placeholders: [{ name: a, type: §enum, values: [File] }]
-subjects: [{ subject: a.File, kind: §event, durability: §loss-critical }]
+subjects: [{ subject: a.File, kind: §event, keep: §forever, durability: §loss-critical }]
 streams:
   - { name: File, storage: §file, retention: §workqueue, environments: { prod: { discard: §new } } }
 consumers: [{ stream: File, durable_name: All, ack_policy: §explicit, deliver_policy: §last_per_subject }]

@@ -122,7 +122,7 @@ export function isQuickToParse(text: string): boolean {
  */
 function readWithTexts(value: Record<string, unknown>, text: string): ReturnType<typeof readDesign> {
   const first = readDesign(value);
-  const paths = [...first.issues.filter((issue) => issue.wantsText).map(({ path }) => path), ...configTextPaths(value)];
+  const paths = [...first.issues.flatMap(({ textPaths = [] }) => textPaths), ...configTextPaths(value)];
   let whole: WholeYaml | null = null;
   const hasChanged = putWrittenTexts(value, paths, (path) => (whole ??= readWholeYaml(text)).writtenAt(path));
   const hasOtherCase = putKnownCase(value, [...first.issues, ...configChoices(value)]);

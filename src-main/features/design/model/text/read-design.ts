@@ -9,6 +9,7 @@ import {
   DESIGN_VERSION,
   emptyDesign,
   isKeep,
+  KEEP_LABELS,
   Note,
   Placeholder,
   PlannedConsumer,
@@ -22,7 +23,7 @@ import { choicesOf } from './letter-case.ts';
 import { misspeltFields } from './misspelt-fields.ts';
 import { COMMENT_KEY } from './plain-yaml.ts';
 import { unknownPaths } from './unknown-paths.ts';
-import { wantsText } from './written-texts.ts';
+import { textPathsOf, type Path } from './written-texts.ts';
 import '#domain/problem-texts.ts';
 
 /** The key that holds the invalid values of an item, so that they are written back. */
@@ -35,7 +36,8 @@ export interface ReadIssue {
   path: (string | number)[];
   kind: 'value' | 'newer' | 'twice';
   text: string;
-  wantsText?: boolean;
+  /** Where a string would be valid in place of a number. */
+  textPaths?: Path[];
   /** The values that the field can have, if it has another one. */
   choices?: readonly unknown[] | undefined;
 }
@@ -156,7 +158,7 @@ function readItem(list: DesignList, raw: unknown, path: (string | number)[], iss
   const schema = ITEMS[list];
   const read = schema.safeParse(item);
   if (read.success) {
-    issues.push(...unknownFields(schema, item, path));
+    issues.push(...unknownFields(schema, item, path), ...splitNumbers(item, path));
     return item;
   }
   const bad = new Set(read.error.issues.map((issue) => String(issue.path[0])));
@@ -265,6 +267,17 @@ function unknownFields(schema: z.ZodType, value: unknown, path: (string | number
     .map(unknownField);
 }
 
+/** Between braces, YAML reads `max_msgs: 1,000` as a limit of 1 and a field `000`. */
+function splitNumbers(item: Fields, path: (string | number)[]): ReadIssue[] {
+  return Object.keys(item)
+    .filter((key) => item[key] === null && /^\d/.test(key))
+    .map((key) => ({
+      path: [...path, key],
+      kind: 'newer',
+      text: `YAML ends a value at the comma before ${key}. Write the number without a comma`,
+    }));
+}
+
 function unknownField(path: (string | number)[]): ReadIssue {
   return { path, kind: 'newer', text: `Jetlab does not know the field ${String(path.at(-1))}, and keeps it as it is` };
 }
@@ -276,8 +289,8 @@ function describe(above: readonly (string | number)[], issue: z.core.$ZodIssue):
     path,
     kind: 'value',
     text: `${field}: ${issue.message}`,
-    wantsText: wantsText(issue),
-    choices: choicesOf(issue),
+    textPaths: textPathsOf(issue, above),
+    choices: field === 'keep' ? KEEP_LABELS : choicesOf(issue),
   };
 }
 

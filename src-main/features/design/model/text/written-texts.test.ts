@@ -22,3 +22,15 @@ streams:
     ],
   });
 });
+
+test('a subscriber keeps the digits of its name and its queue group', () => {
+  const { design } = parseDesign('subjects: [{ subject: a, subscribers: [007, { name: 1.10, queue: 01 }] }]');
+
+  expect(design?.subjects[0]?.subscribers).toEqual(['007', { name: '1.10', queue: '01' }]);
+});
+
+test.each(['max_msgs: 1,000', 'max_bytes: 1,5GB'])('%s between braces is named', (field) => {
+  expect(parseDesign(`streams: [{ name: A, ${field} }]`).problems).toMatchObject([
+    { text: expect.stringContaining('comma') },
+  ]);
+});

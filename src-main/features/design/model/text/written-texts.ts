@@ -17,9 +17,11 @@ export function keepWrittenKeys(document: Document): void {
   });
 }
 
-/** Whether a schema has refused a value because it expects a string. */
-export function wantsText(issue: z.core.$ZodIssue): boolean {
-  return issue.code === 'invalid_type' && issue.expected === 'string';
+/** The paths of the values that a schema has refused because it, or an option of a union, expects a string. */
+export function textPathsOf(issue: z.core.$ZodIssue, above: Path = []): Path[] {
+  const path = [...above, ...issue.path];
+  if (issue.code === 'invalid_union') return issue.errors.flat().flatMap((inner) => textPathsOf(inner, path));
+  return issue.code === 'invalid_type' && issue.expected === 'string' ? [path] : [];
 }
 
 /**
