@@ -3,7 +3,7 @@ import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { designError } from '../model/errors.ts';
-import { accountOf, countAccount, describeEntry, hasGaps, notesOf } from '../model/import/account.ts';
+import { accountOf, countAccount, describeEntry, firstOfEachKind, hasGaps, notesOf } from '../model/import/account.ts';
 import { isNothing, leftOutText } from '../model/import/imported-design.ts';
 import { IMPORTS } from '../model/import/imports.ts';
 import { assumed, leftOut } from '../model/import/remark.ts';
@@ -85,7 +85,7 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
       const planned = imported.design;
       const remarks = account.filter(({ kind }) => kind !== 'taken');
       cli().out.remark(`${imported.kind}: ${countAccount(account)}.`);
-      for (const entry of remarks.slice(0, MAX_REMARKS)) cli().out.remark(describeEntry(entry));
+      for (const entry of firstOfEachKind(remarks, MAX_REMARKS)) cli().out.remark(describeEntry(entry));
       if (remarks.length > MAX_REMARKS) cli().out.remark(moreRemarks(remarks.length));
       for (const { values, placeholder } of unused)
         cli().out.remark(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { accountOf, describeEntry, type AccountEntry } from './account.ts';
+import { accountOf, describeEntry, firstOfEachKind, type AccountEntry } from './account.ts';
 import { importFiles } from './files.ts';
 import { importDesign } from './index.ts';
 import { read } from './testing/read-import.ts';
@@ -225,3 +225,11 @@ test.each(['12000', '1.2E+04', '12k', '~12000', 'about 12,000 msgs'])(
     expect(read(`Subject;Messages per day\na.b;${cell}`).design.subjects[0]?.rate).toBe(0.139);
   },
 );
+
+test('a shortened account shows what is left out, also after many assumptions', () => {
+  const entries = (['assumed', 'left out', 'changed'] as const).flatMap((kind) =>
+    Array.from({ length: 30 }, (_, line) => ({ kind, part: '', line, text: '' })),
+  );
+
+  expect(firstOfEachKind(entries, 20)).toEqual([...entries.slice(0, 15), ...entries.slice(30, 35)]);
+});

@@ -67,3 +67,15 @@ export function describeEntry({ kind, part, line, text }: AccountEntry): string 
 export function notesOf({ remarks }: Pick<ImportedDesign, 'remarks'>): string[] {
   return [...new Set(withFieldsJoined(remarks).map(({ text }) => text))];
 }
+
+/** The first entries of an account, in their order. Many assumptions do not hide what is left out, nor the reverse. */
+export function firstOfEachKind(entries: readonly AccountEntry[], max: number): AccountEntry[] {
+  const firsts = [
+    ...Map.groupBy(
+      entries.filter((entry) => hasGaps([entry])),
+      ({ kind }) => kind,
+    ).values(),
+  ].flatMap((own) => own.slice(0, max / 4));
+  const shown = new Set([...new Set([...firsts, ...entries])].slice(0, max));
+  return entries.filter((entry) => shown.has(entry));
+}
