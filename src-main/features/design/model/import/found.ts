@@ -19,6 +19,8 @@ import { unnamedLines } from './unnamed-lines.ts';
 /** Matches a variable with a default, as Spring (`${A:b}`) and Compose (`${A:-b}`) write it. */
 const WITH_DEFAULT = /\$\{([\w.-]+):-?([^{}\s$?][^{}\s$]*)\}/g;
 
+/** Matches a name of several tokens at the start of a purpose, or after a sign or a word that continues a list. */
+const FURTHER_NAME = /(?:^|[,;|/&(>→↔←]|<-|\b(?:and|or)\s)[\s*`]*(?!e\.g\b|i\.e\b)([a-z][\w-]*(?:\.[\w*>{}-]+)+)/i;
 const MAX_NAMED = 5;
 
 /** Names that share one remark. The remark has the line of the first name. */
@@ -161,6 +163,9 @@ export class Found {
     if (!isPurpose(words))
       this.written(name, line, {}, `Left out: “${words}”, which may be another name. ${why}`.trim());
     else this.written(name, line, words === '' ? {} : { purpose: words }, why);
+    const further = this.lines.at(-1)?.is === 'subject' && isPurpose(words) ? FURTHER_NAME.exec(words)?.[1] : undefined;
+    if (further !== undefined)
+      this.remarks.push(assumed(`Jetlab takes ${further} as a part of the purpose of ${name}.`, line));
   }
 
   leftOut(name: string, line: number | null, why: string, count = 1): void {

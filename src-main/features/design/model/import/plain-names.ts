@@ -22,6 +22,9 @@ const FILE = /\.(?:md|go|tsx?|js|mjs|py|rs|java|cs|sh|ya?ml|toml|html|txt|tf|tfv
 const ANSWER =
   /^(?:yes|no|true|false|all|any|anyone|everyone|everybody|anybody|itself|nobody|none|nothing|everything|many|multiple|several|various|others?|internal|external|self|etc\.?|unknown|planned|future|deprecated|unused|unassigned|wip|todo|tbd|tba|tbc|null|nil|nan|n[.-]a\.?)$/i;
 
+/** Matches the label of a row that sums up others. */
+const SUMMARY =
+  /^(?:(?:sub|grand)?[-_ ]?totals?|sums?|summary|average|avg|mean|median|min(?:imum)?|max(?:imum)?|peak|overall|combined)$/i;
 /** Matches a kind of consumer or a number, which a column of names can have too. */
 const KIND_OR_COUNT = /^(?:ephemeral|ordered|durable|push|pull|temporary|dynamic|auto|[\d.-]+)$/i;
 
@@ -49,6 +52,7 @@ export function doubtOfName(name: string, of: string, line: number): Remark[] {
   const isWord =
     ANSWER.test(name) ||
     KIND_OR_COUNT.test(name) ||
+    SUMMARY.test(name) ||
     (of === 'stream' && /^(?:[Cc]ore|[Jj]et[Ss]tream|[Mm]emory|[Ff]ile|default|new|NATS|KV|[xynXYN])$/.test(name));
   return isPlainName(name) && !isWord ? [] : [assumed(`Jetlab takes “${name}” as the name of one ${of}.`, line)];
 }
@@ -59,7 +63,7 @@ export function doubtOfSubject(written: string, subject: string, line: number | 
   if (
     isPlainSubject(subject) &&
     !hasBlanks &&
-    ![TAG, MARKED, FILE, ANSWER, /^v?[\d.]+$/].some((other) => other.test(written))
+    ![TAG, MARKED, FILE, ANSWER, SUMMARY, /^v?[\d.]+$/].some((other) => other.test(written))
   )
     return [];
   return [assumed(`Jetlab takes “${written}” as the subject ${subject}. It does not look like one.`, line)];

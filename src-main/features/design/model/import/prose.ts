@@ -30,8 +30,8 @@ const GENERAL = /\b(?:formats?|structure|schema|conventions?|general|template)\b
 const EXAMPLE = /\b(?:examples?|e\.g\.|for instance)\b/i;
 const ABOUT =
   /\b(?:subjects?|topics?|channels?|publish\w*|subscri\w*|listens?|emits?|sends?|receives?|requests?|events?)\b/i;
-/** Matches a heading or list item that consists of one name, optionally followed by a remark. */
-const NAME_ALONE = /^\s*(?:[-*+]|\d+[.)]|#+)\s+\**([^\s`*]\S*?)\**(?:\s*$|\s*:\s|\s+[-–—]|\s+(?=\())/;
+/** Matches a heading or list item that consists of one name, optionally in emphasis and followed by a remark. */
+const NAME_ALONE = /^\s*(?:[-*+]|\d+[.)]|#+)\s+(\*{0,3})((?:[^\s`*.]|\*\.)\S*?)\1(?=\s*$|\s*:\s|\s+[-–—(])/;
 /** Matches a line that begins with a name of several tokens, or that is a single name. */
 const LIST_LINE = /^["'/$]?[\w-]+(?:[./][\w*>{}+#-]+)+(?:[\s"',]|$)|^[a-z][\w-]*$/;
 /** The languages of the code blocks that are searched for subject names. */
@@ -160,12 +160,14 @@ function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>, fileNa
         add(name, fence.isGeneral && /[{<[]/.test(name) ? 'general' : 'example', remark, fence.isScript);
     } else if (!taken.has(at + 1)) {
       const codes = [...text.matchAll(/`([^`]+)`/g)];
-      const [start = '', alone = ''] = NAME_ALONE.exec(text) ?? [];
+      const [start = '', , alone = ''] = NAME_ALONE.exec(text) ?? [];
       // A name with slashes can be a file path, so accept it only on a page about topics.
       if (codes.length === 0 && (hasTopics || !alone.includes('/')))
         add(alone, 'defined', remarkIn(text.slice(start.length)));
       const isItem = /^\s*(?:[-*+]|\d+[.)]|#+)\s+(?:\*\*)?`/.test(text);
       const remark = isItem ? remarkIn(text.replace(/^.*?`[^`]+`/, '')) : '';
+      // What touches the closing backtick can belong to the name.
+      const mayGoOn = /^[^`]*`[^`]+`(?![\s:,;–—]|\*\*|\.?$)/.test(text);
       const label = text.slice(0, codes[0]?.index ?? 0);
       const is = GENERAL.test(label) ? 'general' : EXAMPLE.test(label) ? 'example' : 'defined';
       if (
@@ -174,7 +176,8 @@ function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>, fileNa
         ABOUT.test(label) ||
         (/^\s*[-*+] .*[:–—-][\s*]+$/.test(label) && isSaid(at + 1))
       )
-        for (const [i, [, name = '']] of codes.entries()) add(name, is, i === 0 ? remark : '', !isItem || i > 0);
+        for (const [i, [, name = '']] of codes.entries())
+          add(name, is, i === 0 ? remark : '', !isItem || mayGoOn || i > 0);
     }
     if (text.trim() !== '' && fence === null) before = text;
   }
@@ -183,5 +186,5 @@ function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>, fileNa
 
 /** The remark after a name, without the separator. */
 function remarkIn(rest: string): string {
-  return rest.replace(/^[\s*:–—-]+/, '').trim();
+  return rest.replace(/^(?::?\*\*)?\s*(?::|[-–—]+>?|→|=>)?/, '').trim();
 }

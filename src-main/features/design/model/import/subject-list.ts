@@ -29,8 +29,6 @@ const ASSIGNS_LIST = /=\s*[[({]\s*["']/;
 const WITH_LABEL = /\s(?:[→–—-]|[-=]>)\s|\s[(`]/;
 
 const SEPARATOR = /^(?:[-–—=:>→#]+|\/\/+|\s)+/;
-/** Matches a name of several tokens at the start of a purpose, or after a sign or a word that continues a list. */
-const FURTHER_NAME = /(?:^|[,;|/&(>→↔]|<-|\b(?:and|or)\s)\s*(?!e\.g\b|i\.e\b)([a-z][\w-]*(?:\.[\w*>{}-]+)+)/i;
 
 interface ListedName {
   line: number;
@@ -106,11 +104,6 @@ function readList(source: ImportSource, document: unknown): ReturnType<ImportFor
     else if (!hasTokens(listed) && !PLAIN.test(name)) found.leftOut(name, line, 'It does not look like a name.');
     else found.listed(name, line, remark);
     if (!areKeys && !isSaid(line)) found.guessed();
-    const further = found.lines.at(-1)?.why === '' ? FURTHER_NAME.exec(remark)?.[1] : undefined;
-    if (further !== undefined)
-      found.remarks.push(
-        assumed(`Jetlab takes ${further} as a part of the purpose of ${name}, not as a subject.`, line),
-      );
   }
   found.remarks.push(...assumedHeadings(found.lines));
   if (!isList) found.remarks.push(...flattenedTree(found.lines, source), ...doubtsOfItems(found.lines, source));

@@ -43,6 +43,9 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
   const stored: StoredSubject[] = [];
   const last = rows.findLast(({ cells }) => cells.some((cell) => cell !== ''))?.line;
   const hasTokens = rows.some(({ cells }) => /\w[./]\w/.test(cells[uses.indexOf('subject')] ?? ''));
+  // Among such names, a word with a capital stands out as a heading or the label of a sum.
+  const hasUsualNames =
+    hasTokens || rows.some(({ cells }) => /^`?\p{Ll}|\w[-_]\w/u.test(cells[uses.indexOf('subject')] ?? ''));
   for (const row of rows) {
     const { cells, line } = row;
     const isHeading = hasTokens && heads.length > 1 && hasOneWord(cells);
@@ -68,8 +71,10 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
         const kept = isByKey(heads, cells) ? keepByKey(facts, subject) : { facts, why: '' };
         found.written(whole, line, kept.facts, [...wrong, kept.why].join(' ').trim());
         if (kept.facts.keep === 'last' && isCompacted(cells)) repeated.add(assumed(KEY_IN_SUBJECT, line));
-        if (hasTokens && heads.length > 1 && /^\p{Lu}\p{L}+$|^(?:subject|topic|string)$/u.test(whole))
-          repeated.add(assumed(`Jetlab takes “${whole}” as a subject, and not as a title for the rows below.`, line));
+        if (hasUsualNames && heads.length > 1 && /^\p{Lu}\p{L}+$|^(?:subject|topic|string)$/u.test(whole))
+          repeated.add(
+            assumed(`Jetlab takes “${whole}” as a subject, and not as a title or a sum of other rows.`, line),
+          );
         // On a page, Topic and Subject are also everyday words, as in a table of contents.
         else if (table.isOnPage && /^\p{Lu}[\p{L}-]+$/u.test(whole) && !cells.includes(`\`${whole}\``))
           repeated.add(assumed(`Jetlab takes the word “${whole}” as a subject.`, line));

@@ -132,7 +132,7 @@ function nested(lines: readonly TreeLine[]): TreeLine[] {
     const isWhole = above === '' || own.startsWith(`${above}.`) || own.startsWith(`${above}/`);
     const parent = open.at(-1);
     const isDoubtful =
-      parent !== undefined && (isWhole ? /\w[./]\w/.test(above) : parent.isDoubtfulPrefix || /\w\.\w/.test(own));
+      parent !== undefined && (isWhole ? /\w[./]\w/.test(above) : parent.isDoubtfulPrefix || /\w\.[\w*>{]/.test(own));
     const whole = {
       ...line,
       isUneven: (sibling?.column ?? 0) > line.column + 1 || (sibling === undefined && parent?.isUneven === true),
