@@ -30,6 +30,14 @@ export function misleadingNames(file: MockFile) {
         .filter((token) => token.length > 1 && /[{*>]/.test(token))
         .map((token) => ({ path, text: `${token} is no wildcard, and matches only itself. For any token, write *` })),
     ),
+    ...file.answers.flatMap(({ headers, error }, at) =>
+      Object.keys(error === undefined ? {} : headers)
+        .filter((name) => /^Nats-Service-Error(?:-Code)?$/.test(name))
+        .map((name) => ({
+          path: ['answers', at, 'headers', name],
+          text: `error sets ${name} too, so the answer has two values`,
+        })),
+    ),
     ...['subject', 'request']
       .filter((name) => Object.hasOwn(file.variables, name))
       .map((name) => ({

@@ -13,3 +13,11 @@ test('blanks around the header of an answer are named', () => {
     remarks: [{ line: 3, text: expect.stringContaining('blanks') }],
   });
 });
+
+test('an error header beside error is named', () => {
+  const answer = '{ error: { code: 400, description: no }, headers: { Nats-Service-Error-Code: 500 } }';
+
+  expect(parseMock(`jetlab: mock\nsubject: a\nanswers: [${answer}]\n`)).toMatchObject({
+    remarks: [{ text: expect.stringContaining('two values') }],
+  });
+});
