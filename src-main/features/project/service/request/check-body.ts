@@ -6,9 +6,8 @@ import type { SchemaVerdict } from '#features/message/model/payload-schema.ts';
 import { describeTooLarge } from '#features/message/model/publish-draft.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { INEXACT } from '#features/message/service/payload/schema/decimal.ts';
-import { hasParts } from '../../model/request/json-value.ts';
+import { hasParts, type Json } from '../../model/request/json-value.ts';
 import { failed, judged, unchecked, type RequestCheck } from '../../model/request/outcome.ts';
-import type { RequestStep } from '../../model/request/request-file.ts';
 
 /** Validates a body against the schema that the called service reports; `null` if it reports none. */
 export type CheckByService = (subject: string, body: Uint8Array) => SchemaVerdict | null;
@@ -55,12 +54,12 @@ export function sentAnyway(check: RequestCheck, { at }: PublishResult): RequestC
 }
 
 /**
- * Encodes the body as Protobuf if the subject has a Protobuf type and the step's body is a YAML map or list. Otherwise
+ * Encodes the body as Protobuf if the subject has a Protobuf type and `written` is a map or list. Otherwise
  * returns the body unchanged. Both `body` and the returned body are base64.
  */
-export async function encoded(host: Host, step: RequestStep, subject: string, body: string) {
+export async function encoded(host: Host, written: Json, subject: string, body: string) {
   const json = Buffer.from(body, 'base64').toString('utf8');
-  const isFields = hasParts(step.body) && json.length <= MAX_CHECKED_BYTES;
+  const isFields = hasParts(written) && json.length <= MAX_CHECKED_BYTES;
   const made = isFields ? await host.call('payload.encode', { subject, json }) : null;
   return { body: made?.base64 ?? body, problems: made?.problems ?? [] };
 }

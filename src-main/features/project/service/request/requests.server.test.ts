@@ -132,6 +132,12 @@ test('a time and a duration of Protobuf can be written as texts', async () => {
   expect(await send('{ at: 2025-02-30T00:00:00Z }')).toEqual([expect.stringContaining('at must be a time such as')]);
 });
 
+test('a body that is one variable with fields is sent as Protobuf', async () => {
+  expect(await reasons("jetlab: request\nsubject: stops\nvariables: { stop: { note: a } }\nbody: '{{stop}}'")).toEqual(
+    [],
+  );
+});
+
 test('a wrapper of Protobuf takes its plain value', async () => {
   const send = (body: string) => reasons(`jetlab: request\nsubject: stops\nbody: ${body}`);
   const sent = async (body: string) => {

@@ -108,7 +108,7 @@ async function runStep(
         [{ text: `In an expectation, ${ANY} matches anything. Rename the variable any.` }],
         options,
       );
-    const { body, problems } = await encoded(options.host, step, subject, written.body);
+    const { body, problems } = await encoded(options.host, filler.value(step.body ?? ''), subject, written.body);
     if (problems.length > 0)
       return withFailure(outcome, 'Jetlab cannot encode the body as Protobuf', problems.join('; '));
     const draft = { ...written, body };
