@@ -20,7 +20,8 @@ import { unnamedLines } from './unnamed-lines.ts';
 const WITH_DEFAULT = /\$\{([\w.-]+):-?([^{}\s$?][^{}\s$]*)\}/g;
 
 /** Matches a name of several tokens at the start of a purpose, or after a sign or a word that continues a list. */
-const FURTHER_NAME = /(?:^|[,;|/&(>→↔←]|<-|\b(?:and|or)\s)[\s*`]*(?!e\.g\b|i\.e\b)([a-z][\w-]*(?:\.[\w*>{}-]+)+)/i;
+const FURTHER_NAME =
+  /(?:^|[,;|/&(>→↔←]|<-|\b(?:and|or|on|to|via)\s)[\s*`]*(?!e\.g\b|i\.e\b)([a-z][\w-]*(?:\.[\w*>{}-]+)+)/i;
 const MAX_NAMED = 5;
 
 /** Names that share one remark. The remark has the line of the first name. */

@@ -69,3 +69,8 @@ test.each(['> 5/s', '-1 means none', '**bold** text'])('the purpose %j keeps its
 test.each(['*', '_old', '-v2', '[.eu]'])('%s right after a name in code makes that name an assumption', (end) => {
   expect(gapsOf(`# Subjects\n\n- \`a.b\`${end}\n`)).toContain('line 3');
 });
+
+test.each(['a.b   §\na.c', 'a.b\t§\na.c', 'a\n  b - §\n  c'])('a purpose in %j keeps its first sign', (list) => {
+  for (const purpose of ['> 5 items', '-1 means none'])
+    expect(read(`Subjects:\n${put(list, purpose)}\n`).design.subjects[0]).toEqual({ subject: 'a.b', purpose });
+});

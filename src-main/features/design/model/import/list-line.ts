@@ -17,6 +17,14 @@ export function withoutMarks(item: string): string {
   return item.replace(MARKED, '$1$2$3');
 }
 
+/** Matches one sign between a name and its purpose. Before a digit it is a part of the purpose, as in `-1` or `#1`. */
+const SEPARATOR = /^\s*(?::|(?:[-–—=]+>?|>(?!=| ?\d)|[→←]|#+|\/\/+)(?!\d))/;
+
+/** Returns the words after a name without the sign that separates them from it. */
+export function withoutSeparator(words: string): string {
+  return words.replace(SEPARATOR, '').trim();
+}
+
 /** Reports what the lines of a list or a tree leave open: where a name ends, and what a check box means. */
 export function doubtsOfItems(entries: readonly ReadLine[], source: ImportSource): Remark[] {
   const report = (sentence: string, is: (name: string, text: string) => boolean): Remark[] => {

@@ -24,7 +24,7 @@ const ANSWER =
 
 /** Matches the label of a row that sums up others. */
 const SUMMARY =
-  /^(?:(?:sub|grand)?[-_ ]?totals?|sums?|summary|average|avg|mean|median|min(?:imum)?|max(?:imum)?|peak|overall|combined)$/i;
+  /^(?:(?:sub|grand)?[-_ ]?totals?(?:[-_/]\w+)?|all[-_](?:topics|subjects)|Σ|sums?|summary|average|avg|mean|median|min(?:imum)?|max(?:imum)?|peak|overall|combined)$/i;
 /** Matches a kind of consumer or a number, which a column of names can have too. */
 const KIND_OR_COUNT = /^(?:ephemeral|ordered|durable|push|pull|temporary|dynamic|auto|[\d.-]+)$/i;
 

@@ -4,6 +4,7 @@ import type { PlannedStream } from '../document.ts';
 import { toPattern } from '../tokens.ts';
 import { Found } from './found.ts';
 import { designOf, isSystemSubject, type ImportFormat } from './imported-design.ts';
+import { withoutSeparator } from './list-line.ts';
 import { underSubjects } from './name-places.ts';
 import { isMarkdown } from './other-kinds.ts';
 import { isFileOrHost, subjectOf } from './read-name.ts';
@@ -155,7 +156,7 @@ function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>, fileNa
           : null;
     } else if (fence !== null) {
       const [name = '', ...words] = text.trim().split(/\s+/);
-      const remark = words.join(' ').replace(/^(?:[-–—=:>→#]+|\/\/+|\s)+/, '');
+      const remark = withoutSeparator(words.join(' '));
       if (fence.isList && !name.startsWith('#!'))
         add(name, fence.isGeneral && /[{<[]/.test(name) ? 'general' : 'example', remark, fence.isScript);
     } else if (!taken.has(at + 1)) {
@@ -186,5 +187,5 @@ function mentionsIn(lines: readonly string[], taken: ReadonlySet<number>, fileNa
 
 /** The remark after a name, without the separator. */
 function remarkIn(rest: string): string {
-  return rest.replace(/^(?::?\*\*)?\s*(?::|[-–—]+>?|→|=>)?/, '').trim();
+  return withoutSeparator(rest.replace(/^:?\*\*/, ''));
 }

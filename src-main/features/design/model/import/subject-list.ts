@@ -3,7 +3,7 @@ import { flattenedTree } from './flattened-tree.ts';
 import { Found } from './found.ts';
 import { furtherDocuments } from './further-documents.ts';
 import { fields, type ImportFormat } from './imported-design.ts';
-import { BEFORE_ITEM, doubtsOfItems, withoutMarks } from './list-line.ts';
+import { BEFORE_ITEM, doubtsOfItems, withoutMarks, withoutSeparator } from './list-line.ts';
 import { importLooseList } from './loose-list.ts';
 import { assumedHeadings, underSubjects } from './name-places.ts';
 import { BEFORE_DESCRIPTION, isPlainSubject } from './plain-names.ts';
@@ -27,8 +27,6 @@ const ASSIGNS_LIST = /=\s*[[({]\s*["']/;
 
 /** Matches an item that has a label or a remark beside its name: `Paid → orders.paid`, `Paid (orders.paid)`. */
 const WITH_LABEL = /\s(?:[→–—-]|[-=]>)\s|\s[(`]/;
-
-const SEPARATOR = /^(?:[-–—=:>→#]+|\/\/+|\s)+/;
 
 interface ListedName {
   line: number;
@@ -187,7 +185,7 @@ function namesOfLine(text: string, line: number): { long: ListedName[]; short: L
   if (long.length > 1 || areNames) only.beside = others;
   // Keep the punctuation of the words after the name.
   else if (names.trimStart().startsWith(only.name)) only.remark = wordsAfter(names, only.name);
-  else only.remark = [only.remark, ...others].join(' ').replace(SEPARATOR, '').trim();
+  else only.remark = withoutSeparator([only.remark, ...others].join(' '));
   const last = long.at(-1) ?? only;
   last.remark = [last.remark, description.trim()].filter(Boolean).join(' - ');
   return { long, short: long };
@@ -210,8 +208,5 @@ function cellsOf(text: string): string[] {
 
 function wordsAfter(text: string, name: string): string {
   const rest = text.slice(text.indexOf(name) + name.length).replaceAll(/\s+/g, ' ');
-  return rest
-    .replace(/^[,;]/, '')
-    .replace(SEPARATOR, '')
-    .replace(/[,;\s]+$/, '');
+  return withoutSeparator(rest.replace(/^[,;]/, '')).replace(/[,;\s]+$/, '');
 }

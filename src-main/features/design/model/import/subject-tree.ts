@@ -1,13 +1,12 @@
 import { saysSubjects } from './column-titles.ts';
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
-import { BEFORE_ITEM, doubtsOfItems, withoutMarks } from './list-line.ts';
+import { BEFORE_ITEM, doubtsOfItems, withoutMarks, withoutSeparator } from './list-line.ts';
 import { assumedHeadings, underSubjects } from './name-places.ts';
 import { assumed, type Remark } from './remark.ts';
 
 /** Matches the branch lines that programs such as `tree` draw: `├── created`. */
 const DRAWN = /^[\s│┃|]*(?:[├└╰┣┗+`\\][─━-]+|\|[-_]+(?= ?[\w{<*>$]))\s*/;
-const REMARK = /^(?:[-–—=]+>?|→|←|:|#|\/\/)\s*/;
 /** Matches a name that looks like a whole subject, or like a heading, rather than like a token. */
 const WHOLE_OR_HEADING = /\w\.[\w*>-]+$|^\p{Lu}|^(?:subjects|topics|root)$/u;
 
@@ -110,11 +109,7 @@ function lineOf(text: string, line: number): TreeLine | null {
   // A placeholder in brackets can have blanks.
   const name = /^(?:\[[^\]]*\]|<[^>]*>|\{[^}]*\}|[^\s[<{])+/.exec(rest)?.[0] ?? '';
   if (name === '' || /^(?:#\s|\/\/)/.test(rest) || /^[.…]+$/.test(name)) return null;
-  const remark = rest
-    .slice(name.length)
-    .trim()
-    .replace(REMARK, '')
-    .replace(/^\(\s*([^()]*)\)$/, '$1');
+  const remark = withoutSeparator(rest.slice(name.length)).replace(/^\(\s*([^()]*)\)$/, '$1');
   // The numbers of a list can differ in their width.
   const column = /\w/.test(start) ? text.search(/\S/) + 2 : start.length;
   return { line, column, name: name.replace(/:$/, ''), remark };
