@@ -68,3 +68,9 @@ test('source code has no subjects in docstrings and in the titles of mails', () 
 test('a constant inside a subject is named', () => {
   expect(gapsOf('const root = "a.v1"\nconst SubjectPaid = `${root}.paid`\n')).toMatch(/Assumed, line 2: \$\{root\}/);
 });
+
+test('a cell with two bold words keeps the marks of both', () => {
+  expect(read('| Subject | Purpose |\n|-|-|\n| a.b | **a** or **b** |').design.subjects).toMatchObject([
+    { purpose: '**a** or **b**' },
+  ]);
+});

@@ -99,7 +99,7 @@ export function plainCell(cell: string): string {
   const plain = cell
     .replaceAll(/`([^`]*)`/g, '$1')
     .replaceAll(/\[([^[\]]*)\]\((?:https?:|[./#]|[\w/-]+\.(?:mdx?|html|json|ya?ml|proto))[^()]*\)/g, '$1')
-    .replace(/^\*\*(.*)\*\*$/, '$1')
+    .replace(/^\*\*(?!.*\*\*.*\*\*$)(.*)\*\*$/, '$1')
     .trim();
   return unescapeMarkdown(plain);
 }
