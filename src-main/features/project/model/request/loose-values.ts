@@ -1,15 +1,21 @@
 import { hasWildcard } from '#domain/subject/subject.ts';
 import { hasAny, type Filler } from './fill-in.ts';
-import { partAt, textOf } from './json-value.ts';
+import { hasParts, partAt, textOf, type Json } from './json-value.ts';
 import { unchecked } from './outcome.ts';
 import type { Expectation, RequestStep, Variables } from './request-file.ts';
-import { fieldsIn, nullFieldsIn } from './weak-parts.ts';
+import { emptyObjects, fieldsIn, nullFieldsIn } from './weak-parts.ts';
 
 /** Returns a "not checked" for each field in `written` that becomes the text `null`. */
 export function nullChecks(what: string, written: unknown, variables: Variables) {
   return nullFieldsIn(JSON.stringify(written), variables).map((name) =>
     unchecked(`Whether ${what} is the intended one`, `${name} is null`),
   );
+}
+
+/** The texts of a body in which a field would stand among other words. In JSON text, and as a whole value, `null` can be meant. */
+export function textsAroundFields(body: Json | undefined): string[] {
+  if (hasParts(body)) return Object.values(body).flatMap(textsAroundFields);
+  return typeof body === 'string' && !/^\{\{[^{}]*\}\}$|^\s*(?:\[|\{(?!\{))/.test(body) ? [body] : [];
 }
 
 const PADDED = /^\s|\s$/;
@@ -29,15 +35,19 @@ export function unsentChecks({ options, headers }: RequestStep, filler: Filler) 
   ];
 }
 
-/** Returns a "not checked" for each kept value that an expectation takes as a pattern, so that other values fit too. */
-export function patternChecks({ answer, stored, keys }: Expectation, kept: Variables) {
-  const valuesIn = (written: unknown) =>
-    fieldsIn(JSON.stringify(written)).map((name) => ({ name, value: partAt(kept, name) ?? null }));
-  const inSubjects = valuesIn(stored.map(({ subject }) => subject));
-  const inBodies = valuesIn([answer, stored.map(({ body }) => body), keys.map(({ value }) => value)]);
+/**
+ * Returns a "not checked" for each kept value that an expectation takes as a pattern, so that other values fit too.
+ * In the other `variables`, a wildcard or `{{any}}` is meant as one, so only `{}` counts there.
+ */
+export function patternChecks({ answer, stored, keys }: Expectation, kept: Variables, variables: Variables) {
+  const valuesIn = (written: unknown, among: Variables) =>
+    fieldsIn(JSON.stringify(written)).map((name) => ({ name, value: partAt(among, name) ?? null }));
+  const subjects = stored.map(({ subject }) => subject);
+  const bodies = [answer, stored.map(({ body }) => body), keys.map(({ value }) => value)];
   return [
-    ...inSubjects.filter(({ value }) => hasWildcard(textOf(value))),
-    ...inBodies.filter(({ value }) => textOf(value) === '{}' || hasAny(value)),
+    ...valuesIn(subjects, kept).filter(({ value }) => hasWildcard(textOf(value))),
+    ...valuesIn(bodies, kept).filter(({ value }) => hasAny(value)),
+    ...valuesIn(bodies, { ...variables, ...kept }).filter(({ value }) => emptyObjects(value, []).length > 0),
   ].map(({ name, value }) => unchecked(`Whether it has the value of ${name}`, `${textOf(value)} fits others too`));
 }
 

@@ -21,3 +21,9 @@ test('an error header beside error is named', () => {
     remarks: [{ text: expect.stringContaining('two values') }],
   });
 });
+
+test('a variable that makes a condition fit every object is named', () => {
+  const text = "jetlab: mock\nsubject: a\nvariables: { e: {} }\nanswers: [{ when: { body: '{{e}}' }, body: x }]\n";
+
+  expect(parseMock(text)).toMatchObject({ remarks: [{ line: 4, text: expect.stringContaining('every object') }] });
+});

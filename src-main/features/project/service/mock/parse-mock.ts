@@ -166,7 +166,9 @@ export function parseMock(text: string): ReadYaml<MockFile> {
       ),
       ...misleadingNames(file),
       ...file.answers.flatMap((answer, i) => paddedHeaders(answer, ['answers', i])),
-      ...file.answers.flatMap(({ when }, i) => emptyObjects(when?.body, ['answers', i, 'when', 'body'])),
+      ...file.answers.flatMap((answer, i) =>
+        emptyObjects(withFilledCondition(answer, fillerOf(file.variables)).when?.body, ['answers', i, 'when', 'body']),
+      ),
       ...file.answers.flatMap(({ body, headers, error }, i) => [
         ...(error === undefined && hasErrorIn(body)
           ? strayFields({ body }, ['answers', i], ['error'], 'beside it')

@@ -441,3 +441,23 @@ test('the plan of a masked case says that counters lose their values', async () 
 
   expect(note).toContain('lacks the values of the counters');
 });
+
+test.each(['{}', '{ a: {} }'])('a variable %s in an expectation makes its step partly checked', async (value) => {
+  const expected = "expect: { stored: [{ stream: PARCELS, subject: parcels.p9, body: '{{e}}' }] }";
+
+  const { steps } = await run(
+    `jetlab: request\nvariables: { e: ${value} }\nsubject: parcels.p9\nbody: { a: { b: 1 } }\n${expected}`,
+  );
+
+  expect(JSON.stringify(steps)).toContain('fits others too');
+});
+
+test.each([
+  ["{ a: 'Hello {{v}}' }", true],
+  ["{ a: '{{v}}' }", false],
+  [`'{"a": {{v}}}'`, false],
+])('a variable without a value in the body %s is named: %s', async (body, isNamed) => {
+  const { steps } = await run(`jetlab: request\nvariables: { v: null }\nsubject: parcels.p9\nbody: ${body}`);
+
+  expect(JSON.stringify(steps).includes('v is null')).toBe(isNamed);
+});

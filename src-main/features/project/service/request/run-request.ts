@@ -7,7 +7,13 @@ import type { TemplateSources } from '#features/message/model/message-template.t
 import { optionHeaders, type PublishDraft } from '#features/message/model/publish-draft.ts';
 import { ANY, Filler, withoutFields, type FillProblem } from '../../model/request/fill-in.ts';
 import { textOf, type Json } from '../../model/request/json-value.ts';
-import { nullChecks, patternChecks, replacedChecks, unsentChecks } from '../../model/request/loose-values.ts';
+import {
+  nullChecks,
+  patternChecks,
+  replacedChecks,
+  textsAroundFields,
+  unsentChecks,
+} from '../../model/request/loose-values.ts';
 import { failed, type RequestOutcome, type StepOutcome } from '../../model/request/outcome.ts';
 import {
   EVENTUALLY_MS,
@@ -118,6 +124,7 @@ async function runStep(
     outcome.checks.push(
       ...nullChecks('the subject', step.subject, known),
       ...nullChecks('each header', [step.headers, step.options], known),
+      ...nullChecks('each text of the body', textsAroundFields(step.body), known),
       ...unsentChecks(step, filler),
     );
     if (step.bodyFile !== undefined)
@@ -167,7 +174,7 @@ async function runStep(
           { ...variables, ...kept },
         ),
         ...replacedChecks(step, known, kept),
-        ...patternChecks(expect, { ...options.kept?.inEffect(variables), ...kept }),
+        ...patternChecks(expect, { ...options.kept?.inEffect(variables), ...kept }, variables),
       );
       const ack = result.at === 'acked' && !result.ack.isUnconfirmed ? { ...result.ack, subject } : undefined;
       outcome.checks.push(...(await checksAfter(options.host, after, before, ack, waitedMs)));
