@@ -70,12 +70,7 @@ export function notesOf({ remarks }: Pick<ImportedDesign, 'remarks'>): string[] 
 
 /** The first entries of an account, in their order. Many assumptions do not hide what is left out, nor the reverse. */
 export function firstOfEachKind(entries: readonly AccountEntry[], max: number): AccountEntry[] {
-  const firsts = [
-    ...Map.groupBy(
-      entries.filter((entry) => hasGaps([entry])),
-      ({ kind }) => kind,
-    ).values(),
-  ].flatMap((own) => own.slice(0, max / 4));
+  const firsts = ['assumed', 'left out'].flatMap((gap) => entries.filter(({ kind }) => kind === gap).slice(0, max / 4));
   const shown = new Set([...new Set([...firsts, ...entries])].slice(0, max));
   return entries.filter((entry) => shown.has(entry));
 }

@@ -12,7 +12,7 @@ export function nullChecks(what: string, written: unknown, variables: Variables)
   );
 }
 
-/** The texts of a body in which a field would stand among other words. In JSON text, and as a whole value, `null` can be meant. */
+/** The texts of a body, except JSON text and a lone field, where `null` can be meant. */
 export function textsAroundFields(body: Json | undefined): string[] {
   if (hasParts(body)) return Object.values(body).flatMap(textsAroundFields);
   return typeof body === 'string' && !/^\{\{[^{}]*\}\}$|^\s*(?:\[|\{(?!\{))/.test(body) ? [body] : [];
