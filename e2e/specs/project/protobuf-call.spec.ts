@@ -8,13 +8,15 @@ import { expect, test } from '../../fixtures.ts';
 
 const CLI = join(import.meta.dirname, '../../../out/main/cli.js');
 const PROTO = 'syntax = "proto3"; message Scan { fixed64 id = 1; Kind kind = 2; } enum Kind { IN = 0; OUT = 1; }';
-const PROJECT = 'jetlab: project\nname: depot\nschemas: [{ subject: scan, file: scan.proto, type: Scan }]\n';
+const PROJECT =
+  'jetlab: project\nname: depot\nschemas: [{ subject: scan, file: scan.proto, type: Scan }, { subject: pick, file: pick.yaml }]\n';
 
 test('a user calls a Protobuf endpoint from its form, and from JSON', async ({ app, lab }, info) => {
   test.skip(info.project.name === 'desktop', 'the desktop app opens a project in another process');
   const [depot, workspace] = [join(lab.workspace, 'depot'), join(lab.workspace, 'projects/depot-1')];
   for (const folder of [depot, workspace]) await mkdir(folder, { recursive: true });
   await writeFile(join(depot, 'scan.proto'), PROTO);
+  await writeFile(join(depot, 'pick.yaml'), 'properties: { shelf: { enum: [1.10, 1234567890123456789] } }');
   await writeFile(join(depot, 'jetlab.yaml'), PROJECT);
   await writeFile(join(workspace, 'project.json'), JSON.stringify({ file: join(depot, 'jetlab.yaml') }));
   const { page } = app;
@@ -63,5 +65,18 @@ test('a user calls a Protobuf endpoint from its form, and from JSON', async ({ a
   await dialog.getByRole('textbox', { name: 'Payload' }).fill('ff0');
   await expect(dialog.getByRole('button', { name: 'Call', exact: true })).toBeDisabled();
   await expect(dialog.getByRole('button', { name: 'Make a request of it' })).toBeDisabled();
+
+  await test.step('a choice of a JSON Schema is sent with its digits', async () => {
+    connection.subscribe('pick', { callback: (_, message) => void message.respond(`got ${message.string()}`) });
+    await connection.flush();
+    await dialog.getByRole('textbox', { name: 'Subject' }).fill('pick');
+    await dialog.getByRole('radio', { name: 'Form' }).click();
+    for (const shelf of ['1.10', '1234567890123456789']) {
+      await dialog.getByRole('button', { name: /shelf/ }).click();
+      await page.getByRole('option', { name: shelf, exact: true }).click();
+      await dialog.getByRole('button', { name: 'Call', exact: true }).click();
+      await expect(dialog).toContainText(`got {"shelf":${shelf}}`);
+    }
+  });
   await connection.close();
 });
