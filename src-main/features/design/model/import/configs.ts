@@ -1,3 +1,4 @@
+import { fnv1a } from '#domain/subject/transform/partition.ts';
 import { withoutServerFields } from '../cluster/live.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { assumedMeanings, assumedSizes, doubtfulDurations, isTaken } from './config-doubts.ts';
@@ -162,6 +163,7 @@ export const importConfigs: ImportFormat = (source) => {
     lines,
     parts: accounts.length > 1 ? accounts : [],
     hasPart: found.length > 0,
+    ...(alone !== undefined && { connection: fnv1a(alone) }),
   };
 };
 

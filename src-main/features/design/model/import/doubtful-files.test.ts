@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { accountOf, hasGaps } from './account.ts';
 import { importFiles } from './files.ts';
+import { isNothing } from './imported-design.ts';
+import { read } from './testing/read-import.ts';
 
 test.each([
   ['Production/b.json', []],
@@ -60,4 +62,25 @@ test.each([
 
   const gaps = imported && accountOf(imported).filter((entry) => hasGaps([entry]));
   expect(gaps?.map(({ text }) => text).join()).toMatch(said);
+});
+
+test.each([
+  ['SHOP', false],
+  ['BANK', true],
+])('/jsz of SHOP beside that of %s is assumed to be one account: %s', async (other, isAssumed) => {
+  const files = ['SHOP', other].map((name, at) => {
+    const page = { account_details: [{ name, stream_detail: [{ config: { name: `S${at}`, subjects: [`s${at}`] } }] }] };
+    return { path: `${at}.json`, bytes: new TextEncoder().encode(JSON.stringify(page)) };
+  });
+
+  const { imported } = await importFiles(files, 'folder', null, TextDecoder);
+
+  expect(imported?.remarks.some(({ kind }) => kind === 'assumed')).toBe(isAssumed);
+});
+
+test('a document whose channels are all in another file gives nothing to save', () => {
+  const text = 'asyncapi: 3.0.0\nchannels: { $ref: other.yaml }\n';
+
+  expect(isNothing(read(text))).toBe(true);
+  expect(isNothing(read(`${text}components: { schemas: { A: { type: string } } }`))).toBe(false);
 });

@@ -1,4 +1,5 @@
 import { consumerFilters, emptyDesign, streamSubjects, type Design } from '../document.ts';
+import { leavesOut } from '../text/read-design.ts';
 import type { TextProblem } from '../text/whole-yaml.ts';
 import type { ReadColumn } from './column-uses.ts';
 import type { Remark } from './remark.ts';
@@ -22,14 +23,17 @@ export interface ImportedDesign {
   columns?: ReadColumn[];
   /** The input's only account, if the design keeps it only as its own name. */
   account?: string;
-  /** Equal for two scripts that name the same servers and logins. It is a hash, because those can hold a secret. */
+  /** Equal for two files with the same servers and logins, or account. It is a hash, because those can be secret. */
   connection?: number;
   /** The Kubernetes resources, to compare them with those of other files. */
   objects?: KubernetesObject[];
 }
 
 /** Whether the file has entries, but the import left all of them out and found no subject. */
-export function isNothing({ design, lines }: ImportedDesign): boolean {
+export function isNothing({ design, lines, remarks, account }: ImportedDesign): boolean {
+  const isEmpty =
+    account === undefined && !leavesOut(design) && !Object.values(design).some((part) => items(part).length > 0);
+  if (isEmpty && remarks.some(({ kind }) => kind === 'left out')) return true;
   return lines.length > 0 && lines.every((line) => line.is === 'left out') && design.subjects.length === 0;
 }
 
