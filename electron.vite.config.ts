@@ -131,7 +131,7 @@ export default defineConfig({
           'case-worker': 'src-main/features/project/service/case/worker.ts',
           'project-set-up': 'src-main/features/project/service/test-cluster/main.ts',
           'design-worker': 'src-main/features/design/service/parse/worker.ts',
-          'stand-ins': 'src-main/features/design/service/play/stand-ins/main.ts',
+          'stand-ins': 'src-main/features/play/service/stand-ins/main.ts',
           'experiment-clients': 'broker/experiment/client/main.ts',
           'fault-client': 'broker/fault-client/main.ts',
           sample: 'src-main/features/teaching/service/sample/main.ts',

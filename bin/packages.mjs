@@ -2,10 +2,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-
-/** How often the progress line is written. On a terminal it replaces the previous line; elsewhere it is appended. */
-const PROGRESS_MS = process.stderr.isTTY ? 1000 : 15000;
-const CLEAR_LINE = process.stderr.isTTY ? '\r\x1b[2K' : '';
+import { withProgress } from './progress.mjs';
 
 /**
  * Installs what a checkout lacks: the packages that build Jetlab, and those of the named npm workspaces. Prints npm's output
@@ -30,8 +27,10 @@ export async function ensurePackages(root, workspaces) {
   // Skip install scripts, which no package needs. Hide npm's warnings, because they are about tools that will run on
   // the newer Node.
   const command = `npm ${verb} ${scope} --include=dev --ignore-scripts --loglevel=error`;
-  const { code, output } = await withProgress('Installing the packages', run(command, root));
-  if (code !== 0) console.error(`${output.trimEnd()}\n\`${command}\` failed. The reason is in the lines above.`);
+  const { result, seconds } = await withProgress('Installing the packages', run(command, root));
+  const { code, output } = result;
+  if (code === 0) console.error(`Installed the packages (${seconds} s)`);
+  else console.error(`${output.trimEnd()}\n\`${command}\` failed. The reason is in the lines above.`);
   return code === 0;
 }
 
@@ -44,17 +43,4 @@ function run(command, cwd) {
     child.on('error', (error) => resolve({ code: 1, output: error.message }));
     child.on('close', (code) => resolve({ code, output }));
   });
-}
-
-async function withProgress(text, work) {
-  const startedAt = Date.now();
-  const seconds = () => (Date.now() - startedAt) / 1000;
-  const show = (line) => process.stderr.write(process.stderr.isTTY ? CLEAR_LINE + line : `${line}\n`);
-  show(`${text} …`);
-  const timer = setInterval(() => show(`${text} … ${Math.round(seconds())} s`), PROGRESS_MS);
-  const result = await work;
-  clearInterval(timer);
-  process.stderr.write(CLEAR_LINE);
-  if (result.code === 0) console.error(`Installed the packages (${seconds().toFixed(1)} s)`);
-  return result;
 }

@@ -9,6 +9,10 @@ const self = fileURLToPath(import.meta.url);
 const root = join(self, '..', '..');
 const [script = '', ...args] = process.argv.slice(2);
 
+// `npx jetlab` links the checkout into npm's cache, which runs the script `prepare` and hides its output. The launcher
+// installs and builds what is missing anyway, and shows its progress.
+if (process.env.npm_command === 'exec' && process.env.npm_lifecycle_event === 'prepare') process.exit();
+
 if (!(await ensurePackages(root, ['jetlab-node', 'jetlab-tools']))) {
   process.exitCode = 1;
 } else if (await isRightNode(root, self, [script, ...args])) {

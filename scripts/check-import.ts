@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { IMPORT_RULES, OPTIONAL_FEATURES, SERVICE_ORDER } from './import-rules.ts';
+import { FEATURE_ORDER, IMPORT_RULES, OPTIONAL_FEATURES } from './import-rules.ts';
 
 /**
  * Returns why `file` may not import `imported`, or `null` if it may. Both are paths from the root of the checkout;
@@ -13,16 +13,16 @@ export function checkImport(file: string, imported: string): string | null {
 
   const from = featureOf(file);
   const to = featureOf(imported);
-  if (to === null || to.name === from?.name || /^src-\w+\/features\/[^/]+$|^e2e\//.test(file)) return null;
-  if (OPTIONAL_FEATURES.includes(to.name)) return `only the lists in features/ import ${to.name}`;
-  if (imported.startsWith('src-renderer/') && to.name !== 'files' && !imported.endsWith('/index.ts'))
+  if (to === null || to === from || /^src-\w+\/features\/[^/]+$|^e2e\//.test(file)) return null;
+  if (file.startsWith('src-main/platform/')) return 'the platform knows no feature';
+  if (to in OPTIONAL_FEATURES) {
+    if (!OPTIONAL_FEATURES[from ?? '']?.includes(to)) return `it does not build on the optional feature ${to}`;
+  } else if (imported.startsWith('src-renderer/') && to !== 'files' && !imported.endsWith('/index.ts')) {
     return 'another feature of the window is imported by its index.ts';
-  if (from?.layer === 'service' && to.layer === 'service') {
-    const order = SERVICE_ORDER.flat();
-    const at = order.indexOf(to.name);
-    if (at === -1 || at > order.indexOf(from.name)) return `${to.name} is not before ${from.name} in SERVICE_ORDER`;
   }
-  return null;
+  if (from === null || file.startsWith('src-renderer/')) return null;
+  const at = FEATURE_ORDER.indexOf(to);
+  return at !== -1 && at < FEATURE_ORDER.indexOf(from) ? null : `${to} is not before ${from} in FEATURE_ORDER`;
 }
 
 const rows = new Map<string, (typeof IMPORT_RULES)[number] | undefined>();
@@ -42,7 +42,6 @@ function matches(path: string, globs: readonly string[]): boolean {
   return globs.some((glob) => posix.matchesGlob(asPath(path), asPath(glob)));
 }
 
-function featureOf(path: string): { name: string; layer: string } | null {
-  const [, name, layer = ''] = /^src-\w+\/features\/([^/]+)\/([^/]+)/.exec(path) ?? [];
-  return name === undefined ? null : { name, layer };
+function featureOf(path: string): string | null {
+  return /^src-\w+\/features\/([^/]+)\//.exec(path)?.[1] ?? null;
 }

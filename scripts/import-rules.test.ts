@@ -1,7 +1,8 @@
-import { globSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkImport } from './check-import.ts';
+import { FEATURE_ORDER } from './import-rules.ts';
 import { importsOf, resolveImport } from './source-imports.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -23,6 +24,16 @@ test('every source file imports only what the table allows', () => {
   expect(refused).toEqual([]);
 });
 
+test('the order has every feature, and the picture in the manual has that order', () => {
+  const folders = readdirSync(join(root, 'src-main/features')).filter((name) => !name.includes('.'));
+  const page = readFileSync(join(root, 'docs/architecture.md'), 'utf8');
+  const [, picture = ''] = /^## The order of the features$.*?^```$(.*?)^```$/ms.exec(page) ?? [];
+  const rows = picture.split('\n').map((row) => row.split('│')[1]?.match(/[\w-]+/g) ?? []);
+
+  expect(FEATURE_ORDER).toEqual(expect.arrayContaining(folders));
+  expect(rows.flat()).toEqual(FEATURE_ORDER);
+});
+
 // The linter finds only cycles of static imports.
 test('no files import each other in a cycle, not even through a lazy import', () => {
   const done = new Set<string>();
@@ -40,10 +51,13 @@ test('no files import each other in a cycle, not even through a lazy import', ()
 test.each([
   ['broker/domain/lab/x.ts', 'node:fs'],
   ['broker/domain/lab/x.ts', '../../link/link.ts'],
+  ['broker/domain/lab/x.ts', 'yaml'],
   ['broker/link/x.ts', 'electron'],
   ['broker/link/x.ts', '#features/kv/model/kv-key.ts'],
   ['broker/link/x.ts', '../testing/index.ts'],
   ['src-main/features/kv/model/x.ts', 'rxjs'],
+  ['src-main/features/kv/model/x.ts', 'yaml'],
+  ['src-main/features/kv/service/x.ts', 'yaml'],
   ['src-main/features/kv/model/x.ts', '../service/entries.ts'],
   ['src-main/features/kv/contract/x.ts', 'ws'],
   ['src-main/features/kv/contract/x.ts', '#broker/link/link.ts'],
@@ -53,6 +67,11 @@ test.each([
   ['src-main/features/fault/service/x.ts', '#features/design/model/design.ts'],
   ['src-main/features/design/cli/x.ts', '#features/teaching/cli/lesson.ts'],
   ['src-main/platform/rpc/x.ts', '#features/target/service/target.ts'],
+  ['src-main/platform/workspace/x.ts', '#features/stream/model/stream.ts'],
+  ['src-main/features/stream/model/x.ts', '#features/kv/model/kv-key.ts'],
+  ['src-main/features/stream/cli/x.ts', '#features/cluster/cli/status.ts'],
+  ['src-main/features/canvas/model/x.ts', '#features/import/model/index.ts'],
+  ['src-renderer/features/design/x.ts', '#renderer/features/play/play-state.ts'],
   ['src-main/core/x.ts', '../web/main.ts'],
   ['src-main/web/x.ts', 'electron'],
   ['src-main/desktop/x.ts', '#cli/main.ts'],

@@ -13,8 +13,8 @@ const CONTRACTS = [
   'src-main/platform/protocol/**',
 ];
 /** Packages without I/O that a model may use. */
-const PURE_PACKAGES = 'npm:{yaml,re2js,fflate,read-excel-file,@dagrejs/dagre}';
-const NODE = ['node:*', 'npm:@nats-io/*', 'npm:yaml', 'broker/**'];
+const PURE_PACKAGES = 'npm:{re2js,fflate,read-excel-file,@dagrejs/dagre}';
+const NODE = ['node:*', 'npm:@nats-io/*', 'broker/**'];
 const HOST = [...PURE, ...CONTRACTS, ...NODE, 'src-main/platform/**'];
 const SERVICES = ['src-main/features/*/service/**', 'src-main/features/*.ts', 'src-main/core/**'];
 const SERVICE_PACKAGES = 'npm:{ajv,better-sqlite3,fflate,json-p3,papaparse,protobufjs,re2js,ws,@napi-rs/keyring}';
@@ -23,14 +23,19 @@ const WINDOW = [...PURE, ...CONTRACTS, REACT, 'src-renderer/{host,state,ui,actio
 
 /** Files that match `files` may import what matches `may`. The first row that matches a file applies to it. */
 export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
-  { files: ['broker/domain/**'], may: ['npm:{zod,yaml}'] },
+  { files: ['broker/domain/yaml/**'], may: ['npm:{zod,yaml}', 'broker/domain/**'] },
+  { files: ['broker/domain/**'], may: ['npm:zod', 'broker/domain/yaml/**'] },
   { files: ['broker/**'], may: ['npm:zod', ...NODE] },
 
   { files: ['src-main/features/*/model/**'], may: [...PURE, PURE_PACKAGES] },
   { files: CONTRACTS, may: PURE },
   { files: ['src-main/platform/**'], may: [...HOST, 'npm:{better-sqlite3,ws}'] },
   {
-    files: ['src-main/cli/**', 'src-main/features/*/cli/**', 'src-main/features/{commands,after-up}.ts'],
+    files: [
+      'src-main/cli/**',
+      'src-main/features/*/cli/**',
+      'src-main/features/{commands,design-commands,after-up}.ts',
+    ],
     may: [...HOST, ...SERVICES, 'npm:{commander,@modelcontextprotocol/server}'],
   },
   { files: SERVICES, may: [...HOST, SERVICE_PACKAGES, 'package.json', 'docs/examples/programs/*'] },
@@ -56,20 +61,29 @@ export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
 ];
 
 /**
- * The order of the features. A feature's service may import only the services of features that are listed before it.
+ * Features that can be removed from Jetlab, each with the optional features that it builds on. Only those that build on
+ * one may import it, and the files directly in `features/`, which list all features.
  */
-export const SERVICE_ORDER: readonly (readonly string[])[] = [
+export const OPTIONAL_FEATURES: Readonly<Record<string, readonly string[]>> = {
+  design: [],
+  import: ['design'],
+  rollout: ['design'],
+  canvas: ['design', 'rollout'],
+  play: ['design', 'rollout', 'canvas'],
+  experiment: [],
+  teaching: [],
+  project: [],
+  trial: [],
+  assistant: [],
+};
+
+/** The order of the features. Model, contract, service and commands of a feature import only features before it. */
+export const FEATURE_ORDER: readonly string[] = [
   // Features that work on any NATS servers.
-  ['target', 'stream', 'message', 'consumer', 'bucket', 'kv', 'object', 'diagnosis', 'health', 'history', 'connection'],
+  ['event', 'config', 'codegen', 'target', 'stream', 'message', 'consumer', 'bucket', 'kv', 'object'],
+  ['monitor', 'history', 'diagnosis', 'health', 'connection'],
   // Features that work on the lab.
   ['settings', 'cluster', 'access', 'limits', 'listener', 'election', 'metrics', 'timeline'],
-  ['recording', 'load', 'program', 'fault', 'lab-state', 'member'],
-  // Optional features.
-  ['design', 'experiment', 'teaching', 'project', 'trial', 'assistant'],
-];
-
-/**
- * Features that can be removed from Jetlab. Other code may not import them, except the files directly in `features/`,
- * which list all features.
- */
-export const OPTIONAL_FEATURES = ['assistant', 'design', 'experiment', 'project', 'teaching', 'trial'];
+  ['recording', 'load', 'program', 'fault', 'lab-state', 'member', 'help'],
+  Object.keys(OPTIONAL_FEATURES),
+].flat();

@@ -11,6 +11,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative, sep } from 'node:path';
+import knip from '../knip.json' with { type: 'json' };
 import { packageBin } from './console/package-bin.ts';
 import { runQuietly } from './console/run.ts';
 import { OPTIONAL_FEATURES } from './import-rules.ts';
@@ -19,6 +20,7 @@ import { resolveImport } from './source-imports.ts';
 /*
  * Checks that optional features can be removed. `npm run check:without-feature` removes each one in turn from a copy of
  * the checkout. `npm run check:without-feature -- FEATURE…` removes the named features together from one copy.
+ * The features that build on a removed one go with it.
  *
  * The remaining code must pass the type checker, the dead-code check and the unit tests. It must also build, and start
  * and stop a lab.
@@ -26,7 +28,7 @@ import { resolveImport } from './source-imports.ts';
 
 /** What belongs to a feature besides its folders in `src-main/features` and `src-renderer/features`. */
 const OWN: Record<string, readonly string[]> = {
-  design: ['resources/designs'],
+  design: ['resources/designs', 'src-renderer/features/designer.ts'],
   experiment: ['broker/domain/experiment', 'broker/experiment', 'resources/experiments', 'resources/samples'],
   teaching: ['resources/lessons', 'resources/lectures', 'src-renderer/class.html'],
 };
@@ -37,6 +39,8 @@ const SHARED = [
   'src-renderer/state/stored-drafts{,.test}.ts',
   'src-main/cli/{assistant-guard,cancel-pipe}.ts',
   'src-main/platform/workspace/cancel-by-input.ts',
+  'broker/domain/server-config/conf-number.ts',
+  'src-main/features/design/model/sample-payload.ts',
   'broker/domain/limits/written-limits.ts',
   'src-main/features/config/model/asset-change.ts',
   'src-main/platform/workspace/files/{watch-folder,yaml/yaml-store}.ts',
@@ -53,7 +57,9 @@ const LISTS = [
   'src-main/features/target-extensions.ts',
   'src-main/features/reports.ts',
   'src-main/features/commands.ts',
+  'src-main/features/design-commands.ts',
   'src-main/features/after-up.ts',
+  'src-renderer/features/designer.ts',
   'src-renderer/features/optional.ts',
   'electron.vite.config.ts',
 ];
@@ -65,6 +71,7 @@ const LISTS = [
 const WHOLE_PRODUCT_CHECKS = [
   'e2e',
   'scripts/bench',
+  'scripts/test/released/examples.server.test.ts',
   'src-main/cli/docs.test.ts',
   'src-main/cli/readme.server.test.ts',
   'src-main/cli/released.test.ts',
@@ -74,14 +81,16 @@ const WHOLE_PRODUCT_CHECKS = [
 const root = join(import.meta.dirname, '..');
 const IGNORED = /^(?:\.git|node_modules|out|dist|test-results|bench-results|playwright-report|coverage)$/;
 
+const optional = Object.keys(OPTIONAL_FEATURES);
 const named = process.argv.slice(2);
-const unknown = named.filter((feature) => !OPTIONAL_FEATURES.includes(feature));
+const unknown = named.filter((feature) => !optional.includes(feature));
 if (unknown.length > 0) {
-  console.error(`No feature ${unknown.join(', ')}. There are: ${OPTIONAL_FEATURES.join(', ')}.`);
+  console.error(`No feature ${unknown.join(', ')}. There are: ${optional.join(', ')}.`);
   process.exit(2);
 }
-for (const features of named.length > 0 ? [named] : OPTIONAL_FEATURES.map((feature) => [feature])) {
-  if (!(await passesWithout(features))) process.exitCode = 1;
+for (const features of named.length > 0 ? [named] : optional.map((feature) => [feature])) {
+  const needsOne = (name: string) => [name, ...(OPTIONAL_FEATURES[name] ?? [])].some((own) => features.includes(own));
+  if (!(await passesWithout(optional.filter(needsOne)))) process.exitCode = 1;
 }
 
 async function passesWithout(features: readonly string[]): Promise<boolean> {
@@ -111,13 +120,31 @@ function takeOut(copy: string, features: readonly string[]): void {
   for (const path of gone) rmSync(join(copy, path), { recursive: true, force: true });
 
   const isGone = (path: string): boolean => gone.some((item) => path === item || path.startsWith(`${item}/`));
-  for (const list of LISTS)
+  for (const list of LISTS.filter((path) => !isGone(path)))
     writeFileSync(join(copy, list), withoutLines(list, readFileSync(join(copy, list), 'utf8'), isGone));
   for (const test of all('{broker,src-main,src-renderer,scripts,resources}/**/*.test.{ts,tsx}')) {
     const text = readFileSync(join(copy, test), 'utf8');
     if (pathsIn(test, text).some(isGone) || commands.some((name) => text.includes(name))) unlinkSync(join(copy, test));
   }
   removeUnshared(copy, all);
+  allowUnusedExports(
+    copy,
+    features.flatMap((feature) => OPTIONAL_FEATURES[feature] ?? []),
+  );
+}
+
+/**
+ * Some files export parts for code that is now gone: the features that a removed one built on, the helpers of removed
+ * tests, and the front of the YAML library. There, only a whole unused file counts as dead code.
+ */
+function allowUnusedExports(copy: string, bases: readonly string[]): void {
+  const files = [
+    ...bases.map((base) => `src-*/features/${base}/**`),
+    '**/testing/**',
+    'broker/domain/yaml/syntax-tree.ts',
+  ];
+  const ignoreIssues = Object.fromEntries(files.map((pattern) => [pattern, ['exports', 'types']]));
+  writeFileSync(join(copy, 'knip.json'), JSON.stringify({ ...knip, ignoreIssues }));
 }
 
 /** Deletes the shared files that no remaining feature imports. */
@@ -153,7 +180,7 @@ function withoutLines(file: string, text: string, isGone: (path: string) => bool
       return false;
     })
     .join('\n');
-  return names.reduce((left, name) => left.replaceAll(new RegExp(`(?:\\.\\.\\.)?\\b${name}\\b,?`, 'g'), ''), rest);
+  return names.reduce((left, name) => left.replaceAll(new RegExp(`(?:\\.\\.\\.)?\\b${name}\\b(?!-),?`, 'g'), ''), rest);
 }
 
 /** Returns the files that a source text imports or names, as paths from the root of the checkout. */
@@ -169,8 +196,8 @@ async function passes(copy: string): Promise<boolean> {
     ...args,
   ];
   const checks: [what: string, args: string[]][] = [
-    ['types of the host', tool('typescript', '-p', 'src-main/tsconfig.json', '--checkers', '1')],
-    ['types of the window', tool('typescript', '-p', 'src-renderer/tsconfig.json', '--checkers', '1')],
+    ['types of the host', tool('typescript', '-p', 'src-main/tsconfig.source.json', '--checkers', '1')],
+    ['types of the window', tool('typescript', '-p', 'src-renderer/tsconfig.source.json', '--checkers', '1')],
     // Skip the check for unused dependencies, because the removed features' packages are still in package.json.
     ['dead code', tool('knip', '--no-progress', '--exclude', 'dependencies')],
     // Run only the tests that depend on the feature lists, because no other remaining file has changed.

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '../testing/case-count.ts';
 import { ConfiguredServer } from '../testing/configured-server.ts';
 import { until } from '../testing/index.ts';
 import { checkAdditions } from './additions.ts';
@@ -68,7 +69,7 @@ test.runIf(process.platform === 'linux')('a listener without a host answers on 1
       expect(bound.split('\n')).toHaveLength(text.split('\n').length);
       expect(await isExposed(bound)).toBe(false);
     }),
-    { numRuns: 30, endOnFailure: true },
+    { numRuns: caseCount(30), endOnFailure: true },
   );
 });
 

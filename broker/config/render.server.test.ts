@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '../testing/case-count.ts';
 import { findTestBlock, testServerProgram, until } from '../testing/index.ts';
 import { dial } from '../testing/tcp.ts';
 import { renderServerConfig } from './index.ts';
@@ -37,7 +38,7 @@ test('nats-server accepts the configuration with any characters in folders and s
 
       await run(testServerProgram().path, ['-t', '-c', file]);
     }),
-    { numRuns: 40 },
+    { numRuns: caseCount(40) },
   );
 });
 

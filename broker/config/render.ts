@@ -48,8 +48,16 @@ export function renderServerConfig(c: ServerConfig): string {
   if (c.listeners !== undefined) Object.assign(map, listenersMap(c.ports, c.listeners));
   Object.assign(map, accessMap(c, accountLimitsOn(c)));
   const own = bindToLoopback(additionsFor(c.additions ?? '', c.member ? `n${c.member.number}` : c.node));
+  const dialsSite = c.joined?.gateway !== undefined || c.joined?.leafDials !== undefined;
+  if (dialsSite && !/^\s*ping_(?:interval|max)\b/m.test(own)) Object.assign(map, SITE_PINGS);
   return own.trim() === '' ? confText(map) : `${confText(map)}\n# Your additions\n${own}`;
 }
+
+/**
+ * A server measures the round trip to another site with its pings, and has one interval for sites and clients. The high
+ * `ping_max` leaves a silent client the usual six minutes. `SiteTimeouts` closes silent connections between sites.
+ */
+const SITE_PINGS = { ping_interval: '2s', ping_max: 180 };
 
 function clusterMap(c: ServerConfig, cluster: ClusterConfig): ConfMap {
   const credentials = `${ROUTE_USER}:${encodeURIComponent(c.secrets.routePassword)}`;
@@ -87,9 +95,7 @@ function leafRemote(dials: readonly number[], access: ServerConfig['access']): C
 
 function joinedMap(c: ServerConfig, { gateway, leafPort, leafDials }: JoinedConfig): ConfMap {
   const password = c.secrets.routePassword;
-  // Set the server-wide ping interval, because gateways and leaf connections have no such setting of their own. With
-  // this value a server notices a silent connection after 6 s.
-  const map: ConfMap = { ping_interval: '2s', ping_max: 2 };
+  const map: ConfMap = {};
   if (gateway !== undefined) {
     // The server requires the gateway to have the name of its cluster.
     const name = c.cluster?.name ?? '';

@@ -19,6 +19,10 @@ const catalogue = {
     message: `There is no command ${d.name}.`,
     help: 'The window and the lab may have different versions. Restart both.',
   }),
+  'connection-unknown': (d: { id: string }) => ({
+    message: `There is no connection ${d.id}.`,
+    help: 'Open Connect > Other clusters, or run `jetlab connection list`. Both list every connection.',
+  }),
   'request-too-large': (d: { name: string; bytes: number; limit: number }) => ({
     message: `The request ${d.name} has ${Math.ceil(d.bytes / 1e6)} MB. Jetlab accepts at most ${d.limit / 1e6} MB at once.`,
     help: 'Nothing was sent. Send less at once, or put large data into an object store.',

@@ -1,7 +1,7 @@
 import { headers, type Msg, type NatsConnection } from '@nats-io/nats-core';
 import { connect } from '@nats-io/transport-node';
-import { apiSubjects } from '#domain/api-subjects.ts';
-import { readDelivery, type Delivery } from '#domain/consumer/delivery.ts';
+import { readAckSubject, type DeliveryInfo } from '#domain/consumer/ack-subject.ts';
+import { misbehave, Pull } from '../client/index.ts';
 import { clientOptions } from '../login/index.ts';
 import {
   MARK_HEADER,
@@ -13,7 +13,6 @@ import {
 } from './protocol.ts';
 
 const BATCH = 50;
-const PULL_MS = 2_000;
 /** The delay before a nak. Without it, client and server would be busy only with naks and redeliveries. */
 const NAK_AFTER_MS = 100;
 /**
@@ -43,11 +42,9 @@ export class FaultyConsumer {
   readonly #held = new Map<number, Held>();
   /** The sequences that the client received and did not ack at once. */
   readonly #seen = new Set<number>();
-  readonly #inbox: string;
   #connection: NatsConnection | null = null;
-  #pulls = 0;
-  #asked = 0;
-  #timers: NodeJS.Timeout[] = [];
+  #pull: Pull | null = null;
+  #reporting: NodeJS.Timeout | undefined;
   #noMore: NodeJS.Timeout | undefined;
   #report: ClientReport = NOTHING_YET;
   #isReported = true;
@@ -56,12 +53,11 @@ export class FaultyConsumer {
   constructor(plan: ClientPlan, notify: (message: FromClient) => void) {
     this.#plan = plan;
     this.#notify = notify;
-    this.#inbox = `_INBOX.jetlab-fault.${plan.id}`;
   }
 
   /** Connects, and resolves when the client has begun to pull messages. */
   async start({ urls, login }: ClientEndpoint): Promise<void> {
-    const { name, push, wrong } = this.#plan;
+    const { id, name, stream, consumer, priorityGroup, push, wrong } = this.#plan;
     const connection = await connect({
       ...clientOptions(login, urls),
       servers: urls,
@@ -73,19 +69,24 @@ export class FaultyConsumer {
       timeout: 2_000,
     });
     this.#connection = connection;
-    const callback = (error: Error | null, message: Msg): void => {
-      if (error === null && !this.#isLeaving) this.#onMessage(message);
-    };
-    connection.subscribe(`${this.#inbox}.>`, { callback });
     if (push !== null) {
-      connection.subscribe(push.subject, { callback, ...(push.group === null ? {} : { queue: push.group }) });
+      connection.subscribe(push.subject, {
+        ...(push.group === null ? {} : { queue: push.group }),
+        callback: (error, message) => {
+          const delivery = error ? null : readAckSubject(message.reply);
+          if (delivery !== null) this.#take(message, delivery);
+        },
+      });
     }
     if (wrong.does === 'poison') await this.#publishPoison(connection, wrong.subject);
     if (push === null) {
-      this.#pull();
-      this.#timers.push(setInterval(() => this.#pull(), PULL_MS + 500));
+      this.#pull = new Pull(connection, {
+        inbox: `_INBOX.jetlab-fault.${id}`,
+        onDelivery: (message, delivery) => this.#take(message, delivery),
+      });
+      this.#pull.loop({ stream, consumer, group: priorityGroup }, () => this.#room());
     }
-    this.#timers.push(setInterval(() => this.#reportChanges(), REPORT_MS));
+    this.#reporting = setInterval(() => this.#reportChanges(), REPORT_MS);
     await connection.flush();
     this.#notify({ t: 'ready', report: this.#now() });
   }
@@ -93,7 +94,8 @@ export class FaultyConsumer {
   /** Naks the messages that the client has not acked, and closes the connection. */
   async leave(): Promise<void> {
     this.#isLeaving = true;
-    for (const timer of this.#timers) clearInterval(timer);
+    this.#pull?.stopLoop();
+    clearInterval(this.#reporting);
     clearTimeout(this.#noMore);
     for (const { reply, timer } of this.#held.values()) {
       clearTimeout(timer);
@@ -116,56 +118,30 @@ export class FaultyConsumer {
     this.#report = { ...this.#report, poison: { sequence: ack.seq, deliveries: 0 } };
   }
 
-  #pull(): void {
-    const { stream, consumer, priorityGroup, wrong } = this.#plan;
-    if (this.#isLeaving || this.#held.size >= MAX_HELD) return;
-    const batch = wrong.does === 'crash' ? wrong.holding - this.#held.size : BATCH;
-    if (batch <= 0) return;
-    this.#pulls += 1;
-    this.#asked = batch;
-    const group = priorityGroup === null ? {} : { group: priorityGroup };
-    const body = JSON.stringify({ batch, expires: PULL_MS * 1_000_000, ...group });
-    const reply = `${this.#inbox}.${this.#pulls}`;
-    this.#connection?.publish(apiSubjects.nextMessage(stream, consumer), body, { reply });
-  }
-
-  #onMessage(message: Msg): void {
-    const delivery = readDelivery(message.reply ?? '');
-    if (delivery === null) {
-      // Renews the pull request if it has expired (408). If it ended for any other reason, the timer pulls again.
-      const isOfThisPull = message.subject === `${this.#inbox}.${this.#pulls}`;
-      if (isOfThisPull && message.headers?.code === 408) this.#pull();
-      return;
-    }
-    this.#asked -= 1;
-    this.#take(delivery, message.reply ?? '');
-    if (this.#plan.push === null && this.#asked <= 0) this.#pull();
-  }
-
-  #take(delivery: Delivery, reply: string): void {
+  #room(): number {
     const { wrong } = this.#plan;
-    const { sequence } = delivery;
+    if (this.#isLeaving || this.#held.size >= MAX_HELD) return 0;
+    return wrong.does === 'crash' ? wrong.holding - this.#held.size : BATCH;
+  }
+
+  #take({ reply = '' }: Msg, delivery: DeliveryInfo): void {
+    if (this.#isLeaving) return;
+    const { streamSeq: sequence } = delivery;
     const isPoison = sequence === this.#report.poison?.sequence;
     this.#isReported = false;
     this.#report = { ...this.#report, taken: this.#report.taken + 1 };
-    if (wrong.does === 'poison' && !isPoison) return this.#ack(reply);
-    this.#hold(delivery, reply);
-    switch (wrong.does) {
-      case 'silent':
-        return;
-      case 'nak':
-        return this.#later(sequence, NAK_AFTER_MS, () => this.#connection?.publish(reply, NAK));
-      case 'slow':
-        return this.#later(sequence, wrong.workMs, () => this.#ack(reply));
-      case 'crash':
-        return this.#awaitBatch(wrong.holding);
-      case 'poison':
-        this.#report = { ...this.#report, poison: { sequence, deliveries: delivery.delivery } };
-        return this.#later(sequence, NAK_AFTER_MS, () => this.#connection?.publish(reply, NAK));
-    }
+    if (isPoison) this.#report = { ...this.#report, poison: { sequence, deliveries: delivery.attempt } };
+    misbehave(this.#plan.wrong, {
+      isPoison,
+      ack: () => this.#ack(reply),
+      hold: () => this.#hold(sequence, reply),
+      nak: () => this.#later(sequence, NAK_AFTER_MS, () => this.#connection?.publish(reply, NAK)),
+      ackAfter: (delayMs) => this.#later(sequence, delayMs, () => this.#ack(reply)),
+      crashIfHolding: (count) => this.#awaitBatch(count),
+    });
   }
 
-  #hold({ sequence }: Delivery, reply: string): void {
+  #hold(sequence: number, reply: string): void {
     const { lowest, highest, since, again } = this.#report;
     clearTimeout(this.#held.get(sequence)?.timer);
     this.#held.set(sequence, { reply });

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Misbehaviour } from '../client/index.ts';
 import type { Login } from '../login/index.ts';
 
 /**
@@ -54,18 +55,11 @@ export const NOTHING_YET: ClientReport = {
   poison: null,
 };
 
-/** The way in which the faulty client mishandles its messages. */
-export type Wrong =
-  /** Never acks or naks. */
-  | { does: 'silent' }
-  /** Naks each message. */
-  | { does: 'nak' }
-  /** Acks each message `workMs` after it arrives. */
-  | { does: 'slow'; workMs: number }
-  /** Reports when it holds `holding` messages, or when no more arrive. Then Jetlab kills the client. */
-  | { does: 'crash'; holding: number }
-  /** Publishes one poison message to `subject`, and naks every delivery of it. Acks all other messages. */
-  | { does: 'poison'; subject: string };
+/**
+ * The way in which the faulty client mishandles its messages. It publishes its poison message itself, to `subject`. For
+ * a crash it reports when it holds enough messages, or when no more arrive; then Jetlab kills it.
+ */
+export type Wrong = Exclude<Misbehaviour, { does: 'poison' }> | { does: 'poison'; subject: string };
 
 export interface ClientPlan {
   /** The id of the fault. A poison message carries it in the `MARK_HEADER` header. */

@@ -1,4 +1,6 @@
-import { afterEach, describe, expect, test } from 'vitest';
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { afterEach, describe, expect, onTestFinished, test } from 'vitest';
 import type { FaultRecipe } from '#domain/lab/fault.ts';
 import { forAllTests } from '../testing/for-all-tests.ts';
 import { until } from '../testing/index.ts';
@@ -95,4 +97,30 @@ test('refuses a limit of a link that carries no messages, and names the one that
 
   await expect(limiting).rejects.toThrow(`pass the link ${used?.link?.id} now`);
   expect(bench.injector.set).toEqual([]);
+});
+
+test('silent connections between sites end, and a client that is silent for longer stays', async () => {
+  const clients = await Promise.all(
+    ['n1', 'n5'].map(async (name) => {
+      const socket = connect(bench.lab.ports(name).client, '127.0.0.1');
+      const client = { socket, heard: '' };
+      onTestFinished(() => void socket.destroy());
+      await once(
+        socket.setEncoding('utf8').on('data', (text) => (client.heard += String(text))),
+        'data',
+      );
+      socket.write('CONNECT {"verbose":false}\r\nPING\r\n');
+      return client;
+    }),
+  );
+
+  await bench.prove({ kind: 'node.pause', aim: node('n4') });
+  const hole = await bench.prove({ kind: 'link.black-hole', link: { site: 'shop' } });
+  await until('n1 has left the paused n4', async () => (await bench.context.dialledBy('n1')).length === 0);
+  await until('each client has ignored four pings', () =>
+    clients.every(({ heard }) => /Stale|(?:PING.*){4}/s.test(heard)),
+  );
+
+  expect(hole.proof.state).toBe('proved');
+  for (const { heard } of clients) expect(heard).not.toContain('Stale');
 });

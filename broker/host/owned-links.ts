@@ -9,6 +9,7 @@ import {
   type LinkStats,
 } from '../link/index.ts';
 import { ObservedPrograms } from '../program/observed-programs.ts';
+import { SiteTimeouts } from './site-timeouts.ts';
 
 /**
  * Opens the lab's links and keeps them by id. Links are the TCP proxies between servers, and between clients and a
@@ -16,6 +17,7 @@ import { ObservedPrograms } from '../program/observed-programs.ts';
  */
 export class OwnedLinks {
   readonly programs = new ObservedPrograms();
+  readonly siteTimeouts = new SiteTimeouts();
   readonly #links = new Map<string, Link>();
   readonly #lines = new Buckets();
   readonly #onRefusal: (refusal: Refusal) => void;
@@ -39,6 +41,7 @@ export class OwnedLinks {
 
   setMode(id: string, mode: LinkMode): void {
     this.#link(id).setMode(mode);
+    this.siteTimeouts.update(id);
   }
 
   setListeners(id: string, listeners: ClientListeners): Promise<void> {
@@ -62,7 +65,10 @@ export class OwnedLinks {
 
   async close(ids: readonly string[] = [...this.#links.keys()]): Promise<void> {
     const links = ids.flatMap((id) => this.#links.get(id) ?? []);
-    for (const id of ids) this.#links.delete(id);
+    for (const id of ids) {
+      this.#links.delete(id);
+      this.siteTimeouts.remove(id);
+    }
     await Promise.all(links.map((link) => link.close()));
   }
 
@@ -85,6 +91,7 @@ export class OwnedLinks {
       onRefusal: this.#onRefusal,
     });
     if (spec.kind === 'client') link.setBlocked(this.#areClientsBlocked);
+    if (spec.kind === 'gateway' || spec.kind === 'leaf') this.siteTimeouts.add(spec.id, link);
     this.#links.set(spec.id, link);
   }
 }

@@ -62,9 +62,11 @@ export class RequestHandler {
       case 'end-trip':
         return links.programs.endTrip(request.id);
       case 'spawn-server':
+        links.siteTimeouts.setPaused(request.spec.node, false);
         return servers.spawn(request.spec);
       case 'signal-server':
         servers.signal(request.node, request.how);
+        links.siteTimeouts.setPaused(request.node, request.how === 'stop');
         return null;
       case 'note-server-id':
         servers.noteServerId(request.node, request.pid, request.serverId);

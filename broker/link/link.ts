@@ -131,7 +131,12 @@ export class Link {
    */
   setBlocked(isBlocked: boolean): void {
     this.#isBlocked = isBlocked;
-    if (isBlocked) for (const connection of this.#connections.keys()) connection.reset();
+    if (isBlocked) this.resetConnections();
+  }
+
+  /** Resets the open connections, and goes on listening. */
+  resetConnections(): void {
+    for (const connection of this.#connections.keys()) connection.reset();
   }
 
   stats(): LinkStats {
@@ -166,7 +171,7 @@ export class Link {
       if (this.#connections.size === 0) resolve();
       else this.#whenEmpty = resolve;
     });
-    for (const connection of this.#connections.keys()) connection.reset();
+    this.resetConnections();
     await Promise.all([unbound, empty]);
   }
 

@@ -98,7 +98,7 @@ test('every message is stored once with its own id and size', async () => {
   expect(first?.header.get('Nats-Msg-Id')).toBe('rate-1');
 });
 
-test('a killed stream leader causes a gap until the election, and no message is lost', async () => {
+test.concurrent('a killed stream leader causes a gap until the election, and no message is lost', async () => {
   await using cluster = await startTestCluster();
   const { jsm, leader } = await addStream(cluster, { name: 'ORDERS', num_replicas: 3 });
   const other = cluster.nodes.find((node) => node !== leader) ?? 'n1';
@@ -131,7 +131,7 @@ test('a killed stream leader causes a gap until the election, and no message is 
   expect(figures.duplicates).toBeLessThanOrEqual(figures.retries);
 });
 
-test('the load client moves to another node when its node freezes', async () => {
+test.concurrent('the load client moves to another node when its node freezes', async () => {
   await using cluster = await startTestCluster();
   const { leader } = await addStream(cluster, { name: 'ORDERS', num_replicas: 3 });
   const other = cluster.nodes.find((node) => node !== leader) ?? 'n1';

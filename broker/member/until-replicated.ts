@@ -25,6 +25,6 @@ function lastSeqOf({ copies }: SurveyedGroup): number {
   return Math.max(...[...copies.values()].map((state) => state?.last_seq ?? 0));
 }
 
-function isReplicated({ members, copies }: SurveyedGroup, upTo: number): boolean {
-  return members.every((node) => copies.has(node) && (copies.get(node)?.last_seq ?? 0) >= upTo);
+function isReplicated({ members, copies, desired }: SurveyedGroup, upTo: number): boolean {
+  return desired === null && members.every((node) => copies.has(node) && (copies.get(node)?.last_seq ?? 0) >= upTo);
 }

@@ -1,4 +1,4 @@
-export { MonitorError, type MonitorFailure, type MonitorSource } from './http.ts';
+export { MonitorError, MonitorHttp, type MonitorFailure, type MonitorSource } from './http.ts';
 export { NodeMonitor, type Health, type JszDetail } from './node-monitor.ts';
 export { goDurationMs } from '#domain/text/go-duration.ts';
 export { type Routez } from '#domain/monitor/routez.ts';

@@ -50,6 +50,7 @@ export class NodeMonitor {
   readonly #timeoutMs: number;
   readonly #account: string | null;
   #spentMs = 0;
+  #lastAccounts: Jsz['account_details'] = [];
 
   /**
    * @param options.source fetches the endpoints, instead of HTTP requests to the monitor port
@@ -65,6 +66,11 @@ export class NodeMonitor {
     this.#http = 'source' in options ? options.source : new MonitorHttp(options.node, options.monitorPort);
     this.#timeoutMs = options.timeoutMs ?? 1_000;
     this.#account = options.account ?? null;
+  }
+
+  /** The streams in the last response of `jsz('assets')`. It has all accounts, even with the option `account`. */
+  get lastAccounts(): Jsz['account_details'] {
+    return this.#lastAccounts;
   }
 
   varz(): Promise<Varz> {
@@ -89,6 +95,7 @@ export class NodeMonitor {
    */
   async jsz(detail: JszDetail = 'assets'): Promise<Jsz> {
     const jsz = await this.#read(JSZ_PATH[detail], Jsz);
+    if (detail === 'assets') this.#lastAccounts = jsz.account_details;
     if (this.#account === null) return jsz;
     return { ...jsz, account_details: jsz.account_details.filter(({ id, name }) => (id ?? name) === this.#account) };
   }

@@ -1,3 +1,4 @@
+import type { DeliveryInfo } from '#domain/consumer/ack-subject.ts';
 import { isTroubled, TROUBLE_MS } from '#domain/program/judge.ts';
 import { isSettled, LEDGER_LENGTH, TIMELY_MS, type Sent, type Delivery } from '#domain/program/ledger.ts';
 import type { Counts, Program } from '#domain/program/program.ts';
@@ -182,12 +183,15 @@ export class ProgramStats {
   delivered(
     connection: number,
     { subject, size, id, print, gist, marks }: Described,
-    message: Pick<Delivery, 'stream' | 'consumer' | 'attempt' | 'sequence'>,
+    { stream, consumer, attempt, streamSeq }: DeliveryInfo,
     ackSubject: string,
   ): Delivery {
     const at = this.#pages.now();
     const taken: Delivery = {
-      ...message,
+      stream,
+      consumer,
+      attempt,
+      sequence: streamSeq,
       subject,
       size,
       id,
@@ -206,7 +210,7 @@ export class ProgramStats {
     };
     this.#pages.taken.add(taken);
     this.#pages.unacked.set(ackSubject, taken);
-    this.pulls({ stream: message.stream, name: message.consumer });
+    this.pulls({ stream, name: consumer });
     return taken;
   }
 

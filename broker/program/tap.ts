@@ -1,10 +1,11 @@
+import { isAckSubject, readAckSubject } from '#domain/consumer/ack-subject.ts';
 import type { Sent, Delivery } from '#domain/program/ledger.ts';
 import { FrameFilter, type Connection, type FrameAction, type Frame } from '../link/index.ts';
 import { describe } from './describe.ts';
 import type { ProgramStats } from './program-stats.ts';
 import { Subscriptions } from './subscriptions.ts';
 import { takeTrip, type SetTrip } from './trips.ts';
-import { answerIn, deliveryIn, deniedIn, nakDelayIn, ownSubjectOf, pullIn, refusalOf, replyIn } from './wire.ts';
+import { answerIn, deniedIn, nakDelayIn, ownSubjectOf, pullIn, refusalOf, replyIn } from './wire.ts';
 
 /**
  * Observes one connection of a program, records its traffic in the program's stats, and applies its trips.
@@ -48,7 +49,7 @@ export class Tap {
     if (verb === 'SUB') this.#subscriptions.subscribed(subject, words.at(-1) ?? '');
     if (verb !== 'PUB' && verb !== 'HPUB') return 'pass';
     const trips = canChange ? this.#stats.trips : [];
-    if (subject.startsWith('$JS.ACK.')) return this.#ack(subject, frame, trips);
+    if (isAckSubject(subject)) return this.#ack(subject, frame, trips);
     if (subject.startsWith('$JS.')) {
       this.#stats.pulls(pullIn(subject));
       this.#subscriptions.asks(subject, frame.reply);
@@ -137,7 +138,7 @@ export class Tap {
       this.#slow = null;
       return 'pass';
     }
-    const delivery = deliveryIn(reply);
+    const delivery = readAckSubject(reply);
     if (delivery === null) return this.#other(frame);
     const described = describe(frame, frame.words[1] ?? '', this.#stats.mayMark());
     const taken = this.#stats.delivered(this.#number, described, delivery, reply);

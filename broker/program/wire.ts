@@ -44,15 +44,6 @@ export function answerIn({ bytes, headersAt, payloadAt, payloadEnd }: Frame): Re
   return { answer, stream, sequence: null, reason: `${String(error.description)} (${error.err_code})` };
 }
 
-/** Parses the reply subject of a delivery. The longer form has a domain and an account after `$JS.ACK`. */
-export function deliveryIn(reply: string): Pick<Delivery, 'stream' | 'consumer' | 'attempt' | 'sequence'> | null {
-  if (!reply.startsWith('$JS.ACK.')) return null;
-  const tokens = reply.split('.');
-  const [stream, consumer, attempt, sequence] = tokens.slice(tokens.length === 9 ? 2 : 4);
-  if (tokens.length < 9 || stream === undefined || consumer === undefined) return null;
-  return { stream, consumer, attempt: Number(attempt), sequence: Number(sequence) };
-}
-
 /**
  * Parses a program's reply to a delivery as ack, nak or term. Returns `null` for any other reply, such as "in
  * progress".

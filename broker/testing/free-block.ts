@@ -16,11 +16,11 @@ export async function findTestBlock(nodes: readonly string[], sites?: readonly L
 }
 
 /**
- * Claims a block of ports for a lab that has regions or edges, or will get them, and returns its first port. Such a lab
- * spans twice as many ports as a single cluster. With an ordinary block, the additional ports could belong to other
- * tests or to outgoing connections.
+ * Claims a block of ports for a lab that has regions, edges or a sixth node, or will get them, and returns its first
+ * port. Such a lab spans up to twice as many ports as three nodes. With an ordinary block, the additional ports could
+ * belong to other tests or to outgoing connections.
  */
-export async function findFirstPortForSites(): Promise<number> {
+export async function findFirstPortForAnyShape(): Promise<number> {
   const { base } = await findTestBlock(nodesOf(NAMED_SHAPES.regions), sitesOf(NAMED_SHAPES.regions));
   return base;
 }
@@ -49,7 +49,7 @@ export function releaseTestBlocks(): void {
   claims.clear();
 }
 
-/** Like `findFirstPortForSites`, for a lab that will open its WebSocket or MQTT listener. */
+/** Like `findFirstPortForAnyShape`, for a lab that will open its WebSocket or MQTT listener. */
 export async function findFirstPortForListeners(): Promise<number> {
   const claimed = await claimFreeBlock(nodesOf(5), undefined, ClientProtocol.options);
   claims.add(claimed);

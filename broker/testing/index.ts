@@ -3,7 +3,7 @@ export { builtEntry } from './built-entry.ts';
 export { startTestCluster, type TestCluster, type TestClusterOptions } from './test-cluster.ts';
 export { startConfiguredCluster } from './configured-cluster.ts';
 export { ConfiguredServer } from './configured-server.ts';
-export { findBlockWithSpare, findFirstPortForSites, findTestBlock, releaseTestBlocks } from './free-block.ts';
+export { findBlockWithSpare, findFirstPortForAnyShape, findTestBlock, releaseTestBlocks } from './free-block.ts';
 export { oldServerProgram } from './old-server-program.ts';
 export { testServerProgram } from './server-program.ts';
 export { until } from './until.ts';

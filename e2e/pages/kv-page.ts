@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { replaceText } from './replace-text.ts';
 
 /** The KV screen: buckets, keys, one value with its history, changes. */
 export class KvPage {
@@ -36,8 +37,7 @@ export class KvPage {
   async write(text: string): Promise<void> {
     const editor = this.value.getByRole('textbox', { name: /^Value of / });
     await editor.click();
-    await this.#page.keyboard.press('ControlOrMeta+a');
-    await this.#page.keyboard.insertText(text);
+    await replaceText(editor, text);
   }
 
   async putValue(): Promise<void> {

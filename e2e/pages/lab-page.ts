@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { replaceText } from './replace-text.ts';
 
 /**
  * How long to wait for an experiment's verdict. A run includes an election, the restart of a server, and reading every
@@ -55,7 +56,7 @@ export class LabPage {
   async write(text: string): Promise<void> {
     await this.#page.getByRole('button', { name: 'New experiment' }).first().click();
     await expect(this.editor).toContainText('# What must hold');
-    await this.editor.fill(text);
+    await replaceText(this.editor, text);
     await expect(this.problems).toContainText('No problems');
   }
 }

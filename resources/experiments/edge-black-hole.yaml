@@ -2,8 +2,8 @@
 name: The line to an edge goes silent
 hypothesis: While the line passes no data, a client at the edge waits. When it works again, the client continues without a loss.
 explanation: |
-  Nobody closes the connection, so both servers believe in it until their pings stay without an answer: about six seconds here, and
-  minutes with the usual settings. Until then a message at the edge gets no refusal, only no answer.
+  Nobody closes the connection, so both servers believe in it until their pings stay without an answer. That takes minutes with the
+  usual settings; the lab ends it after six seconds. Until then a message at the edge gets no refusal, only no answer.
 seed: 48
 lab: edge
 stream: { name: EXP_EDGE_SILENT, subjects: [exp.edge-silent.>], num_replicas: 3 }

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
+import type { BrowserContext, Page } from '@playwright/test';
 import { startTestCluster, until, type TestCluster } from '#broker/testing/index.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
 import { NAMED_SHAPES } from '#domain/lab/lab-shape.ts';
@@ -11,17 +12,22 @@ import { WebLab } from './web-lab.ts';
 const STREAMS = Array.from({ length: 20 }, (_, i) => `S${i + 1}`);
 const MESSAGE_BYTES = 100_000;
 
+/** The times of one start with a window, from the spawn of the host. */
+interface WindowStart {
+  shownMs: number;
+  readyMs: number;
+  writableMs: number;
+}
+
 /**
  * Measures the start of a lab that stores 20 R3 streams: the time until a window shows the streams, until the lab is
  * ready, and until every stream accepts messages.
  *
- * For comparison, it also measures a start without a window, and restarts of test clusters with as much data:
+ * For comparison, each round also starts the lab without a window. Then test clusters with as much data restart:
  * with normal elections, with quick elections, and in two regions.
  */
 export async function everydayStart(options: { rounds: number; megabytes: number }): Promise<object> {
-  const window: number[] = [];
-  const ready: number[] = [];
-  const writable: number[] = [];
+  const beside: WindowStart[] = [];
   const alone: number[] = [];
   const elections = { own: [] as number[], quick: [] as number[], regions: [] as number[] };
   using folder = tempFolder('jetlab-everyday-');
@@ -40,34 +46,24 @@ export async function everydayStart(options: { rounds: number; megabytes: number
     await until('the list has every message', () => listed(lab, options.megabytes), { withinMs: 20_000 });
   }
   for (let round = 0; round < options.rounds; round++) {
-    const startedAt = performance.now();
-    const since = () => performance.now() - startedAt;
-    await using page = await context.newPage();
-    let shown: Promise<unknown> = Promise.resolve();
-    await using lab = await WebLab.start(folder.path, undefined, (url) => {
-      shown = page
-        .goto(url.replace('/#', '/streams#'))
-        .then(() => page.getByRole('row', { name: /^S1 / }).waitFor())
-        .then(() => window.push(since()));
-    });
-    ready.push(since());
-    await untilWritable(lab.clientUrls);
-    writable.push(since());
-    await shown;
+    alone.push(await startAloneMs(folder.path));
+    beside.push(await startWithWindow(folder.path, context));
   }
   for (let round = 0; round < options.rounds; round++) {
     elections.own.push(await restartMs(cluster, false));
     elections.quick.push(await restartMs(cluster, true));
     elections.regions.push(await restartMs(regions, true));
-    const startedAt = performance.now();
-    await using _lab = await WebLab.start(folder.path);
-    alone.push(performance.now() - startedAt);
   }
+  const shown = beside.map(({ shownMs }) => shownMs);
+  const ready = beside.map(({ readyMs }) => readyMs);
+  const writable = beside.map(({ writableMs }) => writableMs);
+  const againstAlone = (times: number[]) => Number((median(times) / median(alone)).toFixed(2));
   return {
     unit: 'ms',
-    untilWindowShowsStreams: { ...spread(window, 0), wanted: '≤ 1000' },
+    untilWindowShowsStreams: { ...spread(shown, 0), wanted: '≤ 1000' },
     untilReady: { ...spread(ready, 0), wanted: '< 2000' },
     untilReadyWithoutWindow: { ...spread(alone, 0), wanted: '< 2000' },
+    ratioToReadyWithoutWindow: { ready: againstAlone(ready), showsStreams: againstAlone(shown), wanted: '≤ 1.15' },
     untilAllWritable: spread(writable, 0),
     cluster: {
       ownElections: spread(elections.own, 0),
@@ -76,6 +72,54 @@ export async function everydayStart(options: { rounds: number; megabytes: number
       ratioOfMedians: Number((median(elections.quick) / median(elections.own)).toFixed(2)),
     },
   };
+}
+
+async function startAloneMs(workspace: string): Promise<number> {
+  const startedAt = performance.now();
+  await using lab = await WebLab.start(workspace);
+  const readyMs = performance.now() - startedAt;
+  // Both kinds of start leave the lab in the same state for the next one.
+  await untilWritable(lab.clientUrls);
+  return readyMs;
+}
+
+/** Starts the lab, and opens a new tab when the host asks for one. */
+async function startWithWindow(workspace: string, context: BrowserContext): Promise<WindowStart> {
+  const startedAt = performance.now();
+  const since = () => performance.now() - startedAt;
+  const address = Promise.withResolvers<string>();
+  const shown = address.promise.then(async (url) => {
+    const page = await context.newPage();
+    await page.goto(url.replace('/#', '/streams#'));
+    await untilStreamsPainted(page);
+    return { page, shownMs: since() };
+  });
+  await using lab = await WebLab.start(workspace, undefined, address.resolve);
+  const readyMs = since();
+  const [writableMs, { page, shownMs }] = await Promise.all([untilWritable(lab.clientUrls).then(since), shown]);
+  await page.close();
+  return { shownMs, readyMs, writableMs };
+}
+
+/**
+ * Waits for the frame that shows the first stream. A locator would notice it up to 500 ms late, and its search by role
+ * would take processor time from the start that is measured.
+ */
+function untilStreamsPainted(page: Page): Promise<void> {
+  return page.evaluate(
+    () =>
+      new Promise<void>((resolve, reject) => {
+        const check = (): void => {
+          if (![...document.querySelectorAll('[role="row"]')].some((row) => row.textContent.startsWith('S1'))) return;
+          observer.disconnect();
+          requestAnimationFrame(() => setTimeout(resolve));
+        };
+        const observer = new MutationObserver(check);
+        observer.observe(document, { childList: true, subtree: true });
+        setTimeout(() => reject(new Error('The page shows no streams')), 30_000);
+        check();
+      }),
+  );
 }
 
 /** Starts a stopped cluster, and stops it again when every stream takes messages. */

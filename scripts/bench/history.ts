@@ -6,9 +6,9 @@ import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { Vitals } from '#features/cluster/service/vitals.ts';
 import { RESOLUTIONS } from '#features/history/model/resolution.ts';
 import { HistoryService, MAX_CHANGING } from '#features/history/service/history-service.ts';
+import { HistoryStore } from '#features/history/service/history-store.ts';
 import type { SampleSource } from '#features/history/service/sample-lab.ts';
 import { openDatabase } from '#platform/workspace/database.ts';
-import { HistoryStore } from '#platform/workspace/history-store.ts';
 
 const TICK_MS = 5_000;
 const HOUR_MS = 3_600_000;

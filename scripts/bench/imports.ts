@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import { importDesign } from '#features/design/model/import/index.ts';
+import { importDesign } from '#features/import/model/index.ts';
+import { uploadText } from '#features/kv/contract/upload.ts';
 import { newKvDraft } from '#features/kv/model/kv-config.ts';
-import { uploadText } from '#platform/protocol/upload.ts';
 import { cpuTicks } from './processes.ts';
 import { median, spread } from './statistics.ts';
 import { WebLab } from './web-lab.ts';

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import type { PlayStatus } from '#features/design/model/play/status.ts';
+import type { PlayStatus } from '#features/play/model/status.ts';
 import { spread } from './statistics.ts';
 
 const RATE = 5_000;

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { until } from '#broker/testing/index.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { openBrowser } from './open-browser.ts';
 import { spread } from './statistics.ts';
 import { WebLab } from './web-lab.ts';

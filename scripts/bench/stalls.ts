@@ -96,7 +96,8 @@ async function longestWait(lab: WebLab, visit: Promise<void>): Promise<number> {
   let longest = 0;
   while (!state.isOver) {
     const askedAt = performance.now();
-    await lab.control.call('lab.dismissNotice', { id: '' });
+    // This lab has no auth callout, so the host answers `null` and does nothing else.
+    await lab.control.call('access.callout', null);
     longest = Math.max(longest, performance.now() - askedAt);
     await delay(PROBE_EVERY_MS);
   }

@@ -2,9 +2,9 @@ import { mkdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
+import { withProgress } from '../../bin/progress.mjs';
 import { packageBin } from '../console/package-bin.ts';
 import { runQuietly } from '../console/run.ts';
-import { StepLine } from '../console/step-line.ts';
 import { isBuilt } from './build-record.ts';
 
 /** A build lock older than this is assumed to be left over from a process that was killed. */
@@ -18,6 +18,11 @@ const STALE_LOCK_MS = 2 * 60_000;
  */
 export async function ensureBuilt(root: string): Promise<void> {
   if (isBuilt(root)) return;
+  const { seconds } = await withProgress('Building Jetlab', buildInTurn(root));
+  console.error(`Built Jetlab (${seconds} s)`);
+}
+
+async function buildInTurn(root: string): Promise<void> {
   const lock = join(root, 'out', '.building');
   mkdirSync(join(root, 'out'), { recursive: true });
   await takeLock(lock);
@@ -29,12 +34,9 @@ export async function ensureBuilt(root: string): Promise<void> {
 }
 
 async function build(root: string): Promise<void> {
-  const step = new StepLine();
-  step.show({ text: 'Building Jetlab' });
   const args = [packageBin(root, 'electron-vite'), 'build', '--logLevel', 'warn'];
   const { code, output } = await runQuietly(process.execPath, args, { cwd: root });
   if (code !== 0) throw new BuildFailed(output);
-  step.end('Built Jetlab');
 }
 
 /** Creating a folder is atomic on every system, so the process that creates it has the lock. */

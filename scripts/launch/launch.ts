@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { cacheDir } from '#broker/provision/cache-dir.ts';
 import { OPEN_USAGE } from '#cli/help/open-usage.ts';
+import { ShellInstaller } from '#features/settings/service/shell/shell-installer.ts';
 import { StepLine } from '../console/step-line.ts';
 import { BuildFailed, ensureBuilt } from './built-app.ts';
 import { whyNoWindow } from './choose-host.ts';
@@ -47,6 +48,8 @@ async function open(root: string, args: string[]): Promise<number | null> {
     wanted.web ? null : windowProgram(root),
     isCheckout(root) && prepareCheckout(root),
   ]);
+  if (process.env['npm_lifecycle_event'] === 'start' && new ShellInstaller(root).read().state === 'missing')
+    console.error('To use `jetlab` in any terminal, run `npx jetlab shell install` once. It needs no root.');
   if (window !== null && 'program' in window) {
     const ended = await runElectron(window.program, isPackaged ? null : root, wanted.workspace);
     if ('code' in ended) return ended.code;

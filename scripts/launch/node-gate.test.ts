@@ -34,7 +34,7 @@ test('installs missing packages without npm output on stdout, then runs the prog
   const second = run();
 
   expect(first).toMatchObject({ status: 0, stdout: 'a b\n' });
-  expect(first.stderr).toMatch(/^Installing the packages …\n(?:.*\n)*Installed the packages \(.* s\)\n$/);
+  expect(first.stderr).toMatch(/^Installing the packages …\.*\nInstalled the packages \(.* s\)\n$/);
   expect(second).toMatchObject({ status: 0, stdout: 'a b\n', stderr: '' });
 });
 

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { WINDOW_LINES } from '#features/settings/contract/window-failure.ts';
-import { crashOf, runElectron } from './run-electron.ts';
+import { crashOf, cureOf, runElectron } from './run-electron.ts';
 
 // These tests use a shell script in place of the Electron executable, which is not available on every machine.
 describe.runIf(process.platform !== 'win32')('the window', () => {
@@ -87,3 +87,10 @@ async function standIn(script: string) {
   await writeFile(program, `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   return { program, [Symbol.asyncDispose]: () => rm(dir, { recursive: true, force: true }) };
 }
+
+test('only the crash of the sandbox on Windows gets the command that grants access', () => {
+  const program = String.raw`C:\my jetlab\dist\electron.exe`;
+
+  expect(cureOf(0x80_00_00_03, program)).toContain(String.raw`icacls "C:\my jetlab\dist" /grant "*S-1-15-2-2:`);
+  expect(cureOf(0xc0_00_00_05, program)).toBe('');
+});

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { dirname, join } from 'node:path';
+import { dirname, join, win32 } from 'node:path';
 import { WINDOW_LINES } from '#features/settings/contract/window-failure.ts';
 
 /** Exit code of a Linux program whose shared libraries are missing. */
@@ -7,6 +7,8 @@ const CANNOT_LOAD = 127;
 const KEPT_OUTPUT = 4_000;
 /** The lowest exit status that means a crash on Windows, which has no signals. */
 const WINDOWS_CRASH = 0x80_00_00_00;
+/** STATUS_BREAKPOINT, with which Electron ends on Windows if its sandboxed processes may not read their program. */
+const WINDOWS_SANDBOX_CRASH = 0x80_00_00_03;
 /**
  * How long to wait for the app to report on its window. The app has its own, shorter timeout for showing the window, so
  * this one only catches an Electron that hangs before the app's code runs.
@@ -74,7 +76,8 @@ export function runElectron(
     if (code === CANNOT_LOAD) resolve({ reason: `Electron does not start: ${tail.trim().split('\n').at(-1) ?? ''}` });
     else if (isEarly && code !== 0 && process.platform === 'linux' && /sandbox/i.test(tail))
       resolve({ reason: noSandbox(program) });
-    else if (isEarly && crash !== null) resolve({ reason: `Electron ended with ${crash} right after its start` });
+    else if (isEarly && crash !== null)
+      resolve({ reason: `Electron ended with ${crash} right after its start${cureOf(code, program)}` });
     else resolve({ code: code ?? (signal === 'SIGINT' ? 130 : 143) });
   });
   return promise;
@@ -83,6 +86,12 @@ export function runElectron(
 /** Returns the signal or Windows status code with which a process crashed; `null` if it exited normally. */
 export function crashOf(code: number | null, signal: NodeJS.Signals | null): string | null {
   return signal ?? (code !== null && code >= WINDOWS_CRASH ? `status 0x${code.toString(16).toUpperCase()}` : null);
+}
+
+/** The end of a sentence that names the known cure for a crash (electron/electron#51761); empty if there is none. */
+export function cureOf(code: number | null, program: string): string {
+  if (code !== WINDOWS_SANDBOX_CRASH) return '';
+  return `; its sandbox may lack access, which \`icacls "${win32.dirname(program)}" /grant "*S-1-15-2-2:(OI)(CI)(RX)"\` gives`;
 }
 
 /**

@@ -5,22 +5,26 @@ import { join } from 'node:path';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
-import { findFirstPortForSites, findTestBlock, until } from '#broker/testing/index.ts';
+import { findFreeBlock } from '#broker/ports/index.ts';
+import { findFirstPortForAnyShape, findTestBlock, until } from '#broker/testing/index.ts';
 import { NAMED_SHAPES } from '#domain/lab/lab-shape.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { ASKED, CliLab } from './testing/run-cli.ts';
 
 /** Starts a lab with one node, and stores one message in its stream A. */
 async function singleNode(): Promise<CliLab> {
-  const lab = await CliLab.up();
+  return shrinkAndFill(await CliLab.up());
+}
+
+async function shrinkAndFill(lab: CliLab): Promise<CliLab> {
   await lab.json('resize', '1');
   await lab.json('stream', 'add', 'A', '--subjects', 'a.>');
   await lab.json('pub', 'a.1', 'keep-me');
   return lab;
 }
 
-async function storedMessage(lab: CliLab, login = {}): Promise<string | undefined> {
-  const connection = await connect({ port: lab.firstPort, ...login });
+async function storedMessage(lab: CliLab, options = {}): Promise<string | undefined> {
+  const connection = await connect({ port: lab.firstPort, ...options });
   try {
     const manager = await jetstreamManager(connection);
     return (await manager.streams.getMessage('A', { seq: 1 }))?.string();
@@ -29,8 +33,11 @@ async function storedMessage(lab: CliLab, login = {}): Promise<string | undefine
   }
 }
 
-test('a damaged database changes neither shape, logins, server lines nor data, and `up` says what happened', async () => {
-  await using lab = await singleNode();
+test('a damaged database changes neither shape, ports, logins, server lines nor data, and `up` says what happened', async () => {
+  await using lab = await CliLab.make();
+  const { base: port } = (await findFreeBlock({ wanted: null, nodes: ['n1', 'n2', 'n3'], from: 2_502 })).block;
+  await lab.run('up', '--detach', '--port-base', String(port));
+  await shrinkAndFill(lab);
   await lab.json('access', 'mode', 'users');
   await lab.shell('echo "max_payload: 2MB" | jetlab config -');
   await lab.run('down');
@@ -40,8 +47,8 @@ test('a damaged database changes neither shape, logins, server lines nor data, a
 
   expect(up.out).toMatch(/The database was damaged, so Jetlab moved it to jetlab\.db\.damaged-/);
   expect((await lab.json<LabSnapshot>('status')).nodes).toHaveLength(1);
-  await expect(storedMessage(lab)).rejects.toThrow(/authorization/i);
-  expect(await storedMessage(lab, { user: 'lab', pass: 'lab' })).toBe('keep-me');
+  await expect(storedMessage(lab, { port })).rejects.toThrow(/authorization/i);
+  expect(await storedMessage(lab, { port, user: 'lab', pass: 'lab' })).toBe('keep-me');
   expect((await lab.run('config')).out).toBe('max_payload: 2MB\n');
 });
 
@@ -76,7 +83,7 @@ test('without database and setup file the lab stays off, and a wrong shape is re
 });
 
 test('the refusal has the shape of a lab with an edge', async () => {
-  await using lab = await CliLab.make(await findFirstPortForSites());
+  await using lab = await CliLab.make(await findFirstPortForAnyShape());
   await lab.run('up', '--detach');
   await lab.json('resize', 'edge');
   await lab.run('down');
@@ -106,6 +113,7 @@ test('a resize of the ephemeral lab does not cost the persistent streams', async
 
 test('a host that is killed while it moves the streams brings the former lab back, which can then be resized', async () => {
   await using lab = await singleNode();
+  await lab.json('stream', 'add', 'CARTS', '--subjects', 'carts', '--storage', 'memory');
   const read = (file: string) => JSON.parse(readFileSync(join(lab.workspace, file), 'utf8')) as Record<string, number>;
 
   const resize = lab.start('resize', '3');
@@ -113,7 +121,7 @@ test('a host that is killed while it moves the streams brings the former lab bac
   process.kill(read('run.json')['pid'] ?? Number.NaN, 'SIGKILL');
   await resize.ended();
 
-  expect((await lab.run('up', '--detach')).out).toContain('Jetlab ended during the change to “3 nodes”');
+  expect((await lab.run('up', '--detach')).out).toMatch(/Jetlab ended during the change to “3 nodes”.*Gone: CARTS\./s);
   expect(await storedMessage(lab)).toBe('keep-me');
   await lab.json('resize', '3');
   expect(await storedMessage(lab)).toBe('keep-me');

@@ -1,5 +1,5 @@
+import { commandError } from '#domain/command-errors.ts';
 import type { Connection } from '#domain/connection/connection.ts';
-import { connectionError } from '#features/connection/model/errors.ts';
 import { connectionsNamed } from '#features/connection/model/named.ts';
 import type { Cli } from './cli.ts';
 
@@ -12,7 +12,7 @@ export async function openRegistry(cli: Cli) {
 /** The connection that `--context` names. @throws JetlabError `connection-unknown` */
 export function chosenConnection(cli: Cli, all: readonly Connection[], name: string): Connection {
   const [chosen, other] = connectionsNamed(all, name);
-  if (chosen === undefined) throw connectionError('connection-unknown', { id: name });
+  if (chosen === undefined) throw commandError('connection-unknown', { id: name });
   if (other !== undefined) {
     cli.out.remark(
       `Two connections are called ${name}. This is the context of the nats command line. For the other one, write --context "own/${name}".`,

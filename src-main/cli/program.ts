@@ -1,5 +1,5 @@
 import { Command, Help } from 'commander';
-import { GROUPS, MODULES, nameIn } from '#features/commands.ts';
+import { GROUPS, hasCommand, MODULES, nameIn } from '#features/commands.ts';
 import type { Cli } from './cli.ts';
 import { addExamples } from './help/examples.ts';
 import { overview } from './help/overview.ts';
@@ -35,7 +35,7 @@ export async function buildProgram(version: string, args: readonly string[], cli
       minWidthToWrap: 30,
       subcommandTerm: (command) => usages.get(command) ?? new Help().subcommandTerm(command),
     });
-  program.helpInformation = () => overview(DESCRIPTION, (name) => MODULES.has(name));
+  program.helpInformation = () => overview(DESCRIPTION, hasCommand);
 
   const word = firstWord(args);
   const isKnown = word !== undefined && MODULES.has(word);

@@ -6,7 +6,7 @@ import { CliLab } from './testing/run-cli.ts';
 const ROOT = join(import.meta.dirname, '../..');
 
 test('the commands of the README work, one after the other', async () => {
-  const lines = readFileSync(join(ROOT, 'README.md'), 'utf8').match(/(?<=^npx )jetlab .*/gm) ?? [];
+  const lines = readFileSync(join(ROOT, 'README.md'), 'utf8').match(/^jetlab .*/gm) ?? [];
   await using lab = await CliLab.make();
   const printed: string[] = [];
 

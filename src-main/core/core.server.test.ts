@@ -1,7 +1,7 @@
 import { connect } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
-import { newStreamConfig } from '#features/stream/model/config/index.ts';
+import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import { TestCore } from './testing/test-core.ts';
 
 test('starts a lab, elects a new leader after a kill, and shows both on the timeline', async () => {

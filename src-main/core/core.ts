@@ -54,22 +54,22 @@ export async function createCore(options: CoreOptions): Promise<Core> {
 
 /** Opens the basic services in the order of their dependencies, then adds the features on top of them. */
 async function openServices(options: CoreOptions, ends: AsyncDisposableStack): Promise<Omit<Core, 'close'>> {
-  const { keychain, serveMetrics } = options;
+  const { keychain, healthTimings, serveMetrics } = options;
   const shutdown = Promise.withResolvers<Actor>();
   const platform = openPlatform(options, ends);
   const opened = openLab(platform);
-  const servers = openServers(platform, opened, { extensions: TARGET_EXTENSIONS, keychain });
+  const servers = openServers(platform, opened, { extensions: TARGET_EXTENSIONS, keychain, healthTimings });
   const tools = await openLabTools(platform, opened, servers, { serveMetrics, shutdown: shutdown.resolve });
   for (const open of OPTIONAL_FEATURES) open({ ...platform, ...opened, ...servers, ...tools });
 
-  const { router, workspace, log } = platform;
+  const { router, stores, log } = platform;
   const { lab, recordings, sleeps } = opened;
   router.begin();
   recordings.record({
     source: (name) => (name === 'consumer.list' ? router.source(name, { stream: null }) : router.source(name, null)),
     logs: servers.logs,
   });
-  if (options.startsLab !== false && workspace.settings.read().startWithApp) lab.start(null).catch(() => undefined);
+  if (options.startsLab !== false && stores.settings.read().startWithApp) lab.start(null).catch(() => undefined);
   const hostFor = (actor: Actor, target?: ConnectionId): Host =>
     target === undefined ? router.hostFor(actor) : servers.remotes.hostFor(target, actor);
   return {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { findBlockWithSpare, until } from '#broker/testing/index.ts';
 import type { NodeState } from '#domain/lab/node.ts';
-import { newStreamConfig } from '#features/stream/model/config/index.ts';
+import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import { TestCore, testWorkspace } from './testing/test-core.ts';
 
 const pidsOf = (nodes: readonly { state: NodeState }[]): number[] =>

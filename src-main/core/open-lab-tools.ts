@@ -2,6 +2,7 @@ import type { Actor } from '#domain/lab/node.ts';
 import { AccessService } from '#features/access/service/access-service.ts';
 import { CalloutService } from '#features/access/service/callout/callout-service.ts';
 import { clientUrls } from '#features/cluster/model/client-urls.ts';
+import { reportCrashLosses } from '#features/cluster/service/crash-losses.ts';
 import { OwnConfig } from '#features/cluster/service/own-config.ts';
 import { serveLab } from '#features/cluster/service/serve-lab.ts';
 import { ServerVersions } from '#features/cluster/service/server-versions.ts';
@@ -12,6 +13,7 @@ import { FaultService } from '#features/fault/service/fault-service.ts';
 import { RecoveryService } from '#features/fault/service/recovery/recovery-service.ts';
 import { AlertService } from '#features/health/service/alert-service.ts';
 import { HistoryService } from '#features/history/service/history-service.ts';
+import { HistoryStore } from '#features/history/service/history-store.ts';
 import { LabStateService } from '#features/lab-state/service/lab-state-service.ts';
 import { requireIdle } from '#features/lab-state/service/require-idle.ts';
 import { requireNoMove } from '#features/lab-state/service/require-no-move.ts';
@@ -20,6 +22,7 @@ import { ListenerService } from '#features/listener/service/listener-service.ts'
 import { LoadService } from '#features/load/service/load-service.ts';
 import { LoadRecorder } from '#features/load/service/record-load.ts';
 import { MemberService } from '#features/member/service/member-service.ts';
+import type { ServeMetrics } from '#features/metrics/service/metrics-server.ts';
 import { MetricsService } from '#features/metrics/service/metrics-service.ts';
 import { ProgramService } from '#features/program/service/program-service.ts';
 import { serveSettings } from '#features/settings/service/serve-settings.ts';
@@ -29,7 +32,6 @@ import { recordRefusedLogins } from '#features/timeline/service/record-logins.ts
 import { recordMemberChange } from '#features/timeline/service/record-members.ts';
 import { ProgramRecorder } from '#features/timeline/service/record-programs.ts';
 import { serveTimeline } from '#features/timeline/service/serve-timeline.ts';
-import type { ServeMetrics } from '#platform/control/metrics-server.ts';
 import type { OpenedLab } from './open-lab.ts';
 import type { Platform } from './open-platform.ts';
 import type { OpenedServers } from './open-servers.ts';
@@ -43,7 +45,7 @@ export interface LabToolOptions {
 
 /** Opens the services that work only on the lab's cluster: load, faults, saved states, logins and history. */
 export async function openLabTools(
-  { options, workspace, journal, log, router, ends }: Platform,
+  { options, workspace, stores, journal, log, router, ends }: Platform,
   opened: OpenedLab,
   { remotes, streams, names, publish, clientLinks }: OpenedServers,
   toolOptions: LabToolOptions & { shutdown(by: Actor): void },
@@ -89,6 +91,7 @@ export async function openLabTools(
   lab.clientBlock.before(() => publish.close());
   router.guard((name) => requireNoMove(lab, name));
   reportInterrupted(journal, opened, await labStates.open());
+  reportCrashLosses(lab, store);
   const access = new AccessService({
     lab,
     workspace,
@@ -117,8 +120,8 @@ export async function openLabTools(
   const history = ends.use(
     new HistoryService({
       lab,
-      store: workspace.history,
-      events: (range) => workspace.timeline.range(range).events,
+      store: new HistoryStore(workspace.database, workspace.writes),
+      events: (range) => stores.timeline.eachIn(range),
       onTrouble: (error) => log.write('warn', 'Jetlab could not keep the history', { text: String(error) }),
     }),
   );
@@ -136,7 +139,15 @@ export async function openLabTools(
     experiment: () => summary.value.value.experiment,
     record: (operation, by) => recordMemberChange(recorder, journal, operation, by),
   });
-  router.addEverywhere(serveSettings({ workspace, options, lab: () => lab.status.snapshot.value }));
+  router.addEverywhere(
+    serveSettings({
+      files: workspace.files,
+      store: stores.settings,
+      newestEvents: (limit) => stores.timeline.range({ from: 0, to: Date.now(), limit }).events,
+      options,
+      lab: () => lab.status.snapshot.value,
+    }),
+  );
   router.addEverywhere(
     new AlertService({
       store,
@@ -178,7 +189,7 @@ export async function openLabTools(
     ...metrics.served,
     ...recordings.served,
     ...new RecoveryService({ lab, publish, listener }).served,
-    ...serveTimeline(recorder, workspace.timeline),
+    ...serveTimeline(recorder, stores.timeline),
   });
   // During a load or a fault, the lab is polled as often as if a window were subscribed.
   lab.watch.alsoWatchedBy(() => load.status.at === 'running' || faults.set.length > 0);

@@ -7,7 +7,7 @@ import { causeOf } from '#features/timeline/model/cause.ts';
 import { LabRecorder } from '#features/timeline/service/record-lab.ts';
 import { SleepRecorder } from '#features/timeline/service/record-sleep.ts';
 import { Recorder } from '#features/timeline/service/recorder.ts';
-import type { Workspace } from '#platform/workspace/workspace.ts';
+import { ALIVE_AT_KEY } from '#features/timeline/service/store-keys.ts';
 import type { Platform } from './open-platform.ts';
 
 /**
@@ -21,15 +21,15 @@ const MAX_EVENTS_SAVED = 50_000;
 export type OpenedLab = ReturnType<typeof openLab>;
 
 /** Creates the services for the lab's cluster, its timeline and its recordings. The servers are not started yet. */
-export function openLab({ options, workspace, journal, log, ends }: Platform) {
-  const recorder = openTimeline(workspace, ends);
+export function openLab({ options, workspace, stores, journal, log, ends }: Platform) {
+  const recorder = openTimeline({ workspace, stores, ends });
   // The recording service is created before the lab, so that it is closed later and still records how the lab stops.
   const recordings = ends.use(
     new RecordingService({
       dir: workspace.files.recordings,
       workspace: workspace.files.root,
       version: options.version,
-      events: (range) => workspace.timeline.range({ ...range, limit: MAX_EVENTS_SAVED }).events,
+      events: (range) => stores.timeline.range({ ...range, limit: MAX_EVENTS_SAVED }).events,
     }),
   );
   const listener = new LabRecorder(recorder, Date.now, journal);
@@ -37,6 +37,7 @@ export function openLab({ options, workspace, journal, log, ends }: Platform) {
   const lab = ends.use(
     new LabService({
       workspace,
+      fixedPort: () => stores.settings.read().portBase,
       log,
       listener,
       entry: options.entries.brokerHost,
@@ -53,7 +54,7 @@ export function openLab({ options, workspace, journal, log, ends }: Platform) {
     watchReleases({
       url: RELEASES_URL,
       version: options.version,
-      isWanted: () => workspace.settings.read().looksForReleases,
+      isWanted: () => stores.settings.read().looksForReleases,
       store: workspace.lab,
       notices: lab.status.notices,
     }),
@@ -61,11 +62,11 @@ export function openLab({ options, workspace, journal, log, ends }: Platform) {
   return { lab, recorder, recordings, listener, sleeps, account: new LabAccount(lab, workspace.setup) };
 }
 
-function openTimeline(workspace: Workspace, ends: AsyncDisposableStack): Recorder {
-  const recorder = new Recorder(workspace.timeline, causeOf);
-  recorder.endSpansOf(Math.max(workspace.lab.read('alive-at') ?? 0, workspace.timeline.lastKnownTime() ?? 0));
+function openTimeline({ workspace, stores, ends }: Pick<Platform, 'workspace' | 'stores' | 'ends'>): Recorder {
+  const recorder = new Recorder(stores.timeline, causeOf);
+  recorder.endSpansOf(Math.max(workspace.lab.read(ALIVE_AT_KEY) ?? 0, stores.timeline.lastKnownTime() ?? 0));
   ends.defer(() => recorder.endSpans(Date.now()));
-  const stillAlive = setInterval(() => workspace.lab.write('alive-at', Date.now()), ALIVE_EVERY_MS);
+  const stillAlive = setInterval(() => workspace.lab.write(ALIVE_AT_KEY, Date.now()), ALIVE_EVERY_MS);
   ends.defer(() => clearInterval(stillAlive));
   return recorder;
 }

@@ -1,7 +1,10 @@
 import type { ClusterTimings } from '#broker/index.ts';
 import { explainLimit } from '#domain/limits/explain-limit.ts';
+import { recoverPorts, savePorts } from '#features/cluster/service/lab-ports.ts';
 import { noWindow } from '#features/settings/service/no-window.ts';
+import { SettingsStore } from '#features/settings/service/settings-store.ts';
 import { serveTemplates } from '#features/stream/service/serve-templates.ts';
+import { TimelineStore } from '#features/timeline/service/timeline-store.ts';
 import { Router } from '#platform/rpc/router.ts';
 import { AppLog } from '#platform/workspace/app-log.ts';
 import { blameFullDisk } from '#platform/workspace/disk-space.ts';
@@ -38,6 +41,8 @@ export interface PlatformOptions {
 export interface Platform {
   options: PlatformOptions;
   workspace: Workspace;
+  /** The stores that several features read. */
+  stores: { settings: SettingsStore; timeline: TimelineStore };
   /** The `jetlab.yaml` of the workspace; `null` if it belongs to no project. */
   project: string | null;
   journal: Journal;
@@ -49,7 +54,10 @@ export interface Platform {
 
 /** @throws JetlabError `lab-already-running`, `workspace-not-writable`, `database-too-new` */
 export function openPlatform(options: PlatformOptions, ends: AsyncDisposableStack): Platform {
-  const workspace = ends.adopt(Workspace.open(options.workspaceDir), (opened) => opened.close());
+  const workspace = ends.adopt(Workspace.open(options.workspaceDir, recoverPorts), (opened) => opened.close());
+  ends.defer(() => savePorts(workspace));
+  const { database, writes } = workspace;
+  const stores = { settings: new SettingsStore(database), timeline: new TimelineStore(database, { writes }) };
   if (options.project) linkProject(options.workspaceDir, options.project);
   const log = new AppLog(workspaceFiles(options.workspaceDir).hostLog);
   const { version, hostKind: kind } = options;
@@ -62,5 +70,5 @@ export function openPlatform(options: PlatformOptions, ends: AsyncDisposableStac
   );
   router.addEverywhere({ ...serveTemplates(workspace.lab), ...noWindow });
   const journal = new Journal(workspace.files.journal, 'host');
-  return { options, workspace, journal, project: linkedProject(options.workspaceDir), log, router, ends };
+  return { options, workspace, stores, journal, project: linkedProject(options.workspaceDir), log, router, ends };
 }

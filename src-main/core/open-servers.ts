@@ -6,6 +6,7 @@ import { CopyService } from '#features/connection/service/copy/copy-service.ts';
 import type { Keychain } from '#features/connection/service/keychain.ts';
 import { RemoteTargets } from '#features/connection/service/remote-targets.ts';
 import { contract } from '#features/contracts.ts';
+import type { HealthTimings } from '#features/health/service/health-service.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { valueOf } from '#platform/rpc/serve.ts';
 import type { OpenedLab } from './open-lab.ts';
@@ -20,6 +21,8 @@ export type OpenedServers = ReturnType<typeof openServers>;
 export interface ServersOptions {
   /** The system's keychain, unless a test provides its own. */
   keychain?: Keychain | undefined;
+  /** The durations of the lab's health checks, so that tests can make them short. */
+  healthTimings?: HealthTimings | undefined;
 }
 
 /**
@@ -27,7 +30,7 @@ export interface ServersOptions {
  * them, and so does each connection that is used.
  */
 export function openServers(
-  { options, workspace, project, journal, router, ends }: Platform,
+  { options, workspace, stores, project, journal, router, ends }: Platform,
   { lab, account, listener }: OpenedLab,
   serversOptions: ServersOptions & { extensions: readonly TargetExtension[] },
 ) {
@@ -60,6 +63,7 @@ export function openServers(
       entries,
       extensions,
       listener,
+      healthTimings: serversOptions.healthTimings,
       journal,
       extras: account,
       store: workspace.lab,
@@ -67,7 +71,7 @@ export function openServers(
       log: logs,
       past: {
         changes: (range) => router.hostFor('app').call('history.changes', range),
-        events: async (range) => workspace.timeline.range({ ...range, limit: MAX_EVENTS }).events,
+        events: async (range) => stores.timeline.range({ ...range, limit: MAX_EVENTS }).events,
         faults: () => valueOf(router.source('fault.injections', null)),
       },
       clientUrls: () => clientLinks().map(({ url }) => url),

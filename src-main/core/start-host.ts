@@ -1,5 +1,5 @@
+import { serveMetrics } from '#features/metrics/service/metrics-server.ts';
 import { startControlServer, type ControlServer } from '#platform/control/control-server.ts';
-import { serveMetrics } from '#platform/control/metrics-server.ts';
 import { openPageServer, type PageServer } from '#platform/control/page-server.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { createCore, type Core, type CoreOptions } from './core.ts';

@@ -10,7 +10,8 @@ import type { Contract, Host } from '#features/contracts.ts';
 import { diagnosis as diagnosisPart } from '#features/diagnosis/contract.ts';
 import type { Past } from '#features/diagnosis/service/past.ts';
 import { serveDiagnosis } from '#features/diagnosis/service/serve-diagnosis.ts';
-import { HealthService } from '#features/health/service/health-service.ts';
+import type { ActionListener } from '#features/event/service/with-timeline.ts';
+import { HealthService, type HealthTimings } from '#features/health/service/health-service.ts';
 import { KvService } from '#features/kv/service/kv-service.ts';
 import { LiveService } from '#features/message/service/live/live-service.ts';
 import { MessageService } from '#features/message/service/message-service.ts';
@@ -36,7 +37,6 @@ import { journalJobs } from '#features/timeline/service/journal-jobs.ts';
 import type { Server } from '#platform/nats/dial.ts';
 import { createPartOfHost } from '#platform/rpc/create-host.ts';
 import { serve, type ItemSource, type Served } from '#platform/rpc/serve.ts';
-import type { ActionListener } from '#platform/rpc/with-timeline.ts';
 import type { CoreEntries } from '#platform/workspace/entries.ts';
 import type { Journal } from '#platform/workspace/journal.ts';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
@@ -59,6 +59,7 @@ export interface TargetServiceOptions {
   /** Opens a connection to other servers, or the lab if `id` is `null`. */
   open(id: ConnectionId | null): Promise<OpenedTarget>;
   listener?: ActionListener;
+  healthTimings?: HealthTimings | undefined;
   /** One extension for each feature that adds its own services to every target. */
   extensions: readonly TargetExtension[];
 }
@@ -145,6 +146,7 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
   );
   const health = new HealthService({
     target,
+    timings: options.healthTimings,
     log: options.log,
     past,
     isOwn: options.log !== null,

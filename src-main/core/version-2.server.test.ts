@@ -1,10 +1,10 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findFirstPortForSites } from '#broker/testing/index.ts';
+import { findFirstPortForAnyShape } from '#broker/testing/index.ts';
 import { judgeCase, parseCase } from '#features/diagnosis/model/case-file.ts';
+import { uploadText } from '#features/kv/contract/upload.ts';
 import type { KvImportFormat } from '#features/kv/model/kv-bulk.ts';
-import { uploadText } from '#platform/protocol/upload.ts';
 import { describeStreams, EarlierRelease } from './testing/earlier-release.ts';
 import { tempFolder } from './testing/temp-folder.ts';
 import { TestCore } from './testing/test-core.ts';
@@ -28,7 +28,11 @@ test.runIf(process.env['CI'] || release.isThere)(
     // Deletes the saved connections, because they point at servers outside this test.
     rmSync(join(workspace, 'connections.json'));
 
-    await using lab = await TestCore.ready({ workspace, firstPort: await findFirstPortForSites(), startsLab: false });
+    await using lab = await TestCore.ready({
+      workspace,
+      firstPort: await findFirstPortForAnyShape(),
+      startsLab: false,
+    });
 
     // Waits for one stream more than the manifest lists: the stream that relays a renamed subject.
     const streams = await describeStreams(lab, Object.keys(manifest.streams).length + 1, ({ state, sha256 }) => ({

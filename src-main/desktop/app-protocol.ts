@@ -28,7 +28,7 @@ export function registerAppScheme(): void {
 export function serveAppPages(rendererDir: string): void {
   protocol.handle(SCHEME, async (request) => {
     const url = new URL(request.url);
-    const file = isAppPage(request.url) && request.method === 'GET' ? await pageFile(rendererDir, url.pathname) : null;
+    const file = isAppPage(request.url) && request.method === 'GET' ? pageFile(rendererDir, url.pathname) : null;
     if (file === null) return new Response('Not found', { status: 404, headers: securityHeaders({ connect: [] }) });
     const body = await net.fetch(pathToFileURL(file.path).href);
     return new Response(body.body, { headers: { ...securityHeaders({ connect: [] }), 'content-type': file.type } });

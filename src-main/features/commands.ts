@@ -1,6 +1,7 @@
 import type { CommandGroup } from '#cli/command-group.ts';
 import { NODE_OPERATIONS } from '#domain/lab/node-operations.ts';
 import { assistant } from './assistant/cli/commands.ts';
+import { DESIGN_COMMANDS } from './design-commands.ts';
 import { design } from './design/cli/commands.ts';
 import { experiment } from './experiment/cli/commands.ts';
 import { project } from './project/cli/commands.ts';
@@ -218,7 +219,7 @@ export const GROUPS: readonly CommandGroup[] = [
     commands: {
       'connect [options]': [
         'show how to connect an application: URLs, environment variable, nats context, sample code',
-        async () => (await import('./cluster/cli/connect.ts')).connectCommand,
+        async () => (await import('./listener/cli/connect.ts')).connectCommand,
       ],
       'programs [options]': [
         'show the programs that are connected to the lab, and what faults do to their messages',
@@ -256,6 +257,10 @@ export const GROUPS: readonly CommandGroup[] = [
         'show the everyday commands, or the options and examples of one command',
         async () => (await import('./help/cli/help.ts')).helpCommand,
       ],
+      shell: [
+        'make jetlab a command of your shell, or take that back',
+        async () => (await import('./settings/cli/shell.ts')).shellCommand,
+      ],
       'completion <shell>': [
         'print the script that completes commands, options, streams, consumers, buckets and nodes in a shell',
         async () => (await import('./help/cli/completion.ts')).completionCommand,
@@ -271,4 +276,11 @@ export const MODULES = new Map(
 
 export function nameIn(usage: string): string {
   return usage.split(' ', 1)[0] ?? '';
+}
+
+/** Whether this build has the command with which a line begins. It can lack those of optional features. */
+export function hasCommand(line: string): boolean {
+  const [name = '', subcommand] = line.split(/[ ,]+/);
+  if (name !== 'design' || subcommand === undefined) return MODULES.has(name);
+  return Object.keys(DESIGN_COMMANDS).some((names) => names.split(' ').includes(subcommand));
 }

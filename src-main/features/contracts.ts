@@ -3,6 +3,7 @@ import type { JetlabError } from '#domain/errors.ts';
 import type { Batch, Command, Feed, Topic } from '#platform/protocol/contract.ts';
 import { access, callout } from './access/contract.ts';
 import { assistant } from './assistant/contract.ts';
+import { canvas } from './canvas/contract.ts';
 import { cluster } from './cluster/contract/index.ts';
 import { connection } from './connection/contract/index.ts';
 import { consumer } from './consumer/contract/index.ts';
@@ -22,9 +23,11 @@ import { member } from './member/contract.ts';
 import { message } from './message/contract/index.ts';
 import { metrics } from './metrics/contract.ts';
 import { object } from './object/contract.ts';
+import { play } from './play/contract.ts';
 import { program } from './program/contract.ts';
 import { project } from './project/contract/index.ts';
 import { recording } from './recording/contract.ts';
+import { rollout } from './rollout/contract/index.ts';
 import { settings } from './settings/contract/index.ts';
 import { stream } from './stream/contract/index.ts';
 import { teaching } from './teaching/contract/index.ts';
@@ -57,6 +60,9 @@ export const contract = {
   ...kv,
   ...object,
   ...design,
+  ...rollout,
+  ...canvas,
+  ...play,
   ...project,
   ...labState,
   ...teaching,

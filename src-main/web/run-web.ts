@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { cacheDir } from '#broker/provision/cache-dir.ts';
 import { pollUntil } from '#broker/wait/index.ts';
+import { loadCore } from '#core/load-core.ts';
 import type { RunningHost } from '#core/start-host.ts';
 import { version } from '#core/version.ts';
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
@@ -50,7 +51,8 @@ async function host(options: WebOptions, entryUrl: string): Promise<number> {
   const pages = await openPageEarly(options, rendererDir);
   await using ends = new AsyncDisposableStack();
   ends.defer(() => pages?.close());
-  // Import the core only now. The import takes half a second, and the browser can load the page in the meantime.
+  // Load the core only now. That takes half a second, and the browser can load the page in the meantime.
+  if (pages !== null) await loadCore();
   const { startHost } = await import('#core/start-host.ts');
   const running = await startHost({
     workspaceDir: options.workspaceDir,

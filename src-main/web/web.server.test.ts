@@ -9,7 +9,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { findTestBlock, until } from '#broker/testing/index.ts';
 import { testWorkspace } from '#core/testing/test-core.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { connectControl, type ControlClient } from '#platform/control/connect-control.ts';
 import { dial } from '#platform/control/testing/test-control.ts';
 import { readRunFile } from '#platform/workspace/run-file.ts';

@@ -1,8 +1,8 @@
 import type { LogLine } from '#domain/lab/node.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
 import { COMMANDS_IN_PAST, LIVE_TOPICS, RECORDED_TOPICS, WRITING_COMMANDS } from '#features/contract-names.ts';
 import type { FeedName, ItemOf, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 import { recordingError } from '#features/recording/model/errors.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import type { Batch } from '#platform/protocol/contract.ts';
 import type { HostClient } from './client.ts';
 

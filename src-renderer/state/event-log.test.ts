@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sampleEvent } from '#domain/lab/testing/samples.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { addLive, addRange, EMPTY_LOG, MAX_EVENTS } from './event-log.ts';
 
 const event = (id: number, at: number, over: Partial<TimelineEvent> = {}) => sampleEvent({ id, at, ...over });

@@ -1,4 +1,4 @@
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 
 /**
  * The timeline's events in this window, oldest first, each id once. A new version of an event replaces the earlier one.

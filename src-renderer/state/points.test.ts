@@ -3,8 +3,8 @@ import { POINTS } from '#features/cluster/model/points.ts';
 
 const files = import.meta.glob<string>('../**/*.tsx', { query: '?raw', import: 'default', eager: true });
 const sources = Object.values(files).join('\n');
-/** Whether this build includes the designer, an optional feature. If not, the `designer.*` points are not checked. */
-const hasDesigner = Object.keys(files).some((path) => path.startsWith('../features/design/'));
+/** Whether this build includes Play, and with it the whole Designer. If not, the `designer.*` points are not checked. */
+const hasDesigner = Object.keys(files).some((path) => path.startsWith('../features/play/'));
 const names = Object.keys(POINTS).filter((name) => hasDesigner || !name.startsWith('designer.'));
 
 /**

@@ -50,10 +50,13 @@ export interface SlotProps {
   };
 }
 
-export type Slots = { [K in keyof SlotProps]: ComponentType<SlotProps[K]> } & {
+/** The slots that take a function. A feature adds slots of its own to this list or the one above by `declare module`. */
+export interface SlotFunctions {
   /** Further completions for subject fields. */
   'subject.complete': (host: HostClient, typed: string) => Promise<Completion[]>;
-};
+}
+
+export type Slots = { [K in keyof SlotProps]: ComponentType<SlotProps[K]> } & SlotFunctions;
 
 const filled: Partial<Slots> = {};
 
@@ -72,6 +75,8 @@ export function isSlotFilled(name: keyof SlotProps): boolean {
   return name in filled;
 }
 
-export async function completionsOfApps(host: HostClient, typed: string): Promise<Completion[]> {
-  return (await filled['subject.complete']?.(host, typed)) ?? [];
+/** Returns the function that a feature has put into a slot. */
+export function inSlot<K extends keyof SlotFunctions>(name: K): SlotFunctions[K] | undefined {
+  const functions: Partial<SlotFunctions> = filled;
+  return functions[name];
 }

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { addLive, addRange, EMPTY_LOG, type EventLog } from './event-log.ts';
 
 /** This window's copy of the timeline's events, and the selected event. */

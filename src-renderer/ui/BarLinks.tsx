@@ -35,7 +35,7 @@ export function BarLinks({ label, links, onGo }: BarLinksProps) {
   const [isCut, setCut] = useState(false);
   // Measure again only when the labels or the bar's width change, because reading a width forces a layout.
   const words = links.map((link) => `${link.label} ${link.count ?? ''}`).join();
-  useLayoutEffect(() => setCut((nav.current?.scrollWidth ?? 0) > width), [nav, width, words]);
+  useLayoutEffect(() => setCut((nav.current?.scrollWidth ?? 0) > (nav.current?.clientWidth ?? 0)), [nav, width, words]);
   return (
     <>
       <nav ref={nav} aria-label={label} className={styles.links}>

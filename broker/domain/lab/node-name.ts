@@ -9,7 +9,11 @@ export function isNodeName(name: string): boolean {
   return NODE_NAME.test(name);
 }
 
+let collator: Intl.Collator | undefined;
+
 /** Orders nodes by their number, so that n9 comes before n10. */
 export function compareNodes(a: string, b: string): number {
-  return a.localeCompare(b, 'en', { numeric: true });
+  // The lab's own names need no collator, whose first use loads the locale data.
+  if (isNodeName(a) && isNodeName(b)) return Number(a.slice(1)) - Number(b.slice(1));
+  return (collator ??= new Intl.Collator('en', { numeric: true })).compare(a, b);
 }

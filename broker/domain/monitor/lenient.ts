@@ -3,12 +3,15 @@ import { z } from 'zod';
 /**
  * Building blocks for schemas that never fail. Servers of other versions leave out fields, add new ones and change
  * types. A missing or unknown value becomes an empty one, and lists leave out items that are not objects.
+ *
+ * `catch` alone would give the same values. `default` is there for speed: servers omit most empty fields, and Zod
+ * builds an issue with its message for each value that it catches.
  */
-export const text = z.string().catch('');
-export const textOrNull = z.string().nullable().catch(null);
-export const count = z.number().catch(0);
-export const countOrNull = z.number().nullable().catch(null);
-export const flag = z.boolean().catch(false);
+export const text = z.string().default('').catch('');
+export const textOrNull = z.string().nullable().default(null).catch(null);
+export const count = z.number().default(0).catch(0);
+export const countOrNull = z.number().nullable().default(null).catch(null);
+export const flag = z.boolean().default(false).catch(false);
 export const texts = listOf(z.string());
 
 /**
@@ -17,6 +20,7 @@ export const texts = listOf(z.string());
 export function listOf<T extends z.ZodType>(item: T) {
   return z
     .array(z.union([item, z.unknown().transform(() => misfit)]))
+    .default([])
     .catch([])
     .transform((items) => items.filter((item) => item !== misfit) as z.output<T>[]);
 }
@@ -25,6 +29,7 @@ export function listOf<T extends z.ZodType>(item: T) {
 export function recordOf<T extends z.ZodType>(item: T) {
   return z
     .record(z.string(), z.union([item, z.unknown().transform(() => misfit)]))
+    .default({})
     .catch({})
     .transform(
       (all) =>
@@ -34,7 +39,7 @@ export function recordOf<T extends z.ZodType>(item: T) {
 
 /** Wraps a schema so that a missing or mismatching value becomes `null`. */
 export function orNull<T extends z.ZodType>(item: T) {
-  return item.nullable().catch(null as z.output<T> | null);
+  return item.nullable().default(null).catch(null);
 }
 
 const misfit = Symbol('misfit');

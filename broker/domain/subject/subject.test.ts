@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
 import { processorMs } from '#broker/testing/processor-time.ts';
 import {
   checkSubject,
@@ -125,7 +126,7 @@ describe('which subjects collide', () => {
         expect(subjectsCollide(a, b)).toBe(both);
         expect(subjectsCollide(b, a)).toBe(both);
       }),
-      { numRuns: 300 },
+      { numRuns: caseCount(300) },
     );
   });
 
@@ -152,7 +153,7 @@ describe('which subjects are a subset of another', () => {
 
         expect(isSubset(a, b)).toBe(contained);
       }),
-      { numRuns: 300 },
+      { numRuns: caseCount(300) },
     );
   });
 });

@@ -1,19 +1,27 @@
 import {
+  Composer,
   isMap,
   isNode,
   isScalar,
   isSeq,
+  Lexer,
   parseAllDocuments,
   parseDocument,
+  Parser,
   visit,
   YAMLParseError,
+  type CST,
   type Document,
+  type DocumentOptions,
+  type LineCounter,
   type ParseOptions,
   type Scalar,
   type SchemaOptions,
+  type ToJSOptions,
 } from 'yaml';
+import { runSteps, type Steps } from '#domain/steps.ts';
 
-type YamlOptions = Omit<ParseOptions & SchemaOptions, 'uniqueKeys' | 'prettyErrors'> & {
+type YamlOptions = Omit<DocumentOptions & ParseOptions & SchemaOptions, 'uniqueKeys' | 'prettyErrors'> & {
   /** Returns the value by which a key is compared to find duplicates in a map. By default, the key's parsed value. */
   keyOf?: (key: Scalar) => unknown;
 };
@@ -30,13 +38,34 @@ const MAX_CHARACTERS = 16_000_000;
  */
 
 /** Parses a YAML or JSON text into a document, whose `errors` are sorted by their position in the text. */
-export function parseYaml(text: string, { keyOf, ...options }: YamlOptions = {}): Document.Parsed {
+export function parseYaml(text: string, options: YamlOptions = {}): Document.Parsed {
+  return runSteps(parseYamlInSteps(text, options));
+}
+
+/** Like `parseYaml`, for a caller that pauses between the steps. */
+export function* parseYamlInSteps(text: string, { keyOf, ...options }: YamlOptions): Steps<Document.Parsed> {
   if (text.length > MAX_CHARACTERS) return tooLong();
-  const document = parseDocument(text, { ...options, uniqueKeys: false, prettyErrors: false });
-  // Replace the YAML library's message for this error, because it tells the user to call a library function.
-  for (const error of document.errors)
-    if (error.code === 'MULTIPLE_DOCS') error.message = 'A second YAML document begins here, and only one is allowed';
+  const tokens = yield* tokensOf(text, options.lineCounter);
+  const [document, second] = new Composer({ ...options, uniqueKeys: false }).compose(tokens, true, text.length);
+  if (!document) throw new Error('The YAML composer made no document');
+  if (second) {
+    const reason = 'A second YAML document begins here, and only one is allowed';
+    document.errors.push(new YAMLParseError([second.range[0], second.range[1]], 'MULTIPLE_DOCS', reason));
+  }
+  yield;
   return withRepeatedKeys(document, keyOf);
+}
+
+/**
+ * Parses one document into the values that YAML gives it, for a caller that needs neither places nor spellings.
+ *
+ * @throws the first error of the text
+ */
+export function parseYamlValue(text: string, options: YamlOptions & ToJSOptions = {}): unknown {
+  const document = parseYaml(text, options);
+  const [error] = document.errors;
+  if (error) throw error;
+  return document.toJS(options);
 }
 
 /** Parses all YAML documents of a text. An empty text has none. */
@@ -73,6 +102,18 @@ export function offsetsIn(document: Document): (path: readonly PropertyKey[]) =>
     }
     return offset;
   };
+}
+
+/** Does the work of the YAML library's `Parser.parse`, with one step for each lexeme. */
+function* tokensOf(text: string, lines: LineCounter | undefined): Steps<CST.Token[]> {
+  const parser = new Parser(lines?.addNewLine);
+  const tokens: CST.Token[] = [];
+  lines?.addNewLine(0);
+  for (const lexeme of new Lexer().lex(text)) {
+    tokens.push(...parser.next(lexeme));
+    yield;
+  }
+  return [...tokens, ...parser.end()];
 }
 
 function tooLong(): Document.Parsed {

@@ -2,12 +2,10 @@ import { isScalar } from 'yaml';
 import { parseYaml } from './parse-yaml.ts';
 import { NotPlain, PlainReader } from './plain-reader.ts';
 import { readPlainScalar } from './plain-scalar.ts';
+import type { MakeScalar } from './spelling.ts';
 
 /** For each parsed map or list, the offset in the source text at which each of its keys or items begins. */
 export type KeyPositions = Map<object, Map<string | number, number>>;
-
-/** Creates the value of a scalar. `written` is its source text, without quotes. */
-type MakeScalar = (value: unknown, written: string, offset: number) => unknown;
 
 /** YAML's merge key, which copies the entries of another map into this one. */
 const MERGE = '<<';
@@ -26,6 +24,16 @@ export function readPlainData(
 ): { value: unknown; positions: KeyPositions } {
   const reader = new DataReader(text, make);
   return { value: reader.read(), positions: reader.positions };
+}
+
+/** Like `readPlainData`, but returns `null` if only the full parser can read the text, or locate its error. */
+export function tryPlainData(text: string, make: MakeScalar | null = null): ReturnType<typeof readPlainData> | null {
+  try {
+    return readPlainData(text, make);
+  } catch (error) {
+    if (error instanceof NotPlain) return null;
+    throw error;
+  }
 }
 
 /**

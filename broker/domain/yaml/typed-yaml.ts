@@ -1,5 +1,6 @@
 import { visit, type Document, type LineCounter, type Scalar } from 'yaml';
-import { parseYaml } from './parse-yaml.ts';
+import { runSteps, type Steps } from '#domain/steps.ts';
+import { parseYamlInSteps } from './parse-yaml.ts';
 
 /** A template field such as `{{orderId}}`. Without quotes, YAML would read it as a map inside a map. */
 const FIELD = /\{\{ *[A-Za-z$][^{}\n'"\\]*\}\}/g;
@@ -12,14 +13,19 @@ const BLOCKS = Array.from({ length: 16 }, (_, at) => `e${at.toString(16)}`);
  * read as a string, whether or not it is quoted. Offsets in the document are those of the given text.
  */
 export function parseTypedYaml(given: string, lineCounter?: LineCounter): Document.Parsed {
+  return runSteps(parseTypedYamlInSteps(given, lineCounter));
+}
+
+/** Like `parseTypedYaml`, for a caller that pauses between the steps. */
+export function* parseTypedYamlInSteps(given: string, lineCounter?: LineCounter): Steps<Document.Parsed> {
   const text = given.replaceAll(/\r(?!\n)/g, '\n');
   // Compare keys as they are written, because long numbers can have the same value after rounding.
   const options = { ...(lineCounter && { lineCounter }), keyOf: ({ source }: Scalar) => source };
   const block = text.includes('{{') ? BLOCKS.find((one) => !usesBlock(text, one)) : undefined;
-  if (block === undefined) return parseYaml(text, options);
+  if (block === undefined) return yield* parseYamlInSteps(text, options);
   const [offset, hidden] = [Number.parseInt(`${block}00`, 16), charactersOf(block)];
   const masked = text.replaceAll(FIELD, (field) => shift(field, SYNTAX, offset));
-  const document = parseYaml(masked, options);
+  const document = yield* parseYamlInSteps(masked, options);
   const restore = (part: string): string => shift(part, hidden, -offset);
   const restoreComments = (node: { comment?: string | null; commentBefore?: string | null }): void => {
     node.comment &&= restore(node.comment);

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '../../testing/case-count.ts';
 import { modelHistory, type ModelPlan } from '../testing/model-history.ts';
 import { check } from './check.ts';
 
@@ -25,7 +26,7 @@ const plans: fc.Arbitrary<ModelPlan> = fc.record({
 /** Regression cases: plans of simulated runs for which the checker wrongly reported a violation. */
 const found: ModelPlan[] = [];
 
-test('reports no violation in 3,000 histories of a correct stream', () => {
+test('reports no violation in generated histories of a correct stream', () => {
   fc.assert(
     fc.property(plans, (plan) => {
       const verdict = check(modelHistory(plan));
@@ -38,6 +39,6 @@ test('reports no violation in 3,000 histories of a correct stream', () => {
       expect(verdict.word).toBe(unknown.length === 0 ? 'pass' : 'inconclusive');
       expect(verdict.figures).toMatchObject({ lost: 0, duplicated: 0 });
     }),
-    { numRuns: 3_000, seed: 20_261_121, examples: found.map((plan) => [plan]) },
+    { numRuns: caseCount(3_000), seed: 20_261_121, examples: found.map((plan) => [plan]) },
   );
 });

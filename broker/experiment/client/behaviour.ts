@@ -1,6 +1,7 @@
-import type { Delivery } from '#domain/consumer/delivery.ts';
+import type { DeliveryInfo } from '#domain/consumer/ack-subject.ts';
 import type { ClientFault } from '#domain/experiment/experiment-file.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
+import { misbehave, type Misbehaviour } from '../../client/index.ts';
 
 /** The operations that a client can apply to a message. */
 export interface AckOps {
@@ -14,7 +15,7 @@ export interface AckOps {
 
 /** What an experiment's consumer client does with each delivered message. */
 export interface Behaviour {
-  take(delivery: Delivery, ackOps: AckOps): void;
+  take(delivery: DeliveryInfo, ackOps: AckOps): void;
 }
 
 export type ConsumerFault = Exclude<ClientFault, { kind: 'publisher.repeat' }>;
@@ -26,33 +27,46 @@ export function behaves(): Behaviour {
 
 /**
  * Returns the behaviour of a consumer client with this fault. The fault is proved when the server redelivers a message
- * that got no ack.
+ * that got no ack. The poison message is the first that arrives. The client crashes only once, and acks afterwards.
  *
  * @param proved called once, with the evidence
  */
 export function misbehaves(fault: ConsumerFault, proved: (evidence: string, at: number) => void): Behaviour {
   const affected = new Affected(proved);
+  const how = misbehaviourOf(fault);
+  let firstSeq: number | null = null;
+  let hasCrashed = false;
+  return {
+    take: (delivery, { ack, nak, crash, now }) => {
+      firstSeq ??= delivery.streamSeq;
+      misbehave(how, {
+        isPoison: delivery.streamSeq === firstSeq,
+        ack,
+        nak,
+        hold: () => affected.add(delivery, now),
+        ackAfter: (delayMs) => setTimeout(ack, delayMs),
+        crashIfHolding: (count) => {
+          if (hasCrashed) return ack();
+          hasCrashed = affected.count >= count;
+          if (hasCrashed) crash();
+        },
+      });
+    },
+  };
+}
+
+function misbehaviourOf(fault: ConsumerFault): Misbehaviour {
   switch (fault.kind) {
     case 'consumer.silent':
-      return { take: (delivery, ackOps) => affected.add(delivery, ackOps.now) };
+      return { does: 'silent' };
     case 'consumer.nak':
-      return {
-        take: (delivery, ackOps) => {
-          affected.add(delivery, ackOps.now);
-          ackOps.nak();
-        },
-      };
+      return { does: 'nak' };
     case 'consumer.slow':
-      return {
-        take: (delivery, ackOps) => {
-          affected.add(delivery, ackOps.now);
-          setTimeout(() => ackOps.ack(), fault.work);
-        },
-      };
+      return { does: 'slow', workMs: fault.work };
     case 'consumer.poison':
-      return poison(affected);
+      return { does: 'poison' };
     case 'consumer.crash':
-      return crash(fault.holding, affected);
+      return { does: 'crash', holding: fault.holding };
   }
 }
 
@@ -73,41 +87,11 @@ class Affected {
     return this.#since.size;
   }
 
-  add({ sequence, delivery }: Delivery, now: number): void {
+  add({ streamSeq: sequence, attempt: delivery }: DeliveryInfo, now: number): void {
     const before = this.#since.get(sequence);
     this.#since.set(sequence, now);
     if (before === undefined || delivery < 2 || this.#isProved) return;
     this.#isProved = true;
     this.#proved(`sequence ${sequence} came again, delivery ${delivery}, ${formatLength(now - before)} later`, now);
   }
-}
-
-/** Naks every delivery of the first message that it receives, and acks all other messages. */
-function poison(affected: Affected): Behaviour {
-  let poisoned: number | null = null;
-  return {
-    take: (delivery, ackOps) => {
-      poisoned ??= delivery.sequence;
-      if (delivery.sequence !== poisoned) return ackOps.ack();
-      affected.add(delivery, ackOps.now);
-      ackOps.nak();
-    },
-  };
-}
-
-/**
- * Receives messages without acking them until it has as many as `holding`, then crashes. Acks the messages that arrive
- * after the crash.
- */
-function crash(holding: number, affected: Affected): Behaviour {
-  let isOver = false;
-  return {
-    take: (delivery, ackOps) => {
-      affected.add(delivery, ackOps.now);
-      if (isOver) return ackOps.ack();
-      if (affected.count < holding) return;
-      isOver = true;
-      ackOps.crash();
-    },
-  };
 }

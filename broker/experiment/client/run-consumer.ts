@@ -1,8 +1,8 @@
 import type { Msg, NatsConnection } from '@nats-io/nats-core';
-import { apiSubjects } from '#domain/api-subjects.ts';
-import { readDelivery } from '#domain/consumer/delivery.ts';
+import type { DeliveryInfo } from '#domain/consumer/ack-subject.ts';
 import { isNodeName } from '#domain/lab/node-name.ts';
 import type { NodeName } from '#domain/lab/node.ts';
+import { Pull } from '../../client/index.ts';
 import { connectWithRetry } from '../../load/index.ts';
 import { ACK_CONFIRMED, NAKED, type DeliveryLog } from '../history/deliveries.ts';
 import { behaves, type Behaviour } from './behaviour.ts';
@@ -20,7 +20,6 @@ export interface RunConsumerOptions {
 }
 
 const BATCH = 50;
-const PULL_MS = 2_000;
 /** How long after a simulated crash the client reconnects. */
 const COMES_BACK_MS = 1_000;
 
@@ -33,10 +32,7 @@ export class RunConsumer {
   #behaviour: Behaviour = behaves();
   #connection: NatsConnection | null = null;
   #life = 0;
-  #pulls = 0;
-  /** How many messages of the current pull request have not arrived yet. */
-  #asked = 0;
-  #timer: NodeJS.Timeout | undefined;
+  #pull: Pull | null = null;
   #isStopped = false;
   #figures = { deliveries: 0, redeliveries: 0, lastDeliveryAt: null as number | null };
 
@@ -49,20 +45,25 @@ export class RunConsumer {
   }
 
   async start(): Promise<void> {
-    const { job, runId, urls } = this.#options;
+    const { job, runId, stream, urls } = this.#options;
     this.#life += 1;
     const inbox = `_INBOX.jetlab.${runId}.c${job.index}-${this.#life}`;
     const connection = await connectWithRetry(`jetlab-experiment-${job.name}`, urls, job.login);
     if (this.#isStopped) return connection.close();
     this.#connection = connection;
-    connection.subscribe(`${inbox}.>`, {
+    connection.subscribe(`${inbox}.a.*`, {
       callback: (error, message) => {
-        if (!error && this.#connection === connection) this.#onMessage(message, inbox);
+        if (!error && this.#connection === connection) this.#confirmed(message);
       },
     });
     void this.#watch(connection);
-    this.#pull(inbox);
-    this.#timer = setInterval(() => this.#pull(inbox), PULL_MS + 500);
+    this.#pull = new Pull(connection, {
+      inbox: `${inbox}.p`,
+      onDelivery: (message, delivery) => {
+        if (this.#connection === connection) this.#take(message, delivery, inbox);
+      },
+    });
+    this.#pull.loop({ stream, consumer: job.name }, () => BATCH);
   }
 
   /** Switches to another behaviour, which applies only to messages that arrive from now on. */
@@ -75,33 +76,15 @@ export class RunConsumer {
     await this.#leave();
   }
 
-  #pull(inbox: string): void {
-    const { job, stream } = this.#options;
-    this.#pulls += 1;
-    this.#asked = BATCH;
-    const body = JSON.stringify({ batch: BATCH, expires: PULL_MS * 1_000_000 });
-    const subject = apiSubjects.nextMessage(stream, job.name);
-    this.#connection?.publish(subject, body, { reply: `${inbox}.p.${this.#pulls}` });
-  }
-
-  #onMessage(message: Msg, inbox: string): void {
-    const [kind, number] = message.subject.slice(inbox.length + 1).split('.');
-    if (kind === 'a') return this.#confirmed(Number(number), message);
-    const delivery = readDelivery(message.reply ?? '');
-    if (!delivery) {
-      // A status message ends a pull request: the request has expired (408), or the consumer's leader has changed or is
-      // missing. An expired request is renewed at once; in the other cases the timer pulls again.
-      const isOfThisPull = Number(number) === this.#pulls;
-      if (isOfThisPull && message.headers?.code === 408) this.#pull(inbox);
-      return;
-    }
+  #take(message: Msg, delivery: DeliveryInfo, inbox: string): void {
     const now = this.#options.clock();
-    const row = this.#options.log.add({ consumer: this.#options.job.index, ...delivery }, now);
+    const row = this.#options.log.add(
+      { consumer: this.#options.job.index, sequence: delivery.streamSeq, delivery: delivery.attempt },
+      now,
+    );
     this.#figures.deliveries += 1;
     this.#figures.lastDeliveryAt = now;
-    if (delivery.delivery > 1) this.#figures.redeliveries += 1;
-    this.#asked -= 1;
-    if (this.#asked <= 0) this.#pull(inbox);
+    if (delivery.attempt > 1) this.#figures.redeliveries += 1;
     this.#behaviour.take(delivery, {
       ack: () => this.#answer(message, '+ACK', `${inbox}.a.${row}`),
       nak: () => {
@@ -113,7 +96,8 @@ export class RunConsumer {
     });
   }
 
-  #confirmed(row: number, message: Msg): void {
+  #confirmed(message: Msg): void {
+    const row = Number(message.subject.slice(message.subject.lastIndexOf('.') + 1));
     // Only an empty response confirms the ack. A status code means that no server took it.
     if (!message.headers?.code) this.#options.log.answered(row, ACK_CONFIRMED, this.#options.clock());
   }
@@ -130,7 +114,7 @@ export class RunConsumer {
   }
 
   async #leave(): Promise<void> {
-    clearInterval(this.#timer);
+    this.#pull?.stopLoop();
     const connection = this.#connection;
     this.#connection = null;
     await connection?.close();

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '../../testing/case-count.ts';
 import { check } from '../check/check.ts';
 import { withOperation, withStored } from '../testing/forge.ts';
 import { modelHistory } from '../testing/model-history.ts';
@@ -28,7 +29,7 @@ describe('a history written as JSON and read again', () => {
 
         expect(readHistory(HistoryJson.parse(JSON.parse(text)))).toEqual(history);
       }),
-      { numRuns: 100, seed: 1 },
+      { numRuns: caseCount(100), seed: 1 },
     );
   });
 

@@ -8,7 +8,7 @@ import { putOnLinks, routesOf } from './on-links.ts';
 
 /**
  * How long to wait for the proof. Servers notice a silent route by their pings: after 2 to 3 s with the lab's
- * configuration, and after 6 s for another site.
+ * configuration. A link to another site is reset after 6 s.
  */
 const TIMEOUT_MS = { cut: 5_000, 'black-hole': 10_000 };
 

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from '../../fixtures.ts';
+import { replaceText } from '../../pages/replace-text.ts';
 
 test('a lecture is edited by keys alone, and does not replace another one that has its id', async ({ app, lab }) => {
   const { page } = app;
@@ -28,7 +29,7 @@ test('a lecture is edited by keys alone, and does not replace another one that h
   const saved = await fileOf('my-lecture');
   expect(saved).toMatch(/# mine$/);
 
-  await app.lab.editor.fill(saved.replace('id: my-lecture', 'id: my-lecture-2'));
+  await replaceText(app.lab.editor, saved.replace('id: my-lecture', 'id: my-lecture-2'));
   await button('Save').press('Enter');
   await expect(page.getByText('A lecture with the id my-lecture-2 already exists.').first()).toBeVisible();
   expect(await fileOf('my-lecture-2')).not.toContain('# mine');

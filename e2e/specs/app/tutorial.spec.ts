@@ -95,8 +95,10 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
     await page.keyboard.press('Escape');
     await page.getByRole('link', { name: next('Election'), exact: true }).click();
     await expect(page.getByRole('main')).toContainText(/n\d becomes leader of ORDERS/);
+    // shell-command.spec.ts presses this button, with a home folder of its own.
+    next('Install the command');
     const outputs = jetlabCommands.map((line) => {
-      const args = [join(ROOT, 'bin/jetlab.mjs'), ...line.replace('npx jetlab ', '').split(' ')];
+      const args = [join(ROOT, 'bin/jetlab.mjs'), ...line.split(' ').slice(1)];
       return promisify(execFile)(process.execPath, args, { env: { ...process.env, JETLAB_WORKSPACE: lab.workspace } });
     });
     expect(await Promise.all(outputs)).toMatchObject([

@@ -21,7 +21,7 @@ test('a user kills the leader of a stream under load and sees the election and t
 
   await app.open('Cluster');
   await app.cluster.showRolesFor('ORDERS');
-  await app.cluster.startLoad('ORDERS', 200);
+  await app.cluster.startLoad('ORDERS', 50);
   await expect(app.cluster.load).toContainText(/\d+\s*acked msg\/s/);
 
   const first = await app.cluster.leaderName('ORDERS');

@@ -142,7 +142,7 @@ test('opens broken, newer and hostile design files and shows their problems', as
   await opened('half.yaml', 'name: half\nroles:\n  - name: till\n    publish: { allow: orders.> }\n');
   await expect(page.getByRole('button', { name: /^half/ })).toBeVisible();
   await page.keyboard.press('Alt+5');
-  const incomplete = page.getByRole('alert').filter({ hasText: 'line 4, column 5: publish.allow' });
+  const incomplete = page.getByRole('alert').filter({ hasText: 'line 4, column 16: publish.allow: it must be a list' });
   await incomplete.getByRole('button', { name: 'Open text' }).click();
   await expect(problems).toContainText('publish.allow');
 

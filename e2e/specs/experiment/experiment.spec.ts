@@ -4,6 +4,7 @@ import type { BrowserContext } from '@playwright/test';
 import { expect, test } from '../../fixtures.ts';
 import { VERDICT_TIMEOUT_MS } from '../../pages/lab-page.ts';
 import { violationsOf } from '../../pages/meets-aa.ts';
+import { replaceText } from '../../pages/replace-text.ts';
 
 /** A short experiment that kills the leader of a stream and later starts the node again. */
 function killTheLeader(context: { name: string; replicas: number; publishGap: string; meanwhile: string }): string {
@@ -112,7 +113,7 @@ test('the editor shows the line and column of an error in an experiment', async 
   await app.lab.open('Experiments');
   const text = killTheLeader({ name: 'X', replicas: 3, publishGap: '1s', meanwhile: '{ do: pause, for: 1s }' });
   await app.lab.write(text);
-  await app.lab.editor.fill(text.replace('num_replicas: 3', 'num_replicas: 9'));
+  await replaceText(app.lab.editor, text.replace('num_replicas: 3', 'num_replicas: 9'));
 
   const problem = app.lab.problems.getByRole('button').filter({ hasText: 'line 6, column 17' });
   await expect(problem.first()).toBeVisible();
@@ -127,7 +128,7 @@ test('the editor warns of an unknown field of a fault, and the experiment can st
   const text = killTheLeader({ name: 'X', replicas: 3, publishGap: '1s', meanwhile: '{ do: pause, for: 1s }' });
   await app.lab.write(text);
 
-  await app.lab.editor.fill(text.replace('{ kind: ', '{ colour: red, kind: '));
+  await replaceText(app.lab.editor, text.replace('{ kind: ', '{ colour: red, kind: '));
 
   await expect(app.lab.problems).toContainText('Jetlab does not know the field colour');
   await expect(app.lab.runButton).toBeEnabled();

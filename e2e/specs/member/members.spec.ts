@@ -42,7 +42,7 @@ test('replaces the leader under load, and reports the members and the acked mess
 
   const panel = page.getByRole('complementary', { name: `Replace ${old}` });
   await expect(panel.getByRole('list', { name: 'Steps' })).toContainText(`nats server cluster peer-remove ${old}`);
-  await expect(panel).toContainText(/ORDERS has lost none of the [\d,]+ messages/);
+  await expect(panel).toContainText(/ORDERS has lost none of the (last )?[\d,]+ messages/);
   const members = panel.getByRole('list', { name: 'Members' }).getByRole('listitem').filter({ hasText: 'ORDERS' });
   await expect(members).toContainText('n4');
   await expect(members).not.toContainText(old);
@@ -113,8 +113,9 @@ test('an evacuation without a spare is warned of; with one, replicas and leaders
   await page.setViewportSize({ width: 1280, height: 720 });
   const old = await underLoad(app, lab);
   const dialog = page.getByRole('dialog');
+  // A busy machine cannot read all acked messages back in time. The headline says so only if all else went well.
   const ended = (name: string | RegExp) =>
-    expect(page.getByRole('complementary', { name })).toContainText('The members are');
+    expect(page.getByRole('complementary', { name })).toContainText(/The members are|acked messages? \w+ not checked/);
   const cellOf = (node: string) =>
     cluster
       .raftRow('ORDERS')

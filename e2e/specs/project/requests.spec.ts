@@ -2,6 +2,7 @@ import { appendFile, cp, mkdir, readdir, readFile, rename, writeFile } from 'nod
 import { join } from 'node:path';
 import { expect, test } from '../../fixtures.ts';
 import { meetsAA } from '../../pages/meets-aa.ts';
+import { replaceText } from '../../pages/replace-text.ts';
 
 const CHARGE = `jetlab: request
 name: Charge
@@ -119,7 +120,7 @@ test('a user writes a mock, changes it while it runs, and sends a folder', async
 
   await places.getByRole('link', { name: /^Mocks/ }).click();
   await page.getByRole('button', { name: 'Edit Payments' }).click();
-  await dialog.getByRole('textbox', { name: 'Text of payments.yaml' }).fill(PAYMENTS);
+  await replaceText(dialog.getByRole('textbox', { name: 'Text of payments.yaml' }), PAYMENTS);
   await meetsAA(page, 'mock editor');
   const [file = ''] = await readdir(join(lab.workspace, 'mocks'));
   await appendFile(join(lab.workspace, 'mocks', file), '# from another editor\n');
@@ -130,7 +131,7 @@ test('a user writes a mock, changes it while it runs, and sends a folder', async
 
   await test.step('a draft can be saved after its file is gone', async () => {
     await page.getByRole('button', { name: /^Edit / }).click();
-    await dialog.getByRole('textbox').fill(`${PAYMENTS}\n# draft`);
+    await replaceText(dialog.getByRole('textbox'), `${PAYMENTS}\n# draft`);
     await rename(join(lab.workspace, 'mocks', file), join(lab.workspace, 'stashed.txt'));
     await dialog.getByLabel('File name').press('ControlOrMeta+s');
     await expect(dialog).toHaveCount(0);
@@ -257,7 +258,7 @@ test('a user switches to a project, works with its schemas, services and branche
   await test.step('the editor completes subjects, and the fields of their schema', async () => {
     await page.getByRole('button', { name: 'New request' }).click();
     const text = page.getByRole('textbox', { name: 'Text of request.yaml' });
-    await text.fill('jetlab: request\nsubject: orders');
+    await replaceText(text, 'jetlab: request\nsubject: orders');
     await page.keyboard.type('.cr');
     await page
       .getByRole('option', { name: /^orders\.create/ })

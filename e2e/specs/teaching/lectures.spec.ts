@@ -1,11 +1,12 @@
+import { inRotation } from '#broker/testing/in-rotation.ts';
 import { expect, test } from '../../fixtures.ts';
 import { LecturePage } from '../../pages/lecture-page.ts';
 
-/** Plays each lecture several times, to reveal rare failures. */
-const TIMES = Number(process.env['JETLAB_LECTURE_TIMES'] ?? 3);
+/** Plays each lecture several times, to reveal rare failures. CI has the time for one lecture, once. */
+const TIMES = Number(process.env['JETLAB_LECTURE_TIMES'] ?? (process.env['JETLAB_TEST_ROUND'] ? 1 : 3));
 
 /** Plays every lecture that comes with Jetlab from start to end, with one key. Run with `npm test -- e2e lecture`. */
-for (const title of ['What happens when a broker dies', 'Delivery guarantees by breaking them']) {
+for (const title of inRotation(['What happens when a broker dies', 'Delivery guarantees by breaking them'], 1)) {
   test(`${title}: runs by a clicker alone, ${TIMES === 1 ? 'once' : `${TIMES} times in a row`}`, async ({ app }) => {
     const lecture = new LecturePage(app.page);
     await app.ready();

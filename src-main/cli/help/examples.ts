@@ -200,6 +200,9 @@ connection test --context production
 copy ORDERS --context production --most 1000
 help stream add
 help --all
+shell status
+shell install
+shell uninstall
 completion zsh
 `
   .trim()

@@ -1,5 +1,6 @@
 import { CommanderError, type Command } from 'commander';
 import { describe, expect, test } from 'vitest';
+import { hasCommand } from '#features/commands.ts';
 import { withSubcommands } from '../program.ts';
 import { parseError, usageError, wholeProgram } from '../testing/whole-program.ts';
 import { EXAMPLES, examplesOf, pathOf } from './examples.ts';
@@ -7,7 +8,6 @@ import { overview } from './overview.ts';
 
 const program = await wholeProgram();
 const commands = program.commands.flatMap((command) => withSubcommands(command as Command));
-const isBuiltIn = (line: string): boolean => commands.some((command) => line.split(' ')[0] === pathOf(command));
 
 describe('jetlab --help', () => {
   const lines = program.helpInformation().split('\n');
@@ -25,7 +25,7 @@ describe('jetlab --help', () => {
   });
 
   test('leaves out a feature that the build does not have', () => {
-    expect(overview('', (name) => name !== 'design' && name !== 'try')).not.toMatch(/design|try/i);
+    expect(overview('', (line) => !/^(?:design|try)/.test(line))).not.toMatch(/design|try/i);
   });
 });
 
@@ -34,7 +34,7 @@ test('the help of every command has an example', () => {
 });
 
 test.each([
-  ...EXAMPLES.filter(isBuiltIn),
+  ...EXAMPLES.filter(hasCommand),
   ...Array.from(program.helpInformation().matchAll(/\$ jetlab (.*)/g), ([, line = '']) => line),
 ])('the example is a complete command: jetlab %s', async (line) => {
   // `parseError` returns an error even for a valid command. Only a `CommanderError` means that the example is wrong.

@@ -50,8 +50,8 @@ const COLUMN = 22;
  *
  * @param hasCommand whether this build has a command. A build can lack the commands of optional features
  */
-export function overview(description: string, hasCommand: (name: string) => boolean): string {
-  const exists = (words: string): boolean => words === 'open' || hasCommand(words.split(/[ ,]/, 1)[0] ?? '');
+export function overview(description: string, hasCommand: (line: string) => boolean): string {
+  const exists = (words: string): boolean => words === 'open' || hasCommand(words);
   const uses = USES.filter(({ example }) => example.every(exists)).flatMap(({ title, commands, example }) => [
     `${title}:`,
     ...Object.entries(commands).flatMap(([names, does]) => (exists(names) ? row(names, does) : [])),

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { jetstreamManager, type ConsumerInfo, type StoredMsg, type StreamInfo } from '@nats-io/jetstream';
 import { until } from '#broker/testing/index.ts';
+import { regionNodes } from '#domain/lab/lab-shape.ts';
 import type { TestCore } from './test-core.ts';
 
 /**
@@ -15,7 +16,7 @@ export class EarlierRelease {
   readonly folder: string;
   readonly isThere: boolean;
 
-  constructor(name: 'compat' | 'compat-2' | 'compat-3') {
+  constructor(name: 'compat' | 'compat-2' | 'compat-3' | 'compat-4') {
     this.folder = fileURLToPath(new URL(`../../../../shared/${name}/`, import.meta.url));
     this.isThere = existsSync(this.folder);
   }
@@ -77,14 +78,17 @@ export async function describeStreams<T>(
   count: number,
   describe: (stream: FoundStream) => T,
 ): Promise<Record<string, T>> {
-  const client = await lab.connect();
+  const { nodes, sites } = lab.topic('lab.snapshot', null).value;
+  // A leaf node has a JetStream of its own, so it would list other streams.
+  const client = await lab.connect(sites ? regionNodes(sites) : nodes.map(({ name }) => name));
   const manager = await jetstreamManager(client);
   // Retries until the stream list is complete. Right after a start, the list leaves out streams whose leader does not
   // respond yet, and contains duplicates of other streams.
   const streams = await until('every stream answers', async () => {
     const listed = new Map<string, StreamInfo>();
     for await (const info of manager.streams.list()) listed.set(info.config.name, info);
-    return listed.size >= count && [...listed.values()];
+    if (listed.size < count) throw new Error(`only ${[...listed.keys()].join(', ')}`);
+    return [...listed.values()];
   });
   const found: Record<string, T> = {};
   for (const info of streams) {

@@ -1,5 +1,5 @@
-import { findTestBlock } from '#broker/testing/index.ts';
-import { nodesOf, sitesOf, type LabShape } from '#domain/lab/lab-shape.ts';
+import { findFirstPortForAnyShape } from '#broker/testing/index.ts';
+import type { LabShape } from '#domain/lab/lab-shape.ts';
 import { Workspace } from '#platform/workspace/workspace.ts';
 import { TestCore, testWorkspace } from './test-core.ts';
 
@@ -9,6 +9,6 @@ export async function shapedLab(shape: LabShape): Promise<TestCore> {
   const workspace = Workspace.open(path);
   workspace.setup.write('size', shape);
   workspace.close();
-  const { base: firstPort } = await findTestBlock(nodesOf(shape), sitesOf(shape));
+  const firstPort = await findFirstPortForAnyShape();
   return (await TestCore.ready({ workspace: path, workspaceDir: path, firstPort })).alsoRemoving(remove);
 }

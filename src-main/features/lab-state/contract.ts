@@ -1,15 +1,8 @@
 import { z } from 'zod';
 import { PlainShape } from '#domain/lab/lab-shape.ts';
+import { CurrentState } from '#features/cluster/model/current-state.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
-import {
-  CurrentState,
-  LabState,
-  LabStateId,
-  LabStateName,
-  LabStateNote,
-  LabStateWork,
-  ReadyMadeState,
-} from './model/lab-state.ts';
+import { LabState, LabStateId, LabStateName, LabStateNote, LabStateWork, ReadyMadeState } from './model/lab-state.ts';
 import { Resized } from './model/resized.ts';
 
 const Done = z.object({ tookMs: z.number() });

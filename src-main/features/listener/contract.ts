@@ -9,6 +9,12 @@ import { ListenerName, ListenerProblems, ListenerState } from './model/state.ts'
  */
 export const listener = {
   'listener.state': topic({ past: 'none', params: z.null(), value: ListenerState }),
+  /** The URLs of the open listeners. The network listener has an entry for each address and protocol. */
+  'listener.addresses': command({
+    effect: 'read',
+    input: z.null(),
+    output: z.array(z.object({ name: ListenerName, title: z.string(), urls: z.array(z.string()) })),
+  }),
   /**
    * Changes the listeners that the input names. Opening or closing WebSocket or MQTT restarts the nodes one by one. The
    * result `kept` means that the lab is stopped, and applies the change at its next start.

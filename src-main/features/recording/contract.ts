@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { LogLine, NodeName } from '#domain/lab/node.ts';
-import { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import { TimelineEvent } from '#features/event/model/event.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import {
   MarkId,

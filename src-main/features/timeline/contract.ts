@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { TimelineEvent } from '#features/event/model/event.ts';
 import { command, feed } from '#platform/protocol/contract.ts';
-import { TimelineEvent } from './model/timeline.ts';
 
 export const timeline = {
   /** The newest 500 events, then new and changed ones. */

@@ -1,4 +1,4 @@
-import { createReadStream } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { pageFile } from '../pages/page-file.ts';
 import { securityHeaders } from '../pages/security-headers.ts';
@@ -6,13 +6,14 @@ import { checkSource } from './same-origin.ts';
 
 /**
  * Answers an HTTP request with a file of the built user interface. Refuses any other request with a status and a short
- * text.
+ * text. It reads synchronously, because each asynchronous step would wait for a turn of the event loop, and turns are
+ * rare while the host starts. Throws if the file cannot be read.
  */
-export async function answerPage(
+export function answerPage(
   request: IncomingMessage,
   response: ServerResponse,
   options: { rendererDir: string | null; port: number },
-): Promise<void> {
+): void {
   const { port } = options;
   const headers = securityHeaders({ connect: [`ws://127.0.0.1:${port}`, `ws://localhost:${port}`] });
   const refuse = (status: number, text: string): void => {
@@ -28,17 +29,11 @@ export async function answerPage(
   if (request.method !== 'GET' && request.method !== 'HEAD') return refuse(405, 'Method not allowed');
   if (options.rendererDir === null) return refuse(404, 'This host serves no pages.');
   const [path = '/'] = (request.url ?? '/').split('?');
-  const file = await pageFile(options.rendererDir, path);
+  const file = pageFile(options.rendererDir, path);
   if (file === null) return refuse(404, 'Not found');
 
   // The names of built assets contain a hash of their content. Pages have no hash, so browsers must not cache them.
   const caching = path.startsWith('/assets/') ? 'public, max-age=31536000, immutable' : 'no-store';
   response.writeHead(200, { ...headers, 'content-type': file.type, 'cache-control': caching });
-  if (request.method === 'HEAD') {
-    response.end();
-    return;
-  }
-  createReadStream(file.path)
-    .on('error', () => response.destroy())
-    .pipe(response);
+  response.end(request.method === 'HEAD' ? undefined : readFileSync(file.path));
 }

@@ -52,7 +52,11 @@ export async function openPageServer({
     return listenOnLoopback(server, 0);
   });
   server.on('request', (request, response) => {
-    answerPage(request, response, { rendererDir, port }).catch(() => response.destroy());
+    try {
+      answerPage(request, response, { rendererDir, port });
+    } catch {
+      response.destroy();
+    }
   });
 
   // Holds new sockets until the host is ready, because a window whose socket is refused reports that the host is lost.

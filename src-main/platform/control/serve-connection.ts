@@ -3,7 +3,6 @@ import { commandError } from '#domain/command-errors.ts';
 import type { ConnectionId } from '#domain/connection/connection.ts';
 import type { JetlabError } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
-import { connectionError } from '#features/connection/model/errors.ts';
 import { contract, type Host } from '#features/contracts.ts';
 import type { Batch } from '../protocol/contract.ts';
 import { ClientFrame, type HostFrame } from '../protocol/wire.ts';
@@ -56,7 +55,7 @@ export function serveConnection(options: {
 }): Connection {
   const hostOf = (target: ConnectionId | undefined): UntypedHost => {
     if (target === undefined) return options.host as unknown as UntypedHost;
-    if (!options.hostOf) throw connectionError('connection-unknown', { id: target });
+    if (!options.hostOf) throw commandError('connection-unknown', { id: target });
     return options.hostOf(target) as unknown as UntypedHost;
   };
   const watches = new Map<number, { stop: () => void; outlet: Sink }>();

@@ -7,8 +7,8 @@ import type { Advisory } from '#domain/lab/advisory.ts';
 import { deriveRaftGroups, NO_RAFT_MEMORY, type RaftMemory } from '#domain/lab/raft-groups.ts';
 import type { NodeView } from '#domain/lab/raft-view.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
+import { stepDown } from '#features/cluster/service/step-down.ts';
 import { AccountSession } from './account-session.ts';
-import { stepDown } from './step-down.ts';
 import { SystemSession } from './system-session.ts';
 
 const lab = forAllTests(() => startTestCluster({ elections: 'quick' }));

@@ -19,12 +19,12 @@ beforeAll(async () => {
 describe('the file that a path names', () => {
   test('is index.html for the root and for every screen of the app', async () => {
     for (const path of ['/', '/streams', '/monitor/logs', '/kv/fleet/truck.route', '/kv/fleet/a%2Fb.json']) {
-      expect(await pageFile(dir, path)).toEqual({ path: join(dir, 'index.html'), type: 'text/html; charset=utf-8' });
+      expect(pageFile(dir, path)).toEqual({ path: join(dir, 'index.html'), type: 'text/html; charset=utf-8' });
     }
   });
 
   test('is a built file with its type', async () => {
-    const file = await pageFile(dir, '/assets/main.js');
+    const file = pageFile(dir, '/assets/main.js');
 
     expect(file?.type).toBe('text/javascript; charset=utf-8');
   });
@@ -40,6 +40,6 @@ describe('the file that a path names', () => {
     ['a missing file', '/assets/other.js'],
     ['a folder with an extension', '/assets.js'],
   ])('does not exist for %s', async (_what, path) => {
-    expect(await pageFile(dir, path)).toBeNull();
+    expect(pageFile(dir, path)).toBeNull();
   });
 });

@@ -1,4 +1,4 @@
-import { stat } from 'node:fs/promises';
+import { statSync } from 'node:fs';
 import { extname, join, normalize, sep } from 'node:path';
 
 const TYPES: Record<string, string> = {
@@ -16,7 +16,7 @@ const TYPES: Record<string, string> = {
  * build does not create. A path without an extension is a screen of the app, and gets index.html. So does a path
  * outside `/assets`, because the name of a key or object can look like a file: `/kv/fleet/truck.json`.
  */
-export async function pageFile(rendererDir: string, urlPath: string): Promise<{ path: string; type: string } | null> {
+export function pageFile(rendererDir: string, urlPath: string): { path: string; type: string } | null {
   const decoded = decode(urlPath);
   if (decoded === null || decoded.includes('\0') || decoded.includes('\\')) return null;
   const wanted = extname(decoded) === '' || isBelowScreen(decoded) ? '/index.html' : decoded;
@@ -24,11 +24,11 @@ export async function pageFile(rendererDir: string, urlPath: string): Promise<{ 
   if (type === undefined) return null;
   const path = normalize(join(rendererDir, wanted));
   if (!path.startsWith(normalize(rendererDir + sep))) return null;
-  const isFile = await stat(path).then(
-    (found) => found.isFile(),
-    () => false,
-  );
-  return isFile ? { path, type } : null;
+  try {
+    return statSync(path).isFile() ? { path, type } : null;
+  } catch {
+    return null;
+  }
 }
 
 function isBelowScreen(path: string): boolean {

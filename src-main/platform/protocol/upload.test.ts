@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { contract, type Host } from '#features/contracts.ts';
-import { PIECE_BYTES, piecesOf, uploadText } from './upload.ts';
+import { contract } from '#features/contracts.ts';
+import { PIECE_BYTES, piecesOf } from './upload.ts';
 
 test.each([0, 1, PIECE_BYTES, 2 * PIECE_BYTES + 1])('the pieces of %i bytes are the file again', async (size) => {
   const bytes = Buffer.alloc(size, 'seven b');
@@ -18,18 +18,4 @@ test.each(['object.putPiece', 'recording.upload', 'transfer.upload'] as const)('
   const read = contract[name].input.safeParse({ transfer: 't', upload: 'u', file: 'f', offset: 0, base64 });
 
   expect(read.error).toBeUndefined();
-});
-
-test('no part of a text ends in the middle of a letter', async () => {
-  const text = `a${'🚚'.repeat(300_000)}`;
-  const parts: string[] = [];
-  const call = async (_: string, input: { text: string } | null) => {
-    if (input !== null) parts.push(input.text);
-    return { upload: 'u' };
-  };
-
-  await uploadText({ call } as Pick<Host, 'call'>, text);
-
-  expect(parts.map((part) => part.isWellFormed())).toEqual([true, true]);
-  expect(parts.join('') === text).toBe(true);
 });

@@ -12,11 +12,12 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { expect, test } from 'vitest';
 import { tempFolder } from '#core/testing/temp-folder.ts';
+import { PORT_BASE_KEY } from '#features/cluster/service/store-keys.ts';
+import { SettingsStore } from '#features/settings/service/settings-store.ts';
+import { TimelineStore } from '#features/timeline/service/timeline-store.ts';
 import { openDatabase } from './database.ts';
 import { LabStore } from './lab-store.ts';
 import { migrations } from './migrations/all.ts';
-import { SettingsStore } from './settings-store.ts';
-import { TimelineStore } from './timeline-store.ts';
 
 const fixture = (version: number): string => join(import.meta.dirname, 'fixtures', `v${version}.db`);
 const latest = migrations.at(-1)?.version ?? 0;
@@ -48,7 +49,7 @@ test.each(migrations.map((migration) => migration.version))(
     expect(damaged).toBeNull();
     expect(database.pragma('user_version', { simple: true })).toBe(latest);
     expect(new SettingsStore(database).read()).toMatchObject({ theme: 'dark', portBase: 4232 });
-    expect(new LabStore(database).read('port-base')).toBe(4232);
+    expect(new LabStore(database).read(PORT_BASE_KEY)).toBe(4232);
     const timeline = new TimelineStore(database);
     expect(timeline.newest(10).map((event) => event.title)).toEqual(['n1 killed', 'ORDERS → n3', 'Load on ORDERS']);
     expect(timeline.effectsOf(1).map((event) => event.title)).toEqual(['ORDERS → n3']);

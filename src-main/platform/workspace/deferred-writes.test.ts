@@ -2,10 +2,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { tempFolder } from '#core/testing/temp-folder.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import { ALIVE_AT_KEY } from '#features/timeline/service/store-keys.ts';
+import { TimelineStore, type NewEvent } from '#features/timeline/service/timeline-store.ts';
 import { openDatabase } from './database.ts';
 import { DeferredWrites } from './deferred-writes.ts';
 import { LabStore } from './lab-store.ts';
-import { TimelineStore, type NewEvent } from './timeline-store.ts';
 
 const EVENT: NewEvent = {
   lane: 'actions',
@@ -32,11 +33,11 @@ test('while the database cannot grow, events and state wait, and are saved later
   database.pragma('max_page_count = 1');
 
   const ids = [timeline.append(EVENT).id, timeline.append(EVENT).id];
-  lab.write('alive-at', 7);
+  lab.write(ALIVE_AT_KEY, 7);
 
   expect(ids).toEqual([1, 2]);
   expect(timeline.newest(10)).toEqual([]);
-  expect(lab.read('alive-at')).toBe(7);
+  expect(lab.read(ALIVE_AT_KEY)).toBe(7);
   expect(toErrorData(writes.failure, 'a write').code).toBe('disk-full');
 
   database.pragma('max_page_count = 1000');
@@ -44,6 +45,6 @@ test('while the database cannot grow, events and state wait, and are saved later
 
   expect(writes.failure).toBeNull();
   expect(timeline.newest(10).map(({ id }) => id)).toEqual(ids);
-  expect(new LabStore(database).read('alive-at')).toBe(7);
+  expect(new LabStore(database).read(ALIVE_AT_KEY)).toBe(7);
   database.close();
 });

@@ -53,7 +53,7 @@ export function hostEntries(entryUrl: string): HostEntries {
   const file = fileURLToPath(entryUrl);
   const folder = dirname(file);
   const isSource = file.endsWith('.ts');
-  const root = join(folder, '..', '..');
+  const root = rootOf(file);
   const catalogue = join(root, 'resources', 'experiments');
   const course = join(root, 'resources', 'lessons');
   const lectures = join(root, 'resources', 'lectures');
@@ -66,7 +66,7 @@ export function hostEntries(entryUrl: string): HostEntries {
           load: join(root, 'broker', 'load', 'main.ts'),
           experimentClients: join(root, 'broker', 'experiment', 'client', 'main.ts'),
           faultClient: join(root, 'broker', 'fault-client', 'main.ts'),
-          standIns: join(root, 'src-main/features/design/service/play/stand-ins/main.ts'),
+          standIns: join(root, 'src-main/features/play/service/stand-ins/main.ts'),
           sample: join(root, 'src-main/features/teaching/service/sample/main.ts'),
           cli: join(root, 'src-main/cli/main.ts'),
           payloadWorker: join(root, 'src-main/features/message/service/payload/worker.ts'),
@@ -100,4 +100,9 @@ export function hostEntries(entryUrl: string): HostEntries {
     rendererDir: existsSync(join(renderer, 'index.html')) ? renderer : null,
     bundledDir: root.endsWith('app.asar') ? join(root, '..', 'nats-server') : undefined,
   };
+}
+
+/** The folder of this copy of Jetlab, from the entry file of a host or of the command line. */
+export function rootOf(entry: string): string {
+  return join(dirname(entry), '..', '..');
 }

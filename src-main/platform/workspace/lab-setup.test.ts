@@ -3,8 +3,11 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
 import { OPEN_ACCESS } from '#domain/access/lab-access.ts';
+import { PORT_BASE_KEY } from '#features/cluster/service/store-keys.ts';
+import { TimelineStore } from '#features/timeline/service/timeline-store.ts';
 import { workspaceFiles, type WorkspaceFiles } from './paths.ts';
 import { Workspace } from './workspace.ts';
 
@@ -16,7 +19,7 @@ function usedWorkspace(root: string): WorkspaceFiles {
   workspace.setup.write('size', 1);
   workspace.setup.write('access', { ...OPEN_ACCESS, mode: 'users' });
   workspace.setup.write('own-config', SAVED.lines);
-  workspace.lab.write('port-base', 4222);
+  workspace.lab.write(PORT_BASE_KEY, 4222);
   workspace.close();
   mkdirSync(join(root, 'lab/n1/store'), { recursive: true });
   writeFileSync(join(root, 'lab/n1/nats-server.conf'), 'server_name: n1\n');
@@ -27,7 +30,7 @@ function reopen(root: string) {
   const workspace = Workspace.open(root);
   const { setup, notices } = workspace;
   const found = { size: setup.read('size'), mode: setup.read('access')?.mode, lines: setup.read('own-config') };
-  workspace.timeline.newest(10);
+  new TimelineStore(workspace.database).newest(10);
   workspace.close();
   return { setup: setup.isKnown ? found : 'unknown', notices };
 }
@@ -71,7 +74,7 @@ test.each(['database', 'setup'] as const)('the setup outlives any damage of the 
       expect(reopen(folder.path).setup).toEqual(SAVED);
       expect(reopen(folder.path)).toEqual({ setup: SAVED, notices: [] });
     }),
-    { numRuns: 25 },
+    { numRuns: caseCount(25) },
   );
 });
 
@@ -88,7 +91,7 @@ test('with both files damaged, the setup is the saved one or unknown, also at th
       expect([SAVED, 'unknown']).toContainEqual(setup);
       expect(reopen(folder.path).setup).toEqual(setup);
     }),
-    { numRuns: 25 },
+    { numRuns: caseCount(25) },
   );
 });
 

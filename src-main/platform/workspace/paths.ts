@@ -59,6 +59,8 @@ export interface WorkspaceFiles {
   lab: string;
   /** The file with the shape, logins and extra server configuration that the nodes' stores were made with. */
   setup: string;
+  /** A copy of the lab's ports, for the loss of the database. */
+  ports: string;
   brokerHostFile: string;
   /** Stores of an ephemeral lab. Deleted at every start and stop. */
   ephemeral: string;
@@ -97,6 +99,7 @@ export function workspaceFiles(root: string): WorkspaceFiles {
     hostLog: join(root, 'host.log'),
     lab,
     setup: join(lab, 'setup.json'),
+    ports: join(lab, 'ports.json'),
     brokerHostFile: join(lab, 'broker-host.json'),
     ephemeral: join(lab, 'ephemeral'),
     schemas: join(root, 'schemas'),

@@ -6,50 +6,49 @@ import { openDatabase, type OpenedDatabase } from './database.ts';
 import { DeferredWrites } from './deferred-writes.ts';
 import { hasNoSpace } from './disk-space.ts';
 import { ensureWritableFolder, requireUsableFile } from './folder.ts';
-import { HistoryStore } from './history-store.ts';
 import { LabSetupStore } from './lab-setup.ts';
 import { LabStore } from './lab-store.ts';
-import { LearnerStore } from './learner-store.ts';
 import { lockWorkspace, type WorkspaceLock } from './lock.ts';
 import { workspaceFiles, type WorkspaceFiles } from './paths.ts';
-import { SettingsStore } from './settings-store.ts';
 import { StateRows } from './state-rows.ts';
-import { TimelineStore } from './timeline-store.ts';
+
+/** Gives the lab's ports to a database that has lost them, and returns whether it did. */
+type RecoverPorts = (workspace: Workspace) => boolean;
 
 /**
  * An open workspace: the folder with one lab's database and files. This process holds its lock from `open` to `close`.
  */
 export class Workspace {
   readonly files: WorkspaceFiles;
-  readonly settings: SettingsStore;
+  /** For the stores of the features. Its tables are made by `migrations/`. */
+  readonly database: Database;
   readonly setup: LabSetupStore;
   readonly lab: LabStore;
-  readonly learners: LearnerStore;
-  readonly timeline: TimelineStore;
-  readonly history: HistoryStore;
   readonly writes = new DeferredWrites();
   /** Notices for the user about the workspace's files, for example that the database was damaged. */
   readonly notices: readonly string[];
   readonly #lock: WorkspaceLock;
-  readonly #database: Database;
 
   /** @param loss a sentence on how the database was lost; `null` if it was not */
-  private constructor(files: WorkspaceFiles, lock: WorkspaceLock, database: Database, loss: string | null) {
+  private constructor(
+    files: WorkspaceFiles,
+    lock: WorkspaceLock,
+    database: Database,
+    loss: string | null,
+    recoverPorts: RecoverPorts,
+  ) {
     const { writes } = this;
     this.files = files;
     this.#lock = lock;
-    this.#database = database;
-    this.settings = new SettingsStore(database);
+    this.database = database;
     this.setup = new LabSetupStore(files, new StateRows(database), writes);
     this.lab = new LabStore(database, writes);
-    this.learners = new LearnerStore(database);
-    this.timeline = new TimelineStore(database, { writes });
-    this.history = new HistoryStore(database, writes);
-    this.notices = [...(loss === null ? [] : [lossNotice(loss, this.setup.isKnown)]), ...this.setup.notices];
+    const hasPorts = this.setup.isKnown && recoverPorts(this);
+    this.notices = [...(loss === null ? [] : [lossNotice(loss, this.setup.isKnown, hasPorts)]), ...this.setup.notices];
   }
 
   /** Throws `workspace-not-writable`, `disk-full`, `lab-already-running` or `database-too-new`. */
-  static open(root: string): Workspace {
+  static open(root: string, recoverPorts: RecoverPorts = () => false): Workspace {
     const files = workspaceFiles(root);
     ensureWritableFolder(root);
     for (const path of [files.lock, files.database, files.setup]) requireUsableFile(path);
@@ -59,7 +58,7 @@ export class Workspace {
       if (hasNoSpace(root)) throw workspaceError('disk-full', { path: root });
       const isMissing = existsSync(files.lab) && !statSync(files.database, { throwIfNoEntry: false })?.size;
       opened = openDatabase(files.database);
-      return new Workspace(files, lock, opened.database, describeLoss(isMissing, opened.damaged));
+      return new Workspace(files, lock, opened.database, describeLoss(isMissing, opened.damaged), recoverPorts);
     } catch (error) {
       opened?.database.close();
       lock.release();
@@ -69,7 +68,7 @@ export class Workspace {
 
   close(): void {
     this.writes.flush();
-    this.#database.close();
+    this.database.close();
     this.#lock.release();
   }
 }
@@ -80,9 +79,10 @@ function describeLoss(isMissing: boolean, damaged: string | null): string | null
   return isMissing ? 'The database was missing or empty, so Jetlab created a new one.' : null;
 }
 
-function lossNotice(loss: string, isSetupKnown: boolean): string {
+function lossNotice(loss: string, isSetupKnown: boolean, hasPorts: boolean): string {
   const reset = `${loss} Settings, timeline, history, templates and the progress of learners are reset.`;
+  const ports = hasPorts ? 'It keeps its ports.' : 'If you had chosen its first port, choose it again.';
   return isSetupKnown
-    ? `${reset} The streams are untouched, and the lab has the shape, logins and server lines of lab/setup.json.`
+    ? `${reset} The streams are untouched, and the lab has the shape, logins and server lines of lab/setup.json. ${ports}`
     : reset;
 }

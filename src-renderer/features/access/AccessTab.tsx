@@ -63,7 +63,11 @@ function Editor({ state }: { state: AccessState }) {
     <div ref={form} className={styles.page}>
       <Fragment key={round}>
         <LoginChoice access={shown} state={state} onChange={change} />
-        <CalloutChoice callout={shown.callout ?? null} onChange={(callout) => change({ callout })} />
+        <CalloutChoice
+          isOpen={shown.mode === 'open'}
+          callout={shown.callout ?? null}
+          onChange={(callout) => change({ callout })}
+        />
         {state.callout && <CalloutStatus state={state} />}
         <UserTable access={shown} onChange={(accounts) => change({ accounts })} />
         <AccountTables access={shown} onChange={change} />

@@ -1,4 +1,5 @@
 import type { Callout } from '#domain/access/callout.ts';
+import { OPEN_MODE_BYPASS } from '#features/access/model/callout.ts';
 import { Field } from '#renderer/ui/Field.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
 import { Switch } from '#renderer/ui/Switch.tsx';
@@ -6,6 +7,8 @@ import styles from './access.module.css';
 
 interface CalloutChoiceProps {
   callout: Callout | null;
+  /** Whether the lab lets clients in without a login. */
+  isOpen: boolean;
   onChange: (callout: Callout | null) => void;
 }
 
@@ -30,13 +33,14 @@ const KEYS = [
  * The switch that enables auth callout, and the fields for its keys. With auth callout, the servers let the user's own
  * service decide on logins.
  */
-export function CalloutChoice({ callout, onChange }: CalloutChoiceProps) {
+export function CalloutChoice({ callout, isOpen, onChange }: CalloutChoiceProps) {
   return (
     <section className={styles.block} aria-labelledby="callout">
       <h2 id="callout">Auth callout</h2>
       <Switch isOn={callout !== null} onChange={(isOn) => onChange(isOn ? {} : null)}>
-        Ask my service about every login that the lab does not know
+        Ask my service about logins that the lab does not know
       </Switch>
+      {callout && isOpen && <p>{OPEN_MODE_BYPASS}</p>}
       {callout && (
         <div className={styles.keys}>
           {KEYS.map(({ name, letter, label, empty, help }) => {

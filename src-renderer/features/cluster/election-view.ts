@@ -1,6 +1,6 @@
 import { operationOfEvent } from '#domain/lab/node-operations.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 
 /**
  * The message about an election or a lost quorum in the middle of the topology view. Values that were not measured are

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { portBlock } from '#domain/lab/port-block.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { useLiveTopic } from '#renderer/host/index.ts';
 import { useReplay } from '#renderer/state/replay.ts';
 import { useTimeline } from '#renderer/state/timeline.ts';

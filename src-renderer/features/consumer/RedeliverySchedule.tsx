@@ -1,5 +1,5 @@
 import { formatLength } from '#domain/text/elapsed.ts';
-import { redeliverySchedule, type ConsumerConfig, type Redeliveries } from '#features/consumer/model/config/index.ts';
+import { redeliverySchedule, type ConsumerConfig, type Redeliveries } from '#features/config/model/consumer/index.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { counted } from '#renderer/ui/figures.ts';
 import styles from './RedeliverySchedule.module.css';

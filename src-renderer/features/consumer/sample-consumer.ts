@@ -1,4 +1,4 @@
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 
 /** Builds the summary of a healthy, caught-up consumer for tests. `part` overrides its values. */
 export function sampleConsumer(

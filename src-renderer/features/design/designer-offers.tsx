@@ -1,9 +1,7 @@
-import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
+import { defineAction, offer, type Action, type OfferSource } from '#renderer/actions/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { currentPath, navigate, partsOf } from '#renderer/state/route.ts';
-import type { World } from '#renderer/state/world.ts';
 import { pathOfDesign, routeOf, type View } from './designer-path.ts';
-import { pathOfTab } from './namespace/tabs.ts';
 
 /** The actions import their dialogs lazily, so that those are not loaded at startup. */
 const newDesign = defineAction({
@@ -19,67 +17,37 @@ const newDesign = defineAction({
   },
 });
 
-const discover = defineAction({
-  id: 'design.discover',
-  icon: 'search',
-  kind: 'plain',
-  title: () => 'Create a design from the cluster',
-  run: async (_, { host }) => {
-    const { DiscoverDialog } = await import('./discover/DiscoverDialog.tsx');
-    openDialog((close) => <DiscoverDialog host={host} onClose={close} />);
-  },
-});
-
-const importDesign = defineAction({
-  id: 'design.import',
-  icon: 'upload',
-  kind: 'plain',
-  worksInPast: true,
-  title: () => 'Import a design',
-  detail: () => 'from a table, AsyncAPI, nats-server.conf, Terraform, Kafka, RabbitMQ or MQTT',
-  cli: () => 'jetlab design import FILE',
-  run: async (_, { host }) => {
-    const { ImportDialog } = await import('./imports/ImportDialog.tsx');
-    openDialog((close) => <ImportDialog host={host} onClose={close} />);
-  },
-});
-
-interface OnDesign {
+/** What an action on the open design gets. */
+export interface OnDesign {
   id: string;
 }
 
-const views: [view: View, title: string][] = [
-  ['map', 'Show the design as map'],
-  ['table', 'Show the design as table'],
-  ['text', 'Show the design as text'],
-  ['system', 'Show the map of the whole system'],
-  ['audit', 'Audit the durability of the design'],
-  ['streams', 'Show which streams to form'],
-  ['isolation', 'Show who can reach whose subjects'],
-  ['partitions', 'Keep order with many workers: partitions by key'],
-  ['environments', 'Show the environments of the design'],
-  ['compare', 'Compare the design with the cluster'],
-];
-
-/** For each view, the subcommand of `jetlab design` that shows the same information. */
-const COMMANDS: Partial<Record<View, string>> = {
-  streams: 'advise',
-  isolation: 'isolation',
-  partitions: 'partitions',
-  compare: 'diff',
-};
-
-const showViews = views.map(([view, title]) =>
-  defineAction<OnDesign>({
+/**
+ * Defines the action that shows the open design in a view.
+ *
+ * @param command the subcommand of `jetlab design` that shows the same
+ */
+export function showView(view: View, title: string, command?: string) {
+  return defineAction<OnDesign>({
     id: `design.${view}`,
     icon: 'designer',
     kind: 'plain',
     worksInPast: true,
     title: () => title,
-    ...(view in COMMANDS ? { cli: ({ id }: OnDesign) => `jetlab design ${COMMANDS[view] ?? ''} ${id}.yaml` } : {}),
+    ...(command && { cli: ({ id }: OnDesign) => `jetlab design ${command} ${id}.yaml` }),
     run: ({ id }) => navigate(pathOfDesign(id, view)),
-  }),
-);
+  });
+}
+
+const showViews = [
+  showView('map', 'Show the design as map'),
+  showView('table', 'Show the design as table'),
+  showView('text', 'Show the design as text'),
+  showView('audit', 'Audit the durability of the design'),
+  showView('streams', 'Show which streams to form', 'advise'),
+  showView('isolation', 'Show who can reach whose subjects', 'isolation'),
+  showView('partitions', 'Keep order with many workers: partitions by key', 'partitions'),
+];
 
 const addStream = defineAction<OnDesign>({
   id: 'design.addStream',
@@ -119,53 +87,18 @@ const exportDesign = defineAction<OnDesign>({
   },
 });
 
-const simulate = defineAction<OnDesign>({
-  id: 'design.simulate',
-  icon: 'play',
-  kind: 'plain',
-  title: () => 'Simulate load from the design',
-  run: async ({ id }) => {
-    const [{ SimulateDialog }, { useDesign }] = await Promise.all([
-      import('./cluster/SimulateDialog.tsx'),
-      import('./document/design-state.ts'),
-    ]);
-    const design = useDesign.getState().history?.design;
-    if (design) openDialog((close) => <SimulateDialog id={id} design={design} onClose={close} />);
-  },
-});
-
-const namespaceTabs = [
-  ['traffic', 'Watch the traffic of the cluster', 'jetlab design discover'],
-  ['rename', 'Rename live subjects', 'jetlab design rename OLD NEW'],
-  ['history', 'Show what was applied', 'jetlab design history'],
-  ['environments', 'Compare environments', 'jetlab design environments lab NAME'],
-] as const;
-
-const showTabActions = namespaceTabs.map(([route, title, command]) =>
-  defineAction({
-    id: `namespace.${route}`,
-    icon: 'designer',
-    kind: 'plain',
-    worksInPast: true,
-    title: () => title,
-    cli: () => command,
-    run: () => navigate(pathOfTab(route)),
-  }),
-);
-
-/** The palette's entries about designs. */
-export function designerOffers(world: World): Offer[] {
-  const parts = partsOf(currentPath());
-  const route = parts[0] === 'designer' ? routeOf(parts) : null;
-  const open = route?.at === 'design' ? { id: route.id } : null;
-  return [
-    ...(open
-      ? [...showViews, addStream, editRules, exportDesign, simulate].flatMap((action) =>
-          offer(action, open, world, { words: 'designer subjects apply' }),
-        )
-      : []),
-    ...[newDesign, importDesign, discover, ...showTabActions].flatMap((action) =>
-      offer(action, null, world, { words: 'designer subjects plan discover' }),
-    ),
-  ];
+/** Returns palette entries of the Designer: `onDesign` while a design is open, and `anywhere` always. */
+export function offersOf(onDesign: readonly Action<OnDesign>[], anywhere: readonly Action[] = []): OfferSource {
+  return (world) => {
+    const parts = partsOf(currentPath());
+    const route = parts[0] === 'designer' ? routeOf(parts) : null;
+    const open = route?.at === 'design' ? { id: route.id } : null;
+    return [
+      ...(open ? onDesign.flatMap((action) => offer(action, open, world, { words: 'designer subjects apply' })) : []),
+      ...anywhere.flatMap((action) => offer(action, null, world, { words: 'designer subjects plan discover' })),
+    ];
+  };
 }
+
+/** The palette's entries about the design document. */
+export const designerOffers = offersOf([...showViews, addStream, editRules, exportDesign], [newDesign]);

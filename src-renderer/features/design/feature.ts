@@ -2,11 +2,9 @@ import type { WindowFeature } from '#renderer/features/feature.ts';
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 import { designerOffers } from './designer-offers.tsx';
 import { plannedSubjects } from './planned-subjects.ts';
-import { DrawButton } from './start/DrawButton.tsx';
 import { FromDesign } from './start/FromDesign.tsx';
-import { ShowOnCanvas } from './start/ShowOnCanvas.tsx';
 
-/** The feature that plans subjects and applies the plan to servers. */
+/** The feature that plans subjects and streams in a document. */
 export const design: WindowFeature = {
   screens: [
     {
@@ -15,7 +13,7 @@ export const design: WindowFeature = {
       icon: 'designer',
       keys: 'Mod+2',
       at: 'top',
-      component: lazyPart(async () => (await import('./screen/DesignerScreen.tsx')).DesignerScreen),
+      component: lazyPart(async () => (await import('#renderer/features/designer.ts')).assembleDesigner()),
       also: ['namespace'],
     },
   ],
@@ -34,15 +32,7 @@ export const design: WindowFeature = {
       ],
     },
   ],
-  opens: {
-    async open(host, name, text) {
-      const { openGivenFile } = await import('./imports/open-file.tsx');
-      await openGivenFile(host, new File([text], name));
-    },
-  },
   slots: {
-    'steps.draw': DrawButton,
-    'streams.more': ShowOnCanvas,
     'config.begin': FromDesign,
     'subject.complete': plannedSubjects,
   },

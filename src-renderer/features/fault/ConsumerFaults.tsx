@@ -1,6 +1,6 @@
 import { useId, useState, type KeyboardEvent } from 'react';
 import type { Injection } from '#domain/lab/fault.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { ActionButton, matches, type Action } from '#renderer/actions/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { useMoment } from '#renderer/state/moment.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sampleGroup, sampleNode } from '#domain/lab/testing/samples.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { signalsOf } from './signals.ts';
 

@@ -1,7 +1,7 @@
 import type { NodeSnapshot } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
 import type { Asset } from '#features/diagnosis/model/asset.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { count, limitBytes, percent } from '#renderer/ui/figures.ts';
 

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { Asset } from '#features/history/model/asset.ts';
 import { FIGURES, formatFigure } from '#features/history/model/figures.ts';
 import type { Span } from '#features/history/model/stretches.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import { EventStrip, xOf } from '#renderer/features/timeline/index.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 import { currentTarget } from '#renderer/state/route.ts';

@@ -1,6 +1,6 @@
 import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { Asset } from '#features/history/model/asset.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 
 /**
  * Whether an event could explain a jump in the chart of a stream, consumer or node: the event is about that asset

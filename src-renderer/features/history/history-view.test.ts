@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { parseAssetId, type Asset } from '#features/history/model/asset.ts';
 import { FIGURES, type Figure } from '#features/history/model/figures.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import { concerns } from './concerns.ts';
 import { curveOf } from './curve.ts';
 import { between, spanOf, zoomed } from './range.ts';

@@ -1,5 +1,5 @@
-import { objectKind } from '#features/bucket/model/object-kind.ts';
 import type { ObjectBucketDraft } from '#features/object/model/object-bucket.ts';
+import { objectKind } from '#features/object/model/object-kind.ts';
 import type { ObjectBucketSummary } from '#features/object/model/object.ts';
 import { BucketField, useBucketForm, useSaveBucket } from '#renderer/features/bucket/index.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';

@@ -14,6 +14,7 @@ import { DesktopSettings } from './DesktopSettings.tsx';
 import { MetricsSettings } from './MetricsSettings.tsx';
 import styles from './SettingsScreen.module.css';
 import { SettingsSection } from './SettingsSection.tsx';
+import { ShellSettings } from './ShellSettings.tsx';
 import { WindowSettings } from './WindowSettings.tsx';
 
 /** The Settings screen. Each change takes effect at once, except for the limits, which are saved together. */
@@ -33,6 +34,7 @@ export function SettingsScreen() {
           {settings ? (
             <>
               <WindowSettings settings={settings} onChange={(part) => void update.call(part)} />
+              <ShellSettings />
               <ClusterSettings settings={settings} onChange={(part) => void update.call(part)} />
               {currentTarget() === null && (
                 <SettingsSection id="limits" title="Limits of the lab">

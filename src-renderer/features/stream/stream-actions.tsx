@@ -1,5 +1,5 @@
 import { shellWord } from '#domain/text/shell-word.ts';
-import type { StreamConfig } from '#features/stream/model/config/index.ts';
+import type { StreamConfig } from '#features/config/model/stream/index.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { ALL_CONSUMERS, NEW_STREAM, SNAPSHOTS, streamPath } from '#renderer/state/paths.ts';

@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { useTimeline } from '#renderer/state/timeline.ts';
 import { clockMs } from '#renderer/ui/times.ts';
 import styles from './EventList.module.css';

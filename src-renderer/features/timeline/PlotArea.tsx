@@ -10,6 +10,7 @@ import { useSize } from '#renderer/ui/use-size.ts';
 import { ActionLane } from './ActionLane.tsx';
 import { AdvisoryLane } from './AdvisoryLane.tsx';
 import { Axis } from './Axis.tsx';
+import { Blanks } from './Blanks.tsx';
 import { ElectionLane } from './ElectionLane.tsx';
 import { EventList } from './EventList.tsx';
 import { lastingFaults } from './lasting-faults.ts';
@@ -69,6 +70,7 @@ export function PlotArea({ isLoadRunning, programs, tools }: PlotAreaProps) {
       >
         {future > 0 && <span className={styles.future} style={{ width: future }} />}
         <Axis window={window} width={width} clear={labelAt} />
+        <Blanks blanks={layout.blanks} />
         {(['actions', 'elections', 'advisories', 'publish'] as const).map((lane) => (
           <span key={lane} className={styles.lane} style={LANES[lane]} />
         ))}

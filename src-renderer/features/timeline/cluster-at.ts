@@ -1,6 +1,6 @@
 import { operationOfEvent, NODE_OPERATIONS } from '#domain/lab/node-operations.ts';
-import type { EventKind } from '#features/timeline/model/event-kinds.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { EventKind } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { endOf } from './plot.ts';
 
 /**

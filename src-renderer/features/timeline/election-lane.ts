@@ -1,4 +1,4 @@
-import type { EventKind } from '#features/timeline/model/event-kinds.ts';
+import type { EventKind } from '#features/event/model/event-kinds.ts';
 import { mostImportant, textWidth, type Placed } from './plot.ts';
 
 /** A flag of the Elections lane. */

@@ -1,5 +1,5 @@
-import { kindInfo, type EventKind } from '#features/timeline/model/event-kinds.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import { kindInfo, type EventKind } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 import { exactLength } from '#renderer/ui/times.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampleEvent } from '#domain/lab/testing/samples.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { layoutActions } from './action-lane.ts';
 import { layoutAdvisories } from './advisory-lane.ts';
 import { layoutElections } from './election-lane.ts';
@@ -165,7 +165,7 @@ describe('publish', () => {
     sampleEvent({ id, at: at(from), endedAt: at(to), lane: 'publish', kind: 'publish.gap', title, severity: 'down' });
 
   test('the line of a running load is broken by its gaps', () => {
-    const { running, gaps } = layoutPublish(place([run, gap(2, 40, 44.7)], plot), LIMIT);
+    const { running, gaps } = layoutPublish(place([run, gap(2, 40, 44.7)], plot), LIMIT, []);
 
     expect(running).toEqual([
       { left: 50, right: 400 },
@@ -175,13 +175,22 @@ describe('publish', () => {
   });
 
   test('draws gaps that are close together as one, with the length of the longest', () => {
-    const { gaps } = layoutPublish(place([run, gap(2, 40, 40.3, '0.3 s'), gap(3, 40.4, 45, '4.6 s')], plot), LIMIT);
+    const { gaps } = layoutPublish(place([run, gap(2, 40, 40.3, '0.3 s'), gap(3, 40.4, 45, '4.6 s')], plot), LIMIT, []);
 
     expect(gaps).toMatchObject([{ count: 2, label: '4.6 s +1', id: 3 }]);
   });
 
+  test('programs that share a lane have one line, which leaves out a standstill', () => {
+    const { running } = layoutPublish(place([run, { ...run, id: 2 }], plot), LIMIT, [{ left: 100, right: 700 }]);
+
+    expect(running).toEqual([
+      { left: 50, right: 100 },
+      { left: 700, right: 900 },
+    ]);
+  });
+
   test('without load there is no line', () => {
-    expect(layoutPublish([], LIMIT)).toEqual({ running: [], gaps: [] });
+    expect(layoutPublish([], LIMIT, [])).toEqual({ running: [], gaps: [] });
   });
 });
 
@@ -209,7 +218,7 @@ test('draws 100,000 events with fewer than 1,000 elements', () => {
   const of = (lane: string) => placed.filter((p) => p.event.lane === lane);
 
   const { marks, overflow } = layoutActions(of('actions'), plot.width, LIMIT);
-  const { running, gaps } = layoutPublish(of('publish'), LIMIT);
+  const { running, gaps } = layoutPublish(of('publish'), LIMIT, []);
   const count =
     marks.length +
     overflow.length +

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sampleEvent } from '#domain/lab/testing/samples.ts';
-import type { EventKind } from '#features/timeline/model/event-kinds.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { EventKind } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { lastingFaults } from './lasting-faults.ts';
 
 let id = 0;

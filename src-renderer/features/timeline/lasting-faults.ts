@@ -1,6 +1,6 @@
 import { operationOfEvent } from '#domain/lab/node-operations.ts';
-import type { EventKind } from '#features/timeline/model/event-kinds.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { EventKind } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 
 /**
  * The events that start, stop or reset the whole cluster. Each of them ends the bars that the timeline draws for killed

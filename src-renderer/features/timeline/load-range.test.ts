@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sampleEvent } from '#domain/lab/testing/samples.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { loadRange, RANGE_LIMIT } from './load-range.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 
 export type RangeCall = (input: {
   from: number;

@@ -1,4 +1,4 @@
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { xOf, type TimeWindow } from './time-window.ts';
 
 /** What a lane needs to know to place its events. */

@@ -1,4 +1,4 @@
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { LANES } from './plot-hits.ts';
 import { endOf } from './plot.ts';
 import type { TimeWindow } from './time-window.ts';

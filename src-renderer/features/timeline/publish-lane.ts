@@ -1,4 +1,4 @@
-import { kindInfo } from '#features/timeline/model/event-kinds.ts';
+import { kindInfo } from '#features/event/model/event-kinds.ts';
 import { textWidth, type Placed } from './plot.ts';
 
 /** An interval in which the load ran and acks arrived. */
@@ -21,12 +21,30 @@ const MERGE = 2;
 /**
  * Lays out the timeline lane of the load generator or of a program. It is a line while acks arrive, with gaps for the
  * periods without acks. If not all gaps can be labelled, the longest ones are preferred.
+ *
+ * @param blanks the times in which Jetlab stood still. They get no line
  */
-export function layoutPublish(placed: readonly Placed[], limit: number): { running: Stretch[]; gaps: Gap[] } {
+export function layoutPublish(
+  placed: readonly Placed[],
+  limit: number,
+  blanks: readonly Stretch[],
+): { running: Stretch[]; gaps: Gap[] } {
   const runs = placed.filter((p) => kindInfo(p.event.kind).traffic === 'run');
   const gaps = joined(placed.filter((p) => kindInfo(p.event.kind).traffic === 'gap'));
   labelGaps(gaps, limit);
-  return { running: runs.flatMap((run) => without(run, gaps)), gaps };
+  const breaks = union([...gaps, ...blanks]);
+  return { running: union(runs).flatMap((run) => without(run, breaks)), gaps };
+}
+
+/** Merges the stretches that overlap, as those of programs in a shared lane do. No two results have the same `left`. */
+function union(stretches: readonly Stretch[]): Stretch[] {
+  const merged: Stretch[] = [];
+  for (const { left, right } of stretches.toSorted((a, b) => a.left - b.left)) {
+    const last = merged.at(-1);
+    if (last && left <= last.right) last.right = Math.max(last.right, right);
+    else merged.push({ left, right });
+  }
+  return merged;
 }
 
 function joined(placed: readonly Placed[]): Gap[] {

@@ -1,5 +1,5 @@
-import { kindInfo } from '#features/timeline/model/event-kinds.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import { kindInfo } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { useTimeline } from '#renderer/state/timeline.ts';
 import { timeEnd, useTimeView } from './time-view.ts';
 

@@ -1,4 +1,4 @@
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { useTimeline } from '#renderer/state/timeline.ts';
 import type { World } from '#renderer/state/world.ts';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 import { useTimeline } from '#renderer/state/timeline.ts';
 

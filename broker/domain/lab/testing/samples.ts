@@ -1,4 +1,4 @@
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { LabSnapshot, LinkSnapshot } from '../lab.ts';
 import type { NodeSnapshot, NodeState } from '../node.ts';
 import type { RaftGroup } from '../raft.ts';

@@ -16,6 +16,7 @@ import {
   calloutFacts,
   describeServed,
   formatRefusedClient,
+  OPEN_MODE_BYPASS,
   type CalloutHelp,
   type RefusedLogin,
 } from '../model/callout.ts';
@@ -27,7 +28,8 @@ export function addCalloutCommand(access: Command, cli: () => Cli): void {
   const show = async (lab: Lab): Promise<void> => {
     const callout = await lab.host.call('access.callout', null);
     const refusals = await valueOf(lab, 'access.refusals', null);
-    cli().out.answer({ callout, refusals }, (style) => calloutLines(callout, refusals, style));
+    const isOpen = (await valueOf(lab, 'access.state', null)).mode === 'open';
+    cli().out.answer({ callout, refusals }, (style) => calloutLines(callout, refusals, isOpen, style));
   };
   const write = (callout: Callout | null, confirm: string | undefined): Promise<void> =>
     withLab(cli(), async (lab) => {
@@ -47,7 +49,7 @@ export function addCalloutCommand(access: Command, cli: () => Cli): void {
     .action(() => withLab(cli(), show));
   callout
     .command('on')
-    .description('ask your service about every login that the lab does not know; the lab starts again')
+    .description('ask your service about logins that the lab does not know; the lab starts again')
     .option('--issuer <key>', 'the public key with which your service signs (default: a key that Jetlab makes)')
     .option('--xkey <key>', 'the public curve key for which the servers encrypt their requests')
     .option(...CONFIRM_STOP)
@@ -88,7 +90,12 @@ function parseKeys(keys: Callout): Callout {
   throw natsError('invalid-config', { field: `--${String(issue?.path[0])}`, reason: `write ${issue?.message}` });
 }
 
-function calloutLines(help: CalloutHelp | null, refusals: readonly RefusedLogin[], style: Style): string[] {
+function calloutLines(
+  help: CalloutHelp | null,
+  refusals: readonly RefusedLogin[],
+  isOpen: boolean,
+  style: Style,
+): string[] {
   if (help === null) return ['The lab asks no service. `jetlab access callout on` turns the auth callout on.'];
   const titles = ['AGO', 'CLIENT', 'TIMES', 'REASON'].map((title) => ({ title }));
   const rows = refusals.map((refused) => [
@@ -98,7 +105,8 @@ function calloutLines(help: CalloutHelp | null, refusals: readonly RefusedLogin[
     refused.reason,
   ]);
   return [
-    `The servers ask your service about every login that they do not know. ${(help.isServed ? style.good : style.late)(describeServed(help.isServed))}`,
+    `The servers ask your service about every ${isOpen ? 'password or token' : 'login'} that they do not know. ${(help.isServed ? style.good : style.late)(describeServed(help.isServed))}`,
+    ...(isOpen ? [style.late(OPEN_MODE_BYPASS)] : []),
     '',
     ...facts(calloutFacts(help)),
     '',

@@ -83,3 +83,7 @@ export function describeServed(isServed: boolean | null): string {
   if (isServed === null) return 'No server runs, so Jetlab cannot see the service.';
   return isServed ? 'A service is connected.' : 'No service is connected, so every login that needs it is refused.';
 }
+
+/** A server applies `no_auth_user` whenever user, password and token are empty (server/auth.go). */
+export const OPEN_MODE_BYPASS =
+  'In an open lab, a client with only a JWT or an NKey gets in as lab, and your service is not asked. Such clients need the mode users.';

@@ -8,7 +8,7 @@ import { until } from '#broker/testing/index.ts';
 import { TestCore, testWorkspace } from '#core/testing/test-core.ts';
 import { Access, type AccessUser } from '#domain/access/access.ts';
 import { OPEN_ACCESS } from '#domain/access/lab-access.ts';
-import { newStreamConfig } from '#features/stream/model/config/index.ts';
+import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import { Workspace } from '#platform/workspace/workspace.ts';
 import { PROGRAM_LANGUAGES, runGeneratedPrograms, runShownProgram } from './testing/shown-program.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { streamFields } from '#features/stream/model/config/fields/all.ts';
+import { streamFields } from '#features/config/model/stream/fields/all.ts';
 import { ANSWER_CHARS, fitted, pageOf } from './answer.ts';
 import { harmOfHeaders, refuseReserved } from './consent-kind.ts';
 import { plainValues, wireValues } from './plain-config.ts';

@@ -1,13 +1,13 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { shownValue } from '#features/config/model/shown-value.ts';
-import { diffStreamConfig, lossOf } from '#features/stream/model/config/diff.ts';
-import { streamFields } from '#features/stream/model/config/fields/all.ts';
-import type { StreamField } from '#features/stream/model/config/fields/field.ts';
+import { diffStreamConfig, lossOf } from '#features/config/model/stream/diff.ts';
+import { streamFields } from '#features/config/model/stream/fields/all.ts';
+import type { StreamField } from '#features/config/model/stream/fields/field.ts';
 import {
   permanentChanges,
   type PermanentChange,
   type StreamContent,
-} from '#features/stream/model/config/permanent-changes.ts';
+} from '#features/config/model/stream/permanent-changes.ts';
 import { optionNames, type BucketDraft, type BucketKind, type OptionName } from './bucket-kind.ts';
 
 /** One difference between a bucket and its edited options. */

@@ -1,13 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
+import { checkStreamConfig, withStreamDefaults, type StreamConfig } from '#features/config/model/stream/index.ts';
 import { kvDraftOf, newKvDraft, type KvBucketDraft } from '#features/kv/model/kv-config.ts';
+import { kvKind } from '#features/kv/model/kv-kind.ts';
 import { objectDraftOf, type ObjectBucketDraft } from '#features/object/model/object-bucket.ts';
-import { checkStreamConfig, withStreamDefaults, type StreamConfig } from '#features/stream/model/config/index.ts';
+import { objectKind } from '#features/object/model/object-kind.ts';
 import { bucketChanges, updatedStream } from './bucket-changes.ts';
 import type { BucketDraft, BucketKind } from './bucket-kind.ts';
 import { checkBucket } from './check-bucket.ts';
-import { kvKind } from './kv-kind.ts';
-import { objectKind } from './object-kind.ts';
 
 /** Generates `usual` three times out of five, else one of `others`, so that many generated drafts are valid. */
 const mostly = <const T>(usual: T, ...others: NoInfer<T>[]): fc.Arbitrary<T> =>
@@ -99,7 +100,7 @@ function properties<Draft extends BucketDraft>(
       expect(updated).toMatchObject({ future: 1, metadata: { '_nats.ver': '2.15.1' } });
       expect(checkStreamConfig(updated, { servers: 5, existing: [] }).filter(isError)).toEqual([]);
     });
-    fc.assert(property, { seed: 26, numRuns: 60 });
+    fc.assert(property, { seed: 26, numRuns: caseCount(60) });
   });
 
   test('can have a replica on each server, and at most five', () => {

@@ -1,4 +1,4 @@
-import { checkStreamConfig } from '#features/stream/model/config/check.ts';
+import { checkStreamConfig } from '#features/config/model/stream/check.ts';
 import {
   error,
   optionNames,

@@ -4,15 +4,6 @@ import type { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
 import { UNKNOWN } from '#domain/text/bytes.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 
-/**
- * Converts a group's name on the command line (`meta`, `ORDERS`, `ORDERS/billing`) to its id (`meta`, `stream/ORDERS`,
- * `consumer/ORDERS/billing`).
- */
-export function groupId(typed: string): string {
-  if (typed === 'meta') return 'meta';
-  return typed.includes('/') ? `consumer/${typed}` : `stream/${typed}`;
-}
-
 /** The name of a group on the command line: the reverse of `groupId`. */
 export function groupName(group: Pick<RaftGroup, 'kind' | 'stream' | 'consumer'>): string {
   if (group.kind === 'meta') return 'meta';

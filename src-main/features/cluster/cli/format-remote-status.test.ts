@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { PLAIN } from '#cli/format/style.ts';
 import { sampleGroup } from '#domain/lab/testing/samples.ts';
 import { connectionError } from '#features/connection/model/errors.ts';
-import type { TargetServers } from '#features/connection/model/servers.ts';
+import type { TargetServers } from '#features/target/model/servers.ts';
 import { remoteStatusLines } from './format-remote-status.ts';
 
 const server = (name: string): TargetServers['servers'][number] => ({

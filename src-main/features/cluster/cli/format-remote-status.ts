@@ -3,7 +3,7 @@ import { facts, table } from '#cli/format/table.ts';
 import { META_GROUP } from '#domain/lab/raft-view.ts';
 import { formatBytes, UNKNOWN } from '#domain/text/bytes.ts';
 import { formatCount } from '#domain/text/count.ts';
-import type { TargetServers } from '#features/connection/model/servers.ts';
+import type { TargetServers } from '#features/target/model/servers.ts';
 
 /**
  * Builds the output of `jetlab status --context --json`. It has the same fields as the lab's status. A field that the

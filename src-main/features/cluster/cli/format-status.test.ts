@@ -5,9 +5,10 @@ import type { NodeSnapshot, NodeState } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { sampleGroup, sampleLab, sampleNode } from '#domain/lab/testing/samples.ts';
 import { literalSubjectOf, streamLines } from '#features/stream/cli/format.ts';
+import { groupId } from '#features/target/cli/group-id.ts';
 import { BootReport, runningLine, stepLine } from './format-boot.ts';
-import { groupId, groupLines, groupName } from './format-group.ts';
-import { stateNote, describeState } from './format-node.ts';
+import { groupLines, groupName } from './format-group.ts';
+import { describeState, stateNote } from './format-node.ts';
 import { statusLines } from './format-status.ts';
 
 const at = new Date(2026, 10, 21, 14, 32, 6, 118).getTime();

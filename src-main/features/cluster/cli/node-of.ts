@@ -1,7 +1,7 @@
 import { valueOf, type Lab } from '#cli/lab.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { NodeName } from '#domain/lab/node.ts';
-import { readAim } from '#features/fault/model/fault-command.ts';
+import { readAim } from '../model/read-aim.ts';
 
 /** Explains what a command accepts as a node. */
 export const NODE_HELP =

@@ -1,13 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findFirstPortForSites, until } from '#broker/testing/index.ts';
+import { findFirstPortForAnyShape, until } from '#broker/testing/index.ts';
 import { ASKED, CliLab } from '#cli/testing/run-cli.ts';
 import type { RegionCopy } from '#features/fault/model/region-copies.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 
 test('a lab of two regions and an edge: its streams, logins and addresses, and another shape with the same copies', async () => {
-  await using lab = await CliLab.make(await findFirstPortForSites());
+  await using lab = await CliLab.make(await findFirstPortForAnyShape());
   const resize = (shape: string) => {
     const file = join(lab.workspace, 'shape.yaml');
     writeFileSync(file, shape);

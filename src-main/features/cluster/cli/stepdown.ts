@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
 import { withLab } from '#cli/lab.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { groupId } from './format-group.ts';
+import { groupId } from '#features/target/cli/group-id.ts';
 import { nodeOf } from './node-of.ts';
 
 export function stepDownCommand(command: Command, cli: () => Cli): void {

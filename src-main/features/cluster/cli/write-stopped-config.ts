@@ -25,7 +25,8 @@ export async function writeStoppedConfig(cli: Cli, text: string): Promise<boolea
   const problem = checkAdditions(text);
   if (problem !== null) throw invalidLines(problem);
   requireNodeForLabs();
-  const workspace = (await import('#platform/workspace/workspace.ts')).Workspace.open(cli.workspaceDir);
+  const { recoverPorts } = await import('../service/lab-ports.ts');
+  const workspace = (await import('#platform/workspace/workspace.ts')).Workspace.open(cli.workspaceDir, recoverPorts);
   try {
     for (const notice of workspace.notices) cli.out.remark(notice);
     if ((workspace.setup.read('own-config') ?? '') === text) return false;

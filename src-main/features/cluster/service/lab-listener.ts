@@ -1,7 +1,7 @@
 import type { Advisory } from '#domain/lab/advisory.ts';
 import type { Actor, NodeName, NodeState } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
-import { noListener, type ActionListener } from '#platform/rpc/with-timeline.ts';
+import { noListener, type ActionListener } from '#features/event/service/with-timeline.ts';
 
 /** Receives the lab's events for the timeline. Its methods are called at once and in order, and are not awaited. */
 export interface LabListener extends ActionListener {

@@ -10,6 +10,8 @@ export interface LabServiceOptions {
   cacheDir: string;
   bundledDir?: string | undefined;
   env: Record<string, string | undefined>;
+  /** Returns the first port that the user chose; `null` for Automatic. */
+  fixedPort: () => number | null;
   /** The first port to try if the port setting is Automatic. */
   firstPort?: number | undefined;
   timings?: Partial<ClusterTimings> | undefined;

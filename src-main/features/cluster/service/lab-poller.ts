@@ -8,6 +8,7 @@ import type { Actor, NodeName, NodeState } from '#domain/lab/node.ts';
 import type { RaftGroup, RaftLog } from '#domain/lab/raft.ts';
 import { GivenUpCounts } from '#features/target/service/given-up-counts.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
+import type { Urgency } from '#platform/rpc/cell.ts';
 import { setTimeoutInTurn, type TurnTimer } from '#platform/rpc/turns.ts';
 import type { LabListener } from './lab-listener.ts';
 import type { LabRun } from './lab-run.ts';
@@ -331,13 +332,14 @@ export class LabPoller {
     this.#isPublishDue = true;
     queueMicrotask(() => {
       this.#isPublishDue = false;
-      this.#reportGroups(this.#raft.groups, Date.now());
+      // During a start every group elects a leader. Windows then get the list four times a second, not for each group.
+      this.#reportGroups(this.#raft.groups, Date.now(), this.#status.intent === 'starting' ? 'measure' : 'now');
     });
   }
 
-  #reportGroups(groups: RaftGroup[], at: number): void {
+  #reportGroups(groups: RaftGroup[], at: number, urgency: Urgency = 'now'): void {
     const key = keyOf(groups);
-    if (key !== this.#groupsKey) this.#status.groups.set(groups);
+    if (key !== this.#groupsKey) this.#status.groups.set(groups, urgency);
     else if (!isDeepStrictEqual(groups, this.#status.groups.value)) this.#status.groups.set(groups, 'measure');
     this.#groupsKey = key;
     const meta = groups.find((group) => group.kind === 'meta');

@@ -23,11 +23,12 @@ import { wrongMetaSizes } from './meta-size.ts';
 import { NodePrograms } from './node-programs.ts';
 import { notifyLeftovers, notifyMetaSize, notifyPorts, notifyUnhealthy, notifyUnlisted } from './notice-texts.ts';
 import { openRun } from './open-run.ts';
-import { StartElections, keepElectionsQuick } from './quick-start.ts';
+import { keepElectionsQuick, StartElections } from './quick-start.ts';
 import { reportExposed } from './report-exposed.ts';
 import { requireFittingStores } from './require-fitting-stores.ts';
 import { requireMemory } from './require-memory.ts';
 import { requireReadable } from './require-readable.ts';
+import { PORT_BASE_KEY } from './store-keys.ts';
 
 /** How many times to try starting the servers if another program takes a port just before the start. */
 const PORT_TRIES = 3;
@@ -79,7 +80,7 @@ export class LabService {
     this.storage = new LabStorage(options.workspace, () => this.status?.persistence ?? persistence);
     this.status = new LabStatus({
       shape: setup.read('size') ?? DEFAULT_SIZE,
-      base: lab.read('port-base') ?? options.firstPort ?? DEFAULT_PORT_BASE,
+      base: lab.read(PORT_BASE_KEY) ?? options.firstPort ?? DEFAULT_PORT_BASE,
       persistence,
       storeDir: (node) => this.storage.storeDir(node),
       versionOf: (node) => this.programs.wanted(node),
@@ -362,7 +363,7 @@ export class LabService {
         if (this.#options.elections === 'quick') keepElectionsQuick(run);
         return await this.#startNodes(run, by, isStrict);
       } catch (error) {
-        const isFixed = this.#options.workspace.settings.read().portBase !== null;
+        const isFixed = this.#options.fixedPort() !== null;
         if (isFixed || tries === PORT_TRIES || !isJetlabError(error, 'port-in-use')) throw error;
         await this.#closeRun();
       }

@@ -2,9 +2,11 @@ import { join } from 'node:path';
 import { Emitter } from '#domain/emitter.ts';
 import type { Persistence } from '#domain/lab/lab.ts';
 import type { NodeName } from '#domain/lab/node.ts';
+import { STREAMS_KEY } from '#features/stream/service/store-keys.ts';
 import { nodesWithStore } from '#platform/workspace/node-stores.ts';
 import type { Workspace } from '#platform/workspace/workspace.ts';
 import { removeFolder } from './storage.ts';
+import { CURRENT_STATE_KEY } from './store-keys.ts';
 
 /** The folders in which the nodes of the lab store their data. */
 export class LabStorage {
@@ -39,7 +41,7 @@ export class LabStorage {
 
   /** Notifies the listeners and clears the list of known streams. Call it after replacing stored data. */
   replaced(): void {
-    this.#workspace.lab.write('streams', []);
+    this.#workspace.lab.write(STREAMS_KEY, []);
     this.#listeners.emit();
   }
 
@@ -52,7 +54,7 @@ export class LabStorage {
     ]);
     await Promise.all([...stores, ephemeral].map(removeFolder));
     this.replaced();
-    this.#workspace.lab.write('current-state', null);
+    this.#workspace.lab.write(CURRENT_STATE_KEY, null);
   }
 
   /** Deletes the data of an ephemeral lab, except during `keepingEphemeral`. */

@@ -1,5 +1,6 @@
 import {
   goDurationMs,
+  MonitorHttp,
   NodeMonitor,
   pollAfterMs,
   type Jsz,
@@ -8,6 +9,7 @@ import {
   type Varz,
 } from '#broker/monitor/index.ts';
 import type { NodeName } from '#domain/lab/node.ts';
+import { answersInTurns } from './answers-in-turns.ts';
 import type { SiteConnectionReport } from './link-snapshots.ts';
 
 /**
@@ -63,7 +65,8 @@ export class NodePoller {
 
   constructor(options: NodePollerOptions) {
     this.#options = options;
-    this.#monitor = new NodeMonitor(options);
+    const { node, monitorPort, account } = options;
+    this.#monitor = new NodeMonitor({ node, account, source: answersInTurns(new MonitorHttp(node, monitorPort)) });
     void this.#loop();
   }
 

@@ -7,14 +7,17 @@ import { NO_LISTENERS, protocolsOf, type ClientProtocol } from '#domain/lab/list
 import type { NodeName } from '#domain/lab/node.ts';
 import { DEFAULT_PORT_BASE } from '#domain/lab/port-block.ts';
 import type { Workspace } from '#platform/workspace/workspace.ts';
+import { savePorts } from './lab-ports.ts';
 import { LabRun } from './lab-run.ts';
 import { readAccess } from './read-access.ts';
+import { PORT_BASE_KEY } from './store-keys.ts';
 
 export interface OpenRunOptions {
   workspace: Workspace;
   sites: readonly LabSite[];
   /** The path of the script that is started as the broker host process. */
   entry: string;
+  fixedPort: () => number | null;
   firstPort?: number | undefined;
   /** Whether to reuse the ports of the last run, even if the default ports are free again. */
   keepsPorts: boolean;
@@ -29,7 +32,7 @@ export interface OpenRunOptions {
  * servers.
  */
 export async function openRun(options: OpenRunOptions): Promise<FreeBlock & { run: LabRun }> {
-  const { files, lab, setup, settings } = options.workspace;
+  const { files, lab, setup } = options.workspace;
   const stored = setup.read('listeners') ?? NO_LISTENERS;
   // A laptop on another network may lack the configured address. The lab then starts without the network listener, and
   // shows a notice.
@@ -37,9 +40,9 @@ export async function openRun(options: OpenRunOptions): Promise<FreeBlock & { ru
   const { block, moved } = await choosePorts({
     sites: options.sites,
     protocols: protocolsOf(listeners),
-    fixed: settings.read().portBase,
+    fixed: options.fixedPort(),
     first: options.firstPort ?? DEFAULT_PORT_BASE,
-    lastUsed: lab.read('port-base'),
+    lastUsed: lab.read(PORT_BASE_KEY),
     keepsPorts: options.keepsPorts,
   });
   const host = await launchBrokerHost({ entry: options.entry, runFile: files.brokerHostFile, logDir: files.lab });
@@ -61,7 +64,8 @@ export async function openRun(options: OpenRunOptions): Promise<FreeBlock & { ru
     timings,
     poll,
   });
-  lab.write('port-base', block.base);
+  lab.write(PORT_BASE_KEY, block.base);
+  savePorts(options.workspace);
   return { run, block, moved };
 }
 

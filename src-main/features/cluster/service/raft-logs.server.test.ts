@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import type { RaftLog } from '#domain/lab/raft.ts';
-import { newStreamConfig } from '#features/stream/model/config/index.ts';
+import { newStreamConfig } from '#features/config/model/stream/index.ts';
 
 const indexOf = (log: RaftLog | null, node: string): number | null => {
   const word = log?.peers.find((peer) => peer.node === node)?.word;

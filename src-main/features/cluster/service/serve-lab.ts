@@ -6,14 +6,13 @@ import { labError } from '#domain/lab/errors.ts';
 import type { FaultRecipe } from '#domain/lab/fault.ts';
 import type { LabSummary } from '#domain/lab/lab.ts';
 import { NODE_OPERATIONS, requireAllowed, type NodeAction } from '#domain/lab/node-operations.ts';
-import { type Actor, type NodeName } from '#domain/lab/node.ts';
+import type { Actor, NodeName } from '#domain/lab/node.ts';
 import { natsError } from '#domain/nats-errors.ts';
+import { withTimeline, type TimelineAction } from '#features/event/service/with-timeline.ts';
+import type { SeenStream } from '#features/stream/service/seen-streams.ts';
 import { clientsOf } from '#features/target/service/clients.ts';
-import { stepDown } from '#platform/nats/step-down.ts';
 import { requireConfirmed } from '#platform/rpc/require-confirmed.ts';
 import { serve, type ValueSource } from '#platform/rpc/serve.ts';
-import { withTimeline, type TimelineAction } from '#platform/rpc/with-timeline.ts';
-import type { SeenStream } from '#platform/workspace/lab-store.ts';
 import { lab as labPart } from '../contract/lab.ts';
 import { node as nodePart } from '../contract/node.ts';
 import { raft as raftPart } from '../contract/raft.ts';
@@ -25,6 +24,7 @@ import type { OwnConfig } from './own-config.ts';
 import { RaftLogs } from './raft-logs.ts';
 import { reportExposed } from './report-exposed.ts';
 import type { ServerVersions } from './server-versions.ts';
+import { stepDown } from './step-down.ts';
 import { previewWipe, wipe } from './wipe.ts';
 
 export interface ServeLabOptions {

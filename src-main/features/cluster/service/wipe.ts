@@ -1,6 +1,6 @@
 import { requireAllowed } from '#domain/lab/node-operations.ts';
 import type { NodeName, WipePreview } from '#domain/lab/node.ts';
-import type { SeenStream } from '#platform/workspace/lab-store.ts';
+import type { SeenStream } from '#features/stream/service/seen-streams.ts';
 import type { LabService } from './lab-service.ts';
 import { measureFolder, removeFolder } from './storage.ts';
 

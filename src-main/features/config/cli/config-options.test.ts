@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { expect, test } from 'vitest';
-import { StreamConfig, streamFields } from '#features/stream/model/config/index.ts';
+import { StreamConfig, streamFields } from '../model/stream/index.ts';
 import { fieldValues, withFieldOptions } from './config-options.ts';
 
 const preset = { num_replicas: 3, allow_direct: true };

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { Connection, ConnectionId, TargetState } from '#domain/connection/connection.ts';
 import { Destination } from '#features/codegen/model/login/login-help.ts';
+import { AccountFacts } from '#features/target/model/account.ts';
+import { TargetServers } from '#features/target/model/servers.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
-import { AccountFacts } from '../model/account.ts';
 import { Diagnosis } from '../model/diagnosis.ts';
 import { ConnectionDraft, ConnectionForm, PastedConnection } from '../model/own-connection.ts';
-import { TargetServers } from '../model/servers.ts';
 
 /**
  * The contract for servers outside the lab. Each request from a window or a CLI command names the connection that it is

@@ -24,14 +24,6 @@ const unsupportedLogins = {
 };
 
 const catalogue = {
-  'lab-only': (d: { what: string }) => ({
-    message: `Only the lab has ${d.what}.`,
-    help: 'Open the lab: choose Local cluster at the top of the window, or leave out --context on the command line.',
-  }),
-  'connection-unknown': (d: { id: string }) => ({
-    message: `There is no connection ${d.id}.`,
-    help: 'Open Connect > Other clusters, or run `jetlab connection list`. Both list every connection.',
-  }),
   'read-only': (d: { connection: string }) => ({
     message: `Jetlab may only read from ${d.connection}.`,
     help: 'To allow changes, open Connect > Other clusters and type the name of the connection.',
@@ -198,17 +190,6 @@ const catalogue = {
   'connection-refused': (d: { host: string; said: string }) => ({
     message: `${d.host} refused the connection: ${d.said}.`,
     help: 'These are the words of the server. Its log may say more.',
-  }),
-  'jetstream-missing': (d: { host: string; apiPrefix: string | null }) => ({
-    message: `${d.host} has no JetStream${d.apiPrefix === null ? '' : ` at ${d.apiPrefix}`}.`,
-    help:
-      d.apiPrefix === null
-        ? 'If this server is a leaf node, enter the JetStream domain of the main cluster.'
-        : 'Check the JetStream domain or the API prefix of this connection.',
-  }),
-  'jetstream-not-for-account': (_: Record<never, never>) => ({
-    message: 'Your account may not use JetStream on this server.',
-    help: 'Ask the owner of the servers to allow it, or use another account. The system account never has JetStream: its login shows the servers and their Raft groups.',
   }),
   'inbox-denied': (d: { subject: string }) => ({
     message: `Your login may not subscribe to ${d.subject}, so it gets no answers.`,

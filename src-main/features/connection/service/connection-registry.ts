@@ -1,6 +1,7 @@
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import type { Login } from '#broker/login/index.ts';
+import { commandError } from '#domain/command-errors.ts';
 import type { Connection, ConnectionId } from '#domain/connection/connection.ts';
 import { Emitter } from '#domain/emitter.ts';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
@@ -311,7 +312,7 @@ function describeEdge({ name, url }: LabEdge): Connection {
 }
 
 function known<T>(id: ConnectionId, found: T | undefined): T {
-  if (found === undefined) throw connectionError('connection-unknown', { id });
+  if (found === undefined) throw commandError('connection-unknown', { id });
   return found;
 }
 

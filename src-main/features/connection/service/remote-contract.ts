@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { contract, type Contract } from '#features/contracts.ts';
+import { targetError } from '#features/target/model/errors.ts';
 import type { Served, ValueSource } from '#platform/rpc/serve.ts';
-import { connectionError } from '../model/errors.ts';
 import type { RemoteTarget } from './remote-target.ts';
 
 /**
@@ -57,7 +57,7 @@ export function remoteContract(
   const labOnly = Object.entries(contract).map(([name, spec]) => {
     const what = LAB_LABELS[name] ?? LAB_LABELS[name.split('.')[0] ?? ''] ?? 'this feature';
     const refuse = () => {
-      throw connectionError('lab-only', { what });
+      throw targetError('lab-only', { what });
     };
     // Accept any input, so that the caller gets the refusal and not a validation error.
     if (spec.kind === 'command') return [name, { spec: { ...spec, input: z.unknown() }, handler: refuse }];

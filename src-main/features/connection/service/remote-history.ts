@@ -3,10 +3,10 @@ import { dirname } from 'node:path';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { history as historyPart } from '#features/history/contract.ts';
 import { HistoryService } from '#features/history/service/history-service.ts';
+import { HistoryStore } from '#features/history/service/history-store.ts';
 import type { SampleSource } from '#features/history/service/sample-lab.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
 import { openDatabase } from '#platform/workspace/database.ts';
-import { HistoryStore } from '#platform/workspace/history-store.ts';
 import type { RemoteTarget } from './remote-target.ts';
 
 /** The history treats the servers as stopped if their last complete list of streams is older than this. */

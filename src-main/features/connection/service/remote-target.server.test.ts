@@ -3,8 +3,8 @@ import { Kvm } from '@nats-io/kv';
 import { expect, test } from 'vitest';
 import { ConfiguredServer, oldServerProgram, until } from '#broker/testing/index.ts';
 import type { ConnectionId } from '#domain/connection/connection.ts';
+import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import { WRITING_COMMANDS } from '#features/contract-names.ts';
-import { newStreamConfig } from '#features/stream/model/config/index.ts';
 import { openLine } from './testing/open-line.ts';
 import { openWith, valueOf } from './testing/open-with.ts';
 

@@ -7,6 +7,7 @@ import type { Actor } from '#domain/lab/node.ts';
 import { NO_LOGIN_HELP, type LoginHelp } from '#features/codegen/model/login/login-help.ts';
 import { contract, type Contract, type Host } from '#features/contracts.ts';
 import type { ReportingTarget } from '#features/health/service/alert-service.ts';
+import { PUBLISH_TEMPLATES_KEY } from '#features/message/service/store-keys.ts';
 import type { AccountEditor } from '#features/target/service/account-editor.ts';
 import { AT_ONCE_FOR_COMMAND } from '#features/target/service/remote-poller.ts';
 import type { OpenedTarget, Target } from '#features/target/service/target.ts';
@@ -247,10 +248,10 @@ class TargetMemory implements TargetStore {
   }
 
   read: TargetStore['read'] = (key) =>
-    key === 'publish-templates' ? this.#lab.read(key) : ((this.#values.get(key) as never) ?? null);
+    key.name === PUBLISH_TEMPLATES_KEY.name ? this.#lab.read(key) : ((this.#values.get(key.name) as never) ?? null);
 
   write: TargetStore['write'] = (key, value) => {
-    if (key === 'publish-templates') this.#lab.write(key, value);
-    else this.#values.set(key, value);
+    if (key.name === PUBLISH_TEMPLATES_KEY.name) this.#lab.write(key, value);
+    else this.#values.set(key.name, value);
   };
 }

@@ -2,7 +2,7 @@ import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
 import { ConfiguredServer, findTestBlock, startConfiguredCluster, until } from '#broker/testing/index.ts';
 import type { ConnectionId, TargetState } from '#domain/connection/connection.ts';
-import type { TargetServers } from '../model/servers.ts';
+import type { TargetServers } from '#features/target/model/servers.ts';
 import { openWith, valueOf } from './testing/open-with.ts';
 
 test('the system account tells five servers, their routes, leaf nodes and Raft groups; other logins know only a part', async () => {

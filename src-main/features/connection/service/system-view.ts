@@ -5,6 +5,8 @@ import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import type { AccountFacts } from '#features/target/model/account.ts';
+import type { RemoteServer, TargetServers } from '#features/target/model/servers.ts';
 import { accountFacts } from '#features/target/service/account-facts.ts';
 import { untoldGroups } from '#features/target/service/group-of.ts';
 import { monitorThrough, pingServers } from '#features/target/service/system-requests.ts';
@@ -12,9 +14,7 @@ import { askServers } from '#features/target/service/system-servers.ts';
 import type { TargetSession } from '#features/target/service/target.ts';
 import { SystemSession } from '#platform/nats/system-session.ts';
 import { Cell } from '#platform/rpc/cell.ts';
-import type { AccountFacts } from '../model/account.ts';
 import { connectionError } from '../model/errors.ts';
-import type { RemoteServer, TargetServers } from '../model/servers.ts';
 import { examine } from './examine/examine.ts';
 import { REMOTE_PACE, type Access, type Insight, type RemoteTarget } from './remote-target.ts';
 

@@ -6,7 +6,7 @@ import { refreshLists, valueOf, waitFor, withLab, type Lab } from '#cli/lab.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
-import type { ConsumerSummary } from '../model/consumer.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 
 /**
  * With more streams than this, listing their consumers is slow, because the streams cannot all be queried in parallel.

@@ -5,7 +5,7 @@ import { connect, headers } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { CliLab } from '#cli/testing/run-cli.ts';
-import type { ConsumerDetail } from '../model/consumer.ts';
+import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 
 test('creates, shows, changes and deletes a consumer, and applies its config from a file', async () => {
   await using lab = await CliLab.make();

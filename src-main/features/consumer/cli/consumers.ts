@@ -6,14 +6,19 @@ import { withLab, type Lab } from '#cli/lab.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
-import { ledBy } from '#features/cluster/cli/led-by.ts';
 import { consumerCode, type CodeLanguage } from '#features/codegen/model/config/index.ts';
-import { readConfigFile } from '#features/config/cli/config-file.ts';
 import { ARGUMENT_HELP, assignedFields, fieldValues, withFieldOptions } from '#features/config/cli/config-options.ts';
+import {
+  consumerFields,
+  filtersOf,
+  readConsumerConfig,
+  type ConsumerConfig,
+} from '#features/config/model/consumer/index.ts';
 import type { InputOf } from '#features/contracts.ts';
+import { readConfigFile } from '#features/stream/cli/config-file.ts';
 import { languageOption } from '#features/stream/cli/stream-files.ts';
-import { consumerFields, filtersOf, readConsumerConfig, type ConsumerConfig } from '../model/config/index.ts';
-import type { ConsumerDetail } from '../model/consumer.ts';
+import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
+import { ledBy } from '#features/target/cli/led-by.ts';
 import { consumerError } from '../model/errors.ts';
 import { describeLosses, reasonOfLoss } from '../model/retained.ts';
 import { addNextCommand } from './next.ts';

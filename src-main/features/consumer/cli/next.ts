@@ -5,8 +5,8 @@ import { EXIT } from '#cli/exit-codes.ts';
 import { waitFor, withLab, type Lab } from '#cli/lab.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { contentLines, textOf } from '#features/message/cli/format-payload.ts';
-import type { ConsumerConfig } from '../model/config/schema.ts';
 import { consumerError } from '../model/errors.ts';
 import type { Answer, Delivery, PlaygroundState } from '../model/playground.ts';
 

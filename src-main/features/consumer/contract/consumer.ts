@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
+import { ConsumerDetail, ConsumerNaks, ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
-import { ConsumerConfig } from '../model/config/schema.ts';
-import { ConsumerDetail, ConsumerNaks, ConsumerSummary } from '../model/consumer.ts';
 import { InterestLosses } from '../model/retained.ts';
 
 const Key = z.object({ stream: z.string(), name: z.string() });

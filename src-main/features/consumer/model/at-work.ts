@@ -1,4 +1,4 @@
-import type { ConsumerConfig } from './config/schema.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 
 const ACK_WAIT_NS = 30e9;
 /**

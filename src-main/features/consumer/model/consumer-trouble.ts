@@ -1,4 +1,4 @@
-import type { ConsumerFigures } from './consumer.ts';
+import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 import type { GivenUp } from './given-up.ts';
 import type { NextDelivery } from './next-delivery.ts';
 

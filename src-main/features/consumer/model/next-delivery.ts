@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { filtersOf, withConsumerDefaults } from './config/defaults.ts';
-import { isLastDelivery } from './config/redeliveries.ts';
-import type { ConsumerConfig } from './config/schema.ts';
-import type { ConsumerFigures } from './consumer.ts';
+import { filtersOf, withConsumerDefaults } from '#features/config/model/consumer/defaults.ts';
+import { isLastDelivery } from '#features/config/model/consumer/redeliveries.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
+import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 
 /** A message that was delivered and is not acked yet, as recorded in the consumer's state file. */
 export const HeldMessage = z.object({

@@ -1,4 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
+import { checkKnown } from '#features/config/model/consumer/checks/known.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
+import {
+  withTimeline,
+  noListener,
+  type FactsOf,
+  type TimelineAction,
+  type ActionListener,
+} from '#features/event/service/with-timeline.ts';
+import { type ConsumerSummary } from '#features/stream/model/consumer.ts';
 import {
   createConsumer,
   nameOf,
@@ -23,17 +33,7 @@ import { openTaskConnection } from '#features/target/service/task-connection.ts'
 import { Cell } from '#platform/rpc/cell.ts';
 import { requireConfirmed } from '#platform/rpc/require-confirmed.ts';
 import { serve, type Served, type ValueSource } from '#platform/rpc/serve.ts';
-import {
-  withTimeline,
-  noListener,
-  type FactsOf,
-  type TimelineAction,
-  type ActionListener,
-} from '#platform/rpc/with-timeline.ts';
 import { consumer as consumerPart } from '../contract/consumer.ts';
-import { checkKnown } from '../model/config/checks/known.ts';
-import { filtersOf } from '../model/config/defaults.ts';
-import { type ConsumerSummary } from '../model/consumer.ts';
 import { consumerSummaries } from './consumer-summaries.ts';
 import { interestLosses } from './interest-losses.ts';
 import type { LossLog } from './loss-log.ts';

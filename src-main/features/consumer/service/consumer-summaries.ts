@@ -2,12 +2,12 @@ import type { NodeName } from '#domain/lab/node.ts';
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { ConsumerDetail, StreamDetail } from '#domain/monitor/jsz.ts';
-import { consumerFigures } from '#features/monitor/model/consumer-figures.ts';
+import { filtersOf, isPush, withConsumerDefaults } from '#features/config/model/consumer/defaults.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { holdings } from '#features/target/service/node-answers.ts';
 import type { TargetPoller } from '#features/target/service/target.ts';
-import { filtersOf, isPush, withConsumerDefaults } from '../model/config/defaults.ts';
+import { consumerFigures } from '../model/consumer-figures.ts';
 import { consumerTrouble } from '../model/consumer-trouble.ts';
-import type { ConsumerSummary } from '../model/consumer.ts';
 import { givenUp } from '../model/given-up.ts';
 import { nextByFigures } from '../model/next-delivery.ts';
 

@@ -1,11 +1,11 @@
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { readBatch } from '#features/message/service/direct-get.ts';
 import { readFromLeader } from '#features/message/service/leader-get.ts';
+import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import { readStream, subjectCounts } from '#features/stream/service/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { filtersOf } from '../model/config/defaults.ts';
-import type { ConsumerDetail } from '../model/consumer.ts';
 import {
   fateAfter,
   MAX_NAMED,

@@ -2,6 +2,7 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
 import type { InterestChange, InterestLosses, KeptLoss } from '../model/retained.ts';
 import { interestLosses } from './interest-losses.ts';
+import { CONSUMER_LOSSES_KEY } from './store-keys.ts';
 
 const MAX_LOSSES = 100;
 
@@ -17,7 +18,7 @@ export class LossLog {
 
   /** Returns the recorded losses of a stream or of one of its consumers, newest first. */
   of(stream: string, consumer?: string): KeptLoss[] {
-    return (this.#store.read('consumer-losses') ?? []).filter(
+    return (this.#store.read(CONSUMER_LOSSES_KEY) ?? []).filter(
       (item) => item.stream === stream && item.consumer === (consumer ?? item.consumer),
     );
   }
@@ -61,9 +62,9 @@ export class LossLog {
     { name: consumer, kind: change }: InterestChange,
     losses: InterestLosses & Pick<KeptLoss, 'isCountedLater'>,
   ): void {
-    const all = this.#store.read('consumer-losses') ?? [];
+    const all = this.#store.read(CONSUMER_LOSSES_KEY) ?? [];
     const entry = { ...losses, stream, consumer, change, at: Date.now() };
-    this.#store.write('consumer-losses', [entry, ...all].slice(0, MAX_LOSSES));
+    this.#store.write(CONSUMER_LOSSES_KEY, [entry, ...all].slice(0, MAX_LOSSES));
   }
 }
 

@@ -1,7 +1,7 @@
 import type { NatsConnection } from '@nats-io/transport-node';
+import type { ConsumerNaks } from '#features/stream/model/consumer.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import type { ValueSource } from '#platform/rpc/serve.ts';
-import type { ConsumerNaks } from '../model/consumer.ts';
 
 /**
  * Counts the naks of a consumer from its leader's advisories, while a window subscribes. After a lost connection the

@@ -1,9 +1,9 @@
 import { pollUntil } from '#broker/wait/index.ts';
 import { isJetlabError } from '#domain/errors.ts';
+import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { pauseConsumer, readConsumer, type ConsumerKey } from '#features/stream/service/consumer-requests.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import type { ConsumerDetail } from '../model/consumer.ts';
 
 /** Long enough for the pause to reach the consumer's leader before it ends. */
 const SHORT_PAUSE_MS = 1_000;

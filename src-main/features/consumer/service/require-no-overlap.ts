@@ -1,13 +1,13 @@
 import { natsError } from '#domain/nats-errors.ts';
 import { INVALID_CONFIG } from '#domain/server-codes.ts';
+import { conflictsWithOthers } from '#features/config/model/consumer/checks/kind.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
+import { OF_COPY } from '#features/stream/model/consumer.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { findConsumers, nameOf } from '#features/stream/service/consumer-requests.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { conflictsWithOthers } from '../model/config/checks/kind.ts';
-import { filtersOf } from '../model/config/defaults.ts';
-import type { ConsumerConfig } from '../model/config/schema.ts';
-import { OF_COPY } from '../model/consumer.ts';
 
 /**
  * Refuses a work queue consumer whose filters overlap with another consumer's, before the request reaches the server. A

@@ -3,7 +3,7 @@ import { pathToFileURL } from 'node:url';
 import { LINT_RULES } from '../model/lint/catalogue.ts';
 import type { Violation } from '../model/lint/violation.ts';
 import type { ReadDesign } from './design-file.ts';
-import { positionOf } from './format/design.ts';
+import { positionOf } from './format/lint.ts';
 
 /** A linted file. */
 export interface LintedFile {

@@ -12,7 +12,7 @@ import { lintDesign } from '../model/lint/lint-session.ts';
 import { safeFixes } from '../model/lint/safe-fixes.ts';
 import { findRulesFile, readRulesFile } from '../service/house-rules/find-rules.ts';
 import { readDesignFile, writeDesignFile } from './design-file.ts';
-import { lintData, violationLines } from './format/design.ts';
+import { lintData, violationLines } from './format/lint.ts';
 import { readLabLimits } from './lab-limits.ts';
 import { githubLines, sarifReport, type LintedFile } from './lint-reports.ts';
 

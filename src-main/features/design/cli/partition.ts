@@ -21,7 +21,7 @@ import {
 } from '../model/partition/propose.ts';
 import { TRIAL_LIMITS, type PartitionTrial, type TrialInput } from '../model/partition/trial.ts';
 import { readDesignFile, writeDesignFile } from './design-file.ts';
-import { holderLines, planLines, trialLines } from './format.ts';
+import { holderLines, planLines, trialLines } from './format/partition.ts';
 import { protectInputs, putText } from './put-text.ts';
 
 interface PartitionOptions extends PartitionChoices {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { compareEnvironments, isEqual, plannedEnvironment } from './cluster/environments.ts';
-import { partFor, repairDesign } from './cluster/repair.ts';
+import { compareEnvironments, isEqual, plannedEnvironment } from '#features/rollout/model/apply/environments.ts';
+import { partFor, repairDesign } from '#features/rollout/model/apply/repair.ts';
 import type { Design } from './document.ts';
 import { applyChange } from './edit/change.ts';
 import { environmentOn, inEnvironment, removeEnvironment } from './environment.ts';

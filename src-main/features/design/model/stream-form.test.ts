@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { kvStream, objectStream } from './import/buckets.ts';
+import { kvStream, objectStream } from '#features/import/model/values/buckets.ts';
 import { streamFormOf } from './stream-form.ts';
 
 const bucket = streamFormOf('KV_prices');

@@ -1,11 +1,11 @@
 import type { ConfigField } from '#domain/config/config-field.ts';
 import type { BucketDraft, BucketKind, BucketOption } from '#features/bucket/model/bucket-kind.ts';
 import { checkBucket } from '#features/bucket/model/check-bucket.ts';
-import { kvKind } from '#features/bucket/model/kv-kind.ts';
-import { objectKind } from '#features/bucket/model/object-kind.ts';
+import { streamFields, type StreamConfig } from '#features/config/model/stream/index.ts';
 import { kvDraftOf } from '#features/kv/model/kv-config.ts';
+import { kvKind } from '#features/kv/model/kv-kind.ts';
 import { objectDraftOf } from '#features/object/model/object-bucket.ts';
-import { streamFields, type StreamConfig } from '#features/stream/model/config/index.ts';
+import { objectKind } from '#features/object/model/object-kind.ts';
 import type { PlannedStream } from './document.ts';
 import { PLANNED_SERVERS, readPlannedStream, streamErrors, streamProblems, type Wrong } from './lint/config-rules.ts';
 

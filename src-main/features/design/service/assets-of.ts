@@ -1,6 +1,6 @@
 import type { OutputOf } from '#features/contracts.ts';
-import { consumerWire, wire } from '../model/cluster/apply-plan.ts';
 import { consumerName, streamSubjects, type Design } from '../model/document.ts';
+import { consumerWire, wire } from '../model/wire-config.ts';
 
 /** The streams and consumers of a design as server configurations. */
 export function assetsOf(design: Design): OutputOf<'design.assets'> {

@@ -7,7 +7,8 @@ import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { ASKED, CliLab } from '#cli/testing/run-cli.ts';
-import type { ShownReport, ShownVerdict } from '../model/for-target.ts';
+import type { ShownReport } from '#features/health/model/report.ts';
+import type { ShownVerdict } from '../model/for-target.ts';
 
 let lab: CliLab;
 let connection: NatsConnection;

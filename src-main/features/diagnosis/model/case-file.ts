@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { namesOfOldCase } from '#features/message/model/server-headers.ts';
 import { diagnoseConsumer } from './consumer/causes.ts';
 import { diagnoseCounters } from './consumer/counters-only.ts';
 import { DiagnosisCase } from './diagnosis-case.ts';
@@ -6,7 +7,6 @@ import { diagnosisError } from './errors.ts';
 import type { Verdict } from './finding.ts';
 import { withDeniedAcks } from './for-login.ts';
 import { diagnosePublish } from './publish/causes.ts';
-import { namesOfOldCase } from './publish/server-headers.ts';
 import { diagnoseSilence } from './silence.ts';
 import { withoutUnsureForecast } from './unsure-forecast.ts';
 import '#domain/problem-texts.ts';

@@ -1,4 +1,4 @@
-import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { inParallel } from './risks.ts';
 
 /**

@@ -3,7 +3,7 @@ import { CheckResult, Figure } from '#domain/check-result.ts';
 import type { PlainNats } from '#features/codegen/model/nats-command.ts';
 import type { PlainCommand } from '#features/codegen/model/shown-command.ts';
 import { NextDelivery } from '#features/consumer/model/next-delivery.ts';
-import { PublishOutcome } from './publish/outcome.ts';
+import { PublishOutcome } from '#features/message/model/publish-outcome.ts';
 
 /** A suggested fix: an action in the window, a command, or only advice. */
 export const Remedy = z.object({

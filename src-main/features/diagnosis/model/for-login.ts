@@ -1,6 +1,7 @@
+import { ackSubjects } from '#domain/consumer/reply-subjects.ts';
 import { mayPublish, maySubscribe, type Permissions } from '#domain/subject/permission.ts';
 import { commandOn } from '#features/codegen/model/shown-command.ts';
-import { OWN_READER } from '#features/consumer/model/consumer.ts';
+import { OWN_READER } from '#features/stream/model/consumer.ts';
 import type { Remedy, Verdict } from './finding.ts';
 import { advice } from './format.ts';
 
@@ -76,7 +77,9 @@ export function mayAck(permissions: Permissions, { stream, consumer }: { stream:
  */
 export function withDeniedAcks(verdict: Verdict, { stream, consumer }: { stream: string; consumer: string }): Verdict {
   const value = `may not publish to $JS.ACK.${stream}.${consumer}.>, so the server refuses the acks of a client with the same login`;
-  const grant = advice(`If its clients use this login, first let it publish to $JS.ACK.${stream}.${consumer}.>`);
+  const grant = advice(
+    `If its clients use this login, first let it publish to ${ackSubjects(stream, consumer).join(' and ')}`,
+  );
   const findings = verdict.findings.map((finding) =>
     MISSING_ACKS.has(finding.code) ? { ...finding, ways: [grant, ...finding.ways] } : finding,
   );

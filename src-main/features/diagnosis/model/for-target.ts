@@ -1,24 +1,24 @@
 import type { Destination } from '#features/codegen/model/login/login-help.ts';
 import { natsOn } from '#features/codegen/model/nats-command.ts';
 import { commandOn, type CommandTarget } from '#features/codegen/model/shown-command.ts';
-import type { HealthFinding, HealthReport } from '#features/health/model/report.ts';
 import type { Finding, Verdict, Remedy } from './finding.ts';
 
 export type ShownRemedy = Omit<Remedy, 'command' | 'nats'> & { command: string | null; nats: string | null };
-type Shown<F extends { ways: readonly Remedy[] }> = Omit<F, 'ways'> & { ways: ShownRemedy[] };
-export type ShownVerdict = Omit<Verdict, 'findings'> & { findings: Shown<Finding>[] };
-export type ShownReport = Omit<HealthReport, 'findings'> & { findings: Shown<HealthFinding>[] };
-
+/** A verdict or a health report. */
+type Reported = { findings: readonly Finding[] };
+/** The same, with remedies that can be run as they are printed. */
+export type Shown<R extends Reported> = Omit<R, 'findings'> & {
+  findings: (Omit<R['findings'][number], 'ways'> & { ways: ShownRemedy[] })[];
+};
+export type ShownVerdict = Shown<Verdict>;
 /**
  * Prepares a verdict or a health report for printing. Adds the target's options to the command of each remedy, so that
  * the user can run the command unchanged.
  *
  * @param to how the `nats` CLI reaches the servers; `null` for data that was read from a file
  */
-export function forTarget(reported: HealthReport, target: CommandTarget, to: Destination | null): ShownReport;
-export function forTarget(reported: Verdict, target: CommandTarget, to: Destination | null): ShownVerdict;
-export function forTarget(reported: HealthReport | Verdict, target: CommandTarget, to: Destination | null): unknown {
-  const shown = (finding: Finding) => ({
+export function forTarget<R extends Reported>(reported: R, target: CommandTarget, to: Destination | null): Shown<R> {
+  const shown = (finding: R['findings'][number]) => ({
     ...finding,
     ways: finding.ways.map((remedy) => remedyFor(remedy, target, to)),
   });

@@ -52,3 +52,8 @@ export function timeOf(time: string | null | undefined): number | null {
   const at = Date.parse(time ?? '');
   return Number.isNaN(at) || at <= 0 ? null : at;
 }
+
+/** Turns a leading "The" in an asset's name into "the", for use inside a sentence. */
+export function lower(who: string): string {
+  return who.replace(/^The /, 'the ');
+}

@@ -1,5 +1,5 @@
 import { compareVersions } from '#domain/config/config-field.ts';
-import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { describeGivenUp, type GivenUp } from '#features/consumer/model/given-up.ts';
 import type { Remedy } from './finding.ts';
 import { action, advice, command } from './format.ts';

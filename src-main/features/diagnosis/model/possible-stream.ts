@@ -1,6 +1,6 @@
 import { JetlabError } from '#domain/errors.ts';
 import { natsError } from '#domain/nats-errors.ts';
-import { isAssetName } from '#features/stream/model/config/checks/identity.ts';
+import { isAssetName } from '#features/config/model/stream/checks/identity.ts';
 
 /**
  * Refuses a name that no stream can have. No server answers a request with it, which would look like an outage.

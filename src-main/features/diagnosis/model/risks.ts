@@ -1,7 +1,7 @@
 import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
-import { limitsThatDelete } from './retention/explain-retention.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
+import { limitsThatDelete } from '#features/config/model/stream/kept-without-ack.ts';
 
 /* The functions in this file add to the text of a remedy what else it does under the present settings. */
 

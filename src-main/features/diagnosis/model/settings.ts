@@ -2,9 +2,9 @@ import type { ConfigField } from '#domain/config/config-field.ts';
 import { backsBucket, bucketKindOf } from '#domain/stream/bucket-stream.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { writeBytes } from '#domain/text/bytes.ts';
+import { consumerFields, type ConsumerConfig } from '#features/config/model/consumer/index.ts';
 import { shownValue } from '#features/config/model/shown-value.ts';
-import { consumerFields, type ConsumerConfig } from '#features/consumer/model/config/index.ts';
-import { streamFields } from '#features/stream/model/config/index.ts';
+import { streamFields } from '#features/config/model/stream/index.ts';
 import { duration } from './format.ts';
 
 /** Fields that change nothing in how messages are stored or delivered. */

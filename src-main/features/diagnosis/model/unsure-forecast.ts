@@ -1,9 +1,9 @@
 import { notChecked } from '#domain/check-result.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
 import type { NextDelivery } from '#features/consumer/model/next-delivery.ts';
+import type { PublishOutcome } from '#features/message/model/publish-outcome.ts';
 import type { Finding, Verdict } from './finding.ts';
 import { formatOutcome } from './publish/format-outcome.ts';
-import type { PublishOutcome } from './publish/outcome.ts';
 
 /** The codes of the findings that report that servers cannot reach each other. */
 export const UNREACHED = new Set([

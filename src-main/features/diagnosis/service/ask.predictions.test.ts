@@ -9,7 +9,7 @@ import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { version } from '#core/version.ts';
-import { readDelivery } from '#domain/consumer/delivery.ts';
+import { readAckSubject } from '#domain/consumer/ack-subject.ts';
 import { commandOn } from '#features/codegen/model/shown-command.ts';
 import { nextByFigures, type NextDelivery } from '#features/consumer/model/next-delivery.ts';
 import { startControlServer } from '#platform/control/control-server.ts';
@@ -316,8 +316,8 @@ async function ask(connection: NatsConnection, name: string, { consumer }: Rando
   if (consumer.deliver_subject !== undefined) {
     const subscription = connection.subscribe(consumer.deliver_subject.replace('X.', `${name}.`), {
       callback: (_, message) => {
-        const delivery = readDelivery(message.reply ?? '');
-        if (delivery !== null) got.push({ seq: delivery.sequence, at: Date.now() });
+        const delivery = readAckSubject(message.reply);
+        if (delivery !== null) got.push({ seq: delivery.streamSeq, at: Date.now() });
       },
     });
     await delay(expires);

@@ -1,6 +1,6 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
-import { OF_COPY, type ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
+import { OF_COPY, type ConsumerDetail } from '#features/stream/model/consumer.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { forgottenAt } from '#features/stream/service/forgotten.ts';
 import { subjectCounts } from '#features/stream/service/read-stream.ts';

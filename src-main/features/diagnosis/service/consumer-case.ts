@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isJetlabError } from '#domain/errors.ts';
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
-import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
+import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import { requireAssetName } from '#features/stream/service/require-up.ts';
 import { domainIn } from '#platform/nats/jetstream-domain.ts';
 import { hasChanged, withOriginStart } from '../model/balance/stream-balance.ts';

@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { waitForAck } from '#features/consumer/model/config/redeliveries.ts';
-import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { waitForAck } from '#features/config/model/consumer/redeliveries.ts';
 import { givenUp as givenUpBy } from '#features/consumer/model/given-up.ts';
 import type { HeldMessage } from '#features/consumer/model/next-delivery.ts';
+import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { timeOf } from '../model/format.ts';
 import { readStored } from './read-stored.ts';

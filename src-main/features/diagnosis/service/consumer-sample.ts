@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import { natsError } from '#domain/nats-errors.ts';
-import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { isCutOff, optional, SAMPLE_MS } from './servers.ts';
 import type { Sources } from './sources.ts';

@@ -1,8 +1,8 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { isMappedAway } from '#domain/subject/transform/mapping.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
-import { OF_COPY, type ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
+import { OF_COPY, type ConsumerDetail } from '#features/stream/model/consumer.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { ConsumerCase } from '../model/consumer/case.ts';
 import { namesOfCopying } from '../model/copied-by.ts';

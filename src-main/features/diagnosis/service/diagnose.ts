@@ -14,7 +14,7 @@ import { withDeletion } from './deleted-stream.ts';
 import { fitToAccount } from './fit-to-account.ts';
 import { fitToLogin } from './fit-to-login.ts';
 import { publishCase } from './publish-case.ts';
-import { retentionCase, uncheckedRetention } from './retention-case.ts';
+import { retentionCase, uncheckedRetention, unreadRetention } from './retention-case.ts';
 import { membersOfSilentStream } from './servers.ts';
 import type { Sources } from './sources.ts';
 
@@ -49,6 +49,7 @@ export async function explainMessage(sources: Sources, message: InputOf<'doctor.
     return explainRetention(await retentionCase(sources, message));
   } catch (error) {
     if (isJetlabError(error, 'stream-not-found')) throw await withDeletion(error, sources, message.stream);
+    if (isJetlabError(error, 'read-unsafe')) return unreadRetention(sources, message);
     if (isJetlabError(error, 'not-permitted')) return uncheckedRetention(sources, message, error.details.subject);
     if (!isJetlabError(error) || !isTransient(error)) throw error;
     throw await withSilentReplicas(error, sources, message.stream);

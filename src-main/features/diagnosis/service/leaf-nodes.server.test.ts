@@ -111,6 +111,26 @@ test('from outside the domain, small streams are read, and the size limit is not
   );
 });
 
+test('from outside the domain, a message of a large stream is explained without reading it', async () => {
+  const { manager, core } = servers;
+  await manager.streams.add({ name: 'EV', subjects: ['ev.>'], max_age: 3_600e9, max_msgs: 2_000 });
+  await manager.consumers.add('EV', { durable_name: 'c', ack_policy: 'explicit' });
+  await Promise.all(Array.from({ length: 1_000 }, () => manager.jetstream().publish('ev.a', 'x'.repeat(1_000))));
+  const ask = (from: string, seq: number) =>
+    core.hostFor('cli', `context/${from}`).call('doctor.message', { stream: 'EV', seq });
+
+  const [inside, outside] = [await ask('hub', 5), await ask('leaf', 5)];
+
+  expect(outside.isUnchecked).toBeUndefined();
+  expect(outside).toMatchObject({
+    subject: 'ev.a',
+    keeps: [...inside.keeps, expect.stringContaining('Not checked: its time and headers')],
+    ends: inside.ends.map(({ by, after }) => ({ by, after })),
+  });
+  await manager.streams.deleteMessage('EV', 7);
+  for (const seq of [7, 1_001]) await expect(ask('leaf', seq)).rejects.toMatchObject({ code: 'message-not-found' });
+});
+
 test('the naks of a consumer are not counted for one of the same name in another domain', async () => {
   const atShop = await jetstreamManager(servers.atLeaf);
   for (const [at, manager] of [servers.manager, atShop].entries()) {

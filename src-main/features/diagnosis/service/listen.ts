@@ -1,6 +1,7 @@
 import type { Msg, NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
 import { apiSubjects } from '#domain/api-subjects.ts';
+import { readAckSubject } from '#domain/consumer/ack-subject.ts';
 import { domainIn, isOfOtherDomain } from '#platform/nats/jetstream-domain.ts';
 import { MAX_HEARD } from '../model/clients.ts';
 
@@ -90,7 +91,7 @@ export function listen(
           on(
             `$JS.ACK.${stream}.${consumer}.>`,
             (text, { subject }) => {
-              const deliveryCount = Number(subject.split('.')[4]);
+              const deliveryCount = readAckSubject(subject)?.attempt ?? 0;
               if (deliveryCount > 1 && observed.repeats.size < MAX_HEARD) observed.repeats.add(subject);
               if (observed.acks !== null && (text === '' || text.startsWith('+ACK'))) observed.acks += 1;
               if (text.startsWith('+WPI')) observed.inProgress += 1;

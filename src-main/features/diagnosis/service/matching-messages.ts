@@ -1,9 +1,9 @@
 import { isSlip } from '#domain/subject/near-miss.ts';
 import { storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
-import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
+import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { subjectCounts } from '#features/stream/service/read-stream.ts';
 import type { ConsumerCase } from '../model/consumer/case.ts';

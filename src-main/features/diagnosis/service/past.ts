@@ -1,9 +1,9 @@
 import type { Injection } from '#domain/lab/fault.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { KeptLoss } from '#features/consumer/model/retained.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { ChangeReport } from '#features/history/model/change.ts';
 import type { Snapshot } from '#features/stream/model/snapshot.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 
 /** Reads Jetlab's history and timeline of a target. */
 export interface Past {

@@ -9,7 +9,7 @@ import { isJetlabError } from '#domain/errors.ts';
 import { parseDuration } from '#domain/text/duration.ts';
 import { commandOn } from '#features/codegen/model/shown-command.ts';
 import type { InputOf } from '#features/contracts.ts';
-import type { PublishOutcome } from '../model/publish/outcome.ts';
+import type { PublishOutcome } from '#features/message/model/publish-outcome.ts';
 import { FOUND } from './testing/found-situations.ts';
 import { situation, type RandomAction, type RandomMessage, type Situation } from './testing/random-messages.ts';
 
@@ -127,8 +127,15 @@ async function countUpTo(name: string, last: number): Promise<number> {
   return state.messages === 0 ? 0 : Math.max(0, last - state.first_seq + 1 - deleted);
 }
 
-function predict(message: InputOf<'doctor.publish'>): Promise<PublishOutcome | undefined> {
-  return lab.core.call('doctor.publish', message).then(({ outcome }) => outcome, unanswered);
+/**
+ * Asks again if the answer has not checked whether older messages go, because a busy server counts the messages of a
+ * subject too late. The outcome alone does not show that.
+ */
+function predict(message: InputOf<'doctor.publish'>, retries = 3): Promise<PublishOutcome | undefined> {
+  return lab.core.call('doctor.publish', message).then(({ outcome, checks }) => {
+    const isOpen = checks.some(({ code, result }) => code === 'publish.deletes-older' && result === 'not-checked');
+    return isOpen && retries > 0 ? predict(message, retries - 1) : outcome;
+  }, unanswered);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { isJetlabError } from '#domain/errors.ts';
-import { OWN_READER, type ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { OWN_READER, type ConsumerDetail } from '#features/stream/model/consumer.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';

@@ -1,20 +1,22 @@
 import { isJetlabError } from '#domain/errors.ts';
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
-import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
 import { operationOf } from '#features/kv/service/kv-message.ts';
 import { messageError } from '#features/message/model/errors.ts';
+import { serverHeaders } from '#features/message/model/server-headers.ts';
 import type { StoredMessage } from '#features/message/service/stored-message.ts';
+import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { findConsumers } from '#features/stream/service/consumer-requests.ts';
+import { deletedSequences } from '#features/stream/service/deleted-sequences.ts';
 import { subjectCounts } from '#features/stream/service/read-stream.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { serverHeaders } from '../model/publish/server-headers.ts';
+import { diagnosisError } from '../model/errors.ts';
 import { describeLastRemoval, explainGone, explainUnreadable } from '../model/retention/explain-gone.ts';
-import type { RetentionCase } from '../model/retention/explain-retention.ts';
+import { explainRetention, type RetentionCase } from '../model/retention/explain-retention.ts';
 import type { Reader } from '../model/retention/readers.ts';
 import type { Retention } from '../model/retention/retention.ts';
 import { recentChanges } from './changes/recent-changes.ts';
@@ -56,21 +58,76 @@ export async function retentionCase(
   const isSchedule = config.allow_msg_schedules === true && headers.some(([name]) => name === 'Nats-Schedule');
   const isOverwritten =
     isSchedule && (await readStored(account, stream, { seq: seq + 1, next_by_subj: subject })) !== null;
-  const found = await consumersOf(account, info);
   return {
     config,
     state,
     message: { seq, subject, at: Date.parse(time), headers: serverHeaders(headers, null), marker, isOverwritten },
-    older: state.deleted === 0 || seq === state.first_seq ? seq - state.first_seq : null,
+    older: olderThan(seq, state),
     onSubject: (config.max_msgs_per_subject ?? -1) > 0 ? await onSubject(account, stream, { seq, subject }) : null,
-    readers: await Promise.all((found?.details ?? []).map((detail) => readerOf(target, detail, seq))),
-    unanswered:
-      found === null
-        ? 'the state of its consumers could not be read'
-        : found.missing.length === 0
-          ? null
-          : `${found.missing.join(' and ')} did not answer`,
+    ...(await readersOf(target, info, seq)),
     now: Date.now(),
+  };
+}
+
+/**
+ * Explains the retention of a message that Jetlab must not read, from the configuration and the state of its stream.
+ *
+ * @throws JetlabError `message-not-found`
+ */
+export async function unreadRetention(
+  { target }: Pick<Sources, 'target'>,
+  { stream, seq }: { stream: string; seq: number },
+): Promise<Retention> {
+  const { account } = target.run;
+  const info = streamDetail(await account.api.streamInfo(stream, { request: `the state of ${stream}`, stream }));
+  const { config, state } = info;
+  const deleted = await listDeleted(account, info);
+  if (seq < state.first_seq || seq > state.last_seq || deleted?.includes(seq))
+    throw messageError('message-not-found', { stream, seq, explanation: explainGone(info, seq, Date.now()) });
+  const [subject = ''] = state.subjects === 1 ? (await subjectCounts(account, stream, '>')).counts.keys() : [];
+  const { readers, unanswered } = await readersOf(target, info, seq);
+  const filtered = readers.filter(({ filters }) => subject === '' && filters.length > 0);
+  const unmatched = filtered.map(({ name }) => `the filter of ${name} needs its subject`);
+  const older = deleted ? seq - state.first_seq - deleted.filter((gap) => gap < seq).length : olderThan(seq, state);
+  const doubts = [unanswered ?? [], unmatched, older === null ? 'it may be deleted already' : []].flat();
+  const retention = explainRetention({
+    config,
+    state,
+    message: { seq, subject, at: null, headers: {} },
+    older,
+    onSubject: null,
+    readers: readers.filter((reader) => !filtered.includes(reader)),
+    unanswered: doubts.join(', and ') || null,
+    now: Date.now(),
+  });
+  const unknown = `${older === null ? 'whether it is still stored, and ' : ''}its ${subject === '' ? 'subject, ' : ''}time and headers`;
+  const { message: reason } = diagnosisError('read-unsafe', { stream });
+  return { ...retention, keeps: [...retention.keeps, `Not checked: ${unknown}. ${reason}`] };
+}
+
+/** The gaps of a stream; `null` if their list could be too large for a leaf node connection. */
+async function listDeleted(account: AccountSession, { config, state }: StreamDetail): Promise<number[] | null> {
+  if (state.deleted === 0) return [];
+  const listBytes = state.deleted * `${state.last_seq},`.length;
+  const maxPayload = account.pick(`the deleted sequences of ${config.name}`).info?.max_payload ?? 0;
+  return listBytes > maxPayload / 2 ? null : deletedSequences(account, config.name);
+}
+
+/** The number of stored messages before a sequence; `null` if the stream has gaps, which can lie on either side. */
+function olderThan(seq: number, state: StreamDetail['state']): number | null {
+  return state.deleted === 0 || seq === state.first_seq ? seq - state.first_seq : null;
+}
+
+async function readersOf(
+  target: Sources['target'],
+  info: StreamDetail,
+  seq: number,
+): Promise<Pick<RetentionCase, 'readers' | 'unanswered'>> {
+  const found = await consumersOf(target.run.account, info);
+  if (found === null) return { readers: [], unanswered: 'the state of its consumers could not be read' };
+  return {
+    readers: await Promise.all(found.details.map((detail) => readerOf(target, detail, seq))),
+    unanswered: found.missing.length === 0 ? null : `${found.missing.join(' and ')} did not answer`,
   };
 }
 

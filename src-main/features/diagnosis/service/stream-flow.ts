@@ -1,6 +1,6 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
-import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
+import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { readStream, subjectCounts } from '#features/stream/service/read-stream.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';

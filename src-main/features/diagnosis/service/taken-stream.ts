@@ -2,8 +2,9 @@ import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
 import { STREAM_OFFLINE } from '#domain/server-codes.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { consumersThatRemove } from '#features/message/service/read-schedules.ts';
+import { subjectIn } from '#features/stream/model/stored-subject.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { findConsumers } from '#features/stream/service/consumer-requests.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
@@ -13,7 +14,6 @@ import { isTransient, retryDuringElection } from '#platform/nats/retry-during-el
 import { namesOfCopying } from '../model/copied-by.ts';
 import { timeOf } from '../model/format.ts';
 import type { Taken } from '../model/publish/case.ts';
-import { subjectIn } from '../model/publish/predict.ts';
 import { readLogged } from './logged-error.ts';
 import { findId, lastIdIn } from './message-ids.ts';
 import { copyingStreams } from './related-streams.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
-import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
+import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { countFiltered, type FilterCount, type FilterSample } from '../model/balance/filter-count.ts';
 import { isPaced } from '../model/consumer/case.ts';

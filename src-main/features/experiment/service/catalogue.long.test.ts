@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
-import { findFirstPortForSites, until } from '#broker/testing/index.ts';
+import { findFirstPortForAnyShape, until } from '#broker/testing/index.ts';
 import { TEST_ENTRIES, TestCore } from '#core/testing/test-core.ts';
 import { Access } from '#domain/access/access.ts';
 import type { ExperimentFile } from '#domain/experiment/experiment-file.ts';
@@ -30,7 +30,7 @@ const leaderKill = catalogue.find(({ name }) => name === 'leader-kill.yaml')!;
 /** The results of the leader kills, printed at the end. */
 const kills: { acked: number; lost: number | null; unavailableMs: number }[] = [];
 
-const lab = forAllTests(async () => TestCore.ready({ firstPort: await findFirstPortForSites() }));
+const lab = forAllTests(async () => TestCore.ready({ firstPort: await findFirstPortForAnyShape() }));
 afterAll(() => {
   const acked = kills.reduce((sum, kill) => sum + kill.acked, 0);
   const gaps = kills.map((kill) => Math.round(kill.unavailableMs)).sort((a, b) => a - b);
@@ -53,14 +53,16 @@ async function run(
   await lab.waitForLab(isReady, ({ nodes }) => nodes.every((node) => node.state.at === 'ready'));
   const { runId } = await lab.call('experiment.start', { text: experiment.text, seed, confirm: experiment.file.name });
   const status = lab.topic('experiment.status', null);
-  return until(
-    'the run has ended',
-    () => {
-      const { value } = status;
-      return value.at === 'run' && value.run.runId === runId && value.run.at === 'ended' ? value.run : null;
-    },
-    { withinMs: 280_000, everyMs: 100 },
-  );
+  const ownRun = () => (status.value.at === 'run' && status.value.run.runId === runId ? status.value.run : null);
+  const ended = () => (ownRun()?.at === 'ended' ? ownRun() : null);
+  try {
+    return await until('the run has ended', ended, { withinMs: 280_000, everyMs: 100 });
+  } catch (cause) {
+    // A run that stays open would make the lab refuse every later experiment.
+    const stuck = ownRun();
+    await lab.call('experiment.stop', null);
+    throw new Error(`The run is still ${stuck?.at}: ${stuck && describeRun(stuck)}`, { cause });
+  }
 }
 
 /** Formats a run's failure, steps, and violated or unknown findings, as the message of a failed assertion. */

@@ -4,6 +4,7 @@ import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { AppLog } from '#platform/workspace/app-log.ts';
 import type { LabStore } from '#platform/workspace/lab-store.ts';
+import { EXPERIMENT_STREAM_KEY } from './store-keys.ts';
 
 /** The record of the stream that an experiment's run creates. */
 interface Made {
@@ -28,7 +29,7 @@ export class MadeStream {
     this.#store = store;
     this.#log = log;
     lab.onRun(() => {
-      const left = store.read('experiment-stream');
+      const left = store.read(EXPERIMENT_STREAM_KEY);
       if (left !== null) this.#cleaning = this.#remove(lab.run, left);
     });
   }
@@ -39,11 +40,11 @@ export class MadeStream {
    */
   async note(made: Made): Promise<void> {
     await this.#cleaning;
-    this.#store.write('experiment-stream', made);
+    this.#store.write(EXPERIMENT_STREAM_KEY, made);
   }
 
   forget(): void {
-    this.#store.write('experiment-stream', null);
+    this.#store.write(EXPERIMENT_STREAM_KEY, null);
   }
 
   /**

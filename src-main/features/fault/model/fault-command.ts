@@ -1,6 +1,7 @@
 import { DEFAULT_BOUND_MS } from '#domain/lab/fault-bound.ts';
 import type { FaultRecipe, LinkAim, NodeAim } from '#domain/lab/fault.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
+import { cutAt, readAim, readGroup } from '#features/cluster/model/read-aim.ts';
 
 /** The options of `jetlab fault add` that are not part of the fault's recipe. */
 export interface FaultCommandOptions {
@@ -94,27 +95,6 @@ export function describeReadFault(
   const jitterMs = options.jitter === undefined ? {} : { jitterMs: options.jitter };
   const figures = { ms: options.delay, delayMs: options.delay, maxBytes: options.size, bytesPerSecond: options.rate };
   return { kind, link: readLink(words), ...direction, ...seed, ...jitterMs, ...figures };
-}
-
-/**
- * Parses a node argument: `n2`, `leader:ORDERS`, `follower:ORDERS`, `meta-leader`, or `client` for the node that
- * Jetlab's load is connected to.
- */
-export function readAim(word: string): NodeAim {
-  if (word === 'meta-leader') return { by: 'meta-leader' };
-  if (word === 'client' || word === 'load-client') return { by: 'load-client' };
-  const [role, group] = cutAt(word, ':');
-  if (group !== null && (role === 'leader' || role === 'follower')) return { by: role, group: readGroup(group) };
-  return { by: 'node', node: word };
-}
-
-/**
- * Converts a group's short name (`ORDERS`, `ORDERS/billing`, `meta`) to its id. An id such as `stream/ORDERS` is
- * returned unchanged.
- */
-function readGroup(word: string): string {
-  if (word === 'meta' || word.startsWith('stream/') || word.startsWith('consumer/')) return word;
-  return word.includes('/') ? `consumer/${word}` : `stream/${word}`;
 }
 
 /**
@@ -236,9 +216,4 @@ function directionOption(direction: string): string[] {
 
 function time(ms: number): string {
   return ms >= 1_000 && ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`;
-}
-
-function cutAt(text: string, mark: string): [string, string | null] {
-  const at = text.indexOf(mark);
-  return at < 0 ? [text, null] : [text.slice(0, at), text.slice(at + 1)];
 }

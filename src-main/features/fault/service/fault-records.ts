@@ -1,6 +1,7 @@
 import type { Injection } from '#domain/lab/fault.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import type { LabStore } from '#platform/workspace/lab-store.ts';
+import { FAULTS_KEY } from './store-keys.ts';
 
 /** How many ended faults to keep. */
 const KEPT = 100;
@@ -16,7 +17,7 @@ export class FaultRecords {
 
   constructor(store: LabStore) {
     this.#store = store;
-    const { injections, touched } = store.read('faults') ?? { injections: [], touched: [] };
+    const { injections, touched } = store.read(FAULTS_KEY) ?? { injections: [], touched: [] };
     this.#injections = injections;
     this.#touched = touched;
   }
@@ -66,7 +67,7 @@ export class FaultRecords {
     const ended = injections.filter((injection) => injection.endedAt !== null);
     const dropped = new Set(ended.slice(0, -KEPT));
     this.#injections = injections.filter((injection) => !dropped.has(injection));
-    this.#store.write('faults', { injections: this.#injections, touched: this.#touched });
+    this.#store.write(FAULTS_KEY, { injections: this.#injections, touched: this.#touched });
   }
 }
 

@@ -2,12 +2,13 @@ import { ClusterContext, FaultInjector } from '#broker/fault/index.ts';
 import { Emitter } from '#domain/emitter.ts';
 import { labError } from '#domain/lab/errors.ts';
 import { faultError } from '#domain/lab/fault-errors.ts';
-import { type FaultRecipe, type Injection, type NodeAim } from '#domain/lab/fault.ts';
+import type { FaultRecipe, Injection, NodeAim } from '#domain/lab/fault.ts';
 import type { Actor, NodeName } from '#domain/lab/node.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
+import { stepDown } from '#features/cluster/service/step-down.ts';
 import type { InputOf } from '#features/contracts.ts';
-import { stepDown } from '#platform/nats/step-down.ts';
+import { ALIVE_AT_KEY } from '#features/timeline/service/store-keys.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { requireConfirmed } from '#platform/rpc/require-confirmed.ts';
 import { endWithCaller, serve, type Served } from '#platform/rpc/serve.ts';
@@ -192,7 +193,7 @@ export class FaultService {
 
   /** Tells the user which faults were still active when the previous host exited. Faults end with their host. */
   #reportLeftovers(): void {
-    const left = this.#records.endLeftovers(this.#options.store.read('alive-at') ?? Date.now());
+    const left = this.#records.endLeftovers(this.#options.store.read(ALIVE_AT_KEY) ?? Date.now());
     if (left.length === 0) return;
     const titles = left.map(({ title }) => title).join('; ');
     const were = left.length === 1 ? 'a fault was' : `${left.length} faults were`;

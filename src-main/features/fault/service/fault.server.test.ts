@@ -4,8 +4,8 @@ import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import type { Injection, NodeAim } from '#domain/lab/fault.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
-import { newStreamConfig } from '#features/stream/model/config/index.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import { newStreamConfig } from '#features/config/model/stream/index.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 
 const lab = forAllTests(() => TestCore.ready());
 const injections = forAllTests(() => lab.topic('fault.injections', null));

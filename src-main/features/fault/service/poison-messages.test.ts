@@ -5,6 +5,7 @@ import type { FaultProof, Injection } from '#domain/lab/fault.ts';
 import { AppLog } from '#platform/workspace/app-log.ts';
 import { Workspace } from '#platform/workspace/workspace.ts';
 import { PoisonMessages } from './poison-messages.ts';
+import { POISON_MESSAGES_KEY } from './store-keys.ts';
 
 const look = (state: FaultProof['state']): FaultProof => ({ state, evidence: '', at: null, tookMs: null });
 
@@ -30,7 +31,7 @@ test('keeps the record of a poison message until the message is proved to be rem
   const workspace = Workspace.open(folder.path);
   const poison = new PoisonMessages({ store: workspace.lab, log: new AppLog(join(folder.path, 'host.log')) });
   const ended = { ...set, endedAt: 2_000, endedBy: 'you' } as const;
-  const onRecord = () => workspace.lab.read('poison-messages');
+  const onRecord = () => workspace.lab.read(POISON_MESSAGES_KEY);
 
   poison.changed(set);
   expect(onRecord()).toEqual([{ stream: 'ORDERS', sequence: 7, mark: 'a1' }]);

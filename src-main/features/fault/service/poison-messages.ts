@@ -5,6 +5,7 @@ import { untilApiAnswers } from '#features/cluster/service/api-answers.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import type { AppLog } from '#platform/workspace/app-log.ts';
 import type { LabStore } from '#platform/workspace/lab-store.ts';
+import { POISON_MESSAGES_KEY } from './store-keys.ts';
 
 const TIMEOUT_MS = 60_000;
 const AGAIN_MS = 500;
@@ -33,7 +34,7 @@ export class PoisonMessages {
     if (healed?.state === 'proved') return this.#forget(id);
     const { sequence } = facts;
     if (endedAt !== null || typeof sequence !== 'number' || this.#known.some(({ mark }) => mark === id)) return;
-    this.#store.write('poison-messages', [...this.#known, { stream: recipe.stream, sequence, mark: id }]);
+    this.#store.write(POISON_MESSAGES_KEY, [...this.#known, { stream: recipe.stream, sequence, mark: id }]);
   }
 
   /**
@@ -70,11 +71,11 @@ export class PoisonMessages {
   }
 
   get #known(): MarkedMessage[] {
-    return this.#store.read('poison-messages') ?? [];
+    return this.#store.read(POISON_MESSAGES_KEY) ?? [];
   }
 
   #forget(id: string): void {
     const left = this.#known.filter(({ mark }) => mark !== id);
-    this.#store.write('poison-messages', left);
+    this.#store.write(POISON_MESSAGES_KEY, left);
   }
 }

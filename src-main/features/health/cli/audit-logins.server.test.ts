@@ -5,7 +5,8 @@ import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { ConfiguredServer, until } from '#broker/testing/index.ts';
 import { CliLab } from '#cli/testing/run-cli.ts';
-import type { ShownReport, ShownVerdict } from '#features/diagnosis/model/for-target.ts';
+import type { ShownVerdict } from '#features/diagnosis/model/for-target.ts';
+import type { ShownReport } from '../model/report.ts';
 
 /** The server configuration. The account ORIGIN exports what a source needs, except the flow control subjects. */
 const ACCOUNTS = `

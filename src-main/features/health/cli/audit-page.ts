@@ -1,9 +1,9 @@
 import { html, htmlPage, type Markup } from '#broker/page/index.ts';
 import { markdownCell } from '#domain/text/markdown.ts';
 import { nameOfAsset } from '#features/diagnosis/model/asset.ts';
-import type { ShownReport, ShownRemedy } from '#features/diagnosis/model/for-target.ts';
+import type { ShownRemedy } from '#features/diagnosis/model/for-target.ts';
 import { CHECKS } from '../model/checks/index.ts';
-import { describeChecks, describeDetail } from '../model/report.ts';
+import { describeChecks, describeDetail, type ShownReport } from '../model/report.ts';
 
 const RESULTS = { ok: 'Nothing found', found: 'Found', unknown: 'Not checked' } as const;
 const SEVERITY_STYLES = {

@@ -3,8 +3,7 @@ import { table } from '#cli/format/table.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { remedyLines } from '#features/diagnosis/cli/format-remedy.ts';
 import { nameOfAsset } from '#features/diagnosis/model/asset.ts';
-import type { ShownReport } from '#features/diagnosis/model/for-target.ts';
-import { describeChecks, describeDetail, uncheckedByReason } from '../model/report.ts';
+import { describeChecks, describeDetail, uncheckedByReason, type ShownReport } from '../model/report.ts';
 
 /** The maximum number of findings that are printed for one check. Further findings are only counted. */
 const MAX_ROWS = 20;

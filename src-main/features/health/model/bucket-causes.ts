@@ -5,7 +5,7 @@ import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
 import { hasChanged } from '#features/diagnosis/model/balance/stream-balance.ts';
 import type { Remedy } from '#features/diagnosis/model/finding.ts';
-import { advice } from '#features/diagnosis/model/format.ts';
+import { advice, lower } from '#features/diagnosis/model/format.ts';
 import { compactRemedies, describeMarkers } from '#features/diagnosis/model/markers.ts';
 import { doubledTotals, editStream, raiseLimit } from '#features/diagnosis/model/publish/facts.ts';
 import { COPY_DELETION, hasHistory, OLD_VALUE_RETURNS } from '#features/diagnosis/model/risks.ts';
@@ -15,7 +15,7 @@ import { reachedLimits } from '#features/diagnosis/model/stream-full.ts';
 import { describeUnusedChunks, REMOVE_CHUNKS, UPLOAD_MS } from '#features/object/model/unused-chunks.ts';
 import { renamesSubjects } from '#features/stream/model/copy-facts.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
-import { lower, type StreamCase } from './stream-case.ts';
+import type { StreamCase } from './stream-case.ts';
 
 const USUAL_CHUNK_BYTES = 128 * 1_024;
 

@@ -1,39 +1,11 @@
 import { notChecked, ruledOut, type Figures, type NotChecked, type RuledOut } from '#domain/check-result.ts';
+import { consumerFigures } from '#features/consumer/model/consumer-figures.ts';
 import { nextByFigures, type NextDelivery } from '#features/consumer/model/next-delivery.ts';
 import type { Asset } from '#features/diagnosis/model/asset.ts';
-import type { Finding, Remedy } from '#features/diagnosis/model/finding.ts';
-import { advice, command } from '#features/diagnosis/model/format.ts';
-import { consumerFigures } from '#features/monitor/model/consumer-figures.ts';
+import type { Finding } from '#features/diagnosis/model/finding.ts';
+import type { Trouble } from '#features/diagnosis/model/trouble.ts';
 import type { NodeSnapshot } from './cluster-snapshot.ts';
 import { streamIn, type ConsumerSnapshot, type StreamSnapshot, type View } from './view.ts';
-
-/** What is wrong with one asset. */
-export interface Trouble {
-  /** Overrides the severity of the check. */
-  severity?: Finding['severity'];
-  cause: string;
-  /** The figures from the servers that prove the problem, by label. */
-  evidence: Readonly<Record<string, string | number>>;
-  effect: string;
-  /** The remedies. Each is a text with advice, a `Remedy`, or a text followed by the arguments of a Jetlab command. */
-  ways: readonly (string | Remedy | readonly [text: string, ...command: string[]])[];
-}
-
-/**
- * Converts a check's result to a finding.
- *
- * @param severity the default, used if the result has no severity of its own
- */
-export function causeOf({ evidence, ways, ...trouble }: Trouble, severity: Finding['severity']): Omit<Finding, 'code'> {
-  return {
-    severity,
-    ...trouble,
-    evidence: Object.entries(evidence).map(([label, value]) => ({ label, value: String(value) })),
-    ways: ways.map((remedy) =>
-      typeof remedy === 'string' ? advice(remedy) : 'text' in remedy ? remedy : command(...remedy),
-    ),
-  };
-}
 
 /** The result of a check for one asset: a problem, the figures that rule it out, or why the check could not be made. */
 export type Judgement = Trouble | RuledOut | (NotChecked & { isReported?: true });
@@ -82,8 +54,8 @@ export interface Check {
   severity: Finding['severity'];
   /** Other checks of Synadia's reference that this check covers. */
   covers?: readonly string[];
-  /** How long the condition must last before it is a finding. */
-  afterMs?: number;
+  /** Whether the condition is a finding only after it has lasted for `LASTING_MS`. */
+  mustLast?: boolean;
   judge(view: View): Iterable<Judged>;
 }
 

@@ -1,14 +1,14 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { formatCount, formatFew } from '#domain/text/count.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
-import { advice, command } from '#features/diagnosis/model/format.ts';
+import { COMPARE_IDS, compareCopy, copiedUpTo, dropsReusedIds } from '#features/diagnosis/model/compare-copy.ts';
+import { advice, command, lower } from '#features/diagnosis/model/format.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
+import { causeOf } from '#features/diagnosis/model/trouble.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
-import { causeOf } from './check.ts';
-import { COMPARE_IDS, compareCopy, copiedUpTo, dropsReusedIds } from './compare-copy.ts';
 import { MAX_ASKED } from './reader-rule.ts';
 import { LASTING_MS } from './share.ts';
-import { lower, type StreamCase } from './stream-case.ts';
+import type { StreamCase } from './stream-case.ts';
 
 /** The diagnosis rules that compare a mirror, or a stream with sources, with its origins. */
 export const COPY_RULES: readonly Rule<StreamCase>[] = [

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { Background } from '#features/diagnosis/model/background.ts';
 import { at, figures } from '#features/diagnosis/model/consumer/testing/sample-case.ts';
@@ -24,7 +25,7 @@ function said(
       stream: { config, state, cluster, revision: '', created: STORED, mirror: null, sources: [], move: null },
       flow: { config, created: null, first: state, second: state, apartMs: 2_000 },
       background: { changes: [], consumers: [], subscribers: [], newest: null, remarks: [], ...background },
-      bucket: config.name.startsWith('KV_') ? 'kv' : null,
+      bucket: bucketKindOf(config),
       keyCounts: null,
       unusedChunks: null,
       consumers,
@@ -52,6 +53,11 @@ test('a wipe is no loss for a stream that has older messages', () => {
 test('a stream with fewer members than num_replicas says so', () => {
   expect(said({ name: 'S', num_replicas: 3 }, {}, [], 'n1')).toContain('S has 1 of 3 replicas.');
   expect(said({ name: 'S', num_replicas: 1 }, {}, [], 'n1')).not.toContain('few-replicas');
+});
+
+test('an object store whose chunks were not counted says so', () => {
+  expect(said({ name: 'OBJ_files' })).toContain('{"code":"bucket.missing-chunks","result":"not-checked"');
+  expect(said({ name: 'S' })).not.toContain('bucket.missing-chunks');
 });
 
 test('only wildcards match the random part of an inbox', () => {

@@ -7,7 +7,7 @@ import { damaged, isDamaged, unreadable } from '#features/diagnosis/model/damage
 import { deletedBeforeAck } from '#features/diagnosis/model/deleted-unacked.ts';
 import { memoryLost, wiped } from '#features/diagnosis/model/emptied.ts';
 import type { Finding, Verdict } from '#features/diagnosis/model/finding.ts';
-import { advice } from '#features/diagnosis/model/format.ts';
+import { advice, lower } from '#features/diagnosis/model/format.ts';
 import {
   IF_CUT_OFF,
   IF_MAJORITY_RUNS,
@@ -33,7 +33,7 @@ import { READER_RULES, readerBalance } from './reader-causes.ts';
 import { SCHEDULE_RULES } from './schedule-causes.ts';
 import { reusedIds, sourceGaps, sourceSurplus } from './source-gaps.ts';
 import { sourcePaths } from './source-paths.ts';
-import { lower, type StreamCase } from './stream-case.ts';
+import type { StreamCase } from './stream-case.ts';
 import { STREAM_RULES } from './stream-causes.ts';
 
 /** Leaves out remarks about replicas, because an offline replica has its own health check. */
@@ -104,7 +104,7 @@ const RULES = [
 
 /** Diagnoses a stream or bucket: its message counts (the balance), the causes that explain them, and related facts. */
 export function diagnoseStream(context: StreamCase): Judged & Pick<Verdict, 'balance' | 'facts'> {
-  const { flow, background, keyCounts, unusedChunks: objects, bucket, now } = context;
+  const { flow, background, keyCounts, unusedChunks: objects, now } = context;
   const { findings: all, checks } = judgeByAll(RULES, context);
   // If `stream.copy-differs` explains the server's errors about the mirror or source, drop the finding for those
   // errors. Their text is then listed among the facts.
@@ -116,10 +116,6 @@ export function diagnoseStream(context: StreamCase): Judged & Pick<Verdict, 'bal
     objects &&
     `${formatCount(objects.objects)} with ${formatBytes(objects.objectBytes)}, ${formatCount(objects.markers ?? 0)} marked as deleted`;
   const later = hasChanged(flow) ? '; counted a moment later' : '';
-  const uncounted = notChecked(
-    'How many keys have a value',
-    'Jetlab could not read them all. For that, it must create a consumer',
-  );
   const isReported = findings.some(({ code }) => code === serverError.code);
   return {
     balance: [
@@ -135,12 +131,21 @@ export function diagnoseStream(context: StreamCase): Judged & Pick<Verdict, 'bal
       ...scheduleFacts(context.schedules.schedules),
       ...backgroundFacts({ ...background, ...(isReported && { remarks: [] }) }, now),
     ],
-    checks: [
-      ...checks,
-      ...(bucket === 'kv' && keyCounts === null ? [{ code: 'bucket.markers', ...uncounted }] : []),
-      ...backgroundGaps(background),
-    ],
+    checks: [...checks, ...uncountedEntries(context), ...backgroundGaps(background)],
   };
+}
+
+/** The check that is missing if the keys or the objects of a bucket were not counted. */
+function uncountedEntries({ bucket, keyCounts, unusedChunks }: StreamCase): Verdict['checks'] {
+  if (bucket === 'kv' && keyCounts === null) {
+    const because = 'Jetlab could not read them all. For that, it must create a consumer';
+    return [{ code: 'bucket.markers', ...notChecked('How many keys have a value', because) }];
+  }
+  if (bucket === 'object' && unusedChunks === null) {
+    const because = 'Jetlab could not count them';
+    return [{ code: 'bucket.missing-chunks', ...notChecked('Whether every object has its chunks', because) }];
+  }
+  return [];
 }
 
 /** The counters of the origins that answered, to compare with those of the copy. */

@@ -3,11 +3,13 @@ import { commandOn } from '#features/codegen/model/shown-command.ts';
 import type { Asset } from '#features/diagnosis/model/asset.ts';
 import type { Finding, Remedy } from '#features/diagnosis/model/finding.ts';
 import { advice } from '#features/diagnosis/model/format.ts';
+import { causeOf } from '#features/diagnosis/model/trouble.ts';
 import { summarize, type Results } from './check-summary.ts';
-import { causeOf, type Check } from './check.ts';
+import type { Check } from './check.ts';
 import { CHECKS } from './checks/index.ts';
 import type { Earlier, ClusterSnapshot, Standing } from './cluster-snapshot.ts';
-import { EVERYTHING, keyOf, assetKey, type HealthFinding, type HealthReport } from './report.ts';
+import { assetKey, EVERYTHING, keyOf, type HealthFinding, type HealthReport } from './report.ts';
+import { LASTING_MS } from './share.ts';
 import { inAccount, viewOf } from './view.ts';
 
 const RANK = { critical: 0, warning: 1, info: 2 } as const;
@@ -25,13 +27,20 @@ const MAX_UNSURE = 20;
 /**
  * Runs all checks on a snapshot. A condition that the previous run had already detected keeps its start time.
  *
- * @param only limits the report to one asset of the login's own account
+ * @param options.only limits the report to one asset of the login's own account
+ * @param options.lastingMs how long the condition of a check with `mustLast` must last to be a finding
  * @returns the report, and `standing`, to be passed in the next snapshot: all detected conditions, including those that
  * are too recent to be a finding
  */
-export function judgeHealth(snapshot: ClusterSnapshot, only?: Asset): { report: HealthReport; standing: Standing[] } {
+export function judgeHealth(
+  snapshot: ClusterSnapshot,
+  options: { only?: Asset; lastingMs?: number } = {},
+): { report: HealthReport; standing: Standing[] } {
+  const { only, lastingMs = LASTING_MS } = options;
   const view = viewOf(snapshot);
   const { at, apartMs = 0 } = snapshot;
+  const isOldEnough = (check: Check | undefined, { since }: Standing) =>
+    at - since >= (check?.mustLast ? lastingMs : 0);
   const recent = snapshot.standing.filter(({ seenAt }) => at - seenAt < Math.max(REMEMBERED_MS, 3 * apartMs));
   const before = new Map(recent.map((item) => [inAccount(item.account, keyOf(item)), item]));
   const standing: Standing[] = [];
@@ -60,8 +69,8 @@ export function judgeHealth(snapshot: ClusterSnapshot, only?: Asset): { report: 
     standing.push(...found);
     const unknown = unreported.length;
     const unsure = unknown > MAX_UNSURE ? [EVERYTHING] : unreported;
-    const young = found.filter((item) => !isOldEnough(check, item, at));
-    const notYet = `the condition is there, but has not lasted ${formatUptime(check.afterMs ?? 0)} yet`;
+    const young = found.filter((item) => !isOldEnough(check, item));
+    const notYet = `the condition is there, but has not lasted ${formatUptime(lastingMs)} yet`;
     skipped.push(...young.map(({ about }) => [about, notYet] as const));
     const detail = summarize(check, { findings: found.length - young.length, passed, skipped });
     const { code, title } = check;
@@ -69,7 +78,7 @@ export function judgeHealth(snapshot: ClusterSnapshot, only?: Asset): { report: 
   });
   const byCode = new Map(CHECKS.map((check) => [check.code, check]));
   const findings = standing
-    .filter((item) => isOldEnough(byCode.get(item.code), item, at))
+    .filter((item) => isOldEnough(byCode.get(item.code), item))
     .map(({ seenAt: _, ...finding }) => finding)
     .toSorted((a, b) => RANK[a.severity] - RANK[b.severity] || a.since - b.since);
   return { report: { at, findings, checks }, standing };
@@ -90,10 +99,6 @@ export function earlierOf(snapshot: ClusterSnapshot): Earlier {
       ),
     ),
   };
-}
-
-function isOldEnough(check: Check | undefined, { since }: Standing, at: number): boolean {
-  return at - since >= (check?.afterMs ?? 0);
 }
 
 /** Names the account in a finding about another account's asset, and drops the commands that this login cannot run. */

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
 import { Jsz } from '#domain/monitor/jsz.ts';
 import { Varz } from '#domain/monitor/varz.ts';
 import { systemGroups } from '#features/target/service/system-groups.ts';
@@ -94,7 +95,7 @@ test('a check that finds something never passes because a report or a server is 
       const changes = [...full].map(([code, result]) => [code, result, part.get(code)]);
       expect(changes.filter(([, before, after]) => after !== before && after !== 'unknown')).toEqual([]);
     }),
-    { seed: 1, numRuns: 300 },
+    { seed: 1, numRuns: caseCount(300) },
   );
 });
 

@@ -23,7 +23,7 @@ import { severityOfRepeats } from '#features/diagnosis/model/consumer/repeats.ts
 import { countPassedStored } from '#features/diagnosis/model/consumer/skipped.ts';
 import { skippedMeanwhile } from '#features/diagnosis/model/consumer/unread.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
-import { advice } from '#features/diagnosis/model/format.ts';
+import { advice, lower } from '#features/diagnosis/model/format.ts';
 import { countGivenUp, describeGivingUp } from '#features/diagnosis/model/given-up-remedies.ts';
 import { IF_CUT_OFF } from '#features/diagnosis/model/replicas.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
@@ -32,7 +32,7 @@ import { jointRepeats } from './joint-repeats.ts';
 import { READER_GAPS } from './reader-gaps.ts';
 import { PROGRESS_RULES } from './reader-progress.ts';
 import { askWhy, givenUpBy, MAX_ASKED, MAX_ROWS, ofReaders, owed } from './reader-rule.ts';
-import { lower, type StreamCase, type StreamReader } from './stream-case.ts';
+import type { StreamCase, StreamReader } from './stream-case.ts';
 
 const UNKNOWN_AFTER_RESET = notChecked(
   'Whether messages were gone before a consumer got them',

@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { CheckResult } from '#domain/check-result.ts';
 import { formatCountOf } from '#domain/text/count.ts';
-import { nameOfAsset, Asset } from '#features/diagnosis/model/asset.ts';
+import { Asset, nameOfAsset } from '#features/diagnosis/model/asset.ts';
 import { Finding } from '#features/diagnosis/model/finding.ts';
+import type { Shown } from '#features/diagnosis/model/for-target.ts';
 import { ago } from '#features/diagnosis/model/format.ts';
 
 /** A problem that a health check has found. Its `code` is the code of that check. */
@@ -92,3 +93,5 @@ export function uncheckedByReason(checks: HealthReport['checks']): [because: str
   const unknown = checks.filter(({ result }) => result === 'unknown');
   return [...Map.groupBy(unknown, (check) => describeDetail(check) || 'the servers did not report it')];
 }
+
+export type ShownReport = Shown<HealthReport>;

@@ -1,9 +1,9 @@
 import { notChecked, toFigures } from '#domain/check-result.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { countSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
+import { dropsReusedIds } from '#features/diagnosis/model/compare-copy.ts';
 import { advice, duration } from '#features/diagnosis/model/format.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
-import { dropsReusedIds } from './compare-copy.ts';
 import type { StreamCase } from './stream-case.ts';
 
 /**

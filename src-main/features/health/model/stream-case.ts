@@ -1,4 +1,3 @@
-import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import type { Background } from '#features/diagnosis/model/background.ts';
 import type { FilterCount } from '#features/diagnosis/model/balance/filter-count.ts';
 import type { StreamFlow } from '#features/diagnosis/model/balance/stream-balance.ts';
@@ -9,6 +8,7 @@ import type { StorageUse } from '#features/diagnosis/model/storage-full.ts';
 import type { KeyCounts } from '#features/kv/model/key-counts.ts';
 import type { PendingSchedule } from '#features/message/model/pending-schedule.ts';
 import type { UnusedChunks } from '#features/object/model/unused-chunks.ts';
+import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 
@@ -82,9 +82,4 @@ export interface StreamCase {
   origins: ReadonlyMap<string, StreamDetail['config']>;
   /** The time of the diagnosis, in milliseconds since the epoch. */
   now: number;
-}
-
-/** Turns a leading "The" in an asset's name into "the", for use inside a sentence. */
-export function lower(who: string): string {
-  return who.replace(/^The /, 'the ');
 }

@@ -16,7 +16,7 @@ import { describeCopiedBy, namesOfCopying, unlessCopied } from '#features/diagno
 import { isDamaged } from '#features/diagnosis/model/damaged.ts';
 import { describeDirectMirrors } from '#features/diagnosis/model/direct-mirrors.ts';
 import { lastEmptying, lastRestart, wentBack } from '#features/diagnosis/model/emptied.ts';
-import { advice } from '#features/diagnosis/model/format.ts';
+import { advice, lower } from '#features/diagnosis/model/format.ts';
 import { lateQuorum } from '#features/diagnosis/model/late-quorum.ts';
 import { editStream } from '#features/diagnosis/model/publish/facts.ts';
 import { acksRemedy } from '#features/diagnosis/model/publish/stored.ts';
@@ -26,16 +26,15 @@ import {
   isAway,
   mayHaveQuorumElsewhere,
   noQuorumHere,
-  RESTART_LOSS,
   reviveAll,
   states,
 } from '#features/diagnosis/model/replicas.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
-import { causeOf } from './check.ts';
-import { tooFewReplicas } from './checks/quorum.ts';
+import { causeOf } from '#features/diagnosis/model/trouble.ts';
+import { stalledScaleUpAdvice, tooFewReplicas } from './checks/quorum.ts';
 import { COPY_RULES, startsLater } from './copy-causes.ts';
 import { MAX_ASKED } from './reader-rule.ts';
-import { lower, type StreamCase } from './stream-case.ts';
+import type { StreamCase } from './stream-case.ts';
 
 /** The diagnosis rules about the stream itself, and about its mirror and sources. Several can apply at once. */
 export const STREAM_RULES: readonly Rule<StreamCase>[] = [
@@ -137,10 +136,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         cause: `${cause} It is still only on ${cluster.leader}.`,
         evidence,
         effect: 'A scale-up usually leaves this state at once. If it stays in it, publishes can time out.',
-        ways:
-          config.storage === 'memory'
-            ? []
-            : [advice(`If all nodes run and this stays so, restart ${cluster.leader}. ${RESTART_LOSS}`)],
+        ways: [advice(stalledScaleUpAdvice(cluster.leader, config.storage))],
       };
     },
   },

@@ -1,7 +1,7 @@
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import type { ConsumerDetail, StreamDetail } from '#domain/monitor/jsz.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import type { Group, NodeSnapshot, ClusterSnapshot } from './cluster-snapshot.ts';
 
 export interface StreamSnapshot {

@@ -66,7 +66,9 @@ test('with a higher limit, no more messages go unread', async () => {
   await lab.manager.streams.update('TIGHT', { max_msgs: 20 });
   await lab.js.publish('TIGHT.a');
 
-  expect(await lab.manager.consumers.info('TIGHT', 'w')).toMatchObject({ num_pending: 3 });
+  // The server updates a consumer's count after it has acknowledged the publish.
+  await until('all three wait', async () => (await lab.manager.consumers.info('TIGHT', 'w')).num_pending === 3);
+  expect(await stored('TIGHT')).toBe(3);
 });
 
 test('a stream stores a subject that is added to it', async () => {

@@ -17,7 +17,7 @@ const LATE = sampleFinding({ code: 'CONSUMER_008', severity: 'warning', cause: '
 
 /** Sets up an alert service with fake health reports, whose findings the test controls. */
 function openAlerts(level: Settings['alerts'] = 'critical') {
-  const kept = new Map<string, unknown>();
+  const kept = new Map<object, unknown>();
   const report = new Cell<HealthReport | null>(null);
   const settings = new Cell({ alerts: level } as Settings);
   const shop = new Cell<HealthReport | null>(null);
@@ -34,7 +34,7 @@ function openAlerts(level: Settings['alerts'] = 'critical') {
   });
   let now = 1_000 * SECOND;
   const start = () => {
-    const store = { read: (key: string) => (kept.get(key) ?? null) as never, write: kept.set.bind(kept) as never };
+    const store = { read: (key: object) => (kept.get(key) ?? null) as never, write: kept.set.bind(kept) as never };
     const lab = { value: sampleLab() };
     const sources = { report, others, connections, settings, summary, faults: new Cell<SetFault[]>([]) };
     const service = new AlertService({ ...sources, lab, store, now: () => now });

@@ -2,25 +2,25 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Connection, ConnectionId } from '#domain/connection/connection.ts';
 import type { LabSnapshot, LabSummary } from '#domain/lab/lab.ts';
 import type { ValueOf } from '#features/contracts.ts';
-import type { Settings } from '#features/settings/model/settings.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served, type ValueSource } from '#platform/rpc/serve.ts';
 import type { LabStore } from '#platform/workspace/lab-store.ts';
 import { alert as alertPart } from '../contract/alert.ts';
 import {
-  disruptionsOf,
   alertOf,
+  disruptionsOf,
   followReport,
   isOnPurpose,
   type Alert,
-  type AlertTracker,
-  type AlertLevel,
   type AlertCluster,
-  type SetFault,
+  type AlertLevel,
+  type AlertTracker,
   type Reported,
+  type SetFault,
 } from '../model/alert.ts';
 import { keyOf, type HealthFinding, type HealthReport } from '../model/report.ts';
 import { isOn, snoozeOf, type Snooze } from '../model/snooze.ts';
+import { ALERTS_KEY, SNOOZES_KEY } from './store-keys.ts';
 
 /** An alert that is not shown within this time is dropped. */
 const FRESH_MS = 60_000;
@@ -38,7 +38,7 @@ interface AlertOptions {
   report: ValueSource<HealthReport | null>;
   others: ValueSource<readonly ReportingTarget[]>;
   connections: ValueSource<readonly Connection[]>;
-  settings: ValueSource<Settings>;
+  settings: ValueSource<{ alerts: AlertLevel }>;
   summary: ValueSource<LabSummary>;
   faults: ValueSource<SetFault[]>;
   lab: { readonly value: LabSnapshot };
@@ -85,8 +85,8 @@ export class AlertService {
     this.#options = options;
     this.#now = options.now ?? Date.now;
     const { store, settings, summary } = options;
-    this.#snoozes = new Cell(store.read('snoozes') ?? []);
-    this.#reported = store.read('alerts') ?? [];
+    this.#snoozes = new Cell(store.read(SNOOZES_KEY) ?? []);
+    this.#reported = store.read(ALERTS_KEY) ?? [];
     this.#value = new Cell<ValueOf<'alert.value'>>(
       { told: this.#shown, latest: null },
       { onWatched: () => this.#begin() },
@@ -177,7 +177,7 @@ export class AlertService {
 
   #set(reported: readonly Reported[], alert: Alert | null): void {
     const known = reported.filter(({ site }) => site === null || this.#labels.has(site));
-    if (!isDeepStrictEqual(known, this.#reported)) this.#options.store.write('alerts', known);
+    if (!isDeepStrictEqual(known, this.#reported)) this.#options.store.write(ALERTS_KEY, known);
     this.#reported = known;
     if (alert !== null) this.#untaken.add(alert.at);
     const before = this.#value.value;
@@ -202,7 +202,7 @@ export class AlertService {
     const now = this.#now();
     const kept = snoozes.filter((snooze) => isOn(snooze, now));
     this.#snoozes.set(kept);
-    this.#options.store.write('snoozes', kept);
+    this.#options.store.write(SNOOZES_KEY, kept);
   }
 
   #take(at: number): boolean {

@@ -29,7 +29,7 @@ const own = (key: string, value: string) => ({
 });
 
 beforeAll(async () => {
-  lab = await TestCore.ready();
+  lab = await TestCore.ready({ healthTimings: { lastingMs: 1_000 } });
   connection = await lab.connect();
   fresh = await look();
   await arrange();

@@ -7,7 +7,7 @@ import { ackAll, commands, on, row, said, troubleLab, warnings } from './testing
 /* Reproduces problems with consumers that users have reported, and checks Jetlab's diagnosis of each. */
 const { lab, make, whyStream, whyConsumer } = troubleLab();
 
-test('one message that was delivered again and again is shown, also after its ack', async () => {
+test.concurrent('one message that was delivered again and again is shown, also after its ack', async () => {
   const consumer = await make('QUICK', {}, { ack_wait: nanos(20) }, 1);
   const copies: JsMsg[] = [];
   for await (const message of await consumer.fetch({ max_messages: 12 })) copies.push(message);
@@ -20,7 +20,7 @@ test('one message that was delivered again and again is shown, also after its ac
   expect(verdict.facts[0]?.value).toContain('ack_wait 20 ms');
 });
 
-test('messages that a limit for each subject removed unread are a loss', async () => {
+test.concurrent('messages that a limit for each subject removed unread are a loss', async () => {
   await make('CMDS', { discard: 'new', max_msgs_per_subject: 2 }, {}, 5);
 
   const [stream, consumer] = await Promise.all([whyStream('CMDS'), whyConsumer('CMDS')]);
@@ -32,7 +32,7 @@ test('messages that a limit for each subject removed unread are a loss', async (
   expect(warnings(consumer)).toContain('consumer.missed');
 });
 
-test('ack_policy all with two idle workers is named, without a warning', async () => {
+test.concurrent('ack_policy all with two idle workers is named, without a warning', async () => {
   const consumer = await make('PAY', {}, { ack_policy: 'all' }, 0);
   const workers = await Promise.all([1, 2].map(() => consumer.consume({ callback: (message) => message.ack() })));
   await until('both wait', async () => (await consumer.info()).num_waiting === 2);
@@ -43,7 +43,7 @@ test('ack_policy all with two idle workers is named, without a warning', async (
   expect(verdict.findings).toContainEqual(expect.objectContaining({ code: 'consumer.acks-all', severity: 'info' }));
 });
 
-test('a diagnosis does not make the server give up messages that have had their last delivery', async () => {
+test.concurrent('a diagnosis does not make the server give up messages that have had their last delivery', async () => {
   const consumer = await make('EXHAUSTED', {}, { max_deliver: 2, ack_wait: nanos(100) }, 1);
   for await (const _unacked of await consumer.fetch({ max_messages: 2 }));
 
@@ -53,7 +53,7 @@ test('a diagnosis does not make the server give up messages that have had their 
   expect((await consumer.next({ expires: 5_000 }))?.seq).toBe(1);
 });
 
-test('an ack_wait in the wrong unit is raised to the default, and repetitions are seen to have ended', async () => {
+test.concurrent('an ack_wait in the wrong unit is raised to the default, and repetitions are seen to have ended', async () => {
   const consumer = await make('HASTY', {}, { ack_wait: nanos(20) }, 1);
   const copies: JsMsg[] = [];
   const worker = await consumer.consume({ callback: (message) => void copies.push(message) });
@@ -71,7 +71,7 @@ test('an ack_wait in the wrong unit is raised to the default, and repetitions ar
   });
 });
 
-test('a worker that takes one job at a time is not accused, and its ack wait counts from the delivery', async () => {
+test.concurrent('a worker that takes one job at a time is not accused, and its ack wait counts from the delivery', async () => {
   const consumer = await make('SERIAL', {}, { max_ack_pending: 1, ack_wait: nanos(600_000) }, 20);
   for (let i = 0; i < 8; i += 1) {
     const askedAt = Date.now();
@@ -86,7 +86,7 @@ test('a worker that takes one job at a time is not accused, and its ack wait cou
   }
 });
 
-test('messages that a limit deleted before their ack are not called acked, or terminated by a client', async () => {
+test.concurrent('messages that a limit deleted before their ack are not called acked, or terminated by a client', async () => {
   const consumer = await make('LAST', { max_msgs_per_subject: 1 }, {}, 1);
   await consumer.next();
   await lab.js.publish('LAST.a');
@@ -100,7 +100,7 @@ test('messages that a limit deleted before their ack are not called acked, or te
   expect(JSON.stringify(verdict.facts)).not.toContain('terminated');
 });
 
-test('two push consumers with one deliver subject are named', async () => {
+test.concurrent('two push consumers with one deliver subject are named', async () => {
   await lab.manager.streams.add({ name: 'EVENTS', subjects: ['events'] });
   for (const name of ['w', 'two'])
     await lab.manager.consumers.add('EVENTS', {
@@ -127,7 +127,7 @@ test('a consumer that the cluster refused is not diagnosed as if it ran', async 
   expect(row(stream, 'Stored')).toMatch(/^1,/);
 });
 
-test('a message that is given up again after a reset counts once', async () => {
+test.concurrent('a message that is given up again after a reset counts once', async () => {
   const consumer = await make('RESET', { retention: 'workqueue' }, { max_deliver: 1, ack_wait: nanos(50) }, 3);
   const advisories = lab.connection.subscribe('$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.RESET.w');
   const worker = await consumer.consume({ callback: () => undefined });
@@ -141,7 +141,7 @@ test('a message that is given up again after a reset counts once', async () => {
   expect(row(verdict, 'Done')).toContain('at least 3 messages given up');
 });
 
-test.for([
+test.concurrent.for([
   ['COUNTED', { max_msgs: 4 }],
   ['SIZED', { max_bytes: 180 }],
 ] as const)('the consumer of the full stream %s says that publishers are refused', async ([name, limit]) => {
@@ -162,7 +162,10 @@ test('repetitions are not ruled out after a reset, or after the restart of a con
   await lab.core.call('consumer.reset', { stream: 'AGAIN', name: 'w', to: { at: 'first' } });
   await lab.core.call('node.kill', { node: 'n3' });
   await lab.core.call('node.start', { node: 'n3' });
-  await until('it has forgotten its acks', async () => (await forgetful.info()).num_pending === 5);
+  await until(
+    'it has forgotten its acks',
+    async () => (await lab.polling.manager.consumers.info('FORGETS', 'w')).num_pending === 5,
+  );
   await Promise.all([ackAll(reset, 5), ackAll(forgetful, 5)]);
 
   for (const stream of ['AGAIN', 'FORGETS']) {
@@ -175,7 +178,7 @@ test('repetitions are not ruled out after a reset, or after the restart of a con
   }
 });
 
-test('a consumer gets no warning for what max_msgs removed before it was created', async () => {
+test.concurrent('a consumer gets no warning for what max_msgs removed before it was created', async () => {
   await make('ROLLED', { max_msgs: 2 }, {}, 5);
   expect(warnings(await whyConsumer('ROLLED'))).toContain('consumer.missed');
   await lab.manager.consumers.delete('ROLLED', 'w');
@@ -189,7 +192,7 @@ test('a consumer gets no warning for what max_msgs removed before it was created
   expect(verdicts.flatMap(warnings)).toEqual([]);
 });
 
-test.each([
+test.concurrent.each([
   { name: 'REDONE', by: 'Jetlab', limits: { max_bytes: 1_000_000 } },
   { name: 'REDONE_UNSEEN', by: 'another client', limits: {} },
 ])('work that was acked before a reset by $by is no warning', async ({ name, by, limits }) => {
@@ -206,7 +209,7 @@ test.each([
   expect(stream.facts.some(({ value }) => value.includes('was reset'))).toBe(by === 'Jetlab');
 });
 
-test('messages that a source has left out are counted, or named as not checked', async () => {
+test.concurrent('messages that a source has left out are counted, or named as not checked', async () => {
   await make('HOLED', {}, {}, 5);
   await Promise.all([2, 3].map((seq) => lab.manager.streams.deleteMessage('HOLED', seq)));
   await make('GATHERED', { subjects: [], sources: [{ name: 'HOLED' }] }, {}, 0);
@@ -223,7 +226,7 @@ test('messages that a source has left out are counted, or named as not checked',
   expect(JSON.stringify(verdicts[0].findings)).not.toContain('No cause found');
 });
 
-test('no limit is raised that the stream or its seal keeps in force', async () => {
+test.concurrent('no limit is raised that the stream or its seal keeps in force', async () => {
   const consumer = await make('CAPPED', { consumer_limits: { max_ack_pending: 1 } }, {}, 3);
   await consumer.next();
   await ackAll(await make('SEALED', { max_msgs: 2 }, {}, 2), 2);
@@ -235,7 +238,7 @@ test('no limit is raised that the stream or its seal keeps in force', async () =
   expect(verdicts.flatMap(commands).filter((command) => JSON.stringify(command).includes('edit'))).toEqual([]);
 });
 
-test.each([
+test.concurrent.each([
   ['limits', 3, 'past at least 2 stored messages'],
   ['workqueue', 1, 'unless the consumer was reset'],
 ] as const)('a reset by another client is named as a reason, with retention %s', async (retention, seq, text) => {
@@ -249,7 +252,7 @@ test.each([
   expect(row(verdict, 'Delivered')).toBe('nothing since its counters began');
 });
 
-test('following the advice to create a consumer of an interest stream again keeps the messages', async () => {
+test.concurrent('following the advice to create a consumer of an interest stream again keeps the messages', async () => {
   await make('WANTED', { retention: 'interest' }, { deliver_policy: 'by_start_sequence', opt_start_seq: 100 }, 3);
 
   const ways = (await whyConsumer('WANTED')).findings.flatMap((finding) => finding.ways.map(({ text }) => text));
@@ -260,7 +263,7 @@ test('following the advice to create a consumer of an interest stream again keep
   expect((await lab.manager.streams.info('WANTED')).state.messages).toBe(3);
 });
 
-test('messages that a client has terminated are a possible cause', async () => {
+test.concurrent('messages that a client has terminated are a possible cause', async () => {
   const consumer = await make('TERM', {}, {}, 1);
   (await consumer.next())?.term();
 
@@ -272,7 +275,7 @@ test('messages that a client has terminated are a possible cause', async () => {
   expect(said(verdict)).not.toContain('No cause found');
 });
 
-test.each([
+test.concurrent.each([
   ['BIG', {}, { batch: 1, max_bytes: 1_000, expires: 1e8 }, ['consumer.pull-refused']],
   ['BEAT', {}, { batch: 1, expires: 1e8, idle_heartbeat: 1e9 }, ['consumer.pulls-unserved']],
   ['HEADERS', { headers_only: true }, { batch: 1, max_bytes: 1_000, expires: 1e8 }, []],
@@ -287,7 +290,7 @@ test.each([
   expect(warnings(await lab.core.call('doctor.consumer', { stream: name, consumer: 'w' }))).toEqual(codes);
 });
 
-test('an edit is among the recent changes at once', async () => {
+test.concurrent('an edit is among the recent changes at once', async () => {
   await make('EDITED', {}, {}, 0);
   const config = { name: 'EDITED', subjects: ['EDITED.*'], placement: on('n1'), max_msgs: 5 };
   await lab.core.call('stream.update', { config, revision: null });
@@ -299,7 +302,7 @@ test('an edit is among the recent changes at once', async () => {
   ]);
 });
 
-test('a late ack with max_deliver 1 is not taken for dropped work', async () => {
+test.concurrent('a late ack with max_deliver 1 is not taken for dropped work', async () => {
   const consumer = await make('LATE', {}, { max_deliver: 1, ack_wait: nanos(50) }, 1);
   const advisories = lab.connection.subscribe('$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.LATE.w');
   const held: JsMsg[] = [];
@@ -314,7 +317,7 @@ test('a late ack with max_deliver 1 is not taken for dropped work', async () => 
   for (const verdict of verdicts) expect(said(verdict)).toContain('or acked it late');
 });
 
-test('a purge of messages that a later consumer has read is no warning', async () => {
+test.concurrent('a purge of messages that a later consumer has read is no warning', async () => {
   await make('SWEPT', { max_msgs: 2 }, {}, 5);
   await lab.manager.consumers.delete('SWEPT', 'w');
   await lab.manager.consumers.add('SWEPT', { durable_name: 'w', ack_policy: 'explicit' });
@@ -326,7 +329,7 @@ test('a purge of messages that a later consumer has read is no warning', async (
   expect(verdicts.flatMap(warnings)).toEqual([]);
 });
 
-test('the answer about a stream names messages that it deleted before their ack', async () => {
+test.concurrent('the answer about a stream names messages that it deleted before their ack', async () => {
   const consumer = await make('EARLY', { max_msgs: 1 }, {}, 1);
   await consumer.next();
   await lab.js.publish('EARLY.a');
@@ -339,7 +342,7 @@ test('the answer about a stream names messages that it deleted before their ack'
   expect(said(verdict)).not.toContain('No cause found');
 });
 
-test('a message that was given up is named by its sequence', async () => {
+test.concurrent('a message that was given up is named by its sequence', async () => {
   const consumer = await make('NAMED', {}, { max_deliver: 2 }, 3);
   const worker = await consumer.consume({ callback: (message) => (message.seq === 2 ? message.nak() : message.ack()) });
   await until('it is given up', async () => {
@@ -355,7 +358,7 @@ test('a message that was given up is named by its sequence', async () => {
   );
 });
 
-test('a diagnosis does not take the probe of another one for a client', async () => {
+test.concurrent('a diagnosis does not take the probe of another one for a client', async () => {
   const consumer = await make('PROBED', {}, { max_ack_pending: 1 }, 2);
   await consumer.next();
 
@@ -366,7 +369,7 @@ test('a diagnosis does not take the probe of another one for a client', async ()
   expect(said(await watching)).not.toContain('Clients ask');
 });
 
-test('a pinned client that has left is named', async () => {
+test.concurrent('a pinned client that has left is named', async () => {
   const pinning = { priority_policy: 'pinned_client', priority_timeout: 600e9 } as const;
   const consumer = await make('LEFT', {}, { ...pinning, priority_groups: ['g'] }, 3);
   for await (const message of await consumer.fetch({ max_messages: 1, group: 'g' })) await message.ackAck();
@@ -389,7 +392,7 @@ test('a consumer of a rare subject is not warned while its message is far from t
   expect(warnings(verdict)).not.toContain('consumer.missed');
 });
 
-test('a message that was given up under max_deliver 1 is no repetition beside one in flight', async () => {
+test.concurrent('a message that was given up under max_deliver 1 is no repetition beside one in flight', async () => {
   const consumer = await make('ONCE_ONE', {}, { max_deliver: 1 }, 2);
   (await consumer.next())?.nak();
   await until('it is given up', async () => (await consumer.next({ expires: 1_000 })) === null);
@@ -398,7 +401,7 @@ test('a message that was given up under max_deliver 1 is no repetition beside on
   expect(row(await whyConsumer('ONCE_ONE'), 'Repeated')).toMatch(/^unknown|unless max_deliver was once 1$/);
 });
 
-test.each(['limits', 'workqueue', 'interest'] as const)(
+test.concurrent.each(['limits', 'workqueue', 'interest'] as const)(
   'a refused message that blocks a consumer is a warning, and gets no longer wait (%s)',
   async (retention) => {
     const stream = `REFUSED_${retention}`;
@@ -415,7 +418,7 @@ test.each(['limits', 'workqueue', 'interest'] as const)(
   },
 );
 
-test('jobs that their TTL deleted unread are a warning', async () => {
+test.concurrent('jobs that their TTL deleted unread are a warning', async () => {
   await make('SHORT_LIVED', { retention: 'workqueue', allow_msg_ttl: true }, {}, 0);
   await lab.js.publish('SHORT_LIVED.a', 'x', { ttl: '1s' });
   await until('the job has expired', async () => (await lab.manager.streams.info('SHORT_LIVED')).state.messages === 0);

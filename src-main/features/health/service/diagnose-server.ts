@@ -39,7 +39,7 @@ export function diagnoseServer(snapshot: ClusterSnapshot, node: string): Verdict
   const members = snapshot.groups.flatMap((group) => group.members.map((member) => member.node));
   const known = [...new Set([...snapshot.nodes.map(({ name }) => name), ...members])];
   if (!known.includes(node)) throw labError('node-unknown', { node, known });
-  const { at, findings, checks } = judgeHealth(snapshot, { kind: 'node', node }).report;
+  const { at, findings, checks } = judgeHealth(snapshot, { only: { kind: 'node', node } }).report;
   const { varz, jsz } = snapshot.nodes.find(({ name, isOfLeaders }) => name === node && !isOfLeaders) ?? {};
   const isSeen = snapshot.nodes.every(({ isOfLeaders }) => !isOfLeaders);
   const unseen = notChecked(

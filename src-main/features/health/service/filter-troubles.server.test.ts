@@ -4,7 +4,7 @@ import { ackAll, commands, row, said, troubleLab, warnings } from './testing/tro
 /* Reproduces problems with filters that users have reported, and checks Jetlab's diagnosis of each. */
 const { lab, make, whyStream, whyConsumer } = troubleLab();
 
-test('a consumer with a filter is warned while a limit removes messages that it has not reached', async () => {
+test.concurrent('a consumer with a filter is warned while a limit removes messages that it has not reached', async () => {
   await make('OUTRUN', { max_msgs: 5 }, { filter_subject: 'OUTRUN.a' }, 10);
   const publisher = setInterval(() => lab.connection.publish('OUTRUN.a'), 20);
 
@@ -13,7 +13,7 @@ test('a consumer with a filter is warned while a limit removes messages that it 
   expect(warnings(verdict)).toContain('consumer.missed');
 });
 
-test('a filter outside the stream gets no command that would widen it', async () => {
+test.concurrent('a filter outside the stream gets no command that would widen it', async () => {
   await make('TICKETS', {}, { filter_subject: 'help.TICKETS.closed' }, 1);
 
   const [first] = (await whyConsumer('TICKETS')).findings;
@@ -22,7 +22,7 @@ test('a filter outside the stream gets no command that would widen it', async ()
   expect(first?.ways.flatMap(({ command }) => command ?? [])).toEqual([]);
 });
 
-test('a changed filter is not taken for repetitions', async () => {
+test.concurrent('a changed filter is not taken for repetitions', async () => {
   const consumer = await make('MOVED', {}, { filter_subject: 'MOVED.a' }, 10);
   await ackAll(consumer, 10);
   await lab.manager.consumers.update('MOVED', 'w', { filter_subject: 'MOVED.b' });
@@ -38,7 +38,7 @@ test('a changed filter is not taken for repetitions', async () => {
   expect(warnings(verdict)).toEqual([]);
 });
 
-test('messages that a mirror has filtered out are no loss of its consumer', async () => {
+test.concurrent('messages that a mirror has filtered out are no loss of its consumer', async () => {
   await make('WHOLE', {}, {}, 0);
   const consumer = await make('PART', { subjects: [], mirror: { name: 'WHOLE', filter_subject: 'WHOLE.a' } }, {}, 0);
   for (const subject of ['b', 'a', 'b', 'a']) await lab.js.publish(`WHOLE.${subject}`);
@@ -50,7 +50,7 @@ test('messages that a mirror has filtered out are no loss of its consumer', asyn
   expect(row(verdicts[0], 'Gone unread')).toMatch(/^unknown/);
 });
 
-test('messages that a wider filter has skipped are counted', async () => {
+test.concurrent('messages that a wider filter has skipped are counted', async () => {
   const consumer = await make('WIDER', {}, { filter_subject: 'WIDER.b' }, 3);
   await lab.js.publish('WIDER.b');
   await ackAll(consumer, 1);
@@ -61,7 +61,7 @@ test('messages that a wider filter has skipped are counted', async () => {
   expect(said(await whyConsumer('WIDER'))).toContain('past at least 3 stored messages');
 });
 
-test('no filter is proposed that another consumer of the work queue has', async () => {
+test.concurrent('no filter is proposed that another consumer of the work queue has', async () => {
   await make('SLIP', { retention: 'workqueue' }, { filter_subject: 'SLIP.order' }, 0);
   await lab.manager.consumers.add('SLIP', { durable_name: 'o', ack_policy: 'explicit', filter_subject: 'SLIP.orders' });
   await lab.js.publish('SLIP.orders', 'x');
@@ -72,7 +72,7 @@ test('no filter is proposed that another consumer of the work queue has', async 
   expect(JSON.stringify(verdict.findings)).toContain('filter on similar subjects: o (SLIP.orders)');
 });
 
-test('repetitions that a wider filter hides are not counted as 0', async () => {
+test.concurrent('repetitions that a wider filter hides are not counted as 0', async () => {
   const consumer = await make('HIDDEN', {}, { filter_subject: 'HIDDEN.b' }, 1);
   await lab.js.publish('HIDDEN.b');
   (await consumer.next())?.nak();
@@ -82,7 +82,7 @@ test('repetitions that a wider filter hides are not counted as 0', async () => {
   expect(row(await whyConsumer('HIDDEN'), 'Repeated')).toMatch(/^unknown/);
 });
 
-test('a consumer with a filter that has caught up shows that more went than it delivered', async () => {
+test.concurrent('a consumer with a filter that has caught up shows that more went than it delivered', async () => {
   const consumer = await make('CAUGHT', { max_msgs: 2 }, { filter_subject: 'CAUGHT.a' }, 50);
   for await (const message of await consumer.fetch({ max_messages: 2 })) await message.ackAck();
 
@@ -91,7 +91,7 @@ test('a consumer with a filter that has caught up shows that more went than it d
   );
 });
 
-test('jobs that a widened filter has skipped do not count as gone, and are said to be in danger', async () => {
+test.concurrent('jobs that a widened filter has skipped do not count as gone, and are said to be in danger', async () => {
   const consumer = await make('PAST', { retention: 'workqueue' }, { filter_subject: 'PAST.b' }, 3);
   await lab.js.publish('PAST.b');
   await (await consumer.next())?.ackAck();
@@ -106,7 +106,7 @@ test('jobs that a widened filter has skipped do not count as gone, and are said 
   expect(said(verdict)).not.toContain('went without a delivery');
 });
 
-test('the answer about a stream names the stored messages that a widened filter has skipped', async () => {
+test.concurrent('the answer about a stream names the stored messages that a widened filter has skipped', async () => {
   const consumer = await make('SKIPS', {}, { filter_subject: 'SKIPS.b' }, 3);
   await lab.js.publish('SKIPS.b');
   await (await consumer.next())?.ackAck();
@@ -115,7 +115,7 @@ test('the answer about a stream names the stored messages that a widened filter 
   expect(said(await whyStream('SKIPS'))).toContain('w is past at least 3 stored messages');
 });
 
-test('a job that comes again and again is a warning in a work queue with other jobs too', async () => {
+test.concurrent('a job that comes again and again is a warning in a work queue with other jobs too', async () => {
   const consumer = await make('SHARED_JOBS', { retention: 'workqueue' }, { filter_subject: 'SHARED_JOBS.b' }, 20);
   await lab.manager.consumers.add('SHARED_JOBS', {
     durable_name: 'a',
@@ -130,7 +130,7 @@ test('a job that comes again and again is a warning in a work queue with other j
   expect(warnings(await whyStream('SHARED_JOBS'))).toContain('stream.repeats');
 });
 
-test.each([
+test.concurrent.each([
   ['RENAMED', 'RENAMED.*', 'renames each message'],
   ['BEYOND', 'p.3.*', 'only the partitions 0 to 2'],
 ])('the transform of %s never gives %s', async (name, filter, reason) => {
@@ -143,13 +143,13 @@ test.each([
   expect(said(verdict)).toContain(reason);
 });
 
-test('the only consumer of a work queue says that more jobs are gone than it has delivered', async () => {
+test.concurrent('the only consumer of a work queue says that more jobs are gone than it has delivered', async () => {
   await ackAll(await make('TIGHT', { retention: 'workqueue', max_msgs: 5 }, { filter_subject: 'TIGHT.a' }, 20), 5);
 
   expect(said(await whyConsumer('TIGHT'))).toContain('no longer has 20 messages, and this consumer counts 5');
 });
 
-test('a widened filter on an interest stream names the stored messages that it has passed', async () => {
+test.concurrent('a widened filter on an interest stream names the stored messages that it has passed', async () => {
   const consumer = await make('KEPT', { retention: 'interest' }, { filter_subject: 'KEPT.a' }, 0);
   await lab.manager.consumers.add('KEPT', { durable_name: 'slow', ack_policy: 'explicit' });
   for (const token of 'bababa') await lab.js.publish(`KEPT.${token}`);
@@ -159,7 +159,7 @@ test('a widened filter on an interest stream names the stored messages that it h
   expect(said(await whyConsumer('KEPT'))).toContain('past at least 3 stored messages');
 });
 
-test.for([0, 10])('two workers of a work queue together show their %i repetitions', async (repeats) => {
+test.concurrent.for([0, 10])('two workers of a work queue together show their %i repetitions', async (repeats) => {
   const name = `JOINT${repeats}`;
   const worker = await make(name, { retention: 'workqueue' }, { filter_subject: `${name}.a` }, 0);
   await lab.manager.consumers.add(name, { durable_name: 'b', ack_policy: 'explicit', filter_subject: `${name}.b` });

@@ -45,6 +45,15 @@ const TREND_MS = 10_000;
 /** The codes of the consumer findings that a missing cluster member can cause. */
 const MISSING_REPLICA = new Set(['consumer.no-leader', 'consumer.no-quorum', 'stream.replica-behind']);
 
+export interface HealthTimings {
+  /** How long a fluctuating condition must last to be a finding, and so how long an audit waits; 10 s by default. */
+  lastingMs: number;
+}
+
+interface HealthOptions extends Pick<Examiner, 'target' | 'log' | 'past' | 'isOwn' | 'diagnoseConsumer'> {
+  timings: HealthTimings | undefined;
+}
+
 /**
  * Runs the health checks for a target. It mostly reuses the reports that Jetlab polls anyway, and sends few requests of
  * its own.
@@ -52,6 +61,7 @@ const MISSING_REPLICA = new Set(['consumer.no-leader', 'consumer.no-quorum', 'st
 export class HealthService {
   readonly served: Served<typeof healthPart>;
   readonly #target: Target;
+  readonly #timings: HealthTimings;
   readonly #report: Cell<HealthReport | null>;
   #more = new Map<NodeName, Awaited<ReturnType<typeof askMore>>>();
   #account: ClusterSnapshot['account'] = null;
@@ -69,9 +79,10 @@ export class HealthService {
   #nextAt = 0;
   readonly #chunks = new ChunkCounts();
 
-  constructor(options: Pick<Examiner, 'target' | 'log' | 'past' | 'isOwn' | 'diagnoseConsumer'>) {
+  constructor(options: HealthOptions) {
     const { target } = options;
     this.#target = target;
+    this.#timings = options.timings ?? { lastingMs: LASTING_MS };
     this.#report = new Cell<HealthReport | null>(null, { onWatched: () => this.#poll() });
     target.watch.onAssets(() => {
       if (target.runOrNull === null) this.#forget();
@@ -83,7 +94,7 @@ export class HealthService {
     const snapshot = () => this.#snapshot();
     this.served = serve(healthPart, {
       'health.report': () => this.#report,
-      'health.audit': async () => judgeHealth(await this.#audit()).report,
+      'health.audit': async () => judgeHealth(await this.#audit(), this.#timings).report,
       'health.picture': async () => {
         const packed = await promisify(gzip)(writeSnapshot(await this.#audit()));
         return packed.toString('base64');
@@ -169,7 +180,7 @@ export class HealthService {
   }
 
   #judge(snapshot: ClusterSnapshot): HealthReport {
-    const { report, standing } = judgeHealth(snapshot);
+    const { report, standing } = judgeHealth(snapshot, this.#timings);
     this.#standing = standing;
     return report;
   }
@@ -245,7 +256,7 @@ export class HealthService {
     const counts = ({ about }: { about: Asset }) =>
       node === undefined || (about.kind === 'node' && about.node === node);
     if (findings.filter(counts).length === this.#standing.filter(counts).length) return first;
-    await delay(LASTING_MS);
+    await delay(this.#timings.lastingMs);
     return this.#newSnapshot();
   }
 
@@ -275,7 +286,7 @@ export class HealthService {
     let found = findingsAbout(asset, report.findings, snapshot);
     if (polled !== null) {
       const newer = { ...snapshot, ...polled };
-      const { findings, checks } = judgeHealth(newer).report;
+      const { findings, checks } = judgeHealth(newer, this.#timings).report;
       const own = findingsAbout(asset, findings, newer);
       // Keep the earlier findings that cannot be rechecked from one stream's info, such as those from the system
       // account's reports.

@@ -11,7 +11,7 @@ const AFTERWARDS = { NONE: 0, FEWER: 4, EQUAL: 10, MORE: 15 };
 async function publish(origin: string, word: string, count: number): Promise<void> {
   for (let at = 1; at <= count; at += 1)
     await until(`${origin} stores`, () =>
-      lab.js.publish(origin, `${word} ${at}`, { msgID: `${origin} ${word} ${at}` }),
+      lab.polling.js.publish(origin, `${word} ${at}`, { msgID: `${origin} ${word} ${at}` }),
     );
 }
 

@@ -135,7 +135,7 @@ test.for([
   ['replace', 'n3', 'n4'],
   ['remove', 'n4', 'n3'],
 ] as const)('for the dead spare of a replacement, the way out "%s %s" keeps the data', async ([kind, node, holder]) => {
-  await using lab = await quickLab();
+  await using lab = await quickLab({ healthTimings: { lastingMs: 1_000 } });
   const on = onLab(lab);
   await on.addStream('ONE', pinnedTo('n3'), 200, 200_000);
   const first = on.change({ kind: 'replace', node: 'n3' }).catch(() => null);

@@ -23,10 +23,10 @@ const streams = PATHS.flatMap((path) =>
 async function move(name: string, to: Place): Promise<void> {
   const { num_replicas, placement } = PLACES[to];
   // The server refuses to move and to scale in one update.
-  await until(`${name} moves`, () => lab.manager.streams.update(name, { placement }));
-  await until(`${name} scales`, () => lab.manager.streams.update(name, { num_replicas }));
+  await until(`${name} moves`, () => lab.polling.manager.streams.update(name, { placement }));
+  await until(`${name} scales`, () => lab.polling.manager.streams.update(name, { num_replicas }));
   await until(`${name} is on ${to}`, async () => {
-    const { cluster } = await lab.manager.streams.info(name);
+    const { cluster } = await lab.polling.manager.streams.info(name);
     const replicas = cluster?.replicas ?? [];
     return to === 'all'
       ? replicas.filter(({ current }) => current).length === 2

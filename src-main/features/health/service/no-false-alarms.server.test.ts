@@ -8,7 +8,7 @@ import { ackAll, commands, on, row, said, troubleLab, warnings } from './testing
 /* Checks that a diagnosis reports no problem that is not there, and does not contradict itself. */
 const { lab, make, whyStream, whyConsumer } = troubleLab();
 
-test('a bucket says that no client uses the consumer which a listing of its keys has left', async () => {
+test.concurrent('a bucket says that no client uses the consumer which a listing of its keys has left', async () => {
   const kv = await new Kvm(lab.js).create('listed');
   await kv.put('a', '1');
   for await (const key of await kv.keys()) expect(key).toBe('a');
@@ -23,7 +23,7 @@ test('a bucket says that no client uses the consumer which a listing of its keys
   expect(said(verdict)).toContain('It is ephemeral, and no client is subscribed or asks');
 });
 
-test('an ephemeral consumer without a client is a warning only in its own diagnosis', async () => {
+test.concurrent('an ephemeral consumer without a client is a warning only in its own diagnosis', async () => {
   await lab.manager.streams.add({ name: 'LEFT', subjects: ['LEFT.*'], max_msgs: 2 });
   await lab.manager.consumers.add('LEFT', { name: 'w', ack_policy: 'explicit', inactive_threshold: nanos(600_000) });
   for (let sent = 0; sent < 5; sent += 1) await lab.js.publish('LEFT.a');
@@ -32,7 +32,7 @@ test('an ephemeral consumer without a client is a warning only in its own diagno
   expect(warnings(await whyConsumer('LEFT'))).toContain('consumer.missed');
 });
 
-test('after a reset, a work queue does not count what was acked as gone unread', async () => {
+test.concurrent('after a reset, a work queue does not count what was acked as gone unread', async () => {
   await ackAll(await make('RESET', { retention: 'workqueue' }, {}, 5), 4);
   await lab.core.call('consumer.reset', { stream: 'RESET', name: 'w', to: { at: 'first' } });
   await ackAll(await lab.js.consumers.get('RESET', 'w'), 1);
@@ -43,7 +43,7 @@ test('after a reset, a work queue does not count what was acked as gone unread',
   expect(row(verdict, 'Consumer w')).toContain('gone unread: unknown since its reset');
 });
 
-test('the findings of health checks have the forecast of the diagnosis, and do not lead back to it', async () => {
+test.concurrent('the findings of health checks have the forecast of the diagnosis, and do not lead back to it', async () => {
   await lab.manager.streams.add({ name: 'HELD', subjects: ['held'] });
   const push = { deliver_subject: 'push.held', max_ack_pending: 20, ack_wait: nanos(600_000) };
   await lab.manager.consumers.add('HELD', { durable_name: 'w', ack_policy: 'explicit', ...push });
@@ -70,7 +70,7 @@ test('the findings of health checks have the forecast of the diagnosis, and do n
   expect(commands(verdict)).not.toContain('jetlab why HELD/w');
 });
 
-test('the keys of a bucket are counted again if it changes while Jetlab watches', async () => {
+test.concurrent('the keys of a bucket are counted again if it changes while Jetlab watches', async () => {
   const kv = await new Kvm(lab.js).create('changing');
   await kv.put('a', '1');
   const counted = lab.connection.subscribe('$JS.API.CONSUMER.DELETE.KV_changing.*', {
@@ -88,7 +88,7 @@ test('the keys of a bucket are counted again if it changes while Jetlab watches'
   expect(row(verdict, 'Keys')).toMatch(/^2 with a value/);
 });
 
-test('a work queue and its consumer name the stream that copies from it, and do not vouch for that copy', async () => {
+test.concurrent('a work queue and its consumer name the stream that copies from it, and do not vouch for that copy', async () => {
   await make('QUEUE', { retention: 'workqueue' }, { filter_subject: 'QUEUE.a' }, 0);
   await lab.manager.streams.add({ name: 'ARCHIVE', sources: [{ name: 'QUEUE', filter_subject: 'QUEUE.b' }] });
 
@@ -98,7 +98,7 @@ test('a work queue and its consumer name the stream that copies from it, and do 
   }
 });
 
-test('a purged mirror is said to lack its messages', async () => {
+test.concurrent('a purged mirror is said to lack its messages', async () => {
   await make('ORIGIN', {}, {}, 10);
   await lab.manager.streams.add({ name: 'COPY', mirror: { name: 'ORIGIN' } });
   await until('it has copied', async () => (await lab.manager.streams.info('COPY')).state.messages === 10);
@@ -114,7 +114,7 @@ test('a stream that a wipe has emptied is not said to have perhaps stored nothin
   await lab.core.call('node.kill', { node: 'n3' });
   await lab.core.call('node.wipe', { node: 'n3', confirm: 'n3' });
   await lab.core.call('node.start', { node: 'n3' });
-  await until('it answers again', () => lab.manager.streams.info('WIPED'));
+  await until('it answers again', () => lab.polling.manager.streams.info('WIPED'));
 
   const verdict = await whyStream('WIPED');
 
@@ -122,7 +122,7 @@ test('a stream that a wipe has emptied is not said to have perhaps stored nothin
   expect(said(verdict)).not.toContain('stored none yet');
 });
 
-test('a standby is no warning while the pinned client works on a message', async () => {
+test.concurrent('a standby is no warning while the pinned client works on a message', async () => {
   const pinning = { priority_groups: ['g'], priority_policy: 'pinned_client' as const, priority_timeout: 600e9 };
   const worker = await make('STANDBY', {}, { ...pinning, ack_wait: 600e9 }, 3);
   for await (const message of await worker.fetch({ max_messages: 1, group: 'g' })) message.working();
@@ -135,7 +135,7 @@ test('a standby is no warning while the pinned client works on a message', async
   expect(warnings(verdict)).toEqual([]);
 });
 
-test.each(['all', 'new', 'last'] as const)(
+test.concurrent.each(['all', 'new', 'last'] as const)(
   'the audit offers a reset only where the server allows it: %s',
   async (policy) => {
     const stream = `GIVEN_${policy}`;

@@ -2,7 +2,7 @@ import type { NodeState } from '#domain/lab/node.ts';
 import { formatClock } from '#domain/text/elapsed.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { advice, command } from '#features/diagnosis/model/format.ts';
-import { formatByActor } from '#features/timeline/model/format-actor.ts';
+import { formatByActor } from '#features/event/model/format-actor.ts';
 
 const HOW = { 'never-started': 'was never started', stopped: 'was stopped', killed: 'was killed' } as const;
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { ConfiguredServer, startConfiguredCluster, until } from '#broker/testing/index.ts';
 import { openWith } from '#features/connection/service/testing/open-with.ts';
 
-test('the system account audits the servers, another login only its own streams', async () => {
+test.concurrent('the system account audits the servers, another login only its own streams', async () => {
   await using server = await ConfiguredServer.start(`system_account: SYS
 accounts { SYS { users: [{ user: sys, password: sys }] }, APP { jetstream: enabled, users: [{ user: app, password: app }] } }
 `);
@@ -32,7 +32,7 @@ accounts { SYS { users: [{ user: sys, password: sys }] }, APP { jetstream: enabl
   expect([result(all, 'SERVER_003'), result(all, 'JETSTREAM_003')]).toEqual(['ok', 'ok']);
 });
 
-test('a stream whose only server is down is a finding, with and without the system account', async () => {
+test.concurrent('a stream whose only server is down is a finding, with and without the system account', async () => {
   await using cluster = await startConfiguredCluster(['a', 'b', 'c'], { cluster: 'shop' });
   const { servers } = cluster;
   const manager = await jetstreamManager(await servers[0].connect({ user: 'app', pass: 'app' }), { checkAPI: false });
@@ -72,7 +72,7 @@ test('a stream whose only server is down is a finding, with and without the syst
   }
 });
 
-test('a frozen server is named as a silent replica, and no election is promised for its only consumer', async () => {
+test.concurrent('a frozen server is named as a silent replica, and no election is promised for its only consumer', async () => {
   await using cluster = await startConfiguredCluster(['a', 'b', 'c'], { cluster: 'shop' });
   const { servers } = cluster;
   const manager = await jetstreamManager(await servers[0].connect({ user: 'app', pass: 'app' }), { checkAPI: false });
@@ -99,7 +99,7 @@ test('a frozen server is named as a silent replica, and no election is promised 
   expect(JSON.stringify([findings, next])).not.toMatch(/elect one|have elected/);
 });
 
-test('a stream whose last replica answers without a leader has a cause', async () => {
+test.concurrent('a stream whose last replica answers without a leader has a cause', async () => {
   await using cluster = await startConfiguredCluster(['a', 'b', 'c'], { cluster: 'shop' });
   const login = { user: 'app', pass: 'app' };
   const first = await jetstreamManager(await cluster.servers[0].connect(login), { checkAPI: false });
@@ -118,7 +118,7 @@ test('a stream whose last replica answers without a leader has a cause', async (
   expect(findings[0]).toMatchObject({ severity: 'critical', cause: expect.stringContaining('TWO') });
 });
 
-test('a stream of one replica and its consumer name their dead server, and promise no election', async () => {
+test.concurrent('a stream of one replica and its consumer name their dead server, and promise no election', async () => {
   await using cluster = await startConfiguredCluster(['a', 'b', 'c'], { cluster: 'shop' });
   const login = { user: 'app', pass: 'app' };
   const first = await jetstreamManager(await cluster.servers[0].connect(login), { checkAPI: false });
@@ -145,7 +145,7 @@ test('a stream of one replica and its consumer name their dead server, and promi
   }
 });
 
-test('a server that hears no other one does not speak for them', async () => {
+test.concurrent('a server that hears no other one does not speak for them', async () => {
   await using cluster = await startConfiguredCluster(['a', 'b', 'c'], { cluster: 'shop' });
   const first = await jetstreamManager(await cluster.servers[0].connect({ user: 'app', pass: 'app' }), {
     checkAPI: false,

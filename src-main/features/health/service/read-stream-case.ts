@@ -4,8 +4,7 @@ import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
 import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
 import { storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
-import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import {
   beganAt,
   countSequences,
@@ -41,6 +40,7 @@ import {
 import { watchFiltered } from '#features/diagnosis/service/watch-filtered.ts';
 import { countKeysOfStream } from '#features/kv/service/count-keys.ts';
 import { countUnusedChunks } from '#features/object/service/leftovers.ts';
+import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { readStream, subjectCounts } from '#features/stream/service/read-stream.ts';
 import type { Target } from '#features/target/service/target.ts';

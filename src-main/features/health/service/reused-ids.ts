@@ -1,5 +1,6 @@
 import type { StreamSource } from '#domain/stream/config/schema.ts';
 import { copiedAs } from '#features/consumer/model/republish.ts';
+import { dropsReusedIds } from '#features/diagnosis/model/compare-copy.ts';
 import { reaching } from '#features/diagnosis/service/copy-facts.ts';
 import { idOf } from '#features/diagnosis/service/message-ids.ts';
 import { readNewestMessages } from '#features/diagnosis/service/newest-messages.ts';
@@ -10,7 +11,6 @@ import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { dropsReusedIds } from '../model/compare-copy.ts';
 import type { ReusedId } from '../model/stream-case.ts';
 
 const MAX_SOURCES = 5;

@@ -183,7 +183,7 @@ test('after a dead node and its wipe, streams say what it took with it', async (
 
   await lab.core.call('node.wipe', { node: 'n3', confirm: 'n3' });
   await lab.core.call('node.start', { node: 'n3' });
-  await until('the bucket answers again', () => lab.manager.streams.info('OBJ_images'));
+  await until('the bucket answers again', () => lab.polling.manager.streams.info('OBJ_images'));
 
   expect(warnings(await whyStream('images'))).toContain('stream.wiped');
 });

@@ -10,7 +10,7 @@ const factsOf = ({ facts }: Verdict) => facts.map(({ value }) => value).join('\n
 /** For a moment after its restart, the meta leader still counts n3 as offline, and places nothing there. */
 async function makeOnN3(name: string, messages: number): Promise<void> {
   const placement = on('n3');
-  await until('n3 takes a stream', () => lab.manager.streams.add({ name, subjects: [`${name}.*`], placement }));
+  await until('n3 takes a stream', () => lab.polling.manager.streams.add({ name, subjects: [`${name}.*`], placement }));
   await make(name, { placement }, {}, messages);
 }
 
@@ -36,7 +36,7 @@ test('a wipe by a fault is named, also after the stream was created again', asyn
     confirm: 'n3',
   });
   await lab.core.call('node.start', { node: 'n3' });
-  await until('the consumer answers again', () => lab.manager.consumers.info('LOST', 'w'));
+  await until('the consumer answers again', () => lab.polling.manager.consumers.info('LOST', 'w'));
 
   for (const verdict of await Promise.all([whyStream('LOST'), whyConsumer('LOST')])) {
     expect(warnings(verdict)).toContain('stream.wiped');
@@ -63,7 +63,7 @@ test('a damaged file is named, and so is the message that its server counts but 
     confirm: 'n3',
   });
   await lab.core.call('node.start', { node: 'n3' });
-  await until('the consumer answers again', () => lab.manager.consumers.info('FLIP', 'w'));
+  await until('the consumer answers again', () => lab.polling.manager.consumers.info('FLIP', 'w'));
   const seqs = Array.from({ length: 10 }, (_, at) => at + 1);
   const read = await Promise.all(seqs.map((seq) => lab.manager.streams.getMessage('FLIP', { seq })));
   const [seq = 0] = seqs.filter((_, at) => read[at] === null);
@@ -92,7 +92,7 @@ test('a disk that was rolled back is named, although the counters show no loss',
   await lab.core.call('node.stop', { node: 'n3' });
   await lab.core.call('fault.inject', { recipe: { kind: 'storage.roll-back', aims }, confirm: 'n3' });
   await lab.core.call('node.start', { node: 'n3' });
-  await until('the consumer answers again', () => lab.manager.consumers.info('BACK', 'w'));
+  await until('the consumer answers again', () => lab.polling.manager.consumers.info('BACK', 'w'));
 
   const [verdict] = await untilDamaged(() => whyStream('BACK'));
 

@@ -7,7 +7,7 @@ import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { isNodeName } from '#domain/lab/node-name.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatDateAndClock, formatUptime } from '#domain/text/elapsed.ts';
-import { groupId } from '#features/cluster/cli/format-group.ts';
+import { groupId } from '#features/target/cli/group-id.ts';
 import { nodeAsset, parseAssetId } from '../model/asset.ts';
 import type { ChangeReport } from '../model/change.ts';
 import { FIGURES, formatFigure } from '../model/figures.ts';

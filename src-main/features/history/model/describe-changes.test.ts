@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { SeenChange } from './change.ts';
 import { describeBreak, describeEvents, describeSeen } from './describe-changes.ts';
 

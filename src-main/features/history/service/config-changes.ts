@@ -1,5 +1,5 @@
-import { ConsumerConfig, diffConsumerConfig } from '#features/consumer/model/config/index.ts';
-import { diffStreamConfig, StreamConfig } from '#features/stream/model/config/index.ts';
+import { ConsumerConfig, diffConsumerConfig } from '#features/config/model/consumer/index.ts';
+import { diffStreamConfig, StreamConfig } from '#features/config/model/stream/index.ts';
 
 type Config = Readonly<Record<string, unknown>>;
 

@@ -4,8 +4,8 @@ import { tempFolder } from '#core/testing/temp-folder.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { Jsz } from '#domain/monitor/jsz.ts';
 import { openDatabase } from '#platform/workspace/database.ts';
-import { HistoryStore } from '#platform/workspace/history-store.ts';
 import { HistoryService } from './history-service.ts';
+import { HistoryStore } from './history-store.ts';
 import type { SampleSource } from './sample-lab.ts';
 
 const BEGAN = Date.UTC(2026, 0, 1);

@@ -1,7 +1,6 @@
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
 import { forEachInTurns } from '#platform/rpc/turns.ts';
-import type { HistoryStore, KeptAsset } from '#platform/workspace/history-store.ts';
 import { history as historyPart } from '../contract.ts';
 import { parseAssetId } from '../model/asset.ts';
 import type { Change, SeenChange } from '../model/change.ts';
@@ -12,6 +11,7 @@ import { rateBreaks } from '../model/rate-breaks.ts';
 import { POLL_MS, Resolution, RESOLUTIONS, type Kept } from '../model/resolution.ts';
 import { inSteps, stretchesOf, type Span, type Stretch } from '../model/stretches.ts';
 import { configChanges } from './config-changes.ts';
+import type { HistoryStore, KeptAsset } from './history-store.ts';
 import { sampleLab, type SampleSource, type Seen } from './sample-lab.ts';
 
 /** Collected data is written to the store every `WRITE_EVERY` ticks. Old data is deleted every `PRUNE_EVERY` ticks. */
@@ -42,7 +42,7 @@ const MAX_EVENTS = 20_000;
 interface HistoryOptions {
   lab: SampleSource;
   store: HistoryStore;
-  events(range: Span & { limit: number }): TimelineEvent[];
+  events(range: Span & { limit: number }): Iterable<TimelineEvent>;
   /** Called when the store fails, for example on a full disk. The history then has a gap; nothing else is affected. */
   onTrouble(error: unknown): void;
   now?: () => number;
@@ -273,7 +273,8 @@ export class HistoryService implements Disposable {
 
   async #changes({ things, ...range }: Span & { things?: string[] | undefined }) {
     this.write();
-    const events = this.#options.events({ ...range, limit: MAX_EVENTS });
+    const events: TimelineEvent[] = [];
+    await forEachInTurns(this.#options.events({ ...range, limit: MAX_EVENTS }), (event) => events.push(event));
     const parts = this.#parts(range);
     const found: Change[] = [];
     await forEachInTurns(this.#options.store.changes(range), (seen) => found.push(describeSeen(seen, events)));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { newStreamConfig } from '#features/stream/model/config/index.ts';
+import { newStreamConfig } from '#features/config/model/stream/index.ts';
 
 test('says what changed: a configuration, a consumer that came and went, a killed node and its leaders', async () => {
   await using lab = await TestCore.ready({ elections: 'quick' });

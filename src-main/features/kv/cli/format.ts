@@ -5,11 +5,11 @@ import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
 import { formatClockMs } from '#domain/text/elapsed.ts';
 import type { OutputOf } from '#features/contracts.ts';
+import { ttlText } from '#features/message/model/ttl.ts';
 import { formatWritten } from '../model/format-written.ts';
 import type { KvBucketSummary } from '../model/kv-bucket.ts';
 import type { KvImportPlan, KvJob } from '../model/kv-bulk.ts';
 import type { KvOperation } from '../model/kv-entry.ts';
-import { ttlText } from '../model/kv-ttl.ts';
 
 export interface KeyLine {
   key: string;

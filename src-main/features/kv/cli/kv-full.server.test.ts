@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { ASKED, CliLab } from '#cli/testing/run-cli.ts';
 import type { Verdict } from '#features/diagnosis/model/finding.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 
 const DELETES = /discard=old|stream purge|max_age|oldest|Delete what|delete keys|history of the bucket/i;
 

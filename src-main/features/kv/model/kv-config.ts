@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { withStreamDefaults } from '#features/stream/model/config/defaults.ts';
+import { withStreamDefaults } from '#features/config/model/stream/defaults.ts';
 import { kvBucketOf, kvStreamName, kvSubjectPrefix } from './kv-key.ts';
 
 const Source = z.object({

@@ -4,12 +4,12 @@ import type { RaftGroup } from '#domain/lab/raft.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { bucketChanges, updatedStream } from '#features/bucket/model/bucket-changes.ts';
 import { checkBucket } from '#features/bucket/model/check-bucket.ts';
-import { kvKind } from '#features/bucket/model/kv-kind.ts';
 import { requireMetaQuorum } from '#features/stream/service/meta-quorum.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { kvError } from '../model/errors.ts';
 import { kvStreamConfig, type KvBucketDraft } from '../model/kv-config.ts';
 import { kvStreamName } from '../model/kv-key.ts';
+import { kvKind } from '../model/kv-kind.ts';
 import { readConfig } from './bucket-info.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { hasWildcard } from '#domain/subject/subject.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
+import type { ActionListener } from '#features/event/service/with-timeline.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import type { ActionListener } from '#platform/rpc/with-timeline.ts';
 import { kvBulk } from '../contract/kv-bulk.ts';
 import { existingSubject, type BucketInfo } from './bucket-info.ts';
 import { planCopy } from './bulk-copy.ts';

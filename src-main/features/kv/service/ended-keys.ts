@@ -1,8 +1,8 @@
 import { readFromLeader } from '#features/bucket/service/read-message.ts';
+import { ttlMillis } from '#features/message/model/ttl.ts';
 import type { ReadMessage } from '#features/message/service/ordered-reader.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { ttlMillis } from '../model/kv-ttl.ts';
 import type { BucketInfo } from './bucket-info.ts';
 import { operationOf } from './kv-message.ts';
 

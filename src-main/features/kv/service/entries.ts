@@ -10,10 +10,10 @@ import {
   type StoredMessage,
 } from '#features/bucket/service/read-message.ts';
 import type { InputOf, OutputOf } from '#features/contracts.ts';
+import { ttlHeader } from '#features/message/model/ttl.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { kvError } from '../model/errors.ts';
 import type { KvExpect, KvReadSource, KvRevision } from '../model/kv-entry.ts';
-import { ttlHeader } from '../model/kv-ttl.ts';
 import { existingSubject, readSubject, writeSubject, type BucketInfo } from './bucket-info.ts';
 import { entryOf, operationOfStored, revisionOf, type StoredValue } from './kv-message.ts';
 

@@ -151,7 +151,7 @@ test('a value beyond the limit of the bucket or of the server is refused with it
   });
 });
 
-test('ends a key after its own TTL, and refuses a TTL that the bucket does not allow', async () => {
+test.concurrent('ends a key after its own TTL, and refuses a TTL that the bucket does not allow', async () => {
   const kv = await at.bucket('brief', { markerTtl: 1e9 });
   await at.put('brief', 'long', 'x', { ttl: '1h' });
   const seen = at.keys('brief');
@@ -166,7 +166,7 @@ test('ends a key after its own TTL, and refuses a TTL that the bucket does not a
   await until('the marker is gone too', async () => (await kv.get('short')) === null);
 });
 
-test('tells of keys that end without a marker: by the TTL of the bucket, by their own, or by a purge', async () => {
+test.concurrent('tells of keys that end without a marker: by the TTL of the bucket, by their own, or by a purge', async () => {
   await at.bucket('short-lived', { ttl: 1e9 });
   await at.bucket('purged');
   const manager = await jetstreamManager(at.app);
@@ -191,7 +191,7 @@ test('tells of keys that end without a marker: by the TTL of the bucket, by thei
   expect(seen.keys.get('stays')).toBe('p');
 });
 
-test('the server raises a TTL to the marker TTL in a bucket with history', async () => {
+test.concurrent('the server raises a TTL to the marker TTL in a bucket with history', async () => {
   await at.bucket('raised', { markerTtl: 4e9, history: 2 });
   const sentAt = Date.now();
   await at.put('raised', 'k', 'x', { ttl: '1s' });

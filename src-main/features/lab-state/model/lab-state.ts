@@ -78,12 +78,3 @@ export const LabStateWork = z.discriminatedUnion('at', [
   }),
 ]);
 export type LabStateWork = z.infer<typeof LabStateWork>;
-
-/** The state that was restored or saved last. */
-export const CurrentState = z.object({
-  kind: z.enum(['saved', 'ready-made']),
-  id: z.string(),
-  name: z.string(),
-  since: z.number(),
-});
-export type CurrentState = z.infer<typeof CurrentState>;

@@ -3,6 +3,7 @@ import type { Actor } from '#domain/lab/node.ts';
 import { NO_LISTENER, type LabListener } from '#features/cluster/service/lab-listener.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { removeFolder } from '#features/cluster/service/storage.ts';
+import { CURRENT_STATE_KEY } from '#features/cluster/service/store-keys.ts';
 import type { Host, ValueOf } from '#features/contracts.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { Cell } from '#platform/rpc/cell.ts';
@@ -146,7 +147,7 @@ export class LabStateService {
 
   #listNow() {
     const { savedStates, store } = this.#context;
-    const current = store.read('current-state');
+    const current = store.read(CURRENT_STATE_KEY);
     const { states, bytes } = savedStates;
     return { states, readyMade: this.#allReadyMade().map(summaryOf), current, bytes, budget: this.#context.budget };
   }

@@ -18,6 +18,7 @@ import { takesSnapshot } from '#features/stream/service/snapshot/takes-snapshot.
 import { streamNames } from '#features/stream/service/stream-names.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
+import { originsFirst } from '../model/origins-first.ts';
 import { keepSourcePositions } from './keep-source-positions.ts';
 import type { WorkTracker } from './work-tracker.ts';
 
@@ -53,12 +54,18 @@ export class StreamMove {
   readonly #dir: string;
   readonly #work: Pick<WorkTracker, 'step' | 'more'>;
   #packed: Packed[] = [];
+  readonly #unpacked = new Set<Packed>();
 
   constructor(dir: string, work: Pick<WorkTracker, 'step' | 'more'>) {
     this.#dir = dir;
     this.#work = work;
   }
 
+  /**
+   * Whether the last `unpack` uploaded a stream with several replicas. Until the servers restart, such a stream would
+   * stall at a change of its replicas, and the server that took the upload reports another creation time for it.
+   */
+  needsRestart = false;
   /** The streams that move without their messages, because an old server version cannot back up memory streams. */
   readonly emptied: string[] = [];
 
@@ -121,7 +128,10 @@ export class StreamMove {
   }
 
   /**
-   * Restores the backed-up streams in the new lab, with replicas and placement adapted to the shape `to`.
+   * Restores the streams of one kind of storage in the new lab, with replicas and placement adapted to the shape `to`.
+   *
+   * While `needsRestart` is set afterwards, restart the servers and call this again. A stream on disk waits for that
+   * restart if its origin needs it: otherwise it could take the origin for a new stream, and copy all messages again.
    *
    * @param keepReplicas the streams that must not get more replicas
    */
@@ -130,9 +140,23 @@ export class StreamMove {
     from: LabShape,
     to: LabShape,
     keepReplicas: readonly string[],
+    storage: 'file' | 'memory',
   ): Promise<void> {
-    this.#work.step('making', this.#packed.length);
-    for (const { edge, config, holders, folder } of this.#packed) {
+    const packed = this.#packed.filter((own) => (own.config.storage ?? 'file') === storage && !this.#unpacked.has(own));
+    const awaitRestart = new Set<string>();
+    this.needsRestart = false;
+    if (packed.length > 0) this.#work.step('making', packed.length);
+    for (const stream of originsFirst(packed)) {
+      const { edge, config, holders, folder } = stream;
+      if (storage === 'file' && config.sources?.some(({ name }) => awaitRestart.has(name))) {
+        awaitRestart.add(config.name);
+        continue;
+      }
+      this.#unpacked.add(stream);
+      const onReplicatedUpload = (): void => {
+        awaitRestart.add(config.name);
+        this.needsRestart = true;
+      };
       const at = edge === null ? account : edges.get(edge);
       const fitted = (config: StreamConfig): StreamConfig => {
         if (edge !== null) return config;
@@ -145,7 +169,7 @@ export class StreamMove {
       else if (folder === null) {
         await createStream(at, fitted(config), null);
         this.emptied.push(config.name);
-      } else await restoreSnapshot(at, folder, { fit: fitted });
+      } else await restoreSnapshot(at, folder, { fit: fitted, replication: 'begin-scale-up', onReplicatedUpload });
       const tagsOf = ({ placement }: StreamConfig): number => placement?.tags?.length ?? 0;
       if (tagsOf(fitted(config)) < tagsOf(config)) this.unplaced.push(config.name);
       this.#work.more(1);
@@ -170,7 +194,10 @@ export class StreamMove {
       });
     }
     for (const { at, folder } of backups)
-      await retry(() => restoreSnapshot(at, folder), lacksRoom, { timeoutMs: FREED_WITHIN_MS, everyMs: 1_000 });
+      await retry(() => restoreSnapshot(at, folder, { replication: 'scale-up' }), lacksRoom, {
+        timeoutMs: FREED_WITHIN_MS,
+        everyMs: 1_000,
+      });
     return backups.length === inMemory.length;
   }
 

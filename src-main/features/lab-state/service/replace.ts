@@ -6,6 +6,7 @@ import type { Persistence } from '#domain/lab/lab.ts';
 import type { Actor } from '#domain/lab/node.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
+import { CURRENT_STATE_KEY } from '#features/cluster/service/store-keys.ts';
 import type { LabSetupStore } from '#platform/workspace/lab-setup.ts';
 import type { LabStore } from '#platform/workspace/lab-store.ts';
 import { labStateError } from '../model/errors.ts';
@@ -185,7 +186,7 @@ export function settingsOf({ lab, store, setup }: ReplaceContext): LabSettings {
     versions: lab.programs.chosen,
     account: setup.read('account'),
     access: setup.read('access'),
-    current: store.read('current-state'),
+    current: store.read(CURRENT_STATE_KEY),
   };
 }
 
@@ -197,7 +198,7 @@ function applySettings({ lab, store, setup }: ReplaceContext, settings: LabSetti
   // Keep the root secret, from which the NKeys are derived, so that the keys are the same when logins are turned on
   // again.
   setup.write('access', settings.access ?? { ...OPEN_ACCESS, root: setup.read('access')?.root ?? '' });
-  store.write('current-state', settings.current);
+  store.write(CURRENT_STATE_KEY, settings.current);
   lab.storage.replaced();
 }
 

@@ -5,8 +5,9 @@ import { LAB_ACCOUNT } from '#domain/access/access.ts';
 import { maxReplicas, nodesOf, formatShape, type LabShape } from '#domain/lab/lab-shape.ts';
 import type { Actor } from '#domain/lab/node.ts';
 import { requireMemory } from '#features/cluster/service/require-memory.ts';
+import { restartInTurn } from '#features/cluster/service/restart-in-turn.ts';
 import { removeFolder } from '#features/cluster/service/storage.ts';
-import type { TimelineAction } from '#platform/rpc/with-timeline.ts';
+import type { TimelineAction } from '#features/event/service/with-timeline.ts';
 import type { Resized } from '../model/resized.ts';
 import type { LabStateContext } from './context.ts';
 import { inAccount } from './in-account.ts';
@@ -59,6 +60,15 @@ export async function moveStreams(
     parts.defer(() => removeFolder(dir));
     const accounts = [LAB_ACCOUNT, ...(before.access?.tenants ?? []).map(({ name }) => name)];
     const moves = accounts.map((account) => ({ account, move: parts.use(new StreamMove(join(dir, account), work)) }));
+    const unpack = async (storage: 'file' | 'memory'): Promise<void> => {
+      for (const { account, move } of moves) {
+        const isThere = account === LAB_ACCOUNT || after.access?.tenants.some(({ name }) => name === account);
+        const unchanged = account === LAB_ACCOUNT ? keepReplicas : [];
+        if (isThere)
+          await inAccount(lab.run, account, (at) => move.unpack(at, before.size, after.size, unchanged, storage));
+      }
+    };
+    const replicate = () => untilReplicated({ cluster: lab.run.cluster, shape: () => after.size });
     let unreplicated: string[] = [];
     await lab.start(by);
     // Clients are blocked, because anything that they publish or ack after a stream's snapshot would be missing in the
@@ -74,12 +84,16 @@ export async function moveStreams(
         isEmpty: true,
         fill: async () => {
           await untilLed(context.hostFor(by), []);
-          for (const { account, move } of moves) {
-            const isThere = account === LAB_ACCOUNT || after.access?.tenants.some(({ name }) => name === account);
-            const unchanged = account === LAB_ACCOUNT ? keepReplicas : [];
-            if (isThere) await inAccount(lab.run, account, (at) => move.unpack(at, before.size, after.size, unchanged));
+          await unpack('file');
+          // Before the streams in memory, which a restart would empty.
+          while (moves.some(({ move }) => move.needsRestart)) {
+            await replicate();
+            await restartInTurn(lab, {}, {}, by);
+            await untilLed(context.hostFor(by), []);
+            await unpack('file');
           }
-          unreplicated = await untilReplicated({ cluster: lab.run.cluster, shape: () => after.size });
+          await unpack('memory');
+          unreplicated = await replicate();
         },
         refill: async () => {
           await untilLed(context.hostFor(by), []);

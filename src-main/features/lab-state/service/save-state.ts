@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { Actor } from '#domain/lab/node.ts';
 import { measureFolder } from '#features/cluster/service/storage.ts';
+import { CURRENT_STATE_KEY } from '#features/cluster/service/store-keys.ts';
 import type { LabState } from '../model/lab-state.ts';
 import type { LabStateContext } from './context.ts';
 import { copyStore } from './copy-stores.ts';
@@ -35,7 +36,7 @@ export async function saveState(
         try {
           signal.throwIfAborted();
           const state = await copyOut(context, kept, signal);
-          context.store.write('current-state', currentOf(state, 'saved'));
+          context.store.write(CURRENT_STATE_KEY, currentOf(state, 'saved'));
           end.done();
           return { state };
         } finally {

@@ -7,7 +7,7 @@ import { LabAccess } from '#domain/access/lab-access.ts';
 import { DEFAULT_SIZE, LabShape } from '#domain/lab/lab-shape.ts';
 import { Persistence } from '#domain/lab/lab.ts';
 import { DEFAULT_VERSIONS, LabVersions } from '#domain/lab/server-version.ts';
-import { CurrentState } from '../model/lab-state.ts';
+import { CurrentState } from '#features/cluster/model/current-state.ts';
 import { KeptState, StateAccount, writeWhole } from './saved-state-store.ts';
 
 /** Settings of a lab that are not part of its stored data. */

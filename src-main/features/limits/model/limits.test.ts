@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseLimits, writeLimits } from '#domain/limits/limit-text.ts';
-import { checkConsumerConfig } from '#features/consumer/model/config/index.ts';
-import { checkStreamConfig, type StreamConfig } from '#features/stream/model/config/index.ts';
+import { checkConsumerConfig } from '#features/config/model/consumer/index.ts';
+import { checkStreamConfig, type StreamConfig } from '#features/config/model/stream/index.ts';
 import { findConflicts, summarizeConflicts } from './conflicts.ts';
 
 const MIB = 1024 ** 2;

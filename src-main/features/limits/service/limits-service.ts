@@ -12,10 +12,10 @@ import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { reloadConfig } from '#features/cluster/service/reload-config.ts';
 import { restartInTurn } from '#features/cluster/service/restart-in-turn.ts';
 import type { OutputOf, ValueOf } from '#features/contracts.ts';
+import { withTimeline, type ActionListener } from '#features/event/service/with-timeline.ts';
 import type { OpenedTarget } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import { withTimeline, type ActionListener } from '#platform/rpc/with-timeline.ts';
 import type { LabSetupStore } from '#platform/workspace/lab-setup.ts';
 import { limits as limitsPart } from '../contract.ts';
 import { changedLimits, restartsFor, tightenedLimits, withoutLimits, withValues } from '../model/change.ts';
@@ -26,8 +26,8 @@ import { mqttProblems } from './mqtt-problems.ts';
 import { readLimits } from './read-limits.ts';
 import { remarksOnLimits } from './remarks.ts';
 
-/** How long to wait for Jetlab's connection to a server that has just restarted. */
-const RECONNECT_WAIT = { timeoutMs: 2_000, everyMs: 50 };
+/** How long to wait for the connection to a restarted server, or for the name of a deleted stream to leave the list. */
+const SETTLE_WAIT = { timeoutMs: 2_000, everyMs: 50 };
 
 interface LimitsServiceOptions {
   lab: LabService;
@@ -141,8 +141,9 @@ export class LimitsService {
   async #conflicts(limits: Limits): Promise<Conflict[]> {
     if (setLimits(limits).length === 0) return [];
     const { account } = this.#options.lab.run;
-    const isReconnecting = (error: unknown): boolean => isJetlabError(error, 'no-server');
-    return findConflicts(await retry(() => listedStreams(account), isReconnecting, RECONNECT_WAIT), limits);
+    const isTransient = (error: unknown): boolean =>
+      isJetlabError(error, 'no-server') || isJetlabError(error, 'limits-unchecked');
+    return findConflicts(await retry(() => listedStreams(account), isTransient, SETTLE_WAIT), limits);
   }
 
   /**

@@ -2,12 +2,11 @@ import type { Style } from '#cli/format/style.ts';
 import { PROTOCOL_NAMES } from '#domain/lab/listeners.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import {
-  allUrlsOf,
   describeListener,
   isOpen,
   LISTENER_TITLES,
   ListenerName,
-  urlsOf,
+  urlListsOf,
   type ListenerProblems,
   type ListenerState,
 } from '../model/state.ts';
@@ -35,13 +34,9 @@ export function listenerLines(
   if (name === 'network' && state.lacksAddress) return ['Network: switched on, but not open', ...warnings];
   const title = `${LISTENER_TITLES[name]}: ${describeListener(state, name)}`;
   if (!isOpen(state, name)) return [title];
-  const lists =
-    name === 'network'
-      ? state.hosts.flatMap((host) => allUrlsOf(state, host).map(({ urls }) => urls))
-      : [urlsOf(state, name)];
   return [
     name === 'network' ? style.late(`${title}, with a login and without encryption`) : title,
-    ...lists.map((urls) => `  ${urls.join(',')}`),
+    ...urlListsOf(state, name).map((urls) => `  ${urls.join(',')}`),
     ...warnings,
     style.faint(`  Login and sample: jetlab connect --via ${name}`),
   ];

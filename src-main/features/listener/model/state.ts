@@ -58,6 +58,20 @@ export function allUrlsOf(state: ListenerState, host: string): { protocol: Clien
   return protocolsOf(state).map((protocol) => ({ protocol, urls: urlsOf(state, protocol, host) }));
 }
 
+/** The URLs of a listener, as one list for each address and protocol. Empty if it is not open. */
+export function urlListsOf(state: ListenerState, name: ListenerName): string[][] {
+  if (!isOpen(state, name)) return [];
+  if (name !== 'network') return [urlsOf(state, name)];
+  return state.lacksAddress ? [] : state.hosts.flatMap((host) => allUrlsOf(state, host).map(({ urls }) => urls));
+}
+
+/** The URL lists of all open listeners, each with the name and the title of its listener. */
+export function addressesOf(state: ListenerState): { name: ListenerName; title: string; urls: string[] }[] {
+  return ListenerName.options.flatMap((name) =>
+    urlListsOf(state, name).map((urls) => ({ name, title: LISTENER_TITLES[name], urls })),
+  );
+}
+
 export function isOpen(listeners: Listeners, name: ListenerName): boolean {
   return Boolean(listeners[name]);
 }

@@ -23,14 +23,15 @@ import { reloadConfig } from '#features/cluster/service/reload-config.ts';
 import { restartInTurn } from '#features/cluster/service/restart-in-turn.ts';
 import type { LoginHelp } from '#features/codegen/model/login/login-help.ts';
 import type { OutputOf } from '#features/contracts.ts';
+import { withTimeline } from '#features/event/service/with-timeline.ts';
 import { mqttProblems } from '#features/limits/service/mqtt-problems.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import { withTimeline } from '#platform/rpc/with-timeline.ts';
 import type { LabSetupStore } from '#platform/workspace/lab-setup.ts';
 import { listener as contract } from '../contract.ts';
 import { listenerError } from '../model/errors.ts';
 import {
+  addressesOf,
   describeExposure,
   describeListener,
   LISTENER_TITLES,
@@ -73,6 +74,7 @@ export class ListenerService {
     });
     this.served = serve(contract, {
       'listener.state': () => this.#state,
+      'listener.addresses': () => addressesOf(this.#read()),
       'listener.write': (change, { actor }) => this.#queue.run(() => this.#write(change, actor)),
       'listener.problems': async () => ({
         websocket: [],

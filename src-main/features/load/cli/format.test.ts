@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { PLAIN } from '#cli/format/style.ts';
 import type { AckGap, LoadFigures } from '#domain/lab/load.ts';
 import { isAtLeast } from '#features/cluster/cli/format-log.ts';
-import { eventLine } from '#features/timeline/cli/format.ts';
+import { eventLine } from '#features/event/cli/format.ts';
 import { gapLine, GapReport, secondLine, summaryLines, type Run } from './format.ts';
 
 const at = new Date(2026, 10, 21, 14, 32, 6, 118).getTime();

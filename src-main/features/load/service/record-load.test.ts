@@ -4,7 +4,7 @@ import { FaultRecorder } from '#features/timeline/service/record-faults.ts';
 import type { Recorder } from '#features/timeline/service/recorder.ts';
 import { madeKill } from '#features/timeline/service/testing/made-injection.ts';
 import { openTimeline } from '#features/timeline/service/testing/open-timeline.ts';
-import type { TimelineStore } from '#platform/workspace/timeline-store.ts';
+import type { TimelineStore } from '#features/timeline/service/timeline-store.ts';
 import { LoadRecorder } from './record-load.ts';
 import type { RunStatus } from './run-record.ts';
 

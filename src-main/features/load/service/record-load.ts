@@ -3,9 +3,10 @@ import type { AckGap } from '#domain/lab/load.ts';
 import type { Actor, NodeName } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { formatByActor } from '#features/timeline/model/format-actor.ts';
+import { formatByActor } from '#features/event/model/format-actor.ts';
 import { withWhy } from '#features/timeline/service/format-election.ts';
 import type { Recorder } from '#features/timeline/service/recorder.ts';
+import { withStandstill } from '#features/timeline/service/with-standstill.ts';
 import type { LoadListener } from './load-service.ts';
 import type { RunStatus } from './run-record.ts';
 
@@ -59,8 +60,10 @@ export class LoadRecorder implements LoadListener {
     this.#recorder.change(id, {
       open: false,
       endedAt: gap.endedAt ?? gap.startedAt + gap.lengthMs,
-      title: formatLength(gap.lengthMs),
-      text: withWhy(`${run.plan.stream} acked no message for ${formatLength(gap.lengthMs)}.`, facts),
+      ...withStandstill(this.#recorder, gap.startedAt, {
+        title: formatLength(gap.lengthMs),
+        text: withWhy(`${run.plan.stream} acked no message for ${formatLength(gap.lengthMs)}.`, facts),
+      }),
       facts: { ...facts, lengthMs: gap.lengthMs },
     });
   }

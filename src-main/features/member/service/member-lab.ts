@@ -4,7 +4,7 @@ import { isChanged } from '#domain/lab/lab-shape.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { requireMemory } from '#features/cluster/service/require-memory.ts';
 import { removeFolder } from '#features/cluster/service/storage.ts';
-import type { SeenStream } from '#platform/workspace/lab-store.ts';
+import type { SeenStream } from '#features/stream/service/seen-streams.ts';
 
 /**
  * Adapts the running lab to the `MemberLab` interface that membership changes use.

@@ -7,10 +7,10 @@ import type { MemberChange, MemberOperation, MemberPlan } from '#domain/member/m
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { LoadService } from '#features/load/service/load-service.ts';
+import type { SeenStream } from '#features/stream/service/seen-streams.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { requireConfirmed } from '#platform/rpc/require-confirmed.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import type { SeenStream } from '#platform/workspace/lab-store.ts';
 import { member } from '../contract.ts';
 import { watchLoad } from './load-verdict.ts';
 import { dropLeaving, memberLab } from './member-lab.ts';

@@ -53,7 +53,9 @@ test('nats-server 2.10 is not asked to move a replica of a sealed stream', async
   const dead = await on.preview({ kind: 'replace', node: 'n3' });
 
   expect(living.refusal?.message).toContain('sealed stream empty: ORDERS');
-  expect(dead).toMatchObject({ refusal: null, notes: [expect.stringContaining('sealed stream empty: ORDERS')] });
+  expect(dead.refusal).toBeNull();
+  // If n3 was the meta leader, another note tells of the election.
+  expect(dead.notes).toContainEqual(expect.stringContaining('sealed stream empty: ORDERS'));
 });
 
 test('nats-server 2.10 moves no replica to a node that has just died', async ({ skip }) => {

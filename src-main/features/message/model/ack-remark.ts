@@ -1,5 +1,5 @@
-import { ttlText } from '#features/kv/model/kv-ttl.ts';
 import type { StoredAck } from './publish.ts';
+import { ttlText } from './ttl.ts';
 
 /** Why an ack with `isUnconfirmed` does not prove that the message is stored. */
 export const UNCONFIRMED_ACK =

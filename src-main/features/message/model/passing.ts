@@ -1,15 +1,7 @@
 /*
- * Helpers that distinguish published messages from the other traffic that a subscription to `>` receives: the protocol
- * traffic between servers and clients, and a copy of each message that a stream delivers to a consumer.
+ * Helpers that distinguish published messages from the protocol traffic between servers and clients, which a
+ * subscription to `>` also receives. `isAckSubject` recognises the deliveries to consumers.
  */
-
-/**
- * Whether a message is a delivery to a consumer. Only the reply subject shows that, because a delivery keeps the
- * subject under which the message was published.
- */
-export function isDelivery(reply = ''): boolean {
-  return reply.startsWith('$JS.ACK.');
-}
 
 /** Whether a subject is protocol traffic: API requests and their responses, acks, and events. */
 export function isProtocolTraffic(subject: string): boolean {

@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { checkSubject, describeSubjectProblem, hasWildcard } from '#domain/subject/subject.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { utf8Length } from '#domain/text/text-size.ts';
-import { headerBlockBytes, ttlSeconds } from '#features/diagnosis/model/publish/server-headers.ts';
-import { ttlHeader } from '#features/kv/model/kv-ttl.ts';
 import { parseTemplate } from './message-template.ts';
 import { isSchedule } from './schedule.ts';
+import { headerBlockBytes, ttlSeconds } from './server-headers.ts';
+import { ttlHeader } from './ttl.ts';
 
 const sequence = z.number().int().min(0).nullable();
 

@@ -2,8 +2,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { createInbox, nuid, type Msg, type MsgHdrs, type Subscription } from '@nats-io/nats-core';
 import { apiSubjects } from '#domain/api-subjects.ts';
 import { translateClientError } from '#domain/client-errors.ts';
+import { readAckSubject } from '#domain/consumer/ack-subject.ts';
 import { isJetlabError, type JetlabError } from '#domain/errors.ts';
-import { OWN_READER } from '#features/consumer/model/consumer.ts';
+import { OWN_READER } from '#features/stream/model/consumer.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { forEachInTurns } from '#platform/rpc/turns.ts';
 
@@ -203,22 +204,21 @@ export class OrderedReader {
   }
 
   #take(message: Msg, life: ConsumerLife): void {
-    const reply = message.reply ?? '';
-    if (!reply.startsWith('$JS.ACK.')) {
+    const ack = readAckSubject(message.reply);
+    if (ack === null) {
       life.control(message);
       return;
     }
-    const ack = parseAck(reply);
-    if (ack.delivered !== life.delivered + 1) {
+    if (ack.consumerSeq !== life.delivered + 1) {
       life.end(`message ${life.delivered + 1} did not arrive`);
       return;
     }
-    life.delivered = ack.delivered;
-    this.#next = ack.seq + 1;
+    life.delivered = ack.consumerSeq;
+    this.#next = ack.streamSeq + 1;
     this.#options.onMessage({
       subject: message.subject,
-      seq: ack.seq,
-      time: ack.time,
+      seq: ack.streamSeq,
+      time: Math.floor(ack.storedAt),
       pending: ack.pending,
       headers: message.headers,
       data: message.data,
@@ -268,19 +268,4 @@ class ConsumerLife {
       signal.removeEventListener('abort', stop);
     }
   }
-}
-
-/**
- * Parses an ack subject: `$JS.ACK.<domain>.<account>.<stream>.<consumer>.<tries>.<stream seq>.<consumer
- * seq>.<time>.<pending>.<token>`, or the old form without domain, account and token.
- */
-function parseAck(reply: string): { seq: number; delivered: number; time: number; pending: number } {
-  const tokens = reply.split('.');
-  const at = tokens.length > 9 ? 7 : 5;
-  return {
-    seq: Number(tokens[at]),
-    delivered: Number(tokens[at + 1]),
-    time: Math.floor(Number(tokens[at + 2]) / 1e6),
-    pending: Number(tokens[at + 3]),
-  };
 }

@@ -1,6 +1,5 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
-import { ttlSeconds } from '#features/diagnosis/model/publish/server-headers.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import { subjectCounts } from '#features/stream/service/read-stream.ts';
@@ -8,6 +7,7 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { PendingSchedule } from '../model/pending-schedule.ts';
 import { OVERWRITTEN, scheduleLoss, type FilteredConsumer } from '../model/schedule-loss.ts';
 import { nextTime } from '../model/schedule.ts';
+import { ttlSeconds } from '../model/server-headers.ts';
 import { readFromLeader } from './leader-get.ts';
 import type { StoredMessage } from './stored-message.ts';
 

@@ -54,7 +54,6 @@ test.concurrent.for(Object.entries(CASES))(
         ack_policy: 'explicit',
         filter_subject: `${name}.${filter}`,
       });
-    const due = Date.now() + DELAY_MS;
     const headersFor = (at: number, target: string): [string, string][] => [
       ['Nats-Schedule', `@at ${new Date(at).toISOString()}`],
       ['Nats-Schedule-Target', target],
@@ -64,10 +63,15 @@ test.concurrent.for(Object.entries(CASES))(
       for (const [key, value] of all) block.set(key, value);
       return js.publish(on, 'x', { headers: block });
     };
-    const sent = [...headersFor(due, `${name}.out`), ...(ttl ? [['Nats-TTL', ttl] as [string, string]] : [])];
+    const dueAt = (at: number) => [
+      ...headersFor(at, `${name}.out`),
+      ...(ttl ? [['Nats-TTL', ttl] as [string, string]] : []),
+    ];
 
-    let predicted = await lab.call('doctor.publish', { subject, size: 1, headers: sent });
-    await publish(subject, sent);
+    // The prediction can take seconds on a busy machine, so it must not use up the delay of the real schedule.
+    let predicted = await lab.call('doctor.publish', { subject, size: 1, headers: dueAt(Date.now() + 60_000) });
+    const due = Date.now() + DELAY_MS;
+    await publish(subject, dueAt(due));
     // Use a schedule in another stream as a clock: it is due a second later, so once it has fired, the tested one was
     // due too.
     await publish(`clock.${name}.plan`, headersFor(due + 1_000, `clock.${name}.out`));
@@ -76,7 +80,7 @@ test.concurrent.for(Object.entries(CASES))(
       await js.publish(subject, 'plain');
     }
     const { schedules } = await lab.call('schedule.list', { stream: name });
-    const diagnosed = await lab.call('doctor.thing', { kind: 'stream', stream: name });
+    const diagnosed = await lab.call('doctor.thing', { kind: 'stream', stream: name, watchMs: 300 });
     if (filters[0] === '>') await (await (await js.consumers.get(name, 'c0')).next())?.ackAck();
     const lastSeq = async (stream: string) => (await manager.streams.info(stream)).state.last_seq;
     await until('the later schedule has fired', async () => (await lastSeq(`${name}_CLOCK`)) > 1, {

@@ -1,8 +1,8 @@
 import { hasWildcard } from '#domain/subject/subject.ts';
+import { withTimeline, noListener, type ActionListener } from '#features/event/service/with-timeline.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import { withTimeline, noListener, type ActionListener } from '#platform/rpc/with-timeline.ts';
 import { schedule } from '../contract/schedule.ts';
 import { messageError } from '../model/errors.ts';
 import { listSchedules, storedSchedule } from './read-schedules.ts';

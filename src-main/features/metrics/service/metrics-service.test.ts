@@ -16,7 +16,10 @@ test('keeps its port while another program uses it, says so once, and opens it w
   let isTaken = true;
   const service = new MetricsService({
     lab: { status: { notices, nodes: [], publish: () => undefined }, runOrNull: null } as unknown as LabService,
-    store: { read: (key) => saved.get(key) ?? null, write: (key, value) => saved.set(key, value) } as TargetStore,
+    store: {
+      read: (key) => saved.get(key.name) ?? null,
+      write: (key, value) => saved.set(key.name, value),
+    } as TargetStore,
     serve: (port) => {
       if (isTaken) return Promise.reject(metricsError('metrics-port-in-use', { port, holder: 'grafana (pid 7)' }));
       opened.push(port);

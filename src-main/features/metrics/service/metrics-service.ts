@@ -1,6 +1,5 @@
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
-import type { MetricsServer, ServeMetrics } from '#platform/control/metrics-server.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
@@ -8,6 +7,8 @@ import { metrics as metricsPart } from '../contract.ts';
 import { METRICS_PORT, type MetricsAddress } from '../model/address.ts';
 import { ENDPOINTS, metricsText, type NodeReports } from '../model/metrics-text.ts';
 import { writeSamples, type Sample } from '../model/sample.ts';
+import type { MetricsServer, ServeMetrics } from './metrics-server.ts';
+import { METRICS_KEY } from './store-keys.ts';
 
 /**
  * The timeout for polling one node. It is short because a scrape waits for all nodes, and Prometheus gives up after its
@@ -33,14 +34,14 @@ export class MetricsService implements AsyncDisposable {
   constructor(options: { lab: LabService; store: TargetStore; serve: ServeMetrics }) {
     this.#lab = options.lab;
     this.#serve = options.serve;
-    this.#wanted = options.store.read('metrics') ?? { isOn: false, port: METRICS_PORT };
+    this.#wanted = options.store.read(METRICS_KEY) ?? { isOn: false, port: METRICS_PORT };
     this.#address = new Cell<MetricsAddress>({ ...this.#wanted, problem: null });
     this.served = serve(metricsPart, {
       'metrics.address': () => this.#address,
       'metrics.read': async () => ({ text: await this.#read() }),
       'metrics.serve': ({ isOn, port = this.#wanted.port }) => {
         this.#wanted = { isOn, port };
-        options.store.write('metrics', this.#wanted);
+        options.store.write(METRICS_KEY, this.#wanted);
         return this.#open();
       },
     });

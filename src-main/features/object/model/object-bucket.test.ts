@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkBucket } from '#features/bucket/model/check-bucket.ts';
-import { objectKind } from '#features/bucket/model/object-kind.ts';
 import { newObjectBucketDraft, objectStreamConfig, type ObjectBucketDraft } from './object-bucket.ts';
+import { objectKind } from './object-kind.ts';
 
 const place = { servers: 3, buckets: ['taken'] };
 const check = (change: Partial<ObjectBucketDraft>) =>

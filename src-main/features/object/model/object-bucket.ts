@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { withStreamDefaults } from '#features/stream/model/config/defaults.ts';
+import { withStreamDefaults } from '#features/config/model/stream/defaults.ts';
 
 /** The options of an object store, with the units of the wire format: nanoseconds and bytes; 0 and -1 mean no limit. */
 export const ObjectBucketDraft = z.object({

@@ -2,12 +2,12 @@ import type { RaftGroup } from '#domain/lab/raft.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { bucketChanges, streamFieldOf, updatedStream } from '#features/bucket/model/bucket-changes.ts';
-import { objectKind } from '#features/bucket/model/object-kind.ts';
 import { listBuckets } from '#features/bucket/service/bucket-figures.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { objectError } from '../model/errors.ts';
 import { objectDraftOf, objectStreamConfig, type ObjectBucketDraft } from '../model/object-bucket.ts';
+import { objectKind } from '../model/object-kind.ts';
 import type { ObjectBucketSummary } from '../model/object.ts';
 import { streamOf } from './names.ts';
 

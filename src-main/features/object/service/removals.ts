@@ -5,6 +5,7 @@ import type { TargetStore } from '#platform/workspace/lab-store.ts';
 import { objectError } from '../model/errors.ts';
 import type { ObjectEntry, RemovedObject } from '../model/object.ts';
 import { removeOrphaned } from './remove-chunks.ts';
+import { OBJECT_REMOVALS_KEY } from './store-keys.ts';
 import { writeDeleted, writeEntry } from './write-name.ts';
 
 /** How long the deletion of an object can be undone. After that, Jetlab deletes the object's chunks. */
@@ -68,7 +69,7 @@ export class Removals {
   /** Deletes the chunks that an earlier host process kept for an undo. Those removals can no longer be undone. */
   async sweep(): Promise<void> {
     const kept = new Set([...this.#entries.values()].map((entry) => entry.entry.nuid));
-    for (const chunks of this.#store.read('object-removals') ?? [])
+    for (const chunks of this.#store.read(OBJECT_REMOVALS_KEY) ?? [])
       if (!kept.has(chunks.nuid)) await removeOrphaned(this.#account(), chunks);
     this.#remember();
   }
@@ -103,7 +104,7 @@ export class Removals {
 
   #remember(): void {
     this.#store.write(
-      'object-removals',
+      OBJECT_REMOVALS_KEY,
       [...this.#entries.values()].map(({ bucket, entry: { nuid, subject } }) => ({ bucket, nuid, subject })),
     );
   }

@@ -1,6 +1,7 @@
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
 import { removeOrphaned, type OrphanedChunks } from './remove-chunks.ts';
+import { OBJECT_UPLOADS_KEY } from './store-keys.ts';
 import type { ObjectUpload } from './upload.ts';
 
 const AGAIN_MS = 15_000;
@@ -59,7 +60,7 @@ export class UnnamedChunks {
    * @throws the first error; the records of the chunks that are not yet deleted are kept
    */
   async sweep(): Promise<void> {
-    for (const chunks of this.#store.read('object-uploads') ?? [])
+    for (const chunks of this.#store.read(OBJECT_UPLOADS_KEY) ?? [])
       if (!this.#all.has(chunks.nuid)) this.#all.set(chunks.nuid, { chunks, isLeft: true });
     for (const [nuid, { chunks, isLeft }] of this.#all) {
       if (!isLeft) continue;
@@ -77,7 +78,7 @@ export class UnnamedChunks {
 
   #remember(): void {
     this.#store.write(
-      'object-uploads',
+      OBJECT_UPLOADS_KEY,
       [...this.#all.values()].map(({ chunks }) => chunks),
     );
   }

@@ -52,8 +52,7 @@ export class GapStories {
       const known = before?.get(gap.startedAt);
       if (known?.gap.endedAt === gap.endedAt && known.gap.publishes === gap.publishes && gap.endedAt !== null)
         return known;
-      const reported = { gap, story: describeGap(program.name, gap, null) };
-      this.#recorder.gap(program, gap, reported.story);
+      const reported = { gap, story: this.#recorder.gap(program, gap, describeGap(program.name, gap, null)) };
       if (gap.endedAt !== null) this.#explain(program, reported, gap.endedAt).catch(() => undefined);
       return reported;
     });
@@ -79,8 +78,7 @@ export class GapStories {
     let notStored = 0;
     const report = (verdict: ProgramVerdict) => {
       notStored = verdict.troubled.notStored;
-      reported.story = describeGap(name, reported.gap, verdict);
-      this.#recorder.gap(program, reported.gap, reported.story);
+      reported.story = this.#recorder.gap(program, reported.gap, describeGap(name, reported.gap, verdict));
     };
     for (const ms of READINGS_AFTER_MS) {
       const verdict = await readAfter(ms);

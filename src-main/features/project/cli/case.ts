@@ -9,7 +9,7 @@ import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { shownCommand } from '#features/codegen/model/shown-command.ts';
-import { connectionError } from '#features/connection/model/errors.ts';
+import { targetError } from '#features/target/model/errors.ts';
 import { workspaceDir } from '#platform/workspace/paths.ts';
 import { CASE_EXTENSION, type CaseArrival, type CaseContents } from '../model/case.ts';
 import { projectError } from '../model/errors.ts';
@@ -73,7 +73,7 @@ export function caseCommand(cases: Command, cli: () => Cli): void {
 async function save(cli: Cli, file: string, options: SaveOptions): Promise<void> {
   const { out } = cli;
   const path = resolve(file.toLowerCase().endsWith(CASE_EXTENSION) ? file : file + CASE_EXTENSION);
-  if (cli.context !== null) throw connectionError('lab-only', { what: 'a case' });
+  if (cli.context !== null) throw targetError('lab-only', { what: 'a case' });
   if (existsSync(path) && !options.dryRun) throw projectError('project-exists', { file: path });
   const wish = { masks: options.mask, withData: options.data, withRecording: options.recording };
   await withOwnedWork(cli, async ({ host }) => {

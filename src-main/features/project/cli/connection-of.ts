@@ -1,5 +1,5 @@
 import { JetlabError } from '#domain/errors.ts';
-import { connectionError } from '#features/connection/model/errors.ts';
+import { targetError } from '#features/target/model/errors.ts';
 import { projectError } from '../model/errors.ts';
 import type { FileWarning } from '../model/request/junit.ts';
 
@@ -22,7 +22,7 @@ export function connectionOf(
   if (name === undefined || context === undefined) return given;
   if (typed.during !== undefined)
     throw JetlabError.fromData({
-      ...connectionError('lab-only', { what: 'experiments' }).toData(),
+      ...targetError('lab-only', { what: 'experiments' }).toData(),
       help: `The environment ${name} works on the connection ${context}. Leave out one of --env and --during.`,
     });
   if (given === null || given === context) return context;

@@ -228,7 +228,7 @@ test('a run that is killed leaves its results so far in place of an earlier JUni
   );
 });
 
-test('a run names every faulty file, and sends nothing', async () => {
+test('a run names every faulty file, and sends the others', async () => {
   const head = 'jetlab: request\nsubject: notes\nhow: core\n';
   await writeFile(join(shop, 'good.yaml'), head);
   await writeFile(join(shop, 'off.yaml'), `${head}skip: true`);
@@ -236,8 +236,8 @@ test('a run names every faulty file, and sends nothing', async () => {
 
   const { code, out, err } = await start([ENTRY, 'request', 'run', 'good.yaml', 'off.yaml', 'ids.yaml']).ended;
 
-  expect({ code, out }).toEqual({ code: 1, out: '' });
-  expect(err).toMatch(/off\.yaml has mistakes\. Line 4.*skip.*ids\.yaml has mistakes\. Line 5.*sent twice/s);
+  expect({ code, err }).toEqual({ code: 1, err: '' });
+  expect(out).toMatch(/off\.yaml.*line 4.*skip.*ids\.yaml.*line 5.*sent twice.*good\.yaml/s);
 });
 
 test('the mocks of a project with an empty folder of requests are checked', async () => {

@@ -20,10 +20,10 @@ import { filesOfKind, requestFilesAt, type FilesOfKind } from '../service/files-
 import { parseMock } from '../service/mock/parse-mock.ts';
 import { projectGuard } from '../service/outside/allowed-files.ts';
 import { OutsideValues } from '../service/outside/outside-values.ts';
-import { environmentOf, folderOf } from '../service/project-folders.ts';
+import { environmentOf, isFieldOf, folderOf } from '../service/project-folders.ts';
 import { readTextIf } from '../service/read-file.ts';
 import { readProject, type Project } from '../service/read-project.ts';
-import { parseRequest, requireAllValid } from '../service/request/parse-request.ts';
+import { parseRequest, parseRequests } from '../service/request/parse-request.ts';
 import { nameIn, versionOf } from '../service/request/request-files.ts';
 import { RequestHistory } from '../service/request/request-history.ts';
 import { KeptValues, unusedVariables, withHiddenKept } from '../service/request/request-variables.ts';
@@ -126,7 +126,8 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
   for (const name of known?.unknownSections ?? [])
     warn({ file: '', text: `Jetlab does not know the field ${name} of jetlab.yaml, and does not use it.` });
   for (const { field, line, column, text } of known?.remarks ?? [])
-    if (field.startsWith('schemas.')) warn({ file: '', text: `jetlab.yaml:${line}:${column}  ${text}.` });
+    if (field.startsWith('schemas.') || isFieldOf(options.env, field))
+      warn({ file: '', text: `jetlab.yaml:${line}:${column}  ${text}.` });
   const environment = environmentOf(known, options.env);
   if (isAssistant && environment?.context !== undefined)
     throw commandError('not-allowed', {
@@ -136,7 +137,11 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
   const wanted = pathsOr(paths, known);
   if (isAssistant) for (const path of wanted) assistantGuard(cli).require(resolve(path));
   const found = wanted.map((path) => requestFilesAt(path));
-  const valid = withHiddenKept(requireAllValid(requestsIn(found, warn)), { ...environment?.variables, ...options.var });
+  // An experiment takes minutes, so it does not start for a run that has already failed.
+  const parsed = parseRequests(requestsIn(found, warn), options.during === undefined ? 'one' : 'all');
+  // Scripts tell a faulty file from a failed expectation by this error.
+  if (parsed.error && out.isJson) out.error(parsed.error, 'request run');
+  const valid = withHiddenKept(parsed.valid, { ...environment?.variables, ...options.var });
   const requests = valid.map(({ path, text, file, remarks }): NamedRequest => {
     for (const remark of remarks)
       warn({ file: path, text: `${path}:${remark.line}:${remark.column}  ${remark.text}.` });
@@ -165,7 +170,8 @@ async function run(paths: readonly string[], options: Flags, cli: Cli, report: R
       save([sent]);
       out.item(sent, (style) => outcomeLines(sent, style));
     };
-    if (options.during === undefined) return sendAll(lab, requests, sends, print);
+    for (const unsent of parsed.unsent) print(unsent);
+    if (options.during === undefined) return [...parsed.unsent, ...(await sendAll(lab, requests, sends, print))];
     const all: Outcomes = [];
     const round = async (isByLink: boolean) => {
       const sent = await sendAll(lab, requests, { ...sends, skipsLookup: true, isByLink }, (one) => report.add(one));

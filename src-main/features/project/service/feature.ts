@@ -58,7 +58,7 @@ export const project: Feature = (services) => {
     // Ignore the ports in jetlab.yaml if the project was unpacked from a case. The lab of the original project may be
     // running on those ports.
     if (ports !== undefined && arrival.state === null)
-      workspace.settings.update({ portBase: ports === 'auto' ? null : ports });
+      services.stores.settings.update({ portBase: ports === 'auto' ? null : ports });
   }
 
   const value = new Cell<ProjectView | null>(null, { onWatched: (isWatched) => isWatched && notify() });

@@ -1,4 +1,4 @@
-import { isMap, isScalar } from 'yaml';
+import { isMap, isScalar } from '#domain/yaml/syntax-tree.ts';
 import { parseSyntax } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 
 /**

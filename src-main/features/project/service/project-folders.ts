@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileError } from '#domain/text/file-errors.ts';
+import { nearestName } from '#domain/text/nearest-name.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { linkDesigns, linkedProject } from '#platform/workspace/project-folder.ts';
 import { projectError } from '../model/errors.ts';
@@ -44,9 +45,21 @@ export function environmentOf(project: Project | null, name: string | undefined)
   if (found === undefined)
     throw projectError('environment-unknown', { name, known: Object.keys(project.environments) });
   // A misspelt `context` would send the requests to the lab, where they can pass.
-  const problems = project.remarks.filter(({ field }) => field.replace(/\.[^.]*$/, '') === `environments.${name}`);
-  if (problems.length > 0) throw fileError('project-file-invalid', { file: project.file, problems });
+  const problems = project.remarks.filter(
+    ({ field }) =>
+      isFieldOf(name, field) && nearestName(field.slice(field.lastIndexOf('.') + 1), TARGET_NAMES) !== null,
+  );
+  if (found.context === undefined && problems.length > 0)
+    throw fileError('project-file-invalid', { file: project.file, problems });
   return found;
+}
+
+/** The names under which people say where an environment sends. */
+const TARGET_NAMES = ['context', 'ctx', 'connection', 'server', 'url', 'natsUrl', 'host', 'cluster', 'target'];
+
+/** Whether a path in jetlab.yaml is that of a field directly in an environment. */
+export function isFieldOf(environment: string | undefined, path: string): boolean {
+  return path.replace(/\.[^.]*$/, '') === `environments.${environment}`;
 }
 
 /**

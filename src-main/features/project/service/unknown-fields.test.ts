@@ -1,31 +1,17 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { parseMock } from './mock/parse-mock.ts';
 import { parseRequest } from './request/parse-request.ts';
 
 const request = (field: string) => parseRequest(`jetlab: request\nsubject: a\nhow: request\n${field}: b\n`);
 
-test.each([
-  'expected_answer',
-  'expect_error',
-  'expectedResponse',
-  'expect.answer',
-  'assert-body',
-  'result',
-  'want',
-  'ensure',
-  'maxLatency',
-  'postconditions',
-  'my_expected_title',
-  'my_assert_title',
-  'x-should-id',
-  'test_reason',
-  'x-expect-id',
-  'post_condition',
-])('a request with %s in place of expect is refused', (field) => {
-  expect(request(field).problems).toMatchObject([{ line: 4, text: expect.stringContaining('name is expect') }]);
-});
+test.each(['expected_answer', 'expect_error', 'expect.answer'])(
+  'a request with %s in place of expect is refused',
+  (field) => {
+    expect(request(field).problems).toMatchObject([{ line: 4, text: expect.stringContaining('name is expect') }]);
+  },
+);
 
-test.each(['when_subject', 'whenBody', 'onlyIf', 'only_for'])('a mock with %s in place of when is refused', (field) => {
+test.each(['when_subject', 'whenBody'])('a mock with %s in place of when is refused', (field) => {
   expect(parseMock(`jetlab: mock\nsubject: a\nanswers:\n  - { ${field}: b, body: c }\n`).problems).toMatchObject([
     { line: 4, text: expect.stringContaining('name is when') },
   ]);
@@ -46,9 +32,42 @@ test.each(['owner', 'reviewed_by', 'test_id', 'x-test-case'])('the note %s does 
   expect(request(field).problems).toEqual([]);
 });
 
-test.each(['preconditions', 'status'])('%s is only a note beside expect', (field) => {
-  expect(request(field).problems).toHaveLength(1);
-  expect(request(`expect: {}\n${field}`).problems).toEqual([]);
+describe.each([
+  {
+    section: 'expect',
+    names: ['tests', 'result', 'expected', 'expects', 'postconditions', 'assert', 'expectedResponse'],
+    read: (fields: string) => parseRequest(`{ jetlab: request, subject: a, body: b, ${fields} }`),
+  },
+  {
+    section: 'when',
+    names: ['if', 'given', 'case', 'input', 'onlyIf'],
+    read: (fields: string) => parseMock(`{ jetlab: mock, subject: a, answers: [{ body: b, ${fields} }] }`),
+  },
+])('a field beside or in place of $section', ({ section, names, read }) => {
+  const [plain, nested] = [
+    ['SHOP-12', '12', '1.10', 'true', '[SHOP-1, 2]'],
+    ['{ id: 1 }', '[id is 1]'],
+  ];
+  const warning = (name: string) => ({
+    remarks: expect.arrayContaining([expect.objectContaining({ text: expect.stringContaining(`field ${name}`) })]),
+  });
+
+  test.each(names)('the synonym %s is refused only as a map or list in its place', (name) => {
+    for (const value of nested)
+      expect(read(`${name}: ${value}`).problems).toMatchObject([
+        { text: expect.stringContaining(`name is ${section}`) },
+      ]);
+    for (const value of plain) expect(read(`${name}: ${value}`)).toMatchObject(warning(name));
+    for (const value of [...plain, ...nested])
+      expect(read(`${name}: ${value}, ${section}: {}`)).toMatchObject(warning(name));
+  });
+
+  test.each(['sprint', 'reviewers', 'status', 'schema', 'result_id', 'test_cases', 'body2'])(
+    '%s is a note with any value',
+    (name) => {
+      for (const value of [...plain, ...nested]) expect(read(`${name}: ${value}`)).toMatchObject(warning(name));
+    },
+  );
 });
 
 test('fields that << would merge are not passed over', () => {
@@ -155,7 +174,7 @@ test.each([
   ["error: { code: 400, description: 'no {{subject.last}}' }", 'no field subject.last'],
   ["body: '{{int 9 1}}'", 'must not be less'],
   ['for: { total: 0 }', 'name is when'],
-  ['case: a.b', 'name is when'],
+  ['case: { id: 1 }', 'name is when'],
 ])('an answer with %s is a mistake', (answer, said) => {
   expect(mockWith(answer).problems).toMatchObject([{ line: 4, text: expect.stringContaining(said) }]);
 });

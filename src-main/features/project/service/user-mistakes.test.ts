@@ -191,28 +191,6 @@ test.each([
   expect(read.file === null ? read.problems : read.remarks).toMatchObject([{ text: expect.stringContaining(remark) }]);
 });
 
-test.each(['require', 'status', 'schema', 'erwartet', 'afterwards'])('%s in place of expect or when fails', (name) => {
-  const request = parseRequest(`jetlab: request\nsubject: a\n${name}: { ok: true }`);
-  const mock = parseMock(`jetlab: mock\nsubject: a\nanswers: [{ body: b, ${name}: { id: 1 } }]`);
-
-  expect(request.problems).toMatchObject([{ line: 3, text: expect.stringContaining('name is expect') }]);
-  expect(mock.problems).toMatchObject([{ line: 3, text: expect.stringContaining('name is when') }]);
-});
-
-test.each(['expect_id', 'expectedName', 'assert-url', 'result_id'])('%s is no note', (name) => {
-  expect(parseRequest(`jetlab: request\nsubject: a\n${name}: b`).problems).toMatchObject([{ line: 3 }]);
-});
-
-test.each(['schema: order.json', 'status: 1.10', 'ok: true', 'json: { id: 1 }'])(
-  '%j in place of expect or when fails once, at its line',
-  (field) => {
-    const mock = parseMock(`jetlab: mock\nsubject: a\nanswers:\n  - { body: b, ${field} }`);
-
-    expect(parseRequest(`jetlab: request\nsubject: a\nbody: b\n${field}`).problems).toMatchObject([{ line: 4 }]);
-    expect(mock.problems).toMatchObject([{ line: 4 }]);
-  },
-);
-
 test.each(['tags: [smoke]', 'test_description: a', 'x-schema: { a: 1 }', 'sample: &a { id: 1 }\nbody: *a'])(
   'a step without expect can have %j',
   (field) => {

@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { gunzip, gunzipSync, gzipSync } from 'node:zlib';
 import { z } from 'zod';
 import { replaceFile } from '#broker/files/index.ts';
-import { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import { TimelineEvent } from '#features/event/model/event.ts';
 import { recordingError } from '../model/errors.ts';
 import { Recording, RecordingMark } from '../model/recording.ts';
 import { MAX_UNPACKED } from './bounds.ts';

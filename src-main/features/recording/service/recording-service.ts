@@ -5,7 +5,7 @@ import type { LabSnapshot } from '#domain/lab/lab.ts';
 import type { LogLine } from '#domain/lab/node.ts';
 import { RECORDED_TOPICS } from '#features/contract-names.ts';
 import type { RecordedTopic } from '#features/contracts.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type ItemSource, type Served, type ValueSource } from '#platform/rpc/serve.ts';
 import { forEachInTurns } from '#platform/rpc/turns.ts';

@@ -5,9 +5,9 @@ import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
 import { TestCore } from '#core/testing/test-core.ts';
+import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import { RECORDED_TOPICS } from '#features/contract-names.ts';
 import { contract } from '#features/contracts.ts';
-import { newStreamConfig } from '#features/stream/model/config/index.ts';
 import { withoutPaths } from './without-paths.ts';
 
 test('opens a recording in another workspace with the same values and without secrets or paths', async () => {

@@ -58,6 +58,37 @@ test('returns the values of every recorded moment, during the recording and afte
   await expect(session.at(ended.to + 1)).rejects.toMatchObject({ code: 'moment-not-recorded' });
 });
 
+test('a change is recorded at its own time, although the host is too busy to write it then', async () => {
+  using folder = tempFolder();
+  await using session = new TestRecording(folder.path);
+  session.lab('ready');
+  const load = running(7, [1]);
+
+  session.sources['load.status'].set(load);
+  const changedAt = Date.now();
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
+  await session.written('load.status', load);
+
+  expect((await session.at(changedAt + 100)).values['load.status']).toEqual(load);
+});
+
+test('a moment that was read stays as it was, although a change was overdue then', async () => {
+  using folder = tempFolder();
+  await using session = new TestRecording(folder.path);
+  session.lab('ready');
+  const [before, after] = [running(1, [1]), running(2, [1])];
+  session.sources['load.status'].set(before);
+  await session.written('load.status', before);
+
+  session.sources['load.status'].set(after);
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
+  const time = Date.now();
+  const read = await session.at(time);
+  await session.written('load.status', after);
+
+  expect((await session.at(time)).values).toEqual(read.values);
+});
+
 test('after the app was killed, keeps its recording up to the last complete line', async () => {
   using folder = tempFolder();
   const killed = new TestRecording(folder.path);

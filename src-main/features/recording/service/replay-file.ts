@@ -9,7 +9,7 @@ import { JetlabError } from '#domain/errors.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { RECORDED_TOPICS } from '#features/contract-names.ts';
 import { contract } from '#features/contracts.ts';
-import { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import { TimelineEvent } from '#features/event/model/event.ts';
 import { recordingError } from '../model/errors.ts';
 import { applyFrame, type RecordedValues } from '../model/frames.ts';
 import { Recording, RecordingMark } from '../model/recording.ts';

@@ -6,7 +6,7 @@ import { gunzip, gzip } from 'node:zlib';
 import { unwritable } from '#broker/files/index.ts';
 import { JetlabError } from '#domain/errors.ts';
 import { fileError } from '#domain/text/file-errors.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { downloadsFolder } from '#platform/workspace/files/downloads-folder.ts';
 import { numbered, safeSegment } from '#platform/workspace/files/file-name.ts';
 import { recordingError } from '../model/errors.ts';

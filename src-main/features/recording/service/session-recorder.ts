@@ -31,6 +31,8 @@ export class SessionRecorder {
   #lostLogs = 0;
   #open: { from: number; file: number; bytes: number } | null = null;
   #due: { timer: TurnTimer; at: number } | null = null;
+  /** When the recording was last read. Later frames get a later time, so that a moment stays as it was read. */
+  #readAt = 0;
   #closing: Promise<void> = Promise.resolve();
   #packing: ChunkLine[] = [];
   trouble: string | null = null;
@@ -65,6 +67,7 @@ export class SessionRecorder {
    * otherwise `null`.
    */
   linesAt(time: number): { from: number; until: number; isOpen: boolean; lines: ChunkLine[] } | null {
+    this.#readAt = Date.now();
     const [first] = this.#lines;
     if (first && time >= first.t) return { from: first.t, until: Date.now(), isOpen: true, lines: this.#lines };
     const [packing] = this.#packing;
@@ -103,7 +106,8 @@ export class SessionRecorder {
     if (!open) return;
     this.#guard(() => {
       closeSync(open.file);
-      this.folder.addChunk(open.from, Math.max(open.from, Date.now()), gzipSync(this.#lines.map(writeLine).join('')));
+      const until = Math.max(this.#lines.at(-1)?.t ?? open.from, Date.now());
+      this.folder.addChunk(open.from, until, gzipSync(this.#lines.map(writeLine).join('')));
       rmSync(this.folder.openPath(open.from), { force: true });
     });
     this.#open = null;
@@ -123,9 +127,11 @@ export class SessionRecorder {
   }
 
   #write(): void {
+    // A frame gets the time at which it was due. Otherwise a busy host would record a change long after its event.
+    const lateMs = Math.max(0, Math.floor(performance.now() - (this.#due?.at ?? Infinity)));
     this.#stopTimer();
     if (this.trouble !== null || (this.#changed.size === 0 && this.#logs.length === 0)) return;
-    const t = Math.max(Date.now(), this.#lines.at(-1)?.t ?? 0);
+    const t = Math.max(Date.now() - lateMs, this.#readAt + 1, this.#lines.at(-1)?.t ?? 0);
     const open = this.#open;
     const isFull = open && (t - open.from >= this.#bounds.chunkMs || open.bytes >= this.#bounds.chunkBytes);
     this.#guard(() => {

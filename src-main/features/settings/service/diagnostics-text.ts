@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { maskSecrets } from '#broker/config/index.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import type { NodeState } from '#domain/lab/node.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { WorkspaceFiles } from '#platform/workspace/paths.ts';
 
 /**

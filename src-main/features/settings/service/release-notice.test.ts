@@ -17,7 +17,10 @@ test('asks once a day, only if the user wants it, and names only a newer release
       version,
       isWanted: () => isWanted,
       now: () => now,
-      store: { read: (key) => (kept.get(key) ?? null) as never, write: (key, value) => void kept.set(key, value) },
+      store: {
+        read: (key) => (kept.get(key.name) ?? null) as never,
+        write: (key, value) => void kept.set(key.name, value),
+      },
       notices: { post: (_, text) => void said.push(text) },
     });
 

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { compareVersions } from '#domain/config/config-field.ts';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
 import type { Notices } from '#platform/workspace/notices.ts';
+import { RELEASE_ASKED_AT_KEY } from './store-keys.ts';
 
 /**
  * The URL that describes the newest release, in the format of GitHub's API. The release workflow sets it at build time.
@@ -40,9 +41,9 @@ export function watchReleases(options: Question): () => void {
 
 /** Checks once for a newer release. A failure is silent, because there is another check the next day. */
 export async function askForRelease({ url, version, isWanted, store, notices, now = Date.now }: Question) {
-  const askedAt = store.read('release-asked-at') ?? 0;
+  const askedAt = store.read(RELEASE_ASKED_AT_KEY) ?? 0;
   if (url === null || !isWanted() || now() - askedAt < DAY_MS) return;
-  store.write('release-asked-at', now());
+  store.write(RELEASE_ASKED_AT_KEY, now());
   try {
     const answer = await fetch(url, { signal: AbortSignal.timeout(TIMEOUT_MS) });
     const { tag_name: tag, html_url: page } = Release.parse(await answer.json());

@@ -1,28 +1,34 @@
 import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve } from '#platform/rpc/serve.ts';
-import type { Workspace } from '#platform/workspace/workspace.ts';
+import { rootOf } from '#platform/workspace/entries.ts';
+import type { WorkspaceFiles } from '#platform/workspace/paths.ts';
 import { settings as settingsPart } from '../contract/settings.ts';
-import { type Settings } from '../model/settings.ts';
+import type { Settings } from '../model/settings.ts';
 import { diagnosticsText } from './diagnostics-text.ts';
 import { RELEASES_URL } from './release-notice.ts';
+import type { SettingsStore } from './settings-store.ts';
+import { ShellInstaller } from './shell/shell-installer.ts';
 
 /** The number of events in the text for a bug report. */
 const EVENTS_SHOWN = 60;
 
 /** Serves the settings part of the contract. A change is saved before subscribers receive it. */
 export function serveSettings(parts: {
-  workspace: Workspace;
-  options: { hostKind: 'desktop' | 'web' | 'cli'; version: string };
+  files: WorkspaceFiles;
+  store: SettingsStore;
+  newestEvents: (limit: number) => TimelineEvent[];
+  options: { hostKind: 'desktop' | 'web' | 'cli'; version: string; entries: { cli: string } };
   lab: () => LabSnapshot;
 }) {
-  const { workspace, options } = parts;
-  const { files, timeline } = workspace;
-  const value = new Cell<Settings>(workspace.settings.read());
+  const { files, store, options } = parts;
+  const value = new Cell<Settings>(store.read());
+  const installer = () => new ShellInstaller(rootOf(options.entries.cli));
   return serve(settingsPart, {
     'settings.value': () => value,
     'settings.update': (change) => {
-      const next = workspace.settings.update(defined(change));
+      const next = store.update(defined(change));
       value.set(next);
       return next;
     },
@@ -30,14 +36,20 @@ export function serveSettings(parts: {
       version: options.version,
       host: options.hostKind,
       attached: false,
-      workspace: workspace.files.root,
-      database: workspace.files.database,
+      workspace: files.root,
+      database: files.database,
       pid: process.pid,
       node: process.version,
       releases: RELEASES_URL && new URL(RELEASES_URL).host,
     }),
+    'shell.command': () => installer().read(),
+    'shell.setCommand': ({ isInstalled }) => {
+      if (isInstalled) return installer().install();
+      installer().uninstall();
+      return installer().read();
+    },
     'app.diagnostics': async () => {
-      const { events } = timeline.range({ from: 0, to: Date.now(), limit: EVENTS_SHOWN });
+      const events = parts.newestEvents(EVENTS_SHOWN);
       const running = { hostKind: options.hostKind, lab: parts.lab(), events };
       return { text: await diagnosticsText({ files, version: options.version, running }) };
     },

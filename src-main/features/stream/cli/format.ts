@@ -28,7 +28,7 @@ export function streamLines(streams: readonly StreamSummary[], style: Style): st
         formatCount(messages),
         formatBytes(bytes),
         stream.leader ?? style.late('none'),
-        stream.replicas.join(' '),
+        formatReplicas(stream, style),
         formatCount(consumers),
         stream.untold
           ? style.late('its servers do not answer')
@@ -60,6 +60,12 @@ export function literalSubjectOf(stream: Pick<StreamSummary, 'subjects'>): strin
     .split('.')
     .map((token) => (token === '*' || token === '>' ? 'load' : token))
     .join('.');
+}
+
+function formatReplicas({ replicas, num_replicas: wanted, leader }: StreamSummary, style: Style): string {
+  // Only a leader knows all members.
+  const isShort = leader !== null && replicas.length < wanted;
+  return replicas.join(' ') + (isShort ? style.late(` (${replicas.length} of ${wanted})`) : '');
 }
 
 function formatLimit(stream: StreamSummary): string {

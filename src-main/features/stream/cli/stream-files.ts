@@ -11,12 +11,17 @@ import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { codeLanguages, streamCode, type CodeLanguage } from '#features/codegen/model/config/index.ts';
 import { shownCommand } from '#features/codegen/model/shown-command.ts';
-import { readConfigFile } from '#features/config/cli/config-file.ts';
 import { assignedFields } from '#features/config/cli/config-options.ts';
-import { discardOldWarning, permanentChanges, readStreamConfig, streamFields } from '../model/config/index.ts';
+import {
+  discardOldWarning,
+  permanentChanges,
+  readStreamConfig,
+  streamFields,
+} from '#features/config/model/stream/index.ts';
 import { streamError } from '../model/errors.ts';
 import { isRefusal } from '../model/refusal.ts';
 import type { StreamDetail } from '../model/stream.ts';
+import { readConfigFile } from './config-file.ts';
 import { remarkHalfWildcards } from './half-wildcards.ts';
 
 /** The timeout for a backup or restore, which takes minutes for a large stream. */

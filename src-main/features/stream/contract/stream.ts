@@ -27,6 +27,12 @@ export const stream = {
   }),
   /** Reads a stream from its leader. Fails with `no-leader` or `server-timeout` if its only replica is down. */
   'stream.get': command({ effect: 'read', input: Named, output: StreamDetail }),
+  /** The name of the stream that has a subject, even if it is down; `null` if there is none. */
+  'stream.bySubject': command({
+    effect: 'read',
+    input: z.object({ subject: z.string() }),
+    output: z.string().nullable(),
+  }),
   /**
    * Measures the traffic on subjects for the given time: messages per second, and the mean size of their payloads. Used
    * to estimate the size of a stream before it is created.

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
-import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
+import { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
+import type { ConsumerDetail } from '../model/consumer.ts';
 import { revisionOf, describeWithoutServer } from './own-config.ts';
 
 const count = z.number().catch(0);

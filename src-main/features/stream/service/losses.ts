@@ -1,4 +1,4 @@
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import type { ConsumerSummary } from '../model/consumer.ts';
 import type { Losses, Purge, StreamDetail } from '../model/stream.ts';
 
 /**

@@ -4,9 +4,9 @@ import { oldServerProgram, until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { isKnownTo } from '#domain/config/config-field.ts';
 import { CONSUMERS, STREAMS } from '#features/codegen/model/config/samples.ts';
-import { checkConsumerConfig, consumerFields } from '#features/consumer/model/config/index.ts';
+import { checkConsumerConfig, consumerFields } from '#features/config/model/consumer/index.ts';
+import { checkStreamConfig, streamFields } from '#features/config/model/stream/index.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
-import { checkStreamConfig, streamFields } from '../model/config/index.ts';
 
 const server = await oldServerProgram();
 const why = 'absent' in server ? `, which is not available: ${server.absent}` : '';

@@ -1,4 +1,5 @@
 import type { AccountSession } from '#platform/nats/account-session.ts';
+import { forEachInTurns, nextTurn } from '#platform/rpc/turns.ts';
 import type { StreamDetail } from '../model/stream.ts';
 import { streamDetail } from './stream-info.ts';
 
@@ -35,10 +36,13 @@ export async function subjectCounts(
     const body = { subjects_filter: filter, offset: counts.size };
     const answer = await account.api.streamInfo(name, context, body);
     const state = answer['state'] as { subjects?: Record<string, number> } | undefined;
-    const entries = Object.entries(state?.subjects ?? {});
-    for (const [subject, messages] of entries) counts.set(subject, messages);
+    const byName = state?.subjects ?? {};
+    // A page has up to 100,000 subjects, and parsing it has used up this turn.
+    await nextTurn();
+    const subjects = Object.keys(byName);
+    await forEachInTurns(subjects, (subject) => counts.set(subject, byName[subject] ?? 0));
     total = typeof answer['total'] === 'number' ? answer['total'] : counts.size;
-    if (entries.length === 0 || counts.size >= total) break;
+    if (subjects.length === 0 || counts.size >= total) break;
   }
   return { counts, total: Math.max(total, counts.size), whole: counts.size >= total };
 }

@@ -3,7 +3,7 @@ import { streamGroupId } from '#domain/lab/raft-view.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { plainName } from '#domain/text/plain-name.ts';
-import { isAssetName } from '../model/config/checks/identity.ts';
+import { isAssetName } from '#features/config/model/stream/checks/identity.ts';
 import { streamError } from '../model/errors.ts';
 
 /**

@@ -5,8 +5,8 @@ import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { CONSUMERS, STREAMS } from '#features/codegen/model/config/samples.ts';
-import { ConsumerConfig as ConsumerShape } from '#features/consumer/model/config/index.ts';
-import { StreamConfig } from '../model/config/index.ts';
+import { ConsumerConfig as ConsumerShape } from '#features/config/model/consumer/index.ts';
+import { StreamConfig } from '#features/config/model/stream/index.ts';
 
 const lab = forAllTests(() => TestCore.ready());
 

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { SeenStream } from '#platform/workspace/lab-store.ts';
-import type { StreamSummary } from '../model/stream.ts';
+import { z } from 'zod';
+import { NodeName } from '#domain/lab/node.ts';
+import { LastKnownStream, type StreamSummary } from '../model/stream.ts';
 
 /**
  * Updates Jetlab's record of which streams exist on which nodes, from new responses of the nodes. Keeps the earlier
@@ -22,3 +22,15 @@ export function rememberStreams(
   const next = [...now, ...silent];
   return isDeepStrictEqual(next, seen) ? seen : next;
 }
+
+/**
+ * The last known state of a stream, including its replicas. While no server responds, Jetlab uses it to show what
+ * wiping a node would lose. Fields not listed here are optional, because older versions of Jetlab did not save them.
+ */
+export const SeenStream = LastKnownStream.partial().extend({
+  name: z.string(),
+  messages: z.number().nullable(),
+  bytes: z.number().nullable(),
+  replicas: z.array(NodeName),
+});
+export type SeenStream = z.infer<typeof SeenStream>;

@@ -3,18 +3,19 @@ import type { RaftGroup } from '#domain/lab/raft.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { STREAM_OFFLINE } from '#domain/server-codes.ts';
 import { StreamConfig } from '#domain/stream/config/schema.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import { checkKnown } from '#features/config/model/stream/checks/known.ts';
+import type { ActionListener, FactsOf, TimelineAction } from '#features/event/service/with-timeline.ts';
 import { requireKnownToAll } from '#features/target/service/require-known-to-all.ts';
 import { requireVersion } from '#features/target/service/require-version.ts';
 import type { SubjectNames } from '#features/target/service/subject-names.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { requireConfirmed } from '#platform/rpc/require-confirmed.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import type { ActionListener, FactsOf, TimelineAction } from '#platform/rpc/with-timeline.ts';
 import { stream as streamPart } from '../contract/stream.ts';
-import { checkKnown } from '../model/config/checks/known.ts';
+import type { ConsumerSummary } from '../model/consumer.ts';
 import { type Losses, type StreamDetail, type StreamSummary } from '../model/stream.ts';
 import { createStream } from './create-stream.ts';
+import { deletedSequences } from './deleted-sequences.ts';
 import { lostMessages, maxUnprocessed, type Loss } from './losses.ts';
 import { measureTraffic } from './measure-traffic.ts';
 import { settledMeta } from './meta-quorum.ts';
@@ -27,6 +28,7 @@ import { removeStream } from './remove-stream.ts';
 import { requireAssetName, requireStreamUp, whyDown } from './require-up.ts';
 import type { SnapshotService } from './snapshot/snapshot-service.ts';
 import type { Transfers } from './snapshot/transfers.ts';
+import { streamWithAnyOf } from './stream-names.ts';
 import { sealStream, UPDATE_TIMEOUT_MS, updateStream } from './update-stream.ts';
 import { withCapacity } from './with-capacity.ts';
 
@@ -101,6 +103,7 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
       return created;
     },
     'stream.get': ({ name }) => readStream(up(name), name),
+    'stream.bySubject': ({ subject }) => streamWithAnyOf(target.run.account, [subject]),
     'stream.configs': () => configsOf(target),
     'stream.update': async ({ config, revision }, { actor }) => {
       const account = up(config.name);
@@ -207,12 +210,8 @@ async function holes({ target }: StreamParts, detail: StreamDetail, before: numb
   const { state, config } = detail;
   if (state.deleted === 0) return 0;
   if (state.deleted > MAX_HOLES) return null;
-  const context = { request: `the deleted sequences of ${config.name}`, stream: config.name, timeoutMs: 10_000 };
-  const answer = await target.run.account.api.streamInfo(config.name, context, { deleted_details: true });
-  const deleted = (answer['state'] as { deleted?: unknown } | undefined)?.deleted;
-  return Array.isArray(deleted)
-    ? deleted.filter((sequence) => typeof sequence === 'number' && sequence < before).length
-    : null;
+  const deleted = await deletedSequences(target.run.account, config.name);
+  return deleted && deleted.filter((sequence) => sequence < before).length;
 }
 
 /**

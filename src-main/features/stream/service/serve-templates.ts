@@ -3,15 +3,16 @@ import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
 import type { LabStore } from '#platform/workspace/lab-store.ts';
 import { template } from '../contract/template.ts';
-import { type ConfigTemplate } from '../model/template.ts';
+import type { ConfigTemplate } from '../model/template.ts';
+import { CONFIG_TEMPLATES_KEY } from './store-keys.ts';
 
 const MAX_TEMPLATES = 200;
 
 /** Configurations that the user keeps in the workspace as templates for new ones. */
 export function serveTemplates(store: LabStore): Served<typeof template> {
-  const list = new Cell<ConfigTemplate[]>(store.read('config-templates') ?? []);
+  const list = new Cell<ConfigTemplate[]>(store.read(CONFIG_TEMPLATES_KEY) ?? []);
   const write = (next: ConfigTemplate[]): null => {
-    store.write('config-templates', next);
+    store.write(CONFIG_TEMPLATES_KEY, next);
     list.set(next);
     return null;
   };

@@ -1,19 +1,20 @@
 import { isDeepStrictEqual } from 'node:util';
 import { waitUntil } from '#broker/wait/index.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import { noListener, withTimeline, type ActionListener } from '#features/event/service/with-timeline.ts';
 import { withStranded } from '#features/target/service/stranded.ts';
 import type { SubjectNames } from '#features/target/service/subject-names.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import { withTimeline, noListener, type ActionListener } from '#platform/rpc/with-timeline.ts';
-import type { SeenStream, TargetStore } from '#platform/workspace/lab-store.ts';
+import type { TargetStore } from '#platform/workspace/lab-store.ts';
 import { stream as streamPart } from '../contract/stream.ts';
+import type { ConsumerSummary } from '../model/consumer.ts';
 import { LastKnownStream, type StreamSummary } from '../model/stream.ts';
-import { rememberStreams } from './seen-streams.ts';
+import { rememberStreams, type SeenStream } from './seen-streams.ts';
 import { streamHandlers } from './serve-streams.ts';
 import type { SnapshotService } from './snapshot/snapshot-service.ts';
 import type { Transfers } from './snapshot/transfers.ts';
+import { STREAMS_KEY } from './store-keys.ts';
 import { streamSummaries } from './stream-summaries.ts';
 
 /** How often to save the last known figures if nothing else has changed. */
@@ -45,7 +46,7 @@ export class StreamService {
     this.#target = options.target;
     this.#store = options.store;
     this.#listener = options.listener ?? noListener;
-    this.#seen = options.store.read('streams') ?? [];
+    this.#seen = options.store.read(STREAMS_KEY) ?? [];
     this.#lastKnown = new Cell(options.target.status.persistence === 'ephemeral' ? [] : lastKnown(this.#seen));
     this.#list = new Cell<StreamSummary[]>([], { onWatched: () => options.target.watch.watchersChanged() });
     options.target.watch.alsoWatchedBy(() => this.#list.isWatched);
@@ -113,7 +114,7 @@ export class StreamService {
     if (this.#isSaved) return;
     this.#isSaved = true;
     this.#writtenAt = Date.now();
-    this.#store.write('streams', [...this.#seen]);
+    this.#store.write(STREAMS_KEY, [...this.#seen]);
   }
 
   /** Resolves when the list has the stream, so that the next command finds it. */

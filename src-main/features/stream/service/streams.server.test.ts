@@ -5,7 +5,7 @@ import { startTestCluster, until } from '#broker/testing/index.ts';
 import { openAccount } from '#core/testing/open-account.ts';
 import { deriveRaftGroups } from '#domain/lab/raft-groups.ts';
 import { sampleGroup } from '#domain/lab/testing/samples.ts';
-import { newStreamConfig, type StreamConfig } from '../model/config/index.ts';
+import { newStreamConfig, type StreamConfig } from '#features/config/model/stream/index.ts';
 import { createStream } from './create-stream.ts';
 import { removeStream } from './remove-stream.ts';
 import { streamNames } from './stream-names.ts';

@@ -1,7 +1,7 @@
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { checkStreamConfig } from '#features/config/model/stream/check.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { checkStreamConfig } from '../model/config/check.ts';
 import { streamError } from '../model/errors.ts';
 import type { StreamDetail } from '../model/stream.ts';
 import { explained, LAB } from './format-refusal.ts';

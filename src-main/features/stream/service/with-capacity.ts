@@ -1,8 +1,8 @@
 import { isJetlabError } from '#domain/errors.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { checkStreamConfig } from '#features/config/model/stream/check.ts';
 import { freeOf, type NodeAnswer } from '#features/target/service/node-answers.ts';
-import { checkStreamConfig } from '../model/config/check.ts';
 
 /**
  * If the servers refused a stream because its `max_bytes` does not fit, adds the details about their free storage to

@@ -1,5 +1,5 @@
 import { waitFor, type Lab } from '#cli/lab.ts';
-import type { TargetServers } from '#features/connection/model/servers.ts';
+import type { TargetServers } from '../model/servers.ts';
 
 /**
  * The timeout for listing the servers. A cluster waits 4 s for a stream whose server does not respond, and some logins

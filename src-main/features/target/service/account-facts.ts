@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { readAccountLimits } from '#domain/limits/account-limits.ts';
-import type { AccountFacts } from '#features/connection/model/account.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { userInfo } from '#platform/nats/user-info.ts';
+import type { AccountFacts } from '../model/account.ts';
 
 const count = z.number().catch(0);
 

@@ -1,9 +1,9 @@
 import { streamReadBy } from '#domain/api-subjects.ts';
 import { isJetlabError, type ErrorData } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
-import { connectionError } from '#features/connection/model/errors.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { userInfo } from '#platform/nats/user-info.ts';
+import { targetError } from '../model/errors.ts';
 
 /** The timeout for a list of streams. The servers wait 4 s for a stream whose node is down. */
 const TIMEOUT_MS = 10_000;
@@ -75,9 +75,9 @@ export async function findStreams(
     return { infos, missing, problem: null };
   } catch (error) {
     // No responders means that JetStream is missing. Without a meta leader, the request would time out instead.
-    if (isJetlabError(error, 'no-leader')) throw connectionError('jetstream-missing', account.endpoint);
+    if (isJetlabError(error, 'no-leader')) throw targetError('jetstream-missing', account.endpoint);
     if (hasNoJetStream(error)) {
-      throw connectionError('jetstream-not-for-account', {}, { cause: error });
+      throw targetError('jetstream-not-for-account', {}, { cause: error });
     }
     const names = denied?.allowed ?? (isJetlabError(error, 'not-permitted') ? await allowedStreams(account) : []);
     if (names.length === 0) throw error;

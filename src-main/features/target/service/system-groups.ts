@@ -1,6 +1,6 @@
 import type { Jsz } from '#broker/monitor/index.ts';
 import type { NodeName } from '#domain/lab/node.ts';
-import type { TargetServers } from '#features/connection/model/servers.ts';
+import type { TargetServers } from '../model/servers.ts';
 import { groupOf, groupOfFollowers, leaderlessGroup } from './group-of.ts';
 
 type Group = TargetServers['groups'][number];

@@ -1,6 +1,6 @@
 import type { NatsConnection } from '@nats-io/transport-node';
 import { goDurationMs, type Jsz } from '#broker/monitor/index.ts';
-import type { RemoteServer, TargetServers } from '#features/connection/model/servers.ts';
+import type { RemoteServer, TargetServers } from '../model/servers.ts';
 import { systemGroups } from './system-groups.ts';
 import { pingServers, systemMonitor } from './system-requests.ts';
 

@@ -2,8 +2,8 @@ import type { NatsConnection } from '@nats-io/transport-node';
 import { waitUntil } from '#broker/wait/index.ts';
 import { translateClientError } from '#domain/client-errors.ts';
 import type { NodeName } from '#domain/lab/node.ts';
-import { connectionError } from '#features/connection/model/errors.ts';
 import { dial, type Server } from '#platform/nats/dial.ts';
+import { targetError } from '../model/errors.ts';
 import type { Target } from './target.ts';
 
 /** How long a connection may take to move to another node. The client waits up to 250 ms between two attempts. */
@@ -26,7 +26,7 @@ interface TaskOptions {
 export async function openTaskConnection(target: Target, options: TaskOptions): Promise<NatsConnection> {
   const { run } = target;
   const login = options.account === 'system' ? run.logins.system : run.logins.account;
-  if (login === null) throw connectionError('lab-only', { what: 'the traffic of the system account' });
+  if (login === null) throw targetError('lab-only', { what: 'the traffic of the system account' });
   const servers = (options.links ?? run.servers).toSorted(
     (a, b) => Number(b.node === options.first) - Number(a.node === options.first),
   );

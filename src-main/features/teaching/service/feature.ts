@@ -2,6 +2,7 @@ import type { Feature } from '#core/feature.ts';
 import { classServer } from './class/class-server.ts';
 import { ClassService } from './class/class-service.ts';
 import { LectureService } from './lecture/lecture-service.ts';
+import { LearnerStore } from './lesson/learner-store.ts';
 import { LessonService } from './lesson/lesson-service.ts';
 import { PresenterService } from './presenter/presenter-service.ts';
 import { serveSamples } from './sample/serve-samples.ts';
@@ -17,7 +18,7 @@ export const teaching: Feature = ({ options, workspace, router, ends, lab, live,
   const lessons = ends.use(
     new LessonService({
       ...sources,
-      store: workspace.learners,
+      store: new LearnerStore(workspace.database),
       dirs: { course: entries.course, workspace: workspace.files.lessons },
     }),
   );

@@ -3,8 +3,8 @@ import { integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { follow } from '#cli/follow.ts';
 import { withLab } from '#cli/lab.ts';
-import type { TimelineEvent } from '../model/timeline.ts';
-import { eventLine } from './format.ts';
+import { eventLine } from '#features/event/cli/format.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 
 interface EventsOptions {
   follow?: boolean;

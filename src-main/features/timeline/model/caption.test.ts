@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { sampleEvent } from '#domain/lab/testing/samples.ts';
+import type { EventKind } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { captionAt, firstSentence, nextCaption, readingMs } from './caption.ts';
-import type { EventKind } from './event-kinds.ts';
-import type { TimelineEvent } from './timeline.ts';
 
 let id = 0;
 function event(kind: EventKind, at: number, text: string, more: Partial<TimelineEvent> = {}): TimelineEvent {

@@ -1,5 +1,5 @@
-import { kindInfo } from './event-kinds.ts';
-import type { TimelineEvent } from './timeline.ts';
+import { kindInfo } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 
 /** A subtitle for the audience: one sentence about what has just happened in the lab. */
 export interface Caption {

@@ -1,5 +1,5 @@
-import { kindInfo } from './event-kinds.ts';
-import type { TimelineEvent } from './timeline.ts';
+import { kindInfo } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 
 export function leaves(event: TimelineEvent): boolean {
   return kindInfo(event.kind).election === 'leaves';
@@ -19,11 +19,11 @@ export function partsClients(event: TimelineEvent): boolean {
 }
 
 /**
- * Whether the event is a sleep of the computer, which stops everything and leaves requests in flight without a
- * response.
+ * Whether the event is a time in which Jetlab did not run, such as a sleep of the computer. Jetlab has seen nothing of
+ * that time, and requests in flight may have got no response.
  */
 export function stopsAll(event: TimelineEvent): boolean {
-  return event.kind === 'computer.slept';
+  return event.kind === 'computer.slept' || event.kind === 'host.standstill';
 }
 
 export function stepsDown(event: TimelineEvent): boolean {

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { FaultKind } from '#domain/lab/fault.ts';
 import { sampleEvent } from '#domain/lab/testing/samples.ts';
+import type { EventKind } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { causeOf } from './cause.ts';
-import type { EventKind } from './event-kinds.ts';
-import type { TimelineEvent } from './timeline.ts';
 
 let nextId = 1;
 

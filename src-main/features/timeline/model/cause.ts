@@ -1,4 +1,6 @@
 import { operationOfEvent, NODE_OPERATIONS } from '#domain/lab/node-operations.ts';
+import { kindInfo, type EventKind } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import {
   isAbout,
   isMemberChange,
@@ -11,8 +13,6 @@ import {
   stepsDown,
   stopsAll,
 } from './cause-tables.ts';
-import { kindInfo, type EventKind } from './event-kinds.ts';
-import type { TimelineEvent } from './timeline.ts';
 
 /**
  * Finds the cause of an event among the earlier ones. `RULES` has a rule for each kind of event that can have a cause.

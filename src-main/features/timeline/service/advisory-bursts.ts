@@ -1,5 +1,5 @@
 import { isTerminatedByDeletion, type Advisory } from '#domain/lab/advisory.ts';
-import type { TimelineEvent } from '../model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { describeAdvisory } from './format-advisory.ts';
 import type { Recorder } from './recorder.ts';
 

@@ -1,8 +1,8 @@
 import { formatShape } from '#domain/lab/lab-shape.ts';
 import { operationOfEvent, type NodeOperation } from '#domain/lab/node-operations.ts';
 import type { Actor, NodeName } from '#domain/lab/node.ts';
-import type { TimelineAction } from '#platform/rpc/with-timeline.ts';
-import { formatByActor } from '../model/format-actor.ts';
+import { formatByActor } from '#features/event/model/format-actor.ts';
+import type { TimelineAction } from '#features/event/service/with-timeline.ts';
 
 const DONE = {
   'stream.create': 'created',

@@ -1,5 +1,5 @@
 import { isTerminatedByDeletion, type Advisory, type AdvisoryKind } from '#domain/lab/advisory.ts';
-import type { TimelineEvent } from '../model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 
 interface Words {
   title: string;

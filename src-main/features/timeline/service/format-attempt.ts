@@ -1,5 +1,5 @@
 import { formatShape } from '#domain/lab/lab-shape.ts';
-import type { Job, TimelineAction } from '#platform/rpc/with-timeline.ts';
+import type { Job, TimelineAction } from '#features/event/service/with-timeline.ts';
 
 const NOUNS = {
   'node.start': 'Start',

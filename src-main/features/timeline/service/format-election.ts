@@ -1,7 +1,7 @@
 import { operationOfEvent } from '#domain/lab/node-operations.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { kindInfo, type EventKind } from '../model/event-kinds.ts';
-import type { TimelineEvent } from '../model/timeline.ts';
+import { kindInfo, type EventKind } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 
 /** The verbs for node events that are not actions, as in "4.7 s after n1 crashed". */
 const HAPPENED: Partial<Record<EventKind, string>> = { 'node.crashed': 'crashed', 'node.ready': 'was ready' };

@@ -1,4 +1,4 @@
-import { noListener, type ActionListener } from '#platform/rpc/with-timeline.ts';
+import { noListener, type ActionListener } from '#features/event/service/with-timeline.ts';
 import type { Journal } from '#platform/workspace/journal.ts';
 import { formatInterruptedJob } from './format-attempt.ts';
 

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { Injection } from '#domain/lab/fault.ts';
-import type { TimelineStore } from '#platform/workspace/timeline-store.ts';
 import { FaultRecorder } from './record-faults.ts';
 import { LabRecorder } from './record-lab.ts';
 import { madeKill } from './testing/made-injection.ts';
 import { openTimeline } from './testing/open-timeline.ts';
+import type { TimelineStore } from './timeline-store.ts';
 
 let store: TimelineStore;
 let close: () => void;

@@ -2,8 +2,8 @@ import type { FaultRecipe, Injection } from '#domain/lab/fault.ts';
 import { operationOfEvent } from '#domain/lab/node-operations.ts';
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import type { EventKind } from '../model/event-kinds.ts';
-import { formatByActor } from '../model/format-actor.ts';
+import type { EventKind } from '#features/event/model/event-kinds.ts';
+import { formatByActor } from '#features/event/model/format-actor.ts';
 import { describeNodeOperation } from './format-action.ts';
 import type { Recorder } from './recorder.ts';
 

@@ -5,7 +5,7 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { explainElection } from '#features/election/model/explain.ts';
 import type { Election } from '#features/election/model/observed.ts';
-import type { TimelineEvent } from '../model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { electionText, withWhy } from './format-election.ts';
 import type { Recorder } from './recorder.ts';
 

@@ -5,17 +5,17 @@ import type { RaftGroup } from '#domain/lab/raft.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { LabListener } from '#features/cluster/service/lab-listener.ts';
 import type { Election } from '#features/election/model/observed.ts';
+import type { EventKind } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
+import { formatByActor } from '#features/event/model/format-actor.ts';
 import {
   noListener,
   type ActionEnd,
   type TimelineAction,
   type Job,
   type JobOutcome,
-} from '#platform/rpc/with-timeline.ts';
+} from '#features/event/service/with-timeline.ts';
 import type { Journal } from '#platform/workspace/journal.ts';
-import type { EventKind } from '../model/event-kinds.ts';
-import { formatByActor } from '../model/format-actor.ts';
-import type { TimelineEvent } from '../model/timeline.ts';
 import { AdvisoryBursts } from './advisory-bursts.ts';
 import { formatAction } from './format-action.ts';
 import { formatAttempt, formatInterrupted } from './format-attempt.ts';

@@ -9,8 +9,8 @@ import {
 } from '#domain/member/format.ts';
 import type { MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
 import { nodeOfChange } from '#domain/member/plan-input.ts';
+import { formatByActor } from '#features/event/model/format-actor.ts';
 import type { Journal } from '#platform/workspace/journal.ts';
-import { formatByActor } from '../model/format-actor.ts';
 import type { Recorder } from './recorder.ts';
 
 /** Adds a change of the lab's members to the timeline. Call the returned function when the change has ended. */

@@ -3,6 +3,7 @@ import { streamGroupId } from '#domain/lab/raft-view.ts';
 import type { Program, ProgramGap } from '#domain/program/program.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { Recorder } from './recorder.ts';
+import { withStandstill } from './with-standstill.ts';
 
 /** How long a program must stay connected to get its own row on the timeline, so that a short command gets none. */
 const MIN_CONNECTED_MS = 2_000;
@@ -46,19 +47,21 @@ export class ProgramRecorder {
     }).id;
   }
 
-  /** Records a period without acks that has begun, grown or ended, or whose description has changed. */
-  gap({ name, streams }: Program, gap: ProgramGap, story: string): void {
+  /** Records a period without acks that has begun, grown or ended, or whose description has changed. Returns its text. */
+  gap({ name, streams }: Program, gap: ProgramGap, story: string): string {
     const [at, endedAt] = [Math.round(gap.startedAt), gap.endedAt === null ? null : Math.round(gap.endedAt)];
     const reported = {
       open: endedAt === null,
       endedAt,
-      title: formatLength((endedAt ?? Date.now()) - at),
-      text: story,
+      ...withStandstill(this.#recorder, at, { title: formatLength((endedAt ?? Date.now()) - at), text: story }),
     };
     const before = this.#recorder.findRecent(
       (event) => event.kind === 'program.gap' && event.at === at && event.facts['program'] === name,
     );
-    if (before !== null) return void this.#recorder.change(before.id, reported);
+    if (before !== null) {
+      this.#recorder.change(before.id, reported);
+      return reported.text;
+    }
     const known = this.#known(name);
     const group = streams[0] === undefined ? null : streamGroupId(streams[0]);
     const facts = { program: name, node: known.node, leader: group === null ? null : this.#leaderOf(group) };
@@ -71,6 +74,7 @@ export class ProgramRecorder {
       group,
       facts,
     }).id;
+    return reported.text;
   }
 
   /** Ends the open spans, because the programs are no longer observed. */

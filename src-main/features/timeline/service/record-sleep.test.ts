@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { SleepRecorder } from './record-sleep.ts';
 import { openTimeline } from './testing/open-timeline.ts';
+import { withStandstill } from './with-standstill.ts';
 
 const MINUTE = 60_000;
 const START = 1_700_000_000_000;
@@ -28,13 +29,13 @@ afterEach(() => {
 });
 
 test('a sleep is on the timeline from its begin to its end', () => {
-  awake += 5_000;
+  awake += 1_000;
   sleeps.checkClocks();
   asleep += 12 * MINUTE;
   awake += 1_000;
   sleeps.checkClocks();
 
-  const [from, to] = [START + 6_000, START + 6_000 + 12 * MINUTE];
+  const [from, to] = [START + 2_000, START + 2_000 + 12 * MINUTE];
   expect(timeline.store.newest(9)).toMatchObject([
     { kind: 'computer.slept', title: 'Computer slept 12 min 00 s', at: from, endedAt: to, open: false },
   ]);
@@ -63,4 +64,26 @@ test('a gap of the publisher at that time has the sleep as its cause', () => {
   });
 
   expect(gap.causeId).toBe(timeline.store.newest(9)[0]?.id);
+});
+
+test('a late poll is a standstill, until the system reports that time as a sleep', () => {
+  awake += MINUTE;
+  sleeps.checkClocks();
+  expect(timeline.store.newest(9)).toMatchObject([{ kind: 'host.standstill', at: START, endedAt: START + MINUTE }]);
+
+  sleeps.slept(START + 500, START + MINUTE);
+
+  expect(timeline.store.newest(9)).toMatchObject([{ kind: 'computer.slept' }]);
+  expect(sleepsSeen).toHaveLength(1);
+});
+
+test.each([
+  ['begins at its end names it', MINUTE + 20, '3.1 s after a standstill of 1 min 00 s'],
+  ['includes it does not', 500, '3.1 s'],
+  ['comes later does not', 2 * MINUTE, '3.1 s'],
+])('after a standstill, a gap that %s', (_, afterMs, title) => {
+  awake += MINUTE;
+  sleeps.checkClocks();
+
+  expect(withStandstill(timeline.recorder, START + afterMs, { title: '3.1 s', text: '' })).toMatchObject({ title });
 });

@@ -1,7 +1,7 @@
+import { kindInfo } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { ItemFeed } from '#platform/rpc/item-feed.ts';
-import type { NewEvent, TimelineStore } from '#platform/workspace/timeline-store.ts';
-import { kindInfo } from '../model/event-kinds.ts';
-import type { TimelineEvent } from '../model/timeline.ts';
+import type { NewEvent, TimelineStore } from './timeline-store.ts';
 
 /** A new event. Only four fields are required, and the others get default values. */
 export type EventDraft = Pick<NewEvent, 'lane' | 'kind' | 'title' | 'text'> & Partial<NewEvent>;

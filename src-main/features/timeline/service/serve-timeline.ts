@@ -1,8 +1,8 @@
 import { serve } from '#platform/rpc/serve.ts';
-import type { TimelineStore } from '#platform/workspace/timeline-store.ts';
 import { timeline as timelinePart } from '../contract.ts';
 import { timelineError } from '../model/errors.ts';
 import type { Recorder } from './recorder.ts';
+import type { TimelineStore } from './timeline-store.ts';
 
 /** Serves the `timeline.*` commands and the feed of events. */
 export function serveTimeline(recorder: Recorder, store: TimelineStore) {

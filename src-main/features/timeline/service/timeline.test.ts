@@ -3,15 +3,15 @@ import type { Advisory } from '#domain/lab/advisory.ts';
 import type { NodeState } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { KILLED, sampleGroup } from '#domain/lab/testing/samples.ts';
-import type { TimelineStore } from '#platform/workspace/timeline-store.ts';
+import { kindInfo, type EventKind } from '#features/event/model/event-kinds.ts';
+import { StoredEventKind } from '#features/event/model/event.ts';
 import { causeOf } from '../model/cause.ts';
-import { kindInfo, type EventKind } from '../model/event-kinds.ts';
-import { StoredEventKind } from '../model/timeline.ts';
 import { FaultRecorder } from './record-faults.ts';
 import { LabRecorder } from './record-lab.ts';
 import { Recorder } from './recorder.ts';
 import { madeKill } from './testing/made-injection.ts';
 import { openTimeline } from './testing/open-timeline.ts';
+import type { TimelineStore } from './timeline-store.ts';
 
 let store: TimelineStore;
 let recorder: Recorder;

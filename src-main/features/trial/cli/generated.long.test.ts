@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { inRotation } from '#broker/testing/in-rotation.ts';
 import { CliLab } from '#cli/testing/run-cli.ts';
 import { tryGenerated, type Comparison } from './testing/generated-trial.ts';
 import { partsOf } from './testing/parts.ts';
@@ -21,7 +22,7 @@ const SITUATIONS = [
 ] as const;
 
 test('the report agrees with the books of programs made at random', { timeout: 300_000 * SEEDS.length }, async () => {
-  const seeds = SEEDS.values();
+  const seeds = inRotation(SEEDS, 12).values();
   const all: Comparison[] = [];
 
   await Promise.all(

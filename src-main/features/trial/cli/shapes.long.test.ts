@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { ASKED, CliLab } from '#cli/testing/run-cli.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { linkProject } from '#platform/workspace/project-folder.ts';
 import { accusations, commandOf, programsLab, tryProgram } from './testing/programs.ts';
 
@@ -21,6 +21,18 @@ const shaped = (...words: string[]) => [
 ];
 const nodeLine = (script: string, ...words: string[]) =>
   [process.execPath, '-e', script, ...words].map(shellWord).join(' ');
+
+/**
+ * Tries a program until Jetlab has matched its results to its inputs. A worker on a busy machine can fall behind and
+ * hold several inputs. If its results repeat no id, Jetlab then rightly gives no verdict.
+ */
+function tryUntilMatched(...args: string[]) {
+  return until('a trial whose results are matched', async () => {
+    const report = await tryProgram(lab, ...args);
+    const unknown = report.situations.flatMap((situation) => situation.unknown);
+    return unknown.some((text) => text.includes('the program handles several at once')) ? null : report;
+  });
+}
 
 test.each([
   { shape: 'idle', says: 'Give --drive a command that makes it work' },
@@ -229,7 +241,7 @@ test.each([
   { words: ['lease', 'careful'], only: 'publish-lost,holder-stalled', accused: [] },
   { words: ['lease', 'blind'], only: 'holder-stalled', accused: ['holder-stalled: lease-overwritten'] },
 ])('judges a $words in $only', async ({ words, only, accused }) => {
-  const report = await tryProgram(lab, '--only', only, ...shaped(...words));
+  const report = await tryUntilMatched('--only', only, ...shaped(...words));
 
   expect({ code: report.code, accused: accusations(report) }, JSON.stringify(report)).toEqual({
     code: accused.length > 0 ? 10 : 0,

@@ -14,8 +14,8 @@ import { isJetlabError } from '#domain/errors.ts';
 import { DEFAULT_PATIENCE_MS } from '#domain/program/evidence.ts';
 import { SITUATION_IDS, SITUATIONS, type Situation } from '#domain/program/situations.ts';
 import { fileError } from '#domain/text/file-errors.ts';
-import { connectionError } from '#features/connection/model/errors.ts';
 import { Allowed, TrySettings } from '#features/program/model/try-settings.ts';
+import { targetError } from '#features/target/model/errors.ts';
 import { readYamlFile } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 import { trialJunit } from '../model/format-report.ts';
 import { harmsOf, USUALLY_ALLOWED } from '../model/report.ts';
@@ -152,7 +152,7 @@ function settingsOf(project: string | null): TrySettings {
 /** Runs `work` in the running lab. If no lab is running and `mayStart` is set, starts one for the trial. */
 async function inLab<T>(cli: Cli, mayStart: boolean, work: (lab: Lab) => Promise<T>): Promise<T> {
   if (cli.context !== null)
-    throw connectionError('lab-only', { what: 'links on which Jetlab can watch and trip a program' });
+    throw targetError('lab-only', { what: 'links on which Jetlab can watch and trip a program' });
   const isRunning = await withLab(cli, async () => true).catch((error: unknown) => {
     if (mayStart && isJetlabError(error, 'lab-not-running')) return false;
     throw error;

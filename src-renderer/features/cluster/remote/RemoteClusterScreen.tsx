@@ -1,5 +1,5 @@
 import type { ConnectionId } from '#domain/connection/connection.ts';
-import type { RemoteServer, TargetServers } from '#features/connection/model/servers.ts';
+import type { RemoteServer, TargetServers } from '#features/target/model/servers.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { useClusterView } from '#renderer/state/cluster-view.ts';

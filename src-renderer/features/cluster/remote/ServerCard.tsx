@@ -1,5 +1,5 @@
 import type { RaftGroup } from '#domain/lab/raft.ts';
-import type { RemoteServer } from '#features/connection/model/servers.ts';
+import type { RemoteServer } from '#features/target/model/servers.ts';
 import { Facts } from '#renderer/ui/Facts.tsx';
 import { bytes, count, percent } from '#renderer/ui/figures.ts';
 import { Plate, type PlateRole } from '#renderer/ui/Plate.tsx';

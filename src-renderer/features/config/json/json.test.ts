@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { StreamConfig, streamFields } from '#features/stream/model/config/index.ts';
+import { StreamConfig, streamFields } from '#features/config/model/stream/index.ts';
 import { completeConfig } from './json-complete.ts';
 import { locateProblems, readConfig } from './json-problems.ts';
 

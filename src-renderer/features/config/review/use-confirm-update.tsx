@@ -1,4 +1,4 @@
-import type { PermanentChange } from '#features/stream/model/config/index.ts';
+import type { PermanentChange } from '#features/config/model/stream/index.ts';
 import { Note } from '#renderer/ui/Note.tsx';
 import { useConfirmation } from '#renderer/ui/use-confirmation.tsx';
 

@@ -1,5 +1,5 @@
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { ActionButton, ActionMenu, menuEntry } from '#renderer/actions/index.ts';
 import { stepDown } from '#renderer/actions/lab/index.ts';
 import { diagnose } from '#renderer/features/diagnosis/index.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { GroupPlates } from '#renderer/features/cluster/plates/index.ts';
 import { useTopic } from '#renderer/host/index.ts';

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
-import { consumerFields } from '#features/consumer/model/config/index.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import { consumerFields } from '#features/config/model/consumer/index.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { ConfigFacts } from '#renderer/features/config/index.ts';
 import { ConsumerFaults } from '#renderer/features/fault/index.ts';

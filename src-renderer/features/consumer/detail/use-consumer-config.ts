@@ -1,5 +1,5 @@
-import type { ConsumerConfig } from '#features/consumer/model/config/index.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/index.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 
 /** The configuration of a consumer, read once, and again if the consumer was recreated. `null` until it has arrived. */

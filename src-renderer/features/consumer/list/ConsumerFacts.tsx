@@ -1,4 +1,4 @@
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { Facts } from '#renderer/ui/Facts.tsx';
 import { count } from '#renderer/ui/figures.ts';
 import { lastAckAge } from './consumer-view.ts';

@@ -1,5 +1,5 @@
 import { useDeferredValue, useState, type ReactNode } from 'react';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { consumerPath } from '#renderer/state/paths.ts';
 import { pointMark } from '#renderer/state/points.ts';

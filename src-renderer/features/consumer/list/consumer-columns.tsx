@@ -1,13 +1,14 @@
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
 import type { Asset } from '#features/diagnosis/model/asset.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { HealthMark, useWorst } from '#renderer/features/health/index.ts';
 import { Chip } from '#renderer/ui/Chip.tsx';
 import { figureColumn, type Column } from '#renderer/ui/DataTable.tsx';
 import { count } from '#renderer/ui/figures.ts';
 import { lastAckAge, troubleKind } from './consumer-view.ts';
 
+const collator = new Intl.Collator('en', { numeric: true });
 const byText = (read: (row: ConsumerSummary) => string) => (a: ConsumerSummary, b: ConsumerSummary) =>
-  read(a).localeCompare(read(b), 'en', { numeric: true });
+  collator.compare(read(a), read(b));
 const byNumber = (read: (row: ConsumerSummary) => number) => (a: ConsumerSummary, b: ConsumerSummary) =>
   read(a) - read(b);
 

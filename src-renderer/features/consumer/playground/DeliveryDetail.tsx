@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ErrorData } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
-import { isLastDelivery } from '#features/consumer/model/config/redeliveries.ts';
+import { isLastDelivery } from '#features/config/model/consumer/redeliveries.ts';
 import type { Answer, Delivery } from '#features/consumer/model/playground.ts';
 import { InlinePayload } from '#renderer/features/message/publish/index.ts';
 import { useNow } from '#renderer/state/now.ts';

@@ -1,4 +1,4 @@
-import type { ConsumerConfig } from '#features/consumer/model/config/index.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/index.ts';
 import { FieldGroup, FieldRow, type FieldRowDraft } from '#renderer/features/config/index.ts';
 import { RedeliverySchedule } from '../RedeliverySchedule.tsx';
 import { BackoffEditor } from './BackoffEditor.tsx';

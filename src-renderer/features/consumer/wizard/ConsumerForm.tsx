@@ -9,7 +9,7 @@ import {
   redeliverySchedule,
   type ConsumerCheckContext,
   type ConsumerProblem,
-} from '#features/consumer/model/config/index.ts';
+} from '#features/config/model/consumer/index.ts';
 import {
   ConfigForm,
   FieldGroup,

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { consumerFields, type ConsumerConfig } from '#features/consumer/model/config/index.ts';
+import { consumerFields, type ConsumerConfig } from '#features/config/model/consumer/index.ts';
 import { ChosenFields, createDraft, WizardBar, ProblemList } from '#renderer/features/config/index.ts';
 import { useHost, useTopic, useWork } from '#renderer/host/index.ts';
 import { consumerPath, streamPath } from '#renderer/state/paths.ts';

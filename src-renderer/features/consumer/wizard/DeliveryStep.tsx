@@ -1,4 +1,4 @@
-import type { ConsumerConfig } from '#features/consumer/model/config/index.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/index.ts';
 import { FieldGroup, FieldRow, type FieldRowDraft } from '#renderer/features/config/index.ts';
 import { Field } from '#renderer/ui/Field.tsx';
 import { counted } from '#renderer/ui/figures.ts';

@@ -5,7 +5,7 @@ import {
   diffConsumerConfig,
   filtersOf,
   type ConsumerConfig,
-} from '#features/consumer/model/config/index.ts';
+} from '#features/config/model/consumer/index.ts';
 import { changedNames, refusalsOf, ReviewChanges, useEdit } from '#renderer/features/config/index.ts';
 import { useAnswer, useHost } from '#renderer/host/index.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';

@@ -1,5 +1,5 @@
-import { consumerIntents, newConsumerConfig, type ConsumerIntentId } from '#features/consumer/model/config/index.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import { consumerIntents, newConsumerConfig, type ConsumerIntentId } from '#features/config/model/consumer/index.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { SavedTemplates, StartCards, StartFrame, StartSection, type Config } from '#renderer/features/config/index.ts';
 import { Slot } from '#renderer/state/slots.tsx';
 import { Button } from '#renderer/ui/Button.tsx';

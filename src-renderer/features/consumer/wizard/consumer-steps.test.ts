@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { consumerFields, newConsumerConfig } from '#features/consumer/model/config/index.ts';
+import { consumerFields, newConsumerConfig } from '#features/config/model/consumer/index.ts';
 import { asKind, fieldsOf, kindOf, viewSteps } from './consumer-steps.ts';
 
 test('recognises a push consumer by its deliver subject', () => {

@@ -1,6 +1,6 @@
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { consumerFields, type ConsumerConfig, type ConsumerField } from '#features/config/model/consumer/index.ts';
 import { formatChoice } from '#features/config/model/format-choice.ts';
-import { consumerFields, type ConsumerConfig, type ConsumerField } from '#features/consumer/model/config/index.ts';
 import { isChanged, stepStates, type DraftState, type FormProblem } from '#renderer/features/config/index.ts';
 import type { Step } from '#renderer/ui/Steps.tsx';
 

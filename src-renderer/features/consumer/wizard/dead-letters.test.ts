@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkStreamConfig } from '#features/stream/model/config/index.ts';
+import { checkStreamConfig } from '#features/config/model/stream/index.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { deadLetterStream, capturingStreamOf, mayGiveUp } from './dead-letters.ts';
 

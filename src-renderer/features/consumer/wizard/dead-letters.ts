@@ -1,7 +1,7 @@
 import { isSubset } from '#domain/subject/subject.ts';
 import { nanos } from '#domain/text/duration.ts';
-import type { ConsumerConfig } from '#features/consumer/model/config/index.ts';
-import type { StreamConfig } from '#features/stream/model/config/index.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/index.ts';
+import type { StreamConfig } from '#features/config/model/stream/index.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 
 /** Subjects of the advisories about a stream's dead letters: max_deliver reached, or terminated. */

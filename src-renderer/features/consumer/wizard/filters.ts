@@ -1,5 +1,5 @@
 import { checkSubject } from '#domain/subject/subject.ts';
-import type { ConsumerConfig } from '#features/consumer/model/config/index.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/index.ts';
 
 /** The filters of a configuration that are valid subjects. */
 export function filtersOf(config: ConsumerConfig): string[] {

@@ -1,6 +1,6 @@
-import type { ConsumerConfig, ConsumerCheckContext } from '#features/consumer/model/config/index.ts';
+import type { ConsumerConfig, ConsumerCheckContext } from '#features/config/model/consumer/index.ts';
+import type { StreamConfig } from '#features/config/model/stream/index.ts';
 import type { OutputOf } from '#features/contracts.ts';
-import type { StreamConfig } from '#features/stream/model/config/index.ts';
 import { useAnswer, useTopic } from '#renderer/host/index.ts';
 import { useAccountLimits } from '#renderer/state/use-account-limits.ts';
 import { capturingStreamOf } from './dead-letters.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ConsumerConfig } from '#features/consumer/model/config/index.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/index.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { deadLetterStream, capturingStreamOf, mayGiveUp } from './dead-letters.ts';
 import type { DeadLetterPlan } from './DeadLetterOffer.tsx';

@@ -1,27 +1,21 @@
-import { useMemo, useState } from 'react';
+import { useState } from 'react';
 import type { DesignFile } from '#features/design/model/design.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { navigate } from '#renderer/state/route.ts';
-import { BarLinks } from '#renderer/ui/BarLinks.tsx';
+import { inSlot, Slot } from '#renderer/state/slots.tsx';
 import { Button } from '#renderer/ui/Button.tsx';
-import { Chip } from '#renderer/ui/Chip.tsx';
 import { DataTable, figureColumn, type Column, type Sort } from '#renderer/ui/DataTable.tsx';
 import { bytes, counted } from '#renderer/ui/figures.ts';
 import { ScreenBar } from '#renderer/ui/ScreenBar.tsx';
 import { dateAndClock } from '#renderer/ui/times.ts';
 import { pathOfDesign } from '../designer-path.ts';
-import { DiscoverDialog } from '../discover/DiscoverDialog.tsx';
-import { ImportDialog } from '../imports/ImportDialog.tsx';
-import { openFile } from '../imports/open-file.tsx';
-import { usePastedFiles } from '../imports/use-pasted-files.ts';
-import { tabLinks } from '../namespace/tabs.ts';
 import { removeDesign } from './design-files.ts';
 import styles from './DesignStarts.module.css';
 import { DesignStarts } from './DesignStarts.tsx';
 import { NewDesignDialog } from './NewDesignDialog.tsx';
 
-const columnsFor = (played: string | null): Column<DesignFile>[] => [
+const COLUMNS: Column<DesignFile>[] = [
   {
     id: 'id',
     title: 'Design',
@@ -29,11 +23,7 @@ const columnsFor = (played: string | null): Column<DesignFile>[] => [
     cell: (file) => (
       <span className="line">
         <span className="mono">{file.id}</span>
-        {file.id === played && (
-          <Chip kind="ok" icon="play">
-            playing
-          </Chip>
-        )}
+        <Slot name="designs.state" id={file.id} />
       </span>
     ),
     compare: (a, b) => a.id.localeCompare(b.id),
@@ -47,12 +37,9 @@ const columnsFor = (played: string | null): Column<DesignFile>[] => [
 export function DesignList() {
   const host = useHost();
   const files = useTopic('design.files', null);
-  const status = useTopic('play.status', null);
-  const played = status && status.state !== 'ended' ? status.designId : null;
-  const columns = useMemo(() => columnsFor(played), [played]);
   const [sort, setSort] = useState<Sort>({ column: 'changedAt', isDescending: true });
   const [selected, setSelected] = useState<string | null>(null);
-  usePastedFiles(host);
+  const discover = inSlot('designer.discover');
   const create = () => openDialog((close) => <NewDesignDialog host={host} onClose={close} />);
   return (
     <div className="fill-column">
@@ -60,22 +47,19 @@ export function DesignList() {
         title="Designer"
         actions={
           <>
-            <Button icon="search" onPress={() => openDialog((close) => <DiscoverDialog host={host} onClose={close} />)}>
-              Create from cluster
-            </Button>
-            <Button icon="upload" onPress={() => openFile(host)}>
-              Open file
-            </Button>
-            <Button onPress={() => openDialog((close) => <ImportDialog host={host} onClose={close} />)}>
-              Paste text
-            </Button>
+            {discover && (
+              <Button icon="search" onPress={() => discover(host)}>
+                Create from cluster
+              </Button>
+            )}
+            <Slot name="designs.import" />
             <Button variant="primary" icon="plus" onPress={create}>
               New design
             </Button>
           </>
         }
       >
-        <BarLinks label="Designer" links={tabLinks(null)} onGo={navigate} />
+        <Slot name="designs.tabs" />
         {files && (
           <span className="text-3 fs-12 ellipsis" role="status">
             {counted(files.length, 'design')}
@@ -92,7 +76,7 @@ export function DesignList() {
       {files && files.length > 0 && (
         <DataTable
           label="Designs"
-          columns={columns}
+          columns={COLUMNS}
           rows={files}
           keyOf={(file) => file.id}
           selected={selected}

@@ -7,7 +7,7 @@ import { systemOf } from '#features/design/model/system/system.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
-import { shapeElement } from '../canvas/shape-element.ts';
+import { shapeElement } from '../parts/shape-element.ts';
 import { startDesign } from './design-files.ts';
 import styles from './DesignStarts.module.css';
 import { BLANK, SAMPLES, type Start } from './starts.ts';

@@ -2,11 +2,11 @@ import { shownKeys } from '#renderer/actions/index.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { navigate } from '#renderer/state/route.ts';
+import { inSlot } from '#renderer/state/slots.tsx';
 import { Button } from '#renderer/ui/Button.tsx';
 import { cx } from '#renderer/ui/cx.ts';
 import { Menu, type MenuEntry } from '#renderer/ui/Menu.tsx';
 import { DESIGNS_PATH, pathOfDesign } from '../designer-path.ts';
-import { openFile } from '../imports/open-file.tsx';
 import { removeDesign, saveToFile } from './design-files.ts';
 import { useSaving } from './design-saver.ts';
 import { useDesign } from './design-state.ts';
@@ -35,6 +35,7 @@ export function DocumentMenu({ id }: { id: string }) {
     isDisabled: titles[kind] === null,
     onSelect: run,
   });
+  const openFile = inSlot('designer.openFile');
   const others = files.filter((file) => file.id !== id).slice(0, MAX_LISTED);
   return (
     <Menu
@@ -48,7 +49,7 @@ export function DocumentMenu({ id }: { id: string }) {
               label: 'New design …',
               onSelect: () => openDialog((close) => <NewDesignDialog host={host} onClose={close} />),
             },
-            { id: 'open', label: 'Open file …', onSelect: () => openFile(host) },
+            ...(openFile ? [{ id: 'open', label: 'Open file …', onSelect: () => openFile(host) }] : []),
             { id: 'save', label: 'Save to file', onSelect: saveToFile },
             {
               id: 'rename',

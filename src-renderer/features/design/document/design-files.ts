@@ -7,11 +7,11 @@ import { navigate } from '#renderer/state/route.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { saveText } from '#renderer/ui/save-text.ts';
 import { toast } from '#renderer/ui/toasts.ts';
-import { requestCanvasFocus } from '../canvas/initial-focus.ts';
 import { DESIGNS_PATH, pathOfDesign, type View } from '../designer-path.ts';
 import { freeId, idOf } from './design-id.ts';
 import { saver } from './design-saver.ts';
 import { currentText, useDesign } from './design-state.ts';
+import { requestCanvasFocus } from './initial-focus.ts';
 import type { Start } from './starts.ts';
 import { editsBetween } from './text-edit.ts';
 

@@ -13,7 +13,7 @@ import { Note } from '#renderer/ui/Note.tsx';
 import { savePng } from '#renderer/ui/save-image.ts';
 import { saveText } from '#renderer/ui/save-text.ts';
 import { Select } from '#renderer/ui/Select.tsx';
-import { EnvironmentSelect } from '../environments/EnvironmentSelect.tsx';
+import { EnvironmentSelect } from '../parts/EnvironmentSelect.tsx';
 import styles from './ExportDialog.module.css';
 
 interface ExportDialogProps {

@@ -1,12 +1,12 @@
 import { consumerCode, streamCode } from '#features/codegen/model/config/index.ts';
-import { consumerFields } from '#features/consumer/model/config/index.ts';
-import { canvasOf } from '#features/design/model/canvas/canvas-of.ts';
+import { consumerFields } from '#features/config/model/consumer/index.ts';
 import { consumerName } from '#features/design/model/document.ts';
 import { addItem, updateItem } from '#features/design/model/edit/items.ts';
 import { consumerProblems, readPlannedConsumer, readPlannedStream } from '#features/design/model/lint/config-rules.ts';
 import { streamFormOf } from '#features/design/model/stream-form.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
 import type { Config } from '#renderer/features/config/index.ts';
+import { inSlot, Slot } from '#renderer/state/slots.tsx';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Chip } from '#renderer/ui/Chip.tsx';
 import { Code } from '#renderer/ui/Code.tsx';
@@ -14,10 +14,7 @@ import { counted } from '#renderer/ui/figures.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { Inspector, Section } from '#renderer/ui/Inspector.tsx';
 import { focusNewField } from '#renderer/ui/screen-focus.ts';
-import { perform, refusalText } from '../canvas/canvas-state.ts';
-import { renameElement } from '../canvas/rename-element.ts';
 import { useDesign } from '../document/design-state.ts';
-import { MeasuredConsumer, MeasuredStream } from '../play/Measured.tsx';
 import type { DesignModel } from '../view/design-model.ts';
 import { GonePlan } from './GonePlan.tsx';
 import styles from './inspector.module.css';
@@ -82,7 +79,7 @@ export function StreamPlan({ model, name, onClose }: StreamPlanProps) {
               </Button>
             </div>
           </Section>
-          <MeasuredStream name={name} />
+          <Slot name="inspector.stream" stream={name} />
           <PlanFields
             fields={form.fields}
             first={form.first}
@@ -186,7 +183,7 @@ export function ConsumerPlan({ model, stream, name, onClose }: ConsumerPlanProps
               </Button>
             </div>
           </Section>
-          <MeasuredConsumer stream={stream} name={name} />
+          <Slot name="inspector.consumer" stream={stream} consumer={name} />
           <PlanFields
             fields={CONSUMER_FIELDS}
             first={[consumer.filter_subject ? 'filter_subject' : 'filter_subjects', ...CONSUMER_FIRST]}
@@ -229,9 +226,9 @@ function edit(list: 'streams' | 'consumers', at: number, patch: Config): void {
 function rename(element: ElementId, text: string, prefix = ''): string | null {
   const { history, renameChosen } = useDesign.getState();
   if (!history) return null;
-  const outcome = renameElement(canvasOf(history.design), element, text);
-  if ('refusal' in outcome) return refusalText(outcome.refusal);
-  perform(outcome);
+  const renameItem = inSlot('designer.rename');
+  const refusal = renameItem ? renameItem(history.design, element, text) : 'Rename it in the Text view.';
+  if (refusal !== null) return refusal;
   if (useDesign.getState().history !== history) renameChosen({ title: 'Rename', steps: [] }, prefix + text.trim());
   return null;
 }

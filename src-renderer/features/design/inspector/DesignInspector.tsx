@@ -1,4 +1,5 @@
 import { memo } from 'react';
+import { Slot } from '#renderer/state/slots.tsx';
 import { useView } from '#renderer/state/view.ts';
 import type { Chosen } from '../document/design-state.ts';
 import type { DesignModel } from '../view/design-model.ts';
@@ -8,7 +9,6 @@ import { MappingPlan } from './MappingPlan.tsx';
 import { PlaceholderPlan } from './PlaceholderPlan.tsx';
 import { RolePlan } from './RolePlan.tsx';
 import { SchemaPlan } from './SchemaPlan.tsx';
-import { ServicePlan } from './ServicePlan.tsx';
 import { WholePlan } from './WholePlan.tsx';
 
 interface DesignInspectorProps {
@@ -23,7 +23,9 @@ export const DesignInspector = memo(function DesignInspector({ model, chosen }: 
     case 'branch':
       return <BranchInspector key={chosen.path} model={model} path={chosen.path} onClose={close} />;
     case 'service':
-      return <ServicePlan key={chosen.name} design={model.design} name={chosen.name} onClose={close} />;
+      return (
+        <Slot name="inspector.service" key={chosen.name} design={model.design} service={chosen.name} onClose={close} />
+      );
     case 'stream':
       return <StreamPlan key={chosen.chosenAs ?? chosen.name} model={model} name={chosen.name} onClose={close} />;
     case 'consumer':

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } from 'react';
 import type { PlannedSubject } from '#features/design/model/document.ts';
-import { subjectOf } from '#features/design/model/import/read-name.ts';
 import { shownKeys } from '#renderer/actions/index.ts';
+import { inSlot } from '#renderer/state/slots.tsx';
 import { Button } from '#renderer/ui/Button.tsx';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
@@ -11,7 +11,7 @@ import { Segmented } from '#renderer/ui/Segmented.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
 import styles from './AddSubject.module.css';
 import { addSubject, tokenProblem } from './branch-edits.ts';
-import { expandSubjects, withPasted } from './expand-subjects.ts';
+import { expandSubjects } from './expand-subjects.ts';
 
 interface AddSubjectProps {
   /** The branch that the new subject goes under; empty for the top level. */
@@ -58,7 +58,7 @@ export function AddSubject({ under, onClose }: AddSubjectProps) {
   const onPaste = (event: ClipboardEvent<HTMLInputElement>) => {
     const { selectionStart, selectionEnd } = event.currentTarget;
     const kept = text.slice(0, selectionStart ?? 0) + text.slice(selectionEnd ?? text.length);
-    const next = withPasted(kept, event.clipboardData.getData('text'));
+    const next = inSlot('subject.paste')?.(kept, event.clipboardData.getData('text')) ?? null;
     if (next === null) return;
     event.preventDefault();
     setText(next);
@@ -133,7 +133,9 @@ export function AddSubject({ under, onClose }: AddSubjectProps) {
 
 function helpFor(text: string, subjects: readonly string[]): string {
   const slashed = subjects.find((subject) => subject.includes('/') && !subject.includes('.'));
-  if (slashed !== undefined) return `A slash separates no tokens in NATS. Do you mean ${subjectOf(slashed)}?`;
+  const subjectOf = inSlot('subject.ofTopic');
+  if (slashed !== undefined && subjectOf)
+    return `A slash separates no tokens in NATS. Do you mean ${subjectOf(slashed)}?`;
   if (subjects.length > 1) return `Press Enter to add ${subjects.length} subjects.`;
   if (text.endsWith('.')) return `Type the next token. To begin another branch, press ${shownKeys('Mod+A')} first.`;
   return 'Press Enter to add the subject. {name} is a placeholder. (a|b) adds two subjects. You can also paste a list.';

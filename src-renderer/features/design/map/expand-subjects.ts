@@ -1,5 +1,3 @@
-import { subjectsIn } from '#features/design/model/import/subject-list.ts';
-
 /**
  * Expands a comma-separated text into subjects. Alternatives are in round brackets, separated by bars:
  * `orders.{region}.(created|paid)` gives two subjects.
@@ -28,21 +26,6 @@ function expandAlternatives(trimmed: string): string[] {
     results = results.flatMap((head) => choices.map((choice) => head + before + choice)).slice(0, MAX_SUBJECTS);
     rest = rest.slice(close + 1);
   }
-}
-
-/**
- * Returns the subject input's new text after a list of subjects was pasted into it; `null` if fewer than two were
- * pasted. If the input holds a prefix such as `orders.` and only single tokens are pasted, each token gets that prefix.
- * If whole subjects are pasted, the prefix is dropped.
- */
-export function withPasted(text: string, pasted: string): string | null {
-  const subjects = subjectsIn(pasted);
-  if (subjects.length < 2) return null;
-  const typed = text.trim();
-  const isBranch = typed.endsWith('.');
-  if (isBranch && subjects.every((subject) => !subject.includes('.')))
-    return subjects.map((subject) => typed + subject).join(', ');
-  return [...(isBranch || typed === '' ? [] : [typed]), ...subjects].join(', ');
 }
 
 const MAX_SUBJECTS = 200;

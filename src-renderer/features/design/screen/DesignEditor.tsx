@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { useTopic } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
+import { Slot } from '#renderer/state/slots.tsx';
 import { useView } from '#renderer/state/view.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { EmptyState } from '#renderer/ui/EmptyState.tsx';
@@ -10,16 +11,11 @@ import { Skeleton } from '#renderer/ui/Skeleton.tsx';
 import { useIsDocked } from '#renderer/ui/use-is-docked.ts';
 import { AdviceView } from '../advice/AdviceView.tsx';
 import { AuditView } from '../audit/AuditView.tsx';
-import { CanvasGuide } from '../canvas/CanvasGuide.tsx';
-import { CompareView } from '../cluster/CompareView.tsx';
-import { useRates, useTraffic } from '../cluster/traffic.ts';
-import { TrafficBar } from '../cluster/TrafficBar.tsx';
 import { DESIGNS_PATH, type View } from '../designer-path.ts';
 import { useDesign } from '../document/design-state.ts';
 import { DocumentMenu } from '../document/DocumentMenu.tsx';
 import { SavingNote } from '../document/SavingNote.tsx';
 import { useOpenDesign, type Opening } from '../document/use-open-design.ts';
-import { EnvironmentsView } from '../environments/EnvironmentsView.tsx';
 import { DesignInspector } from '../inspector/DesignInspector.tsx';
 import { IsolationView } from '../isolation/IsolationView.tsx';
 import { lintWithLimits, lintWithRules, startLint } from '../lint/lint-store.ts';
@@ -28,11 +24,11 @@ import { AddSubject } from '../map/AddSubject.tsx';
 import { useMapView } from '../map/map-view-state.ts';
 import { MapView } from '../map/MapView.tsx';
 import { PartitionView } from '../partition/PartitionView.tsx';
-import { PlayLink } from '../play/play-state.ts';
-import { SystemView } from '../system/SystemView.tsx';
+import { hasView } from '../slots.ts';
 import { TableView } from '../table/TableView.tsx';
 import { TextView } from '../text/TextView.tsx';
 import type { DesignModel } from '../view/design-model.ts';
+import { useLive, useRates } from '../view/live-state.ts';
 import { useModel } from '../view/use-model.ts';
 import styles from './DesignEditor.module.css';
 import { DesignerBar } from './DesignerBar.tsx';
@@ -53,13 +49,12 @@ export function DesignEditor({ id, view }: DesignEditorProps) {
   const isBroken = useDesign((state) => state.id === id && state.history === null && state.typed !== null);
   if (isBroken) return <BrokenDesign id={id} />;
   if (!history) return <OpeningDesign id={id} opening={opening} />;
-  return <OpenDesign id={id} view={view} design={history.design} />;
+  return <OpenDesign id={id} view={hasView(view) ? view : 'map'} design={history.design} />;
 }
 
 function OpenDesign({ id, view, design }: DesignEditorProps & { design: DesignModel['design'] }) {
-  const { rates, traffic } = useRates(id, design);
-  const model = useModel(design, rates);
-  const isLive = useTraffic((state) => state.isOn);
+  const model = useModel(design, useRates(design));
+  const isLive = useLive((state) => state.isTrafficOn);
   const isInspectorOpen = useView((state) => state.isInspectorOpen);
   const chosen = useDesign((state) => state.chosen);
   const editing = useMapView((state) => state.editing);
@@ -80,22 +75,22 @@ function OpenDesign({ id, view, design }: DesignEditorProps & { design: DesignMo
           <AddSubject key={editing.under} under={editing.under} onClose={() => closeAdd(edit)} />
         )}
         <SavingNote id={id} />
-        <TrafficBar traffic={traffic} isOn={isLive && (view === 'map' || view === 'system')} />
-        {view === 'system' && <SystemView key={id} id={id} design={design} traffic={isLive ? traffic : undefined} />}
+        <Slot name="designer.traffic" id={id} showsRates={view === 'map' || view === 'system'} />
+        {view === 'system' && <Slot name="designer.system" key={id} id={id} design={design} />}
         {view === 'audit' && <AuditView model={model} />}
         {view === 'streams' && <AdviceView model={model} />}
         {view === 'isolation' && <IsolationView id={id} model={model} />}
         {view === 'partitions' && <PartitionView key={id} design={design} />}
-        {view === 'environments' && <EnvironmentsView id={id} design={design} />}
-        {view === 'compare' && <CompareView id={id} />}
+        {view === 'environments' && <Slot name="designer.environments" id={id} design={design} />}
+        {view === 'compare' && <Slot name="designer.compare" id={id} design={design} />}
         {view === 'table' && <TableView model={model} />}
         {view === 'text' && <TextView id={id} />}
         {view === 'map' && <MapView model={model} showsRate={isLive} empty={noSubjects} />}
         {(view === 'map' || view === 'table') && <LintPanel />}
       </div>
       {isInspectorOpen && chosen && !WIDE.has(view) && <DesignInspector model={model} chosen={chosen} />}
-      {isInspectorOpen && !chosen && view === 'system' && isDocked && <CanvasGuide design={design} />}
-      <PlayLink key={id} id={id} design={design} />
+      {isInspectorOpen && !chosen && view === 'system' && isDocked && <Slot name="inspector.guide" design={design} />}
+      <Slot name="designer.open" key={id} id={id} design={design} />
     </div>
   );
 }

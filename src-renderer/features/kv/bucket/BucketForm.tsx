@@ -1,6 +1,6 @@
 import { useRef, type ReactNode } from 'react';
-import { kvKind } from '#features/bucket/model/kv-kind.ts';
 import type { KvBucketDraft } from '#features/kv/model/kv-config.ts';
+import { kvKind } from '#features/kv/model/kv-kind.ts';
 import { useSaveBucket } from '#renderer/features/bucket/index.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';

@@ -1,6 +1,6 @@
 import type { BucketChange } from '#features/bucket/model/bucket-changes.ts';
-import { kvKind } from '#features/bucket/model/kv-kind.ts';
 import { kvStreamConfig, type KvBucketDraft } from '#features/kv/model/kv-config.ts';
+import { kvKind } from '#features/kv/model/kv-kind.ts';
 import { Code } from '#renderer/ui/Code.tsx';
 import { cx } from '#renderer/ui/cx.ts';
 import { counted } from '#renderer/ui/figures.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { BucketCheckContext } from '#features/bucket/model/bucket-kind.ts';
-import { kvKind } from '#features/bucket/model/kv-kind.ts';
 import type { KvBucketDraft } from '#features/kv/model/kv-config.ts';
+import { kvKind } from '#features/kv/model/kv-kind.ts';
 import { useBucketForm } from '#renderer/features/bucket/index.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
 import { requireFileSize } from '#domain/text/file-limit.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import { uploadText } from '#features/kv/contract/upload.ts';
 import { importFormatOf, importLimit, requireImportSize } from '#features/kv/model/import-format.ts';
 import type { KvExisting, KvImportFormat, KvImportPlan } from '#features/kv/model/kv-bulk.ts';
-import { uploadText } from '#platform/protocol/upload.ts';
 import { useHost, useWork } from '#renderer/host/index.ts';
 import { useKept } from '#renderer/state/use-kept.ts';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
+import { putValue } from '#features/kv/contract/upload.ts';
 import { checkKey, proposeKey } from '#features/kv/model/kv-key.ts';
 import { subjectOfKey } from '#features/message/model/format-schema.ts';
-import { putValue } from '#platform/protocol/upload.ts';
 import { draftBytes, draftProblem, emptyDraft, PayloadEditor } from '#renderer/features/message/payload/index.ts';
 import { useHost, useTopic, useWork, type HostClient } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

@@ -1,9 +1,9 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { isJetlabError, type ErrorData } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import { putValue } from '#features/kv/contract/upload.ts';
 import type { KvEntry } from '#features/kv/model/kv-entry.ts';
-import { ttlText } from '#features/kv/model/kv-ttl.ts';
-import { putValue } from '#platform/protocol/upload.ts';
+import { ttlText } from '#features/message/model/ttl.ts';
 import { draftBytes, draftOfBytes, type PayloadDraft } from '#renderer/features/message/payload/index.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { ttlText } from '#features/kv/model/kv-ttl.ts';
-import { putValue } from '#platform/protocol/upload.ts';
+import { putValue } from '#features/kv/contract/upload.ts';
+import { ttlText } from '#features/message/model/ttl.ts';
 import { toastRefusal } from '#renderer/actions/toast-refusal.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { count, counted } from '#renderer/ui/figures.ts';

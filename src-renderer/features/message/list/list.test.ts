@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
 import type { MessageRow } from '#features/message/model/message.ts';
 import { forget, learn, NOTHING, rowAt, type Known } from './known-messages.ts';
 import { heightOf, keyOf, linesBack, linesFrom, marksOf, type ListItem, type Source } from './list-items.ts';
@@ -184,7 +185,7 @@ test('draws the lines without gaps and overlaps at every scroll position', () =>
         }
       },
     ),
-    { numRuns: 300 },
+    { numRuns: caseCount(300) },
   );
 });
 
@@ -206,7 +207,7 @@ test('shows the same lines after scrolling there and back', () => {
         expect(tops(stream, order, back)).toEqual(tops(stream, order, begin));
       },
     ),
-    { numRuns: 300 },
+    { numRuns: caseCount(300) },
   );
 });
 

@@ -1,4 +1,4 @@
-import { streamFields } from '#features/stream/model/config/index.ts';
+import { streamFields } from '#features/config/model/stream/index.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { ConfigFacts } from '#renderer/features/config/index.ts';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';

@@ -2,7 +2,7 @@ import { formatBytes, formatLimitBytes } from '#domain/text/bytes.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
-import { withStreamDefaults, type StreamConfig } from '#features/stream/model/config/index.ts';
+import { withStreamDefaults, type StreamConfig } from '#features/config/model/stream/index.ts';
 
 /** How much of one stream limit is used. `share` is `null` if the limit is not set. */
 export interface LimitUse {

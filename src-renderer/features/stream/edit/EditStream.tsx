@@ -3,7 +3,7 @@ import {
   permanentChanges,
   streamFields,
   type StreamConfig,
-} from '#features/stream/model/config/index.ts';
+} from '#features/config/model/stream/index.ts';
 import {
   changedNames,
   refusalsOf,

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { memo, useState } from 'react';
 import type { LabPhase } from '#domain/lab/lab.ts';
 import { Unreadable } from '#renderer/actions/lab/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
@@ -10,8 +10,11 @@ import { StreamListSkeleton } from './StreamListSkeleton.tsx';
 
 const columns = streamColumns([]).filter(({ id }) => id !== 'leader');
 
-/** The last known streams, shown while the cluster does not respond. */
-export function LastKnownStreams({ phase }: { phase: LabPhase | undefined }) {
+/**
+ * The last known streams, shown while the cluster does not respond. Memoized, because the screen around it renders
+ * again with each election of a start.
+ */
+export const LastKnownStreams = memo(function LastKnownStreams({ phase }: { phase: LabPhase | undefined }) {
   const known = useTopic('stream.lastKnown', null);
   const [selected, setSelected] = useState<string | null>(null);
   const [sort, setSort] = useState<Sort>({ column: 'name', isDescending: false });
@@ -43,4 +46,4 @@ export function LastKnownStreams({ phase }: { phase: LabPhase | undefined }) {
       />
     </>
   );
-}
+});

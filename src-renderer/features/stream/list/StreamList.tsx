@@ -2,7 +2,7 @@ import { useDeferredValue, useState } from 'react';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { isReadable } from '#renderer/actions/lab/index.ts';
 import { LoadButton } from '#renderer/features/load/index.ts';
-import { useTopic } from '#renderer/host/index.ts';
+import { useTopic, useTopicPart } from '#renderer/host/index.ts';
 import { streamPath } from '#renderer/state/paths.ts';
 import { pointMark } from '#renderer/state/points.ts';
 import { navigate, redirect } from '#renderer/state/route.ts';
@@ -38,7 +38,7 @@ interface StreamListProps {
 export function StreamList({ selected }: StreamListProps) {
   const streams = useTopic('stream.list', null);
   const groups = useTopic('raft.groups', null);
-  const phase = useTopic('lab.snapshot', null)?.phase;
+  const phase = useTopicPart('lab.snapshot', null, (lab) => lab?.phase ?? null) ?? undefined;
   const isInspectorOpen = useView((view) => view.isInspectorOpen);
   const [filter, setFilter] = useState('');
   const [sort, setSort] = useState<Sort>({ column: 'name', isDescending: false });

@@ -9,8 +9,9 @@ import { Plate } from '#renderer/ui/Plate.tsx';
 import { formatStorage } from '#renderer/ui/storage-word.ts';
 import { replicasOf } from './replica-roles.ts';
 
+const collator = new Intl.Collator('en', { numeric: true });
 const byText = (read: (stream: StreamSummary) => string) => (a: StreamSummary, b: StreamSummary) =>
-  read(a).localeCompare(read(b), 'en', { numeric: true });
+  collator.compare(read(a), read(b));
 const byNumber = (read: (stream: StreamSummary) => number) => (a: StreamSummary, b: StreamSummary) => read(a) - read(b);
 
 const retentionLabels: Record<string, string> = { limits: 'Limits', interest: 'Interest', workqueue: 'Work queue' };

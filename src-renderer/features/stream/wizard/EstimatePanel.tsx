@@ -1,6 +1,6 @@
 import { checkSubject } from '#domain/subject/subject.ts';
 import { formatBytes, formatLimitBytes } from '#domain/text/bytes.ts';
-import type { StreamConfig, Traffic } from '#features/stream/model/config/index.ts';
+import type { StreamConfig, Traffic } from '#features/config/model/stream/index.ts';
 import { useCall } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { counted } from '#renderer/ui/figures.ts';

@@ -1,4 +1,4 @@
-import { streamFields, type Retention, type StreamConfig, type Traffic } from '#features/stream/model/config/index.ts';
+import { streamFields, type Retention, type StreamConfig, type Traffic } from '#features/config/model/stream/index.ts';
 import { FieldGroup, ProblemNotes, type FieldRowDraft } from '#renderer/features/config/index.ts';
 import { ChoiceCards } from '#renderer/ui/ChoiceCards.tsx';
 import { limitHints } from './limit-hints.ts';

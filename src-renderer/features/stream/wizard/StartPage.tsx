@@ -1,4 +1,4 @@
-import { newStreamConfig, streamIntents, type StreamIntentId } from '#features/stream/model/config/index.ts';
+import { newStreamConfig, streamIntents, type StreamIntentId } from '#features/config/model/stream/index.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { SavedTemplates, StartCards, StartFrame, StartSection, type Config } from '#renderer/features/config/index.ts';
 import { Slot } from '#renderer/state/slots.tsx';

@@ -1,4 +1,4 @@
-import { streamFields } from '#features/stream/model/config/index.ts';
+import { streamFields } from '#features/config/model/stream/index.ts';
 import { FieldGroup, ReplicasRow, type FieldRowDraft } from '#renderer/features/config/index.ts';
 
 interface StorageStepProps {

@@ -7,7 +7,7 @@ import {
   type StreamIntentId,
   type StreamCheckContext,
   type Traffic,
-} from '#features/stream/model/config/index.ts';
+} from '#features/config/model/stream/index.ts';
 import {
   ConfigForm,
   FieldGroup,

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ErrorData } from '#domain/errors.ts';
-import { streamFields, type StreamConfig } from '#features/stream/model/config/index.ts';
+import { streamFields, type StreamConfig } from '#features/config/model/stream/index.ts';
 import {
   ChosenFields,
   createDraft,

@@ -1,4 +1,4 @@
-import { streamFields, streamIntents, type StreamIntentId } from '#features/stream/model/config/index.ts';
+import { streamFields, streamIntents, type StreamIntentId } from '#features/config/model/stream/index.ts';
 import { FieldGroup, FieldRow, type FieldRowDraft } from '#renderer/features/config/index.ts';
 import { Field } from '#renderer/ui/Field.tsx';
 import { Select } from '#renderer/ui/Select.tsx';

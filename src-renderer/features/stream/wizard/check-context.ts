@@ -1,7 +1,7 @@
 import { compareVersions } from '#domain/config/config-field.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import type { AccountLimits } from '#domain/limits/account-limits.ts';
-import type { StreamIntentId, StreamCheckContext } from '#features/stream/model/config/index.ts';
+import type { StreamIntentId, StreamCheckContext } from '#features/config/model/stream/index.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 
 /**

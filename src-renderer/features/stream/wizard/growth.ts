@@ -4,7 +4,7 @@ import {
   type StreamConfig,
   type StreamEstimate,
   type Traffic,
-} from '#features/stream/model/config/index.ts';
+} from '#features/config/model/stream/index.ts';
 import { timeStep } from '#renderer/ui/times.ts';
 
 /** How one replica of a stream fills up over time. Durations are in seconds, and sizes in bytes. */

@@ -5,7 +5,7 @@ import {
   withStreamDefaults,
   type StreamConfig,
   type Traffic,
-} from '#features/stream/model/config/index.ts';
+} from '#features/config/model/stream/index.ts';
 
 type Hint = { text: string; tone?: 'plain' | 'late' } | undefined;
 

@@ -1,6 +1,6 @@
 import { formatLimitBytes } from '#domain/text/bytes.ts';
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
-import { streamFields, withStreamDefaults, type StreamConfig } from '#features/stream/model/config/index.ts';
+import { streamFields, withStreamDefaults, type StreamConfig } from '#features/config/model/stream/index.ts';
 import { isChanged, stepStates, type DraftState, type FormProblem } from '#renderer/features/config/index.ts';
 import type { Step } from '#renderer/ui/Steps.tsx';
 import { formatStorage } from '#renderer/ui/storage-word.ts';

@@ -1,5 +1,5 @@
 import { nanos } from '#domain/text/duration.ts';
-import type { StreamConfig, StreamIntentId } from '#features/stream/model/config/index.ts';
+import type { StreamConfig, StreamIntentId } from '#features/config/model/stream/index.ts';
 
 interface Template {
   id: string;

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { captionAt, nextCaption, type Caption as Shown } from '#features/timeline/model/caption.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import { useIsProjected, useShownGroup } from '#renderer/features/cluster/index.ts';
 import { useMoment } from '#renderer/state/moment.ts';
 import { useTimeline } from '#renderer/state/timeline.ts';

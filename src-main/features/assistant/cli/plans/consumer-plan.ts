@@ -7,7 +7,7 @@ import {
   filtersOf,
   redeliverySchedule,
   type ConsumerConfig,
-} from '#features/consumer/model/config/index.ts';
+} from '#features/config/model/consumer/index.ts';
 import { describeLosses, reasonOfLoss } from '#features/consumer/model/retained.ts';
 import { refuseReserved } from '../../model/consent-kind.ts';
 import { wireValues } from '../../model/plain-config.ts';

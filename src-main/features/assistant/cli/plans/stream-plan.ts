@@ -2,7 +2,6 @@ import { valueOf } from '#cli/lab.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
-import { addedEntries, originsOf } from '#features/stream/model/arrivals.ts';
 import {
   checkStreamConfig,
   diffStreamConfig,
@@ -14,7 +13,8 @@ import {
   type StreamChange,
   type StreamConfig,
   type Traffic,
-} from '#features/stream/model/config/index.ts';
+} from '#features/config/model/stream/index.ts';
+import { addedEntries, originsOf } from '#features/stream/model/arrivals.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { refuseReserved } from '../../model/consent-kind.ts';
 import { wireValues } from '../../model/plain-config.ts';

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { z } from 'zod';
 import { assistantGuard } from '#cli/assistant-guard.ts';
-import { consumerFields } from '#features/consumer/model/config/fields/all.ts';
-import { streamFields } from '#features/stream/model/config/fields/all.ts';
+import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
+import { streamFields } from '#features/config/model/stream/fields/all.ts';
 import { fittingRows } from '../../model/answer.ts';
 import { plainValues } from '../../model/plain-config.ts';
 import { runJetlab } from '../run-jetlab.ts';

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { StreamConfig } from '#domain/stream/config/schema.ts';
-import { consumerFields } from '#features/consumer/model/config/fields/all.ts';
-import { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
+import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
+import { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
+import { streamFields } from '#features/config/model/stream/fields/all.ts';
 import { KvBucketDraft } from '#features/kv/model/kv-config.ts';
-import { streamFields } from '#features/stream/model/config/fields/all.ts';
 import { plainShape } from '../../model/plain-config.ts';
 import type { Call } from '../call.ts';
 import { addedByOthers } from '../own-writes.ts';

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { valueOf } from '#cli/lab.ts';
 import { isNodeName } from '#domain/lab/node-name.ts';
-import { groupId } from '#features/cluster/cli/format-group.ts';
 import { electionError } from '#features/election/model/errors.ts';
 import type { Election } from '#features/election/model/observed.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { nodeAsset, parseAssetId } from '#features/history/model/asset.ts';
 import { FIGURES } from '#features/history/model/figures.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import { groupId } from '#features/target/cli/group-id.ts';
 import { DATA_NOTICE, fittingRows } from '../../model/answer.ts';
 import { saveChart } from '../save-chart.ts';
 import { badInput, Millis, tool } from '../tool.ts';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { valueOf, waitFor, type Lab } from '#cli/lab.ts';
-import { consumerFields } from '#features/consumer/model/config/fields/all.ts';
+import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
+import { streamFields } from '#features/config/model/stream/fields/all.ts';
 import { parseAsset } from '#features/diagnosis/cli/parse-asset.ts';
-import { streamFields } from '#features/stream/model/config/fields/all.ts';
 import { DATA_NOTICE } from '../../model/answer.ts';
 import { plainValues, withoutUnset } from '../../model/plain-config.ts';
 import { badInput, tool } from '../tool.ts';

@@ -3,14 +3,16 @@ import { EXIT } from '#cli/exit-codes.ts';
 import { waitFor, type Lab } from '#cli/lab.ts';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { Host } from '#features/contracts.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { readRunFile } from '#platform/workspace/run-file.ts';
 import { clientUrls } from '../../model/client-urls.ts';
-import { otherSites } from '../connect.ts';
 import { BootReport, runningLine, stepLine } from '../format-boot.ts';
 import { formatMoved } from '../format-status.ts';
+import { addressLines, readAddresses } from '../open-addresses.ts';
+import { otherSites } from '../other-sites.ts';
 
-const REMIND_MS = 5_000;
+const REMIND_MS = 1_500;
 /** Time limit for a start of the lab. It is long, because the first start downloads nats-server. */
 const READY_MS = 600_000;
 
@@ -41,7 +43,13 @@ export class BootProgress {
  * @param isRepeated whether the lab was already running. The notices about moved ports, interrupted operations and
  * ended processes are then left out
  */
-export function printReady(cli: Cli, lab: LabSnapshot, host: { pid: number }, isRepeated = false): void {
+export async function printReady(
+  cli: Cli,
+  lab: LabSnapshot,
+  { host, pid }: { host: Host; pid: number },
+  isRepeated = false,
+): Promise<void> {
+  const listeners = await readAddresses(host);
   const urls = clientUrls(lab);
   const nodes = lab.nodes.map(({ name, ports }) => ({
     name,
@@ -56,16 +64,24 @@ export function printReady(cli: Cli, lab: LabSnapshot, host: { pid: number }, is
       ready: {
         ...(isUnhealthy(lab) && { phase: lab.phase }),
         urls,
+        ...(listeners.length > 0 && { listeners }),
         nodes,
         workspace: cli.workspaceDir,
-        pid: host.pid,
+        pid,
         notices,
       },
     },
     (style) => {
       const moved = isRepeated ? '' : formatMoved(lab.ports);
       const title = isUnhealthy(lab) ? 'The lab runs, but it is not ready.' : 'The lab is ready.';
-      const ready = ['', style.strong(title), ...urls, ...otherSites(lab), ...(moved ? [moved] : [])];
+      const ready = [
+        '',
+        style.strong(title),
+        ...urls,
+        ...otherSites(lab),
+        ...addressLines(listeners),
+        ...(moved ? [moved] : []),
+      ];
       return [...ready, ...notices.flatMap((text) => ['', style.late(text)])];
     },
   );
@@ -95,6 +111,7 @@ export async function watchBoot(cli: Cli, lab: Lab, { printsSteps = true } = {})
     { what: 'Starting the lab', withinMs: READY_MS, lastSeen: (value) => `the lab is ${value.phase}` },
   );
   if (snapshot.failure) throw JetlabError.fromData(snapshot.failure as ErrorData);
-  printReady(cli, snapshot, { pid: readRunFile(workspaceFiles(cli.workspaceDir).runFile)?.pid ?? 0 }, !printsSteps);
+  const pid = readRunFile(workspaceFiles(cli.workspaceDir).runFile)?.pid ?? 0;
+  await printReady(cli, snapshot, { host: lab.host, pid }, !printsSteps);
   if (isUnhealthy(snapshot)) process.exitCode = EXIT.refused;
 }

@@ -6,7 +6,7 @@ import { version } from '#core/version.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { AFTER_UP } from '#features/after-up.ts';
 import type { Host } from '#features/contracts.ts';
-import { eventLine } from '#features/timeline/cli/format.ts';
+import { eventLine } from '#features/event/cli/format.ts';
 import { BootProgress, printReady } from './boot-progress.ts';
 import { applyOptions, type UpOptions } from './up-options.ts';
 
@@ -71,7 +71,7 @@ async function bringUp(cli: Cli, host: Host, options: UpOptions): Promise<'ready
   } finally {
     stop();
   }
-  if (latest) printReady(cli, latest, process);
+  if (latest) await printReady(cli, latest, { host, pid: process.pid });
   // Skip the `AFTER_UP` hooks in a background lab. The parent, `up --detach`, runs them itself, so that it exits only
   // when they have finished.
   if (printsSteps && process.send === undefined) for (const hook of AFTER_UP) await hook(cli, host, options);

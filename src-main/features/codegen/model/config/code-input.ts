@@ -1,9 +1,9 @@
 import { StreamConfig, type StreamSource } from '#domain/stream/config/schema.ts';
-import { withConsumerDefaults } from '#features/consumer/model/config/defaults.ts';
-import { consumerFields } from '#features/consumer/model/config/fields/all.ts';
-import { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
-import { withStreamDefaults } from '#features/stream/model/config/defaults.ts';
-import { streamFields } from '#features/stream/model/config/fields/all.ts';
+import { withConsumerDefaults } from '#features/config/model/consumer/defaults.ts';
+import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
+import { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
+import { withStreamDefaults } from '#features/config/model/stream/defaults.ts';
+import { streamFields } from '#features/config/model/stream/fields/all.ts';
 
 /** The stream or consumer configuration that code is generated for. */
 export type CodeInput =

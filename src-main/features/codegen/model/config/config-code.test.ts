@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { consumerIntents, newConsumerConfig } from '#features/consumer/model/config/index.ts';
-import { newStreamConfig, streamIntents } from '#features/stream/model/config/index.ts';
+import { consumerIntents, newConsumerConfig } from '#features/config/model/consumer/index.ts';
+import { newStreamConfig, streamIntents } from '#features/config/model/stream/index.ts';
 import { NO_LOGIN_HELP, type LoginHelp } from '../login/login-help.ts';
 import { assetsCode, codeLanguages, consumerCode, streamCode } from './index.ts';
 import { CONSUMERS, STREAMS } from './samples.ts';

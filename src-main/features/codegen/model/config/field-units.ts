@@ -1,6 +1,6 @@
 import type { FieldUnit } from '#domain/config/config-field.ts';
-import { consumerFields } from '#features/consumer/model/config/fields/all.ts';
-import { streamFields } from '#features/stream/model/config/fields/all.ts';
+import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
+import { streamFields } from '#features/config/model/stream/fields/all.ts';
 
 /** The kind of object that a field belongs to: a stream, a consumer, or an object nested in their configuration. */
 export type Owner = 'stream' | 'consumer' | Part;

@@ -1,5 +1,5 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { NO_LOGIN_HELP, type Destination } from '../login/login-help.ts';
 import { cli } from './cli.ts';
 import { consumerInput, streamInput, type CodeInput } from './code-input.ts';

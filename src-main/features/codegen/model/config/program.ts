@@ -1,4 +1,4 @@
-import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import type { Destination } from '../login/login-help.ts';
 import type { CodeInput } from './code-input.ts';
 import type { CodeText } from './code-text.ts';

@@ -1,12 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { caseCount } from '#broker/testing/case-count.ts';
 import {
   checkConsumerConfig,
   withConsumerDefaults,
   type ConsumerConfig,
-} from '#features/consumer/model/config/index.ts';
-import { checkStreamConfig, withStreamDefaults, type StreamConfig } from '#features/stream/model/config/index.ts';
+} from '#features/config/model/consumer/index.ts';
+import { checkStreamConfig, withStreamDefaults, type StreamConfig } from '#features/config/model/stream/index.ts';
 import { consumerCode, streamCode } from './index.ts';
 import { readNack } from './read-nack.ts';
 import { CONSUMERS, STREAMS } from './samples.ts';
@@ -195,8 +196,8 @@ test('Jetlab reads back the NACK manifests that it writes', () => {
     expectSame(config, read(consumerCode('JOBS', config, 'nack').text, 'consumer'), consumer_);
   STREAMS.forEach(stream);
   CONSUMERS.forEach(consumer);
-  fc.assert(fc.property(streams, stream), { seed: 7, numRuns: 100 });
-  fc.assert(fc.property(consumers, consumer), { seed: 7, numRuns: 100 });
+  fc.assert(fc.property(streams, stream), { seed: 7, numRuns: caseCount(100) });
+  fc.assert(fc.property(consumers, consumer), { seed: 7, numRuns: caseCount(100) });
 });
 
 describe.each(TARGETS)('generated %s text, parsed as its target parses it', (language, read) => {
@@ -204,13 +205,13 @@ describe.each(TARGETS)('generated %s text, parsed as its target parses it', (lan
     const same = (config: StreamConfig): void =>
       expectSame(config, read(streamCode(config, language).text, 'stream'), stream_);
     STREAMS.forEach(same);
-    fc.assert(fc.property(streams, same), { seed: 7, numRuns: 200 });
+    fc.assert(fc.property(streams, same), { seed: 7, numRuns: caseCount(200) });
   });
 
   test('gives back the same consumer configuration, with any options', () => {
     const same = (config: ConsumerConfig): void =>
       expectSame(config, read(consumerCode('JOBS', config, language).text, 'consumer'), consumer_);
     CONSUMERS.forEach(same);
-    fc.assert(fc.property(consumers, same), { seed: 7, numRuns: 200 });
+    fc.assert(fc.property(consumers, same), { seed: 7, numRuns: caseCount(200) });
   });
 });

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { natsError } from '#domain/nats-errors.ts';
 import { parseDuration } from '#domain/text/duration.ts';
-import { DeliverPolicy } from '#features/consumer/model/config/schema.ts';
+import { DeliverPolicy } from '#features/config/model/consumer/schema.ts';
 import { camel } from '../spelling.ts';
 import { dialectFieldOf } from './dialect.ts';
 import { partIn, UNITS, type Owner } from './field-units.ts';

@@ -1,5 +1,5 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { consumerFields } from '#features/consumer/model/config/fields/all.ts';
+import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
 import { rustLogin } from '../login/rust.ts';
 import { choiceOf, jsonText, pascal, percent } from '../spelling.ts';
 import { valuesOf, type CodeInput, type Value } from './code-input.ts';

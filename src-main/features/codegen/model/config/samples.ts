@@ -1,5 +1,5 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 
 /** Streams that together have a value for every field except `sealed`, for tests of generated code and of requests. */
 export const STREAMS: readonly StreamConfig[] = [

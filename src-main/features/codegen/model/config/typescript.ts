@@ -1,6 +1,6 @@
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
-import { consumerFields } from '#features/consumer/model/config/fields/all.ts';
-import { streamFields } from '#features/stream/model/config/fields/all.ts';
+import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
+import { streamFields } from '#features/config/model/stream/fields/all.ts';
 import { typescriptLogin } from '../login/typescript.ts';
 import { jsonText, singleQuoted as quote } from '../spelling.ts';
 import { valuesOf, type CodeInput, type Value } from './code-input.ts';

@@ -1,5 +1,5 @@
 import { toErrorData } from '#domain/to-error-data.ts';
-import type { ConsumerConfig } from '#features/consumer/model/config/index.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/index.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { createConsumer, listConsumers, nameOf } from '#features/stream/service/consumer-requests.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';

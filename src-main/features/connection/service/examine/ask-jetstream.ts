@@ -2,6 +2,7 @@ import { NoRespondersError, PermissionViolationError, type NatsConnection } from
 import { API_PREFIX, apiSubjects, withPrefix } from '#domain/api-subjects.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { mayPublish } from '#domain/subject/permission.ts';
+import { targetError } from '#features/target/model/errors.ts';
 import { dial } from '#platform/nats/dial.ts';
 import { userInfo, type UserInfo } from '#platform/nats/user-info.ts';
 import { connectionError } from '../../model/errors.ts';
@@ -59,13 +60,13 @@ export async function askJetStream(probe: Probe): Promise<JetStreamAnswers> {
  */
 export function checkJetStream({ info }: JetStreamAnswers, { address: { host }, login }: Probe): string {
   const missing = { host, apiPrefix: login.apiPrefix ?? null };
-  if ('silent' in info && isNoResponders(info.silent)) throw connectionError('jetstream-missing', missing);
+  if ('silent' in info && isNoResponders(info.silent)) throw targetError('jetstream-missing', missing);
   if (!('answer' in info)) {
     throw natsError('server-timeout', { request: 'the state of JetStream', ms: ANSWER_MS, isRead: true });
   }
   const { error, streams = 0, consumers = 0 } = info.answer;
-  if (error?.err_code === NOT_FOR_ACCOUNT) throw connectionError('jetstream-not-for-account', {});
-  if (error?.err_code === SWITCHED_OFF) throw connectionError('jetstream-missing', missing);
+  if (error?.err_code === NOT_FOR_ACCOUNT) throw targetError('jetstream-not-for-account', {});
+  if (error?.err_code === SWITCHED_OFF) throw targetError('jetstream-missing', missing);
   if (error) {
     const { err_code: serverCode = 0, description = '' } = error;
     throw natsError('jetstream-unavailable', { request: 'the state of JetStream', serverCode, description });

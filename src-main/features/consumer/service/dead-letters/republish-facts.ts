@@ -1,11 +1,11 @@
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { InputOf } from '#features/contracts.ts';
+import { OF_COPY, OWN_READER } from '#features/stream/model/consumer.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import { findStreams } from '#features/target/service/find-streams.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { filtersOf } from '../../model/config/defaults.ts';
-import { OF_COPY, OWN_READER } from '../../model/consumer.ts';
 import { destinationsOf, type Letter, type Reader, type RepublishFacts } from '../../model/republish.ts';
 import { isGone, messageOf, readLetters, type Advisory, type Captured } from './read-letters.ts';
 

@@ -1,6 +1,6 @@
+import { withConsumerDefaults } from '#features/config/model/consumer/defaults.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { withConsumerDefaults } from '../../model/config/defaults.ts';
 import { nextByFigures } from '../../model/next-delivery.ts';
 import type { PlaygroundState } from '../../model/playground.ts';
 

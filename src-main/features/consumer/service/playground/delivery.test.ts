@@ -1,20 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseAckSubject, waitOf } from './delivery.ts';
-
-test('reads the delivery from both forms of an ack subject', () => {
-  const facts = { attempt: 2, streamSeq: 17, consumerSeq: 5, storedAt: 1_795_237_200_000, pending: 3 };
-
-  expect(parseAckSubject('$JS.ACK.ORDERS.billing.2.17.5.1795237200000000000.3')).toEqual(facts);
-  expect(parseAckSubject('$JS.ACK._.hash.ORDERS.billing.2.17.5.1795237200000000000.3')).toEqual(facts);
-  expect(parseAckSubject('$JS.ACK._.hash.ORDERS.billing.2.17.5.1795237200000000000.3.random')).toEqual(facts);
-});
-
-test.each(['', '_INBOX.x', '$JS.ACK.a.b.c', '$JS.FC.a.b', '$JS.ACK.ORDERS.billing.a.b.c.d.e'])(
-  'does not read %j as an ack subject',
-  (subject) => {
-    expect(parseAckSubject(subject)).toBeNull();
-  },
-);
+import { waitOf } from './delivery.ts';
 
 const config = {
   ackPolicy: 'explicit',

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { createInbox } from '@nats-io/transport-node';
 import { commandError } from '#domain/command-errors.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { openTaskConnection } from '#features/target/service/task-connection.ts';
@@ -52,18 +51,15 @@ export class PlaygroundService {
     const { config } = await consumerFacts(account, stream, consumer);
     const connection = await openTaskConnection(this.#target, { name: 'playground' });
     const id = randomUUID();
-    const session = new PlaygroundSession(
-      {
-        id,
-        stream,
-        consumer,
-        config,
-        connection,
-        readFigures: async () => (await consumerFacts(this.#target.run.account, stream, consumer)).figures,
-        onWatched: (isWatched) => this.#sessions.watched(id, isWatched),
-      },
-      createInbox(),
-    );
+    const session = new PlaygroundSession({
+      id,
+      stream,
+      consumer,
+      config,
+      connection,
+      readFigures: async () => (await consumerFacts(this.#target.run.account, stream, consumer)).figures,
+      onWatched: (isWatched) => this.#sessions.watched(id, isWatched),
+    });
     await connection.flush();
     this.#sessions.add(id, session);
     return { id };

@@ -1,12 +1,13 @@
 import type { Msg, NatsConnection, Subscription } from '@nats-io/transport-node';
-import { apiSubjects } from '#domain/api-subjects.ts';
+import { Pull } from '#broker/client/index.ts';
 import { commandError } from '#domain/command-errors.ts';
+import { readAckSubject, type DeliveryInfo } from '#domain/consumer/ack-subject.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import { isLastDelivery } from '#features/config/model/consumer/redeliveries.ts';
 import { Cell } from '#platform/rpc/cell.ts';
-import { isLastDelivery } from '../../model/config/redeliveries.ts';
 import { consumerError } from '../../model/errors.ts';
 import type { Answer, Delivery, PlaygroundState } from '../../model/playground.ts';
-import { deliveryOf, parseAckSubject, waitOf } from './delivery.ts';
+import { deliveryOf, waitOf } from './delivery.ts';
 
 const POLL_MS = 500;
 const TICK_MS = 250;
@@ -31,7 +32,8 @@ export class PlaygroundSession {
   readonly id: string;
   readonly state: Cell<PlaygroundState>;
   readonly #parts: PlaygroundParts;
-  readonly #inbox: string;
+  /** `null` for a push consumer. */
+  readonly #pull: Pull | null = null;
   readonly #subscription: Subscription;
   readonly #replies = new Map<number, string>();
   readonly #timers: NodeJS.Timeout[];
@@ -40,10 +42,9 @@ export class PlaygroundSession {
   #pinId: string | null = null;
   #isOver = false;
 
-  constructor(parts: PlaygroundParts, inbox: string) {
+  constructor(parts: PlaygroundParts) {
     this.id = parts.id;
     this.#parts = parts;
-    this.#inbox = inbox;
     const { stream, consumer, config, connection } = parts;
     const isPush = config.deliverSubject !== null;
     this.#now = {
@@ -59,31 +60,40 @@ export class PlaygroundSession {
       deliveries: [],
     };
     this.state = new Cell(this.#now, { onWatched: (isWatched) => parts.onWatched(isWatched) });
-    this.#subscription = connection.subscribe(config.deliverSubject ?? inbox, {
-      ...(config.deliverGroup === null ? {} : { queue: config.deliverGroup }),
-      callback: (error, message) => {
-        if (error === null) this.#take(message);
-      },
-    });
+    if (config.deliverSubject === null) {
+      this.#pull = new Pull(connection, {
+        onDelivery: (message, info) => this.#take(message, info),
+        onStatus: (message) => this.#onStatus(message),
+      });
+      this.#subscription = this.#pull.subscription;
+    } else {
+      this.#subscription = connection.subscribe(config.deliverSubject, {
+        ...(config.deliverGroup === null ? {} : { queue: config.deliverGroup }),
+        callback: (error, message) => {
+          if (error === null) this.#pushed(message);
+        },
+      });
+    }
     this.#timers = [setInterval(() => void this.#poll(), POLL_MS), setInterval(() => this.#tick(), TICK_MS)];
     void this.#poll();
   }
 
-  pull(options: { count: number; expiresMs: number; group: string | null }): void {
-    if (this.#now.kind === 'push')
+  pull({ count, expiresMs, group }: { count: number; expiresMs: number; group: string | null }): void {
+    if (this.#pull === null)
       throw commandError('not-allowed', {
         reason: 'you cannot pull from a push consumer',
         wayOut: 'Wait: the server pushes its messages to you.',
       });
-    const body = {
-      batch: options.count,
-      expires: options.expiresMs * 1_000_000,
-      ...(options.group === null ? {} : { group: options.group }),
-      ...(this.#pinId === null || options.group === null ? {} : { id: this.#pinId }),
-    };
-    const { stream, consumer, connection } = this.#parts;
-    connection.publish(apiSubjects.nextMessage(stream, consumer), JSON.stringify(body), { reply: this.#inbox });
-    this.#set({ asked: this.#now.asked + options.count, lastEnd: null });
+    const { stream, consumer } = this.#parts;
+    this.#pull.request({
+      stream,
+      consumer,
+      batch: count,
+      expiresMs,
+      group,
+      pinId: group === null ? null : this.#pinId,
+    });
+    this.#set({ asked: this.#now.asked + count, lastEnd: null });
   }
 
   async answer(id: number, answer: Answer): Promise<void> {
@@ -157,18 +167,23 @@ export class PlaygroundSession {
     this.#change(id, { state: { ...state, when: Date.now() } });
   }
 
-  #take(message: Msg): void {
+  #pushed(message: Msg): void {
+    const info = readAckSubject(message.reply);
+    if (info === null) this.#onStatus(message);
+    else this.#take(message, info);
+  }
+
+  #onStatus(message: Msg): void {
     const status = message.headers?.code ?? 0;
-    const facts = parseAckSubject(message.reply ?? '');
-    if (facts === null) {
-      if (status === 100) this.#heartbeat(message);
-      else if (status > 0) this.#ended(status, message);
-      return;
-    }
+    if (status === 100) this.#heartbeat(message);
+    else if (status > 0) this.#ended(status, message);
+  }
+
+  #take(message: Msg, info: DeliveryInfo): void {
     const pinId = message.headers?.get('Nats-Pin-Id');
     if (pinId) this.#pinId = pinId;
     const id = this.#nextId++;
-    const delivery = deliveryOf(message, facts, { id, now: Date.now(), config: this.#now.config });
+    const delivery = deliveryOf(message, info, { id, now: Date.now(), config: this.#now.config });
     this.#replies.set(id, message.reply ?? '');
     const deliveries = [delivery, ...this.#now.deliveries].slice(0, MAX_DELIVERIES);
     this.#replies.delete(id - MAX_DELIVERIES);

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
 import { parseDuration } from '#domain/text/duration.ts';
 import { emptyDesign, type Design, type PlannedSubject } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
@@ -273,7 +274,7 @@ test('for any design, each proposal stores what must be stored, once, and is don
         expect(again === undefined || again.isDone).toBe(true);
       }
     }),
-    { numRuns: 300 },
+    { numRuns: caseCount(300) },
   );
 });
 

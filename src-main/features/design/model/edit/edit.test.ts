@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
 import { emptyDesign, type Design } from '../document.ts';
 import { subjectsUnder, tokenTreeOf } from '../tree/token-tree.ts';
 import {
@@ -141,7 +142,7 @@ describe('undo', () => {
 
         expect(design).toEqual(shop);
       }),
-      { numRuns: 100 },
+      { numRuns: caseCount(100) },
     );
   });
 
@@ -156,7 +157,7 @@ describe('undo', () => {
         expect(design).toEqual(target);
         expect(applyChange(design, inverse).design).toEqual(shop);
       }),
-      { numRuns: 100 },
+      { numRuns: caseCount(100) },
     );
   });
 });

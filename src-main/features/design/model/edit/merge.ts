@@ -1,5 +1,5 @@
-import { withConsumerDefaults } from '#features/consumer/model/config/defaults.ts';
-import { withStreamDefaults } from '#features/stream/model/config/defaults.ts';
+import { withConsumerDefaults } from '#features/config/model/consumer/defaults.ts';
+import { withStreamDefaults } from '#features/config/model/stream/defaults.ts';
 import {
   consumerFilters,
   consumerName,

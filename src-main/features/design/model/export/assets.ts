@@ -1,7 +1,7 @@
 import { assetsCode } from '#features/codegen/model/config/index.ts';
-import type { StreamConfig } from '#features/stream/model/config/index.ts';
-import { consumerWire, wire } from '../cluster/apply-plan.ts';
+import type { StreamConfig } from '#features/config/model/stream/index.ts';
 import type { Design } from '../document.ts';
+import { consumerWire, wire } from '../wire-config.ts';
 
 type Tool = 'cli' | 'nack' | 'terraform';
 

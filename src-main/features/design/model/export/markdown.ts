@@ -1,6 +1,6 @@
 import { formatBytes } from '#domain/text/bytes.ts';
 import { markdownCell as text, markdownCode as code, markdownParagraphs } from '#domain/text/markdown.ts';
-import { valueText } from '../cluster/value-text.ts';
+import { valueText } from '../compare/value-text.ts';
 import {
   consumerFilters,
   consumerName,

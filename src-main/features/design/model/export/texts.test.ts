@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { importDesign } from '#features/import/model/index.ts';
 import { emptyDesign, type Design } from '../document.ts';
-import { importDesign } from '../import/index.ts';
 import { EXPORTS } from './index.ts';
 
 const PIECES = [

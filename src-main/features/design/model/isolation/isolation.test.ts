@@ -66,6 +66,7 @@ test('limits a role to what it needs in the plan, and separates the inboxes', ()
         '$JS.API.CONSUMER.INFO.ORDERS.billing',
         '$JS.API.CONSUMER.MSG.NEXT.ORDERS.billing',
         '$JS.ACK.ORDERS.billing.>',
+        '$JS.ACK.*.*.ORDERS.billing.>',
       ],
     },
     subscribe: { allow: ['orders.*.made', '_INBOX_billing.>'] },

@@ -95,7 +95,8 @@ function reached(accesses: readonly Access[], does: Access['does']): Reached {
 
 /**
  * Maps each role to the subjects that it owns. A request or command belongs to the service that handles it, and any
- * other subject to its publisher. A role without planned subjects owns the subjects that it may publish.
+ * other subject to its publisher. A role without planned subjects owns the other subjects that it may
+ * publish.
  */
 function ownedSubjects(design: Design): Map<PlannedRole, PlannedSubject[]> {
   const owned = new Map<PlannedRole, PlannedSubject[]>();
@@ -107,9 +108,12 @@ function ownedSubjects(design: Design): Map<PlannedRole, PlannedSubject[]> {
     const owners = new Set((first.length > 0 ? first : second).flatMap((service) => rolesOf(design.roles, service)));
     for (const role of owners) owned.set(role, [...(owned.get(role) ?? []), planned]);
   }
+  const taken = new Set([...owned.values()].flat().map(({ subject }) => toPattern(subject)));
   for (const role of design.roles) {
     if (owned.has(role)) continue;
-    const subjects = (role.publish?.allow ?? []).filter((entry) => !/^(?:[$*>]|_INBOX|_R_)/.test(entry));
+    const subjects = (role.publish?.allow ?? []).filter(
+      (entry) => !taken.has(entry) && !/^(?:[$*>]|_INBOX|_R_)/.test(entry),
+    );
     owned.set(
       role,
       subjects.map((subject) => ({ subject })),

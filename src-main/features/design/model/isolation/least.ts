@@ -1,6 +1,15 @@
-import { type PlannedRole } from '#domain/access/roles.ts';
+import type { PlannedRole } from '#domain/access/roles.ts';
+import { ackSubjects } from '#domain/consumer/reply-subjects.ts';
 import { formatCountOf } from '#domain/text/count.ts';
-import { consumerName, rolesOf, streamSubjects, subscriberName, type Design, type PlannedStream } from '../document.ts';
+import {
+  consumerName,
+  rolesOf,
+  streamSubjects,
+  subscriberName,
+  type Design,
+  type PlannedConsumer,
+  type PlannedStream,
+} from '../document.ts';
 import { replaceItems, type Change } from '../edit/change.ts';
 import { consumerPath, readersOf } from '../system/consumer-readers.ts';
 import { toPattern } from '../tokens.ts';
@@ -25,24 +34,36 @@ export function neededSubjects(design: Design, name: string): { publish: string[
         ...(watches.includes(stream.name) ? watchSubjects(stream) : []),
       ]),
     );
-  const api = design.consumers
-    .filter((consumer) => {
-      const [reader, own] = [readers.get(consumerPath(consumer)), consumerName(consumer)];
-      return (reader != null && isMember(reader)) || (isMember(own) && !hasStoredReads(own));
-    })
-    .flatMap((consumer) => {
-      const path = `${consumer.stream}.${consumerName(consumer)}`;
-      return [`$JS.API.CONSUMER.INFO.${path}`, `$JS.API.CONSUMER.MSG.NEXT.${path}`, `$JS.ACK.${path}.>`];
-    });
+  const consumers = design.consumers.filter((consumer) => {
+    const [reader, own] = [readers.get(consumerPath(consumer)), consumerName(consumer)];
+    return (reader != null && isMember(reader)) || (isMember(own) && !hasStoredReads(own));
+  });
+  const api = consumers.flatMap(readSubjects);
+  const deliveries = consumers.flatMap(({ deliver_subject: to }) => (typeof to === 'string' && to !== '' ? to : []));
   const { allow = [] } = design.roles.find((role) => role.name === name)?.subscribe ?? {};
   // If the role has a subscribe allow list, keep its `_INBOX` entries; otherwise allow `_INBOX.>`.
   const inbox = allow.length === 0 ? ['_INBOX.>'] : allow.filter((entry) => entry.startsWith('_INBOX'));
   return {
     publish: [...new Set([...subjects((planned) => (planned.publishers ?? []).some(isMember)), ...api, ...buckets])],
     subscribe: [
-      ...new Set([...subjects((planned) => (planned.subscribers ?? []).map(subscriberName).some(isMember)), ...inbox]),
+      ...new Set([
+        ...subjects((planned) => (planned.subscribers ?? []).map(subscriberName).some(isMember)),
+        ...deliveries,
+        ...inbox,
+      ]),
     ],
   };
+}
+
+/** Returns the subjects on which the reader of a consumer publishes. */
+function readSubjects(consumer: PlannedConsumer): string[] {
+  const [stream, name] = [consumer.stream, consumerName(consumer)];
+  return [
+    `$JS.API.CONSUMER.INFO.${stream}.${name}`,
+    ...(consumer.deliver_subject ? [] : [`$JS.API.CONSUMER.MSG.NEXT.${stream}.${name}`]),
+    ...ackSubjects(stream, name),
+    ...(consumer.flow_control ? flowControlSubjects(stream, name) : []),
+  ];
 }
 
 function putSubjects(bucket: PlannedStream): string[] {
@@ -60,7 +81,7 @@ function putSubjects(bucket: PlannedStream): string[] {
  */
 function watchSubjects(bucket: PlannedStream): string[] {
   const consumers = ['CREATE', 'INFO', 'DELETE'].map((verb) => `$JS.API.CONSUMER.${verb}.${bucket.name}.>`);
-  return [...openSubjects(bucket), ...getSubjects(bucket), ...consumers, `$JS.FC.${bucket.name}.>`];
+  return [...openSubjects(bucket), ...getSubjects(bucket), ...consumers, ...flowControlSubjects(bucket.name)];
 }
 
 function openSubjects({ name }: PlannedStream): string[] {
@@ -100,7 +121,12 @@ export function addServiceRoles(design: Design, services: readonly string[]): Ch
 
 function limited(design: Design, role: PlannedRole): PlannedRole {
   const { publish, subscribe } = neededSubjects(design, role.name);
+  const responders = design.subjects.flatMap(({ kind, subscribers = [] }) =>
+    kind === 'request' || kind === 'command' ? subscribers.map(subscriberName) : [],
+  );
+  const responds = responders.some((service) => rolesOf(design.roles, service).includes(role));
   return {
+    ...(responds && { allow_responses: true }),
     ...role,
     // An empty allow list would allow everything, so deny everything instead.
     publish: publish.length === 0 ? { deny: ['>'] } : { allow: publish },
@@ -130,4 +156,10 @@ export function ownInboxes(design: Design): Change {
 /** Returns the inbox prefix of a role, which its clients must set as their option `inboxPrefix`. */
 export function inboxPrefix(role: string): string {
   return `_INBOX_${role.replaceAll(/[^A-Za-z0-9_-]+/g, '_')}`;
+}
+
+/** The patterns of the subjects on which a client answers the flow control of a consumer, or of any of a stream. */
+function flowControlSubjects(stream: string, consumer?: string): [v1: string, v2: string] {
+  const path = consumer === undefined ? stream : `${stream}.${consumer}`;
+  return [`$JS.FC.${path}.>`, `$JS.FC.*.*.${path}.>`];
 }

@@ -153,6 +153,10 @@ export const LINT_RULES = {
     'Permits everything',
     'A role without a list of allowed subjects, or with >, reaches every subject: those of other tenants, and the JetStream API.',
   ),
+  'permission-one-ack-form': note(
+    'One form of acks',
+    'A server with the feature flag js_ack_fc_v2 puts a domain and an account before the stream in the subjects of acks and flow control. It refuses the acks of a role that allows only the older form.',
+  ),
   'placeholder-values': warning(
     'Values do not fit',
     'Jetlab uses the values of a placeholder to match streams and to generate code. They must fit its type.',

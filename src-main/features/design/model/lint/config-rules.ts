@@ -1,10 +1,10 @@
-import { checkConsumerConfig, readConsumerConfig } from '#features/consumer/model/config/index.ts';
+import { checkConsumerConfig, readConsumerConfig } from '#features/config/model/consumer/index.ts';
 import {
   checkStreamConfig,
   readStreamConfig,
   type ReadProblem,
   type StreamConfig,
-} from '#features/stream/model/config/index.ts';
+} from '#features/config/model/stream/index.ts';
 import {
   consumerFilters,
   consumerName,

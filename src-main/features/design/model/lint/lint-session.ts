@@ -4,6 +4,7 @@ import { Coverage } from '../match/coverage.ts';
 import { PlannedIndex } from '../match/planned-index.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { tokenTreeOf } from '../tree/token-tree.ts';
+import { checkAckForms } from './ack-rules.ts';
 import { checkConfigs } from './config-rules.ts';
 import { ConsumerLint } from './consumer-rules.ts';
 import { checkEnvironments } from './environment-rules.ts';
@@ -124,7 +125,7 @@ export class LintSession {
       reported.coreReaders = this.#coreReaderLint.check(design);
     if (changed('subjects', 'streams', 'consumers')) reported.schedules = checkSchedules(design);
     if (changed('services', 'streams', 'consumers')) reported.uses = checkUses(design);
-    if (changed('roles')) reported.roles = checkRoles(design.roles);
+    if (changed('roles')) reported.roles = [...checkRoles(design.roles), ...checkAckForms(design.roles)];
     if (changed('roles', 'subjects')) reported.permissions = this.#permissionLint.check(design);
     if (changed('placeholders')) reported.placeholders = checkPlaceholders(design.placeholders);
     if (changed('mappings')) reported.mappings = checkMappings(design);

@@ -231,6 +231,11 @@ const CASES: Record<LintRuleId, { broken: Part; says: string; fix?: string; hous
     says: 'admin can publish on every subject.',
     fix: 'Allow only planned subjects',
   },
+  'permission-one-ack-form': {
+    broken: { roles: [{ name: 'billing', publish: { allow: ['$JS.ACK.ORDERS.billing.>'] } }] },
+    says: 'billing may not publish on $JS.ACK.*.*.ORDERS.billing.>.',
+    fix: 'Allow both forms',
+  },
   'placeholder-values': {
     broken: { placeholders: [{ name: 'x', type: 'pattern', pattern: '[a-z]{2}', examples: ['eu', 'x1'] }] },
     says: '{x}: x1 is not matched by [a-z]{2}.',

@@ -1,7 +1,7 @@
 import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
-import type { StreamProblem } from '#features/stream/model/config/checks/context.ts';
-import { checkNoSubjects, checkSubjects } from '#features/stream/model/config/checks/subjects.ts';
-import { withStreamDefaults } from '#features/stream/model/config/defaults.ts';
+import type { StreamProblem } from '#features/config/model/stream/checks/context.ts';
+import { checkNoSubjects, checkSubjects } from '#features/config/model/stream/checks/subjects.ts';
+import { withStreamDefaults } from '#features/config/model/stream/defaults.ts';
 import { streamSubjects, type Design, type PlannedStream } from '../document.ts';
 import { updateItem } from '../edit/items.ts';
 import { PatternIndex } from '../match/pattern-index.ts';

@@ -4,7 +4,7 @@ import { mayPublish, maySubscribe, type Decision } from '#domain/subject/permiss
 import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
 import { hasWildcard, isSubset, subjectsCollide } from '#domain/subject/subject.ts';
 import { mapSubject, type MappedTo } from '#domain/subject/transform/mapping.ts';
-import type { PublishOutcome } from '#features/diagnosis/model/publish/outcome.ts';
+import type { PublishOutcome } from '#features/message/model/publish-outcome.ts';
 import {
   consumerFilters,
   consumerName,

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
 import { nearMiss } from '#domain/subject/near-miss.ts';
 import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
 import { isSubset, subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
@@ -35,7 +36,7 @@ describe('subjects as sets', () => {
         expect(both !== null).toBe(subjectsCollide(a, b));
         expect(nearMiss(a, b) === null).toBe(both !== null);
       }),
-      { numRuns: 200 },
+      { numRuns: caseCount(200) },
     );
   });
 
@@ -61,7 +62,7 @@ describe('subjects as sets', () => {
           expect(index.size).toBe(left.size);
         },
       ),
-      { numRuns: 300 },
+      { numRuns: caseCount(300) },
     );
   });
 

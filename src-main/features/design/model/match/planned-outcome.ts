@@ -2,8 +2,9 @@ import { StreamConfig } from '#domain/stream/config/schema.ts';
 import { hasWildcard, subjectMatches } from '#domain/subject/subject.ts';
 import { mapSubject } from '#domain/subject/transform/mapping.ts';
 import type { Taken } from '#features/diagnosis/model/publish/case.ts';
-import type { PublishOutcome } from '#features/diagnosis/model/publish/outcome.ts';
-import { predictPublish, subjectIn } from '#features/diagnosis/model/publish/predict.ts';
+import { predictPublish } from '#features/diagnosis/model/publish/predict.ts';
+import type { PublishOutcome } from '#features/message/model/publish-outcome.ts';
+import { subjectIn } from '#features/stream/model/stored-subject.ts';
 import { consumerFilters, streamSubjects, type Design, type PlannedStream } from '../document.ts';
 
 /**

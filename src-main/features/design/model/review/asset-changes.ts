@@ -1,7 +1,7 @@
-import { withConsumerDefaults } from '#features/consumer/model/config/index.ts';
-import { withStreamDefaults } from '#features/stream/model/config/index.ts';
-import { compareWithLive, type Difference } from '../cluster/compare.ts';
-import { valueText } from '../cluster/value-text.ts';
+import { withConsumerDefaults } from '#features/config/model/consumer/index.ts';
+import { withStreamDefaults } from '#features/config/model/stream/index.ts';
+import { compareWithLive, type Difference } from '../compare/compare.ts';
+import { valueText } from '../compare/value-text.ts';
 import { consumerFilters, consumerName, isServerField, streamSubjects, type Design } from '../document.ts';
 import { environmentNames, inEnvironment } from '../environment.ts';
 import { firstAccountOnly } from '../isolation/accounts.ts';

@@ -1,5 +1,5 @@
 import { formatCount } from '#domain/text/count.ts';
-import type { Line } from '../canvas/gesture.ts';
+import type { Line } from '../gesture/gesture.ts';
 import type { Route, Subject, ElementId } from './system.ts';
 
 /**

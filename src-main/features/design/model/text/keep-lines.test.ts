@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
 import type { Design } from '../document.ts';
 import { renameToken } from '../edit/branches.ts';
 import { applyChange, type Change } from '../edit/change.ts';
@@ -175,6 +176,6 @@ test('writes a text that means the design after any edits', () => {
       // end.
       expect(again && JSON.parse(printDesignJson(again))).toEqual(JSON.parse(printDesignJson(design)));
     }),
-    { numRuns: 300 },
+    { numRuns: caseCount(300) },
   );
 });

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
-import { consumerFields } from '#features/consumer/model/config/fields/all.ts';
-import { streamFields } from '#features/stream/model/config/fields/all.ts';
+import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
+import { streamFields } from '#features/config/model/stream/fields/all.ts';
 import { fieldOf, isHolder, type Path } from './written-texts.ts';
 
 /** A place in a file, with the values that it can have. */

@@ -24,8 +24,9 @@ export interface DesignProblem {
    * - `newer`: an unknown field, perhaps from a newer version. It is kept.
    * - `twice`: a name or subject that occurs twice.
    * - `rounded`: a number with more digits than the design can hold.
+   * - `ambiguous`: a duration that an earlier version of Jetlab read as another value.
    */
-  kind: 'text' | 'value' | 'newer' | 'twice' | 'rounded';
+  kind: 'text' | 'value' | 'newer' | 'twice' | 'rounded' | 'ambiguous';
   severity: 'error' | 'warning';
   text: string;
 }
@@ -59,7 +60,7 @@ export function parseDesign(text: string): ParsedDesign {
   if (text.length > MAX_TEXT) return broken(0, `The text is longer than ${MAX_TEXT / 1e6} million characters`);
 
   if (text.trim() === '') return broken(0, 'The text is empty');
-  const read = readYaml(text);
+  const read = readText(text);
   if (read.problems.length > 0) {
     const problems = read.problems.map((problem) => ({
       ...locateOffset(problem.offset),
@@ -78,7 +79,7 @@ export function parseDesign(text: string): ParsedDesign {
     ...locateOffset(read.offsetOf(issue.path)),
     path: issue.path.join('.'),
     kind: issue.kind,
-    severity: issue.kind === 'newer' ? 'warning' : 'error',
+    severity: issue.kind === 'newer' || issue.kind === 'ambiguous' ? 'warning' : 'error',
     text: issue.text,
   }));
   for (const { offset, text: reported } of roundedNumbers(text, design))
@@ -135,7 +136,7 @@ interface ReadText {
   offsetOf(path: readonly PropertyKey[]): number;
 }
 
-function readYaml(text: string): ReadText {
+function readText(text: string): ReadText {
   if (/^\s*\{/.test(text)) {
     try {
       const value: unknown = keysInMemory(JSON.parse(text));

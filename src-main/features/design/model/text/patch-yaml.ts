@@ -1,4 +1,12 @@
-import { isMap, isScalar, isSeq, type Pair, type Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
+import {
+  isMap,
+  isScalar,
+  isSeq,
+  type Pair,
+  type Scalar,
+  type YAMLMap,
+  type YAMLSeq,
+} from '#domain/yaml/syntax-tree.ts';
 import { parseTypedYaml } from '#domain/yaml/typed-yaml.ts';
 import { mapLines } from './print.ts';
 import { writeScalar } from './write-scalar.ts';

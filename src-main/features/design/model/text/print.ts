@@ -1,5 +1,6 @@
 import { nanosFromWire, parseDuration, writeDuration } from '#domain/text/duration.ts';
 import { DESIGN_LISTS, type Design, type DesignList } from '../document.ts';
+import { AMBIGUOUS_KEY, withAmbiguousTexts } from './ambiguous-durations.ts';
 import { COMMENT_KEY } from './plain-yaml.ts';
 import { NANOS_FIELDS, UNREAD_KEY, type UnreadFields, type UnreadItems } from './read-design.ts';
 import { writeScalar } from './write-scalar.ts';
@@ -96,7 +97,9 @@ export function printDesignJson(design: Design): string {
 }
 
 function jsonItems(list: DesignList, items: readonly unknown[], unread: UnreadItems): unknown[] {
-  return withUnread(list, items, unread).map((item) => (isMap(item) ? Object.fromEntries(fieldsOf(list, item)) : item));
+  return withUnread(list, items, unread).map((item) =>
+    isMap(item) ? withAmbiguousTexts(item, Object.fromEntries(fieldsOf(list, item))) : item,
+  );
 }
 
 function withUnread(list: DesignList, items: readonly unknown[], unread: UnreadItems): unknown[] {
@@ -123,9 +126,8 @@ function printItem(out: string[], list: DesignList, item: unknown): void {
 /** Converts an item to its form in the file, with the file's field order and values, and without comments. */
 export function itemInFile(list: DesignList, item: Record<string, unknown>): Record<string, unknown> {
   const isConfig = list === 'streams' || list === 'consumers';
-  return Object.fromEntries(
-    fieldsOf(list, item).map(([key, value]) => [key, isConfig ? valueInFile(key, value) : value]),
-  );
+  const fields = fieldsOf(list, item).map(([key, value]) => [key, isConfig ? valueInFile(key, value) : value]);
+  return withAmbiguousTexts(item, Object.fromEntries(fields));
 }
 
 /** Converts a field of a stream or consumer to its form in the file, where durations are texts such as `30d`. */
@@ -249,7 +251,7 @@ function printComment(out: string[], comment: string | undefined, indent: string
 }
 
 function isOwn(key: string): boolean {
-  return key === COMMENT_KEY || key === UNREAD_KEY;
+  return key === COMMENT_KEY || key === UNREAD_KEY || key === AMBIGUOUS_KEY;
 }
 
 function keyInFile(key: string): string {

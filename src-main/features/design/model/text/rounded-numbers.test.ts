@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { accountOf, hasGaps } from '../import/account.ts';
-import { read } from '../import/testing/read-import.ts';
+import { accountOf, hasGaps } from '#features/import/model/remarks/account.ts';
+import { read } from '#features/import/model/testing/read-import.ts';
 import { parseDesign } from './parse.ts';
 
 const ROUNDED = 'The number 1234567890123456789 is too long for a design, which has it as 1234567890123456800';

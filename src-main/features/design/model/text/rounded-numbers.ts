@@ -1,5 +1,5 @@
+import type { TextProblem } from '#domain/yaml/read-yaml.ts';
 import type { Design } from '../document.ts';
-import type { TextProblem } from './whole-yaml.ts';
 
 /** Matches a whole number that may be above 2^53, unless it is in quotes or a part of a word. */
 const LONG_NUMBER = /(?<![\w."'])[1-9]\d{15,}(?![\w"']|\.\w)/g;

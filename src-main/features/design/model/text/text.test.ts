@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
 import { emptyDesign, type Design } from '../document.ts';
 import { parseDesign } from './parse.ts';
 import { readPlainYaml } from './plain-yaml.ts';
@@ -95,7 +96,7 @@ describe('text of a design', () => {
         expect(after).toEqual(before);
         expect(printDesign(after ?? before)).toBe(text);
       }),
-      { numRuns: 300 },
+      { numRuns: caseCount(300) },
     );
   });
 
@@ -106,7 +107,7 @@ describe('text of a design', () => {
 
         expect(readPlainYaml(text).value).toEqual(readWholeYaml(text).value);
       }),
-      { numRuns: 300 },
+      { numRuns: caseCount(300) },
     );
   });
 
@@ -115,7 +116,7 @@ describe('text of a design', () => {
       fc.property(design, (before) => {
         expect(parseDesign(printDesignJson(before)).design).toEqual(before);
       }),
-      { numRuns: 100 },
+      { numRuns: caseCount(100) },
     );
   });
 
@@ -255,7 +256,7 @@ subjects:
           expect(read !== null || problems.length > 0).toBe(true);
         },
       ),
-      { numRuns: 500 },
+      { numRuns: caseCount(500) },
     );
   });
 });

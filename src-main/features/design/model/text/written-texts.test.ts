@@ -34,3 +34,7 @@ test.each(['max_msgs: 1,000', 'max_bytes: 1,5GB'])('%s between braces is named',
     { text: expect.stringContaining('comma') },
   ]);
 });
+
+test.each(['constructor', '__proto__'])('a field named %s can have a comment', (name) => {
+  expect(parseDesign(`name: shop\n${name}: x # why\n`).design?.name).toBe('shop');
+});

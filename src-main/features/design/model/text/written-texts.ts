@@ -1,21 +1,7 @@
-import { isScalar, visit, type Document } from 'yaml';
 import type { z } from 'zod';
+import { losesSpelling } from '#domain/yaml/spelling.ts';
 
 export type Path = readonly PropertyKey[];
-
-/** Returns the source text of a node that YAML reads as a number or a boolean; `null` for any other node. */
-export function writtenOf(node: unknown): string | null {
-  return isScalar(node) && isTyped(node.value) ? (node.source ?? null) : null;
-}
-
-/** Keeps each key as it is written, so that `01` does not become `1`. */
-export function keepWrittenKeys(document: Document): void {
-  visit(document, {
-    Scalar(role, node) {
-      if (role === 'key') node.value = writtenOf(node) ?? node.value;
-    },
-  });
-}
 
 /** The paths of the values that a schema has refused because it, or an option of a union, expects a string. */
 export function textPathsOf(issue: z.core.$ZodIssue, above: Path = []): Path[] {
@@ -39,7 +25,7 @@ export function putWrittenTexts(
   for (const path of paths) {
     const holder = path.slice(0, -1).reduce(fieldOf, value);
     const key = path.at(-1) ?? '';
-    const written = isTyped(fieldOf(holder, key)) ? writtenAt(path) : null;
+    const written = losesSpelling(fieldOf(holder, key)) ? writtenAt(path) : null;
     if (written !== null && isHolder(holder)) hasReplaced = Reflect.set(holder, key, written);
   }
   return hasReplaced;
@@ -69,7 +55,7 @@ const TEXT_FIELDS: ReadonlySet<string> = new Set([
  */
 export function configTextPaths(design: unknown): Path[] {
   const pathsIn = (value: unknown, path: Path, isText: boolean): Path[] => {
-    if (!isHolder(value)) return isText && isTyped(value) ? [path] : [];
+    if (!isHolder(value)) return isText && losesSpelling(value) ? [path] : [];
     if (Array.isArray(value)) return value.flatMap((item, at) => pathsIn(item, [...path, at], isText));
     return Object.entries(value).flatMap(([key, item]) =>
       pathsIn(item, [...path, key], isText || TEXT_FIELDS.has(key)),
@@ -78,7 +64,6 @@ export function configTextPaths(design: unknown): Path[] {
   return ['streams', 'consumers'].flatMap((list) => pathsIn(fieldOf(design, list), [list], false));
 }
 
-const isTyped = (value: unknown): boolean => typeof value === 'number' || typeof value === 'boolean';
 /** Whether a value is a map or a list. */
 export const isHolder = (value: unknown): value is object => typeof value === 'object' && value !== null;
 /** The value of a key; `undefined` if the holder is no map or list. */

@@ -121,7 +121,8 @@ async function readStored(
     });
   }
   await observer.request(subject, SAMPLE, { timeout: ANSWER_MS });
-  const body = consumer === undefined ? { last_by_subj: subject } : { batch: 1, no_wait: true };
+  // The pull waits, because a consumer learns of a message only after the stream has acked it.
+  const body = consumer === undefined ? { last_by_subj: subject } : { batch: 1 };
   const answer = await answerTo(who, inboxOf(design, access.who), access.on, body, refusal);
   await api.deleteStream(stream.name);
   const asked = `${access.who} asked ${access.on}`;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { formatCountOf } from '#domain/text/count.ts';
-import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
+import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 
 /** What Jetlab has counted for a consumer with a filter during a watch. Both numbers are lower bounds. */
 export const FilterCount = z.object({

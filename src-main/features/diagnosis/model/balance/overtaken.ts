@@ -1,4 +1,4 @@
-import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
+import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 import { timeOf } from '../format.ts';
 import { limitsAtWork, type StreamFlow } from './stream-balance.ts';
 

@@ -1,9 +1,9 @@
 import { compareVersions } from '#domain/config/config-field.ts';
 import { isSubset } from '#domain/subject/subject.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
-import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
-import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
+import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 import { countSequences, type Sequences } from './stream-balance.ts';
 
 /** The counters of a consumer and of its stream. The stream's counters were read before the consumer's. */

@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { LabLimits } from '#domain/limits/limits.ts';
 import { canMatch } from '#domain/subject/stored-subjects.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
+import { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
-import { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
-import { ConsumerFigures } from '#features/consumer/model/consumer.ts';
 import { givenUp, type GivenUp } from '#features/consumer/model/given-up.ts';
 import { HeldMessage, nextDelivery, type NextDelivery } from '#features/consumer/model/next-delivery.ts';
 import { KeptLoss } from '#features/consumer/model/retained.ts';
 import { PendingSchedule } from '#features/message/model/pending-schedule.ts';
+import { ConsumerFigures } from '#features/stream/model/consumer.ts';
 import { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { StreamCopy } from '#features/stream/model/stream.ts';
 import { Background, type RecentChange } from '../background.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
+import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 import type { ConsumerCase } from './case.ts';
 import { ago, at, diagnoseSample, figures, NOW, replica, stream } from './testing/sample-case.ts';
 

@@ -1,5 +1,5 @@
 import { formatFew } from '#domain/text/count.ts';
-import { isLastDelivery } from '#features/consumer/model/config/redeliveries.ts';
+import { isLastDelivery } from '#features/config/model/consumer/redeliveries.ts';
 import type { ConsumerCase } from './case.ts';
 
 /** Returns the sequences that have had their last delivery, as far as the state file or a nak shows that. */

@@ -1,6 +1,6 @@
 import { notChecked } from '#domain/check-result.ts';
 import { formatFew } from '#domain/text/count.ts';
-import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
+import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 import type { FilterCount } from '../balance/filter-count.ts';
 import {
   describeMovedBack,

@@ -1,7 +1,6 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { causeOf } from '#features/health/model/check.ts';
-import { compareCopy } from '#features/health/model/compare-copy.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
+import { compareCopy } from '../compare-copy.ts';
 import { advice } from '../format.ts';
 import { lateQuorum } from '../late-quorum.ts';
 import {
@@ -17,6 +16,7 @@ import {
 } from '../replicas.ts';
 import type { Rule } from '../rule.ts';
 import { tooLargeToCopy } from '../too-large-to-copy.ts';
+import { causeOf } from '../trouble.ts';
 import { isCopyBehind, standsStill, type ConsumerCase } from './case.ts';
 
 /* The rules in this file find problems with the servers of the consumer or of its stream. */

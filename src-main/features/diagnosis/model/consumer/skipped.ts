@@ -1,5 +1,5 @@
 import { subjectsCollide } from '#domain/subject/subject.ts';
-import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
+import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 import { countSequences, startOf, type Sequences } from '../balance/stream-balance.ts';
 import { deliversAll, filters, isCopyBehind, isPaced, standsStill, type ConsumerCase } from './case.ts';
 

@@ -1,6 +1,6 @@
+import { refuse, type Stored } from '#features/message/model/publish-outcome.ts';
 import type { PublishCase, Taken } from './case.ts';
 import type { Arrival, Check } from './header-checks.ts';
-import { refuse, type Stored } from './outcome.ts';
 
 /**
  * Returns the bytes that a message takes in the store. File and memory storage have different record formats

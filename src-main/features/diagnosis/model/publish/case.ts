@@ -2,11 +2,11 @@ import { z } from 'zod';
 import { LabLimits } from '#domain/limits/limits.ts';
 import { StreamConfig } from '#domain/stream/config/schema.ts';
 import { KeyCounts } from '#features/kv/model/key-counts.ts';
+import type { PublishOutcome } from '#features/message/model/publish-outcome.ts';
 import { Denial } from '../clients.ts';
 import { LoggedError } from '../logged-error.ts';
 import { Replica } from '../replicas.ts';
 import { UndoSnapshot } from '../undo-snapshot.ts';
-import type { PublishOutcome } from './outcome.ts';
 
 /** A stream that captures the subject. */
 const TakenStream = z.object({

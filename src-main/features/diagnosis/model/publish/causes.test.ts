@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { serverHeaders, unknownHeaders } from '#features/message/model/server-headers.ts';
 import { PublishCase } from './case.ts';
 import { diagnosePublish } from './causes.ts';
-import { serverHeaders, unknownHeaders } from './server-headers.ts';
 
 const config = { name: 'S', subjects: ['s'], duplicate_window: 1e9 };
 const stream = {

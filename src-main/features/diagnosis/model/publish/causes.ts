@@ -1,4 +1,5 @@
 import { notChecked } from '#domain/check-result.ts';
+import type { PublishOutcome } from '#features/message/model/publish-outcome.ts';
 import { deniedCheck } from '../denied-request.ts';
 import type { Finding, Verdict } from '../finding.ts';
 import { action, advice, ago, duration } from '../format.ts';
@@ -10,7 +11,6 @@ import type { PublishCase, TakenCase } from './case.ts';
 import { deletesOlder } from './deletes-older.ts';
 import { formatOutcome } from './format-outcome.ts';
 import * as limits from './limits.ts';
-import type { PublishOutcome } from './outcome.ts';
 import { predictPublish } from './predict.ts';
 import * as refusals from './refusals.ts';
 import * as place from './routing-checks.ts';

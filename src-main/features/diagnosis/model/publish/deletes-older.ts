@@ -1,12 +1,12 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
+import type { Stored } from '#features/message/model/publish-outcome.ts';
+import { subjectIn } from '#features/stream/model/stored-subject.ts';
 import { advice, messages } from '../format.ts';
 import type { Cause, Rule } from '../rule.ts';
 import type { TakenCase } from './case.ts';
 import { doubleLimit, editStream, neededFor, NO_SIZE } from './facts.ts';
-import type { Stored } from './outcome.ts';
-import { subjectIn } from './predict.ts';
 
 const WHETHER = 'Whether it deletes an older message';
 

@@ -1,7 +1,9 @@
 import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { natsFor } from '#features/codegen/model/nats-command.ts';
+import type { Refused } from '#features/message/model/publish-outcome.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';
+import { subjectIn } from '#features/stream/model/stored-subject.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, command } from '../format.ts';
 import { stopsWhenFull } from '../full-mirror.ts';
@@ -9,8 +11,6 @@ import { risksOfEdit } from '../risks.ts';
 import { neededBytes } from './capacity-checks.ts';
 import type { Taken, TakenCase } from './case.ts';
 import type { Arrival } from './header-checks.ts';
-import type { Refused } from './outcome.ts';
-import { subjectIn } from './predict.ts';
 
 /** Returns the predicted refusal if it has one of these error codes; otherwise `null`. */
 export function refusedWith({ outcome }: TakenCase, ...codes: readonly number[]): Refused | null {

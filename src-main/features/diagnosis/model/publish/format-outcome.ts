@@ -1,5 +1,5 @@
 import { formatDuration, nanos } from '#domain/text/duration.ts';
-import type { PublishOutcome } from './outcome.ts';
+import type { PublishOutcome } from '#features/message/model/publish-outcome.ts';
 
 /** The outcome in one sentence, as a prediction. */
 export function formatOutcome(outcome: PublishOutcome): string {

@@ -1,8 +1,13 @@
 import { checkSubject, hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
+import { refuse, type PublishOutcome, type Refused } from '#features/message/model/publish-outcome.ts';
+import {
+  expectedSequence,
+  isReadableSchedule,
+  isTimeZone,
+  ttlSeconds,
+} from '#features/message/model/server-headers.ts';
 import { duration } from '../format.ts';
 import type { Taken } from './case.ts';
-import { refuse, type PublishOutcome, type Refused } from './outcome.ts';
-import { expectedSequence, isReadableSchedule, isTimeZone, ttlSeconds } from './server-headers.ts';
 
 /** A message that has reached its stream and is about to be checked and stored. */
 export interface Arrival {

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
 import { PublishCase } from './case.ts';
 import { diagnosePublish } from './causes.ts';
 
@@ -70,6 +71,6 @@ test('without a fact, nothing that was found is ruled out, and nothing that was 
       const isPromised = part.outcome?.at === 'stored' && part.outcome.unless === undefined;
       expect(isPromised ? full.outcome?.at : 'stored').toBe('stored');
     }),
-    { seed: 1, numRuns: 2_000 },
+    { seed: 1, numRuns: caseCount(2_000) },
   );
 });

@@ -1,11 +1,12 @@
-import { applyTransform, parseTransform, transformImage } from '#domain/subject/transform/transform.ts';
+import { applyTransform, parseTransform } from '#domain/subject/transform/transform.ts';
+import { refuse, type PublishOutcome } from '#features/message/model/publish-outcome.ts';
+import { hasApiLevel, isTraceOnly, ttlSeconds } from '#features/message/model/server-headers.ts';
+import { subjectIn } from '#features/stream/model/stored-subject.ts';
 import { quorumOf } from '../replicas.ts';
 import * as room from './capacity-checks.ts';
 import type { PublishCase, Taken } from './case.ts';
 import * as header from './header-checks.ts';
 import type { Arrival, Check } from './header-checks.ts';
-import { refuse, type PublishOutcome } from './outcome.ts';
-import { hasApiLevel, isTraceOnly, ttlSeconds } from './server-headers.ts';
 
 /*
  * Predicts what a publish does, by the rules of nats-server. The order of the server's checks decides which refusal the
@@ -182,16 +183,6 @@ function first(checks: readonly Check[], arrival: Arrival): ReturnType<Check> {
     if (end !== null) return end;
   }
   return null;
-}
-
-/** The subject under which a stream stores a message, after its subject transform. */
-export function subjectIn(config: Taken['config'], subject: string): { subject: string; isByChance: boolean } {
-  const { src = '', dest = '' } = config.subject_transform ?? {};
-  const transform = dest === '' ? null : parseTransform(src, dest).transform;
-  const stored = transform === null ? null : applyTransform(transform, subject);
-  if (transform === null || stored === null) return { subject, isByChance: false };
-  const isByChance = transform.functions.some(({ fn }) => fn === 'random');
-  return { subject: isByChance ? transformImage(transform) : stored, isByChance };
 }
 
 function republishedTo({ republish }: Taken['config'], subject: string): string | null {

@@ -1,9 +1,9 @@
 import { scheduleLoss } from '#features/message/model/schedule-loss.ts';
 import { nextTime } from '#features/message/model/schedule.ts';
+import { ttlSeconds } from '#features/message/model/server-headers.ts';
 import { advice, command, duration, moment } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import type { TakenCase } from './case.ts';
-import { ttlSeconds } from './server-headers.ts';
 
 const isSchedule = ({ headers }: TakenCase): boolean => (headers['Nats-Schedule'] ?? '') !== '';
 

@@ -1,15 +1,15 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
 import { writeBytes } from '#domain/text/bytes.ts';
+import { isTraceOnly, ttlSeconds } from '#features/message/model/server-headers.ts';
+import { subjectIn } from '#features/stream/model/stored-subject.ts';
 import { addConsumer } from '../add-consumer.ts';
 import { describeCopiedBy, unlessCopied } from '../copied-by.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, duration } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import type { Taken, TakenCase } from './case.ts';
-import { editStream, neededFor, formatNeeded } from './facts.ts';
-import { subjectIn } from './predict.ts';
-import { isTraceOnly, ttlSeconds } from './server-headers.ts';
+import { editStream, formatNeeded, neededFor } from './facts.ts';
 
 /** Reports that the stream's subject transform stores the message under a different subject. */
 export const transformed: Rule<TakenCase> = {

@@ -1,10 +1,11 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
+import { limitsThatDelete } from '#features/config/model/stream/kept-without-ack.ts';
 import { OVERWRITTEN } from '#features/message/model/schedule-loss.ts';
+import { ttlSeconds } from '#features/message/model/server-headers.ts';
 import { duration, messages, moment } from '../format.ts';
 import { INTEREST_MAY_DELETE } from '../given-up-remedies.ts';
-import { ttlSeconds } from '../publish/server-headers.ts';
 import { describeHolder, holdersOf, type Holder, type Reader } from './readers.ts';
 import type { End, Retention } from './retention.ts';
 
@@ -14,8 +15,10 @@ export interface RetentionCase {
   state: { messages: number; bytes: number };
   message: {
     seq: number;
+    /** Empty if it is unknown. */
     subject: string;
-    at: number;
+    /** When it was stored; `null` if that is unknown. */
+    at: number | null;
     headers: Readonly<Record<string, string>>;
     /** For a delete marker: the header that makes it one, with its value. */
     marker?: string | undefined;
@@ -80,20 +83,6 @@ function describeKind({ config, message: { headers, marker, isOverwritten } }: R
 
 const IN_MEMORY = 'The stream is in memory, so the message is lost when all replicas stop.';
 
-const LIMITS: Partial<Record<End['by'], string>> = {
-  'max-age': 'max_age',
-  'max-msgs': 'max_msgs',
-  'max-bytes': 'max_bytes',
-  'max-msgs-per-subject': 'max_msgs_per_subject',
-};
-
-/** Describes how long a stream keeps messages that no client will ack: "until max_age deletes them". */
-export function keptWithoutAck(config: StreamConfig): string {
-  const limits = limitsThatDelete(config);
-  const ttl = config.allow_msg_ttl === true ? ', or their own TTL ends' : '';
-  return `until ${limits.length === 0 ? 'somebody' : limits.join(' or ')} deletes them${ttl}`;
-}
-
 /**
  * Says what messages without an ack mean for their stream, and which settings can delete them. It does not promise that
  * they stay: a rollup, a purge or a change of a consumer can remove them too.
@@ -101,22 +90,6 @@ export function keptWithoutAck(config: StreamConfig): string {
 export function describeUnacked(config: StreamConfig): string {
   const ends = [...limitsThatDelete(config), ...(config.allow_msg_ttl === true ? ['their own TTL'] : [])];
   return `Such messages take up room in the stream${ends.length === 0 ? '' : `, and ${ends.join(' or ')} can delete them without an ack`}.`;
-}
-
-/** Names the limits by which the stream deletes messages, acked or not. */
-export function limitsThatDelete(config: StreamConfig): string[] {
-  const any = { seq: 1, subject: '', at: 0, headers: {} };
-  const { ends } = explainRetention({
-    config,
-    state: { messages: 1, bytes: 0 },
-    message: any,
-    older: null,
-    onSubject: null,
-    readers: [],
-    unanswered: null,
-    now: 0,
-  });
-  return ends.flatMap(({ by }) => LIMITS[by] ?? []);
 }
 
 function keptBy({ config: { name, retention }, unanswered }: RetentionCase, holders: readonly Holder[]): string[] {
@@ -148,6 +121,12 @@ function keptBy({ config: { name, retention }, unanswered }: RetentionCase, hold
 
 function* byTime({ config, message, now }: RetentionCase): Generator<End> {
   const { headers, at } = message;
+  if (at === null) {
+    const text = `When it is older than max_age (${duration(config.max_age)}).`;
+    if (config.max_age) yield { by: 'max-age', at, after: null, text };
+    if (config.allow_msg_ttl === true) yield { by: 'ttl', at, after: null, text: 'Its own TTL, if it has one.' };
+    return;
+  }
   const ttl = config.allow_msg_ttl === true ? (ttlSeconds(headers['Nats-TTL']) ?? 0) : 0;
   if (ttl > 0) yield inTime('ttl', at + ttl * 1_000, now, `its TTL of ${duration(ttl * 1e9)} ends`);
   const age = (config.max_age ?? 0) / 1e6;
@@ -181,12 +160,12 @@ const UNLESS_OTHERS = ', unless others leave before';
  * refuses new messages instead.
  */
 function* byLimits({ config, state, older, onSubject }: RetentionCase): Generator<End> {
-  const { max_msgs: most = -1, max_bytes: bytes = -1, max_msgs_per_subject: each = -1, discard, sealed } = config;
-  if (sealed === true) return;
+  const { max_msgs: most = -1, max_bytes: bytes = -1, max_msgs_per_subject: each = -1 } = config;
+  const limits = limitsThatDelete(config);
   // Add a caveat if newer messages can leave the stream first, by expiring, by being acked or by being replaced. The
   // limit then deletes this message later than computed.
   const unless = config.allow_msg_ttl === true || (config.retention ?? 'limits') !== 'limits' ? UNLESS_OTHERS : '';
-  if (each > 0 && !(discard === 'new' && config.discard_new_per_subject === true)) {
+  if (limits.includes('max_msgs_per_subject')) {
     const after = onSubject === null ? null : Math.max(1, each - onSubject.messages + onSubject.older + 1);
     const count = after === null ? 'Newer messages' : `${messages(after)} more`;
     yield {
@@ -196,8 +175,7 @@ function* byLimits({ config, state, older, onSubject }: RetentionCase): Generato
       text: `${count} on its subject (max_msgs_per_subject ${each})${unless}.`,
     };
   }
-  if (discard === 'new') return;
-  if (most > 0) {
+  if (limits.includes('max_msgs')) {
     const after = older === null ? null : Math.max(1, most - state.messages + older + 1);
     yield {
       by: 'max-msgs',
@@ -206,7 +184,7 @@ function* byLimits({ config, state, older, onSubject }: RetentionCase): Generato
       text: `${after === null ? 'Newer messages' : `${messages(after)} more`} in the stream (max_msgs ${most})${each > 0 || config.allow_rollup_hdrs === true ? UNLESS_OTHERS : unless}.`,
     };
   }
-  if (bytes > 0) {
+  if (limits.includes('max_bytes')) {
     const text = `Newer messages that need its room: ${formatBytes(state.bytes)} of ${writeBytes(bytes)} are used (max_bytes).`;
     yield { by: 'max-bytes', at: null, after: null, text };
   }

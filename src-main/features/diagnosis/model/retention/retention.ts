@@ -31,7 +31,7 @@ export type End = z.infer<typeof End>;
 export const Retention = z.object({
   stream: z.string(),
   seq: z.number(),
-  /** Empty if the login may not read the message. */
+  /** Empty if Jetlab could not read it. */
   subject: z.string(),
   /** When the figures were read. */
   at: z.number(),

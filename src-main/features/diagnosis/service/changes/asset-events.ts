@@ -1,8 +1,8 @@
 import { isTerminatedByDeletion } from '#domain/lab/advisory.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
 import { formatCountOf } from '#domain/text/count.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import type { RecentChange } from '../../model/background.ts';
 import { endOf, isRestore, LAB_RESTORES, type Scope } from './scope.ts';
 

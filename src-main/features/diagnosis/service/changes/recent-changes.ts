@@ -1,7 +1,7 @@
 import { backsBucket } from '#domain/stream/bucket-stream.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
-import { OF_COPY, OWN_READER } from '#features/consumer/model/consumer.ts';
 import { describeKeptLoss } from '#features/consumer/model/retained.ts';
+import { OF_COPY, OWN_READER } from '#features/stream/model/consumer.ts';
 import type { RecentChange } from '../../model/background.ts';
 import type { Past } from '../past.ts';
 import { assetEvents } from './asset-events.ts';

@@ -1,6 +1,6 @@
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
-import { kindInfo } from '#features/timeline/model/event-kinds.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import { kindInfo } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { RecentChange } from '../../model/background.ts';
 import { hasNotStartedSince, nodesBeforeMove, streamNodesAt, type Scope } from './scope.ts';
 

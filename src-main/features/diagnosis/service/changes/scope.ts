@@ -1,8 +1,8 @@
 import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
+import { kindInfo } from '#features/event/model/event-kinds.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { Change } from '#features/history/model/change.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
-import { kindInfo } from '#features/timeline/model/event-kinds.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 
 /** The stream or consumer whose recent changes are wanted. */
 export interface Asked {

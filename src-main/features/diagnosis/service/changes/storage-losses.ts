@@ -1,4 +1,4 @@
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { RecentChange } from '../../model/background.ts';
 import { hasNotStartedSince, streamNodesAt, type Scope } from './scope.ts';
 

@@ -9,7 +9,7 @@ import {
 } from '@nats-io/jetstream';
 import { createInbox, headers, type Msg, type NatsConnection } from '@nats-io/transport-node';
 import { until } from '#broker/testing/index.ts';
-import { readDelivery } from '#domain/consumer/delivery.ts';
+import { readAckSubject } from '#domain/consumer/ack-subject.ts';
 import { headerOf, type RandomConsumer, type Step, type WithHeader } from './random-consumer.ts';
 
 const EXPIRY_MS = 1_300;
@@ -252,9 +252,9 @@ async function deliver(
   const got: Msg[] = [];
   const subscription = connection.subscribe(inbox, {
     callback: (error, message) => {
-      const delivery = error === null ? readDelivery(message.reply ?? '') : null;
+      const delivery = error === null ? readAckSubject(message.reply) : null;
       if (!delivery) return;
-      records?.deliveries.push(delivery.sequence);
+      records?.deliveries.push(delivery.streamSeq);
       if (got.length < step.count) got.push(message);
     },
   });
@@ -285,7 +285,7 @@ const ANSWERS = {
  * confirmation comes if acks are denied or not needed.
  */
 async function answer(connection: NatsConnection, message: Msg, how: (Step & { does: 'pull' })['client']) {
-  const isSoon = (readDelivery(message.reply ?? '')?.sequence ?? 0) % 2 === 0;
+  const isSoon = (readAckSubject(message.reply)?.streamSeq ?? 0) % 2 === 0;
   const text = how === 'delay' ? `-NAK {"delay": ${isSoon ? 1.5e9 : 600e9}}` : ANSWERS[how];
   if (text !== null) await connection.request(message.reply ?? '', text, { timeout: 1_000 }).catch(() => undefined);
 }

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { newStreamConfig } from '#features/stream/model/config/index.ts';
+import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import type { Election } from '../../model/observed.ts';
 import { electionSteps } from '../../model/steps.ts';
 import { IndependentVotes } from './independent-votes.ts';

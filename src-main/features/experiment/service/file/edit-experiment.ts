@@ -1,4 +1,4 @@
-import { isScalar, stringify } from 'yaml';
+import { isScalar, stringify } from '#domain/yaml/syntax-tree.ts';
 import { parseTypedYaml } from '#domain/yaml/typed-yaml.ts';
 
 /** A path into the file: `['steps', 2, 'within']`. */

@@ -2,7 +2,7 @@ import type { ReportHistory } from '#broker/experiment/index.ts';
 import type { ExperimentRun } from '#domain/experiment/experiment.ts';
 import { isNodeName } from '#domain/lab/node-name.ts';
 import { operationOfEvent } from '#domain/lab/node-operations.ts';
-import { StoredEventKind, type TimelineEvent } from '#features/timeline/model/timeline.ts';
+import { StoredEventKind, type TimelineEvent } from '#features/event/model/event.ts';
 
 type Description = Pick<TimelineEvent, 'lane' | 'kind' | 'title' | 'text'> & Partial<TimelineEvent> & { at: number };
 

@@ -13,7 +13,8 @@ import type { ConsumerDetail } from '#domain/monitor/jsz.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { LabListener } from '#features/cluster/service/lab-listener.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
-import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
+import { withTimeline } from '#features/event/service/with-timeline.ts';
 import type { PublishService } from '#features/message/service/publish/publish-service.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { createConsumer } from '#features/stream/service/consumer-requests.ts';
@@ -27,7 +28,6 @@ import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { requireConfirmed } from '#platform/rpc/require-confirmed.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import { withTimeline } from '#platform/rpc/with-timeline.ts';
 import { recovery } from '../../contract/recovery.ts';
 import {
   asideSubject,

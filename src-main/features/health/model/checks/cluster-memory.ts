@@ -1,6 +1,5 @@
 import { formatBytes } from '#domain/text/bytes.ts';
 import { ofServers, passes, type Check } from '../check.ts';
-import { LASTING_MS } from '../share.ts';
 
 const MAX_RATIO = 1.5;
 /** Below this many bytes, a difference in memory use is not significant. */
@@ -12,7 +11,7 @@ export const clusterMemory: Check = {
   why: 'Work is not spread evenly, or a server keeps something that it should not.',
   how: 'mem in /varz is over 1.5 times the mean of the cluster, and over 1 GiB, for 10 s.',
   severity: 'warning',
-  afterMs: LASTING_MS,
+  mustLast: true,
   judge: ofServers(({ mem }, { name }, { running }) => {
     const all = running.flatMap(({ varz }) => varz?.mem ?? []);
     const mean = all.reduce((sum, item) => sum + item, 0) / all.length;

@@ -3,7 +3,6 @@ import { describeNext } from '#features/consumer/model/describe-next.ts';
 import { howToBeFaster } from '#features/diagnosis/model/faster.ts';
 import { inconclusive, nextOf, ofConsumers, passes, unchecked, type Check } from '../check.ts';
 import { ownLimit } from '../monitor-keys.ts';
-import { LASTING_MS } from '../share.ts';
 
 /** The batch size to assume if a consumer sets neither `max_batch` nor `max_ack_pending`. */
 const BATCH = 1_000;
@@ -16,7 +15,7 @@ export const consumerPending: Check = {
   why: 'Messages are processed late, or deleted by a limit of the stream before anybody gets them.',
   how: 'For 10 s, more than one batch waits and it grows. The batch is max_batch, or max_ack_pending. More than two that do not grow are a note if no client waits. Paused consumers, and those of the last minute, are left out.',
   severity: 'warning',
-  afterMs: LASTING_MS,
+  mustLast: true,
   judge: ofConsumers((consumer, view) => {
     const { at, earlier } = view;
     const { id, stream, name, config, detail } = consumer;

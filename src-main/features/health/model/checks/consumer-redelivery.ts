@@ -2,7 +2,6 @@ import { formatCountOf, formatPercent } from '#domain/text/count.ts';
 import { withLongerWait } from '#features/diagnosis/model/risks.ts';
 import { inconclusive, ofConsumers, passes, type Check } from '../check.ts';
 import { ownLimit } from '../monitor-keys.ts';
-import { LASTING_MS } from '../share.ts';
 import { streamIn } from '../view.ts';
 
 const MAX_SHARE = 0.1;
@@ -15,7 +14,7 @@ export const consumerRedelivery: Check = {
   why: 'Clients do the same work twice, because they fail or need longer than ack_wait.',
   how: 'num_redelivered is 10 or more, and over 10 % of all deliveries, for 10 s.',
   severity: 'warning',
-  afterMs: LASTING_MS,
+  mustLast: true,
   judge: ofConsumers(({ stream, name, account, config, detail: { num_redelivered: again, delivered } }, view) => {
     const all = delivered?.consumer_seq ?? 0;
     if (again < FEW || again <= all * MAX_SHARE) return passes({ num_redelivered: again, Deliveries: all });

@@ -5,7 +5,6 @@ import { action, advice } from '#features/diagnosis/model/format.ts';
 import { inParallel } from '#features/diagnosis/model/risks.ts';
 import { inconclusive, nextOf, ofConsumers, passes, type Check } from '../check.ts';
 import { ownLimit } from '../monitor-keys.ts';
-import { LASTING_MS } from '../share.ts';
 
 const MAX_SHARE = 0.8;
 /**
@@ -20,7 +19,7 @@ export const consumerWindow: Check = {
   why: 'At max_ack_pending a consumer delivers no new message.',
   how: 'For 10 s, num_ack_pending is over 80 % of max_ack_pending while messages wait. If nothing was delivered for longer than ack_wait, it is critical.',
   severity: 'warning',
-  afterMs: LASTING_MS,
+  mustLast: true,
   judge: ofConsumers((consumer, view) => {
     const { stream, name, config, detail } = consumer;
     const { num_ack_pending: open, num_pending: pending, paused, delivered } = detail;

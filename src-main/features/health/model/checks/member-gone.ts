@@ -1,7 +1,8 @@
 import type { NodeState } from '#domain/lab/node.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
-import { inconclusive, passes, unreported, type Check, type Judged, type Judgement, type Trouble } from '../check.ts';
+import type { Trouble } from '#features/diagnosis/model/trouble.ts';
+import { inconclusive, passes, unreported, type Check, type Judged, type Judgement } from '../check.ts';
 import { lastContact } from '../last-contact.ts';
 import { labRemedies, remoteRemedies } from '../member-remedies.ts';
 import { groupsOn, type View } from '../view.ts';

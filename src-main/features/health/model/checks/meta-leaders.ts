@@ -1,5 +1,4 @@
 import { absentNodes, ofCluster, passes, unreported, type Check } from '../check.ts';
-import { LASTING_MS } from '../share.ts';
 
 export const metaLeaders: Check = {
   code: 'META_002',
@@ -7,7 +6,7 @@ export const metaLeaders: Check = {
   why: 'The meta leader creates and places all streams and consumers. There must be one.',
   how: 'For 10 s, servers of one JetStream domain name different leaders in meta_cluster of /jsz.',
   severity: 'critical',
-  afterMs: LASTING_MS,
+  mustLast: true,
   judge: ofCluster((view) => {
     const { running } = view;
     const reported = running.flatMap(({ name, jsz, isOfLeaders }) =>

@@ -1,6 +1,7 @@
 import type { NodeState } from '#domain/lab/node.ts';
 import { formatCountOf } from '#domain/text/count.ts';
-import { passes, unchecked, unreported, type Check, type Judged, type Judgement, type Trouble } from '../check.ts';
+import type { Trouble } from '#features/diagnosis/model/trouble.ts';
+import { passes, unchecked, unreported, type Check, type Judged, type Judgement } from '../check.ts';
 import type { NodeSnapshot } from '../cluster-snapshot.ts';
 import { groupsOn, type View } from '../view.ts';
 

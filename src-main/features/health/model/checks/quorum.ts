@@ -3,11 +3,13 @@ import {
   afterRemoval,
   IF_CUT_OFF,
   IF_MAJORITY_RUNS,
+  RESTART_LOSS,
   REVIVE,
   reviveAll,
   startOrReconnect,
 } from '#features/diagnosis/model/replicas.ts';
 import { strandedCause } from '#features/diagnosis/model/stranded.ts';
+import type { Trouble } from '#features/diagnosis/model/trouble.ts';
 import {
   coverage,
   inconclusive,
@@ -17,11 +19,9 @@ import {
   type Check,
   type Judged,
   type Judgement,
-  type Trouble,
 } from '../check.ts';
 import type { Group } from '../cluster-snapshot.ts';
-import { LASTING_MS } from '../share.ts';
-import { foreignAccount, type View } from '../view.ts';
+import { foreignAccount, streamIn, type View } from '../view.ts';
 
 const EFFECTS = {
   meta: 'Nobody can create, change or delete streams and consumers.',
@@ -153,7 +153,7 @@ export const leaders: Check = {
   why: 'Only a leader takes messages and delivers them.',
   how: 'Enough replicas are online, but there is no leader for 10 s. An election takes 4 to 9 s.',
   severity: 'critical',
-  afterMs: LASTING_MS,
+  mustLast: true,
   judge: ofGroups(['meta', 'stream', 'consumer'], (group, view) => {
     const { kind, quorum: has, leader, members } = group;
     if (leader !== null) return passes({ Leader: leader });
@@ -183,16 +183,25 @@ export const missingReplicas: Check = {
   why: 'Such a stream survives fewer failures than its configuration says.',
   how: 'For 10 s, the leader of a stream names fewer members than num_replicas.',
   severity: 'warning',
-  afterMs: LASTING_MS,
-  judge: ofGroups(['stream'], (group) => {
+  mustLast: true,
+  judge: ofGroups(['stream'], (group, view) => {
     const { leader, members, replicas } = group;
     if (leader === null) return unchecked('no leader reported the members');
     const nodes = members.map(({ node }) => node);
-    return nodes.length >= replicas
-      ? passes({ Members: nodes.join(', '), num_replicas: replicas })
-      : tooFewReplicas(nameOf(group), nodes, replicas);
+    if (nodes.length >= replicas) return passes({ Members: nodes.join(', '), num_replicas: replicas });
+    const trouble = tooFewReplicas(nameOf(group), nodes, replicas);
+    const stream = streamIn(view, foreignAccount(view, group.account), group.stream ?? '');
+    const isStalled = nodes.length === 1 && (stream?.detail?.cluster?.desired?.replicas.length ?? 0) > 1;
+    return isStalled ? { ...trouble, ways: [stalledScaleUpAdvice(leader, stream?.config.storage)] } : trouble;
   }),
 };
+
+/** Says what to do about a stream that stays on its leader alone, although the servers have chosen more replicas. */
+export function stalledScaleUpAdvice(leader: string, storage: string | undefined): string {
+  return storage === 'memory'
+    ? `If all nodes run and this stays so, back the stream up, delete it and restore it. Its messages are only in the memory of ${leader}`
+    : `If all nodes run and this stays so, restart ${leader}. ${RESTART_LOSS}`;
+}
 
 /** Describes a stream whose leader names fewer members than `num_replicas`. */
 export function tooFewReplicas(who: string, members: readonly string[], replicas: number): Trouble {

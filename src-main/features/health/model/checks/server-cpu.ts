@@ -1,6 +1,5 @@
 import { formatPercent } from '#domain/text/count.ts';
 import { ofServers, passes, type Check } from '../check.ts';
-import { LASTING_MS } from '../share.ts';
 
 const MAX_PERCENT = 90;
 
@@ -10,7 +9,7 @@ export const serverCpu: Check = {
   why: 'A busy server answers late. Then it loses its leaders.',
   how: 'It uses over 90 % of all cores for 10 s.',
   severity: 'critical',
-  afterMs: LASTING_MS,
+  mustLast: true,
   judge: ofServers(({ cpu, cores }, { name }) => {
     const used = cpu / Math.max(1, cores);
     if (used <= MAX_PERCENT) return passes({ cpu: formatPercent(cpu), cores });

@@ -1,5 +1,5 @@
-import { ofNodes, passes, unreported, type Check, type Trouble } from '../check.ts';
-import { LASTING_MS } from '../share.ts';
+import type { Trouble } from '#features/diagnosis/model/trouble.ts';
+import { ofNodes, passes, unreported, type Check } from '../check.ts';
 import { streamIn, type View } from '../view.ts';
 
 /** The stream or consumer that a server names as the reason for its bad health. */
@@ -12,7 +12,7 @@ export const serverHealth: Check = {
   how: 'The answer of /healthz is not "ok" for 10 s.',
   severity: 'warning',
   covers: ['SERVER_014'],
-  afterMs: LASTING_MS,
+  mustLast: true,
   judge: ofNodes(({ name, health }, view) => {
     if (health === null) return unreported(view, '/healthz');
     if (health.ok) return passes({ '/healthz': 'ok' });

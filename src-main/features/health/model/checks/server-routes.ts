@@ -1,5 +1,4 @@
 import { ofNodes, passes, unreported, type Check } from '../check.ts';
-import { LASTING_MS } from '../share.ts';
 
 export const serverRoutes: Check = {
   code: 'JETLAB_ROUTES',
@@ -7,7 +6,7 @@ export const serverRoutes: Check = {
   why: 'Messages do not go from server to server without a route, and replicas fall behind.',
   how: 'Both servers are in one cluster and answer, and neither of them reports a route to the other for 10 s.',
   severity: 'critical',
-  afterMs: LASTING_MS,
+  mustLast: true,
   judge: ofNodes(({ name, routes, varz }, view) => {
     const { running } = view;
     if (routes === null || varz === null) return unreported(view, '/routez');

@@ -1,9 +1,10 @@
 import type { StreamDetail } from '#domain/monitor/jsz.ts';
 import type { StreamSource } from '#domain/stream/config/schema.ts';
 import { storedSubjects } from '#domain/subject/stored-subjects.ts';
+import { compareCopy, copiedUpTo } from '#features/diagnosis/model/compare-copy.ts';
+import type { Trouble } from '#features/diagnosis/model/trouble.ts';
 import { originsIn, ownFacts, type CopyFacts } from '#features/stream/model/copy-facts.ts';
-import { inconclusive, ofStreams, passes, unchecked, type Check, type Trouble } from '../check.ts';
-import { compareCopy, copiedUpTo } from '../compare-copy.ts';
+import { inconclusive, ofStreams, passes, unchecked, type Check } from '../check.ts';
 import { LASTING_MS } from '../share.ts';
 import { streamIn, type StreamSnapshot, type View } from '../view.ts';
 
@@ -17,7 +18,7 @@ export const streamCopies: Check = {
   why: 'The copy looks healthy, and its lag can be 0, but messages of the origin are missing.',
   how: 'For 10 s, the server reports an error for the copy, or the origin has messages that the copy lacks, does not exist, or stores nothing that the filter takes. Or the last contact is over 60 s old. A mirror that is ahead of its origin is critical.',
   severity: 'warning',
-  afterMs: LASTING_MS,
+  mustLast: true,
   judge: ofStreams((stream, view) => {
     const { name, config, detail } = stream;
     const origins = originsIn(config);

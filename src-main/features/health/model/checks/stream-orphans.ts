@@ -1,10 +1,9 @@
 import { formatFew } from '#domain/text/count.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
 import { copiesOf, namesOfCopying } from '#features/diagnosis/model/copied-by.ts';
 import { describeUnacked } from '#features/diagnosis/model/retention/explain-retention.ts';
 import { inconclusive, ofStreams, passes, unchecked, type Check } from '../check.ts';
-import { LASTING_MS } from '../share.ts';
 import { inAccount } from '../view.ts';
 
 /** The minimum time between two samples. Longer than a server needs to delete a message after its ack. */
@@ -18,7 +17,7 @@ export const streamOrphans: Check = {
   why: 'A work queue keeps a message until a consumer acks it. One that matches no filter stays, and fills the queue.',
   how: 'For 10 s, all consumers of a work queue have filters, and each has nothing to do or is past the oldest message.',
   severity: 'warning',
-  afterMs: LASTING_MS,
+  mustLast: true,
   judge: ofStreams(({ name, account, config, accounts, reportedAt, detail: { state } }, view) => {
     const { streams, consumers, earlier } = view;
     if (config.retention !== 'workqueue') return passes({ retention: config.retention ?? 'limits' });

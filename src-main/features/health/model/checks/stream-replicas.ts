@@ -1,6 +1,5 @@
 import { formatPercent } from '#domain/text/count.ts';
 import { ofStreams, passes, unreported, type Check } from '../check.ts';
-import { LASTING_MS } from '../share.ts';
 
 const MAX_SHARE = 0.1;
 const IN_TRANSIT_MS = 1_000;
@@ -11,7 +10,7 @@ export const streamReplicas: Check = {
   why: 'If the leader fails now, the stream waits for such a replica, or loses what it does not have.',
   how: 'For 10 s, the last sequence of a replica is over 10 % behind the highest one.',
   severity: 'critical',
-  afterMs: LASTING_MS,
+  mustLast: true,
   judge: ofStreams(({ name, copies, group }, view) => {
     if (copies.length < 2)
       return (group?.replicas ?? 1) > 1 ? unreported(view, 'its replica') : passes({ Replicas: 1 });

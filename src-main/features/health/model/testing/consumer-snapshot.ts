@@ -1,6 +1,6 @@
 import { Jsz } from '#domain/monitor/jsz.ts';
-import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
-import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
+import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
+import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 import type { ClusterSnapshot } from '../cluster-snapshot.ts';
 
 /** Builds a snapshot of one server, on which each of the consumers has a stream of its own. */

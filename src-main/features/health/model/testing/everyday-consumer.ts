@@ -1,5 +1,5 @@
-import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
 import type { HeldMessage } from '#features/consumer/model/next-delivery.ts';
+import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 
 /** The behaviour of a simulated application: how it publishes and processes messages. Times are in seconds. */
 export interface Everyday {

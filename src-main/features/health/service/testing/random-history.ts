@@ -1,7 +1,7 @@
 import { JetStreamApiError, type ConsumerConfig, type JetStreamManager, type StreamConfig } from '@nats-io/jetstream';
 import { createInbox, type Msg, type NatsConnection } from '@nats-io/transport-node';
 import fc from 'fast-check';
-import { readDelivery } from '#domain/consumer/delivery.ts';
+import { readAckSubject } from '#domain/consumer/ack-subject.ts';
 
 const TIMEOUT = { timeout: 20_000 };
 
@@ -79,7 +79,7 @@ export async function playHistory({ connection, manager }: Clients, name: string
     ack_wait: 3_600e9,
   });
   const records = new Map<number, MessageRecord>();
-  const recordOf = ({ reply = '' }: Msg) => records.get(readDelivery(reply)?.sequence ?? 0) as MessageRecord;
+  const recordOf = ({ reply = '' }: Msg) => records.get(readAckSubject(reply)?.streamSeq ?? 0) as MessageRecord;
   const held: Msg[] = [];
   let maxDeliver: number = consumer.max_deliver;
 

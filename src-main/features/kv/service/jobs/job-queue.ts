@@ -1,7 +1,7 @@
 import type { Actor } from '#domain/lab/node.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import type { ActionListener } from '#features/event/service/with-timeline.ts';
 import { Cell } from '#platform/rpc/cell.ts';
-import type { ActionListener } from '#platform/rpc/with-timeline.ts';
 import { kvError } from '../../model/errors.ts';
 import type { KvJob } from '../../model/kv-bulk.ts';
 import { kvStreamName } from '../../model/kv-key.ts';

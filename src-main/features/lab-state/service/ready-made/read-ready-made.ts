@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, parse } from 'node:path';
-import { parse as parseYaml } from 'yaml';
 import { formatCount } from '#domain/text/count.ts';
+import { parseYamlValue } from '#domain/yaml/parse-yaml.ts';
 import type { ReadyMadeState } from '../../model/lab-state.ts';
 import { ReadyMadeFile } from './ready-made-file.ts';
 
@@ -21,7 +21,7 @@ export function readReadyMade(dir: string): ReadyMade[] {
     .filter((name) => name.endsWith('.yaml'))
     .map((name) => ({
       id: parse(name).name,
-      file: ReadyMadeFile.parse(parseYaml(readFileSync(join(dir, name), 'utf8'))),
+      file: ReadyMadeFile.parse(parseYamlValue(readFileSync(join(dir, name), 'utf8'))),
     }))
     .toSorted((a, b) => (a.file.title < b.file.title ? -1 : 1));
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { ConsumerConfig } from '#features/consumer/model/config/index.ts';
+import { ConsumerConfig } from '#features/config/model/consumer/index.ts';
+import { StreamConfig } from '#features/config/model/stream/index.ts';
 import { KvBucketDraft } from '#features/kv/model/kv-config.ts';
-import { StreamConfig } from '#features/stream/model/config/index.ts';
 
 const count = z.number().int().min(1).max(20_000);
 

@@ -1,7 +1,10 @@
 import { until } from '#broker/testing/index.ts';
+import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import type { Host } from '#features/contracts.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
-import { newStreamConfig } from '#features/stream/model/config/index.ts';
+
+/** The codes of a publish that had no responders, before and after Jetlab has listed its stream. */
+const NO_RESPONDERS = ['no-stream-listens', 'no-leader'];
 
 /** A stream with three replicas. Its subject is its name in lower case. */
 export async function makeStream(host: Host, name: string): Promise<void> {
@@ -17,7 +20,7 @@ export async function publish(host: Host, subject: string, ...texts: string[]): 
   for (const body of texts) {
     const result = await until(`a stream listens to ${subject}`, async () => {
       const answer = await host.call('publish.send', { ...EMPTY_DRAFT, subject, body });
-      return answer.at === 'refused' && answer.error.code === 'no-stream-listens' ? null : answer;
+      return answer.at === 'refused' && NO_RESPONDERS.includes(answer.error.code) ? null : answer;
     });
     if (result.at !== 'acked') throw new Error(`${body} on ${subject}: ${JSON.stringify(result)}`);
   }

@@ -1,4 +1,5 @@
 import type { MsgHdrs, NatsConnection } from '@nats-io/transport-node';
+import { isAckSubject } from '#domain/consumer/ack-subject.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { Cell } from '#platform/rpc/cell.ts';
@@ -195,7 +196,7 @@ export class LiveSession {
     const subject = this.#rates.count(message.subject, payload.length);
     const n = ++this.#received;
     const at = Date.now();
-    const reply = message.reply === '' || message.reply.startsWith('$JS.ACK.') ? null : message.reply;
+    const reply = message.reply === '' || isAckSubject(message.reply) ? null : message.reply;
     source.received++;
     source.members[member] = (source.members[member] ?? 0) + 1;
     if (reply !== null && this.#replies !== null) this.#exchanges.asked({ n, at, subject, payload }, reply);

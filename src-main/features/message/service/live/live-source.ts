@@ -1,9 +1,10 @@
 import type { Msg, MsgHdrs, NatsConnection, Subscription } from '@nats-io/transport-node';
+import { isAckSubject } from '#domain/consumer/ack-subject.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { TurnQueue } from '#platform/rpc/turns.ts';
 import type { LiveSource as SourceSpec } from '../../model/live.ts';
 import { parseTemplate } from '../../model/message-template.ts';
-import { isDelivery, isForEverything, isProtocolTraffic } from '../../model/passing.ts';
+import { isForEverything, isProtocolTraffic } from '../../model/passing.ts';
 import { OrderedReader } from '../ordered-reader.ts';
 
 export interface LiveServers {
@@ -69,7 +70,7 @@ function openCore(
         ...(queue === null ? {} : { queue: queue.group }),
         callback: (error: Error | null, message: Msg) => {
           if (error) return onProblem(error.message);
-          if (isPlain && (isDelivery(message.reply) || isProtocolTraffic(message.subject))) return;
+          if (isPlain && (isAckSubject(message.reply) || isProtocolTraffic(message.subject))) return;
           onMessage(ofCore(message, member));
           if (answer === null) return;
           responses

@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { newStreamConfig } from '#features/stream/model/config/index.ts';
+import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import type { LiveSource, LiveStatus } from '../../model/live.ts';
 
 const lab = forAllTests(() => TestCore.ready());

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import protobuf from 'protobufjs';
 import { compress } from 'snappyjs';
 import { expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
 import { decodePayload, type DecodeRequest } from './decode.ts';
 import { NO_SHAPES } from './formats/protobuf.ts';
@@ -60,7 +61,7 @@ test('decodes every JSON value from MessagePack and CBOR', async () => {
       expect(JSON.parse(packed.text)).toEqual(plainValue);
       expect(JSON.parse(concise.text)).toEqual(plainValue);
     }),
-    { numRuns: 200 },
+    { numRuns: caseCount(200) },
   );
 });
 
@@ -99,7 +100,7 @@ test('never throws, whatever the bytes', async () => {
       }
       for (const packing of ['gzip', 'zlib', 'zstd', 'snappy'] as const) await decode(bytes, { packing });
     }),
-    { numRuns: 100 },
+    { numRuns: caseCount(100) },
   );
 });
 

@@ -7,10 +7,9 @@ import { explainLimit } from '#domain/limits/explain-limit.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { mapSubject } from '#domain/subject/transform/mapping.ts';
-import { connectionError } from '#features/connection/model/errors.ts';
-import type { PublishOutcome } from '#features/diagnosis/model/publish/outcome.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { whyDown } from '#features/stream/service/require-up.ts';
+import { targetError } from '#features/target/model/errors.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { nodeOfConnection, openTaskConnection, untilReconnected } from '#features/target/service/task-connection.ts';
 import type { Server } from '#platform/nats/dial.ts';
@@ -22,10 +21,11 @@ import { messageError } from '../../model/errors.ts';
 import {
   checkPublish,
   firstMessageOf,
-  type PublishDraft,
   type PublishCheckContext,
+  type PublishDraft,
 } from '../../model/publish-draft.ts';
-import { type PublishPlan, type PublishRunStatus } from '../../model/publish.ts';
+import type { PublishOutcome } from '../../model/publish-outcome.ts';
+import type { PublishPlan, PublishRunStatus } from '../../model/publish.ts';
 import { capturesBy, type FoundSubjects } from './ack-sender.ts';
 import { checkAfterAck } from './after-ack.ts';
 import { outgoingOf } from './outgoing.ts';
@@ -148,7 +148,7 @@ export class PublishService {
       'publish.place': ({ bytes }) => this.checkContext(bytes),
       'publish.connectByLink': async ({ node }, caller) => {
         const links = this.#clientLinks?.();
-        if (links === undefined) throw connectionError('lab-only', { what: 'client links' });
+        if (links === undefined) throw targetError('lab-only', { what: 'client links' });
         const connection = await openTaskConnection(this.#target, { name: 'requests', first: node, links });
         endWithCaller(caller, () => connection.close());
         this.#byLink = connection;

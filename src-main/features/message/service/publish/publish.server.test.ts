@@ -5,7 +5,7 @@ import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { Access } from '#domain/access/access.ts';
-import { newStreamConfig } from '#features/stream/model/config/index.ts';
+import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import { ackRemark } from '../../model/ack-remark.ts';
 import { EMPTY_DRAFT, NO_OPTIONS } from '../../model/empty-draft.ts';
 import type { PublishDraft } from '../../model/publish-draft.ts';

@@ -5,6 +5,7 @@ import type { TargetStore } from '#platform/workspace/lab-store.ts';
 import type { PublishDraft } from '../../model/publish-draft.ts';
 import type { PublishHistoryEntry, PublishResult, SavedTemplate } from '../../model/publish.ts';
 import { SECRET_NAME } from '../../model/secret-name.ts';
+import { PUBLISH_HISTORY_KEY, PUBLISH_TEMPLATES_KEY } from '../store-keys.ts';
 
 const MAX_HISTORY = 100;
 const MAX_TEMPLATES = 500;
@@ -20,8 +21,8 @@ export class SavedMessages {
   constructor(store: TargetStore) {
     this.#store = store;
     this.cell = new Cell({
-      templates: store.read('publish-templates') ?? [],
-      history: store.read('publish-history') ?? [],
+      templates: store.read(PUBLISH_TEMPLATES_KEY) ?? [],
+      history: store.read(PUBLISH_HISTORY_KEY) ?? [],
     });
   }
 
@@ -54,12 +55,12 @@ export class SavedMessages {
   }
 
   #setTemplates(templates: SavedTemplate[]): void {
-    this.#store.write('publish-templates', templates);
+    this.#store.write(PUBLISH_TEMPLATES_KEY, templates);
     this.cell.set({ ...this.cell.value, templates });
   }
 
   #setHistory(history: PublishHistoryEntry[]): void {
-    this.#store.write('publish-history', history);
+    this.#store.write(PUBLISH_HISTORY_KEY, history);
     this.cell.set({ ...this.cell.value, history });
   }
 }

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
 import { CSV_HEAD } from './message-line.ts';
 import { readMessages } from './message-records.ts';
 
@@ -59,6 +60,6 @@ test('finds every message in any form of the same list', async () => {
     fc.asyncProperty(messages, fc.constantFrom(...forms), async (all, form) => {
       expect((await read(form(all))).map(([, value]) => value)).toEqual(all);
     }),
-    { numRuns: 200 },
+    { numRuns: caseCount(200) },
   );
 });

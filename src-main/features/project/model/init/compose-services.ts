@@ -1,5 +1,5 @@
-import { parse } from 'yaml';
 import { z } from 'zod';
+import { parseYamlValue } from '#domain/yaml/parse-yaml.ts';
 
 const Words = z.union([z.string(), z.array(z.coerce.string())]).nullish();
 
@@ -61,7 +61,7 @@ function servicesIn(
   try {
     return z
       .object({ services: z.record(z.string(), z.looseObject({}).nullable()) })
-      .parse(parse(text, filled, { merge: true, logLevel: 'error' })).services;
+      .parse(parseYamlValue(text, { reviver: filled, merge: true, logLevel: 'error' })).services;
   } catch {
     return {};
   }

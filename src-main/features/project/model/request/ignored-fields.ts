@@ -1,5 +1,5 @@
-import { nearestName } from '#domain/text/nearest-name.ts';
-import { textOf, type Json } from './json-value.ts';
+import { hintAt } from '#domain/text/nearest-name.ts';
+import { hasParts, textOf, type Json } from './json-value.ts';
 
 type Path = readonly PropertyKey[];
 
@@ -9,6 +9,8 @@ export interface Unknown {
   name: string;
   value: unknown;
   known: readonly string[];
+  /** The names of the fields that the file has beside it. */
+  siblings: readonly string[];
   nearest: string | null;
   /** For the path of a value inside this field, the paths of the known fields that get it through an alias. */
   usesOf?: (path: Path) => Path[];
@@ -30,82 +32,64 @@ export interface Section {
 }
 
 /**
- * Returns an error message for an unknown field if ignoring it could cause a check to be skipped, or a different
- * message to be sent. Returns `null` for a field that looks like the user's own note, such as `owner`.
+ * Returns an error message for an unknown field that stands in place of a known one, so that ignoring it would skip a
+ * check or send a different message. Returns `null` for any other field, which is the user's own and gets a warning.
  */
-export function errorOfUnknown(
-  { path, name, value, known, nearest, usesOf = () => [] }: Unknown,
-  section: Section,
-): string | null {
+export function errorOfUnknown(field: Unknown, section: Section): string | null {
+  const { path, name, value, known, nearest, usesOf = () => [] } = field;
   const unknown = `Jetlab does not know the field ${name}`;
   // Other YAML parsers treat `<<` as a merge key, so ignoring it could drop an expectation.
   if (name === '<<') return 'Jetlab does not merge fields with <<. Write them out';
   if (name === 'variables') return `${unknown} here. It belongs at the top of the file`;
-  const isSynonym = section.synonyms.includes(name) && known.includes(section.name);
-  if (nearest !== null && !isSynonym) return `${unknown}. The nearest known name is ${nearest}`;
   if (path.includes(section.name) || typeof path.at(-2) === 'string')
-    return `${unknown}. The fields here are ${known.join(', ')}`;
-  const inner = [value].flat().flatMap((one) => (typeof one === 'object' && one !== null ? Object.keys(one) : []));
-  if (/^steps?$/i.test(name) && inner.includes('subject'))
+    return unknown + (hintAt(nearest) || `. The fields here are ${known.join(', ')}`);
+  if (/^steps?$/i.test(name) && keysIn(value).includes('subject'))
     return `${unknown} here. A file has either one subject, or one list steps at its top`;
-  if (holdsUnusedSection(value, path, section, usesOf))
-    return `${unknown}, so the ${section.name} inside it would not be checked`;
   // The value of such a field is a template for the section.
   if (isUsedIn(section, value, path, usesOf)) return null;
-  if (section.fields.includes(name)) return `${unknown} here. It belongs in ${section.name}`;
+  const meant = meantField(field, section);
+  if (meant !== null && !field.siblings.includes(meant)) return unknown + hintAt(meant);
+  if (holdsUnusedSection(value, path, section, usesOf))
+    return `${unknown}, so the ${section.name} inside it would not be checked`;
+  return section.fields.includes(name) ? `${unknown} here. It belongs in ${section.name}` : null;
+}
+
+/** The known field that an unknown one resembles in its name or in the form of its value. */
+function meantField({ name, value, known, nearest }: Unknown, section: Section): string | null {
+  const words = name.split(/[-_. ]|(?<![A-Z])(?=[A-Z])/).map((word) => word.toLowerCase());
   const names = [section.name, ...section.synonyms];
-  const words = wordsOf(name);
-  // Refuse names that contain the section's name or a synonym, such as `expect_error` or `onlyIf`. Allow names that
-  // look like annotations, such as `test_id` and `x-test-case`.
-  const isLabel = isNote(name) && words.at(-1) !== 'reason';
-  const isCompound = words.some((word, at) => names.includes(word) && !(isLabel && mayDescribe(word, at)));
-  const [meant] =
+  const isSynonym = known.includes(section.name) && names.includes(name);
+  if (nearest !== null && nearest !== section.name && !isSynonym) return DESCRIPTIVE.has(nearest) ? null : nearest;
+  const [other] =
     Object.entries(section.otherWords ?? {}).find(
-      ([field, others]) => known.includes(field) && others.includes(words.join('')),
+      ([own, others]) => known.includes(own) && others.includes(words.join('')),
     ) ?? [];
-  if (meant !== undefined) return `${unknown}. The nearest known name is ${meant}`;
-  // Treat `status: 500` as a misplaced expectation, as HTTP tools write them. `status: draft` is only a note.
-  const isCode = /^(?:status|code)$/.test(words.at(-1) ?? '') && /^\d{3}$/.test(textOf(value as Json));
-  if (isCode && !isCompound && section.forCodes) return `${unknown}. The nearest known name is ${section.forCodes}`;
-  const isInItsPlace =
-    isCompound || isCode || nearestName(name, names) !== null || inner.some((key) => section.fields.includes(key));
-  return isInItsPlace ? `${unknown}. The nearest known name is ${section.name}` : null;
+  if (other !== undefined) return other;
+  if (words[0] === 'x' || section.fields.includes(name)) return null;
+  // HTTP tools write an expectation as `status: 500`. `status: draft` is only a note.
+  if (/^(?:status|code)$/.test(words.at(-1) ?? '') && /^\d{3}$/.test(textOf(value as Json)))
+    return section.forCodes ?? section.name;
+  const inner = keysIn(value);
+  const hasItsFields = inner.length > 0 && inner.every((key) => section.fields.includes(key));
+  const isNamedSo =
+    nearest === section.name || words.every((word) => names.some((own) => word === own || word === `${own}s`));
+  const hasItsName = isNamedSo && known.includes(section.name) && hasParts(value as Json) && !isListOfWords(value);
+  // Such as `expect_error`.
+  const isFlattened = words[0]?.startsWith(section.name) && section.fields.includes(words.slice(1).join(''));
+  return hasItsFields || hasItsName || isFlattened ? section.name : null;
 }
 
-/** Whether a synonym can be part of a note's name at this position, as in `test_id` and `last_check_at`. */
-function mayDescribe(word: string, at: number): boolean {
-  return /^(?:test|request)$/.test(word) || (at > 0 && /^(?:check|on)$/.test(word));
+/** Fields without an effect on what is sent or checked, so that a misspelling of them does no harm. */
+const DESCRIPTIVE: ReadonlySet<string> = new Set(['name', 'about', 'version']);
+
+/** Whether a value is a list of tags or ids, which cannot state an expectation. */
+function isListOfWords(value: unknown): boolean {
+  return Array.isArray(value) && value.every((item: Json) => !hasParts(item) && !/[\s=]/.test(textOf(item)));
 }
 
-function wordsOf(name: string): string[] {
-  return name.split(/[-_. ]|(?<![A-Z])(?=[A-Z])/).map((word) => word.toLowerCase());
-}
-
-/** Matches the last word in the name of a field that only describes a step or an answer. */
-const NOTE =
-  /^(?:id|name|note|owner|by|on|at|url|about|description|desc|comment|title|summary|purpose|reason|why|todo|doc|tag|label|annotation|meta|metadata|author|team|ticket|issue|jira|link|ref|see|created|updated|date|since|priority|category|group|\$schema)s?$/;
-
-function isNote(name: string): boolean {
-  const words = wordsOf(name);
-  return words[0] === 'x' || NOTE.test(words.at(-1) ?? '');
-}
-
-/**
- * Refuses the unknown fields at `path`, because each can be meant as its missing section, whatever its name. Notes, and
- * values that an alias brings into use, are allowed.
- *
- * @param others the names that are refused for another reason
- */
-export function inPlaceOf(section: Section, unknown: readonly Unknown[], path: Path, others: readonly string[]) {
-  const isUsed = ({ value, path: own, usesOf }: Unknown) => leavesOf(value, own).some((leaf) => usesOf?.(leaf).length);
-  return unknown
-    .filter((field) => field.path.slice(0, -1).join('.') === path.join('.'))
-    .filter((field) => !isNote(field.name) && !isUsed(field))
-    .filter((field) => !others.includes(field.name) && errorOfUnknown(field, section) === null)
-    .map(({ path: own, name }) => ({
-      path: [...own],
-      text: `Jetlab does not know the field ${name}. The nearest known name is ${section.name}. For a note, write x-${name}`,
-    }));
+/** The field names of a map, or of the maps in a list. */
+function keysIn(value: unknown): string[] {
+  return [value as Json[]].flat().flatMap((one) => (hasParts(one) ? Object.keys(one) : []));
 }
 
 /** Whether a text has the lines of a section, as when the section is indented into a block of text. */
@@ -120,9 +104,6 @@ function holdsUnusedSection(value: unknown, path: Path, section: Section, usesOf
   return Object.entries(value).some(([key, inner]) => {
     const [here, word] = [[...path, key], key.toLowerCase()];
     if (typeof inner === 'object' && word === section.name) return !isUsedIn(section, inner, here, usesOf);
-    // A synonym, such as `response`, can also name a sample that a body uses.
-    if (typeof inner === 'object' && section.synonyms.includes(word))
-      if (leavesOf(inner, here).every((leaf) => usesOf(leaf).length === 0)) return true;
     return holdsUnusedSection(inner, here, section, usesOf);
   });
 }

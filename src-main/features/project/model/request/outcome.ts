@@ -74,6 +74,16 @@ export const RequestOutcome = z.object({
 });
 export type RequestOutcome = z.infer<typeof RequestOutcome>;
 
+/** The failed run of a request that was not sent, because its file has these mistakes. */
+export function unsentOutcome(
+  name: string,
+  mistakes: readonly { line: number; text: string }[],
+  at: number,
+): RequestOutcome {
+  const checks = mistakes.map(({ line, text }) => failed(`Not sent, because of line ${line}`, text));
+  return { name, at, tookMs: 0, isMet: false, steps: [{ name, subject: '', result: null, answer: null, checks }] };
+}
+
 /**
  * Formats the result of an expectation as one line. The words alone must show whether it failed, because JUnit reports
  * and case files have no icons.

@@ -5,10 +5,11 @@ import { unfillableFields } from '../../model/mock/unfillable-fields.ts';
 import { unreachedAnswers } from '../../model/mock/unreached-answers.ts';
 import { misleadingNames, wrongNames } from '../../model/mock/wrong-names.ts';
 import { ANY, Filler, hasPartialAny, problemOfEscapedAny } from '../../model/request/fill-in.ts';
-import { errorOfUnknown, inPlaceOf, type Unknown } from '../../model/request/ignored-fields.ts';
+import { errorOfUnknown, type Unknown } from '../../model/request/ignored-fields.ts';
 import { partAt } from '../../model/request/json-value.ts';
 import { bodyUnderOtherName, indentedSection, nullBody, strayFields } from '../../model/request/misplaced-fields.ts';
 import type { Variables } from '../../model/request/request-file.ts';
+import { switchesOff } from '../../model/request/switch-fields.ts';
 import { emptyObjects, paddedHeaders } from '../../model/request/weak-parts.ts';
 import { nameFields } from '../name-fields.ts';
 import { plainSecrets } from '../request/plain-secrets.ts';
@@ -18,30 +19,34 @@ const BODY_NAMES = ['payload', 'data', 'json', 'answer', 'reply', 'response', 'o
 const WHEN = {
   name: 'when',
   fields: Object.keys(MockCondition.shape),
-  synonyms: ['if', 'match', 'condition', 'given', 'request', 'where', 'on', 'only', 'unless', 'filter'],
+  synonyms: [
+    'if',
+    'match',
+    'condition',
+    'given',
+    'request',
+    'where',
+    'on',
+    'only',
+    'unless',
+    'filter',
+    'for',
+    'case',
+    'with',
+    'upon',
+    'whenever',
+    'provided',
+    'except',
+    'guard',
+    'criteria',
+    'predicate',
+    'trigger',
+    'input',
+  ],
   forCodes: 'error',
   otherWords: {
     queue: ['queuegroup', 'queuename'],
     times: ['once', 'twice', 'repeat', 'count', 'limit', 'uses', 'maxuses', 'maxcalls', 'maxtimes'],
-    when: [
-      'enabled',
-      'disabled',
-      'skip',
-      'probability',
-      'chance',
-      'for',
-      'case',
-      'with',
-      'upon',
-      'whenever',
-      'provided',
-      'except',
-      'guard',
-      'criteria',
-      'predicate',
-      'trigger',
-      'input',
-    ],
   },
 };
 
@@ -119,6 +124,8 @@ function errorOfField(field: Unknown): string | null {
     return `The field ${name} belongs in an answer`;
   if (name === 'bodyFile') return 'A mock has no bodyFile. The nearest known name is body';
   if (name === 'encoding' && field.value === 'base64') return 'A mock sends only text and JSON, and decodes no Base64';
+  if (name === 'probability' || name === 'chance' || switchesOff(field))
+    return `Jetlab does not know the field ${name}. The nearest known name is when`;
   return errorOfUnknown(field, WHEN);
 }
 
@@ -142,14 +149,6 @@ export function parseMock(text: string): ReadYaml<MockFile> {
       ...neverFilled(answers, variables, subject),
       ...answers.flatMap(({ when, body }, i) => [
         ...(when === undefined ? indentedSection({ body }, ['answers', i], WHEN) : []),
-        ...(when === undefined
-          ? inPlaceOf(
-              WHEN,
-              unknown.filter((field) => errorOfField(field) === null),
-              ['answers', i],
-              body === undefined ? BODY_NAMES : [],
-            )
-          : []),
         ...(body === undefined ? bodyUnderOtherName(unknown, ['answers', i], BODY_NAMES) : []),
       ]),
       ...unknown.flatMap((field) => {

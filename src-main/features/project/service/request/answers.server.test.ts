@@ -135,11 +135,11 @@ test('a step that expects no answer waits as long as eventually says', async () 
   late.unsubscribe();
 });
 
-test('a message that reaches nobody is not refused, unless the file gives that reason', async () => {
+test('a subject that nobody has is refused, but not for the reason of a stream', async () => {
   const request = 'jetlab: request\nsubject: parcles.p1\noptions: { expectedStream: OTHER }\n';
 
-  expect(await reasons(`${request}expect: { refused: true }`)).toEqual([expect.stringContaining('was not refused')]);
-  expect(await reasons('jetlab: request\nsubject: nobody\nhow: request\nexpect: { refused: true }')).toHaveLength(1);
+  expect(await reasons(`${request}expect: { refused: true }`)).toEqual([]);
+  expect(await reasons('jetlab: request\nsubject: nobody\nhow: request\nexpect: { refused: true }')).toEqual([]);
   expect(await reasons(`${request}expect: { refused: No stream }`)).toEqual([]);
   for (const word of ['message', 'stream'])
     expect(await reasons(`${request}expect: { refused: ${word} }`)).toHaveLength(1);

@@ -16,8 +16,8 @@ type Expected = Partial<Expectation>;
 type Replied = Extract<PublishResult, { at: 'replied' }>;
 
 /**
- * The errors that mean that the message reached no stream or service, for example because of an outage or a misspelt
- * subject. They do not satisfy a step that expects a refusal.
+ * The errors that mean that the message was not sent, or met an outage. They do not show whether it would be refused,
+ * unlike the answer that no stream or service has its subject.
  */
 const NOT_REACHED: ReadonlySet<string> = new Set([
   'invalid-config',
@@ -25,13 +25,12 @@ const NOT_REACHED: ReadonlySet<string> = new Set([
   'no-server',
   'no-leader',
   'stream-offline',
-  'no-stream-listens',
-  'mapped-to-nowhere',
-  'no-responders',
 ]);
 
-/** Matches a reason that means such an error. A word such as `message` is in those of real refusals too. */
-const SAYS_NOT_REACHED = /\bno\b|nobody|nowhere|leader|offline|available|mapp|subscribe/i;
+const NOBODY_HAS_SUBJECT: ReadonlySet<string> = new Set(['no-stream-listens', 'mapped-to-nowhere', 'no-responders']);
+
+/** Matches a reason that means one of these errors. A word such as `message` is in those of real refusals too. */
+const SAYS_NOT_REACHED = /\bnot?\b|answer|nobody|nowhere|leader|offline|available|mapp|subscribe/i;
 
 const ACK_FIRST = 'the first answer is the ack of a stream, and only the first is compared';
 
@@ -134,6 +133,8 @@ function refusalCheck(refused: true | string, result: PublishResult): RequestChe
   const isMet =
     result.at === 'refused' &&
     (refused === true ? !NOT_REACHED.has(result.error.code) : isReason(refused, result.error));
+  if (!isMet && result.at === 'refused' && NOT_REACHED.has(result.error.code))
+    return cannotCheck(`the message would be refused${reason}`, seen);
   return judged(isMet, [`The message is refused${reason}`, `The message was not refused${reason}`], seen);
 }
 
@@ -218,7 +219,8 @@ function isReason(
   if (isCode(expected)) return message.includes(`(${expected})`) || String(details['serverCode']) === expected;
   // Reject an empty text, as from an empty variable, because it would match every message.
   if (expected === '') return false;
-  if (NOT_REACHED.has(code) && code !== 'invalid-config' && !SAYS_NOT_REACHED.test(expected)) return false;
+  const isUnheard = NOBODY_HAS_SUBJECT.has(code) || (NOT_REACHED.has(code) && code !== 'invalid-config');
+  if (isUnheard && !SAYS_NOT_REACHED.test(expected)) return false;
   const { description, request, subject, to, stream } = details;
   if (typeof description === 'string')
     return description.includes(expected) || (message.includes(expected) && expected.includes(description));

@@ -1,3 +1,4 @@
+import { basename, extname } from 'node:path';
 import { fileError } from '#domain/text/file-errors.ts';
 import { isBase64 } from '#features/message/service/payload/is-base64.ts';
 import {
@@ -9,9 +10,10 @@ import {
 import type { UnknownField } from '#platform/workspace/files/yaml/unknown-fields.ts';
 import { doubledHeaders } from '../../model/request/doubled-headers.ts';
 import { ANY, hasPartialAny, problemOfEscapedAny } from '../../model/request/fill-in.ts';
-import { errorOfUnknown, inPlaceOf } from '../../model/request/ignored-fields.ts';
+import { errorOfUnknown } from '../../model/request/ignored-fields.ts';
 import { textOf } from '../../model/request/json-value.ts';
 import { bodyUnderOtherName, indentedSection, nullBody, strayFields } from '../../model/request/misplaced-fields.ts';
+import { unsentOutcome } from '../../model/request/outcome.ts';
 import {
   Expectation,
   RequestSequence,
@@ -20,7 +22,7 @@ import {
   RequestStep,
   TIMEOUT_MS,
 } from '../../model/request/request-file.ts';
-import { errorOfSwitch, isSwitch } from '../../model/request/switch-fields.ts';
+import { errorOfSwitch } from '../../model/request/switch-fields.ts';
 import {
   emptyLists,
   escapedFields,
@@ -82,14 +84,6 @@ export function parseRequest(text: string, folder?: string): ReadYaml<RequestFil
       : []),
     ...(step.expect === undefined ? strayFields(freePartsOf(step), path, expectationsIn(step.body), IN_EXPECT) : []),
     ...(hasBody(step) ? [] : bodyUnderOtherName(unknown, path, BODY_NAMES)),
-    ...(step.expect === undefined
-      ? inPlaceOf(
-          EXPECT,
-          unknown.filter((field) => !isSwitch(field)),
-          path,
-          hasBody(step) ? [] : BODY_NAMES,
-        )
-      : []),
     ...(folder === undefined ? [] : bodyFileProblems(folder, step, path)),
   ];
   const remarksOf = (
@@ -152,16 +146,26 @@ export function requireValid(path: string, text: string): RequestFile {
   return file;
 }
 
-/** Parses the requests of a run. @throws JetlabError `project-file-invalid`, which names every faulty file */
-export function requireAllValid(texts: readonly { path: string; text: string }[]) {
+/**
+ * Parses the requests of a run. A file with a mistake is returned as a failed run, so that the others are still sent.
+ *
+ * @param needs how many of the files must be valid
+ * @throws JetlabError `project-file-invalid`, which names every faulty file
+ */
+export function parseRequests(texts: readonly { path: string; text: string }[], needs: 'one' | 'all') {
   const all = texts.map(({ path, text }) => ({ path, text, read: parseRequest(text) }));
-  const [first, ...others] = all.flatMap(({ path, read }) =>
-    read.file === null ? { file: path, problems: read.problems } : [],
-  );
-  if (first) throw fileError('project-file-invalid', { ...first, ...(others.length > 0 && { others }) });
-  return all.flatMap(({ read, ...source }) =>
+  const valid = all.flatMap(({ read, ...source }) =>
     read.file === null ? [] : { ...source, file: read.file, remarks: read.remarks ?? [] },
   );
+  const faulty = all.flatMap(({ path, read }) => (read.file === null ? { file: path, problems: read.problems } : []));
+  const [first, ...others] = faulty;
+  const error = first && fileError('project-file-invalid', { ...first, ...(others.length > 0 && { others }) });
+  if (error && (needs === 'all' || valid.length === 0)) throw error;
+  const unsent = faulty.map(({ file, problems }) => ({
+    file,
+    outcome: unsentOutcome(basename(file, extname(file)), problems, Date.now()),
+  }));
+  return { valid, unsent, error };
 }
 
 const BODY_NAMES = ['payload', 'data', 'json', 'message', 'content'];

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import type { Host, ValueOf } from '#features/contracts.ts';
+import type { Host, OutputOf, ValueOf } from '#features/contracts.ts';
 import type { SchemaRegistry } from '#features/message/service/payload/schema/schema-registry.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
@@ -16,7 +16,7 @@ import { environmentOf, projectOf } from '../project-folders.ts';
 import { folderCell } from '../watch-project.ts';
 import { completeRequest } from './complete-request.ts';
 import { knownSubjects, type NamedSubject } from './known-subjects.ts';
-import { parseRequest, requireAllValid, requireValid } from './parse-request.ts';
+import { parseRequest, parseRequests, requireValid } from './parse-request.ts';
 import { nameIn, versionOf, yamlFilesIn } from './request-files.ts';
 import { RequestHistory, shortenedRun } from './request-history.ts';
 import { KeptValues, withHiddenKept } from './request-variables.ts';
@@ -129,10 +129,11 @@ export class RequestService {
   async #runFolder(folder: string, environment: string | undefined) {
     const { texts, others, unread } = requestFilesAt(folder === '' ? this.#folder.folder : this.#folder.at(folder));
     const nameOf = (path: string): string => nameIn(this.#folder.folder, path);
-    const requests = requireAllValid(texts.map(({ path, text }) => ({ path: nameOf(path), text })));
+    const named = texts.map(({ path, text }) => ({ path: nameOf(path), text }));
+    const { valid, unsent } = parseRequests(named, 'one');
     const kept = new KeptValues();
-    const sent = [];
-    for (const { path, text, file, remarks } of withHiddenKept(requests, this.#variablesOf(environment))) {
+    const sent: OutputOf<'request.runFolder'>['sent'] = unsent.map((one) => ({ ...one, remarks: [] }));
+    for (const { path, text, file, remarks } of withHiddenKept(valid, this.#variablesOf(environment))) {
       const outcome = await this.#run(path, file, environment, { kept });
       this.#remember(path, text, outcome);
       sent.push({ file: path, outcome, remarks });

@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest';
-import { requireAllValid } from './parse-request.ts';
+import { parseRequests } from './parse-request.ts';
 import { withHiddenKept } from './request-variables.ts';
 
-const requests = requireAllValid([
-  { path: '1.yaml', text: 'jetlab: request\nsubject: a\nkeep: { id: ack.seq }\n' },
-  { path: '2.yaml', text: 'jetlab: request\nsubject: a.{{id}}\n' },
-]);
+const { valid: requests } = parseRequests(
+  [
+    { path: '1.yaml', text: 'jetlab: request\nsubject: a\nkeep: { id: ack.seq }\n' },
+    { path: '2.yaml', text: 'jetlab: request\nsubject: a.{{id}}\n' },
+  ],
+  'all',
+);
 
 test.each([
   [{ id: 1 }, [0, 1]],

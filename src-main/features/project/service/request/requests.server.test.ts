@@ -318,7 +318,12 @@ test('a folder passes kept values on, and runs or names each of its files', asyn
     others: ['day/notes.yaml'],
   });
   lab.write('requests/day/3.yaml', 'subject: parcels.x\nexpect: { stream: PARCELS }');
-  await expect(send()).rejects.toThrow('lacks the line jetlab: request');
+  const { sent } = await send();
+  expect(sent).toHaveLength(4);
+  expect(sent.find(({ file }) => file === 'day/3.yaml')?.outcome).toMatchObject({
+    isMet: false,
+    steps: [{ checks: [{ found: 'The file lacks the line jetlab: request' }] }],
+  });
 });
 
 test('after a file has failed to keep a value, no later file sends the earlier one', async () => {

@@ -29,6 +29,7 @@ import { checksAfter, positionsOf } from './check-after.ts';
 import { unfilledFields } from './check-body-file.ts';
 import { encoded, schemaChecks, sentAnyway, tooLarge, type CheckByService } from './check-body.ts';
 import { checksOf } from './check-result.ts';
+import { doubtOfRefusal } from './check-unheard.ts';
 import { SecretMask } from './mask-secrets.ts';
 import { maskedStep } from './mask-step.ts';
 import { textIn } from './payload-text.ts';
@@ -156,7 +157,8 @@ async function runStep(
     // Drop the base64 payload if `answer` has the whole reply as text. Secrets can be found and masked only in the
     // text.
     outcome.result = result.at === 'replied' && outcome.answer !== null ? { ...result, payload: '' } : result;
-    outcome.checks.push(...checksOf({ ...step, expect: first }, result, outcome.answer));
+    const doubt = expect?.refused === true ? await doubtOfRefusal(options.host, subject, result) : null;
+    outcome.checks.push(...(doubt ? [doubt] : checksOf({ ...step, expect: first }, result, outcome.answer)));
     if (outcome.checks.some(({ isMet }) => !isMet)) return outcome;
     for (const [name, path] of Object.entries(step.keep)) {
       const found = valueToKeep(path, result, outcome.answer);

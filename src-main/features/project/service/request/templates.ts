@@ -1,5 +1,6 @@
 import type { Host } from '#features/contracts.ts';
 import type { SavedTemplate } from '#features/message/model/publish.ts';
+import { PUBLISH_TEMPLATES_KEY } from '#features/message/service/store-keys.ts';
 import { LabStore } from '#platform/workspace/lab-store.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { rootOf } from '../known-projects.ts';
@@ -22,7 +23,7 @@ async function templatesIn(workspace: string): Promise<SavedTemplate[]> {
   try {
     const opened = new Database(workspaceFiles(workspace).database, { readonly: true, fileMustExist: true });
     using _closing = { [Symbol.dispose]: () => opened.close() };
-    return new LabStore(opened).read('publish-templates') ?? [];
+    return new LabStore(opened).read(PUBLISH_TEMPLATES_KEY) ?? [];
   } catch {
     // A workspace whose lab has never run has no database, and so no templates.
     return [];

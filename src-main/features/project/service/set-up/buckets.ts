@@ -3,12 +3,12 @@ import { nodesOf } from '#domain/lab/lab-shape.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { bucketChanges, updatedStream } from '#features/bucket/model/bucket-changes.ts';
 import type { BucketDraft, BucketKind } from '#features/bucket/model/bucket-kind.ts';
-import { kvKind } from '#features/bucket/model/kv-kind.ts';
-import { objectKind } from '#features/bucket/model/object-kind.ts';
 import { idOf } from '#features/config/model/asset-change.ts';
+import { streamFields, type StreamConfig } from '#features/config/model/stream/index.ts';
 import { kvDraftOf } from '#features/kv/model/kv-config.ts';
+import { kvKind } from '#features/kv/model/kv-kind.ts';
 import { objectDraftOf } from '#features/object/model/object-bucket.ts';
-import { streamFields, type StreamConfig } from '#features/stream/model/config/index.ts';
+import { objectKind } from '#features/object/model/object-kind.ts';
 import { describeWithoutServer } from '#features/stream/service/own-config.ts';
 import { kvDraftFor, objectDraftFor } from '../../model/bucket-file.ts';
 import type { ProjectChange } from '../../model/set-up.ts';
@@ -36,12 +36,15 @@ const KINDS = {
   'object store': { prefix: objectKind.prefix, remove: 'object.removeBucket' },
 } as const;
 
-/** Compares the project's buckets and object stores with the lab. Leaves out those that do not answer. */
+/** Compares the project's buckets and object stores with the lab. Leaves out those that are invalid or do not answer. */
 export async function wantedBuckets(context: SetUpContext): Promise<WantedBucket[]> {
   const { host, project, settings } = context;
   const nodes = nodesOf(settings().shape).length;
+  const isLeftOut = (list: string, at: number): boolean =>
+    project.leftOut.some(({ store }) => store?.list === list && store.at === at);
   const compared = await Promise.all([
-    ...project.buckets.map((bucket, at) => {
+    ...project.buckets.map(async (bucket, at) => {
+      if (isLeftOut('buckets', at)) return null;
       const draft = kvDraftFor(bucket, nodes);
       const known = { kind: 'bucket', ...project.sourceOf('buckets', at) };
       return compare(context, {
@@ -52,7 +55,8 @@ export async function wantedBuckets(context: SetUpContext): Promise<WantedBucket
         create: () => host.call('kv.createBucket', draft),
       });
     }),
-    ...project.objectStores.map((store, at) => {
+    ...project.objectStores.map(async (store, at) => {
+      if (isLeftOut('objectStores', at)) return null;
       const draft = objectDraftFor(store, nodes);
       const known = { kind: 'object store', ...project.sourceOf('objectStores', at) };
       return compare(context, {

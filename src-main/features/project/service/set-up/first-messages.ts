@@ -3,7 +3,7 @@ import { projectError } from '../../model/errors.ts';
 import { failures, type StepOutcome } from '../../model/request/outcome.ts';
 import { requestFilesAt } from '../files-of-kind.ts';
 import type { Project } from '../read-project.ts';
-import { requireValid } from '../request/parse-request.ts';
+import { parseRequests, requireValid } from '../request/parse-request.ts';
 import { nameIn } from '../request/request-files.ts';
 import { KeptValues, outsideNamesOf, outsideSourcesOf } from '../request/request-variables.ts';
 import { runRequest } from '../request/run-request.ts';
@@ -55,14 +55,13 @@ async function send({ host, project: { folder, messages }, run, secrets, access,
     run.remark(`${nameIn(folder, path)} is not a request, so it is not sent.`);
   for (const { path, why } of files.flatMap(({ unread }) => unread))
     run.remark(`${nameIn(folder, path)} is not sent: ${why}.`);
-  const requests = files
-    .flatMap(({ texts }) => texts)
-    .filter(({ path }) => !progress.isSent(nameIn(folder, path)))
-    .map(({ path, text }) => ({ path, file: requireValid(path, text) }));
+  const unsent = files.flatMap(({ texts }) => texts).filter(({ path }) => !progress.isSent(nameIn(folder, path)));
+  const requests = parseRequests(unsent, 'all').valid;
   let isComplete = entries.length === messages.length;
   let sent = 0;
   const kept = new KeptValues();
-  for (const { path, file } of requests) {
+  for (const { path, file, remarks } of requests) {
+    run.remark(...remarks.map(({ line, text }) => `${nameIn(folder, path)}, line ${line}: ${text}.`));
     if (!access.mayReadValues(path, outsideSourcesOf(file))) {
       isComplete = false;
       continue;

@@ -1,3 +1,4 @@
+import { fileError } from '#domain/text/file-errors.ts';
 import { ListenerName } from '#features/listener/model/state.ts';
 import { setUpAssets } from './assets.ts';
 import { removeBuckets, wantedBuckets } from './buckets.ts';
@@ -19,6 +20,10 @@ import { checkReplicas } from './replicas.ts';
  */
 export async function setUp(context: SetUpContext): Promise<void> {
   const { run, project } = context;
+  // A setting that is left out looks as if it had been removed from the file, and `--apply` would switch it off.
+  const problems = project.leftOut.flatMap(({ store, problem }) => (store === null ? problem : []));
+  if (run.mode === 'all' && problems.length > 0)
+    throw fileError('project-file-invalid', { file: project.file, problems });
   // Ask before any deletion if jetlab.yaml has an unknown section. A misspelt section, such as `bucket:`, looks as if
   // all its items had been removed from the file.
   if (project.unknownSections.length > 0)

@@ -13,26 +13,34 @@ const Config = z.object({
   name: z.string().optional(),
   durable_name: z.string().optional(),
   inactive_threshold: z.number().optional(),
+  num_replicas: z.number().optional(),
   direct: z.boolean().optional(),
   sourcing: z.boolean().optional(),
 });
 type Config = z.infer<typeof Config>;
 
-/**
- * Returns the names of the consumers that must exist after a restore of this backup. Leaves out consumers that expire
- * soon, and the internal consumers of mirrors and sources, which the servers create again. The `consumer_count` in
- * backup.json cannot be used instead: it includes both kinds, and is set even if the backup was taken without
- * consumers.
- *
- * @throws if the archive cannot be read
- */
-export async function lastingConsumers(folder: string): Promise<string[]> {
-  await using archive = new S2Reader(join(folder, DATA_FILE));
+interface ArchivedConsumers {
+  /**
+   * The names of the consumers that must exist after a restore. Leaves out consumers that expire soon, and the internal
+   * consumers of mirrors and sources, which the servers create again. The `consumer_count` in backup.json cannot be
+   * used instead: it includes both kinds, and is set even if the backup was taken without consumers.
+   */
+  lasting: string[];
+  /** Whether a consumer sets more than one replica itself, which a stream with one replica refuses. */
+  needReplicas: boolean;
+}
+
+/** Reads the consumers of a backup. @throws if the archive cannot be read, or `signal` is aborted */
+export async function archivedConsumers(folder: string, signal?: AbortSignal): Promise<ArchivedConsumers> {
+  await using archive = new S2Reader(join(folder, DATA_FILE), signal);
   const configs = await ((await hasRecords(archive)) ? inRecords(archive) : inTar(archive));
-  return configs.flatMap(({ name, durable_name: durable, inactive_threshold: threshold, direct, sourcing }) => {
-    const lasts = threshold ? threshold >= MIN_THRESHOLD_NANOS : Boolean(durable);
-    return lasts && !direct && !sourcing ? durable || name || [] : [];
-  });
+  const lasting = configs.flatMap(
+    ({ name, durable_name: durable, inactive_threshold: threshold, direct, sourcing }) => {
+      const lasts = threshold ? threshold >= MIN_THRESHOLD_NANOS : Boolean(durable);
+      return lasts && !direct && !sourcing ? durable || name || [] : [];
+    },
+  );
+  return { lasting, needReplicas: configs.some(({ num_replicas: replicas = 0 }) => replicas > 1) };
 }
 
 async function inRecords(archive: S2Reader): Promise<Config[]> {

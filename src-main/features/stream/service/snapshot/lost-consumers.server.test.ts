@@ -10,7 +10,7 @@ import { AccountSession } from '#platform/nats/account-session.ts';
 import { createConsumer, listConsumers, removeConsumer } from '../consumer-requests.ts';
 import { createStream } from '../create-stream.ts';
 import { readStream } from '../read-stream.ts';
-import { lastingConsumers } from './archived-consumers.ts';
+import { archivedConsumers } from './archived-consumers.ts';
 import { newBackupFolder } from './new-backup-folder.ts';
 import { restoreSnapshot } from './restore-snapshot.ts';
 import { takeSnapshot } from './take-snapshot.ts';
@@ -108,5 +108,5 @@ test.runIf('path' in old)('finds the consumers in the tar archive of an old serv
   const session = await openSession(oldServer);
   onTestFinished(() => session.close());
 
-  expect((await lastingConsumers(await backupOf(session, 'OLD'))).toSorted()).toEqual(DURABLES);
+  expect((await archivedConsumers(await backupOf(session, 'OLD'))).lasting.toSorted()).toEqual(DURABLES);
 });

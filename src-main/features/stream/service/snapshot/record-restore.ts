@@ -1,6 +1,6 @@
 import type { Actor } from '#domain/lab/node.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
-import type { ActionListener } from '#platform/rpc/with-timeline.ts';
+import type { ActionListener } from '#features/event/service/with-timeline.ts';
 
 /**
  * Runs a restore, and shows it as a job on the timeline. The job's title says "restored" only after the restore has

@@ -1,14 +1,14 @@
 import { pollUntil } from '#broker/wait/index.ts';
 import { isServerError, translateClientError } from '#domain/client-errors.ts';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { translateServerError } from '#domain/server-errors.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
-import { filtersOf } from '#features/consumer/model/config/defaults.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { SubjectNames } from '#features/target/service/subject-names.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
+import { isTransient, retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { streamError } from '../../model/errors.ts';
 import { consumerDetail } from '../consumer-info.ts';
 import { listConsumers, updateConsumer } from '../consumer-requests.ts';
@@ -16,11 +16,12 @@ import { wireConfig } from '../own-config.ts';
 import { readStream } from '../read-stream.ts';
 import { requireAssetName } from '../require-up.ts';
 import { streamNames, streamWithAnyOf } from '../stream-names.ts';
-import { lastingConsumers } from './archived-consumers.ts';
+import { archivedConsumers } from './archived-consumers.ts';
 import { DATA_FILE, readBackup, readPieces, requireArchive } from './backup-folder.ts';
 import { discardRestore, isListed } from './discard-restore.ts';
 import { missingConsumers } from './missing-consumers.ts';
 import { renewAssignment } from './renew-assignment.ts';
+import { canScaleUp, reportsScaleUp, scaleUp, untilScaled, type Replication } from './scale-up.ts';
 
 /** The size of each uploaded piece, unless max_payload is smaller. */
 const PIECE_BYTES = 128 * 1024;
@@ -48,6 +49,10 @@ export interface RestoreOptions {
   fit?: (config: StreamConfig) => StreamConfig;
   /** Renames of subjects that are under way on the servers. */
   renames?: Pick<SubjectNames, 'newNames' | 'bothNames'>;
+  /** `upload` by default, and wherever the servers refuse a scale-up. */
+  replication?: Replication;
+  /** Called if the stream is uploaded with several replicas, so that it can stall until its servers restart. */
+  onReplicatedUpload?: () => void;
   signal?: AbortSignal;
   /**
    * Called when the server has accepted the restore, with the times of the request and of its response. Called again
@@ -74,12 +79,22 @@ export async function restoreSnapshot(
   options: RestoreOptions = {},
 ): Promise<{ stream: string; messages: number }> {
   for (let attempt = 1; ; attempt += 1) {
-    const { stream, messages, lastSeq, missing, createdBy } = await upload(account, folder, options);
+    const { stream, messages, lastSeq, missing, createdBy } = await upload(account, folder, options).catch(
+      (error: unknown) => {
+        // Limits or a placement can refuse the way over one replica, and still allow the stream itself.
+        if ((options.replication ?? 'upload') === 'upload' || !isRefusal(error)) throw error;
+        return upload(account, folder, { ...options, replication: 'upload' });
+      },
+    );
     if (missing.length === 0) return { stream, messages };
     const now = await retryDuringElection(null, () => readStream(account, stream)).catch(() => null);
     const isKept = now?.state.last_seq !== lastSeq || !(await discardRestore(account, stream, createdBy));
     if (isKept || attempt === MAX_ATTEMPTS) throw streamError('restore-lacks-consumers', { stream, missing, isKept });
   }
+}
+
+function isRefusal(error: unknown): boolean {
+  return error instanceof JetlabError && 'serverCode' in Object(error.details) && !isTransient(error);
 }
 
 /**
@@ -89,7 +104,16 @@ export async function restoreSnapshot(
 async function upload(
   account: AccountSession,
   folder: string,
-  { as = null, fit = (config) => config, renames, signal, onUpload, onProgress }: RestoreOptions,
+  {
+    as = null,
+    fit = (config) => config,
+    replication = 'upload',
+    renames,
+    signal,
+    onReplicatedUpload,
+    onUpload,
+    onProgress,
+  }: RestoreOptions,
 ): Promise<{ stream: string; messages: number; lastSeq: number | undefined; missing: string[]; createdBy: number }> {
   const { file, bytes: total } = await readBackup(folder);
   const name = as ?? file.config.name;
@@ -102,7 +126,8 @@ async function upload(
   }
   // If Jetlab cannot read the archive, it leaves the decision to the server: the archive may be damaged, or have a
   // newer format.
-  const consumers = await lastingConsumers(folder).catch(() => []);
+  const archived = await archivedConsumers(folder, signal).catch(() => null);
+  const consumers = archived?.lasting ?? [];
   const connection = account.pick(request);
   const own = as === null ? file.config.subjects : await freeSubjects(account, file.config);
   const subjects = own && renames ? renames.newNames(own) : own;
@@ -111,7 +136,12 @@ async function upload(
   const other = await streamWithAnyOf(account, subjects ?? []);
   if (other !== null)
     throw natsError('subject-overlap', { stream: name, other, serverCode: 10065, description: 'subjects overlap' });
-  const body = { ...file, config: wireConfig(fit({ ...file.config, name, subjects })) };
+  const config = fit({ ...file.config, name, subjects });
+  const { num_replicas: replicas = 1 } = config;
+  const scalesUp =
+    replication !== 'upload' && replicas > 1 && canScaleUp(connection.info, config) && !archived?.needReplicas;
+  if (replicas > 1 && !scalesUp && reportsScaleUp(connection.info)) onReplicatedUpload?.();
+  const body = { ...file, config: wireConfig(scalesUp ? { ...config, num_replicas: 1 } : config) };
   const askedAt = Date.now();
   const begun = await account.api.restoreStream(name, body, { ...context, timeoutMs: 15_000 });
   // The servers create the stream at some time between accepting the restore and finishing it. `createdBy` is an upper
@@ -162,7 +192,9 @@ async function upload(
     const end = await finish();
     if (signal?.aborted) throw cancelled();
     const missing = await missingConsumers(account, name, consumers);
-    if (connection.info?.cluster && missing.length === 0) await renewAssignment(account, name);
+    if (scalesUp) await scaleUp(account, name, replicas);
+    else if (connection.info?.cluster && missing.length === 0) await renewAssignment(account, name);
+    if (scalesUp && replication === 'scale-up') await untilScaled(account, name);
     if (renames && own?.join() !== subjects?.join()) {
       await renameFilters(account, name, { renames, consumers: consumers.length - missing.length });
     }

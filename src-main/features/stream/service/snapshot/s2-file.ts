@@ -15,8 +15,8 @@ export class S2Reader {
   readonly #blocks: AsyncGenerator<Buffer>;
   #held: Buffer = Buffer.alloc(0);
 
-  constructor(path: string) {
-    this.#blocks = unpackFile(path);
+  constructor(path: string, signal?: AbortSignal) {
+    this.#blocks = unpackFile(path, signal);
   }
 
   /** The next bytes, without consuming them. Returns fewer only at the end of the file. */
@@ -64,9 +64,10 @@ export async function* frameS2(parts: AsyncIterable<Buffer>): AsyncGenerator<Buf
   yield* plainChunks(Buffer.concat(held));
 }
 
-async function* unpackFile(path: string): AsyncGenerator<Buffer> {
+async function* unpackFile(path: string, signal: AbortSignal | undefined): AsyncGenerator<Buffer> {
   let packed: Buffer = Buffer.alloc(0);
   for await (const piece of createReadStream(path)) {
+    signal?.throwIfAborted();
     packed = Buffer.concat([packed, piece as Buffer]);
     while (packed.length >= HEAD_BYTES) {
       const end = HEAD_BYTES + packed.readUIntLE(1, 3);

@@ -3,12 +3,12 @@ import type { JetlabError } from '#domain/errors.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { OutputOf } from '#features/contracts.ts';
+import { noListener, type ActionListener } from '#features/event/service/with-timeline.ts';
 import type { SubjectNames } from '#features/target/service/subject-names.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { afterReading } from '#platform/rpc/after-reading.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import { noListener, type ActionListener } from '#platform/rpc/with-timeline.ts';
 import type { Journal } from '#platform/workspace/journal.ts';
 import { snapshot as snapshotPart } from '../../contract/snapshot.ts';
 import { streamError } from '../../model/errors.ts';
@@ -22,6 +22,7 @@ import { readBackup, requireArchive } from './backup-folder.ts';
 import { journalRestore } from './interrupted-restore.ts';
 import { recordRestore } from './record-restore.ts';
 import { restoreSnapshot, type RestoreOptions } from './restore-snapshot.ts';
+import { replicationOn } from './scale-up.ts';
 import { takesSnapshot } from './takes-snapshot.ts';
 import { UndoStore } from './undo-store.ts';
 
@@ -189,7 +190,12 @@ export class SnapshotService {
     const former = replaced === null ? '' : `The snapshot ${replaced} has what ${stream} had before the undo. `;
     const restored = await journalRestore(parts, { stream, folder, retry: former + retry }, async (note) => {
       if (isReplaced) await this.forgetIfRefused(replaced, () => this.#delete(stream));
-      const options: RestoreOptions = { as, renames: this.#renames, onUpload: (upload) => note({ upload }) };
+      const options: RestoreOptions = {
+        as,
+        replication: replicationOn(this.#target),
+        renames: this.#renames,
+        onUpload: (upload) => note({ upload }),
+      };
       return restoreSnapshot(account, folder, options).catch(async (error: unknown) => {
         throw replaced === null ? error : await this.#returnAfter(error, replaced, stream);
       });
@@ -221,6 +227,7 @@ export class SnapshotService {
     const { account } = this.#target.run;
     const isBack = await restoreSnapshot(account, this.#store.folder(snapshot), {
       as: null,
+      replication: replicationOn(this.#target),
       renames: this.#renames,
     }).then(
       () => true,

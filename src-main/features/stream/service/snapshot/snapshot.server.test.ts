@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import type { StreamConfig } from '../../model/config/index.ts';
+import type { StreamConfig } from '#features/config/model/stream/index.ts';
 
 const lab = forAllTests(() => TestCore.ready({ elections: 'quick' }));
 const app = forAllTests(() => lab.connect());

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { isJetlabError } from '#domain/errors.ts';
 import type { Actor } from '#domain/lab/node.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import type { ActionListener } from '#features/event/service/with-timeline.ts';
 import type { SubjectNames } from '#features/target/service/subject-names.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { Cell } from '#platform/rpc/cell.ts';
-import type { ActionListener } from '#platform/rpc/with-timeline.ts';
 import { fullPath } from '#platform/workspace/files/full-path.ts';
 import type { Journal } from '#platform/workspace/journal.ts';
 import { streamError } from '../../model/errors.ts';
@@ -20,6 +20,7 @@ import { journalRestore } from './interrupted-restore.ts';
 import { newBackupFolder } from './new-backup-folder.ts';
 import { recordRestore } from './record-restore.ts';
 import { restoreSnapshot } from './restore-snapshot.ts';
+import { replicationOn } from './scale-up.ts';
 import { takeSnapshot } from './take-snapshot.ts';
 
 /** How many ended transfers are kept on the list. */
@@ -90,11 +91,19 @@ export class Transfers {
     await requireArchive(folder);
     const as = name === file.config.name ? null : name;
     const id = this.#begin({ kind: 'restore', stream: name, folder }, async (signal, onProgress) => {
-      const { renames } = this.#options;
+      const { renames, target } = this.#options;
+      const replication = replicationOn(target);
       const retry = `To get ${name}, restore the backup in ${folder} again.`;
       const restore = () =>
         journalRestore(this.#options, { stream: name, folder, retry }, (note) =>
-          restoreSnapshot(account, folder, { as, renames, signal, onProgress, onUpload: (upload) => note({ upload }) }),
+          restoreSnapshot(account, folder, {
+            as,
+            replication,
+            renames,
+            signal,
+            onProgress,
+            onUpload: (upload) => note({ upload }),
+          }),
         );
       return (await recordRestore(listener, { stream: name, by: options.by }, restore)).messages;
     });

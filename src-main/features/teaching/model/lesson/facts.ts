@@ -5,12 +5,12 @@ import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { MemberOperation } from '#domain/member/member-change.ts';
 import type { Program } from '#domain/program/program.ts';
 import type { ProgramVerdict } from '#domain/program/verdict.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { RegionCopy } from '#features/fault/model/region-copies.ts';
 import type { KvBucketSummary } from '#features/kv/model/kv-bucket.ts';
 import type { LiveSourceState } from '#features/message/model/live.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import type { Value } from './reading.ts';
 
 /** The result of a publish, a KV write or a stream creation that the learner or Jetlab has made. */

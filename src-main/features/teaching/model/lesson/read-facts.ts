@@ -2,7 +2,7 @@ import type { LoadStatus } from '#domain/lab/load.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { isOfVersion } from '#domain/lab/server-version.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import type { Facts, ManualAnswer, ManualDelivery, KeyFacts, ManyPublishes, Outcome } from './facts.ts';
 import { groupId, meantNode } from './names.ts';

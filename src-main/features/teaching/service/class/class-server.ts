@@ -121,7 +121,7 @@ async function filesOf(rendererDir: string | null): Promise<Map<string, { type: 
   const named = [...html.matchAll(/(?:src|href)="(\/[^"]+)"/g)].map(([, path = '']) => path);
   const files = await Promise.all(
     [`/${PAGE}`, ...named].map(async (path) => {
-      const file = await pageFile(rendererDir, path);
+      const file = pageFile(rendererDir, path);
       return file ? [[path, { type: file.type, bytes: await readFile(file.path) }] as const] : [];
     }),
   );

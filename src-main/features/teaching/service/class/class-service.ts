@@ -1,8 +1,8 @@
 import { randomInt } from 'node:crypto';
 import { networkInterfaces } from 'node:os';
 import type { Host } from '#features/contracts.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { nextCaption, type Caption } from '#features/timeline/model/caption.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
 import type { ClassPage } from '../../contract/class-page.ts';

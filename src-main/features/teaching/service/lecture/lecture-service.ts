@@ -15,6 +15,7 @@ import type { CourseEntry, CourseStore } from '../course-store.ts';
 import type { FactSources } from '../lesson/facts/lab-facts.ts';
 import { putBackLeftover } from '../lesson/open/put-back-leftover.ts';
 import { requireFree, valueNow } from '../lesson/require-free.ts';
+import { OPEN_LECTURE_KEY } from '../store-keys.ts';
 import { lectureFiles, parseLecture } from './lecture-files.ts';
 import { OpenLecture } from './open-lecture.ts';
 import { SceneTimes } from './scene-times.ts';
@@ -86,7 +87,7 @@ export class LectureService {
       'lecture.end': async () => {
         await this.#opened().end();
         await this.#close();
-        this.#options.store.write('open-lecture', null);
+        this.#options.store.write(OPEN_LECTURE_KEY, null);
         this.#notify();
       },
       'lecture.try': (input, { actor }) => tryScenes(this.#options.hostFor(actor), input),
@@ -121,7 +122,7 @@ export class LectureService {
       const { streams, buckets, mappings, design } = file.changes;
       const lab = valueNow(host, 'lab.snapshot');
       const changes = { streams, buckets, mappings, design, nodes: lab.nodes.length };
-      store.write('open-lecture', { lesson: file.id, title: file.title, ...changes, down: [] });
+      store.write(OPEN_LECTURE_KEY, { lesson: file.id, title: file.title, ...changes, down: [] });
       this.#open = new OpenLecture({
         sources: { host, listening, byHand },
         file,
@@ -146,12 +147,12 @@ export class LectureService {
   }
 
   #removeLeftover(after: number | null): void {
-    const left = this.#options.store.read('open-lecture');
+    const left = this.#options.store.read(OPEN_LECTURE_KEY);
     this.#stopLeftover();
     if (left === null) return;
     const { listening, byHand } = this.#options;
     const onDone = (): void => {
-      if (this.#open === null) this.#options.store.write('open-lecture', null);
+      if (this.#open === null) this.#options.store.write(OPEN_LECTURE_KEY, null);
     };
     this.#stopLeftover = putBackLeftover(
       left,

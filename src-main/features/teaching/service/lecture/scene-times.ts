@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
 import { beginOf, type LectureFile, type Scene } from '../../model/lecture/lecture-file.ts';
 import type { Takes } from '../../model/lecture/lecture.ts';
+import { SCENE_TIMES_KEY } from '../store-keys.ts';
 
 export interface SceneTime {
   /** How long it took to bring the lab to the beginning of the scene, in milliseconds. */
@@ -25,13 +26,13 @@ export class SceneTimes {
 
   add(lecture: LectureFile, scene: Scene, time: SceneTime): void {
     const key = keyOf(lecture, scene);
-    const { [key]: earlier = [], ...others } = this.#store.read('scene-times') ?? {};
+    const { [key]: earlier = [], ...others } = this.#store.read(SCENE_TIMES_KEY) ?? {};
     const kept = Object.entries(others).slice(1 - MAX_SCENES);
-    this.#store.write('scene-times', { ...Object.fromEntries(kept), [key]: [...earlier, time].slice(-MAX_TRIES) });
+    this.#store.write(SCENE_TIMES_KEY, { ...Object.fromEntries(kept), [key]: [...earlier, time].slice(-MAX_TRIES) });
   }
 
   of(lecture: LectureFile, scene: Scene): { takes: Takes; begins: Takes } {
-    const times = this.#store.read('scene-times')?.[keyOf(lecture, scene)] ?? [];
+    const times = this.#store.read(SCENE_TIMES_KEY)?.[keyOf(lecture, scene)] ?? [];
     return {
       takes: rangeOf(times.map(({ begin, act }) => begin + act)),
       begins: rangeOf(times.map(({ begin }) => begin)),

@@ -1,5 +1,5 @@
 import type { ErrorValue } from '#domain/error-value.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import { beatsOf, type Beat, type LectureFile, type Scene, type Shows } from '../../model/lecture/lecture-file.ts';
 import type { LectureRun } from '../../model/lecture/lecture.ts';
 import type { Facts } from '../../model/lesson/facts.ts';

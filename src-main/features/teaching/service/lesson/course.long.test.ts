@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
-import { findFirstPortForSites } from '#broker/testing/index.ts';
+import { findFirstPortForAnyShape } from '#broker/testing/index.ts';
 import { TEST_ENTRIES, TestCore } from '#core/testing/test-core.ts';
 import { DEFAULT_SIZE, NAMED_SHAPES } from '#domain/lab/lab-shape.ts';
 import { parseLesson } from './file/parse-lesson.ts';
@@ -21,7 +21,7 @@ const course = readdirSync(TEST_ENTRIES.course)
     return file;
   });
 
-const lab = forAllTests(async () => TestCore.ready({ firstPort: await findFirstPortForSites() }));
+const lab = forAllTests(async () => TestCore.ready({ firstPort: await findFirstPortForAnyShape() }));
 
 test.each(course)('$id can be completed on a real cluster', async (lesson) => {
   await lab.call('lab.resize', { size: lesson.lab === undefined ? DEFAULT_SIZE : NAMED_SHAPES[lesson.lab] });

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { requireConfirmed } from '#platform/rpc/require-confirmed.ts';
-import type { LearnerRecord, LearnerStore, Profile } from '#platform/workspace/learner-store.ts';
 import { teachingError } from '../../model/errors.ts';
 import type { LessonProfile } from '../../model/lesson/lesson.ts';
+import type { LearnerRecord, LearnerStore, Profile } from './learner-store.ts';
 
 /** The learners of this workspace with their progress. One is selected, and there is always at least one. */
 export class Learners {

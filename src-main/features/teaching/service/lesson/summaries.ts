@@ -1,9 +1,9 @@
-import type { LearnerRecord } from '#platform/workspace/learner-store.ts';
 import { actionsOf } from '../../model/lesson/check-lesson.ts';
 import type { LessonFile } from '../../model/lesson/lesson-file.ts';
 import type { LessonProgress, LessonSummary } from '../../model/lesson/lesson.ts';
 import { nodeStopsOf } from '../../model/lesson/node-stops.ts';
 import type { CourseEntry } from '../course-store.ts';
+import type { LearnerRecord } from './learner-store.ts';
 import { enterable } from './steps.ts';
 import { plainBlocks } from './text-blocks.ts';
 

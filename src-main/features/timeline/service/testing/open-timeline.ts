@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { tempFolder } from '#core/testing/temp-folder.ts';
 import { openDatabase } from '#platform/workspace/database.ts';
-import { TimelineStore } from '#platform/workspace/timeline-store.ts';
 import { causeOf } from '../../model/cause.ts';
 import { Recorder } from '../recorder.ts';
+import { TimelineStore } from '../timeline-store.ts';
 
 /** An empty timeline in its own database. */
 export function openTimeline(): { store: TimelineStore; recorder: Recorder; close(): void } {

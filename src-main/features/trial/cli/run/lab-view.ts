@@ -4,8 +4,8 @@ import type { Injection } from '#domain/lab/fault.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { WatchedProgram } from '#domain/program/program.ts';
-import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
 import type { Host } from '#features/contracts.ts';
+import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 
 const POLL_MS = 25;

@@ -1,6 +1,7 @@
-import { visit, type Document } from 'yaml';
 import type { z } from 'zod';
-import { exactNumber, JSON_NUMBER } from '#domain/text/exact-json.ts';
+import { dataOf } from '#domain/yaml/document-data.ts';
+import { jsonValueAsWritten, losesSpelling } from '#domain/yaml/spelling.ts';
+import type { Document } from '#domain/yaml/syntax-tree.ts';
 import '#domain/problem-texts.ts';
 
 /** A reason why a value does not fit its schema. */
@@ -28,14 +29,14 @@ class Readings {
 
 /**
  * Parses a YAML document with a schema, and preserves each value as it is written. In a field that allows any value,
- * `1.10` and a 64-bit id keep their digits (see `exactNumber`), and `007` is a string. A string field gets the
+ * `1.10` and a 64-bit id keep their digits (see `jsonValueAsWritten`), and `007` is a string. A string field gets the
  * characters as written. In an enum field, letter case does not matter.
  */
 export function readAsWritten<T>(
   document: Document,
   schema: z.ZodType<T>,
 ): { raw: unknown } & ({ file: T; misfits?: undefined } | { misfits: Misfit[] }) {
-  const tree: unknown = withReadings(document).toJS();
+  const tree = dataOf(document, { scalar: readingsOf });
   const tries = new Map<string, number>();
   for (;;) {
     const hasMore = new Set<string>();
@@ -52,28 +53,11 @@ export function readAsWritten<T>(
   }
 }
 
-function withReadings(document: Document): Document {
-  const copy = document.clone();
-  visit(copy, {
-    Scalar(role, node) {
-      const { value, source = String(value) } = node;
-      if (role === 'key' && value === null) node.value = source;
-      if (typeof value !== 'number' && typeof value !== 'boolean') return;
-      node.value = role === 'key' ? source : new Readings(freeValueOf(value, source), source, value);
-    },
-  });
-  return copy;
-}
-
-/**
- * Interprets what YAML read as a number or a boolean, for a field whose schema allows any value. A number keeps its
- * digits, and one that is not valid JSON, such as `007`, stays a string.
- */
-function freeValueOf(value: number | boolean, source: string): unknown {
-  if (typeof value === 'boolean') return value;
-  if (SHORT_DECIMAL.test(source)) return freeValueOf(value, source.replace(/\.$/, '').replace('.', '0.'));
-  if (!JSON_NUMBER.test(source)) return source;
-  return String(value) === source ? value : exactNumber(source);
+/** The first reading of a number or a boolean is for a field that allows any value, the second for a string. */
+function readingsOf(value: unknown, written: string): unknown {
+  if (!losesSpelling(value)) return value;
+  const digits = SHORT_DECIMAL.test(written) ? written.replace(/\.$/, '').replace('.', '0.') : written;
+  return new Readings(jsonValueAsWritten(value, digits), written, value);
 }
 
 /**
@@ -100,7 +84,7 @@ function choose(
   );
 }
 
-const plainOf = ({ all }: Readings): unknown => all.find((value) => ['number', 'boolean'].includes(typeof value));
+const plainOf = ({ all }: Readings): unknown => all.find(losesSpelling);
 const keyOf = (path: readonly PropertyKey[]): string => path.map(String).join('\n');
 
 type Issue = Misfit & { keys?: string[]; errors?: Issue[][] };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { importDesign } from '#features/design/model/import/index.ts';
 import { parseDesign } from '#features/design/model/text/parse.ts';
+import { importDesign } from '#features/import/model/index.ts';
 import type { KvImportFormat } from '#features/kv/model/kv-bulk.ts';
 import { parseText } from '#features/kv/service/import/parse-text.ts';
 import { readYamlFile } from './read-yaml-file.ts';

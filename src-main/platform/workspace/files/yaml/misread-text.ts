@@ -1,4 +1,13 @@
-import { isAlias, isMap, isNode, isPair, isScalar, visit, type Document, type Scalar } from 'yaml';
+import {
+  isAlias,
+  isMap,
+  isNode,
+  isPair,
+  isScalar,
+  visit,
+  type Document,
+  type Scalar,
+} from '#domain/yaml/syntax-tree.ts';
 
 /**
  * Finds unquoted text that YAML reads as syntax, so that part of the value is lost. A leading word with `!` becomes a

@@ -1,16 +1,17 @@
-import { LineCounter, type Document } from 'yaml';
 import type { z } from 'zod';
 import { isJetlabError } from '#domain/errors.ts';
+import { runSteps, type Steps } from '#domain/steps.ts';
 import { hintAt } from '#domain/text/nearest-name.ts';
 import { pastedYaml } from '#domain/text/pasted-text.ts';
 import { offsetsIn } from '#domain/yaml/parse-yaml.ts';
-import { parseTypedYaml } from '#domain/yaml/typed-yaml.ts';
+import { LineCounter, type Document } from '#domain/yaml/syntax-tree.ts';
+import { parseTypedYamlInSteps } from '#domain/yaml/typed-yaml.ts';
 import { usesIn } from './alias-uses.ts';
 import { readAsWritten } from './as-written.ts';
 import { foreignTypes } from './foreign-types.ts';
 import { invalidKeys, misreadText, negations } from './misread-text.ts';
 import { respelledWords } from './respelled-words.ts';
-import { inPlaceOfMissing, namesAt, unknownFields, type UnknownField } from './unknown-fields.ts';
+import { inPlaceOfMissing, nearestNameAt, unknownFields, type UnknownField } from './unknown-fields.ts';
 
 /** An error in the text of a file. Line and column start at 1. */
 export interface YamlProblem {
@@ -63,18 +64,29 @@ export function readYamlFile<T>(
   remark?: (file: T, isWritten: IsWritten) => Wrong[],
 ): ReadYaml<T> {
   const syntax = typeof source === 'string' ? parseSyntax(source) : source;
-  return 'problems' in syntax ? syntax : refusingErrors(() => checkDocument(syntax, schema, check, remark));
+  if ('problems' in syntax) return syntax;
+  try {
+    return checkDocument(syntax, schema, check, remark);
+  } catch (error) {
+    return refusedFor(error);
+  }
 }
 
-/**
- * Parses a text as YAML without checking it against a schema. This is the first half of `readYamlFile`, for a caller
- * that yields to the event loop before the second half.
- */
+/** Parses a text as YAML without checking it against a schema. This is the first half of `readYamlFile`. */
 export function parseSyntax(given: string): YamlSyntax {
+  return runSteps(parseSyntaxInSteps(given));
+}
+
+/** Like `parseSyntax`, for a caller that yields to the event loop between the steps. */
+export function* parseSyntaxInSteps(given: string): Steps<YamlSyntax> {
   const text = pastedYaml(given);
   if (text.length > MAX_CHARACTERS) return refusedWhole(`The file is larger than ${MAX_CHARACTERS / 1000} kB`);
   const lines = new LineCounter();
-  return refusingErrors(() => ({ document: parseTypedYaml(text, lines), lines, source: text }));
+  try {
+    return { document: yield* parseTypedYamlInSteps(text, lines), lines, source: text };
+  } catch (error) {
+    return refusedFor(error);
+  }
 }
 
 /**
@@ -88,16 +100,12 @@ export function lineOfField(text: string, path: readonly PropertyKey[]): number 
 }
 
 /** Turns an error into a problem of the file, so that it is named, and the other files of its folder are still read. */
-function refusingErrors<T>(read: () => T): T | Refused {
-  try {
-    return read();
-  } catch (error) {
-    // These errors come from thousands of nested lists, or from aliases of aliases.
-    if (error instanceof RangeError || error instanceof ReferenceError)
-      return refusedWhole('The file is nested too deeply');
-    if (isJetlabError(error)) throw error;
-    return refusedWhole(`Jetlab cannot read this file, because of a bug of its own: ${String(error)}`);
-  }
+function refusedFor(error: unknown): Refused {
+  // These errors come from thousands of nested lists, or from aliases of aliases.
+  if (error instanceof RangeError || error instanceof ReferenceError)
+    return refusedWhole('The file is nested too deeply');
+  if (isJetlabError(error)) throw error;
+  return refusedWhole(`Jetlab cannot read this file, because of a bug of its own: ${String(error)}`);
 }
 
 function checkDocument<T>(
@@ -110,7 +118,7 @@ function checkDocument<T>(
     const { line, col } = lines.linePos(offset);
     return { line: Math.max(1, line), column: Math.max(1, col) };
   };
-  // The parser reports a stack overflow as an error at each bracket. Throw instead, so that `refusingErrors` reports it
+  // The parser reports a stack overflow as an error at each bracket. Throw instead, so that `refusedFor` reports it
   // once.
   if (document.errors.some(({ message }) => message.startsWith('Maximum call stack'))) throw new RangeError();
   if (document.errors.length > 0) {
@@ -128,7 +136,7 @@ function checkDocument<T>(
   const misread = () => misreadText(document, source).map(({ offset, text }) => ({ ...at(offset), field: '', text }));
   if (read.misfits) {
     const notHere = (path: PropertyKey[]) =>
-      `The field ${String(path.at(-1))} does not exist here${hintAt(namesAt(schema, path).nearest)}`;
+      `The field ${String(path.at(-1))} does not exist here${hintAt(nearestNameAt(schema, path))}`;
     const misfits = read.misfits.map(({ path, code, message }) =>
       problem(path, code === 'unrecognized_keys' ? notHere(path) : namingMissing(path, message)),
     );

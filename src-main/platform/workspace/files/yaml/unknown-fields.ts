@@ -8,6 +8,8 @@ export interface UnknownField {
   value: unknown;
   /** The field names that the schema allows at this position. */
   known: string[];
+  /** The field names that the file has at this position. */
+  siblings: string[];
   /** The allowed name that the user probably meant; `null` if none is similar. */
   nearest: string | null;
   /** For the path of a value inside this field, the paths of the known fields that get it through an alias. */
@@ -18,11 +20,12 @@ export interface UnknownField {
 export function unknownFields(schema: z.ZodType, raw: unknown, kept: unknown): UnknownField[] {
   const below = (given: unknown, read: unknown, path: PropertyKey[]): UnknownField[] => {
     if (!isObject(given) || !isObject(read)) return [];
+    let namesOf: NamesOf | undefined;
     return Object.entries(given).flatMap(([key, value]) => {
       const here = [...path, Array.isArray(given) ? Number(key) : key];
-      return Object.hasOwn(read, key)
-        ? below(value, read[key], here)
-        : { path: here, value, ...namesAt(schema, here, given) };
+      if (Object.hasOwn(read, key)) return below(value, read[key], here);
+      namesOf ??= namesIn(schema, path, given);
+      return { path: here, value, ...namesOf(key) };
     });
   };
   return below(raw, kept, []);
@@ -36,32 +39,38 @@ export function inPlaceOfMissing(schema: z.ZodType, raw: unknown, path: readonly
   const [above, missing] = [path.slice(0, -1), String(path.at(-1))];
   const holder = above.reduce((value, key) => (isObject(value) ? value[String(key)] : undefined), raw);
   if (!isObject(holder) || Object.hasOwn(holder, missing)) return [];
+  const namesOf = namesIn(schema, above, holder);
   const unknown = Object.entries(holder)
-    .map(([key, value]) => ({ path: [...above, key], value, ...namesAt(schema, [...above, key], holder) }))
+    .map(([key, value]) => ({ path: [...above, key], value, ...namesOf(key) }))
     .filter(({ name, known }) => known.includes(missing) && !known.includes(name));
   const similar = unknown.filter(({ nearest }) => nearest === missing);
   return similar.length === 0 && unknown.length === 1 ? unknown : similar;
 }
 
+/** The allowed name that is most similar to that of the field at a path, without being equal to it. */
+export function nearestNameAt(schema: z.ZodType, path: readonly PropertyKey[]): string | null {
+  return namesIn(schema, path.slice(0, -1), {})(String(path.at(-1))).nearest;
+}
+
+type NamesOf = (name: string) => Omit<UnknownField, 'path' | 'value'>;
+
 /**
- * Returns the name of the field at a path, the field names that the schema allows there, and the allowed name that is
- * most similar to the field's name without being equal to it.
+ * Compares the names of one object with those that the schema allows there. Its fields share one list of siblings,
+ * because an object can have thousands of them.
  *
- * @param holder the object that has the field. A value such as its `kind` selects among the options of a union
+ * @param holder the object at `path`. A value such as its `kind` selects among the options of a union
  */
-export function namesAt(
-  schema: z.ZodType,
-  path: readonly PropertyKey[],
-  holder: Record<string, unknown> = {},
-): Omit<UnknownField, 'path' | 'value'> {
-  const name = String(path.at(-1));
-  const holders = schemasAt(schema, path.slice(0, -1)).filter((one) => one instanceof z.ZodObject);
+function namesIn(schema: z.ZodType, path: readonly PropertyKey[], holder: Record<string, unknown>): NamesOf {
+  const holders = schemasAt(schema, path).filter((one) => one instanceof z.ZodObject);
   const selected = holders.filter(({ shape }) =>
     Object.entries(shape).some(([key, own]) => own instanceof z.ZodLiteral && own.safeParse(holder[key]).success),
   );
   const known = [...new Set((selected.length > 0 ? selected : holders).flatMap(({ shape }) => Object.keys(shape)))];
-  const others = known.filter((other) => other !== name);
-  return { name, known, nearest: nearestName(name, others) };
+  const siblings = Object.keys(holder);
+  return (name) => {
+    const others = known.filter((other) => other !== name);
+    return { name, known, siblings, nearest: nearestName(name, others) };
+  };
 }
 
 /** The schemas that can apply to the value at a path, without their wrappers. */

@@ -2,12 +2,13 @@ import { mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readLimited, writeWhole } from '#broker/files/index.ts';
 import type { JetlabError } from '#domain/errors.ts';
+import { runSteps, type Steps } from '#domain/steps.ts';
 import { SMALL_FILE } from '#domain/text/file-limit.ts';
 import { fileText } from '#domain/text/file-text.ts';
 import type { ValueSource } from '../../../rpc/serve.ts';
 import { Turns } from '../../../rpc/turns.ts';
 import { watchFolder } from '../watch-folder.ts';
-import { parseSyntax, type ReadYaml, type YamlProblem, type YamlSyntax } from './read-yaml-file.ts';
+import { parseSyntaxInSteps, type ReadYaml, type YamlProblem, type YamlSyntax } from './read-yaml-file.ts';
 import { yamlText } from './yaml-text.ts';
 
 export interface StoreEntry<T, Shipped> {
@@ -30,8 +31,10 @@ interface StoreOptions<T, Shipped extends string> {
 interface KnownFile<T> {
   /** The file's size and modification time, by which a change is detected. */
   state: string;
-  /** The parsed YAML at first, replaced by the result of the schema check once that has run. */
-  content: { syntax: YamlSyntax } | { read: ReadYaml<T> };
+  /** What remains of parsing and checking the file. The steps return their result only once. */
+  steps: Steps<ReadYaml<T> | undefined>;
+  /** That result; `null` until then, or if the check has thrown. */
+  read: ReadYaml<T> | null;
 }
 
 /** The file names that the contract allows. The store ignores all other files. */
@@ -64,12 +67,7 @@ export class YamlStore<T, Shipped extends string> {
     await turns.give();
     for (const dir of Object.values<string>(this.#parts.dirs)) {
       for (const name of namesIn(dir)) {
-        // Parsing and checking are separate steps with a yield in between, because each takes tens of milliseconds for
-        // a long file.
-        if (turns.isDue) await turns.give();
-        this.#current(name, join(dir, name));
-        if (turns.isDue) await turns.give();
-        this.#parsed(name, join(dir, name));
+        for (const _ of this.#parsed(name, join(dir, name))) if (turns.isDue) await turns.give();
       }
     }
     this.#isLoaded = true;
@@ -97,7 +95,7 @@ export class YamlStore<T, Shipped extends string> {
     const { shipped, dirs } = this.#parts;
     return [shipped, 'workspace' as const].flatMap((from) =>
       namesIn(dirs[from]).flatMap((name) => {
-        const read = this.#parsed(name, join(dirs[from], name));
+        const read = runSteps(this.#parsed(name, join(dirs[from], name)));
         return read === null ? [] : { name, from, file: read.file, problems: read.problems };
       }),
     );
@@ -147,36 +145,34 @@ export class YamlStore<T, Shipped extends string> {
     return join(dir, name);
   }
 
-  #parsed(name: string, path: string): ReadYaml<T> | null {
-    const known = this.#current(name, path);
-    if (known === null) return null;
+  /** Returns the cached file, or reads it if it is new or has changed. `null` for a file that is not listed. */
+  *#parsed(name: string, path: string): Steps<ReadYaml<T> | null> {
     try {
-      if ('syntax' in known.content) known.content = { read: this.#parts.parse(known.content.syntax) };
-      return known.content.read;
+      const { size, mtimeMs } = statSync(path);
+      const state = `${size} ${mtimeMs}`;
+      let known = this.#known.get(path);
+      if (known?.state !== state) {
+        const bytes = size > MAX_BYTES ? Buffer.alloc(MAX_BYTES, ' ') : readLimited(path, SMALL_FILE);
+        known = { state, read: null, steps: this.#parse(name, bytes) };
+        this.#known.set(path, known);
+      }
+      // Callers share the steps, so a file is parsed once even if it is listed while `load` is at work on it.
+      for (;;) {
+        const step = known.steps.next();
+        if (step.done) return (known.read ??= step.value ?? null);
+        yield;
+      }
     } catch {
-      // Skips a file whose check throws, so that the other files are still listed.
+      // The file was deleted after the folder was read, or its check throws. The other files are still listed.
       return null;
     }
   }
 
-  /** Returns the cached file. If it is new or has changed, parses its syntax first. */
-  #current(name: string, path: string): KnownFile<T> | null {
-    try {
-      const { size, mtimeMs } = statSync(path);
-      const state = `${size} ${mtimeMs}`;
-      const known = this.#known.get(path);
-      if (known?.state === state) return known;
-      const { text, problems } = yamlText(
-        name,
-        size > MAX_BYTES ? Buffer.alloc(MAX_BYTES, ' ') : readLimited(path, SMALL_FILE),
-      );
-      const file = { state, content: { syntax: problems.length > 0 ? { file: null, problems } : parseSyntax(text) } };
-      this.#known.set(path, file);
-      return file;
-    } catch {
-      // The file was deleted after the folder was read.
-      return null;
-    }
+  *#parse(name: string, bytes: Uint8Array): Steps<ReadYaml<T>> {
+    const { text, problems } = yamlText(name, bytes);
+    const syntax = problems.length > 0 ? { file: null, problems } : yield* parseSyntaxInSteps(text);
+    yield;
+    return this.#parts.parse(syntax);
   }
 }
 

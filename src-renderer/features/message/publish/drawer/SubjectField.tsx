@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
-import { OWN_READER } from '#features/consumer/model/consumer.ts';
 import type { PublishDraft, PublishProblem } from '#features/message/model/publish-draft.ts';
+import { OWN_READER } from '#features/stream/model/consumer.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { Field } from '#renderer/ui/Field.tsx';
 import { Icon } from '#renderer/ui/Icon.tsx';

@@ -3,7 +3,7 @@ import { completeSubject } from '#domain/subject/complete.ts';
 import { subjectsCollide } from '#domain/subject/subject.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { useHost, useTopic, type HostClient } from '#renderer/host/index.ts';
-import { completionsOfApps, type Completion } from '#renderer/state/slots.tsx';
+import { inSlot, type Completion } from '#renderer/state/slots.tsx';
 
 /** The debounce delay before the request to the host. */
 const STILL_MS = 120;
@@ -32,7 +32,7 @@ export function useSubjectCompletions(typed: string, streams: readonly StreamSum
       // Use `allSettled`, so that the other sources still give suggestions if one fails.
       void Promise.allSettled([
         ...names.map((name) => storedIn(host, name, within)),
-        completionsOfApps(host, typed),
+        inSlot('subject.complete')?.(host, typed) ?? Promise.resolve([]),
       ]).then((found) => {
         if (isWanted) setAsked(found.flatMap((result) => (result.status === 'fulfilled' ? result.value : [])));
       });

@@ -1,4 +1,4 @@
-import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
+import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 import type { ConsumerCase } from '../case.ts';
 import { diagnoseConsumer } from '../causes.ts';
 

@@ -1,6 +1,7 @@
 import { Validator } from '@cfworker/json-schema';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { caseCount } from '#broker/testing/case-count.ts';
 import { jsonRules, SchemaRegistry } from './schema-registry.ts';
 
 const NEWEST = 'https://json-schema.org/draft/2020-12/schema';
@@ -56,7 +57,7 @@ test('the verdict on generated schemas and payloads is that of another validator
         );
       }
     }),
-    { seed: 43, numRuns: 1_000 },
+    { seed: 43, numRuns: caseCount(1_000) },
   );
 });
 

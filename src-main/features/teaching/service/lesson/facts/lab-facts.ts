@@ -1,8 +1,8 @@
 import type { Answer, PlaygroundState } from '#features/consumer/model/playground.ts';
 import type { Host, TopicName, ValueOf } from '#features/contracts.ts';
+import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { LiveSourceState } from '#features/message/model/live.ts';
 import type { PublishRunStatus } from '#features/message/model/publish.ts';
-import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import type { AnsweredCall } from '#platform/rpc/create-host.ts';
 import type {
   Facts,

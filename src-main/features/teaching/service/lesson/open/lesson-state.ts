@@ -1,10 +1,10 @@
 import type { ErrorValue } from '#domain/error-value.ts';
-import type { LearnerRecord, Profile } from '#platform/workspace/learner-store.ts';
 import type { Facts } from '../../../model/lesson/facts.ts';
 import type { LessonFile, LessonStep, Measure } from '../../../model/lesson/lesson-file.ts';
 import type { LessonRun } from '../../../model/lesson/lesson.ts';
 import { readFact } from '../../../model/lesson/read-facts.ts';
 import type { Value } from '../../../model/lesson/reading.ts';
+import type { LearnerRecord, Profile } from '../learner-store.ts';
 import { enterable } from '../steps.ts';
 
 /** The progress of a list of actions, as the screen shows it. */

@@ -1,6 +1,5 @@
 import { waitUntil } from '#broker/wait/index.ts';
 import type { AnsweredCall } from '#platform/rpc/create-host.ts';
-import type { LearnerRecord, Profile } from '#platform/workspace/learner-store.ts';
 import { teachingError } from '../../../model/errors.ts';
 import type { LessonAction } from '../../../model/lesson/action.ts';
 import type { Facts } from '../../../model/lesson/facts.ts';
@@ -10,6 +9,7 @@ import { keysIn } from '../../../model/lesson/keys-in.ts';
 import type { LessonFile } from '../../../model/lesson/lesson-file.ts';
 import type { LessonRun } from '../../../model/lesson/lesson.ts';
 import { LabFacts, type FactSources } from '../facts/lab-facts.ts';
+import type { LearnerRecord, Profile } from '../learner-store.ts';
 import { AckOps } from '../perform/ack-ops.ts';
 import type { LessonContext } from '../perform/context.ts';
 import { Listeners } from '../perform/listeners.ts';

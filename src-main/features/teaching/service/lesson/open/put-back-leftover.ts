@@ -1,5 +1,5 @@
-import type { OpenLesson } from '#platform/workspace/learner-store.ts';
 import { LabFacts, type FactSources } from '../facts/lab-facts.ts';
+import type { OpenLesson } from '../learner-store.ts';
 import { AckOps } from '../perform/ack-ops.ts';
 import { Listeners } from '../perform/listeners.ts';
 import { Waiter } from '../perform/waiter.ts';

@@ -1,5 +1,5 @@
 import { isJetlabError } from '#domain/errors.ts';
-import type { OpenLesson } from '#platform/workspace/learner-store.ts';
+import type { OpenLesson } from '../learner-store.ts';
 import type { LessonContext } from '../perform/context.ts';
 import { mapSubjects } from '../perform/map-subjects.ts';
 import { removeDesign } from '../perform/on-design.ts';

@@ -1,4 +1,4 @@
-import type { LearnerRecord } from '#platform/workspace/learner-store.ts';
+import type { LearnerRecord } from '../learner-store.ts';
 import type { LessonState } from './lesson-state.ts';
 import { allResults } from './results.ts';
 

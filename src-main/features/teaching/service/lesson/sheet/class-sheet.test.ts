@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { csvCell } from '#domain/text/csv.ts';
-import type { LearnerRecord } from '#platform/workspace/learner-store.ts';
+import type { LearnerRecord } from '../learner-store.ts';
 import { classSheet } from './class-sheet.ts';
 
 const now = new Date('2026-03-04T10:00:00Z');

@@ -1,5 +1,5 @@
-import type { LearnerRecord } from '#platform/workspace/learner-store.ts';
 import type { LessonFile } from '../../../model/lesson/lesson-file.ts';
+import type { LearnerRecord } from '../learner-store.ts';
 import { sheetCsv } from './csv.ts';
 import { sheetPage } from './page.ts';
 import type { SheetRow } from './sheet-row.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LearnerRecord } from '#platform/workspace/learner-store.ts';
+import type { LearnerRecord } from '../learner-store.ts';
 import { learnersIn, progressFile } from './progress-file.ts';
 
 const record = { title: 'Kill', startedAt: 0, lastAt: 0, step: null, doneAt: 1, timesDone: 1 };

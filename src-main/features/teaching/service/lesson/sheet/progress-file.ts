@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { LearnerRecord, type Profile } from '#platform/workspace/learner-store.ts';
 import { teachingError } from '../../../model/errors.ts';
+import { LearnerRecord, type Profile } from '../learner-store.ts';
 import type { Learner } from './class-sheet.ts';
 
 /** The progress of one learner, for a teacher who collects it from many machines. */

@@ -1,0 +1,1 @@
+export function withProgress<T>(text: string, work: Promise<T>): Promise<{ result: T; seconds: string }>;

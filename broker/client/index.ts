@@ -1,0 +1,2 @@
+export { misbehave, type Misbehaviour } from './misbehave.ts';
+export { Pull } from './pull.ts';

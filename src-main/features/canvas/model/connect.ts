@@ -1,0 +1,126 @@
+import { consumerFilters, consumerName, type PlannedStream } from '#features/design/model/document.ts';
+import { withService, withUses } from '#features/design/model/edit/service-uses.ts';
+import { withConsumer, withStream } from '#features/design/model/gesture/assets.ts';
+import { boxesOf, isSubjects, type Box, type SubjectsBox } from '#features/design/model/gesture/boxes.ts';
+import type { Canvas, Outcome } from '#features/design/model/gesture/gesture.ts';
+import { namesOf, only, refuse, withSubjects } from '#features/design/model/gesture/outcome.ts';
+import { consumerOf, filterConsumer, readConsumer, subscribe } from '#features/design/model/gesture/read-subjects.ts';
+import { storeSubjects } from '#features/design/model/gesture/store-subjects.ts';
+import { consumerPath } from '#features/design/model/system/consumer-readers.ts';
+import type { ElementId, Store } from '#features/design/model/system/system.ts';
+import { copyStream } from './copy-stream.ts';
+import { mapSubject } from './map-subject.ts';
+
+/** Returns the outcome of drawing a line from one element to another; `null` if such a line has no meaning. */
+export function connect(canvas: Canvas, from: ElementId, to: ElementId): Outcome | null {
+  const boxes = boxesOf(canvas);
+  const [start, end] = [boxes.get(from), boxes.get(to)];
+  if (!start || !end || from === to) return null;
+  if (end.is === 'service') return toService(canvas, start, end.name, false);
+  if (start.is === 'service') {
+    if (isSubjects(end)) return publish(canvas, start.name, end, false);
+    if (end.is === 'stream')
+      return refuse(
+        'A service publishes to subjects, not to streams.',
+        `Draw ${start.name} to a subject, and that to ${end.name}.`,
+      );
+    return end.is === 'bucket' ? bucketLine(canvas, start.name, 'puts', end.store.config, null) : null;
+  }
+  if (start.is === 'consumer') return null;
+  if (end.is === 'bucket')
+    return refuse(
+      `${end.name} takes keys, not subjects.`,
+      `Draw a service to ${end.name} to put ${end.store.kind === 'KV bucket' ? 'keys' : 'objects'}.`,
+    );
+  if (!isSubjects(start)) return end.is === 'stream' ? copyStream(canvas, start.store, end.store.config, false) : null;
+  if (end.is === 'stream') return storeSubjects(canvas, start, end.store);
+  if (end.is === 'consumer') return filterConsumer(canvas, start, end);
+  if (start.is !== 'subject' || end.is !== 'subject') return null;
+  const [[source], [target]] = [start.subjects, end.subjects];
+  return source && target ? mapSubject(canvas, source, target) : null;
+}
+
+/**
+ * Returns the outcome of drawing a line from a box to a service, which then reads from that box.
+ *
+ * @param isNew whether the gesture creates the service
+ */
+export function toService(canvas: Canvas, from: Box, service: string, isNew: boolean): Outcome | null {
+  switch (from.is) {
+    case 'service':
+      return null;
+    case 'subject':
+    case 'domain':
+      return subscribe(canvas, from, service, isNew);
+    case 'consumer':
+      return readConsumer(canvas, from, service, isNew);
+    case 'bucket':
+      return bucketLine(canvas, service, 'watches', from.store.config, isNew ? `service ${service}` : null);
+    case 'stream':
+      return readStream(canvas, from.store, service, isNew);
+  }
+}
+
+/** Returns the outcome of drawing a line from a service to a subject or domain: the service becomes a publisher. */
+export function publish(canvas: Canvas, service: string, to: SubjectsBox, isNew: boolean): Outcome {
+  const names = to.subjects.filter(({ planned }) => !planned.publishers?.includes(service)).map(({ name }) => name);
+  if (names.length === 0) return refuse(`${service} publishes it already.`);
+  return only(
+    canvas,
+    names.length === 1 ? 'Publish' : `Publish ${namesOf(names)}`,
+    `let ${service} publish ${namesOf(names)}`,
+    () => ({
+      design: withSubjects(canvas.design, names, ({ publishers = [] }) => ({ publishers: [...publishers, service] })),
+      element: isNew ? `service ${service}` : null,
+    }),
+  );
+}
+
+/**
+ * Returns the outcome of drawing a line between a service and a bucket: the service puts into the bucket, or watches
+ * it.
+ *
+ * @param element the service or the bucket, if the gesture creates it
+ */
+export function bucketLine(
+  canvas: Canvas,
+  service: string,
+  field: 'puts' | 'watches',
+  bucket: PlannedStream,
+  element: ElementId | null,
+): Outcome {
+  const label = bucket.name.slice(bucket.name.indexOf('_') + 1);
+  const uses = canvas.design.services?.find(({ name }) => name === service)?.[field] ?? [];
+  if (uses.includes(bucket.name)) return refuse(`${service} ${field === 'puts' ? 'puts into' : 'watches'} it already.`);
+  const items = bucket.name.startsWith('KV_') ? 'keys' : 'objects';
+  const effect = field === 'puts' ? `let ${service} put ${items} into ${label}` : `let ${service} watch ${label}`;
+  return only(canvas, field === 'puts' ? `Put ${items}` : `Watch ${label}`, effect, () => ({
+    design: withService(withStream(canvas.design, bucket), service, (entry) =>
+      withUses(entry, field, [...uses, bucket.name]),
+    ),
+    element,
+  }));
+}
+
+function readStream(canvas: Canvas, store: Store, service: string, isNew: boolean): Outcome {
+  const own = store.consumers.find((consumer) => consumer.service?.name === service);
+  if (own) {
+    const instead = consumerFilters(own.config).length === 0 ? null : `Draw a subject to ${own.name} to read more.`;
+    return refuse(`${service} reads it already, through the consumer ${own.name}.`, instead);
+  }
+  const made = consumerOf(canvas, store, service);
+  if (!('consumer' in made)) return made;
+  const { consumer } = made;
+  const filters = consumerFilters(consumer);
+  const what = filters.length === 0 ? `all of ${store.label}` : `${namesOf(filters)} from ${store.label}`;
+  return only(
+    canvas,
+    'Read through a new consumer',
+    `let ${service} read ${what}, through a new consumer ${consumerName(consumer)}`,
+    () => ({
+      design: withConsumer(canvas.design, consumer),
+      readers: new Map([[consumerPath(consumer), service]]),
+      element: isNew ? `service ${service}` : null,
+    }),
+  );
+}

@@ -1,0 +1,63 @@
+import { subscriberName, type Design, type MapArrangement, type Subscriber } from '#features/design/model/document.ts';
+import { withPatch } from '#features/design/model/edit/items.ts';
+import { consumerNameFor } from '#features/design/model/gesture/new-items.ts';
+import { withSubjects } from '#features/design/model/gesture/outcome.ts';
+
+/**
+ * Renames elements in `design.map`, which holds the positions and groups of the boxes. `follow` returns an element's
+ * new id, or `null` to remove the element.
+ */
+export function followOnMap(design: Design, follow: (element: string) => string | null): Design {
+  const { map } = design;
+  if (!map) return design;
+  const places = Object.entries(map.places ?? {}).flatMap(([key, position]) => {
+    // The key of a service's card starts with `publisher` or `reader`, because a service can be drawn in both columns.
+    // Keep that prefix.
+    const side = /^(?:publisher|reader) /.exec(key)?.[0] ?? 'service ';
+    const next = follow(key.replace(/^(?:publisher|reader) /, 'service '));
+    return next === null ? [] : [[next.replace(/^service /, side), position] as const];
+  });
+  const groups = Object.entries(map.groups ?? {})
+    .map(([name, members]) => [name, members.flatMap((member) => follow(member) ?? [])] as const)
+    .filter(([, members]) => members.length > 0);
+  const next: MapArrangement = withPatch(map, {
+    places: places.length === 0 ? undefined : Object.fromEntries(places),
+    groups: groups.length === 0 ? undefined : Object.fromEntries(groups),
+  });
+  return withPatch(design, { map: Object.keys(next).length === 0 ? undefined : next });
+}
+
+/** Renames a service everywhere in the design. If `to` is `null`, removes every mention of the service. */
+export function followService(design: Design, from: string, to: string | null): Design {
+  const follow = (names: readonly string[]): string[] => names.flatMap((name) => (name === from ? (to ?? []) : name));
+  const services = (design.services ?? []).flatMap((service) =>
+    service.name !== from ? [service] : to === null ? [] : [{ ...service, name: to }],
+  );
+  const roles = design.roles.map((role) =>
+    role.members?.includes(from) ? { ...role, members: follow(role.members) } : role,
+  );
+  const named = design.subjects.map(({ subject }) => subject);
+  const next = withSubjects(design, named, ({ publishers, subscribers }) => ({
+    ...(publishers?.includes(from) ? { publishers: follow(publishers) } : {}),
+    ...(subscribers?.some((subscriber) => subscriberName(subscriber) === from)
+      ? {
+          subscribers: subscribers.flatMap((own) =>
+            subscriberName(own) !== from ? [own] : to === null ? [] : [renamedSubscriber(own, to)],
+          ),
+        }
+      : {}),
+  }));
+  return followOnMap(withPatch(next, { roles, services: services.length === 0 ? undefined : services }), (element) =>
+    element !== `service ${from}` ? element : to === null ? null : `service ${to}`,
+  );
+}
+
+/**
+ * Returns the subscriber with another service name. If its queue group is named after the service, the group is renamed
+ * too.
+ */
+export function renamedSubscriber(subscriber: Subscriber, name: string): Subscriber {
+  if (typeof subscriber === 'string') return name;
+  const isNamedAfter = subscriber.queue === consumerNameFor(subscriber.name);
+  return { ...subscriber, name, ...(isNamedAfter ? { queue: consumerNameFor(name) } : {}) };
+}

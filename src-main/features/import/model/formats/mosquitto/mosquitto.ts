@@ -1,0 +1,73 @@
+import type { PlannedRole } from '#domain/access/roles.ts';
+import { Found } from '../../found.ts';
+import type { ImportFormat } from '../../imported-design.ts';
+import { assumed, changed } from '../../remarks/remark.ts';
+import { doubtOfSubject } from '../../values/plain-names.ts';
+import { gainsWildcard, subjectOf } from '../../values/read-name.ts';
+
+const RULE = /^\s*(topic|pattern)\s+(?:(read|write|readwrite|deny)\s+)?(\S.*?)\s*$/;
+const USER = /^\s*user\s+(\S.*?)\s*$/;
+const OTHER = /^\s*(?:#.*)?$/;
+const LISTS = ['publish', 'subscribe'] as const;
+
+/** Imports an access control list of the MQTT broker Mosquitto. Its users become roles. */
+export const importMosquitto: ImportFormat = (source) => {
+  const lines = source.text.split('\n');
+  if (!lines.some((line) => RULE.test(line)) || !lines.every((line) => [RULE, USER, OTHER].some((is) => is.test(line))))
+    return null;
+  const found = new Found();
+  const roles = new Map<string, PlannedRole>();
+  const users = new Set(lines.map((line) => USER.exec(line)?.[1]));
+  // The rules for clients without a login, and the patterns, must not go to a user that has the name of their role.
+  const freeName = (name: string): string => (users.has(name) ? freeName(`${name}_`) : name);
+  let user = freeName('anonymous');
+  for (const [at, line] of lines.entries()) {
+    user = USER.exec(line)?.[1] ?? user;
+    if (USER.test(line) && !roles.has(user)) roles.set(user, { name: user });
+    const [, kind, access = 'readwrite', rule = ''] = RULE.exec(line) ?? [];
+    const topic = rule.replaceAll('%u', '{user}').replaceAll('%c', '{client}');
+    if (kind === undefined) continue;
+    const subject = subjectOf(topic).replaceAll(/\{[^{}.]+\}/g, '*');
+    const name = kind === 'pattern' ? freeName('everyone') : user;
+    // The full wildcard and `$SYS` topics go only into the role's permissions. They do not become planned subjects.
+    if (subject === '>' || subject.startsWith('$SYS.'))
+      found.lines.push({ part: '', line: at + 1, found: rule, is: 'role', became: name, why: '' });
+    else found.subject(topic, at + 1);
+    if (subject === '>' && rule !== '#')
+      found.remarks.push(assumed(`${name} has >, which matches more than ${rule}.`, at + 1));
+    if (subject.startsWith('$SYS.'))
+      found.remarks.push(assumed(`${name} has ${subject} for ${rule}. In NATS, $SYS has other subjects.`, at + 1));
+    if (/[\s"]/.test(rule)) found.remarks.push(...doubtOfSubject(rule, subject, at + 1));
+    if (kind === 'pattern')
+      found.remarks.push(
+        assumed(`The role ${name} has ${subject}. Mosquitto applies ${rule} to each user instead.`, at + 1),
+      );
+    else if (topic !== rule)
+      found.remarks.push(assumed(`${name} has ${subject}, but Mosquitto fills in ${rule} only in a pattern.`, at + 1));
+    if (gainsWildcard(rule, '/', /^[+#]$/))
+      found.remarks.push(assumed(`${name} has ${subject}, but ${rule} has no such wildcard for Mosquitto.`, at + 1));
+    // In MQTT, `a/#` matches `a` too.
+    const subjects = rule.endsWith('/#') && subject !== '>' ? [subject, subject.slice(0, -'.>'.length)] : [subject];
+    if (subjects.length > 1) found.remarks.push(changed(`For ${rule}, ${name} has ${subjects.join(' and ')}.`, at + 1));
+    const role = roles.get(name) ?? { name };
+    const side = access === 'deny' ? 'deny' : 'allow';
+    for (const list of LISTS) {
+      if (access === (list === 'publish' ? 'read' : 'write')) continue;
+      role[list] = { ...role[list], [side]: [...new Set([...(role[list]?.[side] ?? []), ...subjects])] };
+    }
+    roles.set(name, role);
+  }
+  return found.imported('Mosquitto access control list', source.name, { roles: [...roles.values()].map(closed) });
+};
+
+/**
+ * Adds `deny: '>'` to a role's publish or subscribe permission if it has no allow list. Mosquitto denies whatever is
+ * not allowed, but NATS allows everything if there is no allow list.
+ */
+function closed(role: PlannedRole): PlannedRole {
+  const open = LISTS.filter((list) => role[list]?.allow === undefined);
+  return {
+    ...role,
+    ...Object.fromEntries(open.map((list) => [list, { deny: [...new Set([...(role[list]?.deny ?? []), '>'])] }])),
+  };
+}

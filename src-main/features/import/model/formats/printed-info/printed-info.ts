@@ -1,0 +1,102 @@
+import type { PlannedConsumer, PlannedStream } from '#features/design/model/document.ts';
+import { withoutUnstated } from '#features/design/model/edit/without-defaults.ts';
+import { Found } from '../../found.ts';
+import type { Fields, ImportFormat } from '../../imported-design.ts';
+import { assumed, leftOut } from '../../remarks/remark.ts';
+import { fieldNamed } from '../../values/field-names.ts';
+import { readWritten } from '../../values/written-config.ts';
+
+const HEAD = /^\s*Information for (Stream|Consumer) (\S+)(?: > (\S+))?(?: created .*)?$/;
+/** Matches the start of another output, such as that about a bucket, or the command before it. */
+const OTHER_HEAD = /^\s*(?:Information for |Account Information|(?:\S*[$>%#] )?nats )/;
+const SECTION = /^\s*([A-Z][\w ]+):\s*$/;
+/** Sections that describe the state of the asset, not its configuration. */
+const PRESENT = /^(?:State|Cluster Information|Mirror Information|Source Information)$/;
+/** These sections also have the settings of a mirror or a source, beside its `PROGRESS`. */
+const OF_COPY = /^(?:Mirror|Source) Information$/;
+const PROGRESS = /^(?:Lag|Last Seen|Error)$/;
+const ROW = /^\s*([A-Z][\w /-]*?):\s+(\S.*?)\s*$/;
+/** Labels whose values the output usually has elsewhere too. */
+const REDUNDANT = /^(?:Pull Mode|Name|Durable Name)$/;
+/** Fields that are lists or objects, and that the output describes in words. */
+const DESCRIBED = new Set(['sources', 'mirror', 'subject_transform', 'republish', 'backoff']);
+/** Matches a size that the output has rounded to two or three digits. */
+const ROUNDED = /^[\d.,]+ [KMGTP]iB$/;
+
+/** Imports the human-readable output of `nats stream info` and `nats consumer info`, also of several calls in a row. */
+export const importPrintedInfo: ImportFormat = (source) => {
+  const lines = source.text.split('\n');
+  const heads = lines.flatMap((text, at) => (HEAD.test(text) ? [at] : []));
+  if (heads.length === 0) return null;
+  const found = new Found();
+  const streams: PlannedStream[] = [];
+  const consumers: PlannedConsumer[] = [];
+  const read: number[] = [];
+  for (const [i, start] of heads.entries()) {
+    const [, is, stream = '', name = ''] = HEAD.exec(lines[start] ?? '') ?? [];
+    const kind = is === 'Stream' ? 'stream' : 'consumer';
+    const given: Fields = {};
+    const left: string[] = [];
+    let section = '';
+    const below = lines.slice(start + 1, heads[i + 1]);
+    const end = below.findIndex((text) => OTHER_HEAD.test(text));
+    const rows = end < 0 ? below : below.slice(0, end);
+    read.push(
+      start + 1,
+      ...rows.flatMap((text, at) => (/^\s/.test(text) || SECTION.test(text) || ROW.test(text) ? start + at + 2 : [])),
+    );
+    if (kind === 'consumer' && !rows.some((text) => text.includes('Durable Name:')))
+      found.remarks.push(assumed(`Jetlab takes ${name} as durable. The output does not say whether it is.`, start + 1));
+    for (const [at, text] of rows.entries()) {
+      section = SECTION.exec(text)?.[1] ?? section;
+      if (section === 'Metadata') {
+        // Skip the metadata that the server adds, whose keys begin with `_nats`.
+        const key = /^\s*(?!_nats)(\S+):\s+\S/.exec(text)?.[1];
+        if (key !== undefined) left.push(`the metadata ${key}`);
+        continue;
+      }
+      const [, label = '', value = ''] = ROW.exec(text) ?? [];
+      if (PRESENT.test(section)) {
+        if (OF_COPY.test(section) && text.trim() !== '' && !SECTION.test(text) && !PROGRESS.test(label))
+          left.push(label === '' ? `the line “${text.trim()}”` : `${label} ${value} under ${section}`);
+        continue;
+      }
+      if (label === '') {
+        // A value can go on in lines without a label, as the sources of a stream do.
+        if (/^\s+\S/.test(text) && !SECTION.test(text)) left.push(`the line “${text.trim()}”`);
+        continue;
+      }
+      if (ROUNDED.test(value))
+        found.remarks.push(
+          assumed(`${label} is exactly ${value}. The nats command prints it rounded.`, start + at + 2),
+        );
+      // Old versions of `nats` print storage and retention in one line: `Retention: File - Limits`.
+      const [, storage, retention] = /^(File|Memory) - (\w+)$/.exec(value) ?? [];
+      const [, startSeq] = /^From Sequence ([\d,]+)$/.exec(value) ?? [];
+      if (label === 'Retention' && retention !== undefined) Object.assign(given, { storage, retention });
+      else if (/^Acknowledge?ments$/.test(label) && /^(?:true|false)$/.test(value)) given['no_ack'] = value === 'false';
+      else if (value === 'New Per Subject') Object.assign(given, { discard: 'new', discard_new_per_subject: true });
+      else if (label === 'Deliver Policy' && startSeq)
+        Object.assign(given, { deliver_policy: 'by_start_sequence', opt_start_seq: startSeq.replaceAll(',', '') });
+      else if (REDUNDANT.test(label) && [name || stream, 'true'].includes(value)) continue;
+      else if (REDUNDANT.test(label)) left.push(`${label} ${value}`);
+      else if (label in given) left.push(`a second ${label}, ${value}`);
+      // A subject can have a comma. The command prints a blank after those between subjects.
+      else if (/^(?:Subjects|Filter Subjects?)$/.test(label)) given[label] = value.split(/,(?: +|$)/).filter(Boolean);
+      else if (fieldNamed(kind, label) !== null && !DESCRIBED.has(fieldNamed(kind, label) ?? '')) given[label] = value;
+      else left.push(`${label} ${value}`);
+    }
+    const { config, problems } = readWritten(kind, given, 'program');
+    const own = withoutUnstated(kind, config, []);
+    const remarks = [...left, ...problems];
+    const why = remarks.length === 0 ? '' : `Left out: ${remarks.join(', ')}.`;
+    if (kind === 'stream') streams.push({ ...own, name: stream });
+    else consumers.push({ ...own, stream, durable_name: name });
+    const became = kind === 'stream' ? stream : `${stream}/${name}`;
+    found.lines.push({ part: '', line: start + 1, found: (lines[start] ?? '').trim(), is: kind, became, why });
+  }
+  found.addUnnamedLines(source.text, read);
+  if (lines.some((text) => PRESENT.test(SECTION.exec(text)?.[1] ?? '')))
+    found.remarks.push(leftOut('The design does not have the state of the streams and consumers.'));
+  return found.withConfigs('Output of the nats command', source.name, streams, consumers);
+};

@@ -1,0 +1,38 @@
+import type { Design } from '#features/design/model/document.ts';
+import { mergeDesign, type Merge } from '#features/design/model/edit/merge.ts';
+import { placesIn, type PartialImport, type ReadLine } from '../imported-design.ts';
+import { assumed, leftOut, type Remark } from '../remarks/remark.ts';
+
+/**
+ * Returns the change that adds an import to a design, with remarks on what it does not take and what it assumes.
+ *
+ * @param holder what has the values that stay, as the subject of a sentence: `Another file`
+ */
+export function mergeImport(design: Design, imported: PartialImport, holder: string): Merge & { remarks: Remark[] } {
+  const { design: added, account, lines = [] } = imported;
+  // An import has its only account just as its name. Beside other accounts, it must be one of them.
+  const accounts =
+    account !== undefined && design.accounts?.length
+      ? [design.accounts.find(({ name }) => name === account) ?? { name: account }]
+      : undefined;
+  const merge = mergeDesign(design, accounts ? { ...added, accounts } : added);
+  const remarks = remarksOf(merge, holder, lines);
+  if (account !== undefined && account !== design.name && accounts === undefined)
+    remarks.push(
+      leftOut(`The design lacks the name of the account ${account}. An export names its account after the design.`),
+    );
+  return { ...merge, remarks };
+}
+
+function remarksOf({ conflicts, assumptions }: Merge, holder: string, lines: readonly ReadLine[]): Remark[] {
+  const placeOf = placesIn(lines);
+  const notTaken = conflicts.map(({ kind, name, fields }) => {
+    const effect = kind === 'schema' ? ' The subjects of both have that schema.' : '';
+    const differ = fields.length === 0 ? 'They differ.' : `They differ in ${fields.join(', ')}.`;
+    return {
+      ...leftOut(`${holder} has the ${kind} ${name} too, and its values stay. ${differ}${effect}`),
+      ...placeOf(kind, name),
+    };
+  });
+  return [...assumptions.map((text) => assumed(text)), ...notTaken];
+}

@@ -1,0 +1,54 @@
+import { createServer, type IncomingMessage } from 'node:http';
+import { isJetlabError } from '#domain/errors.ts';
+import { checkSource } from '#platform/control/same-origin.ts';
+import { closeServer, listenOnLoopback } from '#platform/pages/listen.ts';
+import { securityHeaders } from '#platform/pages/security-headers.ts';
+import { metricsError } from '../model/errors.ts';
+
+/** Starts an HTTP server from which Prometheus scrapes the metrics that `read` returns. */
+export type ServeMetrics = (port: number, read: () => Promise<string>) => Promise<MetricsServer>;
+
+export interface MetricsServer {
+  port: number;
+  close(): Promise<void>;
+}
+
+/**
+ * Serves the metrics on loopback. Prometheus has no token, so every program on this computer can read them: nothing in
+ * them may be secret. Throws `metrics-port-in-use`.
+ */
+export const serveMetrics: ServeMetrics = async (wanted, read) => {
+  let port = wanted;
+  const server = createServer((request, response) => {
+    answer(request, port, read).then(
+      ({ status, text }) => {
+        response.writeHead(status, {
+          ...securityHeaders({ connect: [] }),
+          'content-type': `text/plain; ${status === 200 ? 'version=0.0.4; ' : ''}charset=utf-8`,
+          'cache-control': 'no-store',
+          ...(status === 405 ? { allow: 'GET' } : {}),
+        });
+        response.end(text);
+      },
+      () => response.destroy(),
+    );
+  });
+  try {
+    port = await listenOnLoopback(server, port);
+  } catch (error) {
+    if (isJetlabError(error, 'port-in-use')) throw metricsError('metrics-port-in-use', error.details);
+    throw error;
+  }
+  return { port, close: () => closeServer(server) };
+};
+
+async function answer(
+  { headers, method, url }: IncomingMessage,
+  port: number,
+  read: () => Promise<string>,
+): Promise<{ status: number; text: string }> {
+  if (checkSource(headers, port) !== null) return { status: 403, text: 'Forbidden\n' };
+  if (method !== 'GET') return { status: 405, text: 'Method not allowed\n' };
+  if (url?.split('?')[0] !== '/metrics') return { status: 404, text: 'The metrics are at /metrics\n' };
+  return { status: 200, text: await read() };
+}

@@ -1,0 +1,59 @@
+import { ForkedProcess } from '#broker/forked/forked-process.ts';
+import type { JetlabError } from '#domain/errors.ts';
+import { playError } from '../model/errors.ts';
+import type { FromStandIns, Requests, ToStandIns } from './stand-ins/protocol.ts';
+
+export interface StandInEvents {
+  onReport(report: Extract<FromStandIns, { type: 'figures' | 'full' }>): void;
+  /** Called when the process has exited, including after `kill`. */
+  onEnd(error: JetlabError): void;
+}
+
+/** The host's side of the process in which the stand-ins run. */
+export class StandInProcess {
+  readonly #process: ForkedProcess<ToStandIns>;
+  readonly #open = new Map<number, PromiseWithResolvers<unknown>>();
+  #requests = 0;
+  #end: JetlabError | null = null;
+
+  constructor(entry: string, { onReport, onEnd }: StandInEvents) {
+    this.#process = new ForkedProcess({
+      entry,
+      onMessage: (received) => {
+        const message = received as FromStandIns;
+        if (message.type === 'answer') this.#open.get(message.id)?.resolve(message.value);
+        else if (message.type === 'refusal') this.#open.get(message.id)?.reject(failure(message.reason));
+        else onReport(message);
+      },
+      onEnd: (how) => {
+        const end = (this.#end = failure(`The process of the stand-ins has ended (${how}).`));
+        for (const { reject } of this.#open.values()) reject(end);
+        onEnd(end);
+      },
+    });
+  }
+
+  /** @throws JetlabError `play-refused`, also if the process ends first */
+  async ask<Name extends keyof Requests>(
+    name: Name,
+    input: Parameters<Requests[Name]>[0],
+  ): Promise<Awaited<ReturnType<Requests[Name]>>> {
+    if (this.#end !== null) throw this.#end;
+    const id = (this.#requests += 1);
+    const answer = Promise.withResolvers<unknown>();
+    this.#open.set(id, answer);
+    this.#process.send({ id, name, input });
+    return (await answer.promise.finally(() => this.#open.delete(id))) as Awaited<ReturnType<Requests[Name]>>;
+  }
+
+  kill(): Promise<void> {
+    return this.#process.kill();
+  }
+}
+
+function failure(reason: string): JetlabError {
+  return playError('play-refused', {
+    reason,
+    help: 'Check that the nodes run and their client links are open, and try again.',
+  });
+}

@@ -1,0 +1,276 @@
+import type { JetStreamApi } from '#broker/jetstream/api.ts';
+import { connectWithRetry } from '#broker/load/index.ts';
+import { waitUntil } from '#broker/wait/index.ts';
+import { formatCountOf } from '#domain/text/count.ts';
+import type { Rename } from '../../model/edit-plan.ts';
+import { findUnplayed } from '../../model/ledger/find-unplayed.ts';
+import { Ledger } from '../../model/ledger/ledger.ts';
+import type { StreamLedger } from '../../model/ledger/stream-ledger.ts';
+import { traceSteps, type TimedPass } from '../../model/ledger/trace.ts';
+import { isLimit, type PlayPlan } from '../../model/plan.ts';
+import { DEFAULT_KNOBS, type MessageTrace } from '../../model/status.ts';
+import { playApi } from '../play-api.ts';
+import { AbsenceWatch } from './absence-watch.ts';
+import { awaitInterest } from './await-interest.ts';
+import { readFigures } from './figures.ts';
+import type { Instance } from './instance.ts';
+import { Observer } from './observer.ts';
+import type { Endpoints, Figures, FromStandIns, Requests } from './protocol.ts';
+import { Schedule } from './schedule.ts';
+import { Sender } from './sender.ts';
+import { StandIn } from './stand-in.ts';
+import { StreamWatch } from './stream-watch.ts';
+
+const TICK_MS = 10;
+const POLL_TIMEOUT_MS = 2_000;
+/**
+ * The figures are normally collected four times a second. A design with more subjects, or more streams and consumers,
+ * than these limits gets them only once a second.
+ */
+const MAX_SUBJECTS_AT_FULL_PACE = 100;
+const MAX_ASSETS_AT_FULL_PACE = 30;
+/**
+ * The delay of the first report after a change. It is shorter than the usual interval, so that the effect shows at
+ * once.
+ */
+const FIRST_REPORT_MS = 80;
+const MAX_WAITING = 1_000_000;
+const HOLD_TIMEOUT_MS = 250;
+const TRACE_TIMEOUT_MS = 2_000;
+/**
+ * How long `sendOne` waits to learn which subject a mapping chose. It is longer than the time after which the ledger
+ * counts such a message as dropped.
+ */
+const MAPPING_TIMEOUT_MS = 10_000;
+/** How long the readers may catch up after the last publish. */
+const CATCH_UP_MS = 1_000;
+/**
+ * The name of Jetlab's own stand-in, which publishes on subjects that have no publisher in the design. No service can
+ * have this name.
+ */
+const JETLAB = '';
+
+type InputOf<Name extends keyof Requests> = Parameters<Requests[Name]>[0];
+
+/**
+ * Runs the stand-ins of a plan, and keeps the ledger.
+ *
+ * `Schedule` decides when to publish, and `Sender` publishes through an `Instance`. Instances connect through the
+ * client links, and also read the messages. `StreamWatch` and `Observer` connect to the servers' own ports to measure.
+ * All of them except `Schedule` record what they observe in the `Ledger`.
+ */
+export class Player implements Requests {
+  readonly #report: (message: FromStandIns) => void;
+  readonly #ledger = new Ledger();
+  readonly #sender = new Sender(this.#ledger);
+  readonly #schedule = new Schedule(this.#ledger, this.#sender);
+  readonly #standIns = new Map<string, StandIn>();
+  readonly #absences = new AbsenceWatch();
+  readonly #watches = new WeakMap<StreamLedger, StreamWatch>();
+  #opened: { endpoints: Endpoints; api: JetStreamApi; observer: Observer } | null = null;
+  #plan: PlayPlan | null = null;
+  /** The last message that `sendOne` sent. The figures include its trace until the next one is sent. */
+  #followed: { id: number; read(): MessageTrace } | null = null;
+  #connections = 0;
+  #reportEveryMs = 250;
+  #reportedAt = 0;
+
+  constructor(report: (message: FromStandIns) => void) {
+    this.#report = report;
+  }
+
+  async open(endpoints: Endpoints): Promise<null> {
+    const connection = await connectWithRetry('jetlab-play', endpoints.directUrls, endpoints.login);
+    const observer = new Observer(connection, this.#ledger, (service) => this.#standIns.get(service)?.onHandled());
+    this.#opened = { endpoints, observer, api: playApi(connection, POLL_TIMEOUT_MS) };
+    setInterval(() => this.#tick(), TICK_MS);
+    return null;
+  }
+
+  async hold(): Promise<null> {
+    this.#schedule.pause();
+    await waitUntil(() => this.#sender.unacked === 0, { timeoutMs: HOLD_TIMEOUT_MS, everyMs: 2 });
+    return null;
+  }
+
+  async play({ plan: next, renames, knobs }: InputOf<'play'>): Promise<Figures> {
+    const plan = next ?? this.#plan;
+    if (plan === null || this.#opened === null) throw new Error('The stand-ins have no plan');
+    if (next !== null) this.#usePlan(next, renames, this.#opened.api);
+    const knobsOf = new Map(knobs);
+    for (const name of [JETLAB, ...plan.services]) this.#standIn(name);
+    for (const [name, standIn] of this.#standIns) {
+      const isPlanned = name === JETLAB || plan.services.includes(name);
+      standIn.knobs = knobsOf.get(name) ?? { ...DEFAULT_KNOBS, isRunning: isPlanned };
+    }
+    const lines = [...this.#ledger.lines.values()].filter(({ isRemoved }) => !isRemoved);
+    const readersOf = ({ line }: (typeof lines)[number]) => line.readers.map((name) => this.#standIn(name));
+    for (const line of lines) {
+      const readers = readersOf(line);
+      line.isSubscribed &&= readers.some(({ isActive }) => isActive);
+      if (readers.some((reader) => reader.knobs.isOwnProgram)) line.ownReaderUntil = Infinity;
+      else if (line.hasOwnReader) line.ownReaderUntil = performance.now();
+    }
+    this.#opened.observer.listen();
+    this.#schedule.use(plan, ({ service }) => this.#standIn(service ?? JETLAB));
+    const linesOf = Map.groupBy(
+      lines.flatMap((line) => line.line.readers.map((reader) => ({ line, reader }))),
+      ({ reader }) => reader,
+    );
+    await Promise.all(
+      [...this.#standIns.values()].map((standIn) =>
+        standIn.run((linesOf.get(standIn.name) ?? []).map(({ line }) => line)),
+      ),
+    );
+    const starting = lines.filter((line) => !line.isSubscribed && readersOf(line).some(({ isActive }) => isActive));
+    const newReaders = new Set(starting.flatMap(readersOf).flatMap(({ instances }) => instances));
+    await awaitInterest([...newReaders], this.#instances);
+    for (const line of starting) line.isSubscribed = true;
+    this.#absences.use(plan);
+    this.#schedule.resume(performance.now());
+    this.#reportedAt = performance.now() - this.#reportEveryMs + FIRST_REPORT_MS;
+    return this.#figures(plan);
+  }
+
+  async sendOne({ subject, concrete, payload }: InputOf<'sendOne'>): Promise<MessageTrace> {
+    const ledger = this.#ledger;
+    const publications = this.#schedule.publications.filter(
+      ({ publication }) => publication.element === `subject ${subject}`,
+    );
+    const paced = publications.find(({ standIn }) => standIn.isActive) ?? publications[0];
+    // If the publisher is stopped, it has no connection, so Jetlab's own stand-in sends the message.
+    const standIn = paced?.standIn.isActive ? paced.standIn : this.#standIn(JETLAB);
+    const instance = standIn.nextInstance();
+    if (paced === undefined || instance === undefined) throw new Error('No stand-in is connected to a node.');
+    const { id, count } = ledger.nextId(paced.publication);
+    const generated = paced.compose(count);
+    const message = { subject: concrete ?? generated.subject, payload: payload ?? generated.payload };
+    const sentAt = performance.now();
+    const sinceSent = (): number => Math.round((performance.now() - sentAt) * 10) / 10;
+    const passes: TimedPass[] = [];
+    const leaderOf = (stream: string) => this.#watchOf(stream)?.figures.leader ?? null;
+    ledger.traced.set(id, (pass) => {
+      const node = pass.to.startsWith('stream ') ? leaderOf(pass.to.slice('stream '.length)) : (pass.node ?? null);
+      passes.push({ ...pass, node, afterMs: sinceSent() });
+    });
+    const head = {
+      planned: subject,
+      subject: message.subject,
+      payload: payload ?? Buffer.from(generated.payload).toString().trimEnd(),
+    };
+    const read = (): MessageTrace => ({ ...head, steps: traceSteps(ledger, { id, subject: head.subject, passes }) });
+    const before = this.#followed;
+    this.#followed = { id, read };
+    // Delete the previous message's trace only after a delay, because its `sendOne` call may still be waiting and needs
+    // it.
+    if (before) setTimeout(() => ledger.traced.delete(before.id), MAPPING_TIMEOUT_MS + TRACE_TIMEOUT_MS);
+    this.#sender.send(standIn, instance, paced.publication, id, message, sentAt);
+    const isOnItsWay = (): boolean =>
+      [...ledger.lines.values()].some((line) => line.waiting.has(id) && (line.isSubscribed || !line.stored.has(id)));
+    await waitUntil(() => !ledger.isUnmapped(id), { timeoutMs: MAPPING_TIMEOUT_MS, everyMs: 5 });
+    await waitUntil(() => !isOnItsWay(), { timeoutMs: TRACE_TIMEOUT_MS, everyMs: 5 });
+    return read();
+  }
+
+  async finish({ timeoutMs }: InputOf<'finish'>): Promise<{ figures: Figures; unchecked: string[] }> {
+    if (this.#plan === null) throw new Error('The stand-ins have no plan');
+    const ledger = this.#ledger;
+    const absences = this.#absences.findings;
+    this.#schedule.pause();
+    await waitUntil(() => this.#sender.unacked === 0, { timeoutMs, everyMs: 10 });
+    this.#sender.giveUp(performance.now());
+    const isRead = () =>
+      [...ledger.lines.values()].every(({ waiting, isSubscribed }) => !isSubscribed || waiting.size === 0);
+    await waitUntil(isRead, { timeoutMs: CATCH_UP_MS, everyMs: 10 });
+    for (const instance of this.#instances) instance.isFrozen = true;
+    const frozenAt = performance.now();
+    const unanswered = () =>
+      [...ledger.streams.keys()].filter((name) => !(Number(this.#watchOf(name)?.auditedAt) > frozenAt));
+    await waitUntil(() => unanswered().length === 0 && ledger.undecided === 0, { timeoutMs, everyMs: 50 });
+    const unchecked = unanswered().map((name) => `${name} or one of its consumers did not answer.`);
+    const { undecided } = ledger;
+    if (undecided > 0)
+      unchecked.push(`Jetlab could not find out what became of ${formatCountOf(undecided, 'message')}.`);
+    const figures = this.#figures(this.#plan);
+    for (const { stream, hasUnfollowedRemovals } of ledger.streams.values()) {
+      const { name, maxBytes, config } = stream;
+      if (hasUnfollowedRemovals) unchecked.push(`${name} has removed old messages that Jetlab no longer followed.`);
+      if (isLimit(maxBytes) && !isLimit(config['max_bytes']) && Number(this.#watchOf(name)?.figures.bytes) > maxBytes) {
+        unchecked.push(`${name} has grown beyond its max_bytes, which is not played.`);
+      }
+    }
+    // Skip `findUnplayed` if a user's program replaces a stand-in, because the ledger does not see all of that
+    // program's messages.
+    const hasOwnProgram = [...this.#standIns.values()].some(({ knobs }) => knobs.isOwnProgram);
+    unchecked.push(...absences, ...this.#plan.unplayed, ...(hasOwnProgram ? [] : findUnplayed(ledger, this.#plan)));
+    return { figures, unchecked };
+  }
+
+  get #instances(): Instance[] {
+    return [...this.#standIns.values()].flatMap(({ instances }) => instances);
+  }
+
+  #usePlan(plan: PlayPlan, renames: readonly Rename[], api: JetStreamApi): void {
+    this.#plan = plan;
+    this.#ledger.usePlan(plan, performance.now(), renames);
+    for (const [from, to] of renames) {
+      const standIn = this.#standIns.get(from);
+      if (standIn && this.#standIns.delete(from)) this.#standIns.set(to, Object.assign(standIn, { name: to }));
+    }
+    const subjects = new Set(plan.publications.map(({ name }) => name)).size;
+    this.#reportEveryMs = subjects > MAX_SUBJECTS_AT_FULL_PACE ? 1_000 : 250;
+    for (const tracked of this.#ledger.streams.values()) {
+      const watch = this.#watches.get(tracked) ?? new StreamWatch(tracked, this.#ledger, api);
+      watch.everyMs = plan.streams.length + plan.consumers.length > MAX_ASSETS_AT_FULL_PACE ? 1_000 : 250;
+      this.#watches.set(tracked, watch);
+    }
+  }
+
+  #standIn(name: string): StandIn {
+    const standIn =
+      this.#standIns.get(name) ??
+      new StandIn(name, {
+        ledger: this.#ledger,
+        onReply: (tokens, reply) => this.#sender.onReply(tokens, reply),
+        connect: (connectionName) => {
+          const { clientUrls: urls = [], login = {} } = this.#opened?.endpoints ?? {};
+          // Rotate the URLs for each connection, so that the instances are spread over the nodes.
+          const first = this.#connections++ % urls.length;
+          return connectWithRetry(connectionName, [...urls.slice(first), ...urls.slice(0, first)], login);
+        },
+      });
+    this.#standIns.set(name, standIn);
+    return standIn;
+  }
+
+  #watchOf(stream: string): StreamWatch | undefined {
+    const tracked = this.#ledger.streams.get(stream);
+    return tracked && this.#watches.get(tracked);
+  }
+
+  #tick(): void {
+    const now = performance.now();
+    this.#schedule.tick(now);
+    this.#sender.tick(now);
+    for (const { instances } of this.#standIns.values()) for (const instance of instances) instance.work(now);
+    this.#absences.check(this.#standIns, now);
+    if (this.#plan === null || now - this.#reportedAt < this.#reportEveryMs) return;
+    this.#reportedAt = now;
+    this.#ledger.expire(now);
+    this.#report({ type: 'figures', figures: this.#figures(this.#plan) });
+    const waiting = [...this.#ledger.lines.values()].reduce((sum, line) => sum + line.waiting.size, 0);
+    if (waiting > MAX_WAITING) this.#report({ type: 'full', waiting });
+  }
+
+  #figures(plan: PlayPlan): Figures {
+    const [ledger, sender, schedule, standIns] = [this.#ledger, this.#sender, this.#schedule, this.#standIns];
+    const figures = readFigures(plan, {
+      ledger,
+      sender,
+      schedule,
+      standIns,
+      watchOf: (stream) => this.#watchOf(stream),
+    });
+    return { ...figures, trace: this.#followed?.read() ?? null };
+  }
+}

@@ -1,0 +1,222 @@
+import { headers as createHeaders, type Msg } from '@nats-io/nats-core';
+import { AckGaps, Outbox, readAnswer, type Ended } from '#broker/load/index.ts';
+import type { Stop } from '#features/canvas/model/message-routes.ts';
+import type { PublishError } from '../../model/explain-loss.ts';
+import type { Ledger } from '../../model/ledger/ledger.ts';
+import type { Publication } from '../../model/plan.ts';
+import type { PlayedStream } from '../../model/status.ts';
+import type { Composed } from './compose.ts';
+import type { Instance } from './instance.ts';
+import { ID_HEADER } from './protocol.ts';
+import type { StandIn } from './stand-in.ts';
+
+/** The maximum number of unacked messages per stream. At this limit, the stream's publishers send no new messages. */
+const MAX_UNACKED = 2_000;
+const MIN_GAP_MS = 1_000;
+/**
+ * The error codes that report a temporary condition, and so do not mean that the stream refuses the message. They stand
+ * for: no responders; JetStream is not available or not enabled yet; an earlier attempt is still in process.
+ */
+const NO_REFUSAL = new Set([503, 10008, 10039, 10076, 10158]);
+const TOO_LARGE = { isRefusal: true, text: 'the message is larger than max_payload of the server' };
+
+interface Unacked {
+  id: number;
+  standIn: StandIn;
+  message: Composed;
+  stops: Stop[];
+  /** The last error with which an attempt was answered. */
+  error: PublishError | null;
+  /**
+   * The state of the stream's ledger when the message was first sent. It is used to detect that the stream has
+   * restarted its sequences.
+   */
+  before: { lastSeq: number; generation: number };
+}
+
+/** The publishes to one stream that wait for their acks. */
+interface Queue {
+  number: number;
+  stream: string;
+  outbox: Outbox;
+  unacked: Map<number, Unacked>;
+  gaps: AckGaps;
+  lastGap: PlayedStream['lastGap'];
+}
+
+type Attempt = Ended['message'];
+
+/**
+ * Publishes the messages of all stand-ins. A message for a stream gets a `Nats-Msg-Id`, and is retried if no ack
+ * arrives. Any other message is sent once.
+ */
+export class Sender {
+  readonly #ledger: Ledger;
+  readonly #queues: Queue[] = [];
+  readonly #byStream = new Map<string, Queue>();
+
+  constructor(ledger: Ledger) {
+    this.#ledger = ledger;
+  }
+
+  get unacked(): number {
+    return this.#queues.reduce((sum, { outbox }) => sum + outbox.inFlight, 0);
+  }
+
+  /** Whether some stream still acks, but more slowly than its publishers send. */
+  get isOverloaded(): boolean {
+    const now = epochNow();
+    return this.#queues.some(({ outbox, gaps }) => outbox.inFlight > MAX_UNACKED / 2 && gaps.openGap(now) === null);
+  }
+
+  isFull(stream: string | null): boolean {
+    return stream !== null && (this.#byStream.get(stream)?.outbox.inFlight ?? 0) >= MAX_UNACKED;
+  }
+
+  lastGapOf(stream: string): PlayedStream['lastGap'] {
+    const queue = this.#byStream.get(stream);
+    const open = queue?.gaps.openGap(epochNow());
+    if (!open || open.lengthMs < MIN_GAP_MS) return queue?.lastGap ?? null;
+    return { startedAt: open.startedAt, ms: open.lengthMs, isOver: false };
+  }
+
+  /** Publishes a message. Returns the name of the stream that must ack it; `null` if no ack is expected. */
+  send(
+    standIn: StandIn,
+    instance: Instance,
+    publication: Publication,
+    id: number,
+    message: Composed,
+    now: number,
+  ): string | null {
+    const ledger = this.#ledger;
+    const stops = ledger.send(id, message.subject, instance.node, now);
+    standIn.sent.total += 1;
+    const tracked = ledger.streams.get(stops[0]?.stream ?? '');
+    if (tracked === undefined || tracked.stream.config['no_ack'] === true) {
+      const reply = publication.kind === 'request' ? `${instance.inbox}.reply.${id}` : undefined;
+      if (this.#publish(instance, id, message, reply, false)) ledger.published(id, stops, 'unknown', now);
+      else ledger.published(id, stops, 'failed', now, TOO_LARGE);
+      return null;
+    }
+    const queue = this.#queueOf(tracked.stream.name);
+    const attempt = queue.outbox.take(now);
+    const { lastSeq, generation } = tracked;
+    queue.unacked.set(attempt.seq, { id, standIn, message, stops, error: null, before: { lastSeq, generation } });
+    standIn.unacked += 1;
+    queue.gaps.expect(epochNow());
+    this.#attempt(queue, attempt, instance, now);
+    return queue.stream;
+  }
+
+  /**
+   * Handles a stream's reply to a publish. The first argument has the last tokens of the reply subject: the numbers of
+   * the queue, the message and the attempt.
+   */
+  onReply([number, seq, attempt]: string[], reply: Msg): void {
+    const queue = this.#queues[Number(number)];
+    if (queue === undefined) return;
+    const now = performance.now();
+    const answer = readAnswer(reply.headers?.code ?? 0, reply.data);
+    const unacked = queue.unacked.get(Number(seq));
+    if (unacked && answer.kind !== 'ack' && answer.code !== undefined)
+      unacked.error = { isRefusal: !NO_REFUSAL.has(answer.code), text: answer.text };
+    this.#end(queue, queue.outbox.answered(Number(seq), Number(attempt), answer, now), now);
+  }
+
+  /** Resends the messages whose retry is due, and gives up those that have waited too long for an ack. */
+  tick(now: number): void {
+    for (const queue of this.#queues) {
+      queue.gaps.tick(epochNow());
+      if (queue.outbox.inFlight === 0) continue;
+      for (const ended of queue.outbox.expire(now)) this.#end(queue, ended, now);
+      for (const attempt of queue.outbox.due(now)) {
+        const { standIn, message } = queue.unacked.get(attempt.seq) ?? {};
+        const instance = standIn?.nextInstance();
+        const subject = message && this.#ledger.routes.mapped(message.subject);
+        const isStillStored = subject && this.#ledger.routes.stops(subject)[0]?.stream === queue.stream;
+        if (instance && isStillStored) this.#attempt(queue, attempt, instance, now);
+        else if (!standIn?.isActive || !isStillStored) this.#abandon(queue, attempt, now);
+      }
+    }
+  }
+
+  giveUp(now: number): void {
+    for (const queue of this.#queues) for (const ended of queue.outbox.giveUp(now)) this.#end(queue, ended, now);
+  }
+
+  #attempt(queue: Queue, attempt: Attempt, instance: Instance, now: number): void {
+    const unacked = queue.unacked.get(attempt.seq);
+    if (unacked === undefined) return;
+    const reply = `${instance.inbox}.${queue.number}.${attempt.seq}.${attempt.attempts + 1}`;
+    if (this.#publish(instance, unacked.id, unacked.message, reply, true)) queue.outbox.attempted(attempt, now);
+    else {
+      unacked.error = TOO_LARGE;
+      this.#abandon(queue, attempt, now);
+    }
+  }
+
+  /** Gives up a message as if the server had permanently refused it. */
+  #abandon(queue: Queue, attempt: Attempt, now: number): void {
+    queue.outbox.attempted(attempt, now);
+    const answer = { kind: 'not-stored', retry: false, code: 0, text: '' } as const;
+    this.#end(queue, queue.outbox.answered(attempt.seq, attempt.attempts, answer, now), now);
+  }
+
+  /** Publishes a message. Returns false if the client library refuses it as larger than the server allows. */
+  #publish(
+    { connection }: Instance,
+    id: number,
+    message: Composed,
+    reply: string | undefined,
+    isAcked: boolean,
+  ): boolean {
+    const headers = createHeaders();
+    try {
+      if (message.chunk) {
+        headers.set('Nats-Rollup', 'sub');
+        connection.publish(message.chunk.subject, message.chunk.payload, { headers });
+      }
+      headers.set(ID_HEADER, String(id));
+      if (isAcked) headers.set('Nats-Msg-Id', String(id));
+      connection.publish(message.subject, message.payload, { headers, ...(reply && { reply }) });
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
+  #end(queue: Queue, ended: Ended | null, now: number): void {
+    const unacked = ended && queue.unacked.get(ended.message.seq);
+    if (!ended || !unacked) return;
+    const { id, standIn, stops, error, before } = unacked;
+    queue.unacked.delete(ended.message.seq);
+    standIn.unacked -= 1;
+    const { ack, outcome } = ended;
+    if (ack !== null || error?.isRefusal || queue.outbox.inFlight === 0) {
+      const { gap } = queue.gaps.acked(epochNow(), queue.outbox.inFlight) ?? {};
+      if (gap && gap.lengthMs >= MIN_GAP_MS)
+        queue.lastGap = { startedAt: gap.startedAt, ms: gap.lengthMs, isOver: true };
+    }
+    const tracked = this.#ledger.streams.get(queue.stream);
+    // If the ack has a sequence that was already in use before the publish, the stream has lost its messages and
+    // restarted its numbering.
+    if (ack && ack.sequence <= before.lastSeq && tracked?.generation === before.generation) tracked.restart(now);
+    if (ack) this.#ledger.published(id, stops, ack.sequence, now);
+    else this.#ledger.published(id, stops, outcome === 'indeterminate' ? 'unknown' : 'failed', now, error);
+  }
+
+  #queueOf(stream: string): Queue {
+    const known = this.#byStream.get(stream);
+    if (known !== undefined) return known;
+    const number = this.#queues.length;
+    const queue = { number, stream, outbox: new Outbox(), unacked: new Map(), gaps: new AckGaps(), lastGap: null };
+    this.#queues.push(queue);
+    this.#byStream.set(stream, queue);
+    return queue;
+  }
+}
+
+function epochNow(): number {
+  return performance.timeOrigin + performance.now();
+}

@@ -1,0 +1,75 @@
+import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
+import { describeLosses, reasonOfLoss, type InterestChange } from '#features/consumer/model/retained.ts';
+import { interestLosses } from '#features/consumer/service/interest-losses.ts';
+import type { AccountSession } from '#platform/nats/account-session.ts';
+import type { ApplyStep } from '../../model/apply/apply-plan.ts';
+
+const POSITION = 'The consumer has delivered messages, and a new one does not know which are acked.';
+
+/**
+ * Returns the stream and the change of consumer interest if a step deletes or updates a consumer; otherwise `null`.
+ * Such a change can make the stream delete messages.
+ */
+export function interestChangeOf({
+  request,
+}: Pick<ApplyStep, 'request'>): { stream: string; change: InterestChange } | null {
+  switch (request.do) {
+    case 'delete-consumer':
+      return { stream: request.stream, change: { kind: 'remove', name: request.consumer } };
+    case 'put-consumer': {
+      const name = String(request.config['durable_name'] ?? request.config['name']);
+      return request.isNew
+        ? null
+        : { stream: request.stream, change: { kind: 'filter', name, filters: filtersOf(request.config) } };
+    }
+    default:
+      return null;
+  }
+}
+
+/**
+ * For each step that deletes or updates a consumer, adds to `loses` a description of the messages that the stream will
+ * delete as a result.
+ */
+export async function withConsumerLosses(steps: readonly ApplyStep[], account: AccountSession): Promise<ApplyStep[]> {
+  return Promise.all(
+    steps.map(async (planned) => {
+      const step = await withPositionLoss(planned, account);
+      const of = interestChangeOf(step);
+      // Ignore a stream that does not respond: its own step reports that.
+      const losses = of && (await interestLosses(account, of.stream, of.change).catch(() => null));
+      if (of === null || losses === null) return step;
+      const reason = reasonOfLoss(of.change.kind, of.change.name, losses);
+      const words = `${of.stream} deletes ${describeLosses(losses)}. ${reason.replace(/\.$/, '')}`;
+      const irreversible = step.irreversible ?? 'Jetlab does not save the messages that the stream deletes.';
+      return { ...step, loses: [...step.loses, words], irreversible };
+    }),
+  );
+}
+
+/**
+ * Makes a step ask for confirmation if it would lose a consumer's position in its stream. That is so if the step
+ * deletes the consumer, or gives it a new or shorter `inactive_threshold`.
+ */
+async function withPositionLoss(step: ApplyStep, account: AccountSession): Promise<ApplyStep> {
+  const [of, expiry] = [interestChangeOf(step), soonerExpiry(step)];
+  if (of === null || (step.does !== 'delete' && expiry === null)) return step;
+  if (!(await hasPosition(of.stream, of.change.name, account))) return step;
+  const loses = expiry === null ? [] : [`the position of ${of.change.name}, when no client uses it for ${expiry}`];
+  return { ...step, loses: [...step.loses, ...loses], question: POSITION };
+}
+
+/** The `inactive_threshold` that a step gives a consumer, as text, if it is new or shorter; otherwise `null`. */
+function soonerExpiry({ request, undo }: ApplyStep): string | null {
+  if (request.do !== 'put-consumer' || undo.do !== 'put-consumer') return null;
+  const thresholdOf = (config: Record<string, unknown>): number => Number(config['inactive_threshold']) || Infinity;
+  const next = thresholdOf(request.config);
+  return next < thresholdOf(undo.config) ? formatDuration(nanosFromWire(next)) : null;
+}
+
+/** Whether a consumer has delivered messages, or its state cannot be read. */
+async function hasPosition(stream: string, consumer: string, account: AccountSession): Promise<boolean> {
+  const info = await account.api.consumerInfo(stream, consumer, { request: consumer, stream }).catch(() => null);
+  return (info?.['delivered'] as { consumer_seq?: number } | undefined)?.consumer_seq !== 0;
+}

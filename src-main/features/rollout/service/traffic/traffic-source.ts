@@ -1,0 +1,128 @@
+import { statSync } from 'node:fs';
+import type { DesignTraffic } from '#features/design/model/design.ts';
+import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
+import { toPattern } from '#features/design/model/tokens.ts';
+import type { DesignFiles } from '#features/design/service/design-files.ts';
+import type { DesignReader } from '#features/design/service/design-reader.ts';
+import type { Target } from '#features/target/service/target.ts';
+import { Cell } from '#platform/rpc/cell.ts';
+import { forEachInTurns } from '#platform/rpc/turns.ts';
+import { TrafficSample } from './traffic-sample.ts';
+
+const EVERY_MS = 1_000;
+/** The number of seconds over which each rate is computed, so that subjects with few messages get a rate too. */
+const SECONDS = 4;
+const UNPLANNED_SHOWN = 30;
+
+const OFF: DesignTraffic = { at: 'off', sampled: 1, perSecond: 0, rates: [], unplanned: [] };
+
+/** Measures the rates of a design's subjects. Subscribes on the servers only while a window watches the result. */
+export function trafficOf(target: Target, reader: DesignReader, id: string): Cell<DesignTraffic> {
+  let timer: NodeJS.Timeout | null = null;
+  let sample: TrafficSample | null = null;
+  let sampledRun: unknown = null;
+  const patterns = patternsOf(reader, id);
+  const windows: { planned: Map<string, number>; unplanned: Map<string, number>; messages: number; share: number }[] =
+    [];
+
+  const poll = async (): Promise<void> => {
+    const run = target.runOrNull;
+    if (run !== sampledRun) {
+      sample?.close();
+      sample = null;
+      sampledRun = run;
+    }
+    if (run === null) {
+      windows.length = 0;
+      cell.set(OFF);
+      return;
+    }
+    try {
+      sample ??= new TrafficSample(run.account.pick('the traffic'));
+      const sampled = sample;
+      const { subjects, messages, share } = sampled.take();
+      const index = subjects.size === 0 ? new PatternIndex<string>() : await patterns();
+      // Stop if this sample has been ended or replaced in the meantime.
+      if (sample !== sampled) return;
+      const planned = new Map<string, number>();
+      const unplanned = new Map<string, number>();
+      for (const [subject, seen] of subjects) {
+        const found = index.colliding(subject);
+        if (found.size === 0) unplanned.set(subject, seen.messages);
+        for (const item of found) planned.set(item, (planned.get(item) ?? 0) + seen.messages);
+      }
+      windows.push({ planned, unplanned, messages, share });
+      if (windows.length > SECONDS) windows.shift();
+      cell.set(sumOf(windows));
+    } catch {
+      // No node is connected now, so report that there are no rates.
+      cell.set(OFF);
+    }
+  };
+
+  const cell: Cell<DesignTraffic> = new Cell(OFF, {
+    onWatched: (isWatched) => {
+      if (timer !== null) clearInterval(timer);
+      timer = null;
+      if (isWatched) {
+        void poll();
+        timer = setInterval(() => void poll(), EVERY_MS);
+        return;
+      }
+      sample?.close();
+      sample = null;
+      sampledRun = null;
+      windows.length = 0;
+    },
+  });
+  return cell;
+}
+
+/** Returns a getter for the index of a design's subjects. It reads the design again when the file has changed. */
+function patternsOf(reader: DesignReader, id: string): () => Promise<PatternIndex<string>> {
+  let known: { changedAt: number; index: Promise<PatternIndex<string>> } | null = null;
+  const read = async (text: string, before?: Promise<PatternIndex<string>>): Promise<PatternIndex<string>> => {
+    const { design } = await reader.parse(text);
+    // While the text has errors, the last valid design stays in use.
+    if (design === null && before !== undefined) return before;
+    const index = new PatternIndex<string>();
+    await forEachInTurns(design?.subjects ?? [], ({ subject }) => index.add(toPattern(subject), subject));
+    return index;
+  };
+  return () => {
+    const changedAt = changeOf(reader.files, id);
+    if (known?.changedAt !== changedAt) known = { changedAt, index: read(reader.files.read(id).text, known?.index) };
+    return known.index;
+  };
+}
+
+function sumOf(
+  windows: readonly { planned: Map<string, number>; unplanned: Map<string, number>; messages: number; share: number }[],
+): DesignTraffic {
+  const seconds = (windows.length * EVERY_MS) / 1_000;
+  const messages = windows.reduce((sum, window) => sum + window.messages, 0);
+  const examined = windows.reduce((sum, window) => sum + window.messages * window.share, 0);
+  const share = messages === 0 ? 1 : examined / messages;
+  const rates = (key: 'planned' | 'unplanned'): { subject: string; perSecond: number }[] => {
+    const sums = new Map<string, number>();
+    for (const window of windows)
+      for (const [subject, count] of window[key]) sums.set(subject, (sums.get(subject) ?? 0) + count);
+    return [...sums].map(([subject, count]) => ({
+      subject,
+      perSecond: Math.round((count / seconds / share) * 10) / 10,
+    }));
+  };
+  return {
+    at: 'on',
+    sampled: share,
+    perSecond: Math.round(messages / seconds),
+    rates: rates('planned'),
+    unplanned: rates('unplanned')
+      .toSorted((a, b) => b.perSecond - a.perSecond)
+      .slice(0, UNPLANNED_SHOWN),
+  };
+}
+
+function changeOf(files: DesignFiles, id: string): number {
+  return statSync(files.pathOf(id), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+}

@@ -1,0 +1,101 @@
+import { create } from 'zustand';
+import type { Design } from '#features/design/model/document.ts';
+import type { Offer, Outcome, Refusal } from '#features/design/model/gesture/gesture.ts';
+import type { ElementId } from '#features/design/model/system/system.ts';
+import { useDesign } from '#renderer/features/design/document/design-state.ts';
+import { announce } from '#renderer/ui/announcer.ts';
+
+/**
+ * The outcome of the user's last gesture on the canvas, such as drawing a line. `offer` is the edit that was applied,
+ * and `others` are the edits that the gesture could also have meant. It is kept while the user can still switch to one
+ * of those.
+ */
+export interface Taken {
+  offer: Offer;
+  others: readonly Offer[];
+  /** The design that the gesture has produced. */
+  design: Design;
+}
+
+interface CanvasState {
+  /** The selection: keys of items and links of the drawing, or elements that a gesture has just created. */
+  keys: readonly string[];
+  /** The element whose name is being typed in place. */
+  naming: ElementId | null;
+  /** Whether the element in `naming` has just been created, and still has its default name. */
+  isNamingNew: boolean;
+  /** The key of the item from which the user drags a line. */
+  source: string | null;
+  /**
+   * The elements that gestures have created or renamed. They stay visible while the map is zoomed into another part of
+   * the system.
+   */
+  created: readonly ElementId[];
+  taken: Taken | null;
+  refusal: Refusal | null;
+}
+
+const AT_REST: CanvasState = {
+  keys: [],
+  naming: null,
+  isNamingNew: false,
+  source: null,
+  created: [],
+  taken: null,
+  refusal: null,
+};
+
+/** What the user is doing on the canvas. The design itself is in `useDesign`. */
+export const useCanvas = create<CanvasState>()(() => AT_REST);
+
+export function resetCanvas(): void {
+  useCanvas.setState(AT_REST);
+}
+
+export function select(keys: readonly string[]): void {
+  useCanvas.setState({ keys, refusal: null, taken: null });
+}
+
+/**
+ * Carries out a gesture on the canvas, such as drawing a line. If the gesture can mean several edits, the first is
+ * applied. If the gesture is refused, the reason is shown.
+ *
+ * @param asksName whether to open a name field on the element that the gesture creates
+ */
+export function perform(outcome: Outcome | null, { asksName = false } = {}): void {
+  if (outcome === null) return;
+  if ('offers' in outcome) {
+    const [first, ...others] = outcome.offers;
+    take(first, others, asksName);
+    return;
+  }
+  useCanvas.setState({ refusal: outcome.refusal, taken: null });
+  announce(`Not possible. ${refusalText(outcome.refusal)}`);
+}
+
+/** Undoes the edit of the last gesture, and applies one of that gesture's alternative edits instead. */
+export function takeInstead({ offer, others }: Taken, wanted: Offer): void {
+  useDesign.getState().undo();
+  take(wanted, [offer, ...others.filter((other) => other !== wanted)], false);
+}
+
+export function refusalText({ reason, instead }: Refusal): string {
+  return instead === null ? reason : `${reason} ${instead}`;
+}
+
+function take(offer: Offer, others: readonly Offer[], asksName: boolean): void {
+  const before = useDesign.getState().history?.design;
+  const { change, element } = offer.edit();
+  useDesign.getState().change(change);
+  const design = useDesign.getState().history?.design;
+  if (design === undefined || design === before) return;
+  useCanvas.setState(({ keys, created }) => ({
+    keys: element === null ? keys : [element],
+    naming: asksName ? element : null,
+    isNamingNew: asksName && element !== null,
+    created: element === null ? created : [...created, element],
+    taken: { offer, others, design },
+    refusal: null,
+  }));
+  announce(change.title);
+}

@@ -1,0 +1,190 @@
+import { ReactFlowProvider, useReactFlow } from '@xyflow/react';
+import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState } from 'react';
+import { canvasOf } from '#features/canvas/model/canvas-of.ts';
+import { moveCard } from '#features/design/model/system/arrange.ts';
+import { layOutByDomain } from '#features/design/model/system/by-domain.ts';
+import { layOutByService } from '#features/design/model/system/by-service.ts';
+import { wholeSvg } from '#features/design/model/system/draw.ts';
+import type { Card, Item, Positions } from '#features/design/model/system/drawing.ts';
+import { impactOf } from '#features/design/model/system/impact.ts';
+import { paletteOf } from '#features/design/model/system/palette.ts';
+import { shapeText } from '#features/design/model/system/shape.ts';
+import { kindAndName, partOf, systemOf } from '#features/design/model/system/system.ts';
+import { useDesign } from '#renderer/features/design/document/design-state.ts';
+import { useLive } from '#renderer/features/design/view/live-state.ts';
+import { useTopic } from '#renderer/host/index.ts';
+import { pointMark } from '#renderer/state/points.ts';
+import { Slot, type SlotProps } from '#renderer/state/slots.tsx';
+import { cx } from '#renderer/ui/cx.ts';
+import { useSize } from '#renderer/ui/use-size.ts';
+import { AddSlots, AddStrip, SLOTS_HEIGHT, UndoButtons } from '../drawing/AddButtons.tsx';
+import { resetCanvas, useCanvas } from '../drawing/canvas-state.ts';
+import { ClusterNotes } from '../drawing/ClusterNotes.tsx';
+import { DragStatus } from '../drawing/DragHints.tsx';
+import { GestureStatus } from '../drawing/GestureStatus.tsx';
+import { LineDrag } from '../drawing/line-drag.ts';
+import { LintNotes } from '../drawing/LintNotes.tsx';
+import { Scene } from '../drawing/scene.ts';
+import { SystemCanvas } from '../drawing/SystemCanvas.tsx';
+import { chosenIn, useInspected } from '../drawing/use-inspected.ts';
+import { viewportFor } from '../drawing/viewport.ts';
+import { ZoomButtons } from '../drawing/ZoomButtons.tsx';
+import { WHOLE, type Framing } from './framing.ts';
+import { FramingControls, Trail } from './FramingControls.tsx';
+import { ImpactPanel, type Stopped } from './ImpactPanel.tsx';
+import { MapMenus } from './MapMenus.tsx';
+import { NARROWEST, scaleToPlay } from './play-scale.ts';
+import { SystemFoot } from './SystemFoot.tsx';
+import styles from './SystemView.module.css';
+import { useObserved } from './use-observed.ts';
+
+/**
+ * In a design with at most this many subjects, selecting a box does not dim the unrelated lines, because every line is
+ * easy to follow anyway.
+ */
+const FEW_SUBJECTS = 12;
+
+/** The System view: a canvas with the whole system, on which the user draws the design and plays it. */
+export function SystemView(props: SlotProps['designer.system']) {
+  useEffect(() => resetCanvas, []);
+  return (
+    <ReactFlowProvider>
+      <SystemEditor {...props} />
+    </ReactFlowProvider>
+  );
+}
+
+function SystemEditor({ id, design }: SlotProps['designer.system']) {
+  const [frame, frameSize] = useSize<HTMLDivElement>();
+  const [framing, setFraming] = useState(WHOLE);
+  const [stopped, setStopped] = useState<Stopped | null>(null);
+  const { by, trail, showsAll } = framing;
+  const keys = useCanvas((state) => state.keys);
+  const source = useCanvas((state) => state.source);
+  const created = useCanvas((state) => state.created);
+  const isPlayed = useLive((state) => state.isPlayed);
+  const traffic = useLive((state) => state.traffic);
+  const streams = useTopic('stream.list', null);
+  const observed = useObserved(isPlayed ? undefined : traffic);
+
+  const canvas = useMemo(() => canvasOf(design), [design]);
+  const whole = useMemo(() => (observed ? systemOf(design, observed) : canvas.system), [design, canvas, observed]);
+  const system = useMemo(
+    () => trail.reduce((part, { holds }) => partOf(part, [...holds, ...created]), whole),
+    [whole, trail, created],
+  );
+  const isWhole = trail.length === 0;
+  const slotsHeight = isPlayed || by === 'service' ? 0 : SLOTS_HEIGHT;
+  const scale = useMemo(() => (isPlayed ? scaleToPlay(system, frameSize) : 1), [isPlayed, system, frameSize]);
+  const layOutWith = useCallback(
+    (moved: Positions) => {
+      const size = {
+        width: Math.max(isPlayed ? NARROWEST.toPlay : NARROWEST.toDraw, Math.floor(frameSize.width / scale)),
+        height: showsAll ? Infinity : Math.max(0, Math.floor(frameSize.height / scale) - slotsHeight),
+      };
+      const positions = isWhole ? { ...design.map?.places, ...moved } : {};
+      return by === 'domain'
+        ? layOutByDomain(system, size, positions, isPlayed ? 'play' : 'draw')
+        : layOutByService(system, size, positions);
+    },
+    [system, by, frameSize, scale, slotsHeight, showsAll, isWhole, isPlayed, design.map],
+  );
+  const scene = useMemo(() => new Scene(canvas, layOutWith({})), [canvas, layOutWith]);
+  const selection = useMemo(() => scene.selection(keys), [scene, keys]);
+  const drag = useMemo(() => LineDrag.from(scene, source), [scene, source]);
+  const impact = useMemo(
+    () => stopped && impactOf(whole, 'elements' in stopped ? stopped : { node: stopped.node, placed: streams ?? [] }),
+    [whole, stopped, streams],
+  );
+  useInspected(keys, () => chosenIn(design, selection));
+
+  const flow = useReactFlow();
+  const show = (height: number) =>
+    void flow.setViewport(viewportFor({ width: scene.drawing.width, height }, frameSize));
+  const showFromTop = useEffectEvent(() => show(frameSize.height));
+  useLayoutEffect(() => showFromTop(), [frameSize, framing, isPlayed, scale]);
+
+  const reframe = (next: Partial<Framing>) => {
+    setFraming({ ...framing, ...next });
+    if (next.by !== undefined || next.trail !== undefined) resetCanvas();
+  };
+  const open = ({ label, holds }: Pick<Item, 'label' | 'holds'>) => {
+    if (holds.join('\n') === trail.at(-1)?.holds.join('\n')) return;
+    const [kind, name] = kindAndName(holds[0] ?? '');
+    reframe({ by: 'domain', trail: [...trail, { label: kind === 'subject' ? name : label, holds }] });
+  };
+  const move = (card: Card, position: number[]) =>
+    useDesign.getState().change(moveCard(design, card, position), `move ${card.key}`);
+  const rates = observed ? 'live rate' : 'planned rate';
+  const asShown = (): string => {
+    const style = getComputedStyle(document.body);
+    const palette = paletteOf((token) => style.getPropertyValue(`--${token}`).trim());
+    const title = [`System map of ${design.name}`, ...trail.map((step) => step.label)].join(', ');
+    return shapeText(wholeSvg(scene.drawing, title, { palette, emphasis: impact }, rates));
+  };
+  return (
+    <div className={cx(styles.view, isPlayed && styles.playing)}>
+      <div className={styles.bar}>
+        {isPlayed ? <Slot name="canvas.strip" /> : <AddStrip scene={scene} selection={selection} />}
+        <FramingControls system={whole} by={by} onReframe={reframe} />
+      </div>
+      <div ref={frame} {...pointMark('designer.canvas')} className={styles.frame}>
+        {frameSize.width > 0 && (
+          <SystemCanvas
+            scene={scene}
+            selection={selection}
+            drag={drag}
+            routes={system.subjects.length > FEW_SUBJECTS && !isPlayed ? system.routes : null}
+            emphasis={impact}
+            layOutWith={layOutWith}
+            onOpen={open}
+            onBack={() => (stopped ? setStopped(null) : !isWhole && reframe({ trail: trail.slice(0, -1) }))}
+            onMove={isWhole ? move : null}
+          >
+            {isPlayed && <Slot name="canvas.figures" scene={scene} />}
+            {!isPlayed && !drag && <ClusterNotes id={id} scene={scene} />}
+            <LintNotes scene={scene} isPlaying={isPlayed} />
+            {slotsHeight > 0 && <AddSlots scene={scene} selection={selection} />}
+          </SystemCanvas>
+        )}
+        {scene.drawing.cards.length === 0 && (
+          <p className={styles.nothing}>
+            {by === 'service'
+              ? 'There is no service yet.'
+              : isWhole
+                ? 'Add a service. Then drag from its circle to a free place, to say what it publishes.'
+                : 'There is nothing to show of this part.'}
+          </p>
+        )}
+      </div>
+      <div className={styles.tools}>
+        <Trail trail={trail} onReframe={reframe} />
+        <div className={styles.status}>{drag ? <DragStatus drag={drag} /> : <GestureStatus design={design} />}</div>
+        {isPlayed && <UndoButtons />}
+        <MapMenus
+          id={id}
+          design={design}
+          showsAll={showsAll}
+          nodes={[...new Set((streams ?? []).flatMap((stream) => stream.replicas))].toSorted()}
+          asShown={asShown}
+          onReframe={reframe}
+          onStop={setStopped}
+        />
+        <ZoomButtons onFit={() => show(scene.drawing.height + slotsHeight)} />
+      </div>
+      {stopped && impact && <ImpactPanel stopped={stopped} impact={impact} onClose={() => setStopped(null)} />}
+      {!isPlayed && (
+        <SystemFoot
+          id={id}
+          scene={scene}
+          selection={selection}
+          rates={rates}
+          system={whole}
+          onOpen={open}
+          onStop={setStopped}
+        />
+      )}
+      <Slot name="canvas.below" canvas={canvas} selection={selection} />
+    </div>
+  );
+}

@@ -1,0 +1,84 @@
+import type { Knobs, OwnProgram } from '#features/play/model/status.ts';
+import { shown } from '#renderer/features/design/document/design-files.ts';
+import { useHost } from '#renderer/host/index.ts';
+import { announce } from '#renderer/ui/announcer.ts';
+import { Button } from '#renderer/ui/Button.tsx';
+import { Chip } from '#renderer/ui/Chip.tsx';
+import { CopyValue } from '#renderer/ui/CopyValue.tsx';
+import { Facts } from '#renderer/ui/Facts.tsx';
+import { Section } from '#renderer/ui/Inspector.tsx';
+import { Slider } from '#renderer/ui/Slider.tsx';
+import { failShareScale, instancesScale, rateScale, workTimeScale } from './knob-scales.ts';
+import { usePlay } from './play-state.ts';
+import styles from './Play.module.css';
+
+const SLIDERS = [
+  { knob: 'instances', label: 'Instances', scale: instancesScale, help: '1 to 16, each with its own connection' },
+  { knob: 'rateFactor', label: 'Rate', scale: rateScale, help: '0 to 1,000 times the planned rates of what it sends' },
+  { knob: 'handleMs', label: 'Work time', scale: workTimeScale, help: '0 to 60 s for each message that it reads' },
+  { knob: 'failShare', label: 'Failures', scale: failShareScale, help: 'It fails on 0 to 100 % of its messages' },
+] as const;
+
+/** The settings of a service's stand-in while the design plays. */
+export function StandInKnobs({ name }: { name: string }) {
+  const host = useHost();
+  const service = usePlay(({ status }) => status?.services.find((candidate) => candidate.name === name));
+  if (!service) return null;
+  const { knobs, ownProgram } = service;
+  const set = (patch: Partial<Knobs>, done?: string) =>
+    shown(`Jetlab could not change ${name}`, async () => {
+      await host.call('play.setService', { name, patch });
+      if (done) announce(done);
+    });
+  return (
+    <Section title="Stand-in" end={<span className="text-3 fs-11">changes apply at once</span>}>
+      <div className={styles.actions}>
+        {!knobs.isOwnProgram && (
+          <Button
+            size="sm"
+            icon={knobs.isRunning ? 'power' : 'play'}
+            onPress={() =>
+              void set({ isRunning: !knobs.isRunning }, `${name} ${knobs.isRunning ? 'stopped' : 'started'}`)
+            }
+          >
+            {`${knobs.isRunning ? 'Stop' : 'Start'} ${name}`}
+          </Button>
+        )}
+        <Button size="sm" icon="terminal" onPress={() => void set({ isOwnProgram: !knobs.isOwnProgram })}>
+          {knobs.isOwnProgram ? 'Use the stand-in' : 'Use my own program'}
+        </Button>
+      </div>
+      {ownProgram ? (
+        <OwnProgramFacts program={ownProgram} />
+      ) : (
+        SLIDERS.map(({ knob, ...slider }) => (
+          <Slider key={knob} {...slider} value={knobs[knob]} onCommit={(value) => set({ [knob]: value })} />
+        ))
+      )}
+    </Section>
+  );
+}
+
+function OwnProgramFacts({ program: { address, login, isConnected } }: { program: OwnProgram }) {
+  const state = isConnected ? (
+    <Chip kind="ok">connected</Chip>
+  ) : (
+    <Chip kind="late">{isConnected === null ? 'unknown' : 'not connected'}</Chip>
+  );
+  return (
+    <>
+      <Facts
+        rows={[
+          ['Your program', state],
+          ...[{ label: 'Address', value: address }, ...login].map(
+            ({ label, value }) => [label, <CopyValue key={label} value={value} label={label.toLowerCase()} />] as const,
+          ),
+        ]}
+      />
+      <p className="text-3 fs-12">
+        Give your program this login as options of its client, not in the address. Without it, the program is refused or
+        lands in the lab’s own account, where its messages reach your own streams.
+      </p>
+    </>
+  );
+}
