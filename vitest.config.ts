@@ -1,6 +1,9 @@
+import { globSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { RELEASE_FOLDER } from './scripts/test/released/release.ts';
+import { LongestFirst } from './scripts/test/slow/longest-first.ts';
 
 /**
  * Vitest project options that make Node load the sources directly, as `npm run dev` does, and cache the compiled code.
@@ -9,6 +12,18 @@ import { defineConfig } from 'vitest/config';
 const byNode = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
   env: { NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache/compiled') },
+};
+
+const ROTATE_TESTS = 'scripts/test/slow/rotate-tests.ts';
+
+/** Vitest project options for all tests that start nats-server processes. */
+const withServers = {
+  globalSetup: 'scripts/test/built.ts',
+  testTimeout: 600_000,
+  hookTimeout: 240_000,
+  // The concurrent tests of a file share one event loop with their core. With more of them, a diagnosis misses its
+  // deadlines on a busy machine.
+  maxConcurrency: 3,
 };
 
 /** Defines a Vitest project for tests that need no nats-server and no build. */
@@ -30,18 +45,16 @@ function pure(name: string, folders: string, how = {}) {
 }
 
 /** Defines a Vitest project for tests that start nats-server processes. */
-function onServers(name: string, include: string[], exclude: string[]) {
+function onServers(name: string, include: string[], exclude: string[], setupFiles: string[] = []) {
   return {
     test: {
       name,
       ...byNode,
       isolate: false,
-      globalSetup: 'scripts/test/built.ts',
-      setupFiles: ['scripts/test/seed.ts', 'scripts/test/release-ports.ts'],
+      setupFiles: ['scripts/test/seed.ts', 'scripts/test/release-ports.ts', ROTATE_TESTS, ...setupFiles],
       include,
       exclude: ['**/node_modules/**', ...exclude],
-      testTimeout: 600_000,
-      hookTimeout: 240_000,
+      ...withServers,
       maxWorkers: 3 * Math.max(2, availableParallelism()),
     },
   };
@@ -52,11 +65,10 @@ function long(name: string, include: string[], exclude: string[], maxWorkers: nu
   return {
     test: {
       name,
-      globalSetup: 'scripts/test/built.ts',
+      setupFiles: [ROTATE_TESTS],
       include,
       exclude: ['**/node_modules/**', ...exclude],
-      testTimeout: 300_000,
-      hookTimeout: 240_000,
+      ...withServers,
       maxWorkers,
     },
   };
@@ -73,7 +85,7 @@ const EXTENDED = [
   'broker/fault/{site,storage}-faults.server.test.ts',
   'broker/link/leak-guard.server.test.ts',
   'broker/provision/*.server.test.ts',
-  'src-main/features/{design,experiment,project,teaching,access,listener,lab-state,connection}/service/**/*.server.test.ts',
+  'src-main/features/{design,rollout,play,experiment,project,teaching,access,listener,lab-state,connection}/service/**/*.server.test.ts',
   'src-main/features/fault/service/recovery/*.server.test.ts',
   'src-main/features/member/service/{bad-days,interruptions,losses,older-servers,persistence,restored-streams}.server.test.ts',
   'src-main/features/cluster/service/server-versions.server.test.ts',
@@ -88,7 +100,7 @@ const EXTENDED = [
 const PREDICTIONS = [
   '{broker,src-main}/**/*.predictions.test.ts',
   'broker/domain/{consumer,stream,subject}/**/*.server.test.ts',
-  'src-main/features/{consumer,stream}/model/**/*.server.test.ts',
+  'src-main/features/{config,consumer,stream}/model/**/*.server.test.ts',
 ];
 
 /** Tests of what is shipped to users: the built packages, and the library and examples as used from another project. */
@@ -96,6 +108,9 @@ const PACKAGE = ['scripts/{test/installed,package/packed-layout}.long.test.ts', 
 const INSTALLERS = ['scripts/package/installers.long.test.ts'];
 
 const CLI = ['src-main/{cli,features/*/cli}/**/*.server.test.ts'];
+
+/** The command-line tests and example files of the last release, which `npm test -- released` unpacks. */
+const RELEASED = [...CLI.map((files) => `${RELEASE_FOLDER}/${files}`), 'scripts/test/released/*.server.test.ts'];
 
 /**
  * Defines the test projects; `scripts/test/suites.ts` says which of them run together. Server tests use more workers
@@ -106,18 +121,25 @@ const CLI = ['src-main/{cli,features/*/cli}/**/*.server.test.ts'];
  */
 export default defineConfig({
   test: {
+    sequence: { sequencer: LongestFirst },
     projects: [
       pure('unit', '{broker,src-main,scripts,resources}', byNode),
       pure('window', 'src-renderer'),
-      onServers('server', ['{broker,src-main,scripts}/**/*.server.test.ts'], [...CLI, ...EXTENDED, ...PREDICTIONS]),
+      onServers(
+        'server',
+        ['{broker,src-main,scripts}/**/*.server.test.ts'],
+        [...CLI, ...EXTENDED, ...PREDICTIONS, ...RELEASED],
+      ),
       onServers('server-extended', EXTENDED, []),
       // `npm test` skips this project. Each of its tests starts the CLI many times, so it accounts for a third of the
       // work of all server tests.
       onServers('cli', CLI, []),
+      // The release claims ports with its own modules, so its own hook must release them.
+      onServers('released', RELEASED, [], globSync(`${RELEASE_FOLDER}/scripts/test/release-ports.ts`)),
       onServers('predictions', PREDICTIONS, []),
       long('package', PACKAGE, [], Math.max(1, availableParallelism() - 1)),
       long('installers', INSTALLERS, [], 1),
-      long('long', ['{broker,src-main,scripts}/**/*.long.test.ts'], [...PACKAGE, ...INSTALLERS], 3),
+      long('long', ['{broker,src-main,scripts}/**/*.long.test.ts'], [...PACKAGE, ...INSTALLERS], 4),
     ],
   },
 });

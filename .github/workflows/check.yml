@@ -16,8 +16,10 @@ jobs:
         os: [ubuntu-latest, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
+    env: { JETLAB_TEST_CASES: full }
     steps:
       - uses: actions/checkout@v7
+        with: { fetch-depth: 0 }
       - uses: actions/setup-node@v7
         with: { node-version: 24, cache: npm }
       - run: npm ci
@@ -34,6 +36,6 @@ jobs:
       - name: Install the archive and the git URL as a user does
         if: runner.os != 'Windows'
         run: npm test -- package
-      - name: Run the generated programs
+      - name: Run the slow files whose turn it is
         if: runner.os == 'Linux'
-        run: npm test -- server-extended code/programs
+        run: xvfb-run --auto-servernum npm test -- --slow

@@ -4,6 +4,7 @@ import { packageBin } from '../console/package-bin.ts';
 import { runVisibly } from '../console/run.ts';
 import { explainFetchFailure, fetchChromium, fetchServerProgram } from '../fetch.ts';
 import { BuildFailed, ensureBuilt } from '../launch/built-app.ts';
+import { unpackRelease } from './released/release.ts';
 import { formatTally, readTally, reportFile } from './reports.ts';
 import { projectsOf, selectRuns, USAGE, type Run } from './selection.ts';
 import { SUITES, type SuiteName } from './suites.ts';
@@ -38,6 +39,7 @@ async function prepare(suites: readonly SuiteName[]): Promise<boolean> {
   mkdirSync(join(root, 'test-results'), { recursive: true });
   for (const suite of suites) rmSync(join(root, reportFile(suite)), { force: true });
   if (suites.every((suite) => suite === 'unit')) return true;
+  if (suites.includes('released')) unpackRelease(root);
   try {
     await fetchServerProgram();
     // The suite `package` needs Chromium too, to show the page of the packed app.
@@ -54,7 +56,7 @@ async function prepare(suites: readonly SuiteName[]): Promise<boolean> {
 async function runSuite(run: Run): Promise<string> {
   const { suite } = run;
   console.log(`\n== ${suite} tests ==`);
-  const env = { ...process.env, JETLAB_TEST_REPORT: reportFile(suite) };
+  const env = { ...process.env, ...run.env, JETLAB_TEST_REPORT: reportFile(suite) };
   const code = await runVisibly(process.execPath, commandOf(run), { cwd: root, env });
   const tally = readTally(suite, join(root, reportFile(suite)));
   if (code !== 0 || tally === null) process.exitCode = 1;

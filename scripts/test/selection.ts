@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { chooseSlowFiles } from './slow/choose.ts';
 import { ALL, EVERYDAY, isSuiteName, SUITES, type SuiteName } from './suites.ts';
 
 /** One invocation of a test runner. */
@@ -7,24 +8,39 @@ export interface Run {
   suite: SuiteName;
   /** The arguments for the test runner: path filters and options. */
   args: readonly string[];
+  env?: Record<string, string>;
 }
 
 /** Returns the runs that the arguments of `npm test` ask for, or an error message if the arguments are invalid. */
 export function selectRuns(root: string, [first, ...rest]: readonly string[]): Run[] | string {
   if (first === undefined) return EVERYDAY.map((suite) => ({ suite, args: [] }));
-  if (first === '--all') return ALL.map((suite) => ({ suite, args: rest }));
+  if (first === '--all') return ALL.map((suite) => ({ suite, args: rest, env: { JETLAB_TEST_CASES: 'full' } }));
+  if (first === '--slow') return slowRuns(root);
   if (first === '--feature') return runsOfFeature(root, rest[0] ?? '');
   return isSuiteName(first) ? [{ suite: first, args: rest }] : `There is no test suite ${first}.`;
 }
 
 export const USAGE = `npm test                        ${EVERYDAY.join(', ')}
 npm run test:all                every suite but installers and pictures
+npm test -- --slow              the slow files that CI runs: today's share, and those of what changed
 npm test -- --feature kv        the tests of one feature, without its long ones
 npm test -- SUITE [ARGUMENT…]   one suite; its runner gets the arguments: npm test -- unit broker/config
 
 ${Object.entries(SUITES)
   .map(([name, { tests }]) => `${name.padEnd(17)}${tests}`)
   .join('\n')}`;
+
+function slowRuns(root: string): Run[] {
+  const { files, round } = chooseSlowFiles(root);
+  return Array.from(
+    Map.groupBy(files, ({ suite }) => suite),
+    ([suite, own]) => ({
+      suite,
+      args: own.map(({ path }) => path),
+      env: { JETLAB_TEST_ROUND: String(round) },
+    }),
+  );
+}
 
 function runsOfFeature(root: string, feature: string): Run[] | string {
   const features = readdirSync(join(root, 'src-main/features')).filter((name) => !name.includes('.'));

@@ -19,6 +19,11 @@ export const SUITES = {
   },
   'e2e-extended': { tests: 'all other tasks in a browser', runner: 'playwright', projects: ['extended', 'lectures'] },
   cli: { tests: 'every command of jetlab', runner: 'vitest', projects: ['cli'] },
+  released: {
+    tests: 'the command-line tests and example files of the last release, on this build',
+    runner: 'vitest',
+    projects: ['released'],
+  },
   predictions: {
     tests: 'what Jetlab predicts for random cases, against what the servers do',
     runner: 'vitest',
@@ -28,7 +33,7 @@ export const SUITES = {
   accessibility: { tests: 'every screen against WCAG AA', runner: 'playwright', projects: ['accessibility'] },
   package: { tests: 'the npm archive, the packed app and jetlab/cluster', runner: 'vitest', projects: ['package'] },
   long: {
-    tests: 'every lesson, experiment, diagnosis and example program; takes an hour',
+    tests: 'every lesson, experiment, diagnosis and example program; takes 40 minutes',
     runner: 'vitest',
     projects: ['long'],
   },
@@ -49,3 +54,6 @@ export const EVERYDAY: readonly SuiteName[] = ['unit', 'server', 'e2e'];
 export const ALL: readonly SuiteName[] = Object.keys(SUITES)
   .filter(isSuiteName)
   .filter((name) => name !== 'installers' && name !== 'pictures');
+
+/** The suites of which CI runs a part. */
+export const SLOW: readonly SuiteName[] = ALL.filter((name) => !EVERYDAY.includes(name));

@@ -1,24 +1,25 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readFailures } from './failures.ts';
 import { readTally, reportFile } from './reports.ts';
-import { isSuiteName } from './suites.ts';
+import { EVERYDAY, SLOW } from './suites.ts';
 
 /*
- *   tally.ts OTHER_FAILURES SUITE…
+ *   tally.ts OTHER_FAILURES
  *
- * Lists the failures, then prints `N passed, N failed` for the reports of these suites. OTHER_FAILURES is the number of
+ * Lists the failures, then prints `N passed, N failed` for the reports in `test-results`. OTHER_FAILURES is the number of
  * failures that are in no report: a failed check, or a runner that failed although its tests passed. A missing report
- * counts as one failure.
+ * of `npm test` counts as one failure.
  */
 
 const root = join(import.meta.dirname, '../..');
-const [otherFailures, ...suites] = process.argv.slice(2);
+const [otherFailures] = process.argv.slice(2);
+const suites = [...EVERYDAY, ...SLOW.filter((suite) => existsSync(join(root, reportFile(suite))))];
 let passed = 0;
 let skipped = 0;
 let failed = Number(otherFailures);
 
 for (const suite of suites) {
-  if (!isSuiteName(suite)) throw new Error(`There is no test suite ${suite}.`);
   const file = join(root, reportFile(suite));
   const tally = readTally(suite, file);
   for (const failure of readFailures(suite, file, root))
