@@ -1,10 +1,10 @@
-/** An assertion of the release that expected a wrong result. The rest of its test still runs. */
+/** A change to a test of the release. The rest of that test still runs. */
 interface Correction {
   /** The path of the test in the released commit. */
   file: string;
   was: string;
   now: string;
-  /** Why the released result was wrong. */
+  /** Why the released text was wrong. */
   reason: string;
 }
 
@@ -17,5 +17,15 @@ export const CORRECTED: readonly Correction[] = [
     now: String.raw`expect({ code, err }).toEqual({ code: 1, err: '' });
   expect(out).toMatch(/off\.yaml.*line 4.*skip.*ids\.yaml.*line 5.*sent twice.*good\.yaml/s);`,
     reason: 'One faulty request kept all others from running. It fails alone now, with the same exit code.',
+  },
+];
+
+/** Races in the release's own tests, which fail on any build now and then. These changes touch no assertion. */
+export const RACES: readonly Correction[] = [
+  {
+    file: 'src-main/features/diagnosis/cli/during-watch.server.test.ts',
+    was: 'const watching = ',
+    now: `const watching = name === 'OVERRUN' ? lab.connection.subscribe('$JS.API.STREAM.MSG.GET.OVERRUN', { max: 2 }) : `,
+    reason: 'The messages could be removed before Jetlab had seen them wait.',
   },
 ];

@@ -1,9 +1,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CORRECTED } from './corrected.ts';
+import { CORRECTED, RACES } from './corrected.ts';
 
-/** The commit of the last release. Move it with each release, and empty `CORRECTED`. */
+/** The commit of the last release. Move it with each release, and empty the lists in `corrected.ts`. */
 const COMMIT = '255a0a025';
 
 /** Where the release is unpacked. It is below the checkout, so that its tests find the installed packages. */
@@ -23,7 +23,7 @@ export function unpackRelease(root: string): void {
   execFileSync('tar', ['-x', '-C', folder], { input });
   for (const name of ['bin', 'out', 'node_modules', '../shared'])
     symlinkSync(join(root, name), join(folder, name), 'junction');
-  for (const { file, was, now } of CORRECTED) {
+  for (const { file, was, now } of [...CORRECTED, ...RACES]) {
     const parts = readFileSync(join(folder, file), 'utf8').split(was);
     if (parts.length !== 2) throw new Error(`The released ${file} must have this exactly once: ${was}`);
     writeFileSync(join(folder, file), parts.join(now));

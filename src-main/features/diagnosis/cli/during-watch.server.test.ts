@@ -22,9 +22,14 @@ interface Change {
   /** How many messages the stream has before. */
   stored?: number;
   delivered?: number;
+  /** Which of Jetlab's requests the change waits for, and for how many. */
+  after?: { request: string; max: number };
   act(name: string): Promise<unknown>;
   says: RegExp;
 }
+
+/** The requests that Jetlab sends once it has its first sample. */
+const FIRST_SAMPLE = { stream: { request: 'CONSUMER.NAMES', max: 1 }, consumer: { request: 'STREAM.INFO', max: 1 } };
 
 const publish = (count: number) => (name: string) =>
   Promise.all(Array.from({ length: count }, (_, at) => lab.js.publish(`${name}.new`, String(at))));
@@ -64,6 +69,8 @@ const CHANGES: Change[] = [
     stream: { max_msgs: 10 },
     consumer: { filter_subject: 'OVERRUN.new' },
     stored: 5,
+    // Jetlab reads the second waiting message once it has noted the first.
+    after: { request: 'STREAM.MSG.GET', max: 2 },
     act: publish(30),
     says: /that waited for w went without a delivery|is removing messages that w has not reached/,
   },
@@ -92,16 +99,14 @@ const CHANGES: Change[] = [
 
 test.concurrent.for(CHANGES)(
   '$name during the watch of a $of',
-  async ({ name, of, stream, consumer, stored = 0, delivered = 0, act, says }) => {
+  async ({ name, of, stream, consumer, stored = 0, delivered = 0, after, act, says }) => {
     await lab.manager.streams.add({ name, subjects: [`${name}.*`], ...stream });
     await lab.manager.consumers.add(name, { durable_name: 'w', ack_policy: 'explicit', ...consumer });
     await publish(stored)(name);
     if (delivered > 0)
       await Array.fromAsync(await (await lab.js.consumers.get(name, 'w')).fetch({ max_messages: delivered }));
-    // Jetlab sends this request once it has its first sample.
-    const watching = lab.connection.subscribe(`$JS.API.${of === 'stream' ? 'CONSUMER.NAMES' : 'STREAM.INFO'}.${name}`, {
-      max: 1,
-    });
+    const { request, max } = after ?? FIRST_SAMPLE[of];
+    const watching = lab.connection.subscribe(`$JS.API.${request}.${name}`, { max });
     await lab.connection.flush();
 
     const answer = lab.cli.run('why', of === 'stream' ? name : `${name}/w`, '--for', '6s', '--json');

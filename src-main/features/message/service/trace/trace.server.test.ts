@@ -61,7 +61,8 @@ test('every consumer of the stream is named, also after the first 256', async ()
   const manager = await jetstreamManager(app);
   const names = Array.from({ length: 260 }, (_, i) => `many-${i}`);
   await manager.streams.add({ name: 'MANY', subjects: ['many'] });
-  await Promise.all(names.map((name) => manager.consumers.add('MANY', { name, mem_storage: true })));
+  // One at a time: sent at once, all would have to be created within the timeout of one request.
+  for (const name of names) await manager.consumers.add('MANY', { durable_name: name, mem_storage: true });
 
   const report = await lab.call('trace.publish', { draft: { ...draft, subject: 'many' }, isOnlyTraced: false });
 
