@@ -2,6 +2,7 @@ import type { Msg, NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
 import { apiSubjects } from '#domain/api-subjects.ts';
 import { readAckSubject } from '#domain/consumer/ack-subject.ts';
+import { ackSubjects } from '#domain/consumer/reply-subjects.ts';
 import { domainIn, isOfOtherDomain } from '#platform/nats/jetstream-domain.ts';
 import { MAX_HEARD } from '../model/clients.ts';
 
@@ -86,20 +87,18 @@ export function listen(
       },
       () => void (observed.areNaksDenied = true),
     ),
-    ...(withAcks
-      ? [
-          on(
-            `$JS.ACK.${stream}.${consumer}.>`,
-            (text, { subject }) => {
-              const deliveryCount = readAckSubject(subject)?.attempt ?? 0;
-              if (deliveryCount > 1 && observed.repeats.size < MAX_HEARD) observed.repeats.add(subject);
-              if (observed.acks !== null && (text === '' || text.startsWith('+ACK'))) observed.acks += 1;
-              if (text.startsWith('+WPI')) observed.inProgress += 1;
-            },
-            () => void (observed.acks = null),
-          ),
-        ]
-      : []),
+    ...(withAcks ? ackSubjects(stream, consumer) : []).map((pattern) =>
+      on(
+        pattern,
+        (text, { subject }) => {
+          const deliveryCount = readAckSubject(subject)?.attempt ?? 0;
+          if (deliveryCount > 1 && observed.repeats.size < MAX_HEARD) observed.repeats.add(subject);
+          if (observed.acks !== null && (text === '' || text.startsWith('+ACK'))) observed.acks += 1;
+          if (text.startsWith('+WPI')) observed.inProgress += 1;
+        },
+        () => void (observed.acks = null),
+      ),
+    ),
   ];
   return observed;
 }
