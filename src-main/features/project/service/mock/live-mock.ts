@@ -7,6 +7,7 @@ import { fileError } from '#domain/text/file-errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { nodeOfConnection, openTaskConnection } from '#features/target/service/task-connection.ts';
+import { awaitRoutes } from '#platform/nats/await-routes.ts';
 import type { MockFile } from '../../model/mock/mock-file.ts';
 import type { MockCall, RunningMock } from '../../model/mock/mock.ts';
 import { findServices } from '../micro/find-services.ts';
@@ -69,9 +70,17 @@ export class LiveMock {
     this.state = { id, file: listedAs, ...about, startedAt: Date.now(), calls: 0, last: [], others: [], problem: null };
   }
 
-  /** Begins to answer. @throws JetlabError `lab-not-running`, `not-allowed`, `project-file-invalid` */
-  start(): Promise<void> {
-    return this.#inTurn(() => this.#connect());
+  /**
+   * Begins to answer. Resolves when every node knows the subscription, because until then a request through another
+   * node gets "no responders".
+   *
+   * @throws JetlabError `lab-not-running`, `not-allowed`, `project-file-invalid`
+   */
+  async start(): Promise<void> {
+    const { account } = this.#target.run;
+    await this.#inTurn(() => this.#connect());
+    // The mock runs, even if Jetlab's own connections are lost right now.
+    await awaitRoutes(account).catch(() => undefined);
   }
 
   /** Loads a new text. If it has a mistake, the mock keeps its previous answers and reports the problem. */

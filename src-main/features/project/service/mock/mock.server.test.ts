@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { Svcm } from '@nats-io/services';
 import { headers } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
+import { between } from '#broker/fault/testing/fault-cluster.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
@@ -27,6 +28,18 @@ test('services with equal endpoint names keep their own figures, beside a client
     { subject: 'users.get', requests: 3 },
     { subject: 'orders.get', requests: 0 },
   ]);
+});
+
+test('a mock answers through every node as soon as it has started, even over slow routes', async () => {
+  await using slow = await TestCore.ready();
+  const connections = await Promise.all(['n1', 'n2', 'n3'].map((node) => slow.connect([node])));
+  for (const other of ['n1', 'n2'])
+    await slow.call('fault.inject', { recipe: { kind: 'link.latency', link: between(other, 'n3'), ms: 100 } });
+
+  await slow.call('mock.start', { name: 'near.yaml', text: mock('body: here') });
+  const replies = await Promise.all(connections.map((one) => one.request('depot', '', { timeout: 20_000 })));
+
+  expect(replies.map((reply) => reply.string())).toEqual(['here', 'here', 'here']);
 });
 
 test('a misspelt condition stops a mock from starting', async () => {

@@ -1,17 +1,20 @@
 import { createInbox } from '@nats-io/nats-core';
-import type { AccountSession } from '#platform/nats/account-session.ts';
+import type { AccountSession } from './account-session.ts';
 
 const TIMEOUT_MS = 2_000;
 const AGAIN_MS = 20;
 
 /**
- * Resolves when all messages that the servers accepted before this call have reached the other servers. Routes keep
- * messages in order, so it is enough that one probe from each server has arrived at each other server. A rename uses
- * this after adding a mapping, so that a stream can drop the old subject without missing messages in transit. Waits at
- * most 2 s for a server that does not respond.
+ * Resolves when the messages and subscriptions that the servers accepted before this call have reached the other
+ * servers. Routes keep both in order, so it is enough that one probe from each server has arrived at each other server.
+ * Waits at most 2 s for a server that does not respond. A session with one connection, as to another cluster, cannot
+ * probe a route and sends nothing.
+ *
+ * @throws JetlabError `no-server` if no node is connected
  */
 export async function awaitRoutes(account: AccountSession): Promise<void> {
   const connections = account.all('the routes');
+  if (connections.length === 1) return;
   const inbox = createInbox();
   const observed = new Set<string>();
   const isWhole = Promise.withResolvers<void>();
