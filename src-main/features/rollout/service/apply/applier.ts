@@ -108,6 +108,7 @@ export class Applier {
       reload: async (next: AccountExtras) => {
         if (extras === null) throw targetError('lab-only', { what: 'mappings and users of a design' });
         await extras.write(next);
+        // After a new mapping, a stream may drop the old subject only when no message is in transit on it.
         await awaitRoutes(account);
       },
     };
