@@ -1,6 +1,7 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import type { FaultRecipe, NodeAim } from '#domain/lab/fault.ts';
+import { isJetlabError } from '#domain/errors.ts';
+import type { FaultRecipe, Injection, NodeAim } from '#domain/lab/fault.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { forAllTests } from '../testing/for-all-tests.ts';
 import { startTestCluster, until } from '../testing/index.ts';
@@ -29,6 +30,18 @@ afterEach(async () => {
 afterAll(() => {
   for (const [title, times] of took) console.log(`${title}: ${times.toSorted((a, b) => a - b).join(', ')} ms`);
 });
+
+/**
+ * Injects as soon as the role that the recipe aims at is filled. A vote request that the last fault held back can still
+ * start an election after the group looked whole.
+ */
+async function injectWhenAimed(recipe: FaultRecipe): Promise<Injection> {
+  const outcome = await until('the role is filled', () =>
+    bench.inject(recipe).catch((error: unknown) => (isJetlabError(error, 'aim-unresolved') ? null : { error })),
+  );
+  if ('error' in outcome) throw outcome.error;
+  return outcome;
+}
 
 const isWhole = ({ leader, members }: RaftGroup): boolean =>
   leader !== null && members.every(({ role }) => role === 'leader' || role === 'follower');
@@ -74,7 +87,7 @@ const recipes: FaultRecipe[] = [
 test.each(recipes.flatMap((recipe) => [1, 2, 3].map((round) => ({ recipe, round }))))(
   '$recipe.kind, round $round',
   async ({ recipe }) => {
-    const injection = await bench.prove(recipe);
+    const injection = await bench.injector.proofOf((await injectWhenAimed(recipe)).id);
 
     const { title, kind } = { title: injection.title.replaceAll(/n\d/g, 'n?'), kind: recipe.kind };
     const name = `${kind} (${title})`;
