@@ -138,6 +138,8 @@ export class SituationContext implements AsyncDisposable {
     const inbox = createInbox();
     const subscription = connection.subscribe(inbox, { callback: () => undefined });
     const send = () => connection.publish(subject, JSON.stringify(request), { reply: inbox });
+    const waiting = async () => (await this.info()).num_waiting;
+    const before = await waiting();
     send();
     const timer = everyMs === 0 ? undefined : setInterval(send, everyMs);
     this.#ends.push(
@@ -145,6 +147,12 @@ export class SituationContext implements AsyncDisposable {
       () => subscription.unsubscribe(),
     );
     await connection.flush();
+    // A flush reaches only the client's node. Another login may be one whose request is denied.
+    if (connection === this.servers.connection)
+      await until(
+        'the leader has the request',
+        async () => subscription.getReceived() > 0 || (await waiting()) > before,
+      );
   }
 
   /** Subscribes to a subject, in which X is replaced by the name of the stream. */
