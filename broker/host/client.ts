@@ -2,24 +2,19 @@ import type { ChildProcess } from 'node:child_process';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import module from 'node:module';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { Emitter } from '#domain/emitter.ts';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { Refusal } from '#domain/lab/listeners.ts';
 import type { LogLine } from '#domain/lab/node.ts';
 import { forkNode } from '../forked/forked-process.ts';
-import type { ClientListeners, ObservedPublish, LinkMode, LinkSpec, LinkStats } from '../link/index.ts';
+import type { ClientListeners, LinkMode, LinkSpec, LinkStats } from '../link/index.ts';
+import type { ObservedPublish } from '../program/index.ts';
 import type { ServerSignal } from '../server/server-signal.ts';
+import { CallClient } from './call-client.ts';
 import { ProgramClient } from './program-client.ts';
-import {
-  FromBrokerHost,
-  ObservedPublishes,
-  LinkStatsList,
-  Spawned,
-  type NodeExit,
-  type Request,
-  type ServerSpec,
-} from './protocol.ts';
+import { FromBrokerHost, LinkStatsList, Spawned, type NodeExit, type Request, type ServerSpec } from './protocol.ts';
 
 /**
  * Time limit for the broker host's ready message, long enough for a busy machine. If the broker host exits early, the
@@ -37,6 +32,8 @@ export interface BrokerHost {
   readonly pid: number;
   /** Access to the user's programs that are connected through the client links. */
   readonly programs: ProgramClient;
+  /** The log of these programs' calls. */
+  readonly calls: CallClient;
   /**
    * Opens all of these links, or none if one fails.
    *
@@ -120,6 +117,7 @@ interface Waiting {
 
 class BrokerHostClient implements BrokerHost {
   readonly programs = new ProgramClient((request) => this.#ask(request));
+  readonly calls = new CallClient((request) => this.#ask(request));
   readonly #child: ChildProcess;
   readonly #answerDeadlineMs: number;
   readonly #waiting = new Map<number, Waiting>();
@@ -183,7 +181,9 @@ class BrokerHostClient implements BrokerHost {
   }
 
   async hearPublishes(forMs: number): Promise<ObservedPublish[]> {
-    return ObservedPublishes.parse(await this.#ask({ do: 'hear-publishes', forMs }));
+    const hearing = await this.programs.hear();
+    await delay(forMs);
+    return (await hearing.end()).filter(({ subject }) => subject !== '');
   }
 
   async spawnServer(spec: ServerSpec): Promise<{ pid: number }> {

@@ -1,13 +1,5 @@
 import type { Refusal } from '#domain/lab/listeners.ts';
-import {
-  Buckets,
-  Link,
-  type ClientListeners,
-  type ObservedPublish,
-  type LinkMode,
-  type LinkSpec,
-  type LinkStats,
-} from '../link/index.ts';
+import { Buckets, Link, type ClientListeners, type LinkMode, type LinkSpec, type LinkStats } from '../link/index.ts';
 import { ObservedPrograms } from '../program/observed-programs.ts';
 import { SiteTimeouts } from './site-timeouts.ts';
 
@@ -56,11 +48,6 @@ export class OwnedLinks {
 
   stats(): LinkStats[] {
     return [...this.#links.values()].map((link) => link.stats());
-  }
-
-  /** Returns what applications publish through the client links during the next `forMs` milliseconds. */
-  async observePublishes(forMs: number): Promise<ObservedPublish[]> {
-    return (await Promise.all(this.#clientLinks.map((link) => link.observePublishes(forMs)))).flat();
   }
 
   async close(ids: readonly string[] = [...this.#links.keys()]): Promise<void> {

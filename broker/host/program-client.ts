@@ -1,42 +1,57 @@
+import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import type { Ledger } from '#domain/program/ledger.ts';
 import { Program } from '#domain/program/program.ts';
 import { TripState, type Trip } from '#domain/program/trip.ts';
-import type { Request } from './protocol.ts';
+import type { ObservedPublish } from '../program/index.ts';
+import { ObservedPublishes, type Request } from './protocol.ts';
+
+/** Both methods return the publishes since the last call. */
+export interface PublishCounts {
+  take(): Promise<ObservedPublish[]>;
+  end(): Promise<ObservedPublish[]>;
+}
 
 /** Lets the host ask the broker host about the user's programs, whose traffic passes the client links. */
 export class ProgramClient {
   readonly #ask: (request: Request) => Promise<unknown>;
-  #watchers = 0;
+  readonly #watches = new Set<{ needs: 'counts' | 'ledger' }>();
 
   constructor(ask: (request: Request) => Promise<unknown>) {
     this.#ask = ask;
   }
 
   /**
-   * Makes the client links parse and record the traffic of programs. Returns a function that ends this watch. Recording
-   * continues until every caller has ended its watch.
+   * Makes the client links count the messages of programs, and hold a ledger of them for a verdict. Returns a function
+   * that ends this watch. The links go on until every caller has ended its watch.
+   *
+   * @param needs with `counts`, a verdict has only what the call log keeps, and fast programs are not slowed down
    */
-  async watch(): Promise<() => void> {
-    this.#watchers++;
-    let isOver = false;
-    const stop = (): void => {
-      if (!isOver && --this.#watchers === 0) this.#ask({ do: 'watch-programs', isOn: false }).catch(() => undefined);
-      isOver = true;
+  async watch(needs: 'counts' | 'ledger' = 'ledger'): Promise<() => void> {
+    const own = { needs };
+    const tell = () => {
+      const all = [...this.#watches].map((watch) => watch.needs);
+      return this.#ask({ do: 'watch-programs', watch: all.includes('ledger') ? 'ledger' : (all[0] ?? 'none') });
     };
-    await this.#ask({ do: 'watch-programs', isOn: true });
-    return stop;
+    this.#watches.add(own);
+    await tell();
+    return () => void (this.#watches.delete(own) && tell().catch(() => undefined));
   }
 
-  /** Returns the programs whose traffic is being recorded. */
+  /** Begins to count what all connections publish, Jetlab's load too. */
+  async hear(): Promise<PublishCounts> {
+    const id = randomUUID();
+    const counts = async (request: Request) => ObservedPublishes.parse(await this.#ask(request));
+    await this.#ask({ do: 'hear', id });
+    return { take: () => counts({ do: 'hear', id }), end: () => counts({ do: 'end-hearing', id }) };
+  }
+
+  /** Returns the programs that are being watched. */
   async list(): Promise<Program[]> {
     return z.array(Program).parse(await this.#ask({ do: 'programs' }));
   }
 
-  /**
-   * Returns the names of all programs that have connected and whose traffic can be parsed, even if it is not being
-   * recorded.
-   */
+  /** Returns the names of all programs that have connected and for which a trip can be set, watched or not. */
   async names(): Promise<string[]> {
     return z.array(z.string()).parse(await this.#ask({ do: 'program-names' }));
   }

@@ -1,7 +1,8 @@
 import { z } from 'zod';
+import { CallQuery, LogSettings, StreamSubjects } from '#domain/call/call-log.ts';
 import { ClientProtocol, Refusal } from '#domain/lab/listeners.ts';
 import { NODE_NAME } from '#domain/lab/node-name.ts';
-import { Trip } from '#domain/program/trip.ts';
+import { ProgramName, Trip } from '#domain/program/trip.ts';
 
 /**
  * Messages between the host and the broker host it forked, over Node's IPC channel.
@@ -71,8 +72,16 @@ export const Request = z.discriminatedUnion('do', [
   z.object({ do: z.literal('set-listeners'), link: z.string(), listeners: ClientListeners }),
   z.object({ do: z.literal('set-clients-blocked'), isBlocked: z.boolean() }),
   z.object({ do: z.literal('link-stats') }),
-  z.object({ do: z.literal('hear-publishes'), forMs: z.number().min(0).max(5_000) }),
-  z.object({ do: z.literal('watch-programs'), isOn: z.boolean() }),
+  z.object({ do: z.literal('hear'), id: z.string() }),
+  z.object({ do: z.literal('end-hearing'), id: z.string() }),
+  z.object({ do: z.literal('configure-log'), settings: LogSettings }),
+  z.object({ do: z.literal('note-streams'), streams: z.array(StreamSubjects).readonly() }),
+  z.object({ do: z.literal('calls'), query: CallQuery }),
+  z.object({ do: z.literal('call'), id: z.number() }),
+  z.object({ do: z.literal('log-overview') }),
+  z.object({ do: z.literal('used-subjects'), program: z.string() }),
+  z.object({ do: z.literal('rename-program'), program: z.string(), name: ProgramName }),
+  z.object({ do: z.literal('watch-programs'), watch: z.enum(['none', 'counts', 'ledger']) }),
   z.object({ do: z.literal('programs') }),
   z.object({ do: z.literal('program-names') }),
   z.object({ do: z.literal('ledger'), from: z.number() }),

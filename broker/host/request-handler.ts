@@ -43,10 +43,28 @@ export class RequestHandler {
         return null;
       case 'link-stats':
         return links.stats();
-      case 'hear-publishes':
-        return links.observePublishes(request.forMs);
+      case 'hear':
+        return links.programs.hear(request.id);
+      case 'end-hearing':
+        return links.programs.endHearing(request.id);
+      case 'configure-log':
+        links.programs.configure(request.settings);
+        return null;
+      case 'note-streams':
+        links.programs.calls.streams = request.streams;
+        return null;
+      case 'calls':
+        return links.programs.calls.page(request.query);
+      case 'call':
+        return links.programs.calls.detail(request.id);
+      case 'log-overview':
+        return links.programs.calls.overview();
+      case 'used-subjects':
+        return links.programs.calls.usedSubjects(request.program);
+      case 'rename-program':
+        return links.programs.rename(request.program, request.name);
       case 'watch-programs':
-        links.programs.watch(request.isOn);
+        links.programs.watch(request.watch);
         return null;
       case 'programs':
         return links.programs.programs();

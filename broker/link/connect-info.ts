@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { z } from 'zod';
 import { FrameReader } from './frame-reader.ts';
+import type { Frame } from './frame.ts';
 
 /** The first byte of a TLS handshake. */
 export const TLS_RECORD = 0x16;
@@ -17,15 +18,13 @@ const Connect = z.object({ name: word, lang: word, version: word }).catch(UNKNOW
 
 /** What a client reports about itself in CONNECT. For an encrypted connection nothing is known. */
 export interface ConnectInfo extends z.infer<typeof Connect> {
-  /**
-   * The protocol that prevents the link from parsing the client's messages; `null` for plain NATS, which it can parse.
-   */
-  opaque: 'tls' | 'websocket' | 'mqtt' | null;
+  /** `nats` is the NATS protocol on plain TCP. MQTT in a WebSocket is `mqtt`. */
+  protocol: 'nats' | 'websocket' | 'tls' | 'mqtt';
 }
 
 /**
- * Parses a client's first line, without delaying its bytes. Calls `on.client` for a CONNECT or a TLS handshake, and
- * `on.wrongProtocol` for MQTT, WebSocket or HTTP. For any other first line, it calls neither.
+ * Parses a client's first line, without delaying its bytes. Calls `on.client` for a TLS handshake or a NATS operation,
+ * which need not be CONNECT, and `on.wrongProtocol` for MQTT, WebSocket or HTTP. For any other line, it calls neither.
  */
 export function readConnectInfo(
   socket: Socket,
@@ -35,23 +34,23 @@ export function readConnectInfo(
   const onData = (chunk: Buffer): void => {
     const isEncrypted = reader.waiting === 0 && chunk[0] === TLS_RECORD;
     const reason = reader.waiting === 0 ? wrongProtocol(chunk) : null;
-    const lines: string[][] = [];
+    const frames: Frame[] = [];
     if (!isEncrypted && reason === null) {
-      reader.read(chunk, ({ verb, words }) => lines.push([verb, words.slice(1).join(' ')]));
-      if (lines.length === 0) return;
+      reader.read(chunk, (frame) => frames.push(frame));
+      if (frames.length === 0) return;
     }
     socket.off('data', onData);
-    const [verb, json = ''] = lines[0] ?? [];
+    const [first] = frames;
     if (reason !== null) on.wrongProtocol(reason);
-    else if (isEncrypted) on.client({ ...UNKNOWN, opaque: 'tls' });
-    else if (verb === 'CONNECT') on.client(clientIn(parseJson(json)));
+    else if (isEncrypted) on.client({ ...UNKNOWN, protocol: 'tls' });
+    else if (first?.verb) on.client(clientIn(first.verb === 'CONNECT' ? parseJson(first.arguments) : null));
   };
   socket.on('data', onData);
 }
 
 /** Extracts the client's name, language and version from the options of its CONNECT. */
 export function clientIn(options: unknown): ConnectInfo {
-  return { ...Connect.parse(options), opaque: null };
+  return { ...Connect.parse(options), protocol: 'nats' };
 }
 
 /**

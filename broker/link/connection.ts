@@ -93,14 +93,6 @@ export class Connection {
   }
 
   /**
-   * Calls the listener with each chunk from the side that opened the connection. Returns a function that unsubscribes.
-   */
-  observe(listener: (chunk: Buffer) => void): () => void {
-    this.#dialer.on('data', listener);
-    return () => this.#dialer.off('data', listener);
-  }
-
-  /**
    * Installs a tap in each direction: a stage that sees, and can change, what the connecting client sends and receives.
    * `null` removes the taps.
    */

@@ -20,7 +20,7 @@ function open(actionFor: (subject: string | undefined) => FrameAction) {
     { push: (chunk) => out.push(chunk), end: () => (state.hasEnded = true), drained: () => undefined },
     {
       isFiltering: () => state.isFiltering,
-      decide: ({ words }, canChange) => (canChange ? actionFor(words[1]) : 'pass'),
+      decide: ({ subject }, canChange) => (canChange ? actionFor(subject) : 'pass'),
     },
   );
   return { filter, state, passed: () => Buffer.concat(out).toString() };

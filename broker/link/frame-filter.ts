@@ -1,4 +1,5 @@
-import { FrameReader, type Frame } from './frame-reader.ts';
+import { FrameReader } from './frame-reader.ts';
+import type { Frame } from './frame.ts';
 import type { Sink, Stage } from './stage.ts';
 
 /** The most bytes that may queue up while a frame is held. Beyond this, the stage is full. */

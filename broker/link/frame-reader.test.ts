@@ -17,8 +17,8 @@ function heard(...chunks: Buffer[]): string[] {
   const found: string[] = [];
   const reader = new FrameReader();
   for (const chunk of chunks) {
-    reader.read(chunk, ({ verb, words, headersAt, payloadEnd }) => {
-      if (verb.endsWith('PUB')) found.push(`${words[1]} ${payloadEnd - headersAt}`);
+    reader.read(chunk, ({ verb, subject, headersAt, payloadEnd }) => {
+      if (verb.endsWith('PUB')) found.push(`${subject} ${payloadEnd - headersAt}`);
     });
   }
   return found;

@@ -1,38 +1,22 @@
-const [CARRIAGE_RETURN, LINE_FEED] = [13, 10];
+import { Frame } from './frame.ts';
+
+const [TAB, LINE_FEED, CARRIAGE_RETURN, SPACE, ZERO] = [9, 10, 13, 32, 48];
 /** The maximum length of a protocol line, in bytes. A longer line is assumed to be part of a payload. */
 const LONGEST_LINE = 64 * 1024;
 /** The largest max_payload of nats-server. */
 const LARGEST_MESSAGE = 64 * 1024 ** 2;
 
-/**
- * For each message verb: how many words follow it if there is no reply subject (`minArguments`), and how many of the
- * last words are sizes (`sizes`).
- */
-const WORDS: Record<string, { minArguments: number; sizes: number } | undefined> = {
-  PUB: { minArguments: 2, sizes: 1 },
-  HPUB: { minArguments: 3, sizes: 2 },
-  MSG: { minArguments: 3, sizes: 1 },
-  HMSG: { minArguments: 4, sizes: 2 },
-};
+/** The verbs of messages: how many words their line has without a reply subject, and how many of these are sizes. */
+const MESSAGES = [
+  { verb: 'PUB', words: 3, sizes: 1, hasSid: false },
+  { verb: 'MSG', words: 4, sizes: 1, hasSid: true },
+  { verb: 'HPUB', words: 4, sizes: 2, hasSid: false },
+  { verb: 'HMSG', words: 5, sizes: 2, hasSid: true },
+].map((form) => ({ ...form, key: keyOf(Buffer.from(form.verb), 0, form.verb.length) }));
+const OTHER_VERB = /^\s*(SUB|UNSUB|PING|PONG|CONNECT|INFO|\+OK|-ERR)(?![a-z])/i;
 
-/**
- * One operation of the NATS client protocol, such as PUB or SUB. The fields from `start` to `end` are offsets into
- * `bytes`.
- */
-export interface Frame {
-  /** The verb in capitals: `PUB`, `MSG`, `SUB`, `-ERR`. Empty for bytes that are not an operation. */
-  verb: string;
-  /** The words of the frame's first line, including the verb. */
-  words: string[];
-  /** The reply subject of a message. */
-  reply: string | null;
-  bytes: Buffer;
-  start: number;
-  headersAt: number;
-  payloadAt: number;
-  payloadEnd: number;
-  end: number;
-}
+/** The start and the end of each word of the line that is being read. One array serves all lines, for speed. */
+const bounds = new Int32Array(12);
 
 /**
  * Splits the byte stream from a client or a server into frames. Every byte belongs to exactly one frame, and at most
@@ -80,35 +64,83 @@ export class FrameReader {
 function frameAt(bytes: Buffer, start: number): Frame | number {
   const feed = bytes.indexOf(LINE_FEED, start);
   const stop = feed === -1 ? bytes.length : feed + 1;
-  if (stop - start > LONGEST_LINE) return line('', [], bytes, start, stop);
+  if (stop - start > LONGEST_LINE) return new Frame('', bytes, start, stop);
   if (feed === -1) return stop - start + 1;
-  const words = wordsOf(bytes.toString('utf8', start, bytes[feed - 1] === CARRIAGE_RETURN ? feed - 1 : feed));
-  const verb = (words[0] ?? '').toUpperCase();
-  const form = WORDS[verb];
-  if (form === undefined) return line(verb, words, bytes, start, stop);
+  const words = findWords(bytes, start, feed);
+  const key = words === 0 ? 0 : keyOf(bytes, startOf(0), endOf(0));
+  const form = MESSAGES.find((each) => each.key === key);
+  if (form === undefined) {
+    const verb = OTHER_VERB.exec(bytes.toString('latin1', start, Math.min(stop, start + 16)))?.[1] ?? '';
+    return new Frame(verb.toUpperCase(), bytes, start, stop);
+  }
 
-  const extra = words.length - 1 - form.minArguments;
-  const size = Number(words.at(-1));
-  const headers = form.sizes === 2 ? Number(words.at(-2)) : 0;
-  const isMessage = (extra === 0 || extra === 1) && isSize(size, LARGEST_MESSAGE) && isSize(headers, size);
-  if (!isMessage) return line('', [], bytes, start, stop);
+  const hasReply = words === form.words + 1;
+  const size = hasReply || words === form.words ? numberIn(bytes, words - 1) : NaN;
+  const headers = form.sizes === 2 ? numberIn(bytes, words - 2) : 0;
+  if (!(size <= LARGEST_MESSAGE && headers <= size)) return new Frame('', bytes, start, stop);
   const end = stop + size + 2;
   if (end > bytes.length) return end - start;
-  if (bytes[end - 1] !== LINE_FEED) return line('', [], bytes, start, stop);
-  const reply = extra === 1 ? (words.at(-1 - form.sizes) ?? null) : null;
-  return { verb, words, reply, bytes, start, headersAt: stop, payloadAt: stop + headers, payloadEnd: end - 2, end };
+  if (bytes[end - 1] !== LINE_FEED) return new Frame('', bytes, start, stop);
+
+  const frame = new Frame(form.verb, bytes, start, stop);
+  frame.payloadAt = stop + headers;
+  frame.payloadEnd = end - 2;
+  frame.end = end;
+  frame.subjectAt = startOf(1);
+  frame.subjectEnd = endOf(1);
+  if (form.hasSid) {
+    frame.sidAt = startOf(2);
+    frame.sidEnd = endOf(2);
+  }
+  if (hasReply) {
+    frame.replyAt = startOf(words - 1 - form.sizes);
+    frame.replyEnd = endOf(words - 1 - form.sizes);
+  }
+  return frame;
 }
 
-function line(verb: string, words: string[], bytes: Buffer, start: number, end: number): Frame {
-  return { verb, words, reply: null, bytes, start, headersAt: end, payloadAt: end, payloadEnd: end, end };
+/**
+ * Writes the words of a line into `bounds`, and returns their number, or one more than fit. Clients use single spaces,
+ * but the protocol also allows several, and tabs.
+ */
+function findWords(bytes: Buffer, start: number, end: number): number {
+  let found = 0;
+  for (let at = start; at < end; at++) {
+    if (isSpace(bytes[at])) continue;
+    if (found === bounds.length) return found / 2 + 1;
+    bounds[found++] = at;
+    while (at < end && !isSpace(bytes[at])) at++;
+    bounds[found++] = at;
+  }
+  return found / 2;
 }
 
-/** Splits a protocol line into words. Clients use single spaces, but the protocol also allows several, and tabs. */
-function wordsOf(text: string): string[] {
-  const words = text.split(' ');
-  return words.includes('') || text.includes('\t') ? text.trim().split(/[ \t]+/) : words;
+function isSpace(byte: number | undefined): boolean {
+  return byte === SPACE || byte === CARRIAGE_RETURN || byte === TAB;
 }
 
-function isSize(size: number, max: number): boolean {
-  return Number.isInteger(size) && size >= 0 && size <= max;
+function startOf(word: number): number {
+  return bounds[2 * word] ?? 0;
+}
+
+function endOf(word: number): number {
+  return bounds[2 * word + 1] ?? 0;
+}
+
+/** A word of up to four letters as one number, the same for any letter case; 0 for a longer word. */
+function keyOf(bytes: Buffer, start: number, end: number): number {
+  let key = 0;
+  if (end - start <= 4) for (let at = start; at < end; at++) key = (key << 8) | (bytes[at] ?? 0) | 0x20;
+  return key;
+}
+
+/** The value of a word of digits; NaN for any other word. */
+function numberIn(bytes: Buffer, word: number): number {
+  let value = 0;
+  for (let at = startOf(word); at < endOf(word); at++) {
+    const digit = (bytes[at] ?? 0) - ZERO;
+    if (digit < 0 || digit > 9) return NaN;
+    value = value * 10 + digit;
+  }
+  return value;
 }

@@ -7,7 +7,6 @@ import { filtersFor } from './handshake/filters.ts';
 import type { Admission, Refused } from './handshake/handshake.ts';
 import { isHealing, type Direction, type LinkMode, type LinkSpec, type LinkStats } from './link-mode.ts';
 import { LinkPorts, type LinkPort } from './link-ports.ts';
-import { PublishLog, type ObservedPublish } from './publish-log.ts';
 import { Buckets, type LinkBuckets } from './stages-for.ts';
 
 const LOOPBACK = '127.0.0.1';
@@ -65,7 +64,6 @@ export class Link {
   readonly #options: Required<LinkOptions>;
   readonly #connections = new Map<Connection, Entry>();
   readonly #buckets: LinkBuckets;
-  readonly #logs = new Set<PublishLog>();
   #port = 0;
   #admission: Admission = { origins: [], logins: [] };
   #halfOver: Connection[] = [];
@@ -151,19 +149,6 @@ export class Link {
     };
   }
 
-  /**
-   * Returns what this link's NATS clients publish during the next `forMs` milliseconds. The link counts publishes only
-   * during such a call.
-   */
-  async observePublishes(forMs: number): Promise<ObservedPublish[]> {
-    const log = new PublishLog(this.#spec.id);
-    for (const [connection, { protocol }] of this.#connections) if (protocol === 'nats') log.observe(connection);
-    this.#logs.add(log);
-    await new Promise((resolve) => setTimeout(resolve, forMs));
-    this.#logs.delete(log);
-    return log.end();
-  }
-
   /** Resets every connection and frees the port. Resolves when both are done. */
   async close(): Promise<void> {
     const unbound = this.#ports.close();
@@ -220,7 +205,6 @@ export class Link {
     });
     this.#connections.set(connection, entry);
     if (isPlain && this.#spec.kind === 'client') readConnectInfo(dialer, { client: admitted, wrongProtocol: report });
-    if (protocol === 'nats') for (const log of this.#logs) log.observe(connection);
   }
 
   #keepHalfOver(connection: Connection): void {

@@ -1,10 +1,13 @@
 import type { BatchPart, Sent } from '#domain/program/ledger.ts';
+import { ownSubjectOf } from '../call/read/subjects.ts';
+import type { CallRecord } from '../call/record.ts';
+import { framesOf } from '../call/share.ts';
 import type { Frame } from '../link/index.ts';
-import { idIn, hashOf } from './hash.ts';
+import { idIn, printOf } from './hash.ts';
 import { marksOf } from './marks.ts';
 
-/** The fields of a message that are recorded. */
-export type Described = Pick<Sent, 'subject' | 'size' | 'id' | 'print' | 'gist' | 'marks' | 'isConditional' | 'batch'>;
+/** What the ledger needs of a message beyond its call: the facts that only its bytes have. */
+export type Described = Pick<Sent, 'id' | 'print' | 'gist' | 'marks' | 'isConditional' | 'batch' | 'reply'>;
 
 /**
  * A message's role in a fast batch, indexed by the operation number in its reply subject (ADR-50): 0 start, 1 append, 2
@@ -13,24 +16,51 @@ export type Described = Pick<Sent, 'subject' | 'size' | 'id' | 'print' | 'gist' 
 const FAST_ROLES = ['member', 'member', 'commit', 'end'] as const;
 
 /**
- * Extracts the fields of a message that are recorded. The payload itself is not kept, only hashes of it.
+ * Describes a message as it passes. The payload itself is not kept, only hashes of it.
  *
  * @param withMarks whether to compute `gist` and `marks` too, which is skipped under load to save time
  */
-export function describe(frame: Frame, subject: string, withMarks: boolean): Described {
-  const { bytes, headersAt, payloadAt, payloadEnd, reply } = frame;
-  const headers = payloadAt === headersAt ? '' : bytes.toString('utf8', headersAt, payloadAt);
-  const described: Described = {
-    subject,
-    size: payloadEnd - payloadAt,
-    id: headers === '' ? null : idIn(headers),
-    print: hashOf(bytes, payloadAt, payloadEnd),
-    gist: null,
-    marks: null,
+export function describeFrame(frame: Frame, withMarks: boolean): Described {
+  const { bytes, headersAt, payloadAt, payloadEnd, subject, reply } = frame;
+  const payload = bytes.subarray(payloadAt, payloadEnd);
+  return describe(
+    { subject, reply, headers: bytes.subarray(headersAt, payloadAt), payload },
+    printOf(payload),
+    withMarks,
+  );
+}
+
+/** Describes a message that the log has kept. A payload that it has only the start of gets no `gist` and `marks`. */
+export function describeKept(call: CallRecord, withMarks: boolean): Described | null {
+  const [first] = framesOf(call);
+  if (!first?.payload) return null;
+  const { line, headers, payload, size, tail } = first;
+  const [verb = '', , ...words] = line.toString().trim().split(/\s+/);
+  const others = words.slice(first.isFromServer ? 1 : 0, verb.length === 4 ? -2 : -1);
+  const message = { subject: call.subject, reply: others[0] ?? null, headers, payload };
+  return describe(message, printOf(payload, tail), withMarks && payload.length === size);
+}
+
+function describe(
+  message: { subject: string; reply: string | null; headers: Buffer; payload: Buffer },
+  print: number,
+  withMarks: boolean,
+): Described {
+  const { reply, payload } = message;
+  const headers = message.headers.length === 0 ? '' : message.headers.toString();
+  const id = headers === '' ? null : idIn(headers);
+  const subject = ownSubjectOf(message.subject) ?? message.subject;
+  const { gist = null, marks = null } = withMarks ? marksOf({ subject, id, print }, payload) : {};
+  return {
+    id,
+    print,
+    gist,
+    marks,
     isConditional: headers.includes('\nNats-Expected-Last-S'),
     batch: reply?.endsWith('.$FI') ? fastBatchIn(reply) : atomicBatchIn(headers),
+    // A message in the middle of a fast batch gets no answer, although it has a reply subject.
+    reply: reply?.endsWith('.1.$FI') ? null : reply,
   };
-  return withMarks ? Object.assign(described, marksOf(described, bytes.subarray(payloadAt, payloadEnd))) : described;
 }
 
 function atomicBatchIn(headers: string): BatchPart | null {

@@ -4,3 +4,4 @@
  */
 export { awaitVerdict, VERDICT_TIMEOUT_MS } from './await-verdict.ts';
 export { readEvidence } from './read-evidence.ts';
+export type { ObservedPublish } from './hearing.ts';

@@ -1,5 +1,5 @@
 import { MAX_MARKS, MAX_READ_BYTES } from '#domain/program/ledger.ts';
-import { hashOf } from './hash.ts';
+import { hashOf, printOf } from './hash.ts';
 
 /**
  * A word with fewer characters than this can occur in two unrelated messages by chance. Its mark is negated, so that it
@@ -34,7 +34,7 @@ export function marksOf(
   }
   const rest = payload.subarray(MAX_READ_BYTES);
   return {
-    gist: text === whole ? print : hashOf(Buffer.concat([Buffer.from(text, 'latin1'), rest])),
+    gist: text === whole ? print : printOf(Buffer.concat([Buffer.from(text, 'latin1'), rest])),
     marks: [...words].map((word) => (word.length < LONG_WORD ? -1 : 1) * hashOf(Buffer.from(word))),
   };
 }

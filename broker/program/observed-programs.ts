@@ -1,110 +1,153 @@
+import type { LogSettings } from '#domain/call/call-log.ts';
 import { TROUBLE_MS } from '#domain/program/judge.ts';
 import type { Ledger } from '#domain/program/ledger.ts';
 import type { Program } from '#domain/program/program.ts';
 import type { Trip, TripState } from '#domain/program/trip.ts';
+import { CallLog } from '../call/call-log.ts';
+import { LogReader } from '../call/query/log-reader.ts';
+import { CallReader } from '../call/read/call-reader.ts';
+import type { Client } from '../call/record.ts';
 import type { Connection, ConnectInfo } from '../link/index.ts';
-import { Pages, ProgramStats } from './program-stats.ts';
+import { ClientNames, NOT_READABLE, whyNoTrips } from './client-names.ts';
+import { Hearing, type ObservedPublish } from './hearing.ts';
+import { HeldLedger, ledgerInLog } from './ledgers.ts';
+import { ProgramStats } from './program-stats.ts';
 import { Tap } from './tap.ts';
 import { SetTrip } from './trips.ts';
 
 const SWEEP_EVERY_MS = 250;
 /** How many program names are remembered. Some programs use a new name for each connection. */
 const MAX_PROGRAMS = 200;
-const ENCRYPTED = 'encrypted clients';
-const NOT_WATCHED: Record<NonNullable<ConnectInfo['opaque']>, string> = {
-  tls: 'These connections use TLS, so Jetlab cannot read them.',
-  websocket: 'It connects by WebSocket, so Jetlab cannot read its messages.',
-  mqtt: 'It connects by MQTT, so Jetlab cannot read its messages.',
-};
 
-interface Client {
-  number: number;
-  node: string;
+/** `counts` is what a list of programs needs. `ledger` is what a verdict needs: each message, at any rate. */
+export type Watch = 'none' | 'counts' | 'ledger';
+
+interface Open {
+  client: Client;
   connection: Connection;
-  opaque: ConnectInfo['opaque'];
   tap: Tap | null;
 }
 
 /** The state of one program: all connections with the same connection name. */
 interface Known {
-  connectInfo: ConnectInfo;
+  newest: Client;
   connectedAt: number;
-  clients: Set<Client>;
+  open: Set<Open>;
   /** `broken` counts the program's broken connections, and `reconnects` the new connections that replaced them. */
   broken: number;
   reconnects: number;
-  /** Set only while the program's traffic is observed. */
+  /** Set only while the program is watched. */
   stats: ProgramStats | null;
 }
 
 /**
- * Tracks the user's programs that connect through the client links. Their connection names are always recorded. Their
- * messages are parsed only while a caller watches them, or while a trip is set for one of them.
+ * The programs that connect through the client links. Each connection has a tap from its first byte, unless nobody wants
+ * its calls: the log is off, or it is one of Jetlab's own.
  */
 export class ObservedPrograms {
+  readonly #log = new CallLog();
+  readonly calls = new LogReader(this.#log);
+  readonly #names = new ClientNames();
   readonly #known = new Map<string, Known>();
   readonly #trips = new Map<string, SetTrip>();
-  #pages: Pages | null = null;
+  readonly #hearings = new Map<string, Hearing>();
+  #watch: Watch = 'none';
+  #ledger: HeldLedger | null = null;
   #sweeper: NodeJS.Timeout | null = null;
-  #isWatching = false;
-  #connections = 0;
 
   /** Registers a client that has sent CONNECT. */
   add(node: string, connection: Connection, connectInfo: ConnectInfo): void {
-    const name = nameOf(connectInfo);
-    const client: Client = { number: ++this.#connections, node, connection, opaque: connectInfo.opaque, tap: null };
-    const known = this.#known.get(name) ?? {
-      connectInfo,
-      connectedAt: 0,
-      clients: new Set(),
-      broken: 0,
-      reconnects: 0,
-      stats: null,
-    };
-    Object.assign(known, { connectInfo, connectedAt: Date.now() }).clients.add(client);
+    const open: Open = { client: this.#names.clientOf(node, connectInfo), connection, tap: null };
+    const { client } = open;
+    this.#log.connected(client);
+    const known = this.#join(open);
     if (known.reconnects < known.broken) known.reconnects++;
-    this.#known.set(name, known);
+    this.#adjustProgram(known);
+    (open.tap?.reader ?? new CallReader(this.#log, client)).connected(connectInfo.name);
+    this.#noteUnreadable(client);
     connection.onClosed = (isBroken) => {
-      known.clients.delete(client);
-      if (isBroken) known.broken++;
-      known.stats?.closed(client.number, isBroken);
+      Object.assign(client, { closedAt: this.#log.clock.now(), isBroken });
+      const left = this.#leave(open, isBroken);
+      if (left && isBroken) left.broken++;
+      (open.tap?.reader ?? new CallReader(this.#log, client)).closed();
+      this.#log.closed(client);
+      this.#noteUnreadable(client);
     };
-    if (this.#known.size > MAX_PROGRAMS) this.#forgetOne();
+  }
+
+  configure(settings: LogSettings): void {
+    this.#log.configure(settings);
     this.#adjust();
   }
 
-  watch(isOn: boolean): void {
-    this.#isWatching = isOn;
+  watch(watch: Watch): void {
+    this.#watch = watch;
     this.#adjust();
+  }
+
+  /** Gives a name to the connections that the log calls `label`. Returns whether there are any without a name of their own. */
+  async rename(label: string, name: string): Promise<boolean> {
+    const clients = new Set(this.#log.calls.map(({ client }) => client));
+    const open = this.#open.filter(({ client }) => client.label === label && client.isUnnamed);
+    const named = [...clients, ...open.map(({ client }) => client)].filter(
+      (client) => client.label === label && client.isUnnamed,
+    );
+    for (const each of open) this.#rename(each, { program: name, label: name });
+    for (const client of named) Object.assign(client, { program: name, label: name });
+    await this.calls.renamed();
+    return named.length > 0;
   }
 
   /**
-   * Returns the programs that are connected now, or have been connected since observing began. Jetlab's own clients are
+   * Returns the programs that are connected now, or have been connected since the watch began. Jetlab's own clients are
    * left out.
    */
   programs(): Program[] {
-    return [...this.#known].flatMap(([name, known]) => {
-      const { connectInfo, connectedAt, clients, reconnects, stats } = known;
-      if (isOwn(name) || stats === null) return [];
-      const { lang: language, version } = connectInfo;
-      const nodes = [...clients].map(({ node }) => node).toSorted();
-      return [
-        { ...stats.figures(), language, version, nodes, connectedAt, reconnects, notWatched: whyNotWatched(known) },
-      ];
+    return [...this.#known.values()].flatMap((known) => {
+      const { newest, connectedAt, open, reconnects, stats } = known;
+      if (newest.isOwn || stats === null) return [];
+      for (const { tap } of open) if (tap !== null) stats.readsOf(tap.reader);
+      const clients = clientsOf(known);
+      return {
+        ...stats.figures(),
+        language: newest.lang,
+        version: newest.version,
+        nodes: [...open].map(({ client }) => client.node).toSorted(),
+        connectedAt,
+        reconnects,
+        notWatched: clients.find(({ unreadable }) => unreadable !== null)?.unreadable ?? null,
+        noTrips: whyNoTrips(clients),
+      };
     });
   }
 
-  /** Returns the names of the programs for which a trip can be set, which are those whose traffic can be parsed. */
+  /** Returns the names of the programs for which a trip can be set. */
   names(): string[] {
-    return [...this.#known].flatMap(([name, known]) => (whyNotWatched(known) === null ? [name] : []));
+    return [...this.#known].flatMap(([name, known]) => (whyNoTrips(clientsOf(known)) === null ? [name] : []));
   }
 
-  ledger(from: number): Ledger {
-    const pages = this.#pages;
-    const open = [...this.#known.values()].flatMap(({ clients }) => [...clients].map(({ number }) => number));
-    if (pages === null) return { sent: [], taken: [], open, wholeSince: Date.now() };
-    const wholeSince = Math.max(pages.since, pages.sent.droppedUntil, pages.taken.droppedUntil);
-    return { sent: pages.sent.between(from, Infinity), taken: pages.taken.between(from, Infinity), open, wholeSince };
+  async ledger(from: number): Promise<Ledger> {
+    const open = this.#open.map(({ client }) => client.number);
+    if (this.#ledger !== null) return { ...this.#ledger.read(from), open };
+    if (!this.#log.settings.isOn) return { sent: [], taken: [], open, wholeSince: Date.now() };
+    return { ...(await ledgerInLog(this.#log, from)), open };
+  }
+
+  /** Returns what all connections have published since the last call with this id. The first call begins to count. */
+  hear(id: string): ObservedPublish[] {
+    const hearing = this.#hearings.get(id);
+    if (hearing !== undefined) return hearing.take();
+    this.#hearings.set(id, new Hearing());
+    this.#adjust();
+    return [];
+  }
+
+  /** Stops counting for this id, and returns the last counts. */
+  endHearing(id: string): ObservedPublish[] {
+    const heard = this.#hearings.get(id)?.take() ?? [];
+    this.#hearings.delete(id);
+    this.#adjust();
+    return heard;
   }
 
   setTrip(id: string, trip: Trip): void {
@@ -124,70 +167,99 @@ export class ObservedPrograms {
     return state;
   }
 
-  /**
-   * Starts parsing the traffic of each program that is watched or has a trip, and stops parsing the traffic of all
-   * other programs.
-   */
+  get #open(): Open[] {
+    return [...this.#known.values()].flatMap(({ open }) => [...open]);
+  }
+
+  #join(open: Open): Known {
+    const { client } = open;
+    const known = this.#known.get(client.program) ?? { open: new Set<Open>(), broken: 0, reconnects: 0, stats: null };
+    const joined = Object.assign(known, { newest: client, connectedAt: Date.now() });
+    joined.open.add(open);
+    this.#known.set(client.program, joined);
+    const [ended] =
+      this.#known.size > MAX_PROGRAMS ? ([...this.#known].find(([, { open }]) => open.size === 0) ?? []) : [];
+    if (ended !== undefined) this.#known.delete(ended);
+    return joined;
+  }
+
+  #leave(open: Open, isBroken: boolean): Known | undefined {
+    const known = this.#known.get(open.client.program);
+    known?.open.delete(open);
+    if (open.tap !== null) known?.stats?.readsOf(open.tap.reader);
+    known?.stats?.closed(open.client.number, isBroken);
+    return known;
+  }
+
+  #rename(open: Open, names: Pick<Client, 'program' | 'label'>): void {
+    const isMoved = names.program !== open.client.program;
+    if (isMoved && this.#leave(open, false)?.open.size === 0) this.#known.delete(open.client.program);
+    Object.assign(open.client, names);
+    if (isMoved) this.#adjustProgram(this.#join(open));
+  }
+
+  /** Gives each connection a tap or none, and tells the taps who wants their calls. */
   #adjust(): void {
-    const isOn = this.#isWatching || this.#trips.size > 0;
-    if (!isOn && this.#pages === null) return;
-    const pages = this.#pages ?? this.#begin();
-    for (const [name, known] of this.#known) {
-      const trips = [...this.#trips.values()].filter(({ trip }) => trip.program === name);
-      const isObserved = trips.length > 0 || (this.#isWatching && !isOwn(name));
-      if (!isObserved) known.stats = null;
-      else if (known.clients.size > 0) known.stats ??= new ProgramStats(name, pages);
-      const { stats } = known;
-      if (stats !== null) stats.trips = trips;
-      for (const client of known.clients) {
-        if (stats === null) client.tap = client.tap?.close() ?? null;
-        else if (!stats.isOpen(client.number)) this.#observe(stats, client);
-      }
+    const needsLedger = this.#watch === 'ledger' || (this.#watch === 'counts' && !this.#log.settings.isOn);
+    this.#ledger = needsLedger ? (this.#ledger ?? new HeldLedger()) : null;
+    this.#log.hasLedger = needsLedger;
+    for (const known of this.#known.values()) this.#adjustProgram(known);
+    if (this.#watch !== 'none' || this.#trips.size > 0) {
+      this.#sweeper ??= setInterval(() => this.#sweep(), SWEEP_EVERY_MS).unref();
+      return;
     }
-    if (isOn) return;
     clearInterval(this.#sweeper ?? undefined);
-    this.#pages = null;
+    this.#sweeper = null;
   }
 
-  #observe(stats: ProgramStats, client: Client): void {
-    stats.connected(client.number);
-    if (client.opaque === null) client.tap = new Tap(stats, client.connection, client.number);
+  #adjustProgram(known: Known): void {
+    const { program, isOwn } = known.newest;
+    const trips = [...this.#trips.values()].filter(({ trip }) => trip.program === program);
+    const hearings = [...this.#hearings.values()];
+    if (trips.length === 0 && (this.#watch === 'none' || isOwn)) known.stats = null;
+    else if (known.open.size > 0) known.stats ??= new ProgramStats(program, this.#log.clock);
+    const { stats } = known;
+    const isWanted = stats !== null || hearings.length > 0 || (this.#log.settings.isOn && !isOwn);
+    for (const open of known.open) {
+      if (stats !== null && !stats.open.has(open.client.number)) stats.connected(open.client.number);
+      if (isWanted && open.client.unreadable === null) open.tap ??= this.#tapOf(open);
+      else if (!isWanted) open.tap = open.tap?.remove() ?? null;
+      if (open.tap !== null) open.tap.readers = { stats, ledger: stats && this.#ledger, hearings, trips };
+    }
   }
 
-  #begin(): Pages {
-    const pages = new Pages();
-    let swept = 0;
-    this.#sweeper = setInterval(() => {
-      pages.setClock();
-      pages.allowMarks(SWEEP_EVERY_MS);
-      const now = pages.now();
-      const sent = Map.groupBy(pages.sent.between(swept, now - TROUBLE_MS), ({ program }) => program);
-      swept = now - TROUBLE_MS;
-      for (const [name, { stats }] of this.#known) stats?.sweep(sent.get(name) ?? [], swept, now);
-    }, SWEEP_EVERY_MS).unref();
-    return (this.#pages = pages);
+  #tapOf(open: Open): Tap {
+    const { client, connection } = open;
+    return new Tap(this.#log, client, connection, {
+      inbox: (subject) => {
+        const earlier = this.#names.earlierOwnerOf(subject, client);
+        if (earlier === null) return;
+        this.#rename(open, { program: earlier.program, label: earlier.label });
+        void this.calls.renamed();
+      },
+      unreadable: () => {
+        if (client.unreadable !== null) return;
+        client.unreadable = NOT_READABLE;
+        open.tap?.reader.skip();
+        this.#log.begin(client, 'skipped', '', 'unknown', null).note({ text: NOT_READABLE });
+        this.#noteUnreadable(client);
+      },
+    });
   }
 
-  #forgetOne(): void {
-    const [name] = [...this.#known].find(([, { clients }]) => clients.size === 0) ?? [];
-    if (name !== undefined) this.#known.delete(name);
+  /** A connection that cannot be read may be the one that receives a publish. */
+  #noteUnreadable({ unreadable }: Client): void {
+    if (unreadable === null) return;
+    this.#log.unreadableUntil = this.#open.some(({ client }) => client.unreadable !== null) ? Infinity : Date.now();
+  }
+
+  #sweep(): void {
+    const now = this.#log.clock.now();
+    for (const { stats } of this.#known.values()) stats?.sweep(now - TROUBLE_MS, now);
   }
 }
 
-/**
- * Returns why a program's traffic cannot be observed, or `null` if it can. The program's newest connection and all its
- * open connections must be readable, which rules out TLS, for example.
- */
-function whyNotWatched({ connectInfo, clients }: Known): string | null {
-  const opaque = [connectInfo, ...clients].find((connection) => connection.opaque !== null)?.opaque;
-  return opaque ? NOT_WATCHED[opaque] : null;
-}
-
-function nameOf({ name, lang, opaque }: ConnectInfo): string {
-  return opaque === 'tls' ? ENCRYPTED : (name ?? `unnamed ${lang ?? 'client'}`).slice(0, 200);
-}
-
-/** Whether the name is that of Jetlab's own client: the load, a probe, or a client of an experiment or fault. */
-function isOwn(name: string): boolean {
-  return name.startsWith('jetlab-');
+/** The connections that say what can be done with a program: its open ones, and its newest. */
+function clientsOf({ newest, open }: Known): Client[] {
+  return [newest, ...[...open].map(({ client }) => client)];
 }

@@ -4,7 +4,7 @@ import { apiSubjects } from '#domain/api-subjects.ts';
 import type { ConsumerReading, Evidence, Question, StoredEntry, StreamReading } from '#domain/program/evidence.ts';
 import type { Ledger } from '#domain/program/ledger.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
-import { idIn, hashOf } from './hash.ts';
+import { idIn, printOf } from './hash.ts';
 
 /** Traffic from this long before the judged period is read too. It shows how the programs usually behave. */
 const CONTEXT_MS = 5_000;
@@ -156,7 +156,7 @@ async function readEntry(connection: NatsConnection, stream: string, sequence: n
   if (found === null) return null;
   const { subject, time, hdrs, data } = found.message;
   const id = idIn(Buffer.from(hdrs, 'base64').toString());
-  return { sequence, at: Date.parse(time), subject, id, print: hashOf(Buffer.from(data, 'base64')) };
+  return { sequence, at: Date.parse(time), subject, id, print: printOf(Buffer.from(data, 'base64')) };
 }
 
 async function readConsumer(connection: NatsConnection, stream: string, name: string): Promise<ConsumerReading | null> {

@@ -4,30 +4,25 @@ export class Ring<T extends { at: number }> {
   droppedUntil = 0;
   readonly #entries: T[] = [];
   readonly #length: number;
-  readonly #onDrop: (entry: T) => void;
   #added = 0;
 
-  constructor(length: number, onDrop: (entry: T) => void) {
+  constructor(length: number) {
     this.#length = length;
-    this.#onDrop = onDrop;
   }
 
   add(entry: T): void {
     const index = this.#added++ % this.#length;
-    const old = this.#entries[index];
+    this.droppedUntil = this.#entries[index]?.at ?? this.droppedUntil;
     this.#entries[index] = entry;
-    if (old === undefined) return;
-    this.droppedUntil = old.at;
-    this.#onDrop(old);
   }
 
-  /** The entries after `from`, up to `to`, oldest first. */
-  between(from: number, to: number): T[] {
+  /** The entries after a time, oldest first. */
+  after(from: number): T[] {
     const found: T[] = [];
     for (let i = this.#added - 1; i >= Math.max(0, this.#added - this.#length); i--) {
       const entry = this.#entries[i % this.#length];
       if (entry === undefined || entry.at <= from) break;
-      if (entry.at <= to) found.push(entry);
+      found.push(entry);
     }
     return found.reverse();
   }

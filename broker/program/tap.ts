@@ -1,168 +1,191 @@
-import { isAckSubject, readAckSubject } from '#domain/consumer/ack-subject.ts';
-import type { Sent, Delivery } from '#domain/program/ledger.ts';
-import { FrameFilter, type Connection, type FrameAction, type Frame } from '../link/index.ts';
-import { describe } from './describe.ts';
+import type { CallLog } from '../call/call-log.ts';
+import { Pace } from '../call/pace.ts';
+import { CallReader } from '../call/read/call-reader.ts';
+import type { CallRecord, Client } from '../call/record.ts';
+import { FrameFilter, websocketReader, type Connection, type Frame, type FrameAction } from '../link/index.ts';
+import type { Hearing } from './hearing.ts';
+import { isPublish } from './ledger-entries.ts';
+import type { HeldLedger } from './ledgers.ts';
 import type { ProgramStats } from './program-stats.ts';
-import { Subscriptions } from './subscriptions.ts';
-import { takeTrip, type SetTrip } from './trips.ts';
-import { answerIn, deniedIn, nakDelayIn, ownSubjectOf, pullIn, refusalOf, replyIn } from './wire.ts';
+import { skippedAs } from './skipped.ts';
+import { TripStage } from './trip-stage.ts';
+import type { SetTrip } from './trips.ts';
+
+/** Who wants the calls of a connection, besides the log. */
+export interface Readers {
+  stats: ProgramStats | null;
+  ledger: HeldLedger | null;
+  hearings: readonly Hearing[];
+  trips: readonly SetTrip[];
+}
+
+export interface TapEvents {
+  /** The program has subscribed to an inbox, by which it is known again after a reconnect. */
+  inbox(subject: string): void;
+  /** The bytes turn out not to be readable. */
+  unreadable(): void;
+}
 
 /**
- * Observes one connection of a program, records its traffic in the program's stats, and applies its trips.
+ * The one tap on a connection of a program. It turns frames into calls, and hands them to whoever wants them.
  *
- *     program ──► up:   PUB, HPUB: a publish, an ack, a request for messages ──► server
- *             ◄── down: MSG, HMSG: a delivery, an answer;  -ERR              ◄──
+ *     program ◄──► frames ──► CallReader ──► CallLog
+ *                     │           └────────► counts, ledger, hearings
+ *                     └─ TripStage: drops, holds or answers a frame
  */
 export class Tap {
-  readonly #stats: ProgramStats;
+  readonly reader: CallReader;
+  readers: Readers = { stats: null, ledger: null, hearings: [], trips: [] };
+  readonly #log: CallLog;
+  readonly #client: Client;
   readonly #connection: Connection;
-  readonly #number: number;
-  readonly #subscriptions: Subscriptions;
-  /** One function for each ack that is being delayed. Calling it sends the ack. */
-  readonly #late = new Set<() => void>();
+  readonly #events: TapEvents;
+  readonly #pace = new Pace();
+  readonly #tripStage: TripStage;
   #down: FrameFilter | null = null;
-  /** The delivery that a trip is holding back from the program. */
-  #slow: { frame: Frame; taken: Delivery; by: SetTrip } | null = null;
+  /** The row that counts the messages which come too fast, while they do. */
+  #skipped: CallRecord | null = null;
 
-  constructor(stats: ProgramStats, connection: Connection, number: number) {
-    this.#stats = stats;
+  constructor(log: CallLog, client: Client, connection: Connection, events: TapEvents) {
+    this.#log = log;
+    this.#client = client;
     this.#connection = connection;
-    this.#number = number;
-    this.#subscriptions = new Subscriptions(stats);
-    const isFiltering = () => stats.trips.some(({ left }) => left > 0);
-    connection.setTaps({
+    this.#events = events;
+    this.reader = new CallReader(log, client);
+    this.#tripStage = new TripStage({
+      log,
+      client,
+      connection,
+      reader: this.reader,
+      insert: (frame) => this.#down?.insert(frame),
+      arrived: (call) => this.#arrived(call),
+    });
+    if (client.protocol === 'websocket') this.#tapWebSocket();
+    else this.#tapTcp();
+  }
+
+  /** Takes the tap off a connection that goes on. */
+  remove(): void {
+    this.#tripStage.sendDelayed();
+    this.#connection.setTaps(null);
+    this.reader.skip();
+  }
+
+  #tapTcp(): void {
+    const isFiltering = () => this.readers.trips.some(({ left }) => left > 0);
+    this.#connection.setTaps({
       up: (out) =>
-        new FrameFilter(out, { isFiltering, decide: (frame, canChange) => this.#fromProgram(frame, canChange) }),
+        new FrameFilter(out, { isFiltering, decide: (frame, canChange) => this.#take(frame, false, canChange) }),
       down: (out) =>
-        (this.#down = new FrameFilter(out, { isFiltering, decide: (...asked) => this.#fromServer(...asked) })),
+        (this.#down = new FrameFilter(out, {
+          isFiltering,
+          decide: (frame, canChange) => this.#take(frame, true, canChange),
+        })),
     });
   }
 
-  close(): void {
-    for (const send of this.#late) send();
-    this.#connection.setTaps(null);
+  #tapWebSocket(): void {
+    const read = (isFromServer: boolean) =>
+      websocketReader({
+        frame: (frame) => this.#take(frame, isFromServer, false),
+        unreadable: this.#events.unreadable,
+      });
+    this.#connection.setTaps({ up: read(false), down: read(true) });
+  }
+
+  #take(frame: Frame, isFromServer: boolean, canChange: boolean): FrameAction {
+    if (this.#client.unreadable !== null) return 'pass';
+    try {
+      if (this.#tripStage.releases(frame) || this.#skips(frame, isFromServer)) return 'pass';
+      return isFromServer ? this.#fromServer(frame, canChange) : this.#fromProgram(frame, canChange);
+    } catch (error) {
+      // No bytes of a program may end the broker host, and with it the lab. The message of the error could quote them.
+      const trace = error instanceof Error ? error.stack?.split('\n').slice(1).join('\n') : '';
+      process.stderr.write(`${new Date().toISOString()} a frame that cannot be read\n${trace}\n`);
+      this.#events.unreadable();
+      return 'pass';
+    }
   }
 
   #fromProgram(frame: Frame, canChange: boolean): FrameAction {
-    const { verb, words } = frame;
-    const subject = words[1] ?? '';
-    if (verb === 'SUB') this.#subscriptions.subscribed(subject, words.at(-1) ?? '');
-    if (verb !== 'PUB' && verb !== 'HPUB') return 'pass';
-    const trips = canChange ? this.#stats.trips : [];
-    if (isAckSubject(subject)) return this.#ack(subject, frame, trips);
-    if (subject.startsWith('$JS.')) {
-      this.#stats.pulls(pullIn(subject));
-      this.#subscriptions.asks(subject, frame.reply);
+    const call = this.reader.sent(frame);
+    if (call === null) return 'pass';
+    const { stats, hearings, trips } = this.readers;
+    if (call.isDelivery) {
+      if (stats !== null) stats.total[call.outcome === 'acked' ? 'acked' : 'rejected']++;
+      return canChange && trips.length > 0 ? this.#tripStage.ack(call, trips) : 'pass';
     }
-    const own = this.#subscriptions.replies(subject) ? null : ownSubjectOf(subject);
-    // The ping of a fast batch (reply subject `….4.$FI`) is not recorded as a publish: it only asks for a flow ack.
-    return own === null || frame.reply?.endsWith('.4.$FI') ? 'pass' : this.#publish(frame, own, trips);
+    if (call.operation === 'subscribe' && call.isFolded) this.#events.inbox(call.subject);
+    this.#pace.count(frame, false);
+    if (stats !== null && call.operation === 'reply' && call.rare?.name !== undefined) stats.total.replied++;
+    if ((stats === null && hearings.length === 0) || !isPublish(call)) return 'pass';
+    stats?.published(call);
+    for (const hearing of hearings) hearing.count(call, this.#connection.port ?? 0);
+    this.#message(call, frame);
+    return canChange && trips.length > 0 ? this.#tripStage.publish(call, frame, trips) : 'pass';
   }
 
   #fromServer(frame: Frame, canChange: boolean): FrameAction {
-    if (frame.verb === '-ERR') this.#stats.denied(this.#number, deniedIn(frame));
-    if (frame.verb !== 'MSG' && frame.verb !== 'HMSG') return 'pass';
-    const trips = canChange ? this.#stats.trips : [];
-    return frame.reply === null ? this.#answer(frame, trips) : this.#delivery(frame, frame.reply, trips);
+    const call = this.reader.received(frame);
+    if (call === null) return 'pass';
+    const { stats, trips } = this.readers;
+    if (call.isDelivery || call.operation === 'receive') this.#pace.count(frame, true);
+    if (stats === null) return 'pass';
+    if (call.isDelivery) this.#message(call, frame);
+    const action = canChange && trips.length > 0 ? this.#tripStage.toProgram(call, frame, trips) : 'pass';
+    if (action === 'pass') this.#arrived(call);
+    return action;
   }
 
-  #publish(frame: Frame, subject: string, trips: readonly SetTrip[]): FrameAction {
-    // Expects no response for a message in the middle of a fast batch (`….1.$FI`), although it has a reply subject.
-    const reply = frame.reply?.endsWith('.1.$FI') ? null : frame.reply;
-    const sent = this.#stats.published(this.#number, describe(frame, subject, this.#stats.mayMark()), reply);
-    if (trips.length === 0) return 'pass';
-    const lost = takeTrip(trips, ['program.lose-publish'], sent);
-    lost?.hit(sent);
-    return lost !== null || this.#refuses(sent, trips) ? 'drop' : 'pass';
+  /** Hands on a publish or a delivery that has just begun, while its bytes are at hand. */
+  #message(call: CallRecord, frame: Frame): void {
+    const { ledger, trips } = this.readers;
+    ledger?.add(call, frame);
+    if (ledger !== null || trips.length > 0) this.#tripStage.noteId(call, frame);
   }
 
-  #refuses(sent: Sent, trips: readonly SetTrip[]): boolean {
-    const refusalContext = { sid: this.#subscriptions.sidFor(sent), stream: this.#stats.lastStream ?? '' };
-    const by = takeTrip(trips, ['program.refuse'], sent, ({ how }) => refusalOf(how, sent, refusalContext) !== null);
-    const refusal = by && refusalOf(by.trip.how, sent, refusalContext);
-    if (!by || !refusal) return false;
-    by.hit(sent);
-    this.#down?.insert(refusal.frame);
-    this.#stats.answered(Object.assign(sent, { answer: 'refused', reason: refusal.reason }));
-    // nats-server closes the connection after a max_payload error, so the link does too when it fakes that error.
-    if (by.trip.how === 'max-payload') queueMicrotask(() => this.#connection.end());
+  /** Counts a delivery, a message or an answer that has reached the program. */
+  #arrived(call: CallRecord): void {
+    const { stats } = this.readers;
+    if (stats === null) return;
+    if (call.isDelivery) stats.total.taken++;
+    else if (isPublish(call)) stats.answered(call);
+    else if (call.operation === 'receive' && !/^(?:_INBOX|\$)/.test(call.subject)) stats.total.received++;
+  }
+
+  /** Only counts a message while the connection is too fast, unless somebody needs each one. */
+  #skips(frame: Frame, isFromServer: boolean): boolean {
+    // A frame at the start of its buffer is the first of a read, so the clock is asked once for each read.
+    if (frame.start === 0) this.#pace.refill();
+    const { stats, ledger, hearings, trips } = this.readers;
+    if (!this.#pace.isTooFast || ledger !== null || hearings.length + trips.length > 0) {
+      this.#skipped = null;
+      return false;
+    }
+    if (!frame.isMessage) return false;
+    const skipped = this.#skipped ?? this.#stepBack();
+    const counted = skippedAs(frame, isFromServer);
+    if (frame.start === 0) this.#noteSkipped(skipped);
+    if (counted === null) return true;
+    if (stats !== null) stats.total[counted]++;
+    if (counted === 'published' || counted === 'replied' || counted === 'taken' || counted === 'received') {
+      this.#pace.count(frame, isFromServer);
+      skipped.count++;
+    }
     return true;
   }
 
-  #answer(frame: Frame, trips: readonly SetTrip[]): FrameAction {
-    const [, subject = '', sid = ''] = frame.words;
-    const sent = this.#stats.waitingFor(subject);
-    if (sent === undefined) return this.#other(frame);
-    const reported = answerIn(frame);
-    // Keeps waiting for the ack of a fast batch's commit, because a flow ack can arrive first on the same subject.
-    if (reported.answer === 'service' && sent.batch !== null && sent.batch.role !== 'member') {
-      this.#stats.keepWaiting(sent);
-      return 'pass';
-    }
-    Object.assign(sent, reported);
-    this.#subscriptions.answeredOn(subject, sid);
-    const kinds = ['program.lose-ack', 'program.delay-ack', 'program.cut'] as const;
-    const by = sent.answer === 'stored' ? takeTrip(trips, kinds, sent) : null;
-    if (by === null) {
-      this.#stats.answered(sent);
-      return 'pass';
-    }
-    if (by.trip.kind === 'program.delay-ack') this.#sendLate(frame, sent, by, by.trip.delayMs);
-    else this.#drop(by, sent);
-    return 'drop';
+  #stepBack(): CallRecord {
+    this.reader.skip();
+    this.#skipped = this.#log.begin(this.#client, 'skipped', '', 'unknown', null);
+    this.#noteSkipped(this.#skipped);
+    return this.#skipped;
   }
 
-  #other(frame: Frame): FrameAction {
-    this.#subscriptions.received(frame);
-    return 'pass';
-  }
-
-  /** Delays only this ack, as a slow leader would. Other traffic on the connection is not held up. */
-  #sendLate({ bytes, start, end }: Frame, sent: Sent, by: SetTrip, ms: number): void {
-    const ack = Buffer.from(bytes.subarray(start, end));
-    const send = (): void => {
-      if (!this.#late.delete(send)) return;
-      by.hit(sent);
-      if (!this.#stats.isOpen(this.#number)) return;
-      this.#down?.insert(ack);
-      this.#stats.answered(sent);
-    };
-    this.#late.add(send);
-    setTimeout(send, ms).unref();
-  }
-
-  #delivery(frame: Frame, reply: string, trips: readonly SetTrip[]): FrameAction {
-    if (this.#slow?.frame === frame) {
-      this.#slow.by.hit(this.#slow.taken);
-      this.#stats.arrived(this.#slow.taken);
-      this.#slow = null;
-      return 'pass';
-    }
-    const delivery = readAckSubject(reply);
-    if (delivery === null) return this.#other(frame);
-    const described = describe(frame, frame.words[1] ?? '', this.#stats.mayMark());
-    const taken = this.#stats.delivered(this.#number, described, delivery, reply);
-    const by = takeTrip(trips, ['program.lose-delivery', 'program.slow-delivery'], taken);
-    if (by?.trip.kind === 'program.slow-delivery') {
-      this.#slow = { frame, taken, by };
-      return by.trip.delayMs;
-    }
-    if (by === null) this.#stats.arrived(taken);
-    else this.#drop(by, taken);
-    return by === null ? 'pass' : 'drop';
-  }
-
-  #ack(subject: string, frame: Frame, trips: readonly SetTrip[]): FrameAction {
-    const taken = this.#stats.replied(subject, replyIn(frame));
-    if (taken?.reply === 'nak') taken.nakDelayMs = nakDelayIn(frame);
-    const by = taken?.reply === 'ack' ? takeTrip(trips, ['program.lose-delivery-ack', 'program.cut'], taken) : null;
-    if (by && taken) this.#drop(by, taken);
-    return by === null ? 'pass' : 'drop';
-  }
-
-  #drop(by: SetTrip, message: Sent | Delivery): void {
-    by.hit(message);
-    // The reset is deferred until the current chunk has been written, so that the data before this frame still passes.
-    if (by.trip.kind === 'program.cut') queueMicrotask(() => this.#connection.reset());
+  #noteSkipped(skipped: CallRecord): void {
+    skipped.endedAt = this.#log.clock.now();
+    this.#log.touch(skipped);
+    const account = this.#log.accountOf(this.#client);
+    if (account !== undefined) account.skippedUntil = skipped.endedAt;
   }
 }

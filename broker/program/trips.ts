@@ -1,6 +1,7 @@
-import type { Sent, Delivery } from '#domain/program/ledger.ts';
 import type { Trip, TripKind, TripState } from '#domain/program/trip.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
+import { ownSubjectOf } from '../call/read/subjects.ts';
+import type { CallRecord } from '../call/record.ts';
 
 const KEPT_HITS = 100;
 
@@ -16,11 +17,11 @@ export class SetTrip<T extends Trip = Trip> {
     this.left = trip.count;
   }
 
-  /** Records that the trip has taken effect on a message. */
-  hit(message: Sent | Delivery): void {
-    const { at, subject, size, id, stream, sequence } = message;
-    const consumer = 'consumer' in message ? message.consumer : null;
-    if (++this.state.count <= KEPT_HITS) this.state.hits.push({ at, subject, size, id, stream, sequence, consumer });
+  /** Records that the trip has taken effect on a message, whose `Nats-Msg-Id` is `id`. */
+  hit(call: CallRecord, id: string | null): void {
+    const { at, size, stream, sequence } = call;
+    const hit = { at, subject: subjectOf(call), size, id, stream, sequence, consumer: call.consumer?.name ?? null };
+    if (++this.state.count <= KEPT_HITS) this.state.hits.push(hit);
   }
 }
 
@@ -31,20 +32,23 @@ export class SetTrip<T extends Trip = Trip> {
 export function takeTrip<K extends TripKind>(
   trips: readonly SetTrip[],
   kinds: readonly K[],
-  message: Sent | Delivery,
+  call: CallRecord,
   isPossible: (trip: Extract<Trip, { kind: K }>) => boolean = () => true,
 ): SetTrip<Extract<Trip, { kind: K }>> | null {
   for (const setTrip of trips) {
     const { trip } = setTrip;
     if (setTrip.left === 0 || !kinds.includes(trip.kind as K)) continue;
-    if (trip.subject !== undefined && !subjectMatches(message.subject, trip.subject)) continue;
-    const wanted = 'consumer' in trip ? trip.consumer : undefined;
-    if (wanted !== undefined && !('consumer' in message && message.consumer === wanted)) continue;
+    if (trip.subject !== undefined && !subjectMatches(subjectOf(call), trip.subject)) continue;
+    if ('consumer' in trip && trip.consumer !== undefined && call.consumer?.name !== trip.consumer) continue;
     const found = setTrip as SetTrip<Extract<Trip, { kind: K }>>;
     if (!isPossible(found.trip)) continue;
     setTrip.left--;
-    message.trip = trip.kind;
+    call.note({ trip: trip.kind });
     return found;
   }
   return null;
+}
+
+function subjectOf({ subject }: CallRecord): string {
+  return ownSubjectOf(subject) ?? subject;
 }

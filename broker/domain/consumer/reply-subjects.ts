@@ -7,3 +7,9 @@
 export function ackSubjects(stream: string, consumer: string): [v1: string, v2: string] {
   return [`$JS.ACK.${stream}.${consumer}.>`, `$JS.ACK.*.*.${stream}.${consumer}.>`];
 }
+
+/** The patterns of the subjects on which a client answers the flow control of a consumer, or of any of a stream. */
+export function flowControlSubjects(stream: string, consumer?: string): [v1: string, v2: string] {
+  const path = consumer === undefined ? stream : `${stream}.${consumer}`;
+  return [`$JS.FC.${path}.>`, `$JS.FC.*.*.${path}.>`];
+}

@@ -110,7 +110,8 @@ function unansweredOf(messages: readonly Message[], evidence: Evidence): string[
 }
 
 /** Whether a publish was refused, or has waited for its answer for more than a second. */
-export function isTroubled({ reply, answer, answeredAt, at }: Sent, now: number): boolean {
+export function isTroubled(sent: Pick<Sent, 'reply' | 'answer' | 'answeredAt' | 'at'>, now: number): boolean {
+  const { reply, answer, answeredAt, at } = sent;
   return reply !== null && (answer === 'refused' || (answeredAt ?? now) - at > TROUBLE_MS);
 }
 

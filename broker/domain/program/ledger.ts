@@ -151,6 +151,6 @@ export function isObjectWrite({ subject }: Pick<Observed, 'subject'>): boolean {
 }
 
 /** Whether the program has received a response to this attempt, and the response was not a failure. */
-export function isSettled({ answer, answeredAt }: Sent): boolean {
+export function isSettled({ answer, answeredAt }: Pick<Sent, 'answer' | 'answeredAt'>): boolean {
   return answeredAt !== null && answer !== 'refused';
 }

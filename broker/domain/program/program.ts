@@ -45,6 +45,8 @@ export const Program = z.object({
    * Why Jetlab cannot observe the program's traffic; `null` if it can. If set, all the program's counts are unknown.
    */
   notWatched: z.string().nullable(),
+  /** Why no trip can be set for the program; `null` if one can. */
+  noTrips: z.string().nullable(),
   /** The counts since Jetlab began to observe the program. */
   total: Counts,
   /** The counts of the last second; `null` during the first second. */
@@ -69,6 +71,8 @@ export const Program = z.object({
    * `rejected`: its naks and terms of deliveries.
    */
   other: z.object({ received: z.number(), replied: z.number(), rejected: z.number() }),
+  /** The same for the last second; `null` during the first second. */
+  otherPerSecond: z.object({ received: z.number(), replied: z.number() }).nullable(),
   /** The latest periods without acks or without a connection, oldest first. */
   gaps: z.array(ProgramGap),
 });

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { parseJson } from '../connect-info.ts';
-import { FrameReader, type Frame } from '../frame-reader.ts';
+import { FrameReader } from '../frame-reader.ts';
+import type { Frame } from '../frame.ts';
 import type { MakeStage } from '../stage.ts';
 import { readFrames, serverFrame } from './websocket-frames.ts';
 

@@ -41,7 +41,7 @@ export function mqttHandshake(logins: Admission['logins']): Handshake {
     if (at > body.length) return NOT_MQTT;
     const reason = checkLogin(logins, user, password);
     if (reason !== null) return { reason, answer: NOT_AUTHORIZED };
-    return { client: { name: id || null, lang: 'MQTT', version: '3.1.1', opaque: 'mqtt' } };
+    return { client: { name: id || null, lang: 'MQTT', version: '3.1.1', protocol: 'mqtt' } };
   };
 }
 

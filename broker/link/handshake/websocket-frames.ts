@@ -32,19 +32,32 @@ export function serverFrame(data: Buffer): Buffer {
   return Buffer.concat([Buffer.from([FINAL_BINARY, size]), length, data]);
 }
 
-function frameAt(bytes: Buffer): WebSocketFrame | null {
-  const [first = 0, second = 0] = bytes;
+/** Where the masking key and the payload of the first frame begin, and where it ends; `null` until its header is whole. */
+export function layoutOf(bytes: Buffer): { keyAt: number; start: number; end: number } | null {
+  const second = bytes[1] ?? 0;
   const size = second & ~MASKED;
   const keyAt = 2 + lengthBytes(size);
   const start = keyAt + (second & MASKED ? 4 : 0);
   if (start > bytes.length) return null;
-  const end =
-    start +
-    (size === EIGHT_BYTES ? Number(bytes.readBigUInt64BE(2)) : size === TWO_BYTES ? bytes.readUInt16BE(2) : size);
-  if (end > bytes.length) return null;
+  const length =
+    size === EIGHT_BYTES ? Number(bytes.readBigUInt64BE(2)) : size === TWO_BYTES ? bytes.readUInt16BE(2) : size;
+  return { keyAt, start, end: start + length };
+}
+
+function frameAt(bytes: Buffer): WebSocketFrame | null {
+  const layout = layoutOf(bytes);
+  if (layout === null || layout.end > bytes.length) return null;
+  const { keyAt, start, end } = layout;
+  const first = bytes[0] ?? 0;
   const [key, payload] = [bytes.subarray(keyAt, start), bytes.subarray(start, end)];
-  const data = key.length === 0 ? payload : Buffer.from(payload.map((byte, i) => byte ^ (key[i % 4] ?? 0)));
+  const data = key.length === 0 ? payload : unmasked(payload, key);
   return { bytes: bytes.subarray(0, end), data: first & CONTROL ? null : data };
+}
+
+function unmasked(payload: Buffer, key: Buffer): Buffer {
+  const data = Buffer.allocUnsafe(payload.length);
+  for (let at = 0; at < data.length; at++) data[at] = (payload[at] ?? 0) ^ (key[at & 3] ?? 0);
+  return data;
 }
 
 function lengthBytes(size: number): number {

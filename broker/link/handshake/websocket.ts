@@ -48,7 +48,8 @@ function inFrames(inner: Handshake): Handshake {
     const payload = Buffer.concat(readFrames(bytes).frames.flatMap(({ data }) => data ?? []));
     const result = payload.length === 0 ? null : inner(payload);
     if (result === null) return null;
-    if ('client' in result) return { client: { ...result.client, opaque: result.client.opaque ?? 'websocket' } };
+    if ('client' in result)
+      return result.client.protocol === 'nats' ? { client: { ...result.client, protocol: 'websocket' } } : result;
     if (!('answer' in result)) return result;
     return { ...result, answer: Buffer.concat([serverFrame(result.answer), CLOSE_FRAME]) };
   };

@@ -1,4 +1,4 @@
-import type { ObservedPublish } from '#broker/link/index.ts';
+import type { ObservedPublish } from '#broker/program/index.ts';
 import type { Login } from '#broker/login/index.ts';
 import type { NodeMonitor, StreamDetail } from '#broker/monitor/index.ts';
 import type { AccountExtras } from '#domain/access/lab-access.ts';

@@ -1,5 +1,5 @@
 import type { PlannedRole } from '#domain/access/roles.ts';
-import { ackSubjects } from '#domain/consumer/reply-subjects.ts';
+import { ackSubjects, flowControlSubjects } from '#domain/consumer/reply-subjects.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import {
   consumerName,
@@ -156,10 +156,4 @@ export function ownInboxes(design: Design): Change {
 /** Returns the inbox prefix of a role, which its clients must set as their option `inboxPrefix`. */
 export function inboxPrefix(role: string): string {
   return `_INBOX_${role.replaceAll(/[^A-Za-z0-9_-]+/g, '_')}`;
-}
-
-/** The patterns of the subjects on which a client answers the flow control of a consumer, or of any of a stream. */
-function flowControlSubjects(stream: string, consumer?: string): [v1: string, v2: string] {
-  const path = consumer === undefined ? stream : `${stream}.${consumer}`;
-  return [`$JS.FC.${path}.>`, `$JS.FC.*.*.${path}.>`];
 }

@@ -1,0 +1,24 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { CallRecord } from '../record.ts';
+
+/** How long the links may wait for a reader of the log. They also carry the routes between the servers. */
+const TURN_MS = 2;
+const CHECK_EVERY = 256;
+
+/** Visits the calls that the log has, from a place on, and lets the links work in between. */
+export async function visitInTurns(
+  calls: readonly CallRecord[],
+  visit: (call: CallRecord) => void,
+  from = 0,
+): Promise<void> {
+  // Calls that are added meanwhile are left for the next time, or a flood would keep this from ending.
+  const { length } = calls;
+  let until = performance.now() + TURN_MS;
+  for (let at = from; at < length; at++) {
+    const call = calls[at];
+    if (call?.page) visit(call);
+    if (at % CHECK_EVERY !== 0 || performance.now() < until) continue;
+    await nextTurn();
+    until = performance.now() + TURN_MS;
+  }
+}

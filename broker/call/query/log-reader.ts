@@ -1,0 +1,88 @@
+import type { CallPage, CallQuery, LogOverview, StreamSubjects } from '#domain/call/call-log.ts';
+import type { CallDetail } from '#domain/call/call.ts';
+import type { UsedSubjects } from '#domain/call/used-subjects.ts';
+import type { CallLog } from '../call-log.ts';
+import { framesOf } from '../share.ts';
+import { listCallers } from './callers.ts';
+import { describeCall } from './describe-call.ts';
+import { findMistakes } from './mistakes.ts';
+import { markOverdue } from './overdue.ts';
+import { Receipts } from './receipts.ts';
+import { usedSubjectsOf } from './used-subjects.ts';
+import { Views } from './views.ts';
+
+/**
+ * Answers questions about the call log. What takes more than a frame to know, such as who received a publish, is worked
+ * out here, so it costs nothing while nobody asks.
+ */
+export class LogReader {
+  /** The streams of the lab, as the host has last reported them. */
+  streams: readonly StreamSubjects[] = [];
+  readonly #log: CallLog;
+  readonly #views: Views;
+  readonly #receipts: Receipts;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(log: CallLog) {
+    this.#log = log;
+    this.#views = new Views(log);
+    this.#receipts = new Receipts(log);
+  }
+
+  page({ filter, offset, limit, changed }: CallQuery): Promise<CallPage> {
+    return this.#read(async () => {
+      const { version } = this.#log;
+      const all = await this.#views.matching(filter);
+      const matches = changed ? all.filter((call) => call.changed > changed[0] && call.changed <= changed[1]) : all;
+      const first = Math.min(offset ?? Infinity, Math.max(0, matches.length - (offset === undefined ? limit : 0)));
+      const calls = matches.slice(first, first + limit).map(describeCall);
+      return { calls, offset: first, total: matches.length, version };
+    });
+  }
+
+  /** A call with its frames; `null` if the log no longer has it. */
+  detail(id: number): Promise<CallDetail | null> {
+    return this.#read(async () => {
+      const call = this.#log.find(id);
+      if (call === undefined) return null;
+      const frames = framesOf(call).map(({ at, isFromServer, line, headers, payload, size }) => ({
+        at,
+        from: isFromServer ? ('server' as const) : ('program' as const),
+        line: line.toString().trimEnd(),
+        headers: headers.toString(),
+        payload: payload?.toString('base64') ?? null,
+        size,
+      }));
+      return { call: describeCall(call), frames, moreFrames: call.frames - frames.length };
+    });
+  }
+
+  overview(): Promise<LogOverview> {
+    return this.#read(async () => {
+      const { settings, since, bytes, lastId } = this.#log;
+      const callers = await listCallers(this.#log);
+      return { ...settings, since, bytes, lastId, ...callers, mistakes: await findMistakes(this.#log, this.streams) };
+    });
+  }
+
+  /** The subjects that a program has used, for its least permissions. */
+  usedSubjects(program: string): Promise<UsedSubjects> {
+    return this.#read(() => usedSubjectsOf(this.#log, program));
+  }
+
+  /** Call this when a program has a new name. */
+  renamed(): Promise<void> {
+    return this.#read(async () => this.#views.clear());
+  }
+
+  /** Runs one question at a time, after the calls have the results that time alone gives. */
+  #read<T>(answer: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(async () => {
+      await this.#receipts.update(this.streams);
+      markOverdue(this.#log);
+      return answer();
+    });
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+}

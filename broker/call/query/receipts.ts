@@ -1,0 +1,149 @@
+import { crc32 } from 'node:zlib';
+import type { StreamSubjects } from '#domain/call/call-log.ts';
+import { subjectMatches } from '#domain/subject/subject.ts';
+import { missingUntil, type CallLog } from '../call-log.ts';
+import type { CallRecord, Client } from '../record.ts';
+import { framesOf } from '../share.ts';
+import { visitInTurns } from './in-turns.ts';
+
+/** A publish that has reached no program after this time counts as not received. */
+const RECEIVED_WITHIN_MS = 1_000;
+/** A link can delay a message for this long, so a publish can still turn out to be received. */
+const LONGEST_DELAY_MS = 60_000;
+/** A shorter payload can be that of another message by chance, so it does not prove that a subject was mapped. */
+const DISTINCT_BYTES = 8;
+
+/** The publishes with one payload on one subject. */
+interface Equals {
+  /** Those that no program has received, oldest first. */
+  open: CallRecord[];
+  /** The one that was received last, and by whom. */
+  last: CallRecord | null;
+  receivers: Set<Client>;
+}
+
+/**
+ * Finds out whether a program received a publish that asks for no answer. The wire does not say so: a lone PUB looks the
+ * same whether or not anybody listens. So publishes are matched with received messages by payload and subject. That is
+ * done when the log is read, not on the messages' way.
+ */
+export class Receipts {
+  readonly #log: CallLog;
+  /** By payload, then by subject. */
+  readonly #published = new Map<number, Map<string, Equals>>();
+  readonly #subscriptions = new WeakMap<Client, CallRecord[]>();
+  /** Publishes that a program may have received under a mapped subject. */
+  readonly #unsure = new WeakSet<CallRecord>();
+  #undecided: CallRecord[] = [];
+  #lastId = 0;
+
+  constructor(log: CallLog) {
+    this.#log = log;
+  }
+
+  /** Reads the calls that are new, and gives each publish that is old enough its outcome. */
+  async update(streams: readonly StreamSubjects[]): Promise<void> {
+    const now = this.#log.clock.now();
+    const { calls } = this.#log;
+    const from = this.#log.placeAfter(this.#lastId);
+    this.#lastId = this.#log.lastId;
+    await visitInTurns(calls, (call) => this.#take(call, streams), from);
+
+    const [due, later] = [[] as CallRecord[], [] as CallRecord[]];
+    for (const call of this.#undecided) (now - call.at > RECEIVED_WITHIN_MS ? due : later).push(call);
+    this.#undecided = later;
+    await visitInTurns(due, (call) => this.#decide(call));
+    this.#forget(now);
+  }
+
+  #take(call: CallRecord, streams: readonly StreamSubjects[]): void {
+    const { operation, outcome, client } = call;
+    if (operation === 'subscribe' && !call.isFolded) {
+      this.#subscriptions.set(client, [...(this.#subscriptions.get(client)?.slice(-100) ?? []), call]);
+    } else if (operation === 'receive' || operation === 'handle') {
+      if (this.#published.size > 0 && call.count <= 1) this.#received(call);
+    } else if (operation === 'request' && outcome !== 'answered' && outcome !== 'service-error') {
+      // Only its ack tells the publish of a stream from a request.
+      if (streamOf(call, streams) === null || outcome === 'waiting') return;
+      call.operation = 'publish';
+      this.#log.touch(call);
+    } else if (operation === 'publish' && outcome === 'sent') {
+      call.stream = streamOf(call, streams);
+      this.#log.touch(call);
+      if (call.stream === null) this.#sent(call);
+    }
+  }
+
+  #sent(call: CallRecord): void {
+    const key = payloadKeyOf(call);
+    const subjects = this.#published.get(key) ?? new Map<string, Equals>();
+    const equals = subjects.get(call.subject) ?? { open: [], last: null, receivers: new Set() };
+    equals.open.push(call);
+    this.#published.set(key, subjects.set(call.subject, equals));
+    this.#undecided.push(call);
+  }
+
+  #received(call: CallRecord): void {
+    const subjects = this.#published.get(payloadKeyOf(call));
+    const equals = subjects?.get(call.subject) ?? (subjects?.size === 1 ? subjects.values().next().value : undefined);
+    if (equals === undefined) return;
+    const newest = equals.open.at(-1);
+    const isMapped = (newest ?? equals.last)?.subject !== call.subject;
+    if (isMapped && call.size < DISTINCT_BYTES) {
+      if (newest !== undefined && call.at - newest.at < RECEIVED_WITHIN_MS) this.#unsure.add(newest);
+      return;
+    }
+    // Of equal messages, one that was sent before the receiver subscribed is not the one that it got.
+    if (newest !== undefined && (newest.id > (equals.last?.id ?? 0) || newest.at > this.#subscribedAt(call))) {
+      equals.last = equals.open.pop() ?? null;
+      equals.receivers = new Set();
+    }
+    const { last, receivers } = equals;
+    if (last === null || last.outcome === 'denied') return;
+    Object.assign(last, {
+      outcome: 'received',
+      count: receivers.add(call.client).size,
+      peer: last.peer ?? call.client,
+    });
+    if (isMapped) last.note({ name: call.subject });
+    this.#log.touch(last);
+  }
+
+  #subscribedAt({ client, subject }: CallRecord): number {
+    return this.#subscriptions.get(client)?.findLast((call) => subjectMatches(subject, call.subject))?.at ?? 0;
+  }
+
+  /** Says "not received" only if the log has all that the programs with a fitting subscription received. */
+  #decide(call: CallRecord): void {
+    if (call.outcome !== 'sent' || this.#unsure.has(call) || this.#log.unreadableUntil >= call.at) return;
+    const matches = (pattern: string) => subjectMatches(call.subject, pattern);
+    for (const account of this.#log.accounts) {
+      if (missingUntil(account) >= call.at && [...account.subscribed].some(matches)) return;
+    }
+    call.outcome = 'not-received';
+    this.#log.touch(call);
+  }
+
+  #forget(now: number): void {
+    const isKept = ({ page, at }: CallRecord) => page !== null && now - at < LONGEST_DELAY_MS;
+    for (const [key, subjects] of this.#published) {
+      for (const [subject, equals] of subjects) {
+        if (equals.open[0] !== undefined && !isKept(equals.open[0])) equals.open = equals.open.filter(isKept);
+        if (equals.open.length === 0 && now - (equals.last?.at ?? 0) > RECEIVED_WITHIN_MS) subjects.delete(subject);
+      }
+      if (subjects.size === 0) this.#published.delete(key);
+    }
+  }
+}
+
+/** The stream that took a subject at the time of a call. */
+function streamOf({ subject, at }: CallRecord, streams: readonly StreamSubjects[]): string | null {
+  const takes = ({ subjects, createdAt }: StreamSubjects) =>
+    createdAt <= at && subjects.some((pattern) => subjectMatches(subject, pattern));
+  return streams.find(takes)?.name ?? null;
+}
+
+function payloadKeyOf(call: CallRecord): number {
+  const [first] = framesOf(call);
+  return first?.payload ? crc32(first.payload, first.tail) + (first.size % 2 ** 20) * 2 ** 32 : 0;
+}

@@ -1,0 +1,115 @@
+import type { Outcome } from '#domain/call/call.ts';
+import type { TripKind } from '#domain/program/trip.ts';
+import type { ConnectInfo } from '../link/index.ts';
+import type { Operation } from './operations.ts';
+import type { Page } from './share.ts';
+
+/** One connection of a program. */
+export interface Client extends Omit<ConnectInfo, 'name'> {
+  /** Grows with each new connection to the lab. */
+  readonly number: number;
+  readonly node: string;
+  /** The program that it belongs to. All connections of one language without a name are one: "unnamed nats.js". */
+  program: string;
+  /** Its name in the log, which tells connections without a name apart: "unnamed nats.js #7". */
+  label: string;
+  /** Whether its CONNECT had no name. */
+  readonly isUnnamed: boolean;
+  /** Whether it is Jetlab's own: the load, a probe, or a client of an experiment or fault. */
+  readonly isOwn: boolean;
+  /** Why its calls cannot be read; `null` if they can. */
+  unreadable: string | null;
+  closedAt: number | null;
+  /** Whether something other than the program closed it. */
+  isBroken: boolean;
+}
+
+/** A consumer, and what answers of the JetStream API have said about it. */
+export interface Consumer {
+  readonly stream: string;
+  readonly name: string;
+  /** `null` until its configuration has passed a link. */
+  config: { ackPolicy: string; ackWaitMs: number; isOrdered: boolean; isDurable: boolean } | null;
+  /** The deliveries without an answer, by stream sequence. */
+  readonly open: Map<number, CallRecord>;
+}
+
+/** Facts that few calls have. */
+export interface Rare {
+  code?: number;
+  /** The server's text of an error, or the reason of a term. */
+  text?: string;
+  /** The key, object or queue group. */
+  name?: string;
+  delayMs?: number;
+  /** How often the program reported progress, and when last. */
+  progress?: number;
+  progressAt?: number;
+  /** The `ack_wait` that passed before the program answered. */
+  outlastedMs?: number;
+  /** An earlier delivery of the same message that has no answer yet. */
+  earlier?: CallRecord;
+  pulls?: number;
+  heartbeats?: number;
+  /** Whether a consumer was there before the call that creates it. */
+  existed?: boolean;
+  /** Whether it commits a batch, or only asks for the flow ack of one. */
+  batch?: 'commit' | 'ping';
+  /** The trip that hit the call, and whether it kept a delivery from the program. */
+  trip?: TripKind;
+  isWithheld?: boolean;
+  /** The `Nats-Msg-Id` of a message that a trip may hit, if the log does not have its frame. */
+  messageId?: string;
+}
+
+/**
+ * One call as the log keeps it. All calls have the same few fields, because there are many of them, and one shape keeps
+ * the code that runs for each message fast. Their frames are in the pages of a `Share`.
+ */
+export class CallRecord {
+  readonly id: number;
+  readonly at: number;
+  readonly client: Client;
+  readonly subject: string;
+  operation: Operation;
+  outcome: Outcome;
+  /** When the result came; `null` if none is due, or none has reached the program. */
+  endedAt: number | null = null;
+  /** The log's version at the last change. */
+  changed = 0;
+  isFolded = false;
+  size = 0;
+  stream: string | null = null;
+  sequence: number | null = null;
+  consumer: Consumer | null = null;
+  /** The number of a delivery; the messages of a pull; the answers of a request; the receivers of a publish. */
+  count = 0;
+  /** Who answered a request, or received a publish or a reply. */
+  peer: Client | null = null;
+  rare: Rare | null = null;
+  /** The page with its first frame; `null` if the log does not have the call. */
+  page: Page | null = null;
+  /** Where its last kept frame is, counted from the start of `page`; -1 without a frame. */
+  lastFrame = -1;
+  frames = 0;
+
+  constructor(id: number, at: number, client: Client, operation: Operation, subject: string, outcome: Outcome) {
+    this.id = id;
+    this.at = at;
+    this.client = client;
+    this.subject = subject;
+    this.operation = operation;
+    this.outcome = outcome;
+  }
+
+  /** Adds rare facts. */
+  note(facts: Rare): this {
+    this.rare = Object.assign(this.rare ?? {}, facts);
+    return this;
+  }
+
+  /** Whether it is the delivery of a consumer. */
+  get isDelivery(): boolean {
+    return this.consumer !== null && this.sequence !== null && this.operation !== 'ack';
+  }
+}

@@ -1,0 +1,46 @@
+import type { CallPage, CallQuery, LogOverview, LogSettings, StreamSubjects } from '#domain/call/call-log.ts';
+import type { CallDetail } from '#domain/call/call.ts';
+import type { UsedSubjects } from '#domain/call/used-subjects.ts';
+import type { Request } from './protocol.ts';
+
+/** Lets the host read the call log. The answers are not validated: they are many, and come from Jetlab's own process. */
+export class CallClient {
+  readonly #ask: (request: Request) => Promise<unknown>;
+
+  constructor(ask: (request: Request) => Promise<unknown>) {
+    this.#ask = ask;
+  }
+
+  /** Switching the log off drops all calls. */
+  async configure(settings: LogSettings): Promise<void> {
+    await this.#ask({ do: 'configure-log', settings });
+  }
+
+  /** Tells the log which subjects the streams take. Call it before a question, or a stored publish counts as not received. */
+  async noteStreams(streams: readonly StreamSubjects[]): Promise<void> {
+    await this.#ask({ do: 'note-streams', streams });
+  }
+
+  async page(query: CallQuery): Promise<CallPage> {
+    return (await this.#ask({ do: 'calls', query })) as CallPage;
+  }
+
+  /** A call with its frames; `null` if the log no longer has it. */
+  async detail(id: number): Promise<CallDetail | null> {
+    return (await this.#ask({ do: 'call', id })) as CallDetail | null;
+  }
+
+  /** The programs and their mistakes. */
+  async overview(): Promise<LogOverview> {
+    return (await this.#ask({ do: 'log-overview' })) as LogOverview;
+  }
+
+  async usedSubjects(program: string): Promise<UsedSubjects> {
+    return (await this.#ask({ do: 'used-subjects', program })) as UsedSubjects;
+  }
+
+  /** Gives a name to a connection without one. Returns whether there is such a connection. */
+  async rename(program: string, name: string): Promise<boolean> {
+    return (await this.#ask({ do: 'rename-program', program, name })) === true;
+  }
+}
