@@ -5,9 +5,10 @@ export class Clock {
 
   now(): number {
     const wall = Date.now();
-    const fine = this.#offset + performance.now();
-    // The high-resolution clock stops while the computer sleeps.
-    if (Math.abs(fine - wall) > 5) this.#offset += wall - fine;
-    return (this.#last = Math.max(this.#last + 0.001, wall, fine - wall > 5 ? wall : fine));
+    const elapsed = performance.now();
+    const ahead = this.#offset + elapsed - wall;
+    // `Date.now` drops the fraction, so the fine time is never before it. It also stops while the computer sleeps.
+    if (ahead < 0 || ahead > 5) this.#offset = wall - elapsed;
+    return (this.#last = Math.max(this.#last + 0.001, this.#offset + elapsed));
   }
 }

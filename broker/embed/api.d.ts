@@ -149,6 +149,51 @@ export interface Client {
   ): Promise<Trip>;
 }
 
+/** Chooses calls. A call must meet all conditions. */
+export interface CallFilter {
+  /** The name of the client's connection. */
+  program?: string | undefined;
+  /** Only errors and warnings, such as a refusal, a nak or a duplicate. */
+  errors?: boolean | undefined;
+  /** A subject, which can have wildcards. */
+  subject?: string | undefined;
+  /** Text in the call, its headers or its payloads, in any letter case. */
+  search?: string | undefined;
+  /** Milliseconds since the epoch. */
+  since?: number | undefined;
+  /** Includes inboxes, empty pulls and the other steps of which a client library makes its methods. */
+  all?: boolean | undefined;
+}
+
+/** One call of a client, with its result as the wire shows it. */
+export interface Call {
+  id: number;
+  /** Milliseconds since the epoch. */
+  at: number;
+  program: string;
+  node: string;
+  /** Such as `publish`, `request`, `handle`, `create stream` or `put key`. */
+  operation: string;
+  /** The subject on the wire; empty if the call has none. */
+  subject: string;
+  /** What the call is about, such as a subject, `ORDERS #3` or `ORDERS/charge`. */
+  target: string;
+  /** Such as `stored`, `duplicate`, `answered`, `no-responders`, `refused`, `acked`, `naked` or `waiting`. */
+  outcome: string;
+  level: 'ok' | 'open' | 'unknown' | 'warning' | 'error';
+  /** The outcome in words, and more on it, such as the server's text of an error. */
+  result: string;
+  resultNote: string;
+  durationMs: number | null;
+  /** The server's `err_code`, or the status of the answer. */
+  code: number | null;
+  stream: string | null;
+  sequence: number | null;
+  consumer: string | null;
+  /** 1 for the first delivery of a message. */
+  delivery: number | null;
+}
+
 /** The traffic of a client that Jetlab's proxies have observed since the watch began. */
 export interface ClientFigures {
   /** Published messages. Each attempt counts. */
@@ -368,6 +413,13 @@ export interface Cluster extends AsyncDisposable {
    *     expect(await watch.verdict()).toMatchObject({ lost: 0, storedTwice: 0 });
    */
   watch(name: string): Promise<Watch>;
+  /**
+   * Returns what the clients have done since the start or the last `reset`, oldest first: the newest 10,000 calls that
+   * match. Nothing needs to be started before.
+   *
+   *     expect(await cluster.calls({ program: 'billing', errors: true })).toEqual([]);
+   */
+  calls(filter?: CallFilter): Promise<Call[]>;
 
   /**
    * Waits until the stream and its consumers have leaders, and every replica is up to date. Replicas that you have

@@ -15,6 +15,7 @@ import { ClusterWaits } from './cluster-waits.ts';
 import { deleteStreams } from './delete-streams.ts';
 import { firstReady, openParts, removeAll, requireValidConfig, type Parts, type RunOptions } from './open-parts.ts';
 import { waitForPeers } from './peers-online.ts';
+import { callsOf } from './running-calls.ts';
 import { RunningMembers } from './running-members.ts';
 import { clientOf, watchOf } from './running-programs.ts';
 import { waitOrThrow } from './wait-or-throw.ts';
@@ -38,6 +39,7 @@ export class RunningCluster implements api.Cluster {
   /** What the servers had logged when the cluster ended. */
   #lastLogs: Promise<ClusterLogs> | null = null;
   #closing: Promise<void> | null = null;
+  #resetAt = 0;
 
   private constructor(parts: Parts) {
     this.#parts = parts;
@@ -178,6 +180,7 @@ export class RunningCluster implements api.Cluster {
         await deleteStreams(jetStreamOn(port, cluster.logins.tenant(name)));
       await this.#members.restoreSize();
       await this.#setUpProject();
+      this.#resetAt = Date.now();
     });
   }
 
@@ -187,6 +190,11 @@ export class RunningCluster implements api.Cluster {
 
   watch(name: string): Promise<api.Watch> {
     return this.#call(() => watchOf(name, this.#programParts));
+  }
+
+  calls(filter: api.CallFilter = {}): Promise<api.Call[]> {
+    const since = Math.max(filter.since ?? 0, this.#resetAt);
+    return this.#call(() => callsOf({ ...filter, since }, this.#parts.host.calls, this.#programParts));
   }
 
   waitFor(stream: string, patience?: api.Patience): Promise<void>;

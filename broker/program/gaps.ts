@@ -23,13 +23,16 @@ export class Gaps {
     return this.all.at(-1)?.endedAt === null;
   }
 
-  trouble(at: number, what: 'publishes' | 'broken'): void {
+  /** @param refusal the subject and the reason, if a publish was refused */
+  trouble(at: number, what: 'publishes' | 'broken', refusal?: string): void {
     let gap = this.all.at(-1);
     if (gap === undefined || (gap.endedAt !== null && at - gap.endedAt > JOIN_MS)) {
       gap = { startedAt: at, endedAt: null, publishes: 0, broken: 0 };
       if (this.all.push(gap) > KEPT) this.all.shift();
     }
     gap.endedAt = null;
+    if (what === 'publishes' && refusal !== undefined && (gap.publishes === 0 || 'refusal' in gap)) gap.refusal = refusal;
+    else if (what === 'publishes') delete gap.refusal;
     gap[what]++;
     this.#lastTrouble = at;
   }

@@ -89,7 +89,8 @@ export function deliveryOf(call: CallRecord, { id, print, gist, marks, reply: ac
   };
 }
 
-function reasonOf({ outcome, rare }: CallRecord): string | null {
+/** Why a publish was refused; `null` if it was not. */
+export function reasonOf({ outcome, rare }: CallRecord): string | null {
   if (outcome === 'no-responders') return 'no responders';
   if (outcome === 'denied') return 'permissions violation';
   if (outcome !== 'refused' && outcome !== 'conflict') return null;

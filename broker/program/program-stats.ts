@@ -6,7 +6,7 @@ import type { CallReader } from '../call/read/call-reader.ts';
 import { ownSubjectOf } from '../call/read/subjects.ts';
 import type { CallRecord } from '../call/record.ts';
 import { Gaps } from './gaps.ts';
-import { answerOf } from './ledger-entries.ts';
+import { answerOf, reasonOf } from './ledger-entries.ts';
 
 /**
  * The most stream names that are kept for one program. The same limit applies to the program's subjects and consumer
@@ -131,7 +131,8 @@ export class ProgramStats {
     const { at, endedAt, outcome } = call;
     if (outcome === 'sent' || outcome === 'received' || outcome === 'not-received' || outcome === 'unknown') return;
     const attempt = { at, reply: '', answer: answerOf(call), answeredAt: endedAt };
-    if (isTroubled(attempt, now)) this.#gaps.trouble(at, 'publishes');
+    const refusal = attempt.answer === 'refused' ? `${call.subject}: ${reasonOf(call)}` : undefined;
+    if (isTroubled(attempt, now)) this.#gaps.trouble(at, 'publishes', refusal);
     // The response to a publish ends the open gap. That includes a gap that the line above has just opened because this
     // same response was late.
     if (this.#gaps.isOpen && isSettled(attempt)) this.#gaps.progress(endedAt ?? now);

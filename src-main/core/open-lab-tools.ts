@@ -24,6 +24,7 @@ import { LoadRecorder } from '#features/load/service/record-load.ts';
 import { MemberService } from '#features/member/service/member-service.ts';
 import type { ServeMetrics } from '#features/metrics/service/metrics-server.ts';
 import { MetricsService } from '#features/metrics/service/metrics-service.ts';
+import { CallService } from '#features/program/service/call-service.ts';
 import { ProgramService } from '#features/program/service/program-service.ts';
 import { serveSettings } from '#features/settings/service/serve-settings.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';
@@ -160,6 +161,13 @@ export async function openLabTools(
       faults: faults.served['fault.injections'].handler(null),
     }).served,
   );
+  const calls = ends.use(
+    new CallService({
+      lab,
+      settings: router.source('settings.value', null),
+      trace: (draft) => router.hostFor('app').call('trace.publish', { draft, isOnlyTraced: true }),
+    }),
+  );
   router.add({
     ...serveLab({
       lab,
@@ -179,6 +187,7 @@ export async function openLabTools(
     ...faults.served,
     ...members.served,
     ...ends.use(new ProgramService(lab, new ProgramRecorder(recorder, leaderOf))).served,
+    ...calls.served,
     ...labStates.served,
     ...access.served,
     ...listeners.served,

@@ -225,6 +225,10 @@ export const GROUPS: readonly CommandGroup[] = [
         'show the programs that are connected to the lab, and what faults do to their messages',
         async () => (await import('./program/cli/programs.ts')).programsCommand,
       ],
+      'calls [options] [program]': [
+        'show what the programs have done: each publish, request, delivery and API call, with its result',
+        async () => (await import('./program/cli/calls.ts')).callsCommand,
+      ],
       'judge [options] <program>': [
         'watch a program, and say on request what it lost or stored twice, and what it answered',
         async () => (await import('./program/cli/judge.ts')).judgeCommand,

@@ -24,7 +24,7 @@ import { message } from './message/contract/index.ts';
 import { metrics } from './metrics/contract.ts';
 import { object } from './object/contract.ts';
 import { play } from './play/contract.ts';
-import { program } from './program/contract.ts';
+import { program } from './program/contract/index.ts';
 import { project } from './project/contract/index.ts';
 import { recording } from './recording/contract.ts';
 import { rollout } from './rollout/contract/index.ts';

@@ -5,6 +5,7 @@ export const DESIGN_COMMANDS: Record<string, () => Promise<Complete>> = {
   lint: async () => (await import('./design/cli/lint.ts')).addLintCommand,
   advise: async () => (await import('./design/cli/advise.ts')).addAdviseCommand,
   isolation: async () => (await import('./design/cli/isolation.ts')).addIsolationCommand,
+  role: async () => (await import('./design/cli/role.ts')).addRoleCommand,
   partitions: async () => (await import('./design/cli/partition.ts')).addPartitionCommand,
   play: async () => (await import('./play/cli/play.ts')).addPlayCommand,
   'check-traffic': async () => (await import('./rollout/cli/check-traffic.ts')).addCheckTrafficCommand,

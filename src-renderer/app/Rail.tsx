@@ -2,13 +2,14 @@ import type { MouseEvent } from 'react';
 import { Focusable } from 'react-aria-components/Focusable';
 import { shownKeys } from '#renderer/actions/index.ts';
 import type { Screen } from '#renderer/features/feature.ts';
+import { useHost } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { hrefOf } from '#renderer/ui/target-path.ts';
 import { Tooltip } from '#renderer/ui/Tooltip.tsx';
 import styles from './Rail.module.css';
-import { screens } from './screens.tsx';
+import { homeOf, screens } from './screens.tsx';
 
 interface RailProps {
   current: Screen;
@@ -32,11 +33,12 @@ export function Rail({ current }: RailProps) {
 }
 
 function RailLink({ screen, isCurrent }: { screen: Screen; isCurrent: boolean }) {
+  const host = useHost();
   const path = `/${screen.path}`;
   const go = (event: MouseEvent) => {
     if (event.metaKey || event.ctrlKey || event.shiftKey || event.button !== 0) return;
     event.preventDefault();
-    navigate(path);
+    navigate(homeOf(screen, host));
   };
   return (
     <Tooltip content={screen.title} keys={shownKeys(screen.keys)} placement="right">

@@ -7,8 +7,10 @@ import { LiveScreen } from '#renderer/features/message/live/index.ts';
 import { MonitorScreen } from '#renderer/features/monitor/index.ts';
 import { ObjectsScreen } from '#renderer/features/object/index.ts';
 import { OPTIONAL_FEATURES } from '#renderer/features/optional.ts';
+import { LabLiveScreen, liveHome } from '#renderer/features/program/index.ts';
 import { SettingsScreen } from '#renderer/features/settings/index.ts';
 import { StreamsScreen } from '#renderer/features/stream/index.ts';
+import type { HostClient } from '#renderer/host/index.ts';
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 
 const ofApps = OPTIONAL_FEATURES.flatMap((app) => app.screens ?? []);
@@ -44,7 +46,16 @@ const all: readonly Screen[] = [
     component: StreamsScreen,
     also: ['new-stream', 'consumers', 'dead-letters', 'snapshots'],
   },
-  { path: 'live', title: 'Live', icon: 'live', keys: 'Mod+4', at: 'top', component: LiveScreen },
+  {
+    path: 'live',
+    title: 'Live',
+    icon: 'live',
+    keys: 'Mod+4',
+    at: 'top',
+    component: LabLiveScreen,
+    remote: LiveScreen,
+    home: liveHome,
+  },
   {
     path: 'kv',
     title: 'KV',
@@ -83,6 +94,11 @@ export function screenOf(parts: readonly string[]): Screen {
   const first = screens[0];
   if (!first) throw new Error('there are no screens');
   return screenNamed(parts) ?? first;
+}
+
+/** The path that the rail and the shortcut open for a screen. */
+export function homeOf(screen: Screen, host: HostClient): string {
+  return screen.home?.(host) ?? `/${screen.path}`;
 }
 
 export function isScreen(parts: readonly string[]): boolean {

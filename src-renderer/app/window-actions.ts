@@ -4,7 +4,7 @@ import { usePresenter } from '#renderer/state/presenter.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { isTimelineOpen, timelineFold } from '#renderer/state/timeline-fold.ts';
 import { useView } from '#renderer/state/view.ts';
-import { screens } from './screens.tsx';
+import { homeOf, screens } from './screens.tsx';
 
 export const toggleTheme = defineAction({
   id: 'window.theme',
@@ -99,7 +99,7 @@ export const goToScreens = screens.map((screen) =>
     worksInPast: true,
     keys: screen.keys,
     title: () => `Go to ${screen.title}`,
-    run: () => navigate(`/${screen.path}`),
+    run: (_, { host }) => navigate(homeOf(screen, host)),
   }),
 );
 

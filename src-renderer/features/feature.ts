@@ -20,6 +20,8 @@ export interface Screen {
   remote?: ComponentType;
   /** Set if the screen has nothing to show for servers outside the lab. */
   isLabOnly?: true;
+  /** The path that opens the screen, if that is not always `path`. */
+  home?: (host: HostClient) => string;
   /** A badge on the screen's icon in the rail. */
   badge?: ComponentType;
   /** Alternatives to `path`: other first segments of a URL path that open this screen. */

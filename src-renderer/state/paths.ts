@@ -47,6 +47,11 @@ export function editBucketPath(bucket: string): string {
   return `/edit-bucket/${encodeURIComponent(bucket)}`;
 }
 
+/** The path of the calls of one program, or of all. */
+export function callsPath(program?: string): string {
+  return program === undefined ? '/live/programs' : `/live/programs/${encodeURIComponent(program)}`;
+}
+
 /** The path of the cluster's health findings. */
 export const HEALTH = '/monitor/health';
 
@@ -59,6 +64,8 @@ export function assetPath(asset: Asset): string {
       return '/cluster';
     case 'connection':
       return '/monitor/connections';
+    case 'program':
+      return callsPath(asset.program);
     case 'consumer':
       return consumerPath(asset.stream, asset.consumer);
     case 'stream': {

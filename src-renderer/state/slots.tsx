@@ -40,6 +40,8 @@ export interface SlotProps {
   'streams.more': object;
   /** In the row of a connected program that Jetlab can watch, before its other buttons. */
   'program.more': { program: string };
+  /** In the bar above the calls of one program. */
+  'calls.more': { program: string };
   /** Beside the buttons that open a recording. */
   'recordings.open': { onOpen: (read: () => Promise<Recording>) => void };
   /** On the start page for a new stream, or for a new consumer of `stream`, beside the other starting points. */

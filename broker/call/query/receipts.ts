@@ -52,7 +52,7 @@ export class Receipts {
     const [due, later] = [[] as CallRecord[], [] as CallRecord[]];
     for (const call of this.#undecided) (now - call.at > RECEIVED_WITHIN_MS ? due : later).push(call);
     this.#undecided = later;
-    await visitInTurns(due, (call) => this.#decide(call));
+    await visitInTurns(due, (call) => this.#decide(call, streams));
     this.#forget(now);
   }
 
@@ -114,14 +114,17 @@ export class Receipts {
   }
 
   /** Says "not received" only if the log has all that the programs with a fitting subscription received. */
-  #decide(call: CallRecord): void {
-    if (call.outcome !== 'sent' || this.#unsure.has(call) || this.#log.unreadableUntil >= call.at) return;
+  #decide(call: CallRecord, streams: readonly StreamSubjects[]): void {
+    if (call.outcome !== 'sent') return;
+    // A new stream can have been missing from the list when the call was read.
+    call.stream = streamOf(call, streams);
+    this.#log.touch(call);
+    if (call.stream !== null || this.#unsure.has(call) || this.#log.unreadableUntil >= call.at) return;
     const matches = (pattern: string) => subjectMatches(call.subject, pattern);
     for (const account of this.#log.accounts) {
       if (missingUntil(account) >= call.at && [...account.subscribed].some(matches)) return;
     }
     call.outcome = 'not-received';
-    this.#log.touch(call);
   }
 
   #forget(now: number): void {

@@ -3,7 +3,7 @@ import { Call, CallKind } from './call.ts';
 
 export const DEFAULT_LOG_MB = 64;
 
-export const LogSettings = z.object({ isOn: z.boolean(), megabytes: z.number().int().min(1).max(1_024) });
+export const LogSettings = z.object({ isOn: z.boolean(), megabytes: z.number().int().min(1).max(512) });
 export type LogSettings = z.infer<typeof LogSettings>;
 
 const text = z.string().min(1).max(1_000);
@@ -121,3 +121,10 @@ export type LogOverview = z.infer<typeof LogOverview>;
 /** A stream with the subjects that it takes. The log needs them to tell a stored publish from one that nobody got. */
 export const StreamSubjects = z.object({ name: z.string(), subjects: z.array(z.string()), createdAt: z.number() });
 export type StreamSubjects = z.infer<typeof StreamSubjects>;
+
+/** The programs that a name means: "unnamed go" is also each "unnamed go #7". */
+export function callersNamed({ programs }: LogOverview, name: string | undefined): Caller[] {
+  return programs.filter(
+    (each) => name === undefined || each.name === name || (each.isUnnamed && each.name.startsWith(`${name} #`)),
+  );
+}

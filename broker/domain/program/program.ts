@@ -10,6 +10,8 @@ export const ProgramGap = z.object({
   endedAt: z.number().nullable(),
   /** Publishes that had no answer within a second, or were refused. */
   publishes: z.number(),
+  /** Set if each of these publishes was refused: the subject and the reason of the last, as "orders.new: no responders". */
+  refusal: z.string().optional(),
   /** Connections that ended without the program closing them. */
   broken: z.number(),
 });

@@ -123,6 +123,7 @@ obj ls releases
 obj rm releases app-1.2.tar.gz
 obj verify releases
 design lint shop.yaml
+design role shop.yaml billing --write
 design play shop.yaml --for 30s --stop shipping --kill n2
 design diff shop.yaml
 design apply shop.yaml
@@ -190,6 +191,9 @@ diagnostics
 connect
 connect --lang python
 programs --follow
+calls
+calls billing --errors
+calls --follow --subject 'orders.>'
 judge orders-api
 production deploy --for helm
 try -- npm start

@@ -33,6 +33,7 @@ export const design: WindowFeature = {
     },
   ],
   slots: {
+    'calls.more': lazyPart(async () => (await import('./isolation/RoleOfCalls.tsx')).RoleOfCalls),
     'config.begin': FromDesign,
     'subject.complete': plannedSubjects,
   },

@@ -16,6 +16,7 @@ export const diagnose = defineAction<Question>({
   cli(question) {
     if ('subject' in question) return `jetlab why publish ${shellWord(question.subject)}`;
     const asset = assetOf(question);
+    if (asset.kind === 'program') return `jetlab calls ${shellWord(asset.program)} --errors`;
     return `jetlab why ${asset.kind === 'connection' ? `${asset.node}:${asset.cid}` : shellWord(nameOfAsset(asset))}`;
   },
   run: (question) => openDialog((close) => <VerdictDialog of={question} onClose={close} />),

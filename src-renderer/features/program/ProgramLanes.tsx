@@ -2,6 +2,8 @@ import type { Injection } from '#domain/lab/fault.ts';
 import type { WatchedProgram } from '#domain/program/program.ts';
 import { ActionMenu, menuEntry, type ActionTools } from '#renderer/actions/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
+import { PathLink } from '#renderer/state/PathLink.tsx';
+import { callsPath } from '#renderer/state/paths.ts';
 import { pointMark } from '#renderer/state/points.ts';
 import { Slot } from '#renderer/state/slots.tsx';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -14,7 +16,7 @@ import { clock, latency } from '#renderer/ui/times.ts';
 import styles from './ProgramLanes.module.css';
 import { chooseTrip, TRIP_ACTIONS } from './trip-actions.tsx';
 
-const FIGURES = ['Publishes/s', 'Answers/s', 'To the ack', 'Taken/s', 'Acked/s', 'Reconnects'];
+const FIGURES = ['Publishes/s', 'Answers/s', 'To the ack', 'Received/s', 'Acked/s', 'Replies/s', 'Reconnects'];
 
 /**
  * Shows a row below the topology view for each of the user's connected programs: its current rates, and what its latest
@@ -64,7 +66,20 @@ function isTripOf({ recipe, endedAt }: Injection, { name, connectedAt, gaps }: W
 }
 
 function Lane({ program, trip }: { program: WatchedProgram; trip: Injection | undefined }) {
-  const { name, language, nodes, notWatched, total, answerMs, reconnects, story, gaps } = program;
+  const {
+    name,
+    language,
+    nodes,
+    notWatched,
+    noTrips,
+    total,
+    other,
+    otherPerSecond,
+    answerMs,
+    reconnects,
+    story,
+    gaps,
+  } = program;
   const rates = notWatched === null ? program.perSecond : null;
   // Show no rate for an operation that the program has never done.
   const rate = (what: keyof typeof total) => count(total[what] === 0 ? null : (rates?.[what] ?? null));
@@ -72,8 +87,9 @@ function Lane({ program, trip }: { program: WatchedProgram; trip: Injection | un
     rate('published'),
     rate('answered'),
     latency(answerMs?.median ?? null),
-    rate('taken'),
+    count(total.taken + other.received === 0 || !rates ? null : rates.taken + (otherPerSecond?.received ?? 0)),
     rate('acked'),
+    count(other.replied === 0 ? null : (otherPerSecond?.replied ?? null)),
     count(reconnects),
   ];
   const gap = gaps.at(-1);
@@ -81,7 +97,9 @@ function Lane({ program, trip }: { program: WatchedProgram; trip: Injection | un
     <tbody>
       <tr>
         <th scope="row" className={styles.first}>
-          <SafeText text={name} className="mono" />{' '}
+          <PathLink to={callsPath(name)}>
+            <SafeText text={name} className="mono" />
+          </PathLink>{' '}
           {language !== null && <SafeText text={language} className="text-3" />}
         </th>
         <td className={cx(styles.nodes, nodes.length === 0 ? styles.down : 'mono')}>
@@ -93,8 +111,8 @@ function Lane({ program, trip }: { program: WatchedProgram; trip: Injection | un
           </td>
         ))}
         <td className={styles.menu}>
-          {notWatched === null && nodes.length > 0 && <Slot name="program.more" program={name} />}
-          {notWatched === null && (
+          {noTrips === null && nodes.length > 0 && <Slot name="program.more" program={name} />}
+          {noTrips === null && (
             <ActionMenu
               label={`Trip a message of ${name}`}
               placement="top end"

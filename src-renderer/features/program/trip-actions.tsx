@@ -37,7 +37,7 @@ export const chooseTrip: Action<OnProgram> = defineAction<OnProgram>({
 /** Returns the command palette's rows that set a trip for each connected program. */
 export function programOffers(world: World): Offer[] {
   const programs = (world.topic('program.list') ?? []).filter(
-    ({ nodes, notWatched }) => nodes.length > 0 && notWatched === null,
+    ({ nodes, noTrips }) => nodes.length > 0 && noTrips === null,
   );
   return programs.flatMap(({ name: program }) =>
     TRIP_ACTIONS.flatMap(({ action }) =>

@@ -11,6 +11,8 @@ import { Switch } from '#renderer/ui/Switch.tsx';
 import { PortField } from './PortField.tsx';
 import styles from './SettingsScreen.module.css';
 
+const LOG_SIZES = [16, 64, 256];
+
 const SHORT: Record<string, string> = { regions: 'Regions', edge: 'Edge' };
 
 interface ClusterSettingsProps {
@@ -33,6 +35,27 @@ export function ClusterSettings({ settings, onChange }: ClusterSettingsProps) {
               <span className="visually-hidden">Start with the app</span>
               {settings.startWithApp ? 'On' : 'Off'}
             </Switch>
+          )}
+        </Field>
+        <Field
+          label="Call log"
+          layout="left"
+          help="Records each call of your programs for Live, in memory only. Switching it off drops the calls."
+        >
+          {() => (
+            <span className="line gap-16">
+              <Switch isOn={settings.callLog} onChange={(callLog) => onChange({ callLog })}>
+                <span className="visually-hidden">Call log</span>
+                {settings.callLog ? 'On' : 'Off'}
+              </Switch>
+              <Segmented
+                label="Memory of the call log"
+                options={LOG_SIZES.map((size) => ({ id: String(size), label: `${size} MB` }))}
+                value={String(settings.callLogMegabytes)}
+                isDisabled={!settings.callLog}
+                onChange={(size) => onChange({ callLogMegabytes: Number(size) })}
+              />
+            </span>
           )}
         </Field>
         <Field

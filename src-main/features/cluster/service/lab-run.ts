@@ -1,8 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { ownLogins, type LabSecrets, type OwnLogins } from '#broker/config/index.ts';
+import type { PublishCounts } from '#broker/host/program-client.ts';
 import { Cluster, portsIn, type BrokerHost, type ClusterLayout, type ClusterTimings } from '#broker/index.ts';
 import type { NodeMonitor } from '#broker/monitor/index.ts';
 import { OPEN_ACCESS, type AccountExtras, type LabAccess } from '#domain/access/lab-access.ts';
+import type { LogOverview, StreamSubjects } from '#domain/call/call-log.ts';
 import { regionNodes, type LabSite } from '#domain/lab/lab-shape.ts';
 import type { ServerProgram } from '#domain/lab/lab.ts';
 import type { LabListeners } from '#domain/lab/listeners.ts';
@@ -110,6 +112,15 @@ export class LabRun implements TargetSession {
    */
   get hearPublishes(): TargetSession['hearPublishes'] {
     return this.cluster.access.encryption === 'none' ? (forMs) => this.host.hearPublishes(forMs) : null;
+  }
+
+  async countPublishes(): Promise<PublishCounts | null> {
+    return this.cluster.access.encryption === 'none' ? this.host.programs.hear() : null;
+  }
+
+  async callLog(streams: readonly StreamSubjects[]): Promise<LogOverview> {
+    await this.host.calls.noteStreams(streams);
+    return this.host.calls.overview();
   }
 
   get networkAddress(): string | null {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { MAX_WATCH_MS } from './watch-time.ts';
 
-/** The asset that a finding is about: the cluster, a node, a stream, a consumer or a client connection. */
+/** The asset that a finding is about: the cluster, a node, a stream, a consumer, a client connection or a program. */
 export const Asset = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('cluster') }),
   z.object({ kind: z.literal('node'), node: z.string() }),
@@ -9,6 +9,8 @@ export const Asset = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('consumer'), stream: z.string(), consumer: z.string() }),
   /** A client connection, identified by its node and the id that the server gave it. */
   z.object({ kind: z.literal('connection'), node: z.string(), cid: z.number().int() }),
+  /** A program of the call log. `about` tells its findings apart. */
+  z.object({ kind: z.literal('program'), program: z.string(), about: z.string().optional() }),
 ]);
 export type Asset = z.infer<typeof Asset>;
 
@@ -25,6 +27,8 @@ export function nameOfAsset(asset: Asset): string {
       return `${asset.stream}/${asset.consumer}`;
     case 'connection':
       return `${asset.node} connection ${asset.cid}`;
+    case 'program':
+      return asset.program;
   }
 }
 

@@ -52,8 +52,8 @@ function passedLines(checks: ShownReport['checks'], style: Style): string[] {
 function commandLines({ severity, about, code, ways }: ShownReport['findings'][number], style: Style): string[] {
   const commands = ways.filter(({ command, nats }) => command !== null || nats !== null);
   const lines = (commands.length > 0 ? commands : ways).flatMap(remedyLines);
-  // Show the remedy for `JETLAB_MEMBER_GONE` even at severity `info`, because the finding exists to offer that remedy.
-  const isMinor = severity === 'info' && code !== 'JETLAB_MEMBER_GONE';
+  // These two are at severity `info`, but exist to offer their remedy.
+  const isMinor = severity === 'info' && code !== 'JETLAB_MEMBER_GONE' && code !== 'JETLAB_PROGRAM_CALLS';
   return isMinor || lines.length === 0 ? [] : ['', style.strong(`${nameOfAsset(about)}, ${code}:`), ...lines];
 }
 

@@ -56,6 +56,8 @@ export interface Check {
   covers?: readonly string[];
   /** Whether the condition is a finding only after it has lasted for `LASTING_MS`. */
   mustLast?: boolean;
+  /** Whether the check is for these servers at all. If not, the report leaves it out. */
+  appliesTo?(view: View): boolean;
   judge(view: View): Iterable<Judged>;
 }
 

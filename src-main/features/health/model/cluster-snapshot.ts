@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { LogOverview } from '#domain/call/call-log.ts';
 import { NodeState } from '#domain/lab/node.ts';
 import { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
 import { Jsz } from '#domain/monitor/jsz.ts';
@@ -98,6 +99,8 @@ export const ClusterSnapshot = z.object({
    * store's stream.
    */
   unusedChunks: z.record(z.string(), UnusedChunks).optional(),
+  /** The programs in the call log, and their mistakes. Only the lab has one. */
+  calls: LogOverview.pick({ isOn: true, programs: true, mistakes: true }).optional(),
   earlier: Earlier.nullable(),
   /** The poll interval in milliseconds. Remote servers are polled less often. */
   apartMs: z.number().optional(),

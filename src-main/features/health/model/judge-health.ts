@@ -45,6 +45,7 @@ export function judgeHealth(
   const before = new Map(recent.map((item) => [inAccount(item.account, keyOf(item)), item]));
   const standing: Standing[] = [];
   const checks = CHECKS.flatMap((check) => {
+    if (check.appliesTo?.(view) === false) return [];
     const found: Standing[] = [];
     const unreported: string[] = [];
     const { passed, skipped }: Omit<Results, 'findings'> = { passed: [], skipped: [] };

@@ -34,7 +34,7 @@ export function keyOf({ code, about }: Pick<HealthFinding, 'code' | 'about'>): s
 }
 
 export function assetKey(about: Asset): string {
-  return `${about.kind} ${nameOfAsset(about)}`;
+  return `${about.kind} ${nameOfAsset(about)}${about.kind === 'program' && about.about ? ` ${about.about}` : ''}`;
 }
 
 /** A special asset key that means all assets. */

@@ -114,6 +114,8 @@ async function judgeAsset(examiner: Examiner, asset: Asset): Promise<Verdict> {
       return onStream(examiner, asset.stream);
     case 'connection':
       return verdict(asset, await onConnection(examiner, asset), await examiner.checksAbout(asset));
+    case 'program':
+      return verdict(asset, { findings: [], checks: [] }, await examiner.checksAbout(asset));
   }
 }
 

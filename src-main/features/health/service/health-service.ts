@@ -11,6 +11,7 @@ import { untoldGroups } from '#features/target/service/group-of.ts';
 import { newAnswers } from '#features/target/service/new-answers.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
 import { strandedGroups } from '#features/target/service/stranded.ts';
+import { streamSubjectsIn } from '#features/target/service/stream-subjects.ts';
 import type { Target, TargetSession } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
@@ -65,6 +66,7 @@ export class HealthService {
   readonly #report: Cell<HealthReport | null>;
   #more = new Map<NodeName, Awaited<ReturnType<typeof askMore>>>();
   #account: ClusterSnapshot['account'] = null;
+  #calls: ClusterSnapshot['calls'];
   /** The last reports of remote servers, read with their system account. */
   #servers: Awaited<ReturnType<typeof pollServers>> = null;
   /**
@@ -174,6 +176,7 @@ export class HealthService {
     this.#standing = [];
     this.#trend = null;
     this.#account = null;
+    this.#calls = undefined;
     this.#servers = null;
     this.#askedAt = Number.NEGATIVE_INFINITY;
     this.#more.clear();
@@ -205,6 +208,7 @@ export class HealthService {
       })),
       groups: [...status.groups.value, ...strandedGroups(this.#target)],
       account: this.#account,
+      ...(this.#calls && { calls: this.#calls }),
       earlier: this.#trend?.[0] ?? null,
       ...(watch.apartMs === undefined ? {} : { apartMs: watch.apartMs }),
       standing: this.#standing,
@@ -227,15 +231,17 @@ export class HealthService {
     this.#askedAt = performance.now();
     const { runOrNull: run, watch } = this.#target;
     if (run === null) return;
-    const [answers, facts] = await Promise.all([
+    const [answers, facts, calls] = await Promise.all([
       Promise.all(
         watch.answers.map(async ({ node, varz = null }) => [node, await askMore(run.monitorOf(node), varz)] as const),
       ),
       accountFacts(run.account).catch(() => null),
+      run.callLog?.(streamSubjectsIn(watch.answers)).catch(() => undefined),
       isOutside(this.#target) || this.#chunks.update(run.account, watch.answers),
     ]);
     if (this.#target.runOrNull !== run) return;
     this.#more = new Map(answers);
+    this.#calls = calls && { isOn: calls.isOn, programs: calls.programs, mistakes: calls.mistakes };
     this.#account =
       facts &&
       (['memory', 'storage', 'streams', 'consumers'] as const).map((of) => ({

@@ -34,8 +34,11 @@ export function judgeCommand(command: Command, cli: () => Cli): void {
     .action((program: string, { patience = DEFAULT_PATIENCE_MS }: { patience?: number }) =>
       withLab(cli(), async (lab) => {
         const { out, interrupt } = cli();
-        const stop = lab.host.watch('program.list', null, () => undefined);
-        await valueOf(lab, 'program.list', null);
+        const stops = (['program.ledger', 'program.list'] as const).map((name) =>
+          lab.host.watch(name, null, () => undefined),
+        );
+        const stop = () => stops.forEach((each) => each());
+        await Promise.all([valueOf(lab, 'program.ledger', null), valueOf(lab, 'program.list', null)]);
         const watch = { program, from: Date.now(), patienceMs: patience };
         interrupt.endWithReader();
         out.item({ watching: program }, () => `Watching ${visibleText(program)}. Press Enter for the verdict.`);

@@ -45,22 +45,35 @@ function follow(lab: Lab, { out }: Cli): () => void {
 
 function programLines(programs: readonly WatchedProgram[], style: Style): string[] {
   if (programs.length === 0) return ['No program is connected. `jetlab connect` shows how to connect one.'];
-  const figures = ['Publishes/s', 'Answers/s', 'To the ack', 'Taken/s', 'Acked/s', 'Reconnects'];
-  const rows = programs.map(({ name, language, nodes, notWatched, perSecond, answerMs, reconnects }) => {
-    const rates = notWatched === null ? perSecond : null;
-    const rate = (count: number | undefined) => formatCount(count ?? null);
-    return [
-      style.strong(visibleText(name)),
-      visibleText(language ?? '–'),
-      [...new Set(nodes)].join(' ') || 'gone',
-      rate(rates?.published),
-      rate(rates?.answered),
-      formatLength(answerMs?.median ?? null),
-      rate(rates?.taken),
-      rate(rates?.acked),
-      formatCount(reconnects),
-    ];
-  });
+  const figures = [
+    'Publishes/s',
+    'Answers/s',
+    'To the ack',
+    'Taken/s',
+    'Acked/s',
+    'Received/s',
+    'Replies/s',
+    'Reconnects',
+  ];
+  const rows = programs.map(
+    ({ name, language, nodes, notWatched, perSecond, otherPerSecond, answerMs, reconnects }) => {
+      const rates = notWatched === null ? { ...perSecond, ...otherPerSecond } : null;
+      const rate = (count: number | undefined) => formatCount(count ?? null);
+      return [
+        style.strong(visibleText(name)),
+        visibleText(language ?? '–'),
+        [...new Set(nodes)].join(' ') || 'gone',
+        rate(rates?.published),
+        rate(rates?.answered),
+        formatLength(answerMs?.median ?? null),
+        rate(rates?.taken),
+        rate(rates?.acked),
+        rate(rates?.received),
+        rate(rates?.replied),
+        formatCount(reconnects),
+      ];
+    },
+  );
   const columns = [
     ...['Program', 'Client', 'Nodes'].map((title) => ({ title })),
     ...figures.map((title) => ({ title, align: 'right' as const })),

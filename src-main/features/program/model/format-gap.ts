@@ -22,7 +22,9 @@ export function describeGap(program: string, gap: ProgramGap, verdict: ProgramVe
   const what =
     gap.publishes === 0
       ? `its connection broke${length === null || length < 1 ? '.' : `, and it was disconnected${time}.`}`
-      : `${publishes} had no ${count > 0 ? 'ack' : 'answer'}${time}.`;
+      : count === 0 && gap.refusal !== undefined
+        ? `${publishes} ${gap.publishes === 1 ? 'was' : 'were'} refused${time} (${gap.refusal}).`
+        : `${publishes} had no ${count > 0 ? 'ack' : 'answer'}${time}.`;
   const broke = gap.publishes > 0 && gap.broken > 0 ? ['Its connection broke.'] : [];
   return [`${program}: ${what}`, ...broke, ...(verdict === null ? [] : describeFate(verdict))].join(' ');
 }

@@ -11,7 +11,7 @@ import { clientsOf } from '#features/target/service/clients.ts';
 import type { ProgramRecorder } from '#features/timeline/service/record-programs.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import { program } from '../contract.ts';
+import { program } from '../contract/program.ts';
 import { overdue } from '../model/overdue.ts';
 import { GapStories } from './gap-stories.ts';
 
@@ -35,6 +35,7 @@ export class ProgramService implements Disposable {
     lab.onRun(() => this.#restart());
     this.served = serve(program, {
       'program.list': () => ({ subscribe: (deliver) => this.#list.subscribe((list) => list && deliver(list)) }),
+      'program.ledger': () => ({ subscribe: (deliver) => holdLedger(lab, () => deliver(null)) }),
       'program.verdict': (question) => verdictOf(lab.run, question),
       'program.audit': ({ periods }) => audit(lab.run, periods),
       'program.inputs': async (question) =>
@@ -70,7 +71,7 @@ export class ProgramService implements Disposable {
   async #follow(run: LabRun, signal: AbortSignal): Promise<void> {
     const stories = new GapStories(this.#recorder, (question) => verdictOf(run, question), signal);
     signal.addEventListener('abort', () => this.#recorder.end());
-    const stop = await run.host.programs.watch();
+    const stop = await run.host.programs.watch('counts');
     try {
       for (;;) {
         const programs = await run.host.programs.list();
@@ -85,6 +86,22 @@ export class ProgramService implements Disposable {
       stop();
     }
   }
+}
+
+/** Makes the links of each run hold a ledger, until the returned function is called. */
+function holdLedger(lab: LabService, onHeld: () => void): () => void {
+  let held: Promise<(() => void) | undefined> = Promise.resolve(undefined);
+  const hold = () => {
+    // An error means that the broker host has ended.
+    held = lab.runOrNull?.host.programs.watch('ledger').catch(() => undefined) ?? held;
+    void held.then(onHeld);
+  };
+  const unlisten = lab.onRun(hold);
+  hold();
+  return () => {
+    unlisten();
+    void held.then((stop) => stop?.());
+  };
 }
 
 async function subscriptionsOf(lab: LabService, name: string): Promise<string[]> {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { LogSettings } from '#domain/call/call-log.ts';
 import { AlertLevel } from '#features/health/model/alert.ts';
 
 /** What the first screen offers a newcomer: connect a program, draw a system, see a failover. */
@@ -30,6 +31,9 @@ export const Settings = z.object({
   firstStepsDone: z.array(FirstStep).max(FirstStep.options.length),
   /** The programming language in which sample programs are shown, by its display name, such as `TypeScript`. */
   sampleLanguage: z.string().max(40),
+  /** Whether the lab records the calls of programs, and how much memory that may take. */
+  callLog: z.boolean(),
+  callLogMegabytes: LogSettings.shape.megabytes,
 });
 export type Settings = z.infer<typeof Settings>;
 

@@ -1,5 +1,6 @@
 import type { Database } from 'better-sqlite3';
 import type { z } from 'zod';
+import { DEFAULT_LOG_MB } from '#domain/call/call-log.ts';
 import { parseJson, StateRows } from '#platform/workspace/state-rows.ts';
 import { Settings } from '../model/settings.ts';
 
@@ -16,6 +17,8 @@ const defaults: Settings = {
   alerts: 'critical',
   firstStepsDone: [],
   sampleLanguage: 'TypeScript',
+  callLog: true,
+  callLogMegabytes: DEFAULT_LOG_MB,
 };
 
 /**

@@ -12,6 +12,7 @@ import { LiveFilterBar } from './LiveFilterBar.tsx';
 import { LiveInspector } from './LiveInspector.tsx';
 import { LiveList } from './LiveList.tsx';
 import styles from './LiveScreen.module.css';
+import { LiveTabs } from './LiveTabs.tsx';
 import { SourceBar } from './SourceBar.tsx';
 import { useLiveSession } from './use-live-session.ts';
 
@@ -58,7 +59,9 @@ export function LiveScreen() {
               </>
             )
           }
-        />
+        >
+          <LiveTabs current="messages" />
+        </ScreenBar>
         <SourceBar live={live} />
         {status && <LiveFigures status={status} />}
         {outage?.endedAt === null && (

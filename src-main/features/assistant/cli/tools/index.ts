@@ -1,5 +1,6 @@
 import type { Session } from '../session.ts';
 import type { Tool } from '../tool.ts';
+import { calls } from './calls.ts';
 import { checkDesign } from './check-design.ts';
 import { cleanUp } from './clean-up.ts';
 import { checkConfig, configure } from './configure.ts';
@@ -26,6 +27,7 @@ export const TOOLS: readonly Tool[] = [
   show,
   readMessages,
   readValue,
+  calls,
   history,
   election,
   why,

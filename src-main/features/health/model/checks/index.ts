@@ -17,6 +17,7 @@ import { metaOffline } from './meta-offline.ts';
 import { metaPending } from './meta-pending.ts';
 import { clusterName, domainName, leafNames } from './names.ts';
 import { consumerKeys, consumerThresholds, streamKeys, streamThresholds } from './own-thresholds.ts';
+import { programCalls } from './program-calls.ts';
 import { consumerQuorum, leaders, metaQuorum, missingReplicas, streamQuorum } from './quorum.ts';
 import { serverCertificate } from './server-certificate.ts';
 import { serverConnections } from './server-connections.ts';
@@ -81,4 +82,5 @@ export const CHECKS: readonly Check[] = [
   consumerGivenUp,
   consumerThresholds,
   consumerKeys,
+  programCalls,
 ];

@@ -35,8 +35,8 @@ export async function subscribersOf(target: Target, matters: (subject: string) =
 
 /**
  * Watches the lab's client links for `forMs`, and returns the clients that published, with their subjects. Returns
- * `null` for remote servers, which do not report publishers. Also returns `null` if the lab has a WebSocket or MQTT
- * client, because the links cannot parse those protocols.
+ * `null` for remote servers, which do not report publishers. Also returns `null` if the lab has an MQTT client,
+ * because the links cannot parse that protocol.
  */
 export async function publishersOf(
   target: Target,
@@ -46,7 +46,7 @@ export async function publishersOf(
   const observed = (await target.runOrNull?.hearPublishes?.(forMs)) ?? null;
   if (observed === null) return null;
   const connected = (await clientsEverywhere(target)) ?? [];
-  if (connected.some(({ type }) => type === 'websocket' || type === 'mqtt')) return null;
+  if (connected.some(({ type }) => type === 'mqtt')) return null;
   const wanted = observed.filter(
     ({ subject }) => !subject.startsWith('$') && !subject.startsWith('_') && matters(subject),
   );

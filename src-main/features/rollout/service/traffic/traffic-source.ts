@@ -7,7 +7,7 @@ import type { DesignReader } from '#features/design/service/design-reader.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { forEachInTurns } from '#platform/rpc/turns.ts';
-import { TrafficSample } from './traffic-sample.ts';
+import { openSample, type Sample } from './open-sample.ts';
 
 const EVERY_MS = 1_000;
 /** The number of seconds over which each rate is computed, so that subjects with few messages get a rate too. */
@@ -16,20 +16,24 @@ const UNPLANNED_SHOWN = 30;
 
 const OFF: DesignTraffic = { at: 'off', sampled: 1, perSecond: 0, rates: [], unplanned: [] };
 
-/** Measures the rates of a design's subjects. Subscribes on the servers only while a window watches the result. */
+/** Measures the rates of a design's subjects. It does so only while a window watches the result. */
 export function trafficOf(target: Target, reader: DesignReader, id: string): Cell<DesignTraffic> {
   let timer: NodeJS.Timeout | null = null;
-  let sample: TrafficSample | null = null;
+  let sample: Promise<Sample> | null = null;
   let sampledRun: unknown = null;
   const patterns = patternsOf(reader, id);
   const windows: { planned: Map<string, number>; unplanned: Map<string, number>; messages: number; share: number }[] =
     [];
 
+  const closeSample = (): void => {
+    sample?.then((open) => open.close()).catch(() => undefined);
+    sample = null;
+  };
+
   const poll = async (): Promise<void> => {
     const run = target.runOrNull;
     if (run !== sampledRun) {
-      sample?.close();
-      sample = null;
+      closeSample();
       sampledRun = run;
     }
     if (run === null) {
@@ -38,9 +42,9 @@ export function trafficOf(target: Target, reader: DesignReader, id: string): Cel
       return;
     }
     try {
-      sample ??= new TrafficSample(run.account.pick('the traffic'));
+      sample ??= openSample(run);
       const sampled = sample;
-      const { subjects, messages, share } = sampled.take();
+      const { subjects, messages, share } = await (await sampled).take();
       const index = subjects.size === 0 ? new PatternIndex<string>() : await patterns();
       // Stop if this sample has been ended or replaced in the meantime.
       if (sample !== sampled) return;
@@ -56,6 +60,7 @@ export function trafficOf(target: Target, reader: DesignReader, id: string): Cel
       cell.set(sumOf(windows));
     } catch {
       // No node is connected now, so report that there are no rates.
+      closeSample();
       cell.set(OFF);
     }
   };
@@ -69,8 +74,7 @@ export function trafficOf(target: Target, reader: DesignReader, id: string): Cel
         timer = setInterval(() => void poll(), EVERY_MS);
         return;
       }
-      sample?.close();
-      sample = null;
+      closeSample();
       sampledRun = null;
       windows.length = 0;
     },

@@ -30,6 +30,7 @@ export class LabView implements Disposable {
     this.lab = snapshot;
     this.#stops = [
       host.watch('lab.snapshot', null, (value) => (this.lab = value)),
+      host.watch('program.ledger', null, () => undefined),
       host.watch('program.list', null, (value) => (this.programs = value)),
       host.watch('stream.list', null, (value) => (this.streams = value)),
       host.watch('raft.groups', null, (value) => (this.groups = value)),
@@ -39,6 +40,7 @@ export class LabView implements Disposable {
 
   static async open(lab: Lab, signal: AbortSignal): Promise<LabView> {
     const view = new LabView(lab, signal, await valueOf(lab, 'lab.snapshot', null));
+    await valueOf(lab, 'program.ledger', null);
     view.programs = await valueOf(lab, 'program.list', null);
     return view;
   }

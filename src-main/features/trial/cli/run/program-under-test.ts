@@ -149,10 +149,10 @@ export class ProgramUnderTest {
   /** Starts the command for the first time, and finds its programs. @throws JetlabError `program-not-tried` */
   async begin(): Promise<void> {
     const isConnected = this.#command === null || (await this.#start(() => this.adopt()));
-    const hidden = this.programs.find(({ notWatched }) => notWatched !== null);
+    const hidden = this.programs.find(({ noTrips }) => noTrips !== null);
     if (hidden)
       throw notTried(
-        hidden.notWatched ?? '',
+        hidden.noTrips ?? '',
         'For the trial, let it connect to a nats:// address without TLS. `jetlab access` shows how the lab is set.',
       );
     if (isConnected) return;

@@ -10,15 +10,14 @@ import { command, topic } from '#platform/protocol/contract.ts';
  * for these programs are injected with `fault.inject`.
  */
 export const program = {
-  /**
-   * The observed programs. The links parse the programs' messages only while this topic has a subscriber. The first
-   * value arrives when the parsing has started.
-   */
+  /** The programs, with their counts since this topic got a subscriber. The first value arrives when the counting has begun. */
   'program.list': topic({ past: 'live', params: z.null(), value: z.array(WatchedProgram) }),
   /**
-   * Judges what happened to the programs' messages, by comparing the observed traffic with what the streams have
-   * stored. Traffic is observed only while `program.list` has a subscriber.
+   * While this topic has a subscriber, the links hold each publish and delivery for a verdict, at any rate. The value
+   * arrives when they have begun. Without it, a verdict has what the call log has.
    */
+  'program.ledger': topic({ past: 'live', params: z.null(), value: z.null() }),
+  /** Judges what happened to the programs' messages, by comparing the observed traffic with what the streams have stored. */
   'program.verdict': command({ effect: 'read', input: Question, output: ProgramVerdict }),
   /**
    * Returns a verdict for each of several periods. It reads the streams only once, and takes the traffic of all periods

@@ -1,0 +1,111 @@
+import type { Style } from '#cli/format/style.ts';
+import { table } from '#cli/format/table.ts';
+import type { CallFilter } from '#domain/call/call-log.ts';
+import { KEPT_BYTES, type Call, type CallDetail, type CallFrame } from '#domain/call/call.ts';
+import { formatBytes } from '#domain/text/bytes.ts';
+import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { formatClock, formatClockMs, formatLength } from '#domain/text/elapsed.ts';
+import { visibleText } from '#domain/text/visible-text.ts';
+import { describeLacks } from '../model/log-reach.ts';
+import type { CallsAnswer } from './read-calls.ts';
+
+const COLUMNS = [
+  { title: 'Id', align: 'right' as const },
+  ...['Time', 'Program', 'Operation', 'Subject or target'].map((title) => ({ title })),
+  { title: 'Took', align: 'right' as const },
+  { title: 'Result' },
+];
+/** The widths of the columns while following, when the rows to come are not known. */
+const WIDTHS = [6, 12, 14, 15, 40, 7];
+const MAX_TARGET = 60;
+
+/** The mistakes first, then the calls, then what the list lacks. */
+export function listLines(
+  { since, programs, mistakes, total, calls }: CallsAnswer,
+  filter: CallFilter,
+  style: Style,
+): string[] {
+  // A search is a question about something else than the mistakes.
+  const named = (filter.subject ?? filter.search) === undefined ? mistakes : [];
+  const lacks = programs.flatMap(describeLacks).map((text) => style.late(visibleText(text)));
+  const what = filter.errors ? 'error or warning' : 'call';
+  const none =
+    programs.length === 0
+      ? 'No program has connected. `jetlab connect` shows how to connect one.'
+      : `No ${what} ${Object.keys(filter).every((key) => key === 'errors') ? 'is in the log' : 'matches'}, which began at ${formatClock(since)}.`;
+  const more = `The newest ${formatCount(calls.length)} of ${formatCountOf(total, 'call')}. --limit shows more, --id one with its frames.`;
+  return [
+    ...named.flatMap(({ text, advice }) => [style.late(visibleText(text)), `  ${visibleText(advice)}`]),
+    ...(named.length > 0 ? [''] : []),
+    ...(total === 0
+      ? [none]
+      : calls.length === 0
+        ? []
+        : table(
+            COLUMNS,
+            calls.map((call) => cellsOf(call, style)),
+          )),
+    ...(total > calls.length ? [style.faint(more)] : []),
+    ...lacks,
+  ];
+}
+
+export function callLine(call: Call, style: Style): string {
+  const plain = cellsOf(call, null);
+  const padded = cellsOf(call, style).map((cell, at) => {
+    const space = ' '.repeat(Math.max(0, (WIDTHS[at] ?? 0) - (plain[at]?.length ?? 0)));
+    return COLUMNS[at] && 'align' in COLUMNS[at] ? space + cell : cell + space;
+  });
+  return padded.join('  ');
+}
+
+export function detailLines({ call, frames, moreFrames }: CallDetail, now: string | null, style: Style): string[] {
+  const { at, program, node, operation, target, targetNote, durationMs } = call;
+  const took = durationMs === null ? '' : `, after ${formatLength(durationMs)}`;
+  return [
+    `${style.strong(visibleText(`${program} ${operation} ${target}`))} ${visibleText(targetNote)}`.trimEnd(),
+    `${resultOf(call, style)}${took}`,
+    ...(now === null ? [] : [visibleText(now)]),
+    style.faint(`${formatClockMs(at)} on ${node}`),
+    ...frames.flatMap((frame) => ['', ...frameLines(frame, style)]),
+    ...(moreFrames > 0 ? ['', style.faint(`and ${formatCountOf(moreFrames, 'more frame')}`)] : []),
+  ];
+}
+
+function frameLines({ at, from, line, headers, payload, size }: CallFrame, style: Style): string[] {
+  const bytes = Buffer.from(payload ?? '', 'base64');
+  const text = bytes.toString();
+  // A cut can fall inside the last character.
+  const isText = !text.slice(0, -1).includes('\uFFFD');
+  const body = [headers.trim(), isText ? text : bytes.toString('hex')]
+    .filter(Boolean)
+    .flatMap((part) => part.split(/\r?\n/));
+  const cut = size > KEPT_BYTES ? `The first ${formatBytes(KEPT_BYTES)} of ${formatBytes(size)}.` : null;
+  const note = payload === null && size > 0 ? 'The payload can hold credentials, and is not kept.' : cut;
+  return [
+    `${style.faint(formatClockMs(at))} ${from === 'program' ? '→' : '←'} ${visibleText(line)}`,
+    ...body.map((each) => `  ${visibleText(each)}`),
+    ...(note === null ? [] : [`  ${style.faint(note)}`]),
+  ];
+}
+
+function cellsOf(call: Call, style: Style | null): string[] {
+  const { id, at, program, operation, target, targetNote, durationMs } = call;
+  const faint = (text: string) => style?.faint(text) ?? text;
+  const short =
+    target.length > MAX_TARGET ? `${target.slice(0, MAX_TARGET / 2)}…${target.slice(1 - MAX_TARGET / 2)}` : target;
+  return [
+    faint(String(id)),
+    formatClockMs(at),
+    visibleText(program),
+    operation,
+    [visibleText(short), targetNote && faint(visibleText(targetNote))].filter(Boolean).join(' '),
+    formatLength(durationMs),
+    style === null ? '' : resultOf(call, style),
+  ];
+}
+
+function resultOf({ level, result, resultNote }: Call, style: Style): string {
+  const paint = level === 'error' ? style.bad : level === 'warning' ? style.late : (text: string) => text;
+  return [paint(result), visibleText(resultNote)].filter(Boolean).join(level === 'error' ? ': ' : ' ');
+}

@@ -1,0 +1,35 @@
+import { defineErrors } from '#domain/errors.ts';
+import { formatFew } from '#domain/text/count.ts';
+
+const catalogue = {
+  'call-unknown': (d: { id: number }) => ({
+    message: `The call log has no call ${d.id}.`,
+    help: 'It drops the oldest calls when it is full, and all of them when the lab stops.',
+  }),
+  'caller-unknown': (d: { name: string; known: string[] }) => ({
+    message: `The call log has no program ${d.name}.`,
+    help:
+      d.known.length === 0 ? 'No program has connected since the lab started.' : `It has ${formatFew(d.known, 10)}.`,
+  }),
+  'caller-named': (d: { name: string }) => ({
+    message: `${d.name} has the name that it gave its connection.`,
+    help: 'Change the option `name` where it connects. Only a connection without a name can be given one here.',
+  }),
+  'caller-name-reserved': (d: { name: string }) => ({
+    message: `${d.name} cannot be the name of a program.`,
+    help: 'Names that begin with "jetlab-" or "unnamed " are Jetlab\'s own. Choose another.',
+  }),
+  'call-log-off': (_: object) => ({
+    message: 'The call log is switched off.',
+    help: 'Switch it on with `jetlab calls --record on`, or in Settings.',
+  }),
+};
+
+/** Creates an error about the call log. */
+export const callError = defineErrors(catalogue);
+
+declare module '#domain/errors.ts' {
+  interface Catalogues {
+    call: typeof catalogue;
+  }
+}

@@ -1,0 +1,27 @@
+import { callsPath } from '#renderer/state/paths.ts';
+import { currentTarget, navigate } from '#renderer/state/route.ts';
+import { BarLinks } from '#renderer/ui/BarLinks.tsx';
+import { BarDivider } from '#renderer/ui/ScreenBar.tsx';
+import { useLive } from './live-store.ts';
+
+let chosen: string | null = null;
+
+/** The links to the two views of Live. Other servers than the lab have only messages. */
+export function LiveTabs({ current }: { current: 'programs' | 'messages' }) {
+  if (currentTarget() !== null) return null;
+  const links = [
+    { to: callsPath(), label: 'Programs', isCurrent: current === 'programs' },
+    { to: '/live', label: 'Messages', isCurrent: current === 'messages' },
+  ];
+  return (
+    <>
+      <BarDivider />
+      <BarLinks label="Views of Live" links={links} onGo={(to) => navigate((chosen = to))} />
+    </>
+  );
+}
+
+/** Whether the user has chosen the messages last, or, before any choice, is listening to some. */
+export function prefersMessages(): boolean {
+  return chosen === null ? useLive.getState().id !== null : chosen === '/live';
+}
