@@ -11,7 +11,7 @@ export interface Client extends Omit<ConnectInfo, 'name'> {
   readonly node: string;
   /** The program that it belongs to. All connections of one language without a name are one: "unnamed nats.js". */
   program: string;
-  /** Its name in the log, which tells connections without a name apart: "unnamed nats.js #7". */
+  /** Its name in the log, which tells connections without a name apart: "unnamed nats.js 7". */
   label: string;
   /** Whether its CONNECT had no name. */
   readonly isUnnamed: boolean;

@@ -25,7 +25,7 @@ export class ClientNames {
       number: ++this.#connections,
       node,
       program,
-      label: isUnnamed ? `${program} #${++this.#unnamed}` : program,
+      label: isUnnamed ? `${program} ${++this.#unnamed}` : program,
       isUnnamed,
       isOwn: program.startsWith('jetlab-'),
       lang: lang?.slice(0, 200) ?? null,

@@ -31,7 +31,8 @@ export class Gaps {
       if (this.all.push(gap) > KEPT) this.all.shift();
     }
     gap.endedAt = null;
-    if (what === 'publishes' && refusal !== undefined && (gap.publishes === 0 || 'refusal' in gap)) gap.refusal = refusal;
+    if (what === 'publishes' && refusal !== undefined && (gap.publishes === 0 || 'refusal' in gap))
+      gap.refusal = refusal;
     else if (what === 'publishes') delete gap.refusal;
     gap[what]++;
     this.#lastTrouble = at;

@@ -48,12 +48,12 @@ export function wordsOf({ kind, program, target, count, last, messages, near }: 
     case 'consumer-per-message':
       return {
         text: `${program} created a consumer on ${target} ${times} for ${formatCountOf(messages, 'message')}.`,
-        advice: 'Create one consumer at the start, and keep it. Each creation goes through the meta leader.',
+        advice: 'Create one at the start, and keep it.',
       };
     case 'info-per-message':
       return {
         text: `${program} asked for the info of ${target} ${times} for ${formatCountOf(messages, 'message')}.`,
-        advice: 'Get the consumer once. Each delivery has its sequence and the number of pending messages.',
+        advice: 'Ask once. Each delivery has the sequence and the pending count.',
       };
     case 'connection-per-message':
       return {

@@ -10,7 +10,7 @@ const text = z.string().min(1).max(1_000);
 
 /** Chooses calls. A call must meet all conditions. */
 export const CallFilter = z.object({
-  /** The name in the log. "unnamed nats.js" also means each "unnamed nats.js #7". */
+  /** The name in the log. "unnamed nats.js" also means each "unnamed nats.js 7". */
   program: text.optional(),
   /** A subject, which can have wildcards. */
   subject: text.optional(),
@@ -122,9 +122,9 @@ export type LogOverview = z.infer<typeof LogOverview>;
 export const StreamSubjects = z.object({ name: z.string(), subjects: z.array(z.string()), createdAt: z.number() });
 export type StreamSubjects = z.infer<typeof StreamSubjects>;
 
-/** The programs that a name means: "unnamed go" is also each "unnamed go #7". */
+/** The programs that a name means: "unnamed go" is also each "unnamed go 7". */
 export function callersNamed({ programs }: LogOverview, name: string | undefined): Caller[] {
   return programs.filter(
-    (each) => name === undefined || each.name === name || (each.isUnnamed && each.name.startsWith(`${name} #`)),
+    (each) => name === undefined || each.name === name || (each.isUnnamed && each.name.replace(/ \d+$/, '') === name),
   );
 }

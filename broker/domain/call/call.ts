@@ -58,7 +58,7 @@ export const Call = z.object({
   id: z.number(),
   /** Milliseconds since the epoch. */
   at: z.number(),
-  /** The name of the connection. One without a name has its number: "unnamed nats.js #7". */
+  /** The name of the connection. One without a name has its number: "unnamed nats.js 7". */
   program: z.string(),
   connection: z.number(),
   node: z.string(),

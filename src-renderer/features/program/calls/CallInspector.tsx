@@ -37,6 +37,7 @@ export function CallInspector({ id }: { id: number }) {
           {detail && <SafeText text={detail.call.target} className={styles.target} />}
         </>
       }
+      foot={detail && ['publish', 'request'].includes(detail.call.operation) && <SendAgain {...detail} />}
       onClose={() => useCalls.setState({ selected: null })}
     >
       {error && (
@@ -70,23 +71,11 @@ export function CallInspector({ id }: { id: number }) {
 function Decoded({ call, frames }: CallDetail) {
   const { first, answer } = partsOf(frames);
   const isSent = first?.from === 'program';
-  const canRepeat =
-    first?.payload != null && first.size <= KEPT_BYTES && (call.kind === 'publish' || call.operation === 'request');
   return (
     <>
       <Result call={call} />
       {first && <Message title={isSent ? 'Sent' : 'Received'} frame={first} subject={call.subject} />}
       {answer && <Message title="Answer" frame={answer} />}
-      {canRepeat && (
-        <Section>
-          <span className="line">
-            <Button icon="send" onPress={() => sendAgain(call, first)}>
-              Send again
-            </Button>
-            <span className="text-3 fs-12">Without its Nats-Msg-Id and masked headers</span>
-          </span>
-        </Section>
-      )}
     </>
   );
 }
@@ -151,7 +140,7 @@ function Message({ title, frame, subject }: { title: string; frame: CallFrame; s
                   <SafeText text={name} />
                 </dt>
                 <dd>
-                  <SafeText text={value} />
+                  <SafeText text={value} className="mono" />
                 </dd>
               </div>
             ))}
@@ -179,8 +168,18 @@ function Message({ title, frame, subject }: { title: string; frame: CallFrame; s
   );
 }
 
-/** With its old id, a stream would drop the message as a duplicate. */
-function sendAgain({ subject }: Call, frame: CallFrame): void {
-  const headers = headersOf(frame).pairs.filter(([name, value]) => name !== 'Nats-Msg-Id' && !/^\*+$/.test(value));
-  publishDrawer.open({ subject, headers, payload: frame.payload ?? '' });
+/** Opens a publish or request in the Publish drawer. With its old id, a stream would drop it as a duplicate. */
+function SendAgain({ call, frames }: CallDetail) {
+  const { first } = partsOf(frames);
+  const isWhole = typeof first?.payload === 'string' && first.size <= KEPT_BYTES;
+  const open = () => {
+    if (!isWhole) return;
+    const headers = headersOf(first).pairs.filter(([name, value]) => name !== 'Nats-Msg-Id' && !/^\*+$/.test(value));
+    publishDrawer.open({ subject: call.subject, headers, payload: first.payload ?? '' });
+  };
+  return (
+    <Button icon="send" isDisabled={!isWhole} onPress={open}>
+      Send again
+    </Button>
+  );
 }

@@ -3,8 +3,8 @@ import type { IconName } from '#renderer/ui/Icon.tsx';
 
 /** The durations between which a bar grows. */
 const [SHORTEST_MS, LONGEST_MS] = [0.3, 60_000];
-/** A token that is at least this long and has a digit is an id. */
-const LONG_ID = /(?=[\w-]*\d)[\w-]{20,}/g;
+/** A long token with a digit, such as a UUID or a hash. */
+const LONG_ID = /(?=[\w-]*\d)(?:[\w-]{20,}|\b[\da-f]{14,}\b)/g;
 
 /** The width of a duration's bar on a logarithmic scale, from 0 to 1. */
 export function barOf(ms: number): number {
