@@ -10,6 +10,8 @@ import { Share } from './share.ts';
 /** The most programs with shares of their own. Some programs use a new name for each connection. */
 const MAX_PROGRAMS = 200;
 const MAX_SUBSCRIBED = 1_000;
+/** Further times with unreadable connections lengthen the last. */
+const MAX_UNREADABLE = 100;
 
 /** The memory of one program. */
 export interface Account {
@@ -38,8 +40,8 @@ export class CallLog {
   since = Date.now();
   /** Whether calls that the log has dropped still get their results, because a ledger holds them. */
   hasLedger = false;
-  /** The end of the last time in which a connection could not be read; `Infinity` while one is open. */
-  unreadableUntil = 0;
+  /** The times in which a connection could not be read. The last ends at `Infinity` while one is open. */
+  readonly unreadable: { from: number; to: number }[] = [];
   #settings: LogSettings = { isOn: true, megabytes: DEFAULT_LOG_MB };
   readonly #accounts = new Map<string, Account>();
   readonly #accountOf = new WeakMap<Client, Account>();
@@ -135,6 +137,14 @@ export class CallLog {
   noteSubscription(client: Client, subject: string): void {
     const subscribed = this.accountOf(client)?.subscribed;
     if (subscribed) subscribed.add(subscribed.size < MAX_SUBSCRIBED ? subject : '>');
+  }
+
+  /** Notes whether a connection that cannot be read is open now. */
+  noteUnreadable(isOpen: boolean): void {
+    const last = this.unreadable.at(-1);
+    const isNew = isOpen && last?.to !== Infinity && this.unreadable.length < MAX_UNREADABLE;
+    if (isNew) this.unreadable.push({ from: this.clock.now(), to: Infinity });
+    else if (last !== undefined) last.to = isOpen ? Infinity : this.clock.now();
   }
 
   find(id: number): CallRecord | undefined {

@@ -250,7 +250,7 @@ export class ObservedPrograms {
   /** A connection that cannot be read may be the one that receives a publish. */
   #noteUnreadable({ unreadable }: Client): void {
     if (unreadable === null) return;
-    this.#log.unreadableUntil = this.#open.some(({ client }) => client.unreadable !== null) ? Infinity : Date.now();
+    this.#log.noteUnreadable(this.#open.some(({ client }) => client.unreadable !== null));
   }
 
   #sweep(): void {

@@ -119,7 +119,8 @@ export class Receipts {
     // A new stream can have been missing from the list when the call was read.
     call.stream = streamOf(call, streams);
     this.#log.touch(call);
-    if (call.stream !== null || this.#unsure.has(call) || this.#log.unreadableUntil >= call.at) return;
+    const mayBeHidden = this.#log.unreadable.some(({ from, to }) => from <= call.at && call.at <= to);
+    if (call.stream !== null || this.#unsure.has(call) || mayBeHidden) return;
     const matches = (pattern: string) => subjectMatches(call.subject, pattern);
     for (const account of this.#log.accounts) {
       if (missingUntil(account) >= call.at && [...account.subscribed].some(matches)) return;

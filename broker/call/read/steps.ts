@@ -1,5 +1,6 @@
 import type { CallLog } from '../call-log.ts';
 import { remember } from '../open-calls.ts';
+import { kindOf } from '../operations.ts';
 import type { CallRecord } from '../record.ts';
 import { entryOf } from './subjects.ts';
 
@@ -33,11 +34,7 @@ export class Steps {
 
     if (operation === 'get object' || operation === 'put object' || operation === 'delete object')
       this.#foldBefore(call);
-    // A create after a delete is a refused create, a get that finds the marker, and then this update.
-    else if (operation === 'update key' && this.#before.get(nameOf(call))?.at(-1)?.operation === 'get key') {
-      this.#foldBefore(call);
-      call.operation = 'create key';
-    }
+    else if (this.#before.size > 0 && kindOf(operation) === 'kv') this.#keyCall(call);
   }
 
   /** Takes a call to the JetStream API or to a bucket that has its answer. */
@@ -51,10 +48,20 @@ export class Steps {
     else if (MAKES.has(operation)) this.#foldBefore(call, (before) => before.operation !== operation);
     else if (operation === 'object info') this.#keep((this.#objectInfo = call), []);
     else if (operation === 'create key' && outcome === 'conflict') this.#keep(call, []);
-    else if (operation === 'get key' && this.#before.has(nameOf(call))) {
+    else if (operation === 'get key' && call.isFolded) {
       if (outcome === 'not-found') this.#keep(call);
       else this.#before.delete(nameOf(call));
     }
+  }
+
+  /** After a refused create, a client gets the key. If that finds a delete marker, it updates the key. */
+  #keyCall(call: CallRecord): void {
+    const last = this.#before.get(nameOf(call))?.at(-1)?.operation;
+    if (call.operation === 'get key' && last === 'create key') call.isFolded = true;
+    else if (call.operation === 'update key' && last === 'get key') {
+      this.#foldBefore(call);
+      call.operation = 'create key';
+    } else this.#before.delete(nameOf(call));
   }
 
   #keep(call: CallRecord, before = this.#before.get(nameOf(call)) ?? []): void {

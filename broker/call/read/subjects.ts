@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import type { Operation } from '../operations.ts';
 
 /** The JetStream API, also of a domain. */
@@ -68,8 +69,10 @@ export function entryOf(subject: string): string | null {
   const [, kind, bucket, rest = ''] = /^\$(KV|O)\.([^.]+)\.(.+)$/.exec(ownSubjectOf(subject) ?? '') ?? [];
   if (bucket === undefined) return null;
   if (kind === 'KV') return `${bucket}/${rest}`;
-  const isNamed = rest.startsWith('M.') && !rest.endsWith('>');
-  return isNamed ? `${bucket}/${Buffer.from(rest.slice(2), 'base64url').toString()}` : bucket;
+  if (!rest.startsWith('M.') || rest.endsWith('>')) return bucket;
+  // The JavaScript client encodes a name as Latin-1.
+  const name = Buffer.from(rest.slice(2), 'base64url');
+  return `${bucket}/${name.toString(isUtf8(name) ? 'utf8' : 'latin1')}`;
 }
 
 /** The subscription that takes the answers to all requests of a connection: `_INBOX.abc.*` for `_INBOX.abc.1`. */

@@ -60,6 +60,8 @@ test('applies, compares, simulates, discovers and changes a design on a real clu
     () => traffic.value.rates.some((rate) => rate.subject === 'orders.{region}.{orderId}.created'),
     { lastSeen: () => traffic.value },
   );
+  // The rates come from the links. A subscription to all subjects would make this request time out.
+  await expect(application.request('nobody.there')).rejects.toThrow(/no responders/);
   const found = await host.call('design.discover', { seconds: 2, name: 'again' });
   await host.call('design.stopSimulation', null);
   expect(simulation.value).toMatchObject({ at: 'ended', failure: null });

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { credsAuthenticator, nkeys, type ConnectionOptions } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
+import { textOfCallLog } from '#core/testing/call-log-text.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { Access } from '#domain/access/access.ts';
@@ -81,6 +82,10 @@ test.each(['users', 'operator'] as const)(
       reason: 'The service refused it: wrong password.',
     });
     expect(await refusalOf(lab, 'token', { token: 'secret-token', ...sentinel })).toMatchObject({ cause: 'denied' });
+    const logged = await textOfCallLog(lab);
+    expect(logged).toContain('$SYS.REQ.USER.AUTH');
+    // The service gets the logins in a JWT, which begins with `{"` in base64.
+    expect(logged).not.toMatch(/wonderland|not-her-password|secret-token|eyJ/);
     if (mode === 'operator') expect(await refusalOf(lab, 'bare', ALICE)).toMatchObject({ cause: 'not-asked' });
 
     // Adding a user only reloads the servers. Afterwards alice, who logs in through the service, can publish again.
