@@ -1,8 +1,7 @@
 import type { Outcome } from '#domain/call/call.ts';
 import type { TripKind } from '#domain/program/trip.ts';
-import type { ConnectInfo } from '../link/index.ts';
+import type { ConnectInfo, Frame } from '../link/index.ts';
 import type { Operation } from './operations.ts';
-import type { Page } from './share.ts';
 
 /** One connection of a program. */
 export interface Client extends Omit<ConnectInfo, 'name'> {
@@ -32,6 +31,21 @@ export interface Consumer {
   config: { ackPolicy: string; ackWaitMs: number; isOrdered: boolean; isDurable: boolean } | null;
   /** The deliveries without an answer, by stream sequence. */
   readonly open: Map<number, CallRecord>;
+}
+
+/** A block of frames, and the calls that began in it. The log drops calls a page at a time. */
+export interface Page {
+  /** The `Share` that it belongs to. */
+  readonly share: { keep(call: CallRecord, frame: Frame, isFromServer: boolean, at: number): void };
+  readonly bytes: Buffer;
+  readonly view: DataView;
+  /** The bytes of all earlier pages of the share. */
+  readonly base: number;
+  readonly calls: CallRecord[];
+  used: number;
+  /** The memory that it takes, with its calls. */
+  cost: number;
+  next: Page | null;
 }
 
 /** Facts that few calls have. */

@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { KEPT_BYTES } from '#domain/call/call.ts';
 import type { Frame } from '../link/index.ts';
-import type { CallRecord } from './record.ts';
+import type { CallRecord, Page } from './record.ts';
 import { hasCredentials, maskHeaders, maskStoredHeaders } from './secrets.ts';
 
 /** Pages begin small, because most programs are quiet. */
@@ -14,20 +14,6 @@ const MAX_FRAMES = 20;
 /** The fields before the bytes of a frame, by offset. */
 const [AT, PREVIOUS, SIZE, TAIL, LINE, HEADERS, PAYLOAD, FLAGS, HEAD] = [0, 8, 12, 16, 20, 22, 24, 26, 27];
 const [FROM_SERVER, WITHHELD] = [1, 2];
-
-/** A block of frames, and the calls that began in it. The log drops calls a page at a time. */
-export interface Page {
-  readonly share: Share;
-  readonly bytes: Buffer;
-  readonly view: DataView;
-  /** The bytes of all earlier pages of the share. */
-  readonly base: number;
-  readonly calls: CallRecord[];
-  used: number;
-  /** The memory that it takes, with its calls. */
-  cost: number;
-  next: Page | null;
-}
 
 /** A frame as the log keeps it. Its buffers are valid only until the log records again. */
 export interface KeptFrame {

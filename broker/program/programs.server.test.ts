@@ -311,6 +311,15 @@ test('sees a key that is written through the API of a JetStream domain', async (
   expect(await watch.figures()).toMatchObject({ published: 1 });
 });
 
+test('gives a test the calls of a client, without a watch', async () => {
+  await using p = await open();
+
+  for (const body of ['one', 'two']) await send(p.js, p.subject, body, 'same');
+
+  expect(await cluster.calls({ program: p.name, errors: true })).toMatchObject([{ outcome: 'duplicate', sequence: 1 }]);
+  await expect(cluster.calls({ program: 'misspelt' })).rejects.toMatchObject({ code: 'program-unknown' });
+});
+
 test('refuses a client that it does not know, and a value that cannot be', async () => {
   await expect(cluster.client('nobody').loseNextAck()).rejects.toMatchObject({
     code: 'program-unknown',

@@ -6,6 +6,9 @@ import { explainFetchFailure, fetchServerProgram } from '../fetch.ts';
 import { ensureBuilt } from '../launch/built-app.ts';
 import { appKilled } from './app-killed.ts';
 import { audit } from './audit.ts';
+import { callsMemory } from './calls-memory.ts';
+import { callsPage } from './calls-page.ts';
+import { calls } from './calls.ts';
 import { checker } from './checker.ts';
 import { commands } from './commands.ts';
 import { designMap, designPage } from './design-page.ts';
@@ -90,6 +93,10 @@ const measures: Record<string, () => Promise<object>> = {
   'load-generator': () => loadGenerator({ rounds: quick ? 1 : 6, messages: quick ? 10_000 : 60_000 }),
   'fault-proof': () => faultProof({ rounds: quick ? 1 : 5 }),
   programs: () => programs(quick ? { rounds: 1, seconds: 2 } : { rounds: 5, seconds: 4 }),
+  calls: () => calls(quick ? { rounds: 1, seconds: 2 } : { rounds: 7, seconds: 5 }),
+  'calls-page': () =>
+    callsPage(quick ? { rows: 5_000, rounds: 3, seconds: 2 } : { rows: 100_000, rounds: 40, seconds: 10 }),
+  'calls-memory': () => callsMemory({ minutes: quick ? 0.2 : 60 }),
   'idle-proxy': () => idleProxy({ rounds: quick ? 1 : 5, seconds: quick ? 1 : 10 }),
   listening: () => listening(quick ? { rounds: 1, seconds: 3 } : { rounds: 6, seconds: 10 }),
   messages: () =>

@@ -9,7 +9,7 @@ const RATE = 20_000;
 const WINDOW = 2_000;
 
 /**
- * Measures the cost of watching a program. The program publishes with message ids to one node, at 20,000 messages a
+ * Measures what the ledger of a trial costs on top of the call log. The program publishes with message ids to one node, at 20,000 messages a
  * second and at full speed, in rounds with and without watching.
  */
 export async function programs({ rounds, seconds }: { rounds: number; seconds: number }): Promise<object> {
@@ -63,7 +63,7 @@ export async function programs({ rounds, seconds }: { rounds: number; seconds: n
 }
 
 /** Publishes for `seconds`, and returns the acked messages per second. */
-async function publish(js: JetStreamClient, rate: number, seconds: number): Promise<number> {
+export async function publish(js: JetStreamClient, rate: number, seconds: number): Promise<number> {
   const begun = performance.now();
   const elapsed = () => (performance.now() - begun) / 1_000;
   let [sent, acked] = [0, 0];

@@ -156,7 +156,8 @@ async function hasLeaders(lab: TestCluster, name: string): Promise<void> {
       manager.consumers.info(name, 'work'),
     ]);
     return infos.every(({ cluster }) => cluster?.leader && cluster.leader !== 'n1');
-  }).finally(() => connection.close());
+  });
+  await connection.close();
 }
 
 function direct(lab: TestCluster) {

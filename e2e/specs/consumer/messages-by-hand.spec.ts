@@ -47,6 +47,7 @@ test('a user publishes, tails, pulls and terminates messages, and resends a dead
 
   // A live tail that receives the published messages.
   await app.open('Live');
+  await page.getByRole('link', { name: 'Messages' }).click();
   await page.getByPlaceholder('orders.>').fill('jobs.>');
   await page.keyboard.press('Enter');
   const messages = page.getByRole('grid', { name: 'Messages' });

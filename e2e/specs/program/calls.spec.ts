@@ -37,7 +37,7 @@ test('a developer finds a mistake in the calls that were made before they looked
     await page.getByRole('button', { name: 'Make a role of it' }).click();
     await expect(page.getByRole('region', { name: 'Permissions' })).toContainText('$JS.API.STREAM.CREATE.ORDERS');
     await page.getByRole('button', { name: 'Write into the design' }).click();
-    await expect(page.getByRole('textbox', { name: /YAML/ })).toContainText(/name: api.*orders\.new/s);
+    await expect(page.getByRole('main')).toContainText(/name: api.*orders\.new/s);
 
     await app.open('Live');
     await page.getByRole('searchbox', { name: 'Filter by program, subject, id or text' }).clear();

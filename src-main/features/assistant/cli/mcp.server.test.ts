@@ -66,6 +66,18 @@ describe('jetlab mcp', () => {
       expect.stringMatching(/careful-publisher\.ts\s+exit 0/),
     ]);
 
+    const calls = await assistant.call<Rows<{ id: number }>>('calls', {
+      program: 'retry-without-id',
+      search: 'lose-ack',
+    });
+    expect(calls.rows[0]).toMatchObject({
+      call: 'publish lab.orders.new',
+      result: expect.stringMatching(/^stored .* hit by/),
+    });
+    expect(await assistant.call('calls', { id: calls.rows[0]?.id })).toMatchObject({
+      frames: [{ from: 'program' }, { from: 'server' }],
+    });
+
     expect(await assistant.call('clean_up')).toMatchObject({ deleted: [{ name: 'LAB_ORDERS' }], notDeleted: [] });
     const { out: stdout } = await lab.run('events', '--json');
     const acts = [...stdout.matchAll(/"actor": ?"(\w+)"/g)].map(([, actor]) => actor);

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { textOfCallLog } from '#core/testing/call-log-text.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
-import { TestCore } from '#core/testing/test-core.ts';
+import type { TestCore } from '#core/testing/test-core.ts';
 import { Access } from '#domain/access/access.ts';
 import type { CallFilter } from '#domain/call/call-log.ts';
 import { urlsOf } from '#features/listener/model/state.ts';
