@@ -7,7 +7,9 @@ import { FedPrograms, message } from './testing/fed-programs.ts';
 
 afterEach(() => void vi.useRealTimers());
 
-/** One call: its frames, and the row that it must give. `#` is replaced with its number. */
+const INBOX = 'SUB _INBOX.a.* 1\r\n';
+
+/** One call: its frames, and the row that it must give. */
 type Exchange = { frames: [Direction, string][]; row: string };
 
 const payload = fc.oneof(fc.string(), fc.constantFrom('\r\nPUB a 2\r\nno\r\n', 'größe\n', 'x'.repeat(9_000)));
@@ -59,7 +61,9 @@ test.each(['nats', 'websocket'] as const)(
       fc.asyncProperty(fc.array(fc.tuple(exchange, cuts, cuts), { maxLength: 12 }), async (all) => {
         const lab = new FedPrograms();
         const client = lab.connect('api', protocol);
-        const fed: Record<Direction, Buffer[]> = { up: [], down: [] };
+        const inbox = Buffer.from(INBOX);
+        const fed: Record<Direction, Buffer[]> = { up: [protocol === 'nats' ? inbox : masked(inbox)], down: [] };
+        client.up(Buffer.concat(fed.up));
         const rows = all.map(([make, inner, outer], n) => {
           const { frames, row } = make(n + 1);
           for (const [direction, text] of frames) {
@@ -135,7 +139,7 @@ test('a flood pushes out its own oldest messages, not its start or the errors of
   const lab = new FedPrograms();
   lab.programs.configure({ isOn: true, megabytes: 1 });
   const [quiet, loud] = [lab.connect('quiet'), lab.connect('loud')];
-  quiet.up(message('PUB', 'q _INBOX.a.1'));
+  quiet.up(INBOX + message('PUB', 'q _INBOX.a.1'));
   quiet.down(message('MSG', '_INBOX.a.1 1', '', ' 503'));
   loud.up('SUB news 1\r\n');
 
@@ -165,9 +169,9 @@ test('steps back for a connection that is too fast, counts what it skips, and go
   const lab = new FedPrograms();
   lab.programs.watch('counts');
   const [fast, other] = [lab.connect('fast'), lab.connect('other')];
-  fast.up(message('PUB', 'open _INBOX.a.1'));
+  fast.up(INBOX + message('PUB', 'open _INBOX.a.1'));
 
-  fast.up(message('PUB', 'flood').repeat(MAX_CALLS_PER_SECOND + 499));
+  fast.up(message('PUB', 'flood').repeat(MAX_CALLS_PER_SECOND + 498));
   fast.down(message('MSG', '_INBOX.a.1 1'));
   other.up(message('PUB', 'meanwhile'));
   vi.advanceTimersByTime(200);
@@ -179,7 +183,7 @@ test('steps back for a connection that is too fast, counts what it skips, and go
     'publish later: sent',
   ]);
   expect(await lab.calls({ subject: 'open' })).toMatchObject([{ outcome: 'unknown' }]);
-  expect(lab.programs.programs()[0]?.total).toMatchObject({ published: MAX_CALLS_PER_SECOND + 501, answered: 1 });
+  expect(lab.programs.programs()[0]?.total).toMatchObject({ published: MAX_CALLS_PER_SECOND + 500, answered: 1 });
   expect((await lab.programs.ledger(0)).wholeSince).toBeGreaterThan(Date.now() - 201);
   lab.programs.watch('none');
 });
@@ -204,6 +208,7 @@ test('the ledger from the log is that which a watch holds', async () => {
       const lab = new FedPrograms();
       lab.programs.watch(watch);
       const client = lab.connect('api');
+      client.up(INBOX);
       for (const [n, make] of fc.sample(exchange, { seed: 1, numRuns: 60 }).entries())
         for (const [direction, text] of make(n + 1).frames) client.feed(direction, text);
       const { sent, taken } = await lab.programs.ledger(0);
@@ -244,7 +249,7 @@ test('says "no program received it" only if it would have seen that', async () =
   expect(await lab.rows({ kind: 'publish' })).toEqual([
     'publish tick: no program received it',
     'publish tick: received by a and 1 more',
-    'publish old: received by a as tick',
+    'publish old: sent',
     'publish stored: sent for S, asks for no ack',
     'publish hidden: sent',
   ]);

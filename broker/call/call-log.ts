@@ -21,7 +21,7 @@ export interface Account {
   /** Its open connections. */
   readonly clients: Set<Client>;
   /** The subjects that it has subscribed to, without inboxes. */
-  readonly subscribed: Set<string>;
+  readonly subscribed: Map<string, Client>;
   /** When a message of it last came too fast to be recorded. */
   skippedUntil: number;
 }
@@ -136,7 +136,7 @@ export class CallLog {
 
   noteSubscription(client: Client, subject: string): void {
     const subscribed = this.accountOf(client)?.subscribed;
-    if (subscribed) subscribed.add(subscribed.size < MAX_SUBSCRIBED ? subject : '>');
+    subscribed?.set(subscribed.size < MAX_SUBSCRIBED ? subject : '>', client);
   }
 
   /** Notes whether a connection that cannot be read is open now. */
@@ -175,7 +175,7 @@ export class CallLog {
       setUp: share(),
       messages: share(),
       clients: new Set<Client>(),
-      subscribed: new Set<string>(),
+      subscribed: new Map<string, Client>(),
       skippedUntil: 0,
     };
     this.#accounts.set(key, account);

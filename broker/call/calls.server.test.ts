@@ -61,7 +61,7 @@ test('folds the errors that belong to a success in a bucket', async () => {
     'create key P/a: revision 1',
     'create key P/a: error 10071 wrong last sequence: 1',
     'delete key P/a: revision 2',
-    'get key P/a: not found the key is deleted',
+    'get key P/a: not found it is deleted',
     'create key P/a: revision 3',
     'update key P/a: revision 4',
     'purge key P/a: revision 5',
@@ -78,13 +78,16 @@ test('has one row for the put and one for the get of an object', async () => {
   for (const size of [300_000, 200_000]) await store.putBlob({ name: 'größe.pdf' }, new Uint8Array(size));
   await store.getBlob('größe.pdf');
   await store.delete('größe.pdf');
+  await store.get('größe.pdf');
 
   expect(await p.rows({ kind: 'object' })).toEqual([
     'put object P/größe.pdf: stored OBJ_P #4',
     'put object P/größe.pdf: stored OBJ_P #7',
     'get object P/größe.pdf: answered',
     'delete object P/größe.pdf: stored OBJ_P #8',
+    'object info P/größe.pdf: not found it is deleted',
   ]);
+  expect(await p.rows({ kind: 'handle' })).toEqual([]);
   expect(await p.rows({ errors: true })).toEqual([]);
 });
 
@@ -124,6 +127,59 @@ test('says how each delivery was answered, and names the late ack and the nak wi
     'handle P #3: nak after ack_wait of 1.0 s',
   ]);
   expect(await p.mistakes()).toEqual(['outlasts-ack-wait 1', 'nak-without-delay 1']);
+});
+
+test('gives each delivery the time of its backoff, and names one that is never answered', async () => {
+  await using p = await open({ backoff: [0.2e9, 600e9], max_deliver: 3 }, 1);
+  const consumer = await p.work();
+
+  await consumer.next();
+  const second = await until('the second delivery', () => consumer.next());
+  await consumer.next({ expires: 1_000 });
+  second.ack();
+
+  expect(await p.rows({ search: 'handle' })).toEqual(['handle P #1: no ack delivered again', 'handle P #1: acked']);
+  expect(await p.mistakes()).toEqual(['outlasts-ack-wait 1']);
+});
+
+test('tells requests from publishes by who answers and who listens', async () => {
+  await using p = await open();
+  p.nc.subscribe('video', {
+    callback: (_, message) => void [1, 2].map((seq) => message.respond(JSON.stringify({ stream: 'video', seq }))),
+  });
+
+  await Array.fromAsync(await p.nc.requestMany('video', '', { strategy: 'count', maxMessages: 2 }));
+  p.nc.publish(`${p.name}.a`, '', { reply: 'somebody.else' });
+
+  expect((await p.rows({ kind: 'request' }))[0]).toBe('request video: 2 answers');
+  expect(await p.rows({ kind: 'publish' })).toEqual([expect.stringMatching(/^publish P\.a: (?:sent|no program)/)]);
+  expect(await lab.host.calls.usedSubjects(p.name)).toMatchObject({ publish: [`${p.name}.a`, 'video'], responses: 2 });
+});
+
+test('names the near subject of a program that has ended, although the payload went elsewhere too', async () => {
+  await using p = await open();
+  const mailer = await connect({ servers: lab.urls, name: 'mailer' });
+  mailer.subscribe('mail.v1.send');
+  await mailer.drain();
+
+  p.nc.publish('mail.v1.sned', 'the same order');
+  await p.js.publish(`${p.name}.a`, 'the same order');
+  for await (const message of await (await p.work()).fetch({ max_messages: 7 })) message.ack();
+
+  const found = await until('a mistake', async () =>
+    (await lab.host.calls.overview()).mistakes.find(({ program }) => program === p.name),
+  );
+  expect(found).toMatchObject({ target: 'mail.v1.sned', advice: 'mailer listens on mail.v1.send.' });
+});
+
+test('a health check in an idle program is no consumer info for each message', async () => {
+  await using p = await open();
+  const consumer = await p.work();
+
+  for (let n = 0; n < 9; n++) await consumer.info();
+  for await (const message of await consumer.fetch({ max_messages: 6 })) message.ack();
+
+  expect(await p.mistakes()).toEqual([]);
 });
 
 test('counts an ack under ack_policy all for the earlier messages', async () => {

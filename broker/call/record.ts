@@ -18,6 +18,7 @@ export interface Client extends Omit<ConnectInfo, 'name'> {
   readonly isOwn: boolean;
   /** Why its calls cannot be read; `null` if they can. */
   unreadable: string | null;
+  readonly connectedAt: number;
   closedAt: number | null;
   /** Whether something other than the program closed it. */
   isBroken: boolean;
@@ -28,7 +29,14 @@ export interface Consumer {
   readonly stream: string;
   readonly name: string;
   /** `null` until its configuration has passed a link. */
-  config: { ackPolicy: string; ackWaitMs: number; isOrdered: boolean; isDurable: boolean } | null;
+  config: {
+    ackPolicy: string;
+    /** The time for an answer to each delivery. The last is also that of all further ones. */
+    ackWaitsMs: number[];
+    /** Whether a client library has made it for one reader: an ordered consumer, a watch, or the get of an object. */
+    isOrdered: boolean;
+    isDurable: boolean;
+  } | null;
   /** The deliveries without an answer, by stream sequence. */
   readonly open: Map<number, CallRecord>;
 }
@@ -59,10 +67,12 @@ export interface Rare {
   /** How often the program reported progress, and when last. */
   progress?: number;
   progressAt?: number;
-  /** The `ack_wait` that passed before the program answered. */
+  /** The `ack_wait` that passed without an answer; 0 if only a further delivery shows that. */
   outlastedMs?: number;
   /** An earlier delivery of the same message that has no answer yet. */
   earlier?: CallRecord;
+  /** Whether a program's reply to it looks like the ack of a stream. */
+  hasFalseAck?: boolean;
   pulls?: number;
   heartbeats?: number;
   /** Whether a consumer was there before the call that creates it. */
@@ -96,7 +106,7 @@ export class CallRecord {
   stream: string | null = null;
   sequence: number | null = null;
   consumer: Consumer | null = null;
-  /** The number of a delivery; the messages of a pull; the answers of a request; the receivers of a publish. */
+  /** The number of a delivery; the messages of a pull; the answers of a request; the receivers of a publish; the number of a reply. */
   count = 0;
   /** Who answered a request, or received a publish or a reply. */
   peer: Client | null = null;
@@ -120,6 +130,12 @@ export class CallRecord {
   note(facts: Rare): this {
     this.rare = Object.assign(this.rare ?? {}, facts);
     return this;
+  }
+
+  /** The time that its consumer allows for an answer to this delivery; 0 if that is not known. */
+  get ackWaitMs(): number {
+    const waits = this.consumer?.config?.ackWaitsMs ?? [];
+    return waits[this.count - 1] ?? waits.at(-1) ?? 0;
   }
 
   /** Whether it is the delivery of a consumer. */

@@ -152,6 +152,12 @@ export function framesOf({ page: first, lastFrame }: CallRecord): KeptFrame[] {
   return frames.reverse();
 }
 
+/** The reply subject of a kept message. */
+export function replyOf({ line, isFromServer }: KeptFrame): string | null {
+  const [verb = '', , ...words] = line.toString().trim().split(/\s+/);
+  return words.slice(isFromServer ? 1 : 0, verb.length === 4 ? -2 : -1)[0] ?? null;
+}
+
 /** The CRC-32 of what a payload has after its first `KEPT_BYTES`. It tells two long payloads with one start apart. */
 export function tailOf(bytes: Uint8Array, start = 0, end = bytes.length): number {
   return end - start > KEPT_BYTES ? crc32(bytes.subarray(start + KEPT_BYTES, end)) : 0;

@@ -4,6 +4,7 @@ import { callersNamed, CallFilter, MAX_PAGE, type StreamSubjects } from '#domain
 import type { CallClient } from '../host/call-client.ts';
 import type * as api from './api.d.ts';
 import { ClusterError } from './cluster-error.ts';
+import '#domain/problem-texts.ts';
 
 const STREAMS_MS = 1_000;
 

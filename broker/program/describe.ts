@@ -1,7 +1,7 @@
 import type { BatchPart, Sent } from '#domain/program/ledger.ts';
 import { ownSubjectOf } from '../call/read/subjects.ts';
 import type { CallRecord } from '../call/record.ts';
-import { framesOf } from '../call/share.ts';
+import { framesOf, replyOf } from '../call/share.ts';
 import type { Frame } from '../link/index.ts';
 import { idIn, printOf } from './hash.ts';
 import { marksOf } from './marks.ts';
@@ -34,10 +34,8 @@ export function describeFrame(frame: Frame, withMarks: boolean): Described {
 export function describeKept(call: CallRecord, withMarks: boolean): Described | null {
   const [first] = framesOf(call);
   if (!first?.payload) return null;
-  const { line, headers, payload, size, tail } = first;
-  const [verb = '', , ...words] = line.toString().trim().split(/\s+/);
-  const others = words.slice(first.isFromServer ? 1 : 0, verb.length === 4 ? -2 : -1);
-  const message = { subject: call.subject, reply: others[0] ?? null, headers, payload };
+  const { headers, payload, size, tail } = first;
+  const message = { subject: call.subject, reply: replyOf(first), headers, payload };
   return describe(message, printOf(payload, tail), withMarks && payload.length === size);
 }
 

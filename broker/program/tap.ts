@@ -117,7 +117,7 @@ export class Tap {
     }
     if (call.operation === 'subscribe' && call.isFolded) this.#events.inbox(call.subject);
     this.#pace.count(frame, false);
-    if (stats !== null && call.operation === 'reply' && call.rare?.name !== undefined) stats.total.replied++;
+    if (stats !== null && call.operation === 'reply' && call.count === 1) stats.total.replied++;
     if ((stats === null && hearings.length === 0) || !isPublish(call)) return 'pass';
     stats?.published(call);
     for (const hearing of hearings) hearing.count(call, this.#connection.port ?? 0);

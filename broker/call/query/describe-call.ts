@@ -112,7 +112,7 @@ function resultOf(call: CallRecord): Words {
     case 'duplicate':
       return ['duplicate', `of ${stream} #${sequence}`];
     case 'not-found':
-      return ['not found', text === 'deleted' ? 'the key is deleted' : ''];
+      return ['not found', text === 'deleted' ? 'it is deleted' : ''];
     case 'conflict':
     case 'refused':
       return code === undefined ? ['refused', text] : [`error ${code}`, text];
@@ -143,11 +143,11 @@ function resultOf(call: CallRecord): Words {
   }
 }
 
-function receivedWords({ operation, sequence, count, peer, rare, isDelivery }: CallRecord): Words {
+function receivedWords({ operation, sequence, count, peer, isDelivery }: CallRecord): Words {
   if (operation === 'receive key') return [`revision ${sequence}`];
   if (peer === null) return ['received', isDelivery && operation === 'receive' ? 'needs no ack' : ''];
   const others = count > 1 ? ` and ${formatCount(count - 1)} more` : '';
-  return ['received', `by ${peer.label}${others}${rare?.name ? ` as ${rare.name}` : ''}`];
+  return ['received', `by ${peer.label}${others}`];
 }
 
 function answeredWords({ operation, sequence, count, peer, rare }: CallRecord): Words {
@@ -159,11 +159,9 @@ function answeredWords({ operation, sequence, count, peer, rare }: CallRecord): 
   return done === undefined ? ['answered', peer ? `by ${peer.label}` : ''] : [`${done}d`];
 }
 
-function unansweredNote(call: CallRecord): string {
-  const { client, consumer, isDelivery } = call;
-  if (client.closedAt !== null) return `before the connection ${client.isBroken ? 'broke' : 'closed'}`;
-  const waitMs = isDelivery ? consumer?.config?.ackWaitMs : undefined;
-  return waitMs ? `within ack_wait of ${formatLength(waitMs)}` : 'so far';
+function unansweredNote({ client, rare }: CallRecord): string {
+  if (rare?.outlastedMs) return `within ack_wait of ${formatLength(rare.outlastedMs)}`;
+  return client.closedAt === null ? 'so far' : `before the connection ${client.isBroken ? 'broke' : 'closed'}`;
 }
 
 function answerNote(call: CallRecord): string {

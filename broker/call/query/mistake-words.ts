@@ -62,8 +62,11 @@ export function wordsOf({ kind, program, target, count, last, messages, near }: 
       };
     case 'outlasts-ack-wait':
       return {
-        text: `${program} answered ${formatCountOf(count, 'delivery', 'deliveries')} of ${target} only after its ack_wait.`,
-        advice: 'Report progress, pull fewer messages at a time, or raise ack_wait.',
+        text: `${program} did not answer ${formatCountOf(count, 'delivery', 'deliveries')} of ${target} within its ack_wait.`,
+        advice:
+          last?.durationMs === null
+            ? 'Ack each message, or report progress.'
+            : 'Report progress, pull fewer messages at a time, or raise ack_wait.',
       };
     case 'nak-without-delay':
       return {

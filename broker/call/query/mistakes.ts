@@ -16,7 +16,7 @@ const MAX_MISTAKES = 50;
 const MIN_REPEATS = 5;
 /** A connection with no more messages than this was made for one piece of work. */
 const FEW_MESSAGES = 2;
-/** Connections that are further apart on average are more likely commands that a person ran. */
+/** Connections that last longer, or are further apart on average, are more likely instances or commands of a person. */
 const CONNECTS_WITHIN_MS = 2_000;
 
 /** The calls that may show one mistake. */
@@ -26,8 +26,8 @@ type Group = Pick<Found, 'kind' | 'program' | 'target'> & { calls: CallRecord[] 
 export async function findMistakes(log: CallLog, streams: readonly StreamSubjects[]): Promise<CallMistake[]> {
   const tally = new Tally();
   await visitInTurns(log.calls, (call) => tally.take(call));
-  const listeners = [...log.accounts].flatMap(({ subscribed, clients }) =>
-    [...clients].slice(0, 1).flatMap(({ label }) => [...subscribed].map((subject) => ({ who: label, subject }))),
+  const listeners = [...log.accounts].flatMap(({ subscribed }) =>
+    [...subscribed].map(([subject, { label }]) => ({ who: label, subject })),
   );
   const stored = streams.flatMap(({ name, subjects }) => subjects.map((subject) => ({ stream: name, subject })));
   return tally
@@ -37,8 +37,12 @@ export async function findMistakes(log: CallLog, streams: readonly StreamSubject
       const evidence = calls.slice(-EVIDENCE).map(describeCall);
       const isNear = ({ subject }: { subject: string }) => isSlip(evidence.at(-1)?.subject ?? '', subject);
       const near = listeners.find(isNear) ?? stored.find(isNear) ?? null;
-      const { kind, program, target } = found;
-      const words = wordsOf({ ...found, count: calls.length, last: evidence.at(-1), near });
+      const { kind, program } = found;
+      const subject = calls[0]?.subject ?? '';
+      const isOneSubject =
+        (kind === 'no-responders' || kind === 'not-received') && calls.every((call) => call.subject === subject);
+      const target = isOneSubject ? subject : found.target;
+      const words = wordsOf({ ...found, target, count: calls.length, last: evidence.at(-1), near });
       return { kind, program, target, count: calls.length, ...words, calls: evidence };
     });
 }
@@ -64,11 +68,10 @@ class Tally {
 
     if (isSent) this.#sent(call);
     else if (kind === 'api' || operation === 'pull' || operation === 'watch keys') this.#asked(call);
-    else if (outcome === 'closed' && (this.#ofConnection.get(client.number) ?? Infinity) <= FEW_MESSAGES)
+    else if (outcome === 'closed' && this.#wasForOneMessage(call))
       this.#add('connection-per-message', client.program, '', call);
     else if (operation === 'handle') {
-      const isLate = rare?.outlastedMs !== undefined && call.endedAt !== null;
-      if (isLate) this.#add('outlasts-ack-wait', client.label, consumerOf(call), call);
+      if (rare?.outlastedMs !== undefined) this.#add('outlasts-ack-wait', client.label, consumerOf(call), call);
       if (outcome === 'naked' && !rare?.delayMs) this.#add('nak-without-delay', client.label, consumerOf(call), call);
     }
   }
@@ -92,11 +95,11 @@ class Tally {
     const { outcome, subject, client } = call;
     if (outcome === 'no-responders' || outcome === 'not-received') {
       // A question to all services has no responder if none runs, and that is its answer.
-      if (!subject.startsWith('$SRV.')) this.#fail(outcome, shapeOf(subject), call);
+      if (!subject.startsWith('$SRV.')) this.#fail(outcome, patternOf(subject), call);
     } else if (outcome === 'duplicate') {
       if (!this.#unacked.has(idOf(call))) this.#add('duplicates', client.label, call.stream ?? '', call);
     } else if (this.#failing.has(client.label) && (call.endedAt !== null || outcome === 'received')) {
-      for (const kind of ['no-responders', 'not-received'] as const) this.#succeed(kind, shapeOf(subject), call);
+      for (const kind of ['no-responders', 'not-received'] as const) this.#succeed(kind, patternOf(subject), call);
     }
   }
 
@@ -107,8 +110,23 @@ class Tally {
     else if (this.#failing.has(client.label) && (outcome === 'answered' || call.count > 0))
       this.#succeed('api-refused', target(), call);
     if (outcome !== 'answered' || consumer?.config?.isOrdered !== false) return;
-    if (operation === 'consumer info') this.#add('info-per-message', client.label, consumerOf(call), call);
-    if (operation === 'create consumer') this.#add('consumer-per-message', client.label, consumer.stream, call);
+    if (operation === 'consumer info') this.#addForMessage('info-per-message', consumerOf(call), call);
+    if (operation === 'create consumer') this.#addForMessage('consumer-per-message', consumer.stream, call);
+  }
+
+  /** Counts no more calls than there have been messages, and one for the next. A timer in an idle program makes more. */
+  #addForMessage(kind: CallMistakeKind, target: string, call: CallRecord): void {
+    const { label } = call.client;
+    const { received = 0, sent = 0 } = this.#messages.get(label) ?? {};
+    const counted = this.#groups.get(`${kind} ${target} ${label}`)?.calls.length ?? 0;
+    if (counted <= (received || sent)) this.#add(kind, label, target, call);
+  }
+
+  #wasForOneMessage({ client, at }: CallRecord): boolean {
+    return (
+      at - client.connectedAt < CONNECTS_WITHIN_MS &&
+      (this.#ofConnection.get(client.number) ?? Infinity) <= FEW_MESSAGES
+    );
   }
 
   #count({ client }: CallRecord, isSent: boolean): void {
@@ -141,6 +159,11 @@ function isChurn(creations: readonly CallRecord[]): boolean {
   const durables = new Set(creations.flatMap(({ consumer }) => (consumer?.config?.isDurable ? [consumer] : [])));
   const lastsMs = (creations.at(-1)?.at ?? 0) - (creations[0]?.at ?? 0);
   return durables.size <= creations.length / 2 || lastsMs > CONNECTS_WITHIN_MS;
+}
+
+/** A subject without its ids. A version is no id: a call on `v2` that works says nothing of `v1`. */
+function patternOf(subject: string): string {
+  return subject.replaceAll(/[^.]+/g, (token) => (/^v\d+$/i.test(token) ? token : shapeOf(token)));
 }
 
 function isUnacked({ outcome, at, endedAt, client }: CallRecord): boolean {

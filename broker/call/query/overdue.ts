@@ -1,4 +1,5 @@
 import type { CallLog } from '../call-log.ts';
+import { noteOutlasted } from '../read/deliveries.ts';
 import type { CallRecord } from '../record.ts';
 
 /** Most clients give up on an answer after this time. The wire does not show when one does. */
@@ -12,10 +13,11 @@ export function markOverdue(log: CallLog): void {
   for (const call of log.open.waiting()) {
     if (call.outcome !== 'waiting' || (call.client.closedAt === null && now < dueAt(call))) continue;
     call.outcome = 'unanswered';
+    if (call.isDelivery) noteOutlasted(call, call.client.closedAt ?? now);
     log.touch(call);
   }
 }
 
-function dueAt({ at, isDelivery, consumer, rare }: CallRecord): number {
-  return isDelivery ? (rare?.progressAt ?? at) + (consumer?.config?.ackWaitMs || ACK_WAIT_MS) : at + ANSWER_MS;
+function dueAt({ at, isDelivery, ackWaitMs, rare }: CallRecord): number {
+  return isDelivery ? (rare?.progressAt ?? at) + (ackWaitMs || ACK_WAIT_MS) : at + ANSWER_MS;
 }

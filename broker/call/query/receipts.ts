@@ -3,15 +3,13 @@ import type { StreamSubjects } from '#domain/call/call-log.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { missingUntil, type CallLog } from '../call-log.ts';
 import type { CallRecord, Client } from '../record.ts';
-import { framesOf } from '../share.ts';
+import { framesOf, replyOf } from '../share.ts';
 import { visitInTurns } from './in-turns.ts';
 
 /** A publish that has reached no program after this time counts as not received. */
 const RECEIVED_WITHIN_MS = 1_000;
 /** A link can delay a message for this long, so a publish can still turn out to be received. */
 const LONGEST_DELAY_MS = 60_000;
-/** A shorter payload can be that of another message by chance, so it does not prove that a subject was mapped. */
-const DISTINCT_BYTES = 8;
 
 /** The publishes with one payload on one subject. */
 interface Equals {
@@ -60,8 +58,8 @@ export class Receipts {
     const { operation, outcome, client } = call;
     if (operation === 'subscribe' && !call.isFolded) {
       this.#subscriptions.set(client, [...(this.#subscriptions.get(client)?.slice(-100) ?? []), call]);
-    } else if (operation === 'receive' || operation === 'handle') {
-      if (this.#published.size > 0 && call.count <= 1) this.#received(call);
+    } else if (operation === 'receive') {
+      if (this.#published.size > 0 && !call.isDelivery) this.#received(call);
     } else if (operation === 'request' && outcome !== 'answered' && outcome !== 'service-error') {
       // Only its ack tells the publish of a stream from a request.
       if (streamOf(call, streams) === null || outcome === 'waiting') return;
@@ -70,7 +68,7 @@ export class Receipts {
     } else if (operation === 'publish' && outcome === 'sent') {
       call.stream = streamOf(call, streams);
       this.#log.touch(call);
-      if (call.stream === null) this.#sent(call);
+      this.#sent(call);
     }
   }
 
@@ -85,14 +83,9 @@ export class Receipts {
 
   #received(call: CallRecord): void {
     const subjects = this.#published.get(payloadKeyOf(call));
-    const equals = subjects?.get(call.subject) ?? (subjects?.size === 1 ? subjects.values().next().value : undefined);
-    if (equals === undefined) return;
+    const equals = subjects?.get(call.subject);
+    if (equals === undefined) return this.#doubt(call, subjects?.values() ?? []);
     const newest = equals.open.at(-1);
-    const isMapped = (newest ?? equals.last)?.subject !== call.subject;
-    if (isMapped && call.size < DISTINCT_BYTES) {
-      if (newest !== undefined && call.at - newest.at < RECEIVED_WITHIN_MS) this.#unsure.add(newest);
-      return;
-    }
     // Of equal messages, one that was sent before the receiver subscribed is not the one that it got.
     if (newest !== undefined && (newest.id > (equals.last?.id ?? 0) || newest.at > this.#subscribedAt(call))) {
       equals.last = equals.open.pop() ?? null;
@@ -105,8 +98,17 @@ export class Receipts {
       count: receivers.add(call.client).size,
       peer: last.peer ?? call.client,
     });
-    if (isMapped) last.note({ name: call.subject });
     this.#log.touch(last);
+  }
+
+  /** A core message that no program has published on its subject can be one whose subject was mapped. */
+  #doubt(call: CallRecord, others: Iterable<Equals>): void {
+    const [first] = framesOf(call);
+    if (first === undefined || replyOf(first) !== null) return;
+    for (const { open } of others) {
+      const publish = open.findLast((each) => !this.#unsure.has(each));
+      if (publish !== undefined && call.at - publish.at < RECEIVED_WITHIN_MS) this.#unsure.add(publish);
+    }
   }
 
   #subscribedAt({ client, subject }: CallRecord): number {
@@ -123,7 +125,7 @@ export class Receipts {
     if (call.stream !== null || this.#unsure.has(call) || mayBeHidden) return;
     const matches = (pattern: string) => subjectMatches(call.subject, pattern);
     for (const account of this.#log.accounts) {
-      if (missingUntil(account) >= call.at && [...account.subscribed].some(matches)) return;
+      if (missingUntil(account) >= call.at && [...account.subscribed.keys()].some(matches)) return;
     }
     call.outcome = 'not-received';
   }

@@ -1,3 +1,4 @@
+import { apiSubjects } from '#domain/api-subjects.ts';
 import type { UsedSubjects } from '#domain/call/used-subjects.ts';
 import { ackSubjects, flowControlSubjects } from '#domain/consumer/reply-subjects.ts';
 import { shapeOf } from '#domain/program/ledger.ts';
@@ -9,12 +10,12 @@ import type { CallRecord } from '../record.ts';
 import { visitInTurns } from './in-turns.ts';
 
 /** A token that will be another in the next run: a number, a hash, a UUID or a NUID. */
-const ID = /^(?:\d+|(?=.*\d)[\da-f-]{8,}|(?=.*[A-Z])[A-Za-z\d]{20,}(?:_\d+)?|(?=.*\d).{16,})$/;
+const ID = /^(?:\d+|.*\d{3}.*|(?=.*\d)[\da-f-]{8,}|(?=.*[A-Z])[A-Za-z\d]{20,}(?:_\d+)?|(?=.*\d).{16,})$/;
 
 /** Works out the least permissions for the calls of a program. */
 export async function usedSubjectsOf(log: CallLog, program: string): Promise<UsedSubjects> {
   const [publish, subscribe] = [new Patterns(), new Patterns()];
-  const used = { responds: false, calls: 0, isWhole: true };
+  const used = { responses: 0, calls: 0, isWhole: true };
   await visitInTurns(log.calls, (call) => {
     const { client, operation, subject, consumer, stream } = call;
     if (client.label !== program && client.program !== program) return;
@@ -23,7 +24,10 @@ export async function usedSubjectsOf(log: CallLog, program: string): Promise<Use
     if (lacksSome || client.unreadable !== null) used.isWhole = false;
     used.calls++;
     const name = consumer?.config?.isDurable === false && ID.test(consumer.name) ? '*' : consumer?.name;
-    if (operation === 'reply') used.responds = true;
+    // The first put of an object purges nothing, but the next run replaces it.
+    if (operation === 'put object' && stream !== null) publish.keep([apiSubjects.purgeStream(stream)]);
+    if (operation === 'reply' && call.count === 0) publish.keep(['_INBOX.>']);
+    else if (operation === 'reply') used.responses = Math.max(used.responses, call.count);
     else if (operation === 'subscribe') subscribe.add(subject, subscribedOf(call));
     else if (operation === 'handle' || operation === 'ack')
       publish.keep(stream && name ? ackSubjects(stream, name) : []);

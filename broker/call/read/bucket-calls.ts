@@ -5,6 +5,8 @@ import { fieldIn, headerIn } from './wire.ts';
 
 /* A key-value bucket or an object store has no protocol of its own. This file knows their calls by subject and header. */
 
+const DELETED = /"deleted":\s*true/;
+
 /** The operation of a publish to a bucket; `null` for any other subject. */
 export function bucketWriteOf(subject: string, frame: Frame): Operation | null {
   if (subject.startsWith('$KV.')) {
@@ -16,7 +18,7 @@ export function bucketWriteOf(subject: string, frame: Frame): Operation | null {
   const part = /^\$O\.[^.]+\.([CM])\./.exec(subject)?.[1];
   if (part === undefined) return null;
   if (part === 'C') return 'put chunk';
-  return /"deleted":\s*true/.test(frame.text(64 * 1024)) ? 'delete object' : 'put object';
+  return DELETED.test(frame.text(64 * 1024)) ? 'delete object' : 'put object';
 }
 
 /** The operation of an API request that reads a bucket, with its key or object; `null` for any other request. */
@@ -34,7 +36,13 @@ export function bucketReadOf(request: ApiRequest, frame: Frame): { operation: Op
   return { operation: filter.includes('.C.') ? 'get object' : 'watch objects', name };
 }
 
-/** Whether the headers of a stored message mark its key as deleted. */
-export function isDeleteMarker(headers: string): boolean {
-  return headerIn(headers, 'KV-Operation') !== null || headerIn(headers, 'Nats-Marker-Reason') !== null;
+/** Whether the stored message that a call has got marks its key or object as deleted. */
+export function isDeleteMarker(
+  operation: Operation,
+  { headers, payload }: { headers: string; payload: string },
+): boolean {
+  if (operation === 'object info') return DELETED.test(payload);
+  return (
+    operation === 'get key' && (headerIn(headers, 'KV-Operation') ?? headerIn(headers, 'Nats-Marker-Reason')) !== null
+  );
 }

@@ -28,6 +28,8 @@ export class CallReader {
   readonly #pushes = new Map<string, Consumer>();
   readonly #consumers = new Map<Consumer, true>();
   #connect: CallRecord | null = null;
+  /** Whether the connection has been read from its start. */
+  #isWhole = false;
   /** The subscription of the last answer, if that was made before the connection was read. */
   #answerSid: string | undefined;
   /** Whether a subscription was made since the last request, and so may be the inbox of the next. */
@@ -67,6 +69,7 @@ export class CallReader {
     const line = Buffer.from(`CONNECT ${JSON.stringify({ name, lang, version })}\r\n`);
     const frame = unreadable === null ? frameOf(line) : null;
     const call = this.#log.begin(this.#client, 'connect', '', unreadable === null ? 'waiting' : 'unknown', frame);
+    this.#isWhole = true;
     if (unreadable === null) this.#connect = call;
     else call.note({ text: unreadable });
   }
@@ -127,9 +130,10 @@ export class CallReader {
         return this.#pull(frame, this.#log.open.consumer(request.stream, request.consumer), reply);
       if (request !== null) return this.#requests.ask(frame, subject, request);
     }
-    const { received } = this.#log.open;
-    const isReply = (received.size > 0 && received.has(subject)) || (reply === null && subject.startsWith('_INBOX.'));
-    return isReply ? this.#requests.reply(frame, subject) : this.#requests.publish(frame, subject, reply);
+    if (this.#requests.isReply(subject, reply)) return this.#requests.reply(frame, subject);
+    // A reply subject can be meant for another program. A connection that was read late may have an unknown inbox.
+    const isAnswered = reply !== null && (!this.#isWhole || this.subscriptions.listensOn(reply));
+    return this.#requests.publish(frame, subject, isAnswered ? reply : null);
   }
 
   #acked(frame: Frame, subject: string, reply: string | null): CallRecord | null {

@@ -31,6 +31,8 @@ export function recordDelivery(log: CallLog, client: Client, frame: Frame, info:
     cutChain(call);
     if (earlier.count < info.attempt && isOpen(earlier)) {
       earlier.outcome = 'redelivered';
+      // A message also comes again after a program has ended, and that is no fault of its handler.
+      if (earlier.client.closedAt === null) noteOutlasted(earlier, call.at);
       log.touch(earlier);
     }
   }
@@ -51,10 +53,8 @@ export function recordAck(log: CallLog, client: Client, frame: Frame, info: Deli
     call.isFolded = (log.accountOf(client)?.skippedUntil ?? 0) > 0;
     return noteAnswer(call, ack);
   }
-  const since = call.rare?.progressAt ?? call.at;
   const at = log.add(call, frame);
-  const waitMs = consumer.config?.ackWaitMs ?? 0;
-  if (call.outcome === 'redelivered' || (waitMs > 0 && at - since > waitMs)) call.note({ outlastedMs: waitMs });
+  noteOutlasted(call, at);
   if (ack.is === 'progress') return call.note({ progress: (call.rare?.progress ?? 0) + 1, progressAt: at });
 
   call.operation = 'handle';
@@ -67,6 +67,14 @@ export function recordAck(log: CallLog, client: Client, frame: Frame, info: Deli
   }
   if (call.outcome === 'acked' && consumer.config?.ackPolicy === 'all') ackEarlier(log, call);
   return noteAnswer(call, ack);
+}
+
+/** Notes it if a delivery has been without an answer for longer than its consumer allows. */
+export function noteOutlasted(call: CallRecord, now: number): void {
+  const { ackWaitMs, at, rare, outcome } = call;
+  // The server's timer begins a little before the delivery passes the link.
+  const allowedMs = outcome === 'redelivered' ? 0.9 * ackWaitMs : ackWaitMs || Infinity;
+  if (now - (rare?.progressAt ?? at) > allowedMs && rare?.isWithheld !== true) call.note({ outlastedMs: ackWaitMs });
 }
 
 function receiveOf(subject: string, isOrdered: boolean): Operation {

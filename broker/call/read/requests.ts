@@ -26,6 +26,8 @@ export class Requests {
   readonly #client: Client;
   readonly #steps: Steps;
   readonly #answered = new Map<string, CallRecord>();
+  /** The latest requests that the program has replied to, by reply subject. */
+  readonly #replied = new Map<string, CallRecord>();
   #recent: CallRecord[] = [];
   /** The place in `#recent` after the publish that was denied last. Violations come in the order of the publishes. */
   #deniedUntil = 0;
@@ -36,7 +38,11 @@ export class Requests {
     this.#steps = new Steps(log);
   }
 
-  /** Records a publish or a request that is not for the JetStream API. */
+  /**
+   * Records a publish or a request that is not for the JetStream API.
+   *
+   * @param reply the reply subject, if the connection listens on it
+   */
   publish(frame: Frame, subject: string, reply: string | null): CallRecord {
     const { headers } = frame;
     const write = subject.startsWith('$') ? bucketWriteOf(ownSubjectOf(subject) ?? '', frame) : null;
@@ -89,7 +95,7 @@ export class Requests {
   answer(call: CallRecord, frame: Frame, reply: string): boolean {
     const status = statusIn(frame);
     const isApi = call.subject.startsWith('$JS.') && ownSubjectOf(call.subject) === null;
-    const ack = isApi || status !== null ? null : pubAckIn(frame);
+    const ack = isApi || status !== null || call.rare?.hasFalseAck ? null : pubAckIn(frame);
     // A flow ack can come before the ack of a batch, on the same subject.
     if (ack === null && status === null && call.rare?.batch === 'commit') {
       this.#log.add(call, frame);
@@ -136,23 +142,35 @@ export class Requests {
     return undefined;
   }
 
-  /** Records a program's reply to a request that it has received. */
+  /** Whether a program publishes on this subject to reply to a request. It can reply more than once. */
+  isReply(subject: string, reply: string | null): boolean {
+    const { received } = this.#log.open;
+    if (received.size + this.#replied.size > 0 && (received.has(subject) || this.#replied.has(subject))) return true;
+    return reply === null && subject.startsWith('_INBOX.');
+  }
+
+  /** Records a program's reply. */
   reply(frame: Frame, subject: string): CallRecord {
     const { asked, received } = this.#log.open;
-    const request = received.get(subject);
+    const request = received.get(subject) ?? this.#replied.get(subject);
     // The reply to an auth callout has credentials too, whatever its inbox is called.
     const call = this.#begin('reply', subject, request?.subject.startsWith('$SYS.') ? null : frame, null);
     const asker = asked.get(subject);
     if (asker !== undefined) {
       asker.peer ??= this.#client;
       call.peer = asker.client;
+      if (pubAckIn(frame) !== null) asker.note({ hasFalseAck: true });
     }
     if (request !== undefined) {
-      received.delete(subject);
+      call.note({ name: request.subject }).isFolded = request.isFolded;
+      call.count = ++request.count;
+    }
+    if (request !== undefined && received.delete(subject)) {
+      // Another subject than an inbox can also be one on which the program publishes by itself.
+      if (subject.includes('_INBOX') || asker !== undefined) remember(this.#replied, subject, request, MAX_ANSWERED);
       request.outcome = 'replied';
       request.endedAt = call.at;
       this.#log.touch(request);
-      call.note({ name: request.subject }).isFolded = request.isFolded;
     }
     if (frame.headers.includes('\nNats-Service-Error')) serviceAnswer(call, frame);
     return call;
@@ -176,9 +194,9 @@ export class Requests {
       call.note(error).outcome =
         error.code === NO_MESSAGE || (isDirect && error.code === 404) ? 'not-found' : 'refused';
     } else if (isDirect || subject.includes('.MSG.GET.')) {
-      const { sequence, headers } = storedIn(frame, isDirect);
-      call.sequence = sequence;
-      if (operation === 'get key' && isDeleteMarker(headers)) call.note({ text: 'deleted' }).outcome = 'not-found';
+      const stored = storedIn(frame, isDirect);
+      call.sequence = stored.sequence;
+      if (isDeleteMarker(operation, stored)) call.note({ text: 'deleted' }).outcome = 'not-found';
     } else if (operation === 'consumer info' || operation === 'create consumer' || kindOf(operation) !== 'api') {
       const info = consumerIn(frame);
       if (info === null) return;

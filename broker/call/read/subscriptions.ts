@@ -1,3 +1,4 @@
+import { subjectMatches } from '#domain/subject/subject.ts';
 import type { Frame } from '../../link/index.ts';
 import type { CallLog } from '../call-log.ts';
 import { remember } from '../open-calls.ts';
@@ -22,6 +23,9 @@ export class Subscriptions {
   readonly #onEnd: (subscription: Subscription) => void;
   readonly #bySid = new Map<string, Subscription>();
   readonly #bySubject = new Map<string, Subscription>();
+  /** The start of the last reply subject. Most connections have one inbox for all requests. */
+  #inbox: string | null = null;
+  #hasDenied = false;
 
   constructor(log: CallLog, client: Client, onEnd: (subscription: Subscription) => void) {
     this.#log = log;
@@ -78,6 +82,14 @@ export class Subscriptions {
     return this.#bySubject.get(reply) ?? this.#bySubject.get(wildcard);
   }
 
+  /** Whether the connection would get an answer on a reply subject, or has been denied the subscription for it. */
+  listensOn(reply: string): boolean {
+    if (this.#hasDenied || (this.#inbox !== null && reply.startsWith(this.#inbox))) return true;
+    const found = this.forReply(reply)?.call.subject;
+    if (found?.endsWith('.*')) this.#inbox = found.slice(0, -1);
+    return found !== undefined || [...this.#bySubject.keys()].some((pattern) => subjectMatches(reply, pattern));
+  }
+
   /** Notes that a subscription takes answers or deliveries. An inbox need not begin with `_INBOX`. */
   useAsInbox(subscription: Subscription | undefined): void {
     if (subscription === undefined || subscription.isInbox) return;
@@ -90,6 +102,7 @@ export class Subscriptions {
   deny(subject: string, frame: Frame, text: string): boolean {
     const subscription = this.#bySubject.get(subject);
     if (subscription === undefined) return false;
+    this.#hasDenied = true;
     this.#end(subscription);
     this.#log.end(subscription.call, 'denied', frame).note({ text }).isFolded = false;
     return true;

@@ -27,6 +27,7 @@ const ConsumerInfo = z.object({
     deliver_subject: z.string().optional(),
     ack_policy: z.string().default('none'),
     ack_wait: z.number().default(0),
+    backoff: z.array(z.number()).min(1).optional().catch(undefined),
     max_deliver: z.number().optional(),
     mem_storage: z.boolean().optional(),
   }),
@@ -78,23 +79,29 @@ export function apiErrorIn(frame: Frame): Refusal | null {
 export function consumerIn(frame: Frame) {
   const info = ConsumerInfo.safeParse(parseJson(frame.text(LONGEST_INFO))).data;
   if (info === undefined) return null;
-  const { durable_name, deliver_subject, ack_policy, ack_wait, max_deliver, mem_storage } = info.config;
+  const { durable_name, deliver_subject, ack_policy, ack_wait, backoff, max_deliver, mem_storage } = info.config;
+  const readsBucket = /^(?:KV|OBJ)_/.test(info.stream_name) && !durable_name;
   const config: Consumer['config'] = {
     ackPolicy: ack_policy,
-    ackWaitMs: ack_wait / 1e6,
-    isOrdered: ack_policy === 'none' && max_deliver === 1 && mem_storage === true,
+    ackWaitsMs: (backoff ?? [ack_wait]).map((nanoseconds) => nanoseconds / 1e6),
+    isOrdered: ack_policy === 'none' && (readsBucket || (max_deliver === 1 && mem_storage === true)),
     isDurable: Boolean(durable_name),
   };
   const createdAt = Date.parse(info.created ?? '');
   return { stream: info.stream_name, name: info.name, config, createdAt, deliversTo: deliver_subject || null };
 }
 
-/** The sequence and the headers of a stored message, in the answer to a direct get or to `STREAM.MSG.GET`. */
-export function storedIn(frame: Frame, isDirect: boolean): { sequence: number | null; headers: string } {
-  if (isDirect) return { sequence: Number(headerIn(frame.headers, 'Nats-Sequence')) || null, headers: frame.headers };
+/** A stored message, from the answer to a direct get or to `STREAM.MSG.GET`. Of its payload, only the start is read. */
+export function storedIn(
+  frame: Frame,
+  isDirect: boolean,
+): { sequence: number | null; headers: string; payload: string } {
+  const { headers } = frame;
   const text = frame.text(LONGEST_ANSWER);
-  const headers = Buffer.from(/"hdrs":\s*"([^"]*)/.exec(text)?.[1] ?? '', 'base64').toString('latin1');
-  return { sequence: Number(/"seq":\s*(\d+)/.exec(text)?.[1]) || null, headers };
+  if (isDirect) return { sequence: Number(headerIn(headers, 'Nats-Sequence')) || null, headers, payload: text };
+  const decoded = (field: RegExp) => Buffer.from(field.exec(text)?.[1] ?? '', 'base64').toString('latin1');
+  const sequence = Number(/"seq":\s*(\d+)/.exec(text)?.[1]) || null;
+  return { sequence, headers: decoded(/"hdrs":\s*"([^"]*)/), payload: decoded(/"data":\s*"([^"]*)/) };
 }
 
 /** What a program answers to a delivery. `next` is an ack and a pull. */

@@ -4,8 +4,8 @@ import { z } from 'zod';
 export const UsedSubjects = z.object({
   publish: z.array(z.string()),
   subscribe: z.array(z.string()),
-  /** Whether it replies to requests, which `allow_responses` permits. */
-  responds: z.boolean(),
+  /** The most replies that it has sent to one request, which `allow_responses` permits. */
+  responses: z.number(),
   /** How many calls they come from. */
   calls: z.number(),
   /** Whether the log has all calls of the program. If not, it may need more. */

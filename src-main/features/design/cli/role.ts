@@ -4,7 +4,7 @@ import { withLab } from '#cli/lab.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
 import { applyChange } from '../model/edit/change.ts';
-import { putRoleOfCalls, roleNameOf } from '../model/isolation/role-of-calls.ts';
+import { permissionLines, putRoleOfCalls, roleNameOf } from '../model/isolation/role-of-calls.ts';
 import { readDesignFile, writeDesignFile } from './design-file.ts';
 
 /** Adds the command `jetlab design role`. */
@@ -23,14 +23,10 @@ export function addRoleCommand(design: Command, cli: () => Cli): void {
         const written = options.write === true;
         if (written) writeDesignFile(file, read, next);
         const role = next.roles.find((each) => each.name === name);
-        const list = (title: string, all: string[]) =>
-          all.length === 0 ? [] : [title, ...all.map((each) => `  ${each}`)];
         cli().out.answer({ role, calls: used.calls, isWhole: used.isWhole, written }, () =>
           [
             `${written ? `Wrote the role ${name} into ${file}` : `The role ${name}`}, from ${formatCountOf(used.calls, 'call')} of ${program}.`,
-            ...list('publish', used.publish),
-            ...list('subscribe', used.subscribe),
-            ...(used.responds ? ['allow_responses'] : []),
+            ...permissionLines(used),
             used.isWhole
               ? 'Code that did not run may need more.'
               : 'The log lacks some of its calls, so it may need more.',

@@ -73,16 +73,19 @@ test('follows and searches calls, and makes a role under which the program runs 
   await setUp.close();
   const work = async (login: ConnectionOptions) => {
     const [nc, id] = [await connect({ servers, name: 'billing', ...login }), crypto.randomUUID()];
-    nc.subscribe('v2.price', { queue: 'all', callback: (_, message) => void message.respond('12') });
-    await nc.request('v2.price');
+    nc.subscribe('v2.price', {
+      queue: 'all',
+      callback: (_, message) => void ['1', '2'].map((part) => message.respond(part)),
+    });
+    await Array.fromAsync(await nc.requestMany('v2.price', '', { strategy: 'count', maxMessages: 2 }));
     await jetstream(nc).publish(`orders.${id}.created`, `order ${id}`);
     await (await (await jetstream(nc).consumers.get('ORDERS', 'billing')).next())?.ackAck();
     await (await jetstream(nc).consumers.get('ORDERS')).next();
     const [state, files] = [await new Kvm(nc).open('state'), await new Objm(nc).open('files')];
     await state.put(id, 'paid');
     await Promise.all([state.get(id), Array.fromAsync(await state.keys())]);
-    await files.putBlob({ name: id }, new Uint8Array(9));
-    await files.getBlob(id);
+    await files.putBlob({ name: 'invoice' }, new Uint8Array(9));
+    await files.getBlob('invoice');
     return { nc, id };
   };
   const following = lab.start('calls', '--follow', '--json', '--subject', 'orders.>', '--since', '1m');

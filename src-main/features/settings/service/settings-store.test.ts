@@ -8,6 +8,8 @@ test('settings begin with their defaults and keep changed values', () => {
 
   expect(settings.read()).toEqual({
     theme: 'system',
+    callLog: true,
+    callLogMegabytes: 64,
     projector: false,
     portBase: null,
     startWithApp: true,

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { UsedSubjects } from '#domain/call/used-subjects.ts';
 import { emptyDesign } from '#features/design/model/document.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
-import { putRoleOfCalls, roleNameOf } from '#features/design/model/isolation/role-of-calls.ts';
+import { permissionLines, putRoleOfCalls, roleNameOf } from '#features/design/model/isolation/role-of-calls.ts';
 import { useAnswer, useHost, useTopic, type HostClient } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { navigate } from '#renderer/state/route.ts';
@@ -61,7 +61,7 @@ function RoleDialog({ program, onClose }: { program: string; onClose: () => void
         <div className="stack gap-12">
           <p>The least permissions for its {counted(used.calls, 'call')}. Code that did not run may need more.</p>
           {!used.isWhole && <Note kind="late" title="The log lacks some of its calls, so it may need more" />}
-          <Code label="Permissions" text={linesOf(used).join('\n')} />
+          <Code label="Permissions" text={permissionLines(used).join('\n')} />
           <Field label="Design" help={`A role ${name} that is there gets these permissions in place of its own.`}>
             {(ids) => (
               <Select
@@ -80,11 +80,6 @@ function RoleDialog({ program, onClose }: { program: string; onClose: () => void
       )}
     </Dialog>
   );
-}
-
-function linesOf({ publish, subscribe, responds }: UsedSubjects): string[] {
-  const list = (title: string, all: string[]) => (all.length === 0 ? [] : [title, ...all.map((each) => `  ${each}`)]);
-  return [...list('publish', publish), ...list('subscribe', subscribe), ...(responds ? ['allow_responses'] : [])];
 }
 
 /** Makes the edit in the Designer, where it can be undone. */

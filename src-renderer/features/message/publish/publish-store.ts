@@ -52,10 +52,9 @@ export const publishDrawer = {
 };
 
 /** Opens the drawer with its last content, or with a message to publish again. */
-function open(message: PublishedMessage | null = null): void {
-  usePublish.setState(
-    message === null ? { isOpen: true } : { isOpen: true, draft: draftOfMessage(message), count: '1', isEdited: false },
-  );
+function open(message: PublishedMessage | null = null, how?: PublishDraft['how']): void {
+  const draft = message && { ...draftOfMessage(message), ...(how && { how }) };
+  usePublish.setState(draft === null ? { isOpen: true } : { isOpen: true, draft, count: '1', isEdited: false });
 }
 
 /**

@@ -168,18 +168,24 @@ function Message({ title, frame, subject }: { title: string; frame: CallFrame; s
   );
 }
 
-/** Opens a publish or request in the Publish drawer. With its old id, a stream would drop it as a duplicate. */
+/** Opens a publish or request in the Publish drawer. */
 function SendAgain({ call, frames }: CallDetail) {
   const { first } = partsOf(frames);
   const isWhole = typeof first?.payload === 'string' && first.size <= KEPT_BYTES;
   const open = () => {
     if (!isWhole) return;
-    const headers = headersOf(first).pairs.filter(([name, value]) => name !== 'Nats-Msg-Id' && !/^\*+$/.test(value));
-    publishDrawer.open({ subject: call.subject, headers, payload: first.payload ?? '' });
+    const headers = headersOf(first).pairs.filter(([, value]) => !/^\*+$/.test(value));
+    const how = call.operation === 'request' ? 'request' : replyOf(first) === null ? 'core' : 'jetstream';
+    publishDrawer.open({ subject: call.subject, headers, payload: first.payload ?? '' }, how);
   };
   return (
-    <Button icon="send" isDisabled={!isWhole} onPress={open}>
-      Send again
-    </Button>
+    <>
+      <span className="grow text-3 fs-12">
+        {isWhole ? 'Without Nats-Msg-Id and masked headers' : 'The log lacks a part of it'}
+      </span>
+      <Button icon="send" isDisabled={!isWhole} onPress={open}>
+        Send again
+      </Button>
+    </>
   );
 }

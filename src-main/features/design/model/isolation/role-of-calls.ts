@@ -9,19 +9,24 @@ export function roleNameOf(program: string): string {
 }
 
 /** The role with the least permissions for the calls of a program. It keeps the other fields of an earlier role. */
-export function roleOfCalls(
-  name: string,
-  { publish, subscribe, responds }: UsedSubjects,
-  before?: PlannedRole,
-): PlannedRole {
-  const { allow_responses: responses, ...kept } = before ?? { name };
+function roleOfCalls(name: string, { publish, subscribe, responses }: UsedSubjects, before?: PlannedRole): PlannedRole {
+  const { allow_responses: _, ...kept } = before ?? { name };
+  const responds = responses > 0;
   return {
     ...kept,
     // An empty allow list would allow everything. With `allow_responses` and no list, replies are all that is allowed.
     ...(publish.length > 0 ? { publish: { allow: publish } } : { publish: responds ? undefined : { deny: ['>'] } }),
     subscribe: subscribe.length === 0 ? { deny: ['>'] } : { allow: subscribe },
-    ...(responds && { allow_responses: responses || true }),
+    // How many parts a reply has varies from one request to the next.
+    ...(responds && { allow_responses: responses === 1 || { max: -1 } }),
   };
+}
+
+/** The permissions as lines to read. */
+export function permissionLines({ publish, subscribe, responses }: UsedSubjects): string[] {
+  const list = (title: string, all: string[]) => (all.length === 0 ? [] : [title, ...all.map((each) => `  ${each}`)]);
+  const replies = responses > 1 ? 'allow_responses, any number for a request' : 'allow_responses';
+  return [...list('publish', publish), ...list('subscribe', subscribe), ...(responses > 0 ? [replies] : [])];
 }
 
 /** Returns the edit that adds this role to a design, or replaces the permissions of the role of that name. */
