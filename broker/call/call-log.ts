@@ -72,6 +72,7 @@ export class CallLog {
   configure(settings: LogSettings): void {
     if (settings.isOn && !this.#settings.isOn) this.since = Date.now();
     this.#settings = settings;
+    this.version++;
     this.#makeRoom();
     this.#compact();
     if (!settings.isOn)
@@ -87,6 +88,7 @@ export class CallLog {
 
   closed(client: Client): void {
     this.accountOf(client)?.clients.delete(client);
+    this.version++;
   }
 
   accountOf(client: Client): Account | undefined {

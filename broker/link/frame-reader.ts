@@ -42,6 +42,17 @@ export class FrameReader {
   }
 
   read(chunk: Buffer, onFrame: (frame: Frame) => void): void {
+    // Only the bytes that complete the buffered frame are copied to it. A line's end and a payload take a turn each.
+    let start = 0;
+    for (let turn = 0; turn < 2 && this.#length > 0; turn++) {
+      const feed = chunk.indexOf(LINE_FEED, start + this.#needed - this.#length - 1);
+      if (feed === -1) break;
+      this.#cut(chunk.subarray(start, (start = feed + 1)), onFrame);
+    }
+    if (start < chunk.length) this.#cut(start === 0 ? chunk : chunk.subarray(start), onFrame);
+  }
+
+  #cut(chunk: Buffer, onFrame: (frame: Frame) => void): void {
     this.#rest.push(chunk);
     this.#length += chunk.length;
     if (this.#length < this.#needed) return;

@@ -86,7 +86,7 @@ export class ObservedPrograms {
   }
 
   /** Gives a name to the connections that the log calls `label`. Returns whether there are any without a name of their own. */
-  async rename(label: string, name: string): Promise<boolean> {
+  rename(label: string, name: string): boolean {
     const clients = new Set(this.#log.calls.map(({ client }) => client));
     const open = this.#open.filter(({ client }) => client.label === label && client.isUnnamed);
     const named = [...clients, ...open.map(({ client }) => client)].filter(
@@ -94,7 +94,7 @@ export class ObservedPrograms {
     );
     for (const each of open) this.#rename(each, { program: name, label: name });
     for (const client of named) Object.assign(client, { program: name, label: name });
-    await this.calls.renamed();
+    this.calls.renamed();
     return named.length > 0;
   }
 
@@ -235,7 +235,7 @@ export class ObservedPrograms {
         const earlier = this.#names.earlierOwnerOf(subject, client);
         if (earlier === null) return;
         this.#rename(open, { program: earlier.program, label: earlier.label });
-        void this.calls.renamed();
+        this.calls.renamed();
       },
       unreadable: () => {
         if (client.unreadable !== null) return;

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { connect } from '@nats-io/transport-node';
 import { tempFolder } from '#core/testing/temp-folder.ts';
+import { formatCount } from '#domain/text/count.ts';
 import { openBrowser } from './open-browser.ts';
 import { countFrames, framesOf } from './page-figures.ts';
 import { spread } from './statistics.ts';
@@ -31,6 +32,9 @@ export async function callsPage({
   const grid = page.getByRole('grid', { name: 'Calls' });
   await grid.getByText(`orders.${rows - 1}.placed`).waitFor();
 
+  // The first reading of the log finds out who has received each of its messages.
+  await page.getByRole('list', { name: 'Mistakes' }).getByText(formatCount(rows)).waitFor();
+
   const shownMs: number[] = [];
   for (let round = 0; round < rounds; round++) {
     const subject = `probe.${round}.sent`;
@@ -51,8 +55,9 @@ export async function callsPage({
 
   await grid.hover();
   await countFrames(page);
-  for (const until = performance.now() + seconds * 1_000; performance.now() < until; await delay(16))
-    await page.mouse.wheel(0, -240);
+  // The same turns of the wheel as in the bench `messages`.
+  for (const until = performance.now() + seconds * 1_000; performance.now() < until; await delay(8))
+    await page.mouse.wheel(0, -120);
   const fps = await framesOf(page);
   const listed = Number(await grid.getAttribute('aria-rowcount')) - 1;
   await nc.close();

@@ -1,13 +1,13 @@
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
-import { connect, type NatsConnection } from '@nats-io/transport-node';
-import { startTestCluster } from '#broker/testing/index.ts';
+import { connect, createInbox, headers, type NatsConnection } from '@nats-io/transport-node';
+import { startTestCluster, until } from '#broker/testing/index.ts';
 import { DEFAULT_LOG_MB } from '#domain/call/call-log.ts';
 import { cpuTicks } from './processes.ts';
-import { publish } from './programs.ts';
 import { median, spread } from './statistics.ts';
 
 const RATE = 20_000;
+const WINDOW = 2_000;
 const SYNC_PUBLISHES = 3_000;
 
 /** Measures what the call log costs a program, in rounds with the log on and off. */
@@ -91,13 +91,36 @@ export async function calls({ rounds, seconds }: { rounds: number; seconds: numb
       ),
       wanted: 'longer ≤ 0.1',
     },
-    paced: await rates(() => publish(js, RATE, seconds), 'ratio ≥ 0.95, none skipped'),
-    flatOutStream: await rates(() => publish(js, Infinity, seconds), 'ratio ≥ 0.85'),
+    paced: await rates(() => publish(nc, RATE, seconds), 'ratio ≥ 0.95, none skipped'),
+    flatOutStream: await rates(() => publish(nc, Infinity, seconds), 'ratio ≥ 0.85'),
     flatOutCore: await rates(() => flood(nc, 128, seconds), 'ratio ≥ 0.85'),
     flatOutCore64kB: await rates(() => flood(nc, 65_536, seconds), 'ratio ≥ 0.85'),
   };
   await nc.close();
   return figures;
+}
+
+/**
+ * Publishes 128 B with ids to the stream, and returns the acks per second. It sends the frames of `js.publish` by itself,
+ * because that method alone takes a whole core before 20,000 messages a second.
+ */
+async function publish(nc: NatsConnection, rate: number, seconds: number): Promise<number> {
+  const [inbox, payload] = [createInbox(), new Uint8Array(128).fill(120)];
+  const acks = nc.subscribe(`${inbox}.*`, { callback: () => undefined });
+  const startedAt = performance.now();
+  const elapsed = () => (performance.now() - startedAt) / 1_000;
+  let sent = 0;
+  for (; elapsed() < seconds; await delay(1)) {
+    for (; sent < rate * elapsed() && sent - acks.getReceived() < WINDOW; sent++) {
+      const withId = headers();
+      withId.set('Nats-Msg-Id', `${startedAt}-${sent}`);
+      nc.publish('bench', payload, { reply: `${inbox}.${sent}`, headers: withId });
+    }
+  }
+  const perSecond = acks.getReceived() / elapsed();
+  await until('the last acks', () => acks.getReceived() === sent);
+  acks.unsubscribe();
+  return perSecond;
 }
 
 /** Publishes core messages to a subscription of the same connection, and returns how many came back per second. */

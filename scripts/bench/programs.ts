@@ -63,7 +63,7 @@ export async function programs({ rounds, seconds }: { rounds: number; seconds: n
 }
 
 /** Publishes for `seconds`, and returns the acked messages per second. */
-export async function publish(js: JetStreamClient, rate: number, seconds: number): Promise<number> {
+async function publish(js: JetStreamClient, rate: number, seconds: number): Promise<number> {
   const begun = performance.now();
   const elapsed = () => (performance.now() - begun) / 1_000;
   let [sent, acked] = [0, 0];

@@ -21,7 +21,12 @@ export class LogReader {
   readonly #log: CallLog;
   readonly #views: Views;
   readonly #receipts: Receipts;
-  #queue: Promise<unknown> = Promise.resolve();
+  #updated = Promise.resolve();
+  #overview: {
+    version: number;
+    streams: unknown;
+    found: Pick<LogOverview, 'programs' | 'folded' | 'mistakes'>;
+  } | null = null;
 
   constructor(log: CallLog) {
     this.#log = log;
@@ -59,9 +64,13 @@ export class LogReader {
 
   overview(): Promise<LogOverview> {
     return this.#read(async () => {
-      const { settings, since, bytes, lastId } = this.#log;
-      const callers = await listCallers(this.#log);
-      return { ...settings, since, bytes, lastId, ...callers, mistakes: await findMistakes(this.#log, this.streams) };
+      const { settings, since, bytes, lastId, version } = this.#log;
+      const { streams } = this;
+      if (this.#overview?.version !== version || this.#overview.streams !== streams) {
+        const found = { ...(await listCallers(this.#log)), mistakes: await findMistakes(this.#log, streams) };
+        this.#overview = { version, streams, found };
+      }
+      return { ...settings, since, bytes, lastId, ...this.#overview.found };
     });
   }
 
@@ -71,18 +80,19 @@ export class LogReader {
   }
 
   /** Call this when a program has a new name. */
-  renamed(): Promise<void> {
-    return this.#read(async () => this.#views.clear());
+  renamed(): void {
+    this.#log.version++;
+    this.#views.clear();
   }
 
-  /** Runs one question at a time, after the calls have the results that time alone gives. */
-  #read<T>(answer: () => Promise<T>): Promise<T> {
-    const result = this.#queue.then(async () => {
+  /** Answers a question, after the calls have the results that time alone gives. */
+  async #read<T>(answer: () => Promise<T>): Promise<T> {
+    const updated = this.#updated.then(async () => {
       await this.#receipts.update(this.streams);
       markOverdue(this.#log);
-      return answer();
     });
-    this.#queue = result.catch(() => undefined);
-    return result;
+    this.#updated = updated.catch(() => undefined);
+    await updated;
+    return answer();
   }
 }

@@ -1,5 +1,5 @@
 import type { CallMistake, CallMistakeKind, StreamSubjects } from '#domain/call/call-log.ts';
-import { shapeOf, TIMELY_MS } from '#domain/program/ledger.ts';
+import { TIMELY_MS } from '#domain/program/ledger.ts';
 import { isSlip } from '#domain/subject/near-miss.ts';
 import type { CallLog } from '../call-log.ts';
 import { kindOf } from '../operations.ts';
@@ -163,7 +163,7 @@ function isChurn(creations: readonly CallRecord[]): boolean {
 
 /** A subject without its ids. A version is no id: a call on `v2` that works says nothing of `v1`. */
 function patternOf(subject: string): string {
-  return subject.replaceAll(/[^.]+/g, (token) => (/^v\d+$/i.test(token) ? token : shapeOf(token)));
+  return subject.replace(/(?<=^|\.)(?!v\d+(?:\.|$))(?:[^.\d]*\d[^.]*|[^.]{16,})/gi, '*');
 }
 
 function isUnacked({ outcome, at, endedAt, client }: CallRecord): boolean {

@@ -11,13 +11,15 @@ const RECEIVED_WITHIN_MS = 1_000;
 /** A link can delay a message for this long, so a publish can still turn out to be received. */
 const LONGEST_DELAY_MS = 60_000;
 
+const FORGET_EVERY_MS = 5_000;
+
 /** The publishes with one payload on one subject. */
 interface Equals {
   /** Those that no program has received, oldest first. */
   open: CallRecord[];
   /** The one that was received last, and by whom. */
   last: CallRecord | null;
-  receivers: Set<Client>;
+  receivers: Set<Client> | null;
 }
 
 /**
@@ -27,13 +29,16 @@ interface Equals {
  */
 export class Receipts {
   readonly #log: CallLog;
-  /** By payload, then by subject. */
-  readonly #published = new Map<number, Map<string, Equals>>();
+  /** By payload and subject. */
+  readonly #published = new Map<string, Equals>();
+  /** The latest publish of each payload. */
+  readonly #latest = new Map<number, CallRecord>();
   readonly #subscriptions = new WeakMap<Client, CallRecord[]>();
-  /** Publishes that a program may have received under a mapped subject. */
-  readonly #unsure = new WeakSet<CallRecord>();
+  /** The subjects that may be mapped to another, and when a message last looked so. */
+  readonly #mapped = new Map<string, number>();
   #undecided: CallRecord[] = [];
   #lastId = 0;
+  #forgottenAt = 0;
 
   constructor(log: CallLog) {
     this.#log = log;
@@ -51,7 +56,7 @@ export class Receipts {
     for (const call of this.#undecided) (now - call.at > RECEIVED_WITHIN_MS ? due : later).push(call);
     this.#undecided = later;
     await visitInTurns(due, (call) => this.#decide(call, streams));
-    this.#forget(now);
+    if (now - this.#forgottenAt > FORGET_EVERY_MS) this.#forget((this.#forgottenAt = now));
   }
 
   #take(call: CallRecord, streams: readonly StreamSubjects[]): void {
@@ -73,18 +78,19 @@ export class Receipts {
   }
 
   #sent(call: CallRecord): void {
-    const key = payloadKeyOf(call);
-    const subjects = this.#published.get(key) ?? new Map<string, Equals>();
-    const equals = subjects.get(call.subject) ?? { open: [], last: null, receivers: new Set() };
+    const payload = payloadKeyOf(call);
+    const key = `${payload} ${call.subject}`;
+    const equals = this.#published.get(key) ?? { open: [], last: null, receivers: null };
     equals.open.push(call);
-    this.#published.set(key, subjects.set(call.subject, equals));
+    this.#published.set(key, equals);
+    this.#latest.set(payload, call);
     this.#undecided.push(call);
   }
 
   #received(call: CallRecord): void {
-    const subjects = this.#published.get(payloadKeyOf(call));
-    const equals = subjects?.get(call.subject);
-    if (equals === undefined) return this.#doubt(call, subjects?.values() ?? []);
+    const payload = payloadKeyOf(call);
+    const equals = this.#published.get(`${payload} ${call.subject}`);
+    if (equals === undefined) return this.#doubt(call, this.#latest.get(payload));
     const newest = equals.open.at(-1);
     // Of equal messages, one that was sent before the receiver subscribed is not the one that it got.
     if (newest !== undefined && (newest.id > (equals.last?.id ?? 0) || newest.at > this.#subscribedAt(call))) {
@@ -92,7 +98,7 @@ export class Receipts {
       equals.receivers = new Set();
     }
     const { last, receivers } = equals;
-    if (last === null || last.outcome === 'denied') return;
+    if (last === null || receivers === null || last.outcome === 'denied') return;
     Object.assign(last, {
       outcome: 'received',
       count: receivers.add(call.client).size,
@@ -102,13 +108,9 @@ export class Receipts {
   }
 
   /** A core message that no program has published on its subject can be one whose subject was mapped. */
-  #doubt(call: CallRecord, others: Iterable<Equals>): void {
-    const [first] = framesOf(call);
-    if (first === undefined || replyOf(first) !== null) return;
-    for (const { open } of others) {
-      const publish = open.findLast((each) => !this.#unsure.has(each));
-      if (publish !== undefined && call.at - publish.at < RECEIVED_WITHIN_MS) this.#unsure.add(publish);
-    }
+  #doubt(call: CallRecord, publish: CallRecord | undefined): void {
+    if (publish === undefined || call.at - publish.at > RECEIVED_WITHIN_MS) return;
+    if (!framesOf(call).slice(0, 1).some(replyOf)) this.#mapped.set(publish.subject, call.at);
   }
 
   #subscribedAt({ client, subject }: CallRecord): number {
@@ -122,7 +124,7 @@ export class Receipts {
     call.stream = streamOf(call, streams);
     this.#log.touch(call);
     const mayBeHidden = this.#log.unreadable.some(({ from, to }) => from <= call.at && call.at <= to);
-    if (call.stream !== null || this.#unsure.has(call) || mayBeHidden) return;
+    if (call.stream !== null || (this.#mapped.get(call.subject) ?? 0) > call.at || mayBeHidden) return;
     const matches = (pattern: string) => subjectMatches(call.subject, pattern);
     for (const account of this.#log.accounts) {
       if (missingUntil(account) >= call.at && [...account.subscribed.keys()].some(matches)) return;
@@ -132,13 +134,12 @@ export class Receipts {
 
   #forget(now: number): void {
     const isKept = ({ page, at }: CallRecord) => page !== null && now - at < LONGEST_DELAY_MS;
-    for (const [key, subjects] of this.#published) {
-      for (const [subject, equals] of subjects) {
-        if (equals.open[0] !== undefined && !isKept(equals.open[0])) equals.open = equals.open.filter(isKept);
-        if (equals.open.length === 0 && now - (equals.last?.at ?? 0) > RECEIVED_WITHIN_MS) subjects.delete(subject);
-      }
-      if (subjects.size === 0) this.#published.delete(key);
+    for (const [key, equals] of this.#published) {
+      if (equals.open[0] !== undefined && !isKept(equals.open[0])) equals.open = equals.open.filter(isKept);
+      if (equals.open.length === 0 && now - (equals.last?.at ?? 0) > RECEIVED_WITHIN_MS) this.#published.delete(key);
     }
+    for (const [payload, { at }] of this.#latest) if (now - at > RECEIVED_WITHIN_MS) this.#latest.delete(payload);
+    for (const [subject, at] of this.#mapped) if (now - at > FORGET_EVERY_MS) this.#mapped.delete(subject);
   }
 }
 

@@ -23,6 +23,8 @@ interface View {
 export class Views {
   readonly #log: CallLog;
   readonly #views = new Map<string, View>();
+  /** Counts the changes of names. A result that was begun before one is not kept. */
+  #names = 0;
 
   constructor(log: CallLog) {
     this.#log = log;
@@ -33,6 +35,7 @@ export class Views {
     const key = JSON.stringify(filter);
     const { matches: before = [], version: tested = 0 } = this.#views.get(key) ?? {};
     const { version, calls } = this.#log;
+    const names = this.#names;
     const matches = tested === version ? before : [];
     const isMatch = matcherOf(filter);
     let at = 0;
@@ -42,6 +45,7 @@ export class Views {
         if (call.changed > tested ? isMatch(call) : before[at] === call) matches.push(call);
       });
     }
+    if (names !== this.#names) return matches;
     this.#drop(key);
     if (this.#views.size >= MAX_VIEWS) this.#drop(this.#views.keys().next().value ?? '');
     this.#views.set(key, { matches, version, expiry: setTimeout(() => this.#drop(key), KEPT_MS).unref() });
@@ -50,6 +54,7 @@ export class Views {
 
   /** Forgets all results, because a program has a new name. */
   clear(): void {
+    this.#names++;
     for (const key of this.#views.keys()) this.#drop(key);
   }
 

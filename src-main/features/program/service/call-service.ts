@@ -14,8 +14,10 @@ import { callError } from '../model/errors.ts';
 import { describeReceivers } from '../model/who-gets.ts';
 
 /** With the time to draw it, a call is on screen within a quarter of a second. */
-const PAGE_EVERY_MS = 100;
+const PAGE_EVERY_MS = 80;
 const OVERVIEW_EVERY_MS = 500;
+/** A slow reading is followed by a pause of so many times its length, and at most so many intervals. */
+const REST = 4;
 /** Commands that follow each other this closely share one reading of the streams. */
 const STREAMS_FRESH_MS = 1_000;
 
@@ -107,7 +109,8 @@ export class CallService implements Disposable {
       subscribe: (deliver) => {
         const over = new AbortController();
         const poll = async () => {
-          for (let before = ''; !over.signal.aborted; await delay(everyMs, null, { ref: false })) {
+          for (let before = ''; !over.signal.aborted;) {
+            const startedAt = performance.now();
             const run = this.#lab.runOrNull;
             const value =
               run &&
@@ -117,6 +120,9 @@ export class CallService implements Disposable {
             const text = JSON.stringify(value);
             if (text !== before && !over.signal.aborted) deliver(value);
             before = text;
+            // Reading a full log takes time of the process that carries the links, so it gets only a part of that.
+            const restMs = REST * Math.min(everyMs, performance.now() - startedAt);
+            await delay(Math.max(everyMs, restMs), null, { ref: false });
           }
         };
         void poll();

@@ -13,9 +13,9 @@ import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { TabBar, TabPanel, Tabs } from '#renderer/ui/Tabs.tsx';
 import { clockMs, length } from '#renderer/ui/times.ts';
 import { headersOf, partsOf, replyOf } from './call-view.ts';
-import { CallResult } from './CallCells.tsx';
 import { CallFrames } from './CallFrames.tsx';
 import styles from './CallInspector.module.css';
+import { CallResult } from './CallRow.tsx';
 import { useCalls } from './calls-store.ts';
 import { useCallPage } from './use-call-page.ts';
 

@@ -2,10 +2,10 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { useEffect, useId, useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import type { CallFilter } from '#domain/call/call-log.ts';
 import { cx } from '#renderer/ui/cx.ts';
-import { CallCells } from './CallCells.tsx';
 import styles from './CallList.module.css';
+import { CallRow, ROW } from './CallRow.tsx';
 import { useCalls } from './calls-store.ts';
-import { useCallPage } from './use-call-page.ts';
+import { PAGE_STEP, useCallPage } from './use-call-page.ts';
 
 interface CallListProps {
   filter: CallFilter;
@@ -14,7 +14,6 @@ interface CallListProps {
   onTotal: (total: number) => void;
 }
 
-const ROW = 28;
 const COLUMNS = ['Time', 'Program', 'Operation', 'Subject or target', 'Result', 'Duration'];
 
 /**
@@ -39,7 +38,7 @@ export function CallList({ filter, empty, onTotal }: CallListProps) {
     scrollPaddingStart: ROW,
   });
   const items = virtual.getVirtualItems();
-  const from = items[0]?.index ?? 0;
+  const from = Math.floor((items[0]?.index ?? 0) / PAGE_STEP) * PAGE_STEP;
   useEffect(() => setFirstRow(from), [from]);
   useEffect(() => onTotal(total), [onTotal, total]);
   useLayoutEffect(() => {
@@ -100,22 +99,17 @@ export function CallList({ filter, empty, onTotal }: CallListProps) {
             </p>
           </div>
         )}
-        {items.map(({ index, start }) => {
+        {items.map(({ index }) => {
           const call = calls[index - offset];
           return (
             call && (
-              <div
+              <CallRow
                 key={call.id}
                 id={`${rowId}${call.id}`}
-                role="row"
-                aria-rowindex={index + 2}
-                aria-selected={call.id === selected}
-                className={cx(styles.row, call.id === selected && styles.selected, call.isFolded && styles.folded)}
-                style={{ transform: `translateY(${start - ROW}px)` }}
-                onClick={() => useCalls.setState({ selected: call.id })}
-              >
-                <CallCells call={call} />
-              </div>
+                call={call}
+                index={index}
+                isSelected={call.id === selected}
+              />
             )
           );
         })}

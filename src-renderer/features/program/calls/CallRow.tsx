@@ -6,13 +6,33 @@ import { Icon } from '#renderer/ui/Icon.tsx';
 import { clockMs, length } from '#renderer/ui/times.ts';
 import { barOf, iconOf, withShortIds } from './call-view.ts';
 import styles from './CallList.module.css';
+import { useCalls } from './calls-store.ts';
 
-/** The cells of a call's row. Each page has new objects for all calls, so they are drawn again only if they differ. */
-export const CallCells = memo(
-  ({ call }: { call: Call }) => {
+/** The height of a row, and of the head. */
+export const ROW = 28;
+
+interface CallRowProps {
+  id: string;
+  call: Call;
+  /** The row's place among all rows. */
+  index: number;
+  isSelected: boolean;
+}
+
+/** The row of a call. Each page has new objects for all calls, so a row is drawn again only if its call differs. */
+export const CallRow = memo(
+  ({ id, call, index, isSelected }: CallRowProps) => {
     const { at, program, operation, target, targetNote, durationMs, level } = call;
     return (
-      <>
+      <div
+        id={id}
+        role="row"
+        aria-rowindex={index + 2}
+        aria-selected={isSelected}
+        className={cx(styles.row, isSelected && styles.selected, call.isFolded && styles.folded)}
+        style={{ transform: `translateY(${index * ROW}px)` }}
+        onClick={() => useCalls.setState({ selected: call.id })}
+      >
         <span role="gridcell" className="mono text-3">
           {clockMs(at)}
         </span>
@@ -34,10 +54,13 @@ export const CallCells = memo(
           )}
           {level === 'open' && <i className={cx(styles.bar, styles.running)} />}
         </span>
-      </>
+      </div>
     );
   },
-  (a, b) => JSON.stringify(a.call) === JSON.stringify(b.call),
+  (a, b) =>
+    a.index === b.index &&
+    a.isSelected === b.isSelected &&
+    (a.call === b.call || JSON.stringify(a.call) === JSON.stringify(b.call)),
 );
 
 /** The result of a call: plain for a success, amber for a warning, red for an error. */
