@@ -229,7 +229,7 @@ test('the ledger from the log is that which a watch holds', async () => {
 test('says "no program received it" only if it would have seen that', async () => {
   vi.useFakeTimers({ toFake: ['performance', 'Date'] });
   const lab = new FedPrograms();
-  lab.programs.calls.streams = [{ name: 'S', subjects: ['stored'], createdAt: 0 }];
+  lab.programs.calls.noteStreams([{ name: 'S', subjects: ['stored'], createdAt: 0 }]);
   const [sender, a, b] = [lab.connect('sender'), lab.connect('a'), lab.connect('b')];
   const tick = (subject: string, body: string, receivers: (typeof a)[] = [], as = subject) => {
     sender.up(message('PUB', subject, body));

@@ -79,8 +79,9 @@ export class CallLog {
       for (const account of this.accounts) account.setUp.droppedUntil = account.messages.droppedUntil = 0;
   }
 
-  /** Gives a new connection its memory. */
+  /** Gives a new connection its memory. Jetlab's own connections get none. */
   connected(client: Client): void {
+    if (client.isOwn) return;
     const account = this.#accountFor(client);
     account.clients.add(client);
     this.#accountOf.set(client, account);
@@ -100,7 +101,7 @@ export class CallLog {
     const call = new CallRecord(++this.lastId, this.clock.now(), client, operation, subject, outcome);
     call.changed = ++this.version;
     call.size = frame?.size ?? 0;
-    const account = this.#settings.isOn && !client.isOwn ? this.accountOf(client) : undefined;
+    const account = this.#settings.isOn ? this.accountOf(client) : undefined;
     if (account === undefined) return call;
     const share = isSetUp(operation) ? account.setUp : account.messages;
     share.add(call, frame);

@@ -19,7 +19,7 @@ export class OpenCalls {
   consumer(stream: string, name: string): Consumer {
     if (this.#latest?.name === name && this.#latest.stream === stream) return this.#latest;
     const key = `${stream} ${name}`;
-    const consumer = this.#consumers.get(key) ?? { stream, name, config: null, open: new Map() };
+    const consumer = this.#consumers.get(key) ?? { stream, name, config: null, open: new Map(), unacked: new Set() };
     // Sets it anew, so that a consumer in use is never among the oldest.
     this.#consumers.delete(key);
     remember(this.#consumers, key, consumer, MAX_CONSUMERS);
@@ -34,7 +34,10 @@ export class OpenCalls {
 
   forget(isOver: (call: CallRecord) => boolean): void {
     const maps: Map<unknown, CallRecord>[] = [this.asked, this.received];
-    for (const { open } of this.#consumers.values()) maps.push(open);
+    for (const { open, unacked } of this.#consumers.values()) {
+      maps.push(open);
+      for (const call of unacked) if (isOver(call)) unacked.delete(call);
+    }
     for (const map of maps) for (const [key, call] of map) if (isOver(call)) map.delete(key);
   }
 }

@@ -39,6 +39,8 @@ export interface Consumer {
   } | null;
   /** The deliveries without an answer, by stream sequence. */
   readonly open: Map<number, CallRecord>;
+  /** Under `ack_policy: all`, the deliveries that no ack has covered, oldest first. */
+  readonly unacked: Set<CallRecord>;
 }
 
 /** A block of frames, and the calls that began in it. The log drops calls a page at a time. */

@@ -51,7 +51,7 @@ export class RequestHandler {
         links.programs.configure(request.settings);
         return null;
       case 'note-streams':
-        links.programs.calls.streams = request.streams;
+        links.programs.calls.noteStreams(request.streams);
         return null;
       case 'calls':
         return links.programs.calls.page(request.query);

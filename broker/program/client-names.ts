@@ -40,10 +40,10 @@ export class ClientNames {
 
   /**
    * The earlier connection of a client without a name; `null` if it has none. A client that reconnects subscribes to
-   * its inboxes again, and no other client has them.
+   * the inbox for its requests again, and no other client has that.
    */
   earlierOwnerOf(inbox: string, client: Client): Client | null {
-    if (!client.isUnnamed || !inbox.startsWith('_INBOX')) return null;
+    if (!client.isUnnamed || !/^_INBOX.*\.\*$/.test(inbox)) return null;
     const earlier = this.#byInbox.get(inbox);
     remember(this.#byInbox, inbox, client, MAX_INBOXES);
     return earlier !== undefined && earlier.label !== client.label ? earlier : null;

@@ -3,11 +3,10 @@ import { ConnectionsScreen } from '#renderer/features/connection/index.ts';
 import type { Screen } from '#renderer/features/feature.ts';
 import { HealthBadge } from '#renderer/features/health/index.ts';
 import { KvScreen } from '#renderer/features/kv/index.ts';
-import { LiveScreen } from '#renderer/features/message/live/index.ts';
 import { MonitorScreen } from '#renderer/features/monitor/index.ts';
 import { ObjectsScreen } from '#renderer/features/object/index.ts';
 import { OPTIONAL_FEATURES } from '#renderer/features/optional.ts';
-import { LabLiveScreen, liveHome } from '#renderer/features/program/index.ts';
+import { LiveViews, liveHome } from '#renderer/features/program/index.ts';
 import { SettingsScreen } from '#renderer/features/settings/index.ts';
 import { StreamsScreen } from '#renderer/features/stream/index.ts';
 import type { HostClient } from '#renderer/host/index.ts';
@@ -52,8 +51,7 @@ const all: readonly Screen[] = [
     icon: 'live',
     keys: 'Mod+4',
     at: 'top',
-    component: LabLiveScreen,
-    remote: LiveScreen,
+    component: LiveViews,
     home: liveHome,
   },
   {

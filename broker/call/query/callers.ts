@@ -24,7 +24,7 @@ export async function listCallers(log: CallLog): Promise<{ programs: Caller[]; f
     if (isProblem(levelOf(call))) own.errors++;
     if (call.operation === 'skipped') own.skipped += call.count;
   });
-  for (const { clients } of log.accounts) for (const client of clients) if (!client.isOwn) countsOf(client);
+  for (const { clients } of log.accounts) for (const client of clients) countsOf(client);
 
   const byLabel = Map.groupBy(counts, ([client]) => client.label);
   const programs = [...byLabel].map(([name, all]): Caller => {

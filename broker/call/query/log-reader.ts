@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { CallPage, CallQuery, LogOverview, StreamSubjects } from '#domain/call/call-log.ts';
 import type { CallDetail } from '#domain/call/call.ts';
 import type { UsedSubjects } from '#domain/call/used-subjects.ts';
@@ -16,15 +17,14 @@ import { Views } from './views.ts';
  * out here, so it costs nothing while nobody asks.
  */
 export class LogReader {
-  /** The streams of the lab, as the host has last reported them. */
-  streams: readonly StreamSubjects[] = [];
   readonly #log: CallLog;
   readonly #views: Views;
   readonly #receipts: Receipts;
+  #streams: readonly StreamSubjects[] = [];
   #updated = Promise.resolve();
   #overview: {
     version: number;
-    streams: unknown;
+
     found: Pick<LogOverview, 'programs' | 'folded' | 'mistakes'>;
   } | null = null;
 
@@ -32,6 +32,13 @@ export class LogReader {
     this.#log = log;
     this.#views = new Views(log);
     this.#receipts = new Receipts(log);
+  }
+
+  /** Takes the streams of the lab, which the links do not know. */
+  noteStreams(streams: readonly StreamSubjects[]): void {
+    if (isDeepStrictEqual(streams, this.#streams)) return;
+    this.#streams = streams;
+    this.#overview = null;
   }
 
   page({ filter, offset, limit, changed }: CallQuery): Promise<CallPage> {
@@ -65,10 +72,9 @@ export class LogReader {
   overview(): Promise<LogOverview> {
     return this.#read(async () => {
       const { settings, since, bytes, lastId, version } = this.#log;
-      const { streams } = this;
-      if (this.#overview?.version !== version || this.#overview.streams !== streams) {
-        const found = { ...(await listCallers(this.#log)), mistakes: await findMistakes(this.#log, streams) };
-        this.#overview = { version, streams, found };
+      if (this.#overview?.version !== version) {
+        const found = { ...(await listCallers(this.#log)), mistakes: await findMistakes(this.#log, this.#streams) };
+        this.#overview = { version, found };
       }
       return { ...settings, since, bytes, lastId, ...this.#overview.found };
     });
@@ -88,7 +94,7 @@ export class LogReader {
   /** Answers a question, after the calls have the results that time alone gives. */
   async #read<T>(answer: () => Promise<T>): Promise<T> {
     const updated = this.#updated.then(async () => {
-      await this.#receipts.update(this.streams);
+      await this.#receipts.update(this.#streams);
       markOverdue(this.#log);
     });
     this.#updated = updated.catch(() => undefined);

@@ -1,13 +1,12 @@
 import { crc32 } from 'node:zlib';
 import type { StreamSubjects } from '#domain/call/call-log.ts';
+import { RECEIVED_WITHIN_MS } from '#domain/call/call.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { missingUntil, type CallLog } from '../call-log.ts';
 import type { CallRecord, Client } from '../record.ts';
 import { framesOf, replyOf } from '../share.ts';
 import { visitInTurns } from './in-turns.ts';
 
-/** A publish that has reached no program after this time counts as not received. */
-const RECEIVED_WITHIN_MS = 1_000;
 /** A link can delay a message for this long, so a publish can still turn out to be received. */
 const LONGEST_DELAY_MS = 60_000;
 

@@ -37,6 +37,7 @@ export function recordDelivery(log: CallLog, client: Client, frame: Frame, info:
     }
   }
   remember(consumer.open, info.streamSeq, call);
+  if (consumer.config?.ackPolicy === 'all') consumer.unacked.add(call);
   return call;
 }
 
@@ -99,8 +100,9 @@ function cutChain(latest: CallRecord): void {
 
 /** Under `ack_policy: all`, an ack is also that of each earlier message. These have no `endedAt`: no frame is theirs. */
 function ackEarlier(log: CallLog, { consumer, sequence }: CallRecord): void {
-  for (const [earlier, call] of consumer?.open ?? []) {
-    if (earlier > (sequence ?? 0)) break;
+  for (const call of consumer?.unacked ?? []) {
+    if ((call.sequence ?? 0) > (sequence ?? 0)) break;
+    consumer?.unacked.delete(call);
     if (!isOpen(call)) continue;
     call.outcome = 'acked';
     log.touch(call);

@@ -119,6 +119,9 @@ export type CallDetail = z.infer<typeof CallDetail>;
 /** How much of a payload the log keeps. */
 export const KEPT_BYTES = 4_096;
 
+/** A publish that has reached no program after this time counts as not received. */
+export const RECEIVED_WITHIN_MS = 1_000;
+
 /** Whether "errors only" shows a call of this level. */
 export function isProblem(level: Level): boolean {
   return level === 'error' || level === 'warning';

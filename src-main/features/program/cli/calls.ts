@@ -5,6 +5,7 @@ import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { withLab, type Lab } from '#cli/lab.ts';
 import { MAX_PAGE, type CallFilter } from '#domain/call/call-log.ts';
+import { RECEIVED_WITHIN_MS, type Call } from '#domain/call/call.ts';
 import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
@@ -48,33 +49,45 @@ export function callsCommand(command: Command, cli: () => Cli): void {
         const filter = { ...rest, ...(program && { program }) };
         const read = await readCalls(lab.host, filter, limit, { mayComeLater: follow === true });
         if (!follow) return cli().out.answer(read.answer, (style) => listLines(read.answer, filter, style));
-        const earlier = read.answer.calls.filter(({ level }) => level !== 'open');
-        for (const call of earlier) cli().out.item(call, (style) => callLine(call, style));
-        await followCalls(lab, cli(), filter, read.version);
+        await followCalls(lab, cli(), filter, read.answer.calls, read.version);
       });
     });
 }
 
-async function followCalls(lab: Lab, { out, interrupt }: Cli, filter: CallFilter, since: number): Promise<void> {
+async function followCalls(
+  lab: Lab,
+  { out, interrupt }: Cli,
+  filter: CallFilter,
+  earlier: Call[],
+  since: number,
+): Promise<void> {
   let isOver = false;
-  /** The result with which each of the latest calls was printed. A call changes also when only a count grows. */
+  /** The outcome with which each of the latest calls was printed. A call changes also when only a count grows. */
   const printed = new Map<number, string>();
+  const print = (call: Call) => {
+    if (isUndecided(call) || printed.get(call.id) === call.outcome) return;
+    printed.set(call.id, call.outcome);
+    out.item(call, (style) => callLine(call, style));
+  };
   const poll = async () => {
+    for (const call of earlier) print(call);
     for (let changed: [number, number] = [since, since]; !isOver; await delay(FOLLOW_EVERY_MS)) {
       const { calls, total, version } = await lab.host.call('calls.list', { filter, changed, limit: MAX_PAGE });
       if (total > calls.length)
         out.remark(`${formatCount(total - calls.length)} calls came too fast and are not shown.`);
-      for (const call of calls) {
-        if (call.level === 'open' || printed.get(call.id) === call.outcome) continue;
-        printed.set(call.id, call.outcome);
-        out.item(call, (style) => callLine(call, style));
-      }
+      for (const call of calls) print(call);
       for (const id of printed.keys()) if (printed.size > 2 * MAX_PAGE) printed.delete(id);
       changed = [changed[1], version];
     }
   };
   await Promise.race([poll(), interrupt.requested(), lab.lost]).finally(() => (isOver = true));
   process.exitCode = EXIT.interrupted;
+}
+
+/** Whether the log will soon say more: an answer is due, or it has yet to see who receives a publish. */
+function isUndecided({ level, operation, outcome, stream, at }: Call): boolean {
+  const mayBeReceived = operation === 'publish' && outcome === 'sent' && stream === null;
+  return level === 'open' || (mayBeReceived && Date.now() - at < RECEIVED_WITHIN_MS);
 }
 
 async function showCall({ host }: Lab, { out }: Cli, id: number): Promise<void> {

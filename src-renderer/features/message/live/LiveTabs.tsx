@@ -1,14 +1,13 @@
 import { callsPath } from '#renderer/state/paths.ts';
-import { currentTarget, navigate } from '#renderer/state/route.ts';
+import { navigate } from '#renderer/state/route.ts';
 import { BarLinks } from '#renderer/ui/BarLinks.tsx';
 import { BarDivider } from '#renderer/ui/ScreenBar.tsx';
 import { useLive } from './live-store.ts';
 
 let chosen: string | null = null;
 
-/** The links to the two views of Live. Other servers than the lab have only messages. */
+/** The links to the two views of Live. */
 export function LiveTabs({ current }: { current: 'programs' | 'messages' }) {
-  if (currentTarget() !== null) return null;
   const links = [
     { to: callsPath(), label: 'Programs', isCurrent: current === 'programs' },
     { to: '/live', label: 'Messages', isCurrent: current === 'messages' },

@@ -3,7 +3,7 @@ import { callersNamed, type LogOverview } from '#domain/call/call-log.ts';
 import { LiveTabs } from '#renderer/features/message/live/index.ts';
 import { useCall, useTopic } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
-import { navigate } from '#renderer/state/route.ts';
+import { currentTarget, navigate } from '#renderer/state/route.ts';
 import { Slot } from '#renderer/state/slots.tsx';
 import { Button } from '#renderer/ui/Button.tsx';
 import { EmptyState } from '#renderer/ui/EmptyState.tsx';
@@ -20,7 +20,8 @@ import styles from './ProgramsTab.module.css';
 
 /** The calls of all programs, or of one, from the call log. */
 export function ProgramsTab({ program }: { program: string | null }) {
-  const overview = useTopic('calls.overview', null);
+  const isLab = currentTarget() === null;
+  const overview = useTopic(isLab ? 'calls.overview' : null, null);
   const { selected, pausedAt } = useCalls();
   const hasCalls = overview?.isOn === true && overview.programs.length > 0;
   const chosen = overview?.programs.find(({ name }) => name === program);
@@ -54,6 +55,13 @@ export function ProgramsTab({ program }: { program: string | null }) {
         >
           <LiveTabs current="programs" />
         </ScreenBar>
+        {!isLab && (
+          <div className={styles.empty}>
+            <EmptyState icon="live" title="Jetlab cannot see the calls to this cluster">
+              Its programs do not connect through Jetlab. Run them against the local cluster to see their calls.
+            </EmptyState>
+          </div>
+        )}
         {hasCalls ? (
           <Calls overview={overview} program={program} />
         ) : (

@@ -6,8 +6,8 @@ import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 
 const ProgramsTab = lazyPart(async () => (await import('./calls/ProgramsTab.tsx')).ProgramsTab);
 
-/** The Live screen of the lab: the calls of programs, or messages as they pass. */
-export function LabLiveScreen() {
+/** The Live screen: the calls of programs, or messages as they pass. */
+export function LiveViews() {
   const [, tab, program] = partsOf(usePath());
   return tab === 'programs' ? <ProgramsTab program={program ?? null} /> : <LiveScreen />;
 }
