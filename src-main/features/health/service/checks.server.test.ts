@@ -33,6 +33,7 @@ beforeAll(async () => {
   connection = await lab.connect();
   fresh = await look();
   await arrange();
+  await (await lab.connect(['n1'], { name: 'mailer' })).request('nobody.there').catch(() => null);
   // Wait for all elections to end, because the stream checks skip a stream without a leader.
   made = await until('every group has its leader', async () => {
     const picture = await look();
@@ -111,6 +112,7 @@ async function arrange(): Promise<void> {
 
 /** The expected findings, and the snapshot in which each is found. */
 const REAL = [
+  ['JETLAB_PROGRAM_CALLS', 'mailer', 'info', () => made],
   ['JETSTREAM_003', 'FULL', 'critical', () => made],
   ['JETSTREAM_004', 'FEW', 'critical', () => made],
   ['JETLAB_STREAM_KEYS', 'ODD', 'warning', () => made],
