@@ -16,7 +16,7 @@ import { clock, latency } from '#renderer/ui/times.ts';
 import styles from './ProgramLanes.module.css';
 import { chooseTrip, TRIP_ACTIONS } from './trip-actions.tsx';
 
-const FIGURES = ['Publishes/s', 'Answers/s', 'To the ack', 'Received/s', 'Acked/s', 'Replies/s', 'Reconnects'];
+const FIGURES = ['Publishes/s', 'Answers/s', 'To the ack', 'Received/s', 'Handled/s', 'Reconnects'];
 
 /**
  * Shows a row below the topology view for each of the user's connected programs: its current rates, and what its latest
@@ -83,13 +83,15 @@ function Lane({ program, trip }: { program: WatchedProgram; trip: Injection | un
   const rates = notWatched === null ? program.perSecond : null;
   // Show no rate for an operation that the program has never done.
   const rate = (what: keyof typeof total) => count(total[what] === 0 ? null : (rates?.[what] ?? null));
+  // Deliveries count with core messages, and acks with replies.
+  const withCore = (what: keyof typeof total, core: 'received' | 'replied') =>
+    count(total[what] + other[core] === 0 || !rates ? null : rates[what] + (otherPerSecond?.[core] ?? 0));
   const figures = [
     rate('published'),
     rate('answered'),
     latency(answerMs?.median ?? null),
-    count(total.taken + other.received === 0 || !rates ? null : rates.taken + (otherPerSecond?.received ?? 0)),
-    rate('acked'),
-    count(other.replied === 0 ? null : (otherPerSecond?.replied ?? null)),
+    withCore('taken', 'received'),
+    withCore('acked', 'replied'),
     count(reconnects),
   ];
   const gap = gaps.at(-1);

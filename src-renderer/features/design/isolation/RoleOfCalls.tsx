@@ -51,7 +51,7 @@ function RoleDialog({ program, onClose }: { program: string; onClose: () => void
       size="lg"
       onClose={onClose}
       footer={
-        <Button variant="primary" isDisabled={used === null} onPress={save}>
+        <Button variant="primary" size="lg" isDisabled={used === null} onPress={save}>
           Write into the design
         </Button>
       }
@@ -62,7 +62,7 @@ function RoleDialog({ program, onClose }: { program: string; onClose: () => void
           <p>The least permissions for its {counted(used.calls, 'call')}. Code that did not run may need more.</p>
           {!used.isWhole && <Note kind="late" title="The log lacks some of its calls, so it may need more" />}
           <Code label="Permissions" text={permissionLines(used).join('\n')} />
-          <Field label="Design" help={`A role ${name} that is there gets these permissions in place of its own.`}>
+          <Field label="Design" help={`If it has a role ${name}, these permissions replace that role's.`}>
             {(ids) => (
               <Select
                 {...ids}

@@ -22,7 +22,13 @@ export function NameDialog({ program, onClose }: { program: string; onClose: () 
       icon="edit"
       onClose={onClose}
       footer={
-        <Button variant="primary" busy={rename.isBusy} isDisabled={name.trim() === ''} onPress={() => void save()}>
+        <Button
+          variant="primary"
+          size="lg"
+          busy={rename.isBusy}
+          isDisabled={name.trim() === ''}
+          onPress={() => void save()}
+        >
           Name it
         </Button>
       }
