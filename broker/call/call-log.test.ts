@@ -229,7 +229,7 @@ test('the ledger from the log is that which a watch holds', async () => {
 test('says "no program received it" only if it would have seen that', async () => {
   vi.useFakeTimers({ toFake: ['performance', 'Date'] });
   const lab = new FedPrograms();
-  lab.programs.calls.noteStreams([{ name: 'S', subjects: ['stored'], createdAt: 0 }]);
+  lab.programs.calls.noteStreams([{ name: 'S', account: null, subjects: ['stored'], createdAt: 0 }]);
   const [sender, a, b] = [lab.connect('sender'), lab.connect('a'), lab.connect('b')];
   const tick = (subject: string, body: string, receivers: (typeof a)[] = [], as = subject) => {
     sender.up(message('PUB', subject, body));
@@ -253,6 +253,54 @@ test('says "no program received it" only if it would have seen that', async () =
     'publish stored: sent for S, asks for no ack',
     'publish hidden: sent',
   ]);
+});
+
+test('judges a publish by the streams of its own account, and by the mappings', async () => {
+  vi.useFakeTimers({ toFake: ['performance', 'Date'] });
+  const lab = new FedPrograms();
+  const taker = (name: string | null, account: string | null, subject: string) => ({
+    name,
+    account,
+    subjects: [subject],
+    createdAt: 0,
+  });
+  lab.programs.calls.noteStreams([taker(null, null, 'old'), taker('A1', 'A', 'a'), taker('B1', 'B', 'b')]);
+  const client = lab.connect('api');
+  client.down('INFO {"connect_info":true,"remote_account":"B"}\r\n');
+
+  for (const subject of ['old', 'a', 'b']) client.up(message('PUB', subject));
+  vi.advanceTimersByTime(2_000);
+
+  expect(await lab.rows({ kind: 'publish' })).toEqual([
+    'publish old: sent',
+    'publish a: no program received it',
+    'publish b: sent for B1, asks for no ack',
+  ]);
+});
+
+test('names the mistakes of the latest run, and tells a timer from an info for each message', async () => {
+  vi.useFakeTimers({ toFake: ['performance', 'Date'] });
+  const lab = new FedPrograms();
+  const info = JSON.stringify({ stream_name: 'S', name: 'c', config: { durable_name: 'c', ack_policy: 'explicit' } });
+  const run = async (first: number, pauseMs: number) => {
+    const client = lab.connect('worker');
+    client.up(INBOX);
+    for (let n = first; n < first + 6; n++) {
+      const ack = `$JS.ACK.S.c.1.${n}.${n}.1.0`;
+      client.down(message('MSG', `a 2 ${ack}`));
+      client.up(message('PUB', ack));
+      vi.advanceTimersByTime(pauseMs);
+      client.up(message('PUB', `$JS.API.CONSUMER.INFO.S.c _INBOX.a.${n}`));
+      client.down(message('MSG', `_INBOX.a.${n} 1`, info));
+      vi.advanceTimersByTime(500);
+    }
+    client.close();
+    vi.advanceTimersByTime(2_000);
+    return (await lab.programs.calls.overview()).mistakes.map(({ kind }) => kind);
+  };
+
+  expect(await run(1, 1)).toEqual(['info-per-message']);
+  expect(await run(7, 500)).toEqual([]);
 });
 
 test('masks secret headers, also of stored messages, and keeps the start of a payload', async () => {

@@ -172,6 +172,17 @@ test('names the near subject of a program that has ended, although the payload w
   expect(found).toMatchObject({ target: 'mail.v1.sned', advice: 'mailer listens on mail.v1.send.' });
 });
 
+test('shows the update of a consumer, and gives a role any name of an ephemeral one', async () => {
+  await using p = await open();
+
+  await p.manager.consumers.update(p.name, 'work', { max_deliver: 9 });
+  await p.manager.consumers.add(p.name, { name: 'abcDEFgh', ack_policy: 'explicit' });
+  await p.manager.consumers.delete(p.name, 'abcDEFgh');
+
+  expect(await p.rows()).toContain('update consumer P/work: updated');
+  expect((await lab.host.calls.usedSubjects(p.name)).publish).toContain(`$JS.API.CONSUMER.DELETE.${p.name}.*`);
+});
+
 test('a health check in an idle program is no consumer info for each message', async () => {
   await using p = await open();
   const consumer = await p.work();

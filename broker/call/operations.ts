@@ -24,6 +24,7 @@ const OPERATIONS = {
     'get message',
     'delete message',
     'create consumer',
+    'update consumer',
     'delete consumer',
     'consumer info',
     'list consumers',

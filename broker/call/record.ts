@@ -18,6 +18,8 @@ export interface Client extends Omit<ConnectInfo, 'name'> {
   readonly isOwn: boolean;
   /** Why its calls cannot be read; `null` if they can. */
   unreadable: string | null;
+  /** The id of its account. Servers tell it from version 2.12 on. */
+  account: string | null;
   readonly connectedAt: number;
   closedAt: number | null;
   /** Whether something other than the program closed it. */

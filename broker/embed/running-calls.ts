@@ -45,7 +45,12 @@ async function readStreams(nodes: { directPort(): number }): Promise<StreamSubje
     const manager = await jetstreamManager(connection, { timeout: STREAMS_MS, checkAPI: false });
     const streams: StreamSubjects[] = [];
     for await (const { config, created } of manager.streams.list())
-      streams.push({ name: config.name, subjects: config.subjects ?? [], createdAt: Date.parse(created) });
+      streams.push({
+        name: config.name,
+        account: null,
+        subjects: config.subjects ?? [],
+        createdAt: Date.parse(created),
+      });
     return streams;
   } finally {
     await connection.close();

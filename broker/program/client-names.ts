@@ -32,6 +32,7 @@ export class ClientNames {
       version: version?.slice(0, 200) ?? null,
       protocol,
       unreadable: UNREADABLE[protocol] ?? null,
+      account: null,
       connectedAt: Date.now(),
       closedAt: null,
       isBroken: false,

@@ -66,11 +66,11 @@ export class Receipts {
       if (this.#published.size > 0 && !call.isDelivery) this.#received(call);
     } else if (operation === 'request' && outcome !== 'answered' && outcome !== 'service-error') {
       // Only its ack tells the publish of a stream from a request.
-      if (streamOf(call, streams) === null || outcome === 'waiting') return;
+      if (!takerOf(call, streams)?.name || outcome === 'waiting') return;
       call.operation = 'publish';
       this.#log.touch(call);
     } else if (operation === 'publish' && outcome === 'sent') {
-      call.stream = streamOf(call, streams);
+      call.stream = takerOf(call, streams)?.name ?? null;
       this.#log.touch(call);
       this.#sent(call);
     }
@@ -120,10 +120,11 @@ export class Receipts {
   #decide(call: CallRecord, streams: readonly StreamSubjects[]): void {
     if (call.outcome !== 'sent') return;
     // A new stream can have been missing from the list when the call was read.
-    call.stream = streamOf(call, streams);
+    const taker = takerOf(call, streams);
+    call.stream = taker?.name ?? null;
     this.#log.touch(call);
     const mayBeHidden = this.#log.unreadable.some(({ from, to }) => from <= call.at && call.at <= to);
-    if (call.stream !== null || (this.#mapped.get(call.subject) ?? 0) > call.at || mayBeHidden) return;
+    if (taker !== undefined || (this.#mapped.get(call.subject) ?? 0) > call.at || mayBeHidden) return;
     const matches = (pattern: string) => subjectMatches(call.subject, pattern);
     for (const account of this.#log.accounts) {
       if (missingUntil(account) >= call.at && [...account.subscribed.keys()].some(matches)) return;
@@ -142,11 +143,14 @@ export class Receipts {
   }
 }
 
-/** The stream that took a subject at the time of a call. */
-function streamOf({ subject, at }: CallRecord, streams: readonly StreamSubjects[]): string | null {
-  const takes = ({ subjects, createdAt }: StreamSubjects) =>
-    createdAt <= at && subjects.some((pattern) => subjectMatches(subject, pattern));
-  return streams.find(takes)?.name ?? null;
+/** The stream or the mapping that took the subject of a call at its time. */
+function takerOf({ subject, at, client }: CallRecord, streams: readonly StreamSubjects[]): StreamSubjects | undefined {
+  return streams.find(
+    ({ account, subjects, createdAt }) =>
+      createdAt <= at &&
+      (account ?? client.account) === (client.account ?? account) &&
+      subjects.some((pattern) => subjectMatches(subject, pattern)),
+  );
 }
 
 function payloadKeyOf(call: CallRecord): number {

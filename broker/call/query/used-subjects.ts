@@ -23,7 +23,7 @@ export async function usedSubjectsOf(log: CallLog, program: string): Promise<Use
     const lacksSome = account !== undefined && account.setUp.droppedUntil + missingUntil(account) > 0;
     if (lacksSome || client.unreadable !== null) used.isWhole = false;
     used.calls++;
-    const name = consumer?.config?.isDurable === false && ID.test(consumer.name) ? '*' : consumer?.name;
+    const name = consumer?.config?.isDurable === false ? '*' : consumer?.name;
     // The first put of an object purges nothing, but the next run replaces it.
     if (operation === 'put object' && stream !== null) publish.keep([apiSubjects.purgeStream(stream)]);
     if (operation === 'reply' && call.count === 0) publish.keep(['_INBOX.>']);

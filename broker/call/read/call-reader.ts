@@ -108,6 +108,8 @@ export class CallReader {
   /** Reads a frame of the server. Returns the call that it begins or ends. */
   received(frame: Frame): CallRecord | null {
     if (frame.verb === '-ERR') return this.#error(frame);
+    if (frame.verb === 'INFO')
+      this.#client.account ??= /"remote_account":"([^"]{1,200})"/.exec(frame.arguments)?.[1] ?? null;
     if (this.#connect !== null && (frame.verb === 'PONG' || frame.isMessage)) {
       if (frame.isMessage) this.#connect.outcome = 'connected';
       else this.#log.end(this.#connect, 'connected', frame);

@@ -10,6 +10,8 @@ import { apiErrorIn, consumerIn, fieldIn, headerIn, pubAckIn, statusIn, storedIn
 
 /** The two error codes for "wrong last sequence", and that for "no message found" (server/errors.json). */
 const [CONFLICTS, NO_MESSAGE] = [new Set([10071, 10164]), 10037];
+const DESCRIBES_CONSUMER = new Set<Operation>(['consumer info', 'create consumer', 'update consumer']);
+const FOR_STREAM = /\nNats-(?:Msg-Id:|Expected-|Batch-Id:)/;
 /** A request can have further answers, such as `$SRV.PING`. So many answered requests wait for them. */
 const MAX_ANSWERED = 200;
 /** A permissions violation names only the subject. It is looked for among so many of the latest publishes. */
@@ -49,8 +51,7 @@ export class Requests {
     // The reply subject of a fast batch ends with its operation (ADR-50): 1 appends and gets no answer, 4 is a ping.
     const fast = reply?.endsWith('.$FI') ? reply.at(-5) : undefined;
     const waits = reply !== null && fast !== '1';
-    const isForStream =
-      fast !== undefined || headers.includes('\nNats-Msg-Id:') || headers.includes('\nNats-Expected-');
+    const isForStream = fast !== undefined || FOR_STREAM.test(headers);
     const call = this.#begin(
       write ?? (waits && !isForStream ? 'request' : 'publish'),
       subject,
@@ -66,7 +67,13 @@ export class Requests {
   /** Records a request to the JetStream API. */
   ask(frame: Frame, subject: string, request: ApiRequest): CallRecord {
     const read = bucketReadOf(request, frame);
-    const call = this.#begin(read?.operation ?? request.operation, subject, frame, frame.reply);
+    const isUpdate = request.operation === 'create consumer' && fieldIn(frame, 'action') === 'update';
+    const call = this.#begin(
+      read?.operation ?? (isUpdate ? 'update consumer' : request.operation),
+      subject,
+      frame,
+      frame.reply,
+    );
     const { stream, consumer } = request;
     call.stream = stream;
     if (stream !== null && consumer !== null) call.consumer = this.#log.open.consumer(stream, consumer);
@@ -197,7 +204,7 @@ export class Requests {
       const stored = storedIn(frame, isDirect);
       call.sequence = stored.sequence;
       if (isDeleteMarker(operation, stored)) call.note({ text: 'deleted' }).outcome = 'not-found';
-    } else if (operation === 'consumer info' || operation === 'create consumer' || kindOf(operation) !== 'api') {
+    } else if (DESCRIBES_CONSUMER.has(operation) || kindOf(operation) !== 'api') {
       const info = consumerIn(frame);
       if (info === null) return;
       call.consumer = this.#log.open.consumer(info.stream, info.name);

@@ -7,7 +7,7 @@ import { entryOf } from './subjects.ts';
 const MAX_REMEMBERED = 200;
 /** The stream or consumer is not there, or is there already (server/errors.json). */
 const THERE_OR_NOT = new Set([10059, 10014, 10149, 10058, 10148, 10013]);
-const MAKES = new Set(['create stream', 'update stream', 'create consumer']);
+const MAKES = new Set(['create stream', 'update stream', 'create consumer', 'update consumer']);
 
 /**
  * Folds the calls of one connection that are steps of another. A client library makes one method of several calls, and

@@ -119,7 +119,14 @@ export const LogOverview = LogSettings.extend({
 export type LogOverview = z.infer<typeof LogOverview>;
 
 /** A stream with the subjects that it takes. The log needs them to tell a stored publish from one that nobody got. */
-export const StreamSubjects = z.object({ name: z.string(), subjects: z.array(z.string()), createdAt: z.number() });
+export const StreamSubjects = z.object({
+  /** `null` for subjects that are mapped to others. */
+  name: z.string().nullable(),
+  /** The id of its account; `null` if that is not known. */
+  account: z.string().nullable(),
+  subjects: z.array(z.string()),
+  createdAt: z.number(),
+});
 export type StreamSubjects = z.infer<typeof StreamSubjects>;
 
 /** The programs that a name means: "unnamed go" is also each "unnamed go 7". */

@@ -122,6 +122,12 @@ export const KEPT_BYTES = 4_096;
 /** A publish that has reached no program after this time counts as not received. */
 export const RECEIVED_WITHIN_MS = 1_000;
 
+/** What stands between a result and its note in running text: "answered by pricing", "error 10065: subjects overlap". */
+export function noteSeparatorOf({ outcome, resultNote }: Call): string {
+  if (resultNote === '') return '';
+  return outcome === 'stored' || /^(?:by|of|to|for|after|before|within|without|so far)\b/.test(resultNote) ? ' ' : ': ';
+}
+
 /** Whether "errors only" shows a call of this level. */
 export function isProblem(level: Level): boolean {
   return level === 'error' || level === 'warning';

@@ -1,10 +1,13 @@
 import { randomBytes } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { ownLogins, type LabSecrets, type OwnLogins } from '#broker/config/index.ts';
+import type { CallClient } from '#broker/host/call-client.ts';
 import type { PublishCounts } from '#broker/host/program-client.ts';
 import { Cluster, portsIn, type BrokerHost, type ClusterLayout, type ClusterTimings } from '#broker/index.ts';
 import type { NodeMonitor } from '#broker/monitor/index.ts';
 import { OPEN_ACCESS, type AccountExtras, type LabAccess } from '#domain/access/lab-access.ts';
-import type { LogOverview, StreamSubjects } from '#domain/call/call-log.ts';
+import { accountsOf } from '#domain/access/lab-access.ts';
+import type { StreamSubjects } from '#domain/call/call-log.ts';
 import { regionNodes, type LabSite } from '#domain/lab/lab-shape.ts';
 import type { ServerProgram } from '#domain/lab/lab.ts';
 import type { LabListeners } from '#domain/lab/listeners.ts';
@@ -18,6 +21,7 @@ import type { Server } from '#platform/nats/dial.ts';
 import { LOCAL_PACE } from '#platform/nats/pinned-connection.ts';
 import { SystemSession } from '#platform/nats/system-session.ts';
 import { NodePoller, type NodePollerOptions } from './node-poller.ts';
+import { streamSubjectsIn } from './stream-subjects.ts';
 
 type Polling = Omit<
   NodePollerOptions,
@@ -47,6 +51,7 @@ export class LabRun implements TargetSession {
   readonly logins: OwnLogins;
   /** Aborted when the lab stops, to cancel all work that depends on these servers. */
   readonly over = new AbortController();
+  #notedStreams: StreamSubjects[] = [];
 
   constructor(options: {
     host: BrokerHost;
@@ -118,9 +123,16 @@ export class LabRun implements TargetSession {
     return this.cluster.access.encryption === 'none' ? this.host.programs.hear() : null;
   }
 
-  async callLog(streams: readonly StreamSubjects[]): Promise<LogOverview> {
-    await this.host.calls.noteStreams(streams);
-    return this.host.calls.overview();
+  /** The call log, after it was told the streams of the last poll. */
+  async callLog(): Promise<CallClient> {
+    const { account, access } = this.cluster;
+    const streams = streamSubjectsIn(
+      [...this.pollers.values()].flatMap(({ monitor }) => monitor.lastAccounts),
+      accountsOf(account, access).flatMap(({ mappings }) => mappings),
+    );
+    if (!isDeepStrictEqual(streams, this.#notedStreams))
+      await this.host.calls.noteStreams((this.#notedStreams = streams));
+    return this.host.calls;
   }
 
   get networkAddress(): string | null {

@@ -11,7 +11,6 @@ import { untoldGroups } from '#features/target/service/group-of.ts';
 import { newAnswers } from '#features/target/service/new-answers.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
 import { strandedGroups } from '#features/target/service/stranded.ts';
-import { streamSubjectsIn } from '#features/target/service/stream-subjects.ts';
 import type { Target, TargetSession } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
@@ -236,7 +235,10 @@ export class HealthService {
         watch.answers.map(async ({ node, varz = null }) => [node, await askMore(run.monitorOf(node), varz)] as const),
       ),
       accountFacts(run.account).catch(() => null),
-      run.callLog?.(streamSubjectsIn(watch.answers)).catch(() => undefined),
+      run
+        .callLog?.()
+        .then((log) => log.overview())
+        .catch(() => undefined),
       isOutside(this.#target) || this.#chunks.update(run.account, watch.answers),
     ]);
     if (this.#target.runOrNull !== run) return;

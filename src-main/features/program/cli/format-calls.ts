@@ -1,7 +1,7 @@
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import type { CallFilter } from '#domain/call/call-log.ts';
-import { KEPT_BYTES, type Call, type CallDetail, type CallFrame } from '#domain/call/call.ts';
+import { KEPT_BYTES, noteSeparatorOf, type Call, type CallDetail, type CallFrame } from '#domain/call/call.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatClock, formatClockMs, formatLength } from '#domain/text/elapsed.ts';
@@ -32,7 +32,7 @@ export function listLines(
   const none =
     programs.length === 0
       ? 'No program has connected. `jetlab connect` shows how to connect one.'
-      : `No ${what} ${Object.keys(filter).every((key) => key === 'errors') ? 'is in the log' : 'matches'}, which began at ${formatClock(since)}.`;
+      : `No ${what} ${Object.keys(filter).every((key) => key === 'errors') ? 'is there' : 'matches'}. The log began at ${formatClock(since)}.`;
   const more = `The newest ${formatCount(calls.length)} of ${formatCountOf(total, 'call')}. --limit shows more, --id one with its frames.`;
   return [
     ...named.flatMap(({ text, advice }) => [style.late(visibleText(text)), `  ${visibleText(advice)}`]),
@@ -105,7 +105,8 @@ function cellsOf(call: Call, style: Style | null): string[] {
   ];
 }
 
-function resultOf({ level, result, resultNote }: Call, style: Style): string {
+function resultOf(call: Call, style: Style): string {
+  const { level, result, resultNote } = call;
   const paint = level === 'error' ? style.bad : level === 'warning' ? style.late : (text: string) => text;
-  return [paint(result), visibleText(resultNote)].filter(Boolean).join(level === 'error' ? ': ' : ' ');
+  return paint(result) + noteSeparatorOf(call) + visibleText(resultNote);
 }

@@ -1,13 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import type { CallClient } from '#broker/host/call-client.ts';
 import { callersNamed, type LogOverview } from '#domain/call/call-log.ts';
-import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 import type { PublishDraft } from '#features/message/model/publish-draft.ts';
 import type { TraceReport } from '#features/message/model/trace.ts';
 import type { Settings } from '#features/settings/model/settings.ts';
 import { newAnswers } from '#features/target/service/new-answers.ts';
-import { streamSubjectsIn } from '#features/target/service/stream-subjects.ts';
 import { serve, type Served, type ValueSource } from '#platform/rpc/serve.ts';
 import { calls } from '../contract/calls.ts';
 import { callError } from '../model/errors.ts';
@@ -33,8 +32,8 @@ export class CallService implements Disposable {
   readonly served: Served<typeof calls>;
   readonly #lab: LabService;
   readonly #stops: (() => void)[];
-  /** The streams that the log of a run knows, and when the servers were last asked for them. */
-  #noted: { run: LabRun; streams: string; askedAt: number } | null = null;
+  /** When the servers were last asked for their streams. */
+  #askedAt = Number.NEGATIVE_INFINITY;
 
   constructor({ lab, settings, trace }: Parts) {
     this.#lab = lab;
@@ -52,7 +51,7 @@ export class CallService implements Disposable {
       'calls.summary': async () => (await this.#fresh()).overview(),
       'calls.list': async (query) => (await this.#fresh()).page(query),
       'calls.detail': async ({ id }) => {
-        const detail = await (await this.#log(lab.run)).detail(id);
+        const detail = await (await lab.run.callLog()).detail(id);
         if (detail === null) throw callError('call-unknown', { id });
         return detail;
       },
@@ -85,26 +84,15 @@ export class CallService implements Disposable {
   /** The log, after the servers were asked for their streams. They are seldom asked while no window is open. */
   async #fresh() {
     const { run } = this.#lab;
-    if (this.#noted?.run !== run || performance.now() - this.#noted.askedAt > STREAMS_FRESH_MS) {
+    if (performance.now() - this.#askedAt > STREAMS_FRESH_MS) {
       await newAnswers(this.#lab);
-      this.#noted = { run, streams: '', askedAt: performance.now() };
+      this.#askedAt = performance.now();
     }
-    return this.#log(run);
-  }
-
-  /** The log, after it was told the streams of the last poll. */
-  async #log(run: LabRun) {
-    const streams = streamSubjectsIn(this.#lab.watch.answers);
-    const text = JSON.stringify(streams);
-    if (this.#noted?.run !== run || this.#noted.streams !== text) {
-      this.#noted = { askedAt: 0, ...this.#noted, run, streams: text };
-      await run.host.calls.noteStreams(streams);
-    }
-    return run.host.calls;
+    return run.callLog();
   }
 
   /** A topic that asks the log again and again while it has its subscriber, and delivers what has changed. */
-  #polled<T>(everyMs: number, read: (log: LabRun['host']['calls']) => Promise<T>): ValueSource<T | null> {
+  #polled<T>(everyMs: number, read: (log: CallClient) => Promise<T>): ValueSource<T | null> {
     return {
       subscribe: (deliver) => {
         const over = new AbortController();
@@ -114,7 +102,8 @@ export class CallService implements Disposable {
             const run = this.#lab.runOrNull;
             const value =
               run &&
-              (await this.#log(run)
+              (await run
+                .callLog()
                 .then(read)
                 .catch(() => null));
             const text = JSON.stringify(value);

@@ -77,7 +77,9 @@ test.each(['users', 'operator'] as const)(
         : files.map((credentials) => ({ authenticator: credsAuthenticator(credentials) }));
 
     const limited = await lab.connect(['n1'], { ...ann, name: 'limited' });
-    await lab.connect(['n1'], { ...bob, name: 'other' });
+    const other = await lab.connect(['n1'], { ...bob, name: 'other' });
+    await (await jetstreamManager(other)).streams.add({ name: 'S', subjects: ['s'] });
+    other.publish('s');
     await expect(lab.connect(['n1'], { token: 'hush-token', name: 'refused' })).rejects.toThrow(/Authorization/);
     limited.subscribe('theirs', { callback: () => undefined });
     await limited.request('theirs').catch(() => null);
@@ -87,6 +89,11 @@ test.each(['users', 'operator'] as const)(
       'subscribe theirs: denied',
       'request theirs: denied',
     ]);
+    // The links and the monitor port must mean the same by an account.
+    await until(
+      'the stream of a publish',
+      async () => (await lab.call('calls.list', { filter: { subject: 's' }, limit: 1 })).calls[0]?.stream,
+    );
     const secrets = files.flatMap((bytes) => String(bytes).match(/^[\w.-]{50,}$/gm) ?? []);
     expect(secrets.length).toBeGreaterThanOrEqual(files.length);
     const saved = gunzipSync(Buffer.from(await lab.call('health.picture', null), 'base64')).toString();

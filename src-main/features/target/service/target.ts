@@ -1,9 +1,9 @@
+import type { CallClient } from '#broker/host/call-client.ts';
 import type { PublishCounts } from '#broker/host/program-client.ts';
 import type { Login } from '#broker/login/index.ts';
 import type { NodeMonitor, StreamDetail } from '#broker/monitor/index.ts';
 import type { ObservedPublish } from '#broker/program/index.ts';
 import type { AccountExtras } from '#domain/access/lab-access.ts';
-import type { LogOverview, StreamSubjects } from '#domain/call/call-log.ts';
 import type { NodeName, NodeState } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { LabLimits } from '#domain/limits/limits.ts';
@@ -132,8 +132,8 @@ export interface TargetSession {
   hearPublishes: ((forMs: number) => Promise<ObservedPublish[]>) | null;
   /** Begins to count what applications publish. Only the lab can, and only while it can read all its clients. */
   readonly countPublishes?: () => Promise<PublishCounts | null>;
-  /** The programs in the call log and their mistakes, judged with these streams. Only the lab has a call log. */
-  readonly callLog?: (streams: readonly StreamSubjects[]) => Promise<LogOverview>;
+  /** The log of the programs' calls. Only the lab has one. */
+  readonly callLog?: () => Promise<CallClient>;
   /** The address of the lab's network listener; `null` while it is closed. Other servers have none. */
   readonly networkAddress?: string | null;
 }

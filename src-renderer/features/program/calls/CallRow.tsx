@@ -37,7 +37,7 @@ export const CallRow = memo(
           {clockMs(at)}
         </span>
         <span role="gridcell" className={styles.program} title={program}>
-          {visibleText(program)}
+          {visibleText(program.replace(/^unnamed .* (?=\d+$)/, 'unnamed '))}
         </span>
         <span role="gridcell">{operation}</span>
         <span role="gridcell" title={`${target} ${targetNote}`.trim()}>

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Call } from '#domain/call/call.ts';
+import { noteSeparatorOf, type Call } from '#domain/call/call.ts';
 import { DATA_NOTICE, fittingRows, shortened } from '../../model/answer.ts';
 import { Millis, tool } from '../tool.ts';
 
@@ -48,13 +48,14 @@ export const calls = tool({
   },
 });
 
-function rowOf({ id, at, program, operation, target, targetNote, result, resultNote, durationMs }: Call) {
+function rowOf(call: Call) {
+  const { id, at, program, operation, target, targetNote, result, resultNote, durationMs } = call;
   return {
     id,
     at: Math.round(at),
     program,
     call: [operation, target, targetNote].filter(Boolean).join(' '),
-    result: [result, resultNote].filter(Boolean).join(' '),
+    result: result + noteSeparatorOf(call) + resultNote,
     ms: durationMs === null ? undefined : Math.round(durationMs),
   };
 }
