@@ -41,7 +41,11 @@ test('a user opens WebSocket, and the sample runs in a page of an allowed origin
     await own.goto(url);
     await expect.poll(() => printed).toContain('received orders.created: {"id":1}');
     await app.open('Cluster');
-    await expect(page.getByRole('main')).toContainText(/my-page.*Not watched\. It connects by WebSocket/);
+    await page.getByRole('region', { name: 'Your programs' }).getByRole('link', { name: 'my-page' }).click();
+    await expect(page.getByRole('grid', { name: 'Calls' })).toContainText(
+      /publish.*orders\.created.*received by my-page/,
+    );
+    await page.goBack();
     await page.goBack();
   });
 
