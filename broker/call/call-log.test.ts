@@ -217,7 +217,7 @@ test('the ledger from the log is that which a watch holds', async () => {
       return [...sent, ...taken].map((entry) => ({
         ...entry,
         ...timeless,
-        ...(entry.size > 4_096 && { gist: null, marks: null }),
+        ...(entry.size > 4_096 && { gist: null, marks: null, fields: null }),
       }));
     }),
   );

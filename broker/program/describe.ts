@@ -7,7 +7,7 @@ import { idIn, printOf } from './hash.ts';
 import { marksOf } from './marks.ts';
 
 /** What the ledger needs of a message beyond its call: the facts that only its bytes have. */
-export type Described = Pick<Sent, 'id' | 'print' | 'gist' | 'marks' | 'isConditional' | 'batch' | 'reply'>;
+export type Described = Pick<Sent, 'id' | 'print' | 'gist' | 'marks' | 'fields' | 'isConditional' | 'batch' | 'reply'>;
 
 /**
  * A message's role in a fast batch, indexed by the operation number in its reply subject (ADR-50): 0 start, 1 append, 2
@@ -48,12 +48,13 @@ function describe(
   const headers = message.headers.length === 0 ? '' : message.headers.toString();
   const id = headers === '' ? null : idIn(headers);
   const subject = ownSubjectOf(message.subject) ?? message.subject;
-  const { gist = null, marks = null } = withMarks ? marksOf({ subject, id, print }, payload) : {};
+  const { gist = null, marks = null, fields = null } = withMarks ? marksOf({ subject, headers, print }, payload) : {};
   return {
     id,
     print,
     gist,
     marks,
+    fields,
     isConditional: headers.includes('\nNats-Expected-Last-S'),
     batch: reply?.endsWith('.$FI') ? fastBatchIn(reply) : atomicBatchIn(headers),
     // A message in the middle of a fast batch gets no answer, although it has a reply subject.

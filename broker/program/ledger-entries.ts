@@ -63,7 +63,8 @@ export function sentOf(call: CallRecord, described: Described): Sent {
   };
 }
 
-export function deliveryOf(call: CallRecord, { id, print, gist, marks, reply: ackSubject }: Described): Delivery {
+export function deliveryOf(call: CallRecord, described: Described): Delivery {
+  const { id, print, gist, marks, fields, reply: ackSubject } = described;
   const { client, at, subject, size, endedAt, consumer, sequence, count, outcome, rare } = call;
   const reply = endedAt === null ? null : (REPLIES[outcome] ?? null);
   return {
@@ -76,6 +77,7 @@ export function deliveryOf(call: CallRecord, { id, print, gist, marks, reply: ac
     print,
     gist,
     marks,
+    fields,
     trip: rare?.trip ?? null,
     stream: consumer?.stream ?? '',
     consumer: consumer?.name ?? '',

@@ -7,7 +7,7 @@ import {
   isObjectChunk,
   isObjectWrite,
   isSettled,
-  MAX_MARKS,
+  hasMaxMarks,
   shapeOf,
   wasFine,
   type Sent,
@@ -32,7 +32,7 @@ export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set
     );
     const isShared = ({ attempt, input }: ResultMatch) =>
       keys.get(attempt.subject)?.some((match) => match.input !== input) === true;
-    const partlyRead = combinedOf(book.entries).filter(({ marks }) => (marks?.length ?? 0) >= MAX_MARKS);
+    const partlyRead = combinedOf(book.entries).filter(hasMaxMarks);
     const putsObjects = [...keys.keys()].some((subject) => isObjectWrite({ subject }));
     for (const entry of book.entries) {
       if (entry.isTouched && mayBeIn(partlyRead, entry)) {

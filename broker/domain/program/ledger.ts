@@ -20,11 +20,11 @@ export interface Observed {
   /** The hash of the payload without its time stamps; `null` if messages came too fast to read their payloads. */
   gist: number | null;
   /**
-   * Hashes of the words in the subject, id and payload that can identify a piece of work, such as an order number. Long
-   * words have positive hashes. Short words, which can be equal by chance, have negative ones. `null` if messages came
-   * too fast to read their payloads.
+   * The words in the subject, headers and payload that can identify a piece of work, such as an order number (see
+   * `Ids`). `null` if messages came too fast to read their payloads.
    */
-  marks: number[] | null;
+  marks: readonly number[] | null;
+  fields: readonly number[] | null;
   /** The fault that hit the message or its ack. */
   trip: TripKind | null;
 }
@@ -107,8 +107,8 @@ export const MAX_MARKS = 64;
 export const MAX_READ_BYTES = 16_384;
 
 /** Whether a message may have ids that are not among its `marks`. */
-export function isPartlyRead({ marks, size }: Observed): boolean {
-  return (marks?.length ?? 0) >= MAX_MARKS || size > MAX_READ_BYTES;
+export function hasMaxMarks({ marks }: Pick<Observed, 'marks'>): boolean {
+  return (marks?.length ?? 0) >= MAX_MARKS;
 }
 
 /** An ack that takes longer than this may have arrived after the program had stopped waiting for it. */

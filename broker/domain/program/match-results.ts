@@ -1,15 +1,7 @@
 import { killAfter, type Evidence } from './evidence.ts';
+import { causeFinder } from './find-causes.ts';
 import type { Deliveries } from './judge-deliveries.ts';
-import {
-  isKeyWrite,
-  isPartlyRead,
-  isSettled,
-  shapeOf,
-  TIMELY_MS,
-  wasFine,
-  type Sent,
-  type Delivery,
-} from './ledger.ts';
+import { isKeyWrite, hasMaxMarks, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Delivery } from './ledger.ts';
 import type { Message } from './messages.ts';
 
 /**
@@ -17,11 +9,6 @@ import type { Message } from './messages.ts';
  * inputs in progress can exceed the limit. None of its results is then matched by order.
  */
 const MAX_COMPARISONS = 500_000;
-/**
- * Short words, such as small numbers, are used to match a result to its input only while at most this many inputs are
- * in progress. With more inputs, such words are likely to be equal by chance.
- */
-const MAX_INPUTS_FOR_SHORT_WORDS = 32;
 /**
  * For this long after an input was acked, a publish can still be matched to the input if the input has no result yet.
  */
@@ -42,7 +29,7 @@ export interface ResultMatch {
   /**
    * How the publish was matched to the input.
    *
-   * - `content`: the publish has a word that only this input has, such as an order id.
+   * - `content`: the publish has an id of this input, such as an order id or a trace id. A trace ties in the same way.
    * - `order`: the program had only this input in progress.
    * - `guess`: the program had several inputs in progress, and this one was next. A guess keeps the counts right, but
    *   is not enough to prove a mistake.
@@ -52,14 +39,17 @@ export interface ResultMatch {
 
 type Publish = Pick<ResultMatch, 'attempt' | 'message'>;
 
-/** Matches the publishes of one program to the inputs that caused them, for each stream that it publishes to. */
+/**
+ * Matches the publishes of one program to the inputs that caused them, for each stream that it publishes to. A count
+ * needs an input for each result, so results without ids are dealt out in order, which a trace does not do.
+ */
 export function matchResults(
   inputs: readonly Deliveries[],
   messages: readonly Message[],
   evidence: Evidence,
 ): ResultMatch[] {
   const consumers = [...Map.groupBy(inputs, ([{ stream, consumer }]) => `${stream} ${consumer}`).values()];
-  const finders = new Map(consumers.map((own) => [own, inputFinder(own)]));
+  const causesOf = causeFinder(inputs, messages, evidence);
   return [...Map.groupBy(messages, ({ stream }) => stream)].flatMap(([stream, all]) => {
     const publishes = all
       .flatMap((message) => message.attempts.map((attempt) => ({ attempt, message })))
@@ -69,14 +59,24 @@ export function matchResults(
       const shapes = new Set(own.flatMap(([taken]) => (taken.stream === stream ? shapeOf(taken.subject) : [])));
       return { own, results: publishes.filter(({ attempt }) => !shapes.has(shapeOf(attempt.subject))) };
     });
-    const byContent = sources
-      .map(({ own, results }) => ({
-        results,
-        matches: tiesOf(results.map((result) => finders.get(own)?.(result) ?? [])),
-      }))
-      .filter(({ matches, results }) => matches.length > 0 && matches.length >= results.length / 10)
-      .map(({ matches }) => matches);
-    if (byContent.length > 0) return withOtherKeys(closestOf(byContent), publishes, inputs, evidence);
+    const byContent = sources.flatMap(({ own, results }) => {
+      const isOwn = new Set(own);
+      const matches = results.flatMap((result) =>
+        causesOf(result.attempt).flatMap((cause): ResultMatch[] =>
+          isOwn.has(cause.input) ? [{ ...result, ...cause, by: 'content' }] : [],
+        ),
+      );
+      return matches.length >= results.length / 10 ? matches : [];
+    });
+    // A list of all ids so far can be too long to read, and the part that was read lacks the newest id.
+    const lacksIds = publishes.some(({ attempt }) => hasMaxMarks(attempt) && causesOf(attempt).length === 0);
+    if (byContent.length > 0 && !lacksIds)
+      return withOtherKeys(
+        byContent.toSorted((a, b) => a.attempt.at - b.attempt.at),
+        publishes,
+        inputs,
+        evidence,
+      );
     const possible = sources.filter(({ results }) => results.length > 0);
     const common = possible.map(({ results }) => new Set(results));
     const results = publishes.filter((publish) => common.every((set) => set.has(publish)));
@@ -107,88 +107,6 @@ function withOtherKeys(
     .filter((writes) => Math.abs(writes.filter(({ attempt }) => wasFine(attempt)).length / own.length - 1) < 0.2)
     .flatMap((writes) => tieByOrder(own, writes, evidence));
   return byOrder.length === 0 ? matches : [...matches, ...byOrder].toSorted((a, b) => a.attempt.at - b.attempt.at);
-}
-
-/**
- * Returns a function that finds the inputs of a publish by content. An input matches if the publish contains a long
- * word, such as an id, that only this input has. The likeliest input comes first.
- */
-function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => ResultMatch[] {
-  const owners = new Map<number, Deliveries[] | 'common'>();
-  for (const input of inputs) {
-    for (const mark of input[0].marks ?? []) {
-      const known = owners.get(mark) ?? [];
-      if (mark < 0 || known === 'common') continue;
-      // Several inputs may share a word if their content is the same, because a publisher can have stored one message
-      // twice.
-      const isOwn = known.length < 10 && known.every(([{ gist }]) => gist === input[0].gist);
-      owners.set(mark, isOwn ? [...known, input] : 'common');
-    }
-  }
-  return (publish) => {
-    const { at, marks } = publish.attempt;
-    const owned = (marks ?? []).flatMap((mark) => {
-      const own = owners.get(mark) ?? [];
-      return own === 'common' ? [] : own;
-    });
-    const named = [...Map.groupBy(owned, (input) => input)]
-      .flatMap(([input, { length: score }]) => {
-        const delivery = input.findLast((taken) => taken.hasArrived && taken.at < at);
-        return delivery === undefined ? [] : [{ input, delivery, score }];
-      })
-      .toSorted((a, b) => b.score - a.score || b.delivery.at - a.delivery.at);
-    return [...Map.groupBy(named, ({ input }) => input[0].gist).values()]
-      .flatMap((equal) => equal.slice(0, 1))
-      .map(({ input, delivery }) => ({ ...publish, input, delivery, by: 'content' }));
-  };
-}
-
-/**
- * Decides which inputs a publish belongs to if it contains the ids of several inputs. Usually the publish is the result
- * of all of them, such as the sum of a batch. But a program may also mention inputs that already have their result, for
- * example in a list of the ids that it has seen. In that case each publish is matched only to its likeliest input. If
- * such a list is too long for Jetlab to read in full, no publish is matched at all, because the part that was read may
- * lack the newest id.
- *
- * @param named for each publish, oldest first, the inputs whose ids it contains
- */
-function tiesOf(named: readonly ResultMatch[][]): ResultMatch[] {
-  const served = new Map<Delivery, ResultMatch[]>();
-  for (const matches of named) {
-    for (const match of matches) {
-      const earlier = served.get(match.delivery) ?? [];
-      const isServed = ({ attempt, message }: ResultMatch) =>
-        message !== match.message && wasFine(attempt) && shapeOf(attempt.subject) === shapeOf(match.attempt.subject);
-      if (matches.length > 1 && earlier.some(isServed)) {
-        const likeliest = named.flatMap((all) => all.slice(0, 1));
-        return likeliest.some(({ attempt }) => isPartlyRead(attempt)) ? [] : likeliest;
-      }
-      if (earlier.push(match) === 1) served.set(match.delivery, earlier);
-    }
-  }
-  return named.flat();
-}
-
-/**
- * Keeps, for each publish, only the matches from one consumer. Inputs of several consumers can match, because the same
- * id passes through all stages of a pipeline. Prefers the stream whose deliveries are closest in time to the publishes.
- * Within that stream, prefers the consumer whose acks are closest. Both are measured by the median.
- */
-function closestOf(byConsumer: ResultMatch[][]): ResultMatch[] {
-  const median = (matches: ResultMatch[], timeOf: (delivery: Delivery) => number) =>
-    matches.map(({ delivery, attempt }) => Math.abs(attempt.at - timeOf(delivery))).toSorted((a, b) => a - b)[
-      matches.length >> 1
-    ] ?? 0;
-  const byStream = Map.groupBy(byConsumer.flat(), ({ delivery }) => delivery.stream);
-  const farthestFirst = byConsumer
-    .map((matches) => ({
-      matches,
-      fromDelivery: median(byStream.get(matches[0]?.delivery.stream ?? '') ?? [], ({ at }) => at),
-      fromAck: median(matches, ({ at, repliedAt }) => repliedAt ?? at),
-    }))
-    .toSorted((a, b) => b.fromDelivery - a.fromDelivery || b.fromAck - a.fromAck)
-    .flatMap(({ matches }) => [...Map.groupBy(matches, ({ attempt }) => attempt)]);
-  return [...new Map(farthestFirst).values()].flat().toSorted((a, b) => a.attempt.at - b.attempt.at);
 }
 
 /**
@@ -234,19 +152,15 @@ function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[]
       continue;
     }
     const before = latest.get(message);
-    const named = (inProgress.length > MAX_INPUTS_FOR_SHORT_WORDS ? [] : inProgress).filter(({ delivery }) =>
-      sharesOwnMark(attempt, delivery, inProgress),
-    );
-    const candidates = named.length === 1 ? named : inProgress;
     const next =
-      candidates.find(({ input }) => input === before?.input) ??
-      candidates.toSorted(
+      inProgress.find(({ input }) => input === before?.input) ??
+      inProgress.toSorted(
         (a, b) =>
           Number(a.results >= perInput) - Number(b.results >= perInput) ||
           (a.delivery.repliedAt ?? evidence.now) - (b.delivery.repliedAt ?? evidence.now),
       )[0] ??
       last;
-    const isCertain = candidates.length <= 1;
+    const isCertain = inProgress.length <= 1;
     let match: ResultMatch;
     if (before && next?.input !== before.input && !wasFine(before.attempt)) match = { ...before, attempt };
     else if (next === undefined) continue;
@@ -286,11 +200,4 @@ function isRewrite(
   const isStillOpen = repliedAt > write.at && inProgress.some((held) => held.delivery === delivery);
   const isFirstDone = inProgress.every((held) => (held.delivery.repliedAt ?? Infinity) >= repliedAt);
   return hasWaited && isStillOpen && isFirstDone && (!isSettled(write) || next === undefined || next.at > repliedAt);
-}
-
-/** Whether the publish and this delivery share a word, such as an id, that no other input in progress has. */
-function sharesOwnMark({ marks }: Sent, delivery: Delivery, inProgress: readonly { delivery: Delivery }[]): boolean {
-  const isOwn = (mark: number) =>
-    inProgress.every((other) => other.delivery === delivery || !other.delivery.marks?.includes(mark));
-  return marks?.some((mark) => delivery.marks?.includes(mark) === true && isOwn(mark)) ?? false;
 }

@@ -18,6 +18,7 @@ const heard = {
   trip: null,
   gist: null,
   marks: null,
+  fields: null,
   isConditional: false,
   batch: null,
 };
