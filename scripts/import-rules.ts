@@ -84,6 +84,6 @@ export const FEATURE_ORDER: readonly string[] = [
   ['monitor', 'history', 'diagnosis', 'health', 'connection'],
   // Features that work on the lab.
   ['settings', 'cluster', 'access', 'limits', 'listener', 'election', 'metrics', 'timeline'],
-  ['recording', 'load', 'program', 'fault', 'lab-state', 'member', 'help'],
+  ['recording', 'load', 'program', 'trace', 'fault', 'lab-state', 'member', 'help'],
   Object.keys(OPTIONAL_FEATURES),
 ].flat();

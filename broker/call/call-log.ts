@@ -15,6 +15,8 @@ const MAX_UNREADABLE = 100;
 
 /** The memory of one program. */
 export interface Account {
+  /** The name that its first connection had in the log. */
+  readonly name: string;
   /** Connections, subscriptions and API calls. They have a share apart, so that a program's messages do not push out its start. */
   readonly setUp: Share;
   readonly messages: Share;
@@ -167,7 +169,7 @@ export class CallLog {
   }
 
   /** A connection without a name takes the first account of its language that no open connection uses. */
-  #accountFor({ program, isUnnamed }: Client): Account {
+  #accountFor({ program, label, isUnnamed }: Client): Account {
     let key = program;
     for (let slot = 2; isUnnamed && this.#accounts.get(key)?.clients.size; slot++) key = `${program} ${slot}`;
     const known = this.#accounts.get(key);
@@ -175,6 +177,7 @@ export class CallLog {
     if (this.#accounts.size >= MAX_PROGRAMS) this.#dropAccount();
     const share = () => new Share((bytes) => (this.#bytes += bytes));
     const account = {
+      name: label,
       setUp: share(),
       messages: share(),
       clients: new Set<Client>(),

@@ -38,6 +38,7 @@ export interface Consumer {
     /** Whether a client library has made it for one reader: an ordered consumer, a watch, or the get of an object. */
     isOrdered: boolean;
     isDurable: boolean;
+    createdAt: number;
   } | null;
   /** The deliveries without an answer, by stream sequence. */
   readonly open: Map<number, CallRecord>;

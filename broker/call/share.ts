@@ -152,6 +152,32 @@ export function framesOf({ page: first, lastFrame }: CallRecord): KeptFrame[] {
   return frames.reverse();
 }
 
+/** Where the parts of a frame are in a page. */
+export interface FramePlace {
+  page: Page;
+  lineAt: number;
+  headersAt: number;
+  payloadAt: number;
+  payloadEnd: number;
+  tail: number;
+}
+
+/** Finds the first frame of a call without making buffers, for a reader of very many calls. */
+export function placeOfMessage({ page: first, lastFrame }: CallRecord): FramePlace | null {
+  if (first === null || lastFrame < 0) return null;
+  for (let place = lastFrame; ;) {
+    let page = first;
+    while (page.next !== null && page.next.base <= first.base + place) page = page.next;
+    const [{ view }, at] = [page, first.base + place - page.base];
+    place = view.getInt32(at + PREVIOUS);
+    if (place >= 0) continue;
+    const headersAt = at + HEAD + view.getUint16(at + LINE);
+    const payloadAt = headersAt + view.getUint16(at + HEADERS);
+    const payloadEnd = payloadAt + view.getUint16(at + PAYLOAD);
+    return { page, lineAt: at + HEAD, headersAt, payloadAt, payloadEnd, tail: view.getUint32(at + TAIL) };
+  }
+}
+
 /** The reply subject of a kept message. */
 export function replyOf({ line, isFromServer }: KeptFrame): string | null {
   const [verb = '', , ...words] = line.toString().trim().split(/\s+/);

@@ -1,4 +1,4 @@
-import type { JetlabError } from './errors.ts';
+import { isJetlabError, type JetlabError } from './errors.ts';
 import { fullBucketAdvice } from './kv/full-bucket.ts';
 import { natsError } from './nats-errors.ts';
 import { FIELD_LABELS, INVALID_CONFIG, PLACEMENT_ADVICE, SERVER_ADVICE } from './server-codes.ts';
@@ -126,4 +126,15 @@ function fieldOf(serverCode: number, description: string): string | null {
   const unknownField = /unknown field "([^"]+)"/.exec(description)?.[1];
   if (unknownField !== undefined) return unknownField;
   return INVALID_CONFIG[serverCode]?.field ?? FIELD_LABELS.find(([words]) => words.test(description))?.[1] ?? null;
+}
+
+/** The server's error code for "no message found" (server/errors.json). */
+export const NO_MESSAGE = 10037;
+
+/** The error code of the server; `null` if the error does not come from a server. */
+export function serverCodeOf(error: unknown): number | null {
+  if (!isJetlabError(error)) return null;
+  const details: unknown = error.details;
+  if (typeof details !== 'object' || details === null || !('serverCode' in details)) return null;
+  return typeof details.serverCode === 'number' ? details.serverCode : null;
 }

@@ -194,6 +194,53 @@ export interface Call {
   delivery: number | null;
 }
 
+/** A stored message, a call by its `id`, or the newest message with a text in its subject, headers or payload. */
+export type TracedMessage = { stream: string; sequence: number } | { call: number } | { search: string };
+
+/** The way of one message, from its first cause to its last effect. */
+export interface Trace {
+  /** Where the message got to, how long that took, and why. */
+  sentence: string;
+  /** The whole trace, as `jetlab trace` prints it. */
+  text: string;
+  /** `warning`: a nak, a retry or a consumer that nobody reads. `unknown`: the call log lacks a part. */
+  level: Call['level'];
+  /** Whether a span goes on. */
+  isOpen: boolean;
+  /** The end-to-end time, and the part of it in which no client had the message. Guesses are left out. */
+  totalMs: number;
+  waitingMs: number;
+  programs: string[];
+  /** Each span stands before those that it caused. */
+  spans: Span[];
+  /** What the trace may lack, in sentences. */
+  notes: string[];
+}
+
+/** One step of a trace. */
+export interface Span {
+  /** Its place in `spans`, and that of the span that caused it. */
+  id: number;
+  parent: number | null;
+  kind: 'send' | 'input' | 'stored' | 'wait' | 'absence';
+  program: string | null;
+  /** Such as `publish`, `request`, `delivery 2` or `waits in`. */
+  name: string;
+  subject: string;
+  /** Milliseconds since the epoch. `endedAt` is `null` while it goes on. */
+  at: number;
+  endedAt: number | null;
+  /** That of a `Call`, or such as `unread`, `filtered` or `given-up`. */
+  outcome: string;
+  result: string;
+  /** The evidence that ties it to its parent. With `message`, it is not known which delivery of the message caused it. */
+  tie: { by: string; certainty: 'known' | 'message' | 'guess' } | null;
+  stream: string | null;
+  sequence: number | null;
+  consumer: string | null;
+  delivery: number | null;
+}
+
 /** The traffic of a client that Jetlab's proxies have observed since the watch began. */
 export interface ClientFigures {
   /** Published messages. Each attempt counts. */
@@ -420,6 +467,13 @@ export interface Cluster extends AsyncDisposable {
    *     expect(await cluster.calls({ program: 'billing', errors: true })).toEqual([]);
    */
   calls(filter?: CallFilter): Promise<Call[]>;
+  /**
+   * Returns the way of one message through all clients, as far as it has come.
+   *
+   *     const { sentence, spans } = await cluster.trace('ORDERS', ack.seq);
+   */
+  trace(stream: string, sequence: number): Promise<Trace>;
+  trace(message: TracedMessage): Promise<Trace>;
 
   /**
    * Waits until the stream and its consumers have leaders, and every replica is up to date. Replicas that you have

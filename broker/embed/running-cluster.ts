@@ -18,6 +18,7 @@ import { waitForPeers } from './peers-online.ts';
 import { callsOf } from './running-calls.ts';
 import { RunningMembers } from './running-members.ts';
 import { clientOf, watchOf } from './running-programs.ts';
+import { traceIn } from './running-traces.ts';
 import { waitOrThrow } from './wait-or-throw.ts';
 
 const READY_MS = 60_000;
@@ -195,6 +196,11 @@ export class RunningCluster implements api.Cluster {
   calls(filter: api.CallFilter = {}): Promise<api.Call[]> {
     const since = Math.max(filter.since ?? 0, this.#resetAt);
     return this.#call(() => callsOf({ ...filter, since }, this.#parts.host.calls, this.#programParts));
+  }
+
+  trace(first: string | api.TracedMessage, sequence = 0): Promise<api.Trace> {
+    const asked = typeof first === 'string' ? { stream: first, sequence } : first;
+    return this.#call(() => traceIn(this.#parts, asked, this.#resetAt));
   }
 
   waitFor(stream: string, patience?: api.Patience): Promise<void>;

@@ -1,5 +1,5 @@
 import { isJetlabError } from '#domain/errors.ts';
-import type { RequestContext } from '#domain/server-errors.ts';
+import { NO_MESSAGE, serverCodeOf, type RequestContext } from '#domain/server-errors.ts';
 import { MARK_HEADER } from '../fault-client/index.ts';
 import type { JetStreamApi } from '../jetstream/api.ts';
 
@@ -27,7 +27,7 @@ export async function removeMarked(
     const headers = Buffer.from(answer.message?.hdrs ?? '', 'base64').toString('utf8');
     if (!headers.includes(`${MARK_HEADER}: ${mark}`)) return true;
   } catch (error) {
-    if (isJetlabError(error, 'stream-not-found') || codeOf(error) === NO_MESSAGE) return true;
+    if (isJetlabError(error, 'stream-not-found') || serverCodeOf(error) === NO_MESSAGE) return true;
     throw error;
   }
   try {
@@ -38,18 +38,7 @@ export async function removeMarked(
     );
     return true;
   } catch (error) {
-    if (codeOf(error) === null) throw error;
+    if (serverCodeOf(error) === null) throw error;
     return false;
   }
-}
-
-/** The server's error code for "no message found" (server/errors.json). */
-const NO_MESSAGE = 10037;
-
-/** The error code of the server; `null` if the error does not come from a server. */
-function codeOf(error: unknown): number | null {
-  if (!isJetlabError(error)) return null;
-  const details: unknown = error.details;
-  if (typeof details !== 'object' || details === null || !('serverCode' in details)) return null;
-  return typeof details.serverCode === 'number' ? details.serverCode : null;
 }

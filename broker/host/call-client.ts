@@ -1,6 +1,8 @@
 import type { CallPage, CallQuery, LogOverview, LogSettings, StreamSubjects } from '#domain/call/call-log.ts';
 import type { CallDetail } from '#domain/call/call.ts';
 import type { UsedSubjects } from '#domain/call/used-subjects.ts';
+import type { ListQuestion, TraceQuestion } from '#domain/trace/question.ts';
+import type { SpanTree, TraceList } from '#domain/trace/trace.ts';
 import type { Request } from './protocol.ts';
 
 /** Lets the host read the call log. The answers are not validated: they are many, and come from Jetlab's own process. */
@@ -33,6 +35,15 @@ export class CallClient {
   /** The programs and their mistakes. */
   async overview(): Promise<LogOverview> {
     return (await this.#ask({ do: 'log-overview' })) as LogOverview;
+  }
+
+  /** The spans of one message; `null` if the log has nothing of it. */
+  async trace(question: TraceQuestion): Promise<SpanTree | null> {
+    return (await this.#ask({ do: 'trace', question })) as SpanTree | null;
+  }
+
+  async traces(question: ListQuestion): Promise<TraceList> {
+    return (await this.#ask({ do: 'traces', question })) as TraceList;
   }
 
   async usedSubjects(program: string): Promise<UsedSubjects> {

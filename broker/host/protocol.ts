@@ -3,6 +3,7 @@ import { CallQuery, LogSettings, StreamSubjects } from '#domain/call/call-log.ts
 import { ClientProtocol, Refusal } from '#domain/lab/listeners.ts';
 import { NODE_NAME } from '#domain/lab/node-name.ts';
 import { ProgramName, Trip } from '#domain/program/trip.ts';
+import type { ListQuestion, TraceQuestion } from '#domain/trace/question.ts';
 
 /**
  * Messages between the host and the broker host it forked, over Node's IPC channel.
@@ -79,6 +80,8 @@ export const Request = z.discriminatedUnion('do', [
   z.object({ do: z.literal('calls'), query: CallQuery }),
   z.object({ do: z.literal('call'), id: z.number() }),
   z.object({ do: z.literal('log-overview') }),
+  z.object({ do: z.literal('trace'), question: z.custom<TraceQuestion>() }),
+  z.object({ do: z.literal('traces'), question: z.custom<ListQuestion>() }),
   z.object({ do: z.literal('used-subjects'), program: z.string() }),
   z.object({ do: z.literal('rename-program'), program: z.string(), name: ProgramName }),
   z.object({ do: z.literal('watch-programs'), watch: z.enum(['none', 'counts', 'ledger']) }),

@@ -59,6 +59,10 @@ export class RequestHandler {
         return links.programs.calls.detail(request.id);
       case 'log-overview':
         return links.programs.calls.overview();
+      case 'trace':
+        return links.programs.calls.trace(request.question);
+      case 'traces':
+        return links.programs.calls.traces(request.question);
       case 'used-subjects':
         return links.programs.calls.usedSubjects(request.program);
       case 'rename-program':

@@ -33,6 +33,7 @@ import { recordRefusedLogins } from '#features/timeline/service/record-logins.ts
 import { recordMemberChange } from '#features/timeline/service/record-members.ts';
 import { ProgramRecorder } from '#features/timeline/service/record-programs.ts';
 import { serveTimeline } from '#features/timeline/service/serve-timeline.ts';
+import { serveTraces } from '#features/trace/service/serve-traces.ts';
 import type { OpenedLab } from './open-lab.ts';
 import type { Platform } from './open-platform.ts';
 import type { OpenedServers } from './open-servers.ts';
@@ -188,6 +189,7 @@ export async function openLabTools(
     ...members.served,
     ...ends.use(new ProgramService(lab, new ProgramRecorder(recorder, leaderOf))).served,
     ...calls.served,
+    ...serveTraces({ lab, timeline: stores.timeline, isLogOn: () => stores.settings.read().callLog }),
     ...labStates.served,
     ...access.served,
     ...listeners.served,

@@ -229,6 +229,10 @@ export const GROUPS: readonly CommandGroup[] = [
         'show what the programs have done: each publish, request, delivery and API call, with its result',
         async () => (await import('./program/cli/calls.ts')).callsCommand,
       ],
+      'trace [options] [stream] [sequence]': [
+        'follow one message through all programs; without a message, list the recent traces',
+        async () => (await import('./trace/cli/trace.ts')).traceCommand,
+      ],
       'judge [options] <program>': [
         'watch a program, and say on request what it lost or stored twice, and what it answered',
         async () => (await import('./program/cli/judge.ts')).judgeCommand,

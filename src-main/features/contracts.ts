@@ -32,6 +32,7 @@ import { settings } from './settings/contract/index.ts';
 import { stream } from './stream/contract/index.ts';
 import { teaching } from './teaching/contract/index.ts';
 import { timeline } from './timeline/contract.ts';
+import { trace } from './trace/contract.ts';
 import { trial } from './trial/contract.ts';
 
 /** The whole contract: every command, topic and feed. */
@@ -54,6 +55,7 @@ export const contract = {
   ...fault,
   ...member,
   ...program,
+  ...trace,
   ...experiment,
   ...consumer,
   ...message,

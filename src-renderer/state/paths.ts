@@ -1,3 +1,4 @@
+import type { TraceStart } from '#domain/trace/trace.ts';
 import type { Asset } from '#features/diagnosis/model/asset.ts';
 import { targetPath } from '#renderer/ui/target-path.ts';
 
@@ -50,6 +51,30 @@ export function editBucketPath(bucket: string): string {
 /** The path of the calls of one program, or of all. */
 export function callsPath(program?: string): string {
   return program === undefined ? '/live/programs' : `/live/programs/${encodeURIComponent(program)}`;
+}
+
+/** The path of the list of traces. */
+export const TRACES = '/live/traces';
+
+/** The path of a message's trace: `/live/traces/stream/ORDERS/3`, `/live/traces/call/17`. */
+export function tracePath(start: TraceStart): string {
+  const parts =
+    'call' in start
+      ? ['call', start.call]
+      : 'stream' in start
+        ? ['stream', start.stream, start.sequence, ...(start.account === undefined ? [] : [start.account])]
+        : ['subject', start.subject, start.since];
+  return [TRACES, ...parts.map(encodeURIComponent)].join('/');
+}
+
+/** The message that the parts of a path after `TRACES` name; `null` if they name none. */
+export function traceStartIn([kind, name = '', figure, account]: readonly string[]): TraceStart | null {
+  const number = Number(kind === 'call' ? name : figure);
+  if (!(number > 0) || name === '' || name.length > 4_096) return null;
+  if (kind === 'subject') return { subject: name, since: number };
+  if (!Number.isSafeInteger(number) || name.length > 255) return null;
+  if (kind === 'call') return { call: number };
+  return kind === 'stream' ? { stream: name, sequence: number, ...(account !== undefined && { account }) } : null;
 }
 
 /** The path of the cluster's health findings. */

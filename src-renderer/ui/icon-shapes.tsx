@@ -166,6 +166,7 @@ export const iconShapes = {
   evacuate: <path d="M2.5 9.5v4h11v-4M8 10.5v-8M5.2 5.3 8 2.5l2.8 2.8" />,
   arrow: <path d="M2.5 8h11M9.8 4.3 13.5 8l-3.7 3.7" />,
   lock: <path d="M3.5 7h9v6.8h-9zM5.3 7V5a2.7 2.7 0 0 1 5.4 0v2" />,
+  trace: <path d="M2 3.5h6M5 8h5M9 12.5h5" strokeWidth="2.2" />,
   split: <path d="M2 8h4l3.5-4H14M6 8l3.5 4H14" />,
   users: (
     <>

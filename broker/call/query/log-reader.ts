@@ -2,6 +2,12 @@ import { isDeepStrictEqual } from 'node:util';
 import type { CallPage, CallQuery, LogOverview, StreamSubjects } from '#domain/call/call-log.ts';
 import type { CallDetail } from '#domain/call/call.ts';
 import type { UsedSubjects } from '#domain/call/used-subjects.ts';
+import type { ListQuestion, TraceQuestion } from '#domain/trace/question.ts';
+import type { SpanTree, TraceList } from '#domain/trace/trace.ts';
+import { listTraces } from '../../trace/list-traces.ts';
+import { readTrace } from '../../trace/read-trace.ts';
+import { Snapshot } from '../../trace/snapshot.ts';
+import { Ties } from '../../trace/ties.ts';
 import type { CallLog } from '../call-log.ts';
 import { framesOf } from '../share.ts';
 import { listCallers } from './callers.ts';
@@ -83,6 +89,15 @@ export class LogReader {
   /** The subjects that a program has used, for its least permissions. */
   usedSubjects(program: string): Promise<UsedSubjects> {
     return this.#read(() => usedSubjectsOf(this.#log, program));
+  }
+
+  /** The spans of one message; `null` if the log has nothing of it. */
+  trace({ start, facts, copy }: TraceQuestion): Promise<SpanTree | null> {
+    return this.#read(async () => readTrace(start, copy, new Ties(await Snapshot.of(this.#log, facts))));
+  }
+
+  traces({ query, facts, incidents }: ListQuestion): Promise<TraceList> {
+    return this.#read(async () => listTraces(query, incidents, new Ties(await Snapshot.of(this.#log, facts))));
   }
 
   /** Call this when a program has a new name. */

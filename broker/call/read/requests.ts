@@ -209,7 +209,8 @@ export class Requests {
       if (info === null) return;
       call.consumer = this.#log.open.consumer(info.stream, info.name);
       call.consumer.config = info.config;
-      if (operation === 'create consumer' && info.createdAt < call.at - CLOCKS_DIFFER_MS) call.note({ existed: true });
+      if (operation === 'create consumer' && info.config.createdAt < call.at - CLOCKS_DIFFER_MS)
+        call.note({ existed: true });
       this.onConsumer(call, info.deliversTo);
     }
   }

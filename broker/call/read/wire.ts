@@ -86,9 +86,9 @@ export function consumerIn(frame: Frame) {
     ackWaitsMs: (backoff ?? [ack_wait]).map((nanoseconds) => nanoseconds / 1e6),
     isOrdered: ack_policy === 'none' && (readsBucket || (max_deliver === 1 && mem_storage === true)),
     isDurable: Boolean(durable_name),
+    createdAt: Date.parse(info.created ?? ''),
   };
-  const createdAt = Date.parse(info.created ?? '');
-  return { stream: info.stream_name, name: info.name, config, createdAt, deliversTo: deliver_subject || null };
+  return { stream: info.stream_name, name: info.name, config, deliversTo: deliver_subject || null };
 }
 
 /** A stored message, from the answer to a direct get or to `STREAM.MSG.GET`. Of its payload, only the start is read. */

@@ -26,6 +26,18 @@ export class BlockIndex<T> {
     return found;
   }
 
+  /** Like `find`, but it reads no further than the caller goes. */
+  *after(key: number, from: number, to: number): Generator<T> {
+    for (let at = Math.max(0, from); at < Math.min(to, this.#items.length); at += BLOCK - (at % BLOCK))
+      yield* this.find(key, at, Math.min(to, at + BLOCK - (at % BLOCK)));
+  }
+
+  /** Like `after`, from the end. */
+  *before(key: number, from: number, to: number): Generator<T> {
+    for (let end = Math.min(to, this.#items.length); end > Math.max(0, from); end -= ((end - 1) % BLOCK) + 1)
+      yield* this.find(key, Math.max(from, end - 1 - ((end - 1) % BLOCK)), end).reverse();
+  }
+
   #read(block: number): Map<number, number[]> {
     const byKey = new Map<number, number[]>();
     for (let at = block * BLOCK; at < Math.min((block + 1) * BLOCK, this.#items.length); at++) {

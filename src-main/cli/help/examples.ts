@@ -194,6 +194,9 @@ programs --follow
 calls
 calls billing --errors
 calls --follow --subject 'orders.>'
+trace
+trace ORDERS 3
+trace --search order-17 --otlp order-17.json
 judge orders-api
 production deploy --for helm
 try -- npm start

@@ -161,7 +161,12 @@ export function CallDialog({ service, endpoint, onClose }: CallDialogProps) {
         </div>
         <div role="region" aria-label="Result">
           {send.error && <ErrorNote error={send.error} />}
-          <Outcome key={outcomes[0]?.at} outcomes={outcomes} present={{ version: text, environment: null }} />
+          <Outcome
+            key={outcomes[0]?.at}
+            outcomes={outcomes}
+            present={{ version: text, environment: null }}
+            onLeave={onClose}
+          />
         </div>
       </div>
     </Dialog>

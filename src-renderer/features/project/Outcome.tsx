@@ -10,6 +10,7 @@ import {
   type RequestOutcome,
   type StepOutcome,
 } from '#features/project/model/request/outcome.ts';
+import { ShowTraceOfSent } from '#renderer/state/ShowTrace.tsx';
 import { bytesOf } from '#renderer/ui/base64.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Chip } from '#renderer/ui/Chip.tsx';
@@ -34,10 +35,12 @@ const ICONS = {
 interface OutcomeProps {
   outcomes: readonly RequestOutcome[];
   present: PresentRequest;
+  /** Called when the user goes to another screen. */
+  onLeave?: (() => void) | undefined;
 }
 
 /** The result of a request: its checks, the replies, and the differences from the previous run. */
-export function Outcome({ outcomes, present }: OutcomeProps) {
+export function Outcome({ outcomes, present, onLeave }: OutcomeProps) {
   const [chosenAt, setChosenAt] = useState<string | null>(null);
   const index = Math.max(
     0,
@@ -81,7 +84,7 @@ export function Outcome({ outcomes, present }: OutcomeProps) {
       </div>
       <ol>
         {shown.steps.map((step, i) => (
-          <Step key={i} step={step} before={before?.steps[i]} />
+          <Step key={i} step={step} before={before?.steps[i]} at={startOf(shown, i)} onLeave={onLeave} />
         ))}
       </ol>
     </div>
@@ -94,7 +97,18 @@ function runTime(at: number): string {
   return dayOf(at) === dayOf(Date.now()) ? clock(at) : `${dayOf(at)} ${clock(at)}`;
 }
 
-function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undefined }) {
+/** A time at which a step had not been sent yet, and the step before it had. */
+function startOf({ at, steps }: RequestOutcome, step: number): number {
+  return steps.slice(0, step).reduce((time, { tookMs = 0 }) => time + Math.floor(tookMs), at);
+}
+
+interface StepProps extends Pick<OutcomeProps, 'onLeave'> {
+  step: StepOutcome;
+  before: StepOutcome | undefined;
+  at: number;
+}
+
+function Step({ step, before, at, onLeave }: StepProps) {
   const { name, subject, checks, answer, result } = step;
   const [isCompared, setCompared] = useState(false);
   const text = answer === null ? null : prettyAnswer(answer);
@@ -103,10 +117,13 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
   const differs = text !== null && earlier !== null && text !== earlier;
   return (
     <li className="stack gap-6 shrinks">
-      <h3 className="fw-semi ellipsis">
-        <SafeText text={name} />
-        {name !== subject && <span className="mono text-3 fs-12"> {subject}</span>}
-      </h3>
+      <div className="line">
+        <h3 className="fw-semi ellipsis grow">
+          <SafeText text={name} />
+          {name !== subject && <span className="mono text-3 fs-12"> {subject}</span>}
+        </h3>
+        <ShowTraceOfSent subject={subject} at={at} result={result} onShown={onLeave} />
+      </div>
       <ul>
         {checks.map((check, i) => (
           <li key={i} className="line">

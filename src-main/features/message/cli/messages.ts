@@ -59,7 +59,7 @@ export function messagesCommand(command: Command, cli: () => Cli): void {
     .addOption(
       new Option(
         '--search <text>',
-        'only payloads that contain this text, in any case; not with --last, --from, --to, --follow or --export',
+        'only messages with this text in the payload or the value of a header, in any case; not with --last, --from, --to, --follow or --export',
       ).conflicts(['last', 'from', 'to', 'follow', 'export']),
     )
     .addOption(

@@ -1,4 +1,3 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import type { CallClient } from '#broker/host/call-client.ts';
 import { callersNamed, type LogOverview } from '#domain/call/call-log.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
@@ -7,6 +6,7 @@ import type { PublishDraft } from '#features/message/model/publish-draft.ts';
 import type { TraceReport } from '#features/message/model/trace.ts';
 import type { Settings } from '#features/settings/model/settings.ts';
 import { newAnswers } from '#features/target/service/new-answers.ts';
+import { polled } from '#platform/rpc/polled.ts';
 import { serve, type Served, type ValueSource } from '#platform/rpc/serve.ts';
 import { calls } from '../contract/calls.ts';
 import { callError } from '../model/errors.ts';
@@ -15,8 +15,6 @@ import { describeReceivers } from '../model/who-gets.ts';
 /** With the time to draw it, a call is on screen within a quarter of a second. */
 const PAGE_EVERY_MS = 80;
 const OVERVIEW_EVERY_MS = 500;
-/** A slow reading is followed by a pause of so many times its length, and at most so many intervals. */
-const REST = 4;
 /** Commands that follow each other this closely share one reading of the streams. */
 const STREAMS_FRESH_MS = 1_000;
 
@@ -91,33 +89,15 @@ export class CallService implements Disposable {
     return run.callLog();
   }
 
-  /** A topic that asks the log again and again while it has its subscriber, and delivers what has changed. */
   #polled<T>(everyMs: number, read: (log: CallClient) => Promise<T>): ValueSource<T | null> {
-    return {
-      subscribe: (deliver) => {
-        const over = new AbortController();
-        const poll = async () => {
-          for (let before = ''; !over.signal.aborted;) {
-            const startedAt = performance.now();
-            const run = this.#lab.runOrNull;
-            const value =
-              run &&
-              (await run
-                .callLog()
-                .then(read)
-                .catch(() => null));
-            const text = JSON.stringify(value);
-            if (text !== before && !over.signal.aborted) deliver(value);
-            before = text;
-            // Reading a full log takes time of the process that carries the links, so it gets only a part of that.
-            const restMs = REST * Math.min(everyMs, performance.now() - startedAt);
-            await delay(Math.max(everyMs, restMs), null, { ref: false });
-          }
-        };
-        void poll();
-        return () => over.abort();
-      },
-    };
+    return polled(
+      everyMs,
+      async () =>
+        (await this.#lab.runOrNull
+          ?.callLog()
+          .then(read)
+          .catch(() => null)) ?? null,
+    );
   }
 }
 

@@ -5,6 +5,7 @@ import type { PublishResult } from '#features/message/model/publish.ts';
 import { draftOfMessage, InlinePayload, MessageForm, resultNote } from '#renderer/features/message/publish/index.ts';
 import { useAnswer, useHost, useTopic, useWork } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
+import { ShowTrace } from '#renderer/state/ShowTrace.tsx';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
@@ -108,6 +109,7 @@ export function LetterDetail({ letter, onClose, onChanged }: LetterDetailProps) 
           <h2>
             {stream} {count(streamSeq)}
           </h2>
+          <ShowTrace start={{ stream, sequence: streamSeq }} />
         </>
       }
     >

@@ -1,6 +1,7 @@
 import type { ErrorData } from '#domain/errors.ts';
 import type { KvBucketSummary } from '#features/kv/model/kv-bucket.ts';
 import type { KvRevision } from '#features/kv/model/kv-entry.ts';
+import { ShowTrace } from '#renderer/state/ShowTrace.tsx';
 import { Button } from '#renderer/ui/Button.tsx';
 import { cx } from '#renderer/ui/cx.ts';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -42,7 +43,7 @@ export function HistoryPane(props: HistoryPaneProps) {
       {error && <ErrorNote error={error} />}
       <ol className={styles.list}>
         {revisions?.map((revision) => (
-          <li key={revision.revision} className={cx(revision.operation !== 'put' && styles.marker)}>
+          <li key={revision.revision} className={cx(styles.revision, revision.operation !== 'put' && styles.marker)}>
             <label className={styles.entry}>
               <span className={cx(styles.point, revision === newest && styles.now)} aria-hidden="true" />
               <span className={styles.operation}>{operationLabels[revision.operation]}</span>
@@ -60,6 +61,12 @@ export function HistoryPane(props: HistoryPaneProps) {
                 onChange={() => onCompare(revision.revision)}
               />
             </label>
+            {summary && (
+              <ShowTrace
+                start={{ stream: `KV_${summary.config.bucket}`, sequence: revision.revision }}
+                iconLabel={`Show trace of revision ${revision.revision}`}
+              />
+            )}
           </li>
         ))}
       </ol>

@@ -4,6 +4,7 @@ import type { MessageDetail, StreamFacts } from '#features/message/model/message
 import type { DecodedPayload } from '#features/message/model/payload.ts';
 import { copyCommand, menuEntry, useActionTools } from '#renderer/actions/index.ts';
 import { useHost } from '#renderer/host/index.ts';
+import { ShowTrace } from '#renderer/state/ShowTrace.tsx';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { copyText } from '#renderer/ui/copy-text.ts';
@@ -70,8 +71,11 @@ function Body({ stream, message }: { stream: string; message: MessageDetail }) {
   return (
     <>
       <div className={styles.part}>
-        <div className={cx(styles.subjectLine, 'mono')}>
-          <SubjectText subject={message.subject} />
+        <div className={styles.subjectLine}>
+          <span className="mono shrinks">
+            <SubjectText subject={message.subject} />
+          </span>
+          <ShowTrace start={{ stream, sequence: seq }} />
         </div>
         <dl className={styles.facts}>
           <dt>Stored at</dt>

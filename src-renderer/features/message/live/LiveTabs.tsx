@@ -1,4 +1,4 @@
-import { callsPath } from '#renderer/state/paths.ts';
+import { callsPath, TRACES } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { BarLinks } from '#renderer/ui/BarLinks.tsx';
 import { BarDivider } from '#renderer/ui/ScreenBar.tsx';
@@ -6,10 +6,11 @@ import { useLive } from './live-store.ts';
 
 let chosen: string | null = null;
 
-/** The links to the two views of Live. */
-export function LiveTabs({ current }: { current: 'programs' | 'messages' }) {
+/** The links to the views of Live. */
+export function LiveTabs({ current }: { current: 'programs' | 'traces' | 'messages' }) {
   const links = [
     { to: callsPath(), label: 'Programs', isCurrent: current === 'programs' },
+    { to: TRACES, label: 'Traces', isCurrent: current === 'traces' },
     { to: '/live', label: 'Messages', isCurrent: current === 'messages' },
   ];
   return (

@@ -30,7 +30,7 @@ export function PublishDrawer() {
   const host = useHost();
   const run = useTopic('publish.run', null);
   const { draft, change, count: times, rate, set, batch, close } = usePublish();
-  const [sent, setSent] = useState<{ draft: PublishDraft; result: PublishResult } | null>(null);
+  const [sent, setSent] = useState<{ draft: PublishDraft; result: PublishResult; at: number } | null>(null);
   // Show the result of the last publish only while the draft is still the message that was sent.
   const result = sent?.draft === draft ? sent.result : null;
   const isOfRun = run?.at !== 'ended' || isSameMessage(run.plan.draft, draft);
@@ -53,8 +53,9 @@ export function PublishDrawer() {
         setSent(null);
         await host.call('publish.start', { draft, ...repeat });
       } else {
+        const at = Date.now();
         const answer = await host.call('publish.send', draft);
-        setSent({ draft, result: answer });
+        setSent({ draft, result: answer, at });
         announce(resultNote(answer).title);
       }
       markSaved(draft);
@@ -100,7 +101,7 @@ export function PublishDrawer() {
             >
               Trace path
             </Button>
-            <ResultNote result={result} refusal={refusal} draft={draft} />
+            <ResultNote sentAt={sent?.at ?? 0} result={result} refusal={refusal} draft={draft} />
           </div>
         }
         head={
@@ -139,7 +140,7 @@ export function PublishDrawer() {
           batch={batch}
           onBatch={(messages) => set({ batch: messages })}
           onResult={(answer) => {
-            setSent({ draft, result: answer });
+            setSent({ draft, result: answer, at: Date.now() });
             announce(resultNote(answer).title);
           }}
         />

@@ -81,7 +81,7 @@ export function SearchPanel({ facts, filter, selected, onSelect, onShow, onClose
         onSubmit={(event) => void search(event)}
       >
         <Field
-          label={form.isRegex ? 'Regular expression for the payload' : 'Text in the payload'}
+          label={form.isRegex ? 'Regular expression for the payload' : 'Text in the payload or a header'}
           error={problems.text}
         >
           {(ids) => (

@@ -1,9 +1,10 @@
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import { KEPT_BYTES, type Call, type CallDetail, type CallFrame } from '#domain/call/call.ts';
 import { InlinePayload, publishDrawer } from '#renderer/features/message/publish/index.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { consumerPath, streamPath } from '#renderer/state/paths.ts';
+import { ShowTrace } from '#renderer/state/ShowTrace.tsx';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Facts } from '#renderer/ui/Facts.tsx';
 import { bytes, count } from '#renderer/ui/figures.ts';
@@ -12,15 +13,22 @@ import { Note } from '#renderer/ui/Note.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { TabBar, TabPanel, Tabs } from '#renderer/ui/Tabs.tsx';
 import { clockMs, length } from '#renderer/ui/times.ts';
-import { headersOf, partsOf, replyOf } from './call-view.ts';
+import { Tooltip } from '#renderer/ui/Tooltip.tsx';
+import { hasTrace, headersOf, partsOf, replyOf } from './call-view.ts';
 import { CallFrames } from './CallFrames.tsx';
 import styles from './CallInspector.module.css';
 import { CallResult } from './CallRow.tsx';
-import { useCalls } from './calls-store.ts';
 import { useCallPage } from './use-call-page.ts';
 
+interface CallInspectorProps {
+  id: number;
+  onClose: () => void;
+  /** In a trace: what stands above the call, and in the place of "Show trace". */
+  ofSpan?: { lead: ReactNode; action: ReactNode };
+}
+
 /** One call, decoded or as its frames. It follows the call until that has its result, and stays after the log has dropped it. */
-export function CallInspector({ id }: { id: number }) {
+export function CallInspector({ id, onClose, ofSpan }: CallInspectorProps) {
   const [tab, setTab] = useState<'decoded' | 'frames'>('decoded');
   const row = useCallPage({ ids: [id] }, null)?.calls.find((call) => call.id === id);
   const [state, setState] = useState('');
@@ -37,8 +45,16 @@ export function CallInspector({ id }: { id: number }) {
           {detail && <SafeText text={detail.call.target} className={styles.target} />}
         </>
       }
-      foot={detail && ['publish', 'request'].includes(detail.call.operation) && <SendAgain {...detail} />}
-      onClose={() => useCalls.setState({ selected: null })}
+      foot={
+        detail &&
+        hasTrace(detail.call) && (
+          <>
+            {ofSpan?.action ?? <ShowTrace start={{ call: id }} size="md" />}
+            {['publish', 'request'].includes(detail.call.operation) && <SendAgain {...detail} />}
+          </>
+        )
+      }
+      onClose={onClose}
     >
       {error && (
         <Section>
@@ -57,6 +73,7 @@ export function CallInspector({ id }: { id: number }) {
             ]}
           />
           <TabPanel id="decoded" className={styles.panel}>
+            {ofSpan?.lead}
             <Decoded {...detail} />
           </TabPanel>
           <TabPanel id="frames" className={styles.panel}>
@@ -180,12 +197,12 @@ function SendAgain({ call, frames }: CallDetail) {
   };
   return (
     <>
-      <span className="grow text-3 fs-12">
-        {isWhole ? 'Without Nats-Msg-Id and masked headers' : 'The log lacks a part of it'}
-      </span>
-      <Button icon="send" isDisabled={!isWhole} onPress={open}>
-        Send again
-      </Button>
+      <span className="grow text-3 fs-12">{isWhole ? '' : 'The log lacks a part of it'}</span>
+      <Tooltip content="Without Nats-Msg-Id and masked headers">
+        <Button icon="send" isDisabled={!isWhole} onPress={open}>
+          Send again
+        </Button>
+      </Tooltip>
     </>
   );
 }

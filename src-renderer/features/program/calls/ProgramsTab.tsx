@@ -68,7 +68,9 @@ export function ProgramsTab({ program }: { program: string | null }) {
           overview !== undefined && <NoCalls overview={overview} />
         )}
       </div>
-      {hasCalls && selected !== null && <CallInspector id={selected} />}
+      {hasCalls && selected !== null && (
+        <CallInspector id={selected} onClose={() => useCalls.setState({ selected: null })} />
+      )}
     </div>
   );
 }

@@ -16,7 +16,13 @@ export function withShortIds(text: string): string {
   return text.replaceAll(LONG_ID, (id) => `${id.slice(0, 4)}…${id.slice(-5)}`);
 }
 
-export function iconOf({ level, outcome }: Call): IconName {
+/** Whether a call is about a message. A connection, a subscription, a pull and most API calls are not. */
+export function hasTrace({ kind, operation, isFolded }: Call): boolean {
+  if (isFolded || kind === 'connection' || kind === 'subscribe') return false;
+  return kind === 'api' ? operation === 'get message' : !/^(?:pull|watch|flow)/.test(operation);
+}
+
+export function iconOf({ level, outcome }: { level: Call['level']; outcome: string }): IconName {
   if (outcome === 'naked') return 'undo';
   return ({ ok: 'check', open: 'clock', unknown: 'info', warning: 'warn', error: 'error' } as const)[level];
 }

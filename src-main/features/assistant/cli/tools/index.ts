@@ -14,6 +14,7 @@ import { publish, putKey } from './publish.ts';
 import { readMessages, readValue } from './read.ts';
 import { mocks, runRequests } from './requests.ts';
 import { show, status } from './status.ts';
+import { trace } from './trace.ts';
 import { tryProgram } from './try-program.ts';
 import { why } from './why.ts';
 
@@ -28,6 +29,7 @@ export const TOOLS: readonly Tool[] = [
   readMessages,
   readValue,
   calls,
+  trace,
   history,
   election,
   why,

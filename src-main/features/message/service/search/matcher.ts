@@ -65,12 +65,12 @@ function timeCondition({ from, to }: NonNullable<SearchQuery['time']>): Conditio
 
 function textCondition({ value, isCaseSensitive }: NonNullable<SearchQuery['text']>): Condition {
   const bytes = Buffer.from(value);
-  if (isCaseSensitive) return ({ data }) => yes(buffer(data).includes(bytes));
   // For an ASCII search text, read the payload as Latin-1, one character per byte. For any other, decode it as UTF-8.
-  const isAscii = bytes.length === value.length;
-  const wanted = value.toLowerCase();
-  const encoding = isAscii ? 'latin1' : 'utf8';
-  return ({ data }) => yes(buffer(data).toString(encoding).toLowerCase().includes(wanted));
+  const encoding = bytes.length === value.length ? 'latin1' : 'utf8';
+  const wanted = isCaseSensitive ? value : value.toLowerCase();
+  const isIn = (text: string) => (isCaseSensitive ? text : text.toLowerCase()).includes(wanted);
+  const isInPayload = (data: Buffer) => (isCaseSensitive ? data.includes(bytes) : isIn(data.toString(encoding)));
+  return (message) => yes(isInPayload(buffer(message.data)) || message.headers().some(([, header]) => isIn(header)));
 }
 
 function headerCondition({ name, contains }: NonNullable<SearchQuery['header']>): Condition {

@@ -3,6 +3,7 @@ import { firstMessageOf, type PublishDraft } from '#features/message/model/publi
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { diagnose } from '#renderer/features/diagnosis/index.ts';
+import { ShowTraceOfSent } from '#renderer/state/ShowTrace.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Facts } from '#renderer/ui/Facts.tsx';
 import { Section } from '#renderer/ui/Inspector.tsx';
@@ -15,10 +16,11 @@ interface ResultNoteProps {
   result: PublishResult | null;
   refusal: ErrorData | null;
   draft: PublishDraft;
+  sentAt: number;
 }
 
 /** Shows the result of the last publish, or why it was refused. */
-export function ResultNote({ result, refusal, draft }: ResultNoteProps) {
+export function ResultNote({ result, refusal, draft, sentAt }: ResultNoteProps) {
   if (refusal !== null) return <ErrorNote error={refusal} />;
   if (result === null) return null;
   const { kind, title, text } = resultNote(result);
@@ -28,7 +30,12 @@ export function ResultNote({ result, refusal, draft }: ResultNoteProps) {
       kind={kind}
       title={title}
       role="status"
-      actions={!isStored && <ActionButton action={diagnose} context={firstMessageOf(draft)} size="sm" words="label" />}
+      actions={
+        <>
+          <ShowTraceOfSent subject={firstMessageOf(draft).subject} at={sentAt} result={result} />
+          {!isStored && <ActionButton action={diagnose} context={firstMessageOf(draft)} size="sm" words="label" />}
+        </>
+      }
     >
       {text}
     </Note>

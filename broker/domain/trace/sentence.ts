@@ -1,0 +1,174 @@
+import { formatCount } from '#domain/text/count.ts';
+import { formatLength } from '#domain/text/elapsed.ts';
+import { overlapOf, touches } from './incidents.ts';
+import type { Incident, Span } from './trace.ts';
+import { isFailedSend, latestOf, type Way } from './way.ts';
+
+/** A shorter delay is no reason worth giving, nor is one that is a smaller part of the whole. */
+const [NOTABLE_MS, NOTABLE_SHARE] = [100, 0.25];
+const MAX_REASONS = 3;
+
+/** Says where a message got to, how long that took, and why. It uses only the counted spans. */
+export function sentenceOf(way: Way, incidents: readonly Incident[]): string {
+  const [failure] = way.failures;
+  const [open] = way.open;
+  const end = failure ?? open;
+  const goal = way.goal;
+  const onItsWay = end === undefined ? [] : way.before(end);
+  const after = (at: number) => `after ${formatLength(at - way.start)}`;
+  const stop = failure ? failed(failure, way, after(way.endOf(failure))) : open && goesOn(open, way, incidents);
+  // What the message reached on its way to a failure goes without saying.
+  const isAside = goal !== undefined && !onItsWay.includes(goal) && goal.endedAt !== null;
+  const reached = stop === undefined || isAside ? arrived(way, after) : undefined;
+  const head = [reached, stop].filter(Boolean).join(', but ');
+  const target = reached !== undefined ? (goal ?? way.last) : end;
+  const reasons = target === undefined ? [] : reasonsOf(target, way, incidents);
+  const text = reasons.length === 0 ? head : `${head}: ${reasons.join(', then ')}`;
+  // The name of a program keeps its letter case.
+  return `${text.replace(/^(?:it|no|the|reached|answered|stored|dropped|sent) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`;
+}
+
+function arrived(way: Way, after: (at: number) => string): string {
+  const { goal, roots } = way;
+  const root = roots.findLast(({ kind }) => kind !== 'wait');
+  if (root === undefined) return 'the log has nothing of it';
+  if (root.name === 'request' && root.outcome === 'answered') {
+    const by = way.childrenOf(root).find(({ outcome }) => outcome === 'replied')?.program;
+    const answered = `answered${by ? ` by ${by}` : ''} ${after(way.endOf(root))}`;
+    const isOnlyAsked = goal === undefined || way.parentOf(goal)?.name === 'request';
+    return isOnlyAsked ? answered : `${answered}, and reached ${goal.program} ${after(goal.at)}`;
+  }
+  if (goal === undefined) return notDelivered(root, way, after);
+  const answer = { acked: 'acked', replied: 'answered' }[goal.outcome as string];
+  if (answer === undefined) return `reached ${goal.program} ${after(goal.at)}`;
+  return `reached ${goal.program} and was ${answer} ${after(way.endOf(goal))}`;
+}
+
+function notDelivered(root: Span, way: Way, after: (at: number) => string): string {
+  const message = `${root.stream} #${root.sequence}`;
+  const stored = way.roots.find(({ outcome, kind }) => outcome === 'stored' || kind === 'stored');
+  if (stored === undefined && root.outcome === 'duplicate') return `dropped as a duplicate of ${message}`;
+  if (stored === undefined && root.sequence === null) return `sent on ${root.subject}, and the log shows no more of it`;
+  const outcomes = new Set(way.spans.map(({ outcome }) => outcome));
+  const rest = outcomes.has('unseen')
+    ? ', and the log has no delivery of it'
+    : outcomes.has('filtered')
+      ? ', where every consumer filters it out'
+      : outcomes.has('no-consumer')
+        ? ', which has no consumer'
+        : '';
+  const { stream, sequence, kind, endedAt, at } = stored ?? root;
+  const place = stream?.startsWith('KV_') ? `revision ${sequence} in ${stream.slice(3)}` : `#${sequence} in ${stream}`;
+  return `stored${kind === 'send' ? ` ${after(endedAt ?? at)}` : ''} as ${place}${rest}`;
+}
+
+function failed(span: Span, way: Way, after: string): string {
+  const { program, name, target, stream, consumer, outcome, result } = span;
+  switch (outcome) {
+    case 'terminated':
+      return `${program} terminated it ${after}${result.includes(':') ? ` (${result.replace(/^.*?: /, '')})` : ''}`;
+    case 'given-up':
+      return `${stream}/${consumer} gave up on it ${after}`;
+    case 'removed':
+      return `${stream} removed it before ${consumer} delivered it`;
+    case 'not-received':
+      return `no program received ${way.parentOf(span) ? `the publish of ${program} on ` : 'it on '}${target}`;
+    case 'unanswered':
+      return `the ${name} of ${program} on ${target} got no answer`;
+    default:
+      return `the ${name} of ${program} on ${target} failed ${after} (${result})`;
+  }
+}
+
+function goesOn(span: Span, way: Way, incidents: readonly Incident[]): string {
+  const { kind, program, name, target, stream, consumer, outcome } = span;
+  const soFar = formatLength(way.now - span.at);
+  if (kind === 'input') return `it has been in ${program} for ${soFar}`;
+  if (kind === 'send') return `the ${name} of ${program} on ${target} has had no answer for ${soFar}`;
+  const waits = `it has waited ${soFar}`;
+  const why = incidentWords(span, way, incidents);
+  if (why !== null) return `${waits} ${why}`;
+  if (outcome === 'unread') return `${waits} in ${stream} for ${consumer}, which nobody reads`;
+  if (outcome === 'paused') return `${waits} in ${stream} for ${consumer}, which is paused`;
+  return span.delivery === null ? `${waits} in ${stream} for ${consumer}` : `${waits} to be delivered again`;
+}
+
+/** What held the message up on its way to a span, in the order in which it happened. */
+function reasonsOf(target: Span, way: Way, incidents: readonly Incident[]): string[] {
+  const before = way.before(target).filter(({ endedAt }) => endedAt !== null);
+  const totalMs = way.endOf(target) - way.start;
+  const reasons: { at: number; text: string }[] = [];
+  const returned = before.filter(({ kind, outcome }) => kind === 'input' && RETURNS[outcome] !== undefined);
+  for (const all of Map.groupBy(returned, ({ program, outcome }) => `${program} ${RETURNS[outcome]}`).values()) {
+    const [{ at, program, outcome }] = all as [Span];
+    reasons.push({ at, text: `${program} ${RETURNS[outcome]}${all.length === 1 ? '' : ` ${timesOf(all.length)}`}` });
+  }
+  const delays = delaysOf(before, way, target).filter(({ outcome }) => RETURNS[outcome] === undefined);
+  const longest = latestOf(delays, (span) => way.endOf(span) - span.at);
+  const lengthMs = longest === undefined ? 0 : way.endOf(longest) - longest.at;
+  if (longest !== undefined && lengthMs >= Math.max(NOTABLE_MS, NOTABLE_SHARE * totalMs)) {
+    const text = delayWords(longest, way, incidents);
+    if (text !== null) reasons.push({ at: longest.at, text });
+  }
+  return reasons
+    .toSorted((a, b) => a.at - b.at)
+    .slice(-MAX_REASONS)
+    .map(({ text }) => text);
+}
+
+const RETURNS: Partial<Record<Span['outcome'], string>> = {
+  naked: "nak'ed it",
+  redelivered: 'left it without an ack',
+  unanswered: 'left it without an ack',
+};
+
+/**
+ * The times on a way that can explain its length. A program's time ends when it passes the message on, and all attempts
+ * of one publish are one time.
+ */
+function delaysOf(before: readonly Span[], way: Way, target: Span): Span[] {
+  return before.flatMap((span, at): Span[] => {
+    const later = before.slice(at + 1);
+    if (span.kind === 'wait') return span.consumer === null ? [] : [span];
+    if (span.kind === 'send') {
+      const attempts = later.filter((other) => other.parent === span.parent && other.kind === 'send');
+      const last = attempts.at(-1) ?? span;
+      const isAsking = span.name === 'request' && way.childrenOf(span).length > 0;
+      return isAsking ? [] : [{ ...span, stream: last.stream ?? span.stream, endedAt: last.endedAt }];
+    }
+    if (span.kind !== 'input') return [];
+    const passedOnAt = span === target ? undefined : later.find(({ parent }) => parent === span.id)?.at;
+    return [{ ...span, endedAt: Math.min(passedOnAt ?? Infinity, way.endOf(span)) }];
+  });
+}
+
+function delayWords(span: Span, way: Way, incidents: readonly Incident[]): string | null {
+  const { kind, program, name, stream, consumer, delivery } = span;
+  const length = formatLength(way.endOf(span) - span.at);
+  const why = incidentWords(span, way, incidents);
+  if (kind === 'input') return `it was in ${program} for ${length}${why === null ? '' : `, ${why}`}`;
+  if (why !== null) return `it waited ${length} ${why}`;
+  if (kind === 'send')
+    return `${program} ${isFailedSend(span) ? `retried the ${name}` : 'waited for the answer'} for ${length}`;
+  // The naks, or the missing ack, are a reason already.
+  return delivery === null ? `it waited ${length} in ${stream} for ${consumer}` : null;
+}
+
+/** The incident that covers most of a span: "for a leader of ORDERS after you killed n2". */
+function incidentWords(span: Span, way: Way, incidents: readonly Incident[]): string | null {
+  const half = (way.endOf(span) - span.at) / 2;
+  const [incident] = incidents
+    .filter((each) => touches(each, span, way.now) && overlapOf(each, span, way.now) >= half)
+    .toSorted(
+      (a, b) =>
+        Number(a.kind === 'fault') - Number(b.kind === 'fault') || (b.endedAt ?? way.now) - (a.endedAt ?? way.now),
+    );
+  if (incident === undefined) return null;
+  const after = incident.clause === '' ? '' : `after ${incident.clause}`;
+  if (incident.kind === 'fault') return after || null;
+  return span.kind === 'input' ? null : `for a leader of ${incident.about[0]} ${after}`.trim();
+}
+
+function timesOf(count: number): string {
+  return count === 2 ? 'twice' : `${formatCount(count)} times`;
+}

@@ -1,0 +1,45 @@
+import { accountsOf } from '#domain/access/lab-access.ts';
+import { streamFactsIn, type TraceFacts } from '#domain/trace/facts.ts';
+import { traceOf } from '#domain/trace/summary.ts';
+import { traceLines } from '#domain/trace/trace-text.ts';
+import { TraceQuery, TraceStart } from '#domain/trace/trace.ts';
+import { portsIn } from '../cluster/cluster-layout.ts';
+import { jetStreamOn } from '../jetstream/ask-once.ts';
+import { NodeMonitor } from '../monitor/node-monitor.ts';
+import { askSpans } from '../trace/ask.ts';
+import type * as api from './api.d.ts';
+import { ClusterError } from './cluster-error.ts';
+import { firstReady, type Parts } from './open-parts.ts';
+
+const REPORT_MS = 1_000;
+
+/** Implements `cluster.trace(message)`. A search finds only traces from `since` on. */
+export async function traceIn({ cluster, host }: Parts, asked: api.TracedMessage, since: number): Promise<api.Trace> {
+  const facts = await factsOf(cluster);
+  const query = TraceQuery.required().safeParse(asked).data;
+  const found =
+    query && (await host.calls.traces({ query, facts, incidents: [] })).traces.filter(({ at }) => at >= since);
+  const start = found ? found.toSorted((a, b) => b.at - a.at)[0]?.start : TraceStart.safeParse(asked).data;
+  if (start === undefined && query === undefined)
+    throw new ClusterError('option-invalid', 'Name the message with { stream, sequence }, { call } or { search }.');
+  const api = jetStreamOn(portsIn(cluster.layout.block, firstReady(cluster)).directClient);
+  const tree = start && (await askSpans(host.calls, start, facts, api));
+  if (!tree) throw new ClusterError('trace-unknown', `No message fits ${JSON.stringify(asked)}.`);
+  const trace = traceOf(tree, []);
+  return { ...trace, text: traceLines(trace).join('\n') };
+}
+
+async function factsOf(cluster: Parts['cluster']): Promise<TraceFacts> {
+  const { nodes, block } = cluster.layout;
+  const reports = nodes
+    .filter((node) => cluster.node(node).state.at === 'ready')
+    .map(async (node) => {
+      const monitor = new NodeMonitor({ node, monitorPort: portsIn(block, node).monitor, timeoutMs: REPORT_MS });
+      // The other nodes know the streams of one that does not answer.
+      const jsz = await monitor.jsz().catch(() => null);
+      monitor.close();
+      return jsz?.account_details ?? [];
+    });
+  const mappings = accountsOf(cluster.account, cluster.access).flatMap((account) => account.mappings);
+  return { streams: streamFactsIn((await Promise.all(reports)).flat()), mappings };
+}

@@ -1,0 +1,134 @@
+import { InvalidArgumentError, Option, type Command } from 'commander';
+import { integer } from '#cli/arguments.ts';
+import type { Cli } from '#cli/cli.ts';
+import type { Style } from '#cli/format/style.ts';
+import { table } from '#cli/format/table.ts';
+import { withLab } from '#cli/lab.ts';
+import { writeTextFile } from '#cli/text-file.ts';
+import { formatCountOf } from '#domain/text/count.ts';
+import { formatClockMs, formatLength } from '#domain/text/elapsed.ts';
+import { visibleText } from '#domain/text/visible-text.ts';
+import { traceLines } from '#domain/trace/trace-text.ts';
+import type { ListedTrace, Trace, TraceStart } from '#domain/trace/trace.ts';
+import { otlpOf } from '../model/otlp.ts';
+import { pictureOf } from '../model/picture.ts';
+import { searchTraces } from './read-traces.ts';
+
+const [LISTED, FOUND, MAX_LIMIT] = [20, 3, 100];
+const wholeNumber = integer(1, Number.MAX_SAFE_INTEGER);
+
+interface TraceOptions {
+  search?: string;
+  call?: number;
+  limit?: number;
+  otlp?: string;
+  svg?: string;
+}
+
+export function traceCommand(command: Command, cli: () => Cli): void {
+  command
+    .option('--search <text>', 'the traces with this id or text in a subject, a header or a payload', textOf)
+    .addOption(
+      new Option('--call <id>', 'the trace of a call, by its id in `jetlab calls`')
+        .argParser(wholeNumber)
+        .conflicts('search'),
+    )
+    .option(
+      '-n, --limit <count>',
+      `how many traces (default: ${LISTED} in the list, ${FOUND} of a search)`,
+      integer(1, MAX_LIMIT),
+    )
+    .option('--otlp <file>', 'also save it as OTLP JSON')
+    .option('--svg <file>', 'also save it as a picture; of a search, the newest')
+    .action((stream: string | undefined, sequence: string | undefined, options: TraceOptions) => {
+      const { search, limit, otlp, svg } = options;
+      const start = startOf(command, stream, sequence, options);
+      if (start === null && search === undefined && (otlp ?? svg) !== undefined)
+        command.error('error: name the message to save, with a stream and a sequence, --search or --call');
+      return withLab(cli(), async ({ host }) => {
+        const { out } = cli();
+        cli().interrupt.endWithReader();
+        if (start !== null) {
+          const trace = await host.call('traces.read', start);
+          save([trace], options);
+          out.answer(trace, (style) => linesOf(trace, style));
+        } else if (search === undefined) {
+          const all = await host.call('traces.list', {});
+          const traces = all.traces.slice(0, limit ?? LISTED);
+          out.answer({ traces, hasMore: all.hasMore || traces.length < all.traces.length }, (style) =>
+            listLines(traces, style),
+          );
+        } else {
+          const found = await searchTraces(host, search, limit ?? FOUND);
+          save(found.traces, options);
+          out.answer(found, (style) => [
+            ...found.traces.flatMap((trace, at) => [...(at > 0 ? [''] : []), ...linesOf(trace, style)]),
+            ...(found.more > 0
+              ? [
+                  '',
+                  style.faint(`The text is also in ${formatCountOf(found.more, 'older trace')}. --limit shows more.`),
+                ]
+              : []),
+          ]);
+        }
+      });
+    });
+}
+
+function startOf(
+  command: Command,
+  stream: string | undefined,
+  sequence: string | undefined,
+  { call, search }: TraceOptions,
+): TraceStart | null {
+  if (stream === undefined) return call === undefined ? null : { call };
+  if ((call ?? search) !== undefined)
+    command.error('error: give a stream and a sequence, --search or --call, and only one of them');
+  if (sequence === undefined)
+    command.error('error: give the sequence of the message too, or search for an id with --search');
+  if (!/^#?[1-9]\d{0,14}$/.test(sequence))
+    command.error(`error: the sequence must be a whole number from 1 on, not '${visibleText(sequence)}'`);
+  return { stream, sequence: Number(sequence.replace('#', '')) };
+}
+
+function save(traces: readonly Trace[], { otlp, svg }: TraceOptions): void {
+  if (otlp !== undefined) writeTextFile(otlp, otlpOf(traces));
+  if (svg !== undefined) writeTextFile(svg, pictureOf(traces.at(-1) as Trace));
+}
+
+function linesOf(trace: Trace, style: Style): string[] {
+  const [sentence = '', ...rest] = traceLines(trace);
+  return [style.strong(sentence), ...rest];
+}
+
+function listLines(traces: readonly ListedTrace[], style: Style): string[] {
+  if (traces.length === 0)
+    return ['No program has sent or received a message. `jetlab connect` shows how to connect one.'];
+  const columns = [
+    { title: 'Call', align: 'right' as const },
+    { title: 'Began' },
+    { title: 'Message' },
+    { title: 'Took', align: 'right' as const },
+    { title: 'What happened' },
+  ];
+  const rows = traces.map(({ start, at, title, totalMs, isOpen, isSlow, level, sentence }) => {
+    const paint = level === 'error' ? style.bad : level === 'warning' || isSlow ? style.late : String;
+    const took = `${formatLength(totalMs)}${isOpen ? '+' : ''}`;
+    return [
+      'call' in start ? String(start.call) : '',
+      formatClockMs(at),
+      visibleText(title),
+      took,
+      paint(visibleText(sentence)),
+    ];
+  });
+  return [
+    ...table(columns, rows),
+    style.faint('Failed and slow ones are first. `jetlab trace STREAM SEQ` or --call shows one.'),
+  ];
+}
+
+function textOf(text: string): string {
+  if (text.trim() === '' || text.length > 200) throw new InvalidArgumentError('Give a text of 1 to 200 characters.');
+  return text;
+}

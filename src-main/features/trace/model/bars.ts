@@ -1,0 +1,41 @@
+import { lengthOf } from '#domain/trace/trace-text.ts';
+import type { Incident, Span } from '#domain/trace/trace.ts';
+import type { Axis } from './axis.ts';
+
+/** How one row of the waterfall is drawn, on screen and in a picture. Places are in pixels. */
+export interface Bar {
+  /** `null` for what did not happen. */
+  look: 'work' | 'wait' | 'fault' | 'no-leader' | null;
+  from: number;
+  to: number;
+  /** The middles of the folds that it crosses. */
+  breaks: number[];
+  length: string;
+  /** Where its length and its result stand: on the side with more room, or over the bar if neither has enough. */
+  label: { from: number; to: number; isBefore: boolean; isOver: boolean };
+}
+
+const [SHORTEST, GAP, LETTER] = [3, 6, 6.4];
+
+export function barOf(row: Span | Incident, axis: Axis, width: number, now: number): Bar {
+  const look =
+    row.kind === 'absence'
+      ? null
+      : row.kind === 'send' || row.kind === 'input' || row.kind === 'stored'
+        ? 'work'
+        : row.kind;
+  const from = look === null ? 0 : Math.min(width - SHORTEST, axis.placeOf(row.at) * width);
+  const to = look === null ? -GAP : Math.max(from + SHORTEST, axis.placeOf(row.endedAt ?? now) * width);
+  const breaks = axis.folds.map((fold) => ((fold.from + fold.to) / 2) * width).filter((at) => at > from && at < to);
+  const length = look === null ? '' : lengthOf(row, now);
+  const needed = (length.length + row.result.length + 4) * LETTER;
+  const [before, after] = [from - GAP, width - to - GAP];
+  const isBefore = after < needed && before > after;
+  const isOver = Math.max(before, after) < Math.min(needed, to - from);
+  const room = isOver
+    ? { from: from + GAP, to }
+    : isBefore
+      ? { from: 0, to: from - GAP }
+      : { from: to + GAP, to: width };
+  return { look, from, to, breaks, length, label: { ...room, isBefore: isBefore && !isOver, isOver } };
+}

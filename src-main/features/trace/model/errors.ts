@@ -1,0 +1,35 @@
+import { defineErrors } from '#domain/errors.ts';
+import type { TraceStart } from '#domain/trace/trace.ts';
+
+const catalogue = {
+  'trace-unknown': (d: { start: TraceStart }) => {
+    const { start } = d;
+    if ('call' in start)
+      return {
+        message: `The call log has no message with the call ${start.call}.`,
+        help: 'Only a publish, a request, a delivery or a call to a bucket has a trace. The log drops the oldest calls when it is full.',
+      };
+    if ('stream' in start)
+      return {
+        message: `Neither the call log nor ${start.stream} has message ${start.sequence}.`,
+        help: 'It has not been stored yet, or it is gone from the stream and older than the log.',
+      };
+    return {
+      message: `No program has received this message on ${start.subject}.`,
+      help: 'Jetlab sees only programs that connect to the ports of the lab. Its own mocks and listeners are not among them.',
+    };
+  },
+  'trace-not-found': (d: { search: string }) => ({
+    message: `No message in the call log has "${d.search}".`,
+    help: 'The search reads subjects, headers and the first 4 KiB of payloads. `jetlab messages STREAM --search TEXT` searches what a stream has.',
+  }),
+};
+
+/** Creates an error about a trace. */
+export const traceError = defineErrors(catalogue);
+
+declare module '#domain/errors.ts' {
+  interface Catalogues {
+    trace: typeof catalogue;
+  }
+}

@@ -1,0 +1,35 @@
+import { useState } from 'react';
+import type { TraceStart } from '#domain/trace/trace.ts';
+import { Dialog } from '#renderer/ui/Dialog.tsx';
+import { Note } from '#renderer/ui/Note.tsx';
+import { TraceExports } from './TraceExports.tsx';
+import styles from './TraceView.module.css';
+import { TraceView } from './TraceView.tsx';
+import { useTrace } from './use-trace.ts';
+
+/** A trace over a screen that must stay open. */
+export function TraceDialog({ start, onClose }: { start: TraceStart; onClose: () => void }) {
+  const { trace, refusal } = useTrace(start);
+  const [selected, select] = useState<string | null>(null);
+  return (
+    <Dialog
+      title={`Trace of ${trace?.title ?? 'the message'}`}
+      icon="trace"
+      size="xl"
+      leave="Close"
+      onClose={onClose}
+      footer={trace && <TraceExports trace={trace} size="lg" />}
+    >
+      {trace !== null && (
+        <div className={styles.inDialog}>
+          <TraceView trace={trace} selected={selected} onSelect={select} />
+        </div>
+      )}
+      {trace === null && refusal !== null && (
+        <Note kind="late" title={refusal.message}>
+          {refusal.help}
+        </Note>
+      )}
+    </Dialog>
+  );
+}
