@@ -2,6 +2,7 @@ import { DEFAULT_LOG_MB, type LogSettings } from '#domain/call/call-log.ts';
 import type { Outcome } from '#domain/call/call.ts';
 import type { Frame } from '../link/index.ts';
 import { Clock } from './clock.ts';
+import { Followed } from './followed.ts';
 import { OpenCalls } from './open-calls.ts';
 import { kindOf, type Operation } from './operations.ts';
 import { CallRecord, type Client } from './record.ts';
@@ -35,6 +36,7 @@ export interface Account {
 export class CallLog {
   readonly clock = new Clock();
   readonly open = new OpenCalls();
+  readonly followed = new Followed();
   /** Grows with each change of a call. */
   version = 0;
   lastId = 0;
@@ -104,12 +106,14 @@ export class CallLog {
     call.changed = ++this.version;
     call.size = frame?.size ?? 0;
     const account = this.#settings.isOn ? this.accountOf(client) : undefined;
-    if (account === undefined) return call;
-    const share = isSetUp(operation) ? account.setUp : account.messages;
-    share.add(call, frame);
-    if (frame !== null) share.keep(call, frame, isFromServer(frame), call.at);
-    this.#calls.push(call);
-    this.#makeRoom();
+    if (account !== undefined) {
+      keepIn(isSetUp(operation) ? account.setUp : account.messages, call, frame);
+      this.#calls.push(call);
+      this.#makeRoom();
+    } else if (client.isOwn && frame !== null && this.followed.isMarked(frame)) {
+      keepIn(this.followed.share, call, frame);
+      this.followed.add(call, frame);
+    }
     return call;
   }
 
@@ -154,7 +158,7 @@ export class CallLog {
 
   find(id: number): CallRecord | undefined {
     const call = this.#calls[this.placeAfter(id - 1)];
-    return call?.id === id && call.page !== null ? call : undefined;
+    return call?.id === id && call.page !== null ? call : this.followed.calls.find((own) => own.id === id);
   }
 
   /** The place in `calls` of the first call with a higher id. */
@@ -221,6 +225,11 @@ export class CallLog {
 /** The time up to which the log lacks messages of a program, because it has dropped or skipped them; 0 if it has all. */
 export function missingUntil({ messages, skippedUntil }: Account): number {
   return Math.max(messages.droppedUntil, skippedUntil);
+}
+
+function keepIn(share: Share, call: CallRecord, frame: Frame | null): void {
+  share.add(call, frame);
+  if (frame !== null) share.keep(call, frame, isFromServer(frame), call.at);
 }
 
 function isSetUp(operation: Operation): boolean {

@@ -37,6 +37,11 @@ export class CallClient {
     return (await this.#ask({ do: 'log-overview' })) as LogOverview;
   }
 
+  /** Lets a trace see the messages of stand-ins that have this text in their headers; `null` ends that. */
+  async follow(mark: string | null): Promise<void> {
+    await this.#ask({ do: 'follow', mark });
+  }
+
   /** The spans of one message; `null` if the log has nothing of it. */
   async trace(question: TraceQuestion): Promise<SpanTree | null> {
     return (await this.#ask({ do: 'trace', question })) as SpanTree | null;

@@ -59,6 +59,9 @@ export class RequestHandler {
         return links.programs.calls.detail(request.id);
       case 'log-overview':
         return links.programs.calls.overview();
+      case 'follow':
+        links.programs.follow(request.mark);
+        return null;
       case 'trace':
         return links.programs.calls.trace(request.question);
       case 'traces':

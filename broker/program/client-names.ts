@@ -1,8 +1,11 @@
+import { STAND_IN_NAME } from '#domain/access/play-account.ts';
 import { remember } from '../call/open-calls.ts';
 import type { Client } from '../call/record.ts';
 import type { ConnectInfo } from '../link/index.ts';
 
 const ENCRYPTED = 'encrypted clients';
+/** A stand-in has the name of its service in a trace. */
+const STAND_IN = new RegExp(String.raw`^${STAND_IN_NAME} (.+) \d+$`);
 const MAX_INBOXES = 2_000;
 
 const UNREADABLE: Partial<Record<ConnectInfo['protocol'], string>> = {
@@ -25,7 +28,7 @@ export class ClientNames {
       number: ++this.#connections,
       node,
       program,
-      label: isUnnamed ? `${program} ${++this.#unnamed}` : program,
+      label: isUnnamed ? `${program} ${++this.#unnamed}` : program.replace(STAND_IN, '$1'),
       isUnnamed,
       isOwn: program.startsWith('jetlab-'),
       lang: lang?.slice(0, 200) ?? null,

@@ -1,3 +1,4 @@
+import { STAND_IN_NAME } from '#domain/access/play-account.ts';
 import type { LogSettings } from '#domain/call/call-log.ts';
 import { TROUBLE_MS } from '#domain/program/judge.ts';
 import type { Ledger } from '#domain/program/ledger.ts';
@@ -82,6 +83,12 @@ export class ObservedPrograms {
 
   watch(watch: Watch): void {
     this.#watch = watch;
+    this.#adjust();
+  }
+
+  /** Keeps the calls of stand-ins about the messages with this text in their headers; `null` ends that. */
+  follow(mark: string | null): void {
+    this.#log.followed.mark = mark;
     this.#adjust();
   }
 
@@ -219,7 +226,10 @@ export class ObservedPrograms {
     if (trips.length === 0 && (this.#watch === 'none' || isOwn)) known.stats = null;
     else if (known.open.size > 0) known.stats ??= new ProgramStats(program, this.#log.clock);
     const { stats } = known;
-    const isWanted = stats !== null || hearings.length > 0 || (this.#log.settings.isOn && !isOwn);
+    const isRecorded = isOwn
+      ? this.#log.followed.mark !== null && program.startsWith(STAND_IN_NAME)
+      : this.#log.settings.isOn;
+    const isWanted = stats !== null || hearings.length > 0 || isRecorded;
     for (const open of known.open) {
       if (stats !== null && !stats.open.has(open.client.number)) stats.connected(open.client.number);
       if (isWanted && open.client.unreadable === null) open.tap ??= this.#tapOf(open);

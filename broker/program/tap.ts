@@ -94,7 +94,7 @@ export class Tap {
   }
 
   #take(frame: Frame, isFromServer: boolean, canChange: boolean): FrameAction {
-    if (this.#client.unreadable !== null) return 'pass';
+    if (this.#client.unreadable !== null || this.#isUnwanted(frame)) return 'pass';
     try {
       if (this.#tripStage.releases(frame) || this.#skips(frame, isFromServer)) return 'pass';
       return isFromServer ? this.#fromServer(frame, canChange) : this.#fromProgram(frame, canChange);
@@ -105,6 +105,12 @@ export class Tap {
       this.#events.unreadable();
       return 'pass';
     }
+  }
+
+  /** Of Jetlab's own clients, only the messages that are followed are read, unless somebody counts all. */
+  #isUnwanted(frame: Frame): boolean {
+    const { stats, hearings } = this.readers;
+    return this.#client.isOwn && stats === null && hearings.length === 0 && !this.#log.followed.wants(frame);
   }
 
   #fromProgram(frame: Frame, canChange: boolean): FrameAction {

@@ -1,7 +1,6 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import type { ConsumerFacts, StreamFacts } from '#domain/trace/facts.ts';
-import type { CallRecord } from '../call/record.ts';
 import { rowOf, type Row } from './rows.ts';
 import type { Snapshot } from './snapshot.ts';
 import { CLOCKS_DIFFER_MS, type Stored } from './stored.ts';
@@ -133,18 +132,21 @@ export class ConsumerRows {
       });
     const open = { ...this.#common, ...wait, kind: 'wait' as const, consumer: name, endedAt: null };
     if (isPaused) return rowOf({ ...open, outcome: 'paused', level: 'warning', result: `${name} is paused` });
-    if (!this.#isRead(consumer))
-      return rowOf({ ...open, outcome: 'unread', level: 'warning', result: `nobody reads ${name}` });
+    const unread = this.#whyUnread(consumer);
+    if (unread !== null) return rowOf({ ...open, outcome: 'unread', level: 'warning', result: unread });
     const result = wait.delivery ? '' : isFull ? `${name} is at max_ack_pending` : `for ${name}`;
     return rowOf({ ...open, outcome: 'queued', level: 'open', result });
   }
 
-  #isRead({ name, hasReader }: ConsumerFacts): boolean {
-    const { lastReads, now } = this.#snapshot;
-    const isReading = ({ client, outcome, at, endedAt }: CallRecord) =>
-      client.closedAt === null && (outcome === 'waiting' || now - (endedAt ?? at) < READS_WITHIN_MS);
+  /** `null` if a program reads the consumer. */
+  #whyUnread({ name, hasReader }: ConsumerFacts): string | null {
+    const { lastReads, now, log } = this.#snapshot;
     const [, last] = [...lastReads].find(([each]) => each.stream === this.#stored.stream && each.name === name) ?? [];
-    return hasReader || (last !== undefined && isReading(last));
+    const isConnected = last !== undefined && (log.accountOf(last.client)?.clients.size ?? 0) > 0;
+    const isAtWork = last?.isDelivery === true && last.outcome === 'waiting';
+    if (hasReader || (isConnected && (isAtWork || now - (last.endedAt ?? last.at) < READS_WITHIN_MS))) return null;
+    // A pull is lost with the leader that had it, and a client notices that only when heartbeats are missing.
+    return isConnected ? `${name} has no pull of ${last.client.label}` : `nobody reads ${name}`;
   }
 
   #consumerNamed(name: string | null): ConsumerFacts | undefined {

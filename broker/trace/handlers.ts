@@ -57,7 +57,7 @@ class Taken extends Sent implements Input {
 
   constructor(call: CallRecord, snapshot: Snapshot) {
     super(call);
-    const isOpen = call.endedAt === null && call.operation === 'handle' && call.outcome !== 'acked';
+    const isOpen = call.endedAt === null && call.outcome !== 'acked' && snapshot.needsAck(call);
     this.until = isOpen ? leftAt(call, snapshot) : call.endedAt;
   }
 
@@ -117,8 +117,9 @@ export class Handlers {
     const inputs = [...receives.all.filter(isOwn), ...deliveries.all.filter(isOwn)]
       .sort((a, b) => a.id - b.id)
       .map((call) => new Taken(call, this.#snapshot));
-    // A reply has its request as its cause.
-    const own = inputs.length === 0 ? [] : sends.all.filter((call) => isOwn(call) && call.operation !== 'reply');
+    // A reply has its request as its cause. A stand-in sends at its own rate, whatever it gets.
+    const own =
+      inputs.length === 0 || client.isOwn ? [] : sends.all.filter((call) => isOwn(call) && call.operation !== 'reply');
     const outputs = own.map((call) => new Sent(call));
     const family = { inputs, outputs, causes: new Causes(inputs, outputs) };
     this.#families.set(name, family);

@@ -1,3 +1,5 @@
+import { RECEIVED_WITHIN_MS } from '#domain/call/call.ts';
+import { mapSubject } from '#domain/subject/transform/mapping.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { Span } from '#domain/trace/trace.ts';
 import { isFailedSend } from '#domain/trace/way.ts';
@@ -93,7 +95,23 @@ class Layout {
       const isReply = effect.step instanceof CallRecord && effect.step.operation === 'reply';
       return isReply && effect.effects.length === 0 ? [] : [this.#lineOf(effect, span)];
     });
-    return [...this.#folded(lines), ...this.#cut(branch)];
+    const isUnheard = step instanceof CallRecord && step.outcome === 'sent' && effects.length === 0 && branch.cut === 0;
+    return isUnheard ? this.#unheard(step, span) : [...this.#folded(lines), ...this.#cut(branch)];
+  }
+
+  /** Says what became of a publish that has arrived nowhere, where the call log does not. */
+  #unheard(send: CallRecord, span: Span): Line[] {
+    const { facts, now } = this.#ties.snapshot;
+    const dropped = mapSubject(facts.mappings, send.subject).find(
+      ({ subject, share }) => subject === null && share > 0,
+    );
+    if (send.operation !== 'publish' || now - send.at < RECEIVED_WITHIN_MS) return [];
+    // The call log decides this only for the user's programs.
+    if (send.client.isOwn && (span.stream === null || dropped !== undefined))
+      Object.assign(span, { outcome: 'not-received', level: 'warning', result: 'no program received it' });
+    if (dropped === undefined) return [];
+    const words = { name: 'may be dropped by a mapping', result: `it drops ${dropped.share} % of these messages` };
+    return [{ row: rowOf({ ...words, kind: 'absence', outcome: 'unseen', level: 'unknown', at: send.at }) }];
   }
 
   #lineOf(branch: Branch, above?: Row): Line {

@@ -65,12 +65,14 @@ function stepOf(start: TraceStart, copy: StoredCopy | null, ties: Ties): Step | 
     const [latest, facts] = [stored.latest(stream, sequence, account), snapshot.streamNamed(stream, account)];
     return latest && facts && isOfEarlierStream(latest, facts) ? undefined : latest;
   }
-  return sentByJetlab(start, ties);
+  return 'subject' in start ? sentByJetlab(start, ties) : undefined;
 }
 
 /** The first message on a subject after a time that no program has published. */
 function sentByJetlab({ subject, since }: { subject: string; since: number }, ties: Ties): Step | undefined {
-  const { receives, deliveries, facts } = ties.snapshot;
+  const { receives, deliveries, facts, log } = ties.snapshot;
+  const followed = log.followed.calls.find((call) => call.at >= since && call.subject === subject && isSend(call));
+  if (followed !== undefined) return followed;
   const subjects = [subject, ...mapSubject(facts.mappings, subject).map((mapped) => mapped.subject)];
   const near = [receives, deliveries].flatMap(({ all }) =>
     all.slice(countBefore(all, since), countBefore(all, since + ARRIVES_WITHIN_MS)),

@@ -52,6 +52,8 @@ export function rowOfCall(record: CallRecord, snapshot: Snapshot): Row {
     });
   }
   const input = { ...common, kind: 'input' as const, stream: call.stream, consumer, delivery };
+  if (operation === 'handle' && !snapshot.needsAck(record))
+    return rowOf({ ...input, name: 'receives', outcome: 'received', level: 'ok', result: 'needs no ack' });
   if (operation !== 'handle') {
     const isReplied = outcome === 'replied';
     const name = isReplied ? 'answers' : operation === 'receive key' ? 'watches' : 'receives';

@@ -72,7 +72,9 @@ export class Snapshot {
 
   static async of(log: CallLog, facts: TraceFacts): Promise<Snapshot> {
     const snapshot = new Snapshot(log, facts);
-    await visitInTurns(log.calls, (call) => snapshot.#take(call));
+    const { calls, followed } = log;
+    const all = followed.calls.length === 0 ? calls : [...calls, ...followed.calls].sort((a, b) => a.id - b.id);
+    await visitInTurns(all, (call) => snapshot.#take(call));
     return snapshot;
   }
 
@@ -101,6 +103,13 @@ export class Snapshot {
 
   streamNamed(name: string, account: string | null): StreamFacts | undefined {
     return this.facts.streams.find((stream) => stream.name === name && isOneAccount(stream.account, account));
+  }
+
+  /** Whether a delivery waits for an ack. If its consumer's configuration has not passed a link, the servers tell. */
+  needsAck({ operation, consumer, client, endedAt }: CallRecord): boolean {
+    if (operation !== 'handle' || consumer?.config !== null || endedAt !== null) return operation === 'handle';
+    const stream = this.streamNamed(consumer.stream, client.account);
+    return stream === undefined || stream.consumers.some(({ name, needsAck }) => name === consumer.name && needsAck);
   }
 
   /** The subjects under which a publish can arrive. A mapping can have several destinations. */

@@ -189,7 +189,12 @@ export async function openLabTools(
     ...members.served,
     ...ends.use(new ProgramService(lab, new ProgramRecorder(recorder, leaderOf))).served,
     ...calls.served,
-    ...serveTraces({ lab, timeline: stores.timeline, isLogOn: () => stores.settings.read().callLog }),
+    ...serveTraces({
+      lab,
+      timeline: stores.timeline,
+      root: workspace.files.root,
+      isLogOn: () => stores.settings.read().callLog,
+    }),
     ...labStates.served,
     ...access.served,
     ...listeners.served,

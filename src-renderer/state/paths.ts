@@ -58,23 +58,24 @@ export const TRACES = '/live/traces';
 
 /** The path of a message's trace: `/live/traces/stream/ORDERS/3`, `/live/traces/call/17`. */
 export function tracePath(start: TraceStart): string {
-  const parts =
-    'call' in start
-      ? ['call', start.call]
-      : 'stream' in start
-        ? ['stream', start.stream, start.sequence, ...(start.account === undefined ? [] : [start.account])]
-        : ['subject', start.subject, start.since];
-  return [TRACES, ...parts.map(encodeURIComponent)].join('/');
+  return [TRACES, ...partsOfStart(start).map(encodeURIComponent)].join('/');
+}
+
+function partsOfStart(start: TraceStart): (string | number)[] {
+  if ('call' in start) return ['call', start.call];
+  if ('saved' in start) return ['saved', start.saved];
+  if ('subject' in start) return ['subject', start.subject, start.since];
+  return ['stream', start.stream, start.sequence, ...(start.account === undefined ? [] : [start.account])];
 }
 
 /** The message that the parts of a path after `TRACES` name; `null` if they name none. */
 export function traceStartIn([kind, name = '', figure, account]: readonly string[]): TraceStart | null {
-  const number = Number(kind === 'call' ? name : figure);
+  const number = Number(figure ?? name);
   if (!(number > 0) || name === '' || name.length > 4_096) return null;
   if (kind === 'subject') return { subject: name, since: number };
   if (!Number.isSafeInteger(number) || name.length > 255) return null;
-  if (kind === 'call') return { call: number };
-  return kind === 'stream' ? { stream: name, sequence: number, ...(account !== undefined && { account }) } : null;
+  if (kind === 'stream') return { stream: name, sequence: number, ...(account !== undefined && { account }) };
+  return kind === 'call' ? { call: number } : kind === 'saved' ? { saved: number } : null;
 }
 
 /** The path of the cluster's health findings. */

@@ -34,6 +34,7 @@ export interface ConsumerFacts {
   ackFloor: number;
   /** Whether a pull waits, or a client has subscribed to its pushes. */
   hasReader: boolean;
+  needsAck: boolean;
   isPaused: boolean;
   /** Whether it has reached `max_ack_pending`. */
   isFull: boolean;
@@ -131,6 +132,7 @@ function consumerOf(reports: ConsumerDetail[]): ConsumerFacts[] {
       delivered: highest(({ delivered }) => delivered?.stream_seq),
       ackFloor: highest(({ ack_floor }) => ack_floor?.stream_seq),
       hasReader: reports.some(({ num_waiting, push_bound }) => num_waiting > 0 || push_bound),
+      needsAck: config.ack_policy !== 'none',
       isPaused: reports.some(({ paused }) => paused),
       isFull: config.max_ack_pending > 0 && highest(({ num_ack_pending }) => num_ack_pending) >= config.max_ack_pending,
       maxDeliver: Math.max(0, config.max_deliver),

@@ -7,6 +7,8 @@ import { isFailedSend, latestOf, type Way } from './way.ts';
 /** A shorter delay is no reason worth giving, nor is one that is a smaller part of the whole. */
 const [NOTABLE_MS, NOTABLE_SHARE] = [100, 0.25];
 const MAX_REASONS = 3;
+/** The shares of a delay that an incident must cover to be its reason, and to be named at all. */
+const [MOST, A_PART] = [0.7, 0.05];
 
 /** Says where a message got to, how long that took, and why. It uses only the counted spans. */
 export function sentenceOf(way: Way, incidents: readonly Incident[]): string {
@@ -88,8 +90,7 @@ function goesOn(span: Span, way: Way, incidents: readonly Incident[]): string {
   const waits = `it has waited ${soFar}`;
   const why = incidentWords(span, way, incidents);
   if (why !== null) return `${waits} ${why}`;
-  if (outcome === 'unread') return `${waits} in ${stream} for ${consumer}, which nobody reads`;
-  if (outcome === 'paused') return `${waits} in ${stream} for ${consumer}, which is paused`;
+  if (outcome === 'unread' || outcome === 'paused') return `${waits} in ${stream}, because ${span.result}`;
   return span.delivery === null ? `${waits} in ${stream} for ${consumer}` : `${waits} to be delivered again`;
 }
 
@@ -154,19 +155,23 @@ function delayWords(span: Span, way: Way, incidents: readonly Incident[]): strin
   return delivery === null ? `it waited ${length} in ${stream} for ${consumer}` : null;
 }
 
-/** The incident that covers most of a span: "for a leader of ORDERS after you killed n2". */
-function incidentWords(span: Span, way: Way, incidents: readonly Incident[]): string | null {
-  const half = (way.endOf(span) - span.at) / 2;
+/** The incident that explains a span: "for a leader of ORDERS after you killed n2". */
+function incidentWords(span: Span, { now }: Way, incidents: readonly Incident[]): string | null {
+  const lengthMs = (span.endedAt ?? now) - span.at;
+  const shareOf = (incident: Incident) => overlapOf(incident, span, now) / lengthMs;
+  // What a program does with a message takes its time, whatever happens to the nodes.
+  const explains = ({ about }: Incident) => span.kind !== 'input' || about.includes(span.program ?? '');
   const [incident] = incidents
-    .filter((each) => touches(each, span, way.now) && overlapOf(each, span, way.now) >= half)
-    .toSorted(
-      (a, b) =>
-        Number(a.kind === 'fault') - Number(b.kind === 'fault') || (b.endedAt ?? way.now) - (a.endedAt ?? way.now),
-    );
+    .filter(
+      (each) => touches(each, span, now) && explains(each) && shareOf(each) >= (each.kind === 'fault' ? MOST : A_PART),
+    )
+    .toSorted((a, b) => Number(a.kind === 'fault') - Number(b.kind === 'fault') || shareOf(b) - shareOf(a));
   if (incident === undefined) return null;
   const after = incident.clause === '' ? '' : `after ${incident.clause}`;
   if (incident.kind === 'fault') return after || null;
-  return span.kind === 'input' ? null : `for a leader of ${incident.about[0]} ${after}`.trim();
+  const leader = `for a leader of ${incident.about[0]} ${after}`.trim();
+  if (shareOf(incident) >= MOST) return leader;
+  return span.endedAt === null ? null : `(${formatLength(overlapOf(incident, span, now))} of it ${leader})`;
 }
 
 function timesOf(count: number): string {

@@ -12,6 +12,8 @@ export const TraceStart = z.union([
   z.object({ stream: z.string().min(1).max(255), sequence: z.number().int().min(1), account: z.string().optional() }),
   /** The first message on a subject from this time on. It finds what Jetlab has sent itself, past the links. */
   z.object({ subject: z.string().min(1).max(4_096), since: z.number() }),
+  /** One of the traces that came with the case from which this lab was opened, from 1 on. */
+  z.object({ saved: z.number().int().min(1) }),
 ]);
 export type TraceStart = z.infer<typeof TraceStart>;
 
@@ -91,6 +93,8 @@ export const Span = z.object({
   consumer: z.string().nullable(),
   /** 1 for the first delivery of a message. */
   delivery: z.number().nullable(),
+  /** In a saved trace, which has no call log: the headers, and the start of the payload in base64 unless it is left out. */
+  message: z.object({ headers: z.string(), payload: z.string().nullable() }).optional(),
 });
 export type Span = z.infer<typeof Span>;
 

@@ -24,7 +24,7 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
     return label;
   };
   const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
-  const [start, runProgram = '', ...jetlabCommands] = blocksOf('sh').join('').trim().split('\n');
+  const [start, runCheckout = '', runBilling = '', ...jetlabCommands] = blocksOf('sh').join('').trim().split('\n');
 
   // The tutorial's first command is only compared, because the fixture has already started the app. first-start.spec.ts
   // runs `npm start` in a fresh clone.
@@ -33,12 +33,16 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
   const url = `nats://127.0.0.1:${lab.firstPort}`;
   await expect(page.getByRole('region', { name: 'address for programs' })).toHaveText(url);
 
-  const [, file = ''] = runProgram.split(' ');
-  expect(TUTORIAL).toContain(`Save this as \`${file}\``);
   symlinkSync(join(ROOT, 'node_modules'), join(lab.workspace, 'node_modules'), 'junction');
-  writeFileSync(join(lab.workspace, file), blocksOf('js').join('').replace('nats://127.0.0.1:4222', url));
-  const program = spawn(process.execPath, [file], { cwd: lab.workspace });
-  using _ = { [Symbol.dispose]: () => void program.kill() };
+  using programs = new DisposableStack();
+  const sources = blocksOf('js');
+  const run = (command: string) => {
+    const [, file = ''] = command.split(' ');
+    expect(TUTORIAL).toContain(`Save this as \`${file}\``);
+    writeFileSync(join(lab.workspace, file), sources.shift()!.replace('nats://127.0.0.1:4222', url));
+    return programs.adopt(spawn(process.execPath, [file], { cwd: lab.workspace }), (child) => void child.kill());
+  };
+  const program = run(runCheckout);
   let printed = '';
   program.stdout.on('data', (text: Buffer) => (printed += text.toString()));
   await expect(page.getByRole('status', { name: 'Your program' })).toContainText(/checkout is connected to n\d/);
@@ -76,6 +80,7 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
   await press(`${next('Compare')} with cluster`);
   await press(new RegExp(`^${next('Apply')}`));
   await expect.poll(() => printed).toMatch(/stored as 1\n/);
+  run(runBilling);
 
   await page
     .getByRole('navigation', { name: 'Screens' })
@@ -111,5 +116,15 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
   next('Start');
   await app.cluster.start(leader);
   await app.ready();
+
+  await app.open(next('Live'));
+  await page.getByRole('link', { name: next('Traces') }).click();
+  await page
+    .getByRole('row', { name: new RegExp(`checkout.*for a leader of ORDERS after you killed ${leader}`) })
+    .first()
+    .click();
+  await expect(page.getByRole('region', { name: 'Summary' })).toContainText('Reached billing');
+  const spans = page.getByRole('treegrid', { name: 'Spans' });
+  await expect(spans).toContainText(new RegExp(`${leader} killed by you.*ORDERS had no leader.*billing delivery`));
   expect(labels).toEqual([]);
 });

@@ -33,7 +33,7 @@ export function PlayFigures({ scene }: { scene: Scene }) {
         {[...lost.keys()].map((link) => (
           <path key={link.key} d={link.path} className={styles.losing} />
         ))}
-        {trace && <TracePath key={trace.payload + trace.steps.at(-1)?.afterMs} trace={trace} links={links} />}
+        {trace && <TracePath key={JSON.stringify(trace.start)} trace={trace} links={links} />}
       </svg>
       <div className={styles.figures}>
         {scene.items.map((item) =>

@@ -7,6 +7,8 @@ import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 const ProgramsTab = lazyPart(async () => (await import('./calls/ProgramsTab.tsx')).ProgramsTab);
 const TracesTab = lazyPart(async () => (await import('./traces/TracesTab.tsx')).TracesTab);
 const TraceScreen = lazyPart(async () => (await import('./traces/TraceScreen.tsx')).TraceScreen);
+/** A trace in a dialog, for a screen that must stay open. */
+export const TraceDialog = lazyPart(async () => (await import('./traces/TraceDialog.tsx')).TraceDialog);
 
 /** The Live screen: the calls of programs, the traces of their messages, or messages as they pass. */
 export function LiveViews() {

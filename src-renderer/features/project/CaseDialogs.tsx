@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { CaseContents } from '#features/project/model/case.ts';
+import { notableTraces, type CaseContents } from '#features/project/model/case.ts';
 import { useAnswer, useCall, useHost, useWork } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Checkbox } from '#renderer/ui/Checkbox.tsx';
@@ -25,7 +25,10 @@ export function SaveCaseDialog({ onClose }: { onClose: () => void }) {
   const [withData, setWithData] = useState(true);
   const [withRecording, setWithRecording] = useState(true);
   const [saved, setSaved] = useState<{ path: string; bytes: number; contents: CaseContents } | null>(null);
-  const wish = { masks: typed.split('\n').filter((line) => line.trim() !== ''), withData, withRecording };
+  const [withTraces, setWithTraces] = useState(false);
+  const recent = useAnswer('traces.list', withTraces ? {} : undefined);
+  const traces = withTraces ? notableTraces(recent.answer?.traces ?? []) : [];
+  const wish = { masks: typed.split('\n').filter((line) => line.trim() !== ''), withData, withRecording, traces };
   const { answer: plan, error, isCurrent } = useAnswer('case.plan', wish, { quietMs: QUIET_MS });
   const save = useCall('case.save');
   if (saved !== null)
@@ -48,8 +51,10 @@ export function SaveCaseDialog({ onClose }: { onClose: () => void }) {
           size="lg"
           variant="primary"
           busy={save.isBusy}
-          isDisabled={plan === null || !isCurrent}
-          onPress={() => void save.call({ ...wish, path: null }).then((done) => setSaved(done ?? null))}
+          isDisabled={plan === null || !isCurrent || (withTraces && !recent.isCurrent)}
+          onPress={() =>
+            void save.call({ ...wish, listedAt: plan?.listedAt, path: null }).then((done) => setSaved(done ?? null))
+          }
         >
           {plan && plan.secrets.length > 0 ? 'Save with its secrets' : 'Save the case'}
         </Button>
@@ -63,10 +68,14 @@ export function SaveCaseDialog({ onClose }: { onClose: () => void }) {
         <Checkbox isOn={withRecording} onChange={setWithRecording}>
           Recording
         </Checkbox>
+        <Checkbox isOn={withTraces} onChange={setWithTraces}>
+          Traces that failed or were slow, or else the newest
+        </Checkbox>
       </div>
       <Field label="Masks" help="One in each line: a field such as $.card.number or $..email, or the name of a header.">
         {(ids) => <TextArea {...ids} rows={2} value={typed} onChange={setTyped} />}
       </Field>
+      {withTraces && recent.error && <ErrorNote error={recent.error} />}
       {error && <ErrorNote error={error} />}
       {plan === null && !isCurrent && <p role="status">Jetlab reads the files and the newest messages.</p>}
       {plan && <Contents contents={plan} />}
@@ -135,7 +144,7 @@ export function OpenCaseDialog({ given, onClose }: { given: string; onClose: () 
 }
 
 function Contents({ contents }: { contents: CaseContents }) {
-  const { name, parts, files, failures, masks, secrets, notes } = contents;
+  const { name, parts, files, failures, traces = [], masks, secrets, notes } = contents;
   const remarks = [
     ...(secrets.length === 0 ? ['Jetlab found nothing that looks like a secret.'] : []),
     ...(masks.length > 0 ? [`Masked: ${masks.join(', ')}.`] : []),
@@ -168,6 +177,17 @@ function Contents({ contents }: { contents: CaseContents }) {
         kind="plain"
         lines={failures.map(({ path, reasons }) => `${path}: ${reasons.join('; ')}`)}
       />
+      {traces.length > 0 && (
+        <ul className={styles.files} tabIndex={0} aria-label="Payloads in the traces">
+          {traces.flatMap(({ title, payloads }, i) =>
+            payloads.map((payload, k) => (
+              <li key={`${i} ${k}`} className="mono breaks">
+                <SafeText text={`${title}: ${payload}`} />
+              </li>
+            )),
+          )}
+        </ul>
+      )}
       <Lines title="Looks like a secret" kind="late" lines={secrets} />
       <ul className="text-2 fs-12">
         {remarks.map((remark, i) => (

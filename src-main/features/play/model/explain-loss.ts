@@ -28,8 +28,6 @@ export interface LossEvidence {
 
 interface LossContext extends LossEvidence {
   maxReplicas: number;
-  /** Whether the explanation is about a single message, and so uses the singular. */
-  isSingle: boolean;
 }
 
 /**
@@ -54,9 +52,8 @@ export function explainLoss(
   cause: LossCause,
   line: PlanLine,
   stream: PlanStream | undefined,
-  { maxReplicas, isSingle, errors, reachedLimits, missedOrigins, streamOf }: LossContext,
+  { maxReplicas, errors, reachedLimits, missedOrigins, streamOf }: LossContext,
 ): Explained {
-  const [them, theyWere, their] = isSingle ? ['it', 'it was', 'its'] : ['them', 'they were', 'their'];
   const { through, consumer, readers } = line;
   const reader = readers.join(', ') || 'a reader';
   const name = through.kind === 'core' ? '' : through.stream;
@@ -91,36 +88,35 @@ export function explainLoss(
       };
     case 'disconnected':
       return {
-        text: `A connection or a node failed while ${theyWere} on ${their} way to ${readers.join(', ') || name}, and nothing sends ${them} again.`,
+        text: `A connection or a node failed while they were on their way to ${readers.join(', ') || name}, and nothing sends them again.`,
         cure: keepForReader,
       };
     case 'slow-reader':
       return {
-        text: `${reader} was too slow. Its buffer was full, and its client dropped ${them}.`,
+        text: `${reader} was too slow. Its buffer was full, and its client dropped them.`,
         cure: keepForReader,
       };
     case 'handler-failed':
-      return { text: `${reader} failed on ${them}, and nothing delivers ${them} again.`, cure: keepForReader };
+      return { text: `${reader} failed on them, and nothing delivers them again.`, cure: keepForReader };
     case 'no-ack': {
       const last = errors.findLast(({ isRefusal }) => !isRefusal);
       const why = last ? ` ${last.text}.` : '';
-      return { text: `${name} does not have ${them}: no ack came until the publisher gave up.${why}`, cure: replicate };
+      return { text: `${name} does not have them: no ack came until the publisher gave up.${why}`, cure: replicate };
     }
     case 'unconfirmed':
       return {
-        text: `No ack came, and ${name} does not have ${them}. It is unknown whether it stored ${them}, because it removed messages before Jetlab could read ${them}.`,
+        text: `No ack came, and ${name} does not have them. It is unknown whether it stored them, because it removed messages before Jetlab could read them.`,
         cure: removeLimits(limits),
       };
     case 'refused':
       return explainRefusals(
         errors.filter(({ isRefusal }) => isRefusal),
-        them,
         streamOf,
       );
     case 'limit': {
       const causes = reachedLimits.length > 0 ? reachedLimits : limits.filter((field) => isLimit(config[field]));
       return {
-        text: `${causes.join(' or ') || 'A limit'} removed ${them} from ${name} before ${reader} got ${them}.`,
+        text: `${causes.join(' or ') || 'A limit'} removed them from ${name} before ${reader} got them.`,
         cure: removeLimits(causes),
       };
     }
@@ -128,13 +124,13 @@ export function explainLoss(
       const history = Number(config['max_msgs_per_subject'] ?? 1);
       if (stream?.kind === 'object bucket') {
         return {
-          text: `A newer version of the object replaced ${them} before ${reader} saw ${them}. An object store keeps only the last.`,
+          text: `A newer version of the object replaced them before ${reader} saw them. An object store keeps only the last.`,
           cure: null,
         };
       }
       if (stream?.kind === 'KV bucket') {
         return {
-          text: `Newer values of ${their} key${isSingle ? '' : 's'} replaced ${them} before ${reader} saw ${them}. This is how KV works: the bucket keeps ${formatCountOf(history, 'value')} of each key.`,
+          text: `Newer values of their keys replaced them before ${reader} saw them. This is how KV works: the bucket keeps ${formatCountOf(history, 'value')} of each key.`,
           cure:
             history < MAX_HISTORY
               ? changeStream(`Keep ${MAX_HISTORY} values of each key`, { max_msgs_per_subject: MAX_HISTORY })
@@ -142,51 +138,51 @@ export function explainLoss(
         };
       }
       return {
-        text: `Newer messages of ${their} subject${isSingle ? '' : 's'} replaced ${them} in ${name} before ${reader} got ${them} (max_msgs_per_subject).`,
+        text: `Newer messages of their subjects replaced them in ${name} before ${reader} got them (max_msgs_per_subject).`,
         cure: removeLimits(['max_msgs_per_subject']),
       };
     }
     case 'not-stored':
       return {
-        text: `${name} takes only some values of the subject, and no stream takes ${isSingle ? 'this one' : 'theirs'}.`,
+        text: `${name} takes only some values of the subject, and no stream takes theirs.`,
         cure: null,
       };
     case 'not-copied':
-      return explainMissedCopy(name, missedOrigins, { them, maxReplicas, streamOf });
+      return explainMissedCopy(name, missedOrigins, { maxReplicas, streamOf });
     case 'no-interest':
       return {
-        text: `${name} has interest retention and no consumer for ${them}, so it removed ${them} at once.`,
+        text: `${name} has interest retention and no consumer for them, so it removed them at once.`,
         cure: changeStream('Keep messages by limits', { retention: 'limits' }),
       };
     case 'max-deliver': {
       const max = consumer?.config['max_deliver'];
       const after = isLimit(max) ? formatCountOf(max, 'delivery', 'deliveries') : 'its last delivery';
       return {
-        text: `${reader} did not ack ${them}, and the consumer gave up after ${after} (max_deliver).`,
+        text: `${reader} did not ack them, and the consumer gave up after ${after} (max_deliver).`,
         cure: isLimit(max) ? changeConsumer('Deliver until acked', nulls(['max_deliver', 'backoff'])) : null,
       };
     }
     case 'skipped':
       return {
-        text: `The consumer had passed ${them} before its filter took ${them}, or it starts after ${them}. ${name} still had ${them}.`,
+        text: `The consumer had passed them before its filter took them, or it starts after them. ${name} still had them.`,
         cure: null,
       };
     case 'node-lost':
       return {
-        text: `${name} lost ${them} with a node, because no other replica and no disk had ${them}.`,
+        text: `${name} lost them with a node, because no other replica and no disk had them.`,
         cure: replicate ?? (config['storage'] === 'memory' ? changeStream('Store on disk', { storage: 'file' }) : null),
       };
     case 'mapped-away':
       return {
-        text: `A mapping dropped ${them}, or gave ${them} a subject that does not reach ${readers.join(', ') || name}.`,
+        text: `A mapping dropped them, or gave them a subject that does not reach ${readers.join(', ') || name}.`,
         cure: null,
       };
     case 'line-removed':
       return {
         text:
           through.kind !== 'core' && stream === undefined
-            ? `An edit removed or renamed ${name} while ${theyWere} waiting. The server cannot rename a stream, so Play deleted it with its messages.`
-            : `An edit removed the line while ${theyWere} waiting.`,
+            ? `An edit removed or renamed ${name} while they were waiting. The server cannot rename a stream, so Play deleted it with its messages.`
+            : 'An edit removed the line while they were waiting.',
         cure: null,
       };
   }
@@ -196,11 +192,7 @@ export function explainLoss(
  * Explains a loss by quoting the errors with which streams refused messages. The suggested edit (`cure`) removes the
  * limits that caused the errors, but only from the first refusing stream that still has such a limit.
  */
-function explainRefusals(
-  refusals: LossEvidence['errors'],
-  them: string,
-  streamOf: LossEvidence['streamOf'],
-): Explained {
+function explainRefusals(refusals: LossEvidence['errors'], streamOf: LossEvidence['streamOf']): Explained {
   const byStream = [...Map.groupBy(refusals, ({ stream }) => stream)].map(([stream, own]) => {
     const texts = own.map(({ text }) => text);
     const named = REFUSING_FIELDS.flatMap(([description, fields]) =>
@@ -213,10 +205,10 @@ function explainRefusals(
         ? null
         : { kind: 'change-stream', stream, label: `Remove ${limitsOf(set)}`, fields: nulls(set.flat()) };
     const limit = named.length === 0 ? '' : ` That is its ${limitsOf(named)}.`;
-    return { text: `${stream} refused ${them}: ${texts.join('; ')}.${limit}`, cure };
+    return { text: `${stream} refused them: ${texts.join('; ')}.${limit}`, cure };
   });
   return {
-    text: byStream.map(({ text }) => text).join(' ') || `The server refused ${them}.`,
+    text: byStream.map(({ text }) => text).join(' ') || 'The server refused them.',
     cure: byStream.find(({ cure }) => cure !== null)?.cure ?? null,
   };
 }

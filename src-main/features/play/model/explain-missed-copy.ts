@@ -11,8 +11,6 @@ export interface MissedOrigin {
 }
 
 interface Context {
-  /** The word with which the explanation refers to the lost messages: "it" or "them". */
-  them: string;
   maxReplicas: number;
   streamOf(name: string): PlanStream | undefined;
 }
@@ -30,7 +28,7 @@ export function explainMissedCopy(
   const reasons = origins.flatMap((origin) => reasonOf(origin, context) ?? []);
   const from = origins.map(({ name }) => name).join(' or ') || 'its origin';
   return {
-    text: [`${copy} did not copy ${context.them} from ${from}.`, ...reasons.map(({ text }) => text)].join(' '),
+    text: [`${copy} did not copy them from ${from}.`, ...reasons.map(({ text }) => text)].join(' '),
     cure: reasons.find(({ cure }) => cure !== null)?.cure ?? null,
   };
 }

@@ -57,7 +57,7 @@ test('a publish without an answer waits until a reading of the stream decides', 
   ledger.usePlan(plan, 0);
   const [stored = 0, missing = 0] = [1, 2].map(() => {
     const { id } = ledger.nextId(plan.publications[0]!);
-    ledger.published(id, ledger.send(id, 'orders.paid', 'n1', 0), 'unknown', 30_000);
+    ledger.published(id, ledger.send(id, 'orders.paid', 0), 'unknown', 30_000);
     return id;
   });
   const [line, stream] = [ledger.lines.get('consumer ORDERS/billing')!, ledger.streams.get('ORDERS')!];
@@ -80,7 +80,7 @@ test('a late ack for a message that was gone when it was read is not taken for a
   const [line, stream] = [ledger.lines.get('consumer ORDERS/billing')!, ledger.streams.get('ORDERS')!];
   const acks = [1, 2].map((seq) => {
     const { id } = ledger.nextId(plan.publications[0]!);
-    const stops = ledger.send(id, 'orders.paid', 'n1', 0);
+    const stops = ledger.send(id, 'orders.paid', 0);
     return () => ledger.published(id, stops, seq, 1_000);
   });
 
@@ -96,7 +96,7 @@ test('it stays unknown whether a publish without an answer was stored, if the st
   const ledger = new Ledger();
   ledger.usePlan(plan, 0);
   const { id } = ledger.nextId(plan.publications[0]!);
-  ledger.published(id, ledger.send(id, 'orders.paid', 'n1', 0), 'unknown', 30_000);
+  ledger.published(id, ledger.send(id, 'orders.paid', 0), 'unknown', 30_000);
   const stream = ledger.streams.get('ORDERS')!;
   const reading = { askedAt: 40_000, firstSeq: 2, lastSeq: 1, deleted: new Set<number>(), doneUpTo: new Map() };
 
@@ -115,7 +115,6 @@ test('a cure changes the design once', () => {
   const { lines, streams } = planPlay(design, SITE);
   const loss = explainLoss('limit', lines[0]!, streams[0], {
     maxReplicas: 3,
-    isSingle: false,
     errors: [],
     missedOrigins: [],
     reachedLimits: [],

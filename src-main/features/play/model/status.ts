@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { ErrorValue } from '#domain/error-value.ts';
+import { TraceStart } from '#domain/trace/trace.ts';
 import { Element } from '#features/canvas/model/named-gesture.ts';
 import type { Line } from '#features/design/model/gesture/gesture.ts';
 import { BalanceRow } from './balance.ts';
@@ -96,31 +97,30 @@ export const PlayedStream = z.object({
 });
 export type PlayedStream = z.infer<typeof PlayedStream>;
 
-/** One step in the trace of a message: what happened to it on one line of the canvas. */
+/** What a message's trace says about one line of the canvas. */
 export const TraceStep = z.object({
   /** `null` for the first step of a subject without a publisher. */
   from: Element.nullable(),
   to: Element,
   /** The node on which it happened, if known. */
   node: z.string().nullable(),
-  /**
-   * The milliseconds from sending the message until this step. If unknown, the value of the last step with a known
-   * time.
-   */
+  /** The milliseconds from sending the message until this step. */
   afterMs: z.number(),
   /** `waiting` and `lost`: the message has not passed this line. `unknown`: Jetlab cannot observe the line. */
   outcome: z.enum(['passed', 'waiting', 'lost', 'unknown']),
-  /** The step as a sentence, such as "ORDERS stored it as 1,204". */
+  /** Its span in words. */
   text: z.string(),
 });
 export type TraceStep = z.infer<typeof TraceStep>;
 
-/** The path of one message through the design, with its steps in chronological order. */
+/** A message that the user has sent, and its path on the canvas. */
 export const MessageTrace = z.object({
   /** The planned subject for which it was sent. */
   planned: z.string(),
   subject: z.string(),
   payload: z.string(),
+  /** What to ask `traces.read` for its trace. */
+  start: TraceStart,
   steps: z.array(TraceStep),
 });
 export type MessageTrace = z.infer<typeof MessageTrace>;

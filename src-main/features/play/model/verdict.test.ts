@@ -59,7 +59,7 @@ class PlayedLedger {
 
   send(subject: string): number {
     const { id } = this.ledger.nextId(this.plan.publications[0]!);
-    for (const stop of this.ledger.send(id, subject, null, this.#now)) {
+    for (const stop of this.ledger.send(id, subject, this.#now)) {
       this.ledger.stored(stop.stream, this.ledger.streams.get(stop.stream)!.lastSeq + 1, id, stop.subject, this.#now);
     }
     return id;
@@ -67,7 +67,7 @@ class PlayedLedger {
 
   handle(key: string, id: number): void {
     const line = this.ledger.lines.get(key)!;
-    this.ledger.handled(line, id, line.line.readers[0]!, null, this.#now);
+    this.ledger.handled(line, id, line.line.readers[0]!, this.#now);
   }
 
   /** Simulates two polls, 5 s apart, that both report `firstSeq` as the stream's first sequence. */
@@ -160,7 +160,7 @@ streams: [{ name: N, subjects: [n.>], storage: memory }, { name: M, sources: [{ 
   const { ledger, plan } = played;
   for (const seq of [1, 2]) {
     const { id } = ledger.nextId(plan.publications[0]!);
-    ledger.published(id, ledger.send(id, 'n.a.x', null, 0), seq, 0);
+    ledger.published(id, ledger.send(id, 'n.a.x', 0), seq, 0);
     if (seq <= copied) ledger.stored('M', seq, id, 'n.a.x', 0);
   }
 

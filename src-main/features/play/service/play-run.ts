@@ -3,6 +3,7 @@ import type { LoadServer } from '#broker/load/index.ts';
 import { PLAY_ACCOUNT } from '#domain/access/play-account.ts';
 import { formatCount, formatFew } from '#domain/text/count.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import type { Trace, TraceStart } from '#domain/trace/trace.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { Design } from '#features/design/model/document.ts';
 import type { Urgency } from '#platform/rpc/cell.ts';
@@ -13,9 +14,10 @@ import { planPlay } from '../model/plan-play.ts';
 import type { PlayPlan } from '../model/plan.ts';
 import { DEFAULT_KNOBS, type Knobs, type MessageTrace, type PlayStatus } from '../model/status.ts';
 import { changeAssets, NO_ASSETS } from './change-assets.ts';
+import { FollowedMessage } from './followed-message.ts';
 import type { PlayAccount } from './play-account.ts';
 import { StandInProcess } from './stand-in-process.ts';
-import type { Figures, Requests } from './stand-ins/protocol.ts';
+import { FOLLOWED_MARK, type Figures, type Requests } from './stand-ins/protocol.ts';
 
 /**
  * How long to wait for the final balance: long enough for an election if all nodes are up, and shorter if a node is
@@ -32,6 +34,7 @@ export interface PlayRunOptions {
   entry: string;
   /** The client links of the nodes that form the lab's first cluster. */
   links: readonly LoadServer[];
+  readTrace(start: TraceStart): Promise<Trace>;
   report(status: PlayStatus, urgency: Urgency): void;
   /** Called when the run cannot continue. The caller must then stop it. */
   onFailure(): void;
@@ -64,8 +67,8 @@ export class PlayRun {
     flows: {},
     streams: [],
     balance: [],
-    trace: null,
   };
+  #followed: FollowedMessage | null = null;
   #connected: Set<string> | null = null;
   #timer: NodeJS.Timeout | undefined;
   #isOver = false;
@@ -104,6 +107,7 @@ export class PlayRun {
     return {
       ...this.#head,
       ...this.#figures,
+      trace: this.#followed?.value ?? null,
       notes: this.#plan.notes,
       services: this.#plan.services.map((name) => {
         const { knobs, stoppedAt, login } = this.#knobsOf(name);
@@ -212,9 +216,19 @@ export class PlayRun {
     this.#change({});
   }
 
-  sendOne(input: Parameters<Requests['sendOne']>[0]): Promise<MessageTrace> {
+  async sendOne(input: Parameters<Requests['sendOne']>[0]): Promise<MessageTrace> {
+    const { lab, readTrace } = this.#options;
     checkMessage(this.#plan, input);
-    return this.#process.ask('sendOne', input);
+    await lab.run.host.calls.follow(`${FOLLOWED_MARK}\r\n`);
+    const followed = new FollowedMessage(await this.#process.ask('sendOne', input), {
+      read: readTrace,
+      plan: () => this.#plan,
+      onChange: () => void (this.#isOver || this.#show(this.#figures)),
+    });
+    this.#followed?.end();
+    this.#followed = followed;
+    await followed.settled;
+    return followed.value;
   }
 
   /** @param how `close` waits for the final balance; `abort` does not */
@@ -240,7 +254,10 @@ export class PlayRun {
         handledPerSecond: stopped(service.handledPerSecond),
       })),
     };
+    this.#followed?.end();
     await this.#process.kill();
+    // An error means that the broker host has ended.
+    await lab.runOrNull?.host.calls.follow(null).catch(() => undefined);
     await account.remove();
     const unchecked =
       closed?.unchecked ?? (hasPlayed ? ['Play ended before Jetlab could check the last messages.'] : []);

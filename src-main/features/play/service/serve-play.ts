@@ -13,7 +13,7 @@ import { playError } from '../model/errors.ts';
 import { requirePlayable } from '../model/require-playable.ts';
 import type { PlayStatus } from '../model/status.ts';
 import { PlayAccount } from './play-account.ts';
-import { PlayRun } from './play-run.ts';
+import { PlayRun, type PlayRunOptions } from './play-run.ts';
 
 const CLEAN_UP_EVERY_MS = 1_000;
 /**
@@ -29,13 +29,14 @@ interface PlayOptions {
   /** The entry file of the stand-ins' process. */
   entry: string;
   clientLinks(): LoadServer[];
+  readTrace: PlayRunOptions['readTrace'];
 }
 
 /**
  * Serves the commands of Play, which runs one design at a time on the lab. Also removes the account and streams that an
  * earlier run has left in the lab.
  */
-export function servePlay({ lab, reader, labDir, entry, clientLinks }: PlayOptions): Served<typeof play> {
+export function servePlay({ lab, reader, labDir, entry, clientLinks, readTrace }: PlayOptions): Served<typeof play> {
   const account = new PlayAccount(lab, join(labDir, ACCESS_FOLDER));
   const status = new Cell<PlayStatus | null>(null);
   let run: PlayRun | null = null;
@@ -94,6 +95,7 @@ export function servePlay({ lab, reader, labDir, entry, clientLinks }: PlayOptio
           account,
           entry,
           links,
+          readTrace,
           report: (value, urgency) => status.set(value, urgency),
           onFailure: () => void stop(started, 'close'),
         });

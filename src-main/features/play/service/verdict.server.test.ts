@@ -1,5 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { TestCore } from '#core/testing/test-core.ts';
+import { nameOfSpan } from '#domain/trace/trace.ts';
 import { systemOf } from '#features/design/model/system/system.ts';
 import { parseDesign } from '#features/design/model/text/parse.ts';
 import { withPossibleCures } from '../model/cure.ts';
@@ -48,11 +49,10 @@ mappings:
   await play.set('away', { isRunning: false });
   await play.grows('consumer IDLE/away', 'waiting', 60);
   const traces = await Promise.all([1, 2, 3, 4].map(() => lab.call('play.sendOne', { subject: 'none.a' })));
+  const { spans } = await lab.call('traces.read', traces[0]!.start);
   const { unchecked } = await play.stop();
 
-  expect(traces.flatMap(({ steps }) => steps)).toContainEqual(
-    expect.objectContaining({ outcome: 'lost', text: expect.stringContaining('A mapping dropped') }),
-  );
+  expect(spans.at(-1)).toMatchObject({ name: 'may be dropped by a mapping', result: expect.stringContaining('99 %') });
   const { sent } = play.row('stream IN');
   expect(play.row('consumer HALF/rd')).toMatchObject({ sent, losses: [{ cause: 'mapped-away' }] });
   expect(play.row('stream SMALL')).toMatchObject({ sent, stored: 5, losses: [{ cause: 'limit' }] });
@@ -116,7 +116,7 @@ test('the status follows one message until it is handled, and a start leaves no 
 
   await play.set('storefront', { isOwnProgram: true });
   await lab.call('play.sendOne', { subject: 'stock.level' });
-  await play.until('it cannot be observed', () => outcomeAt('storefront') === 'unknown');
+  await play.until('no program receives it', () => outcomeAt('storefront') === 'lost');
   for (const isRunning of [false, true, false, true]) await play.set('checkout', { isRunning });
   expect(play.status.scaledDown?.text ?? '').not.toContain('no connection');
 });
@@ -209,12 +209,22 @@ consumers: [{ stream: IN, durable_name: rd, ack_policy: explicit, max_deliver: 2
   await lab.call('play.sendOne', { subject: 'in.a' });
   await play.until('it is lost', ({ trace }) => trace?.steps.some(({ outcome }) => outcome === 'lost'));
 
-  expect(play.status.trace?.steps.map(({ text }) => text)).toEqual([
-    'pub sent in.a',
-    'IN stored it as 1',
-    'IN republished it as out.a',
-    'ui handled it',
-    'rd failed on it in 2 deliveries',
-    'rd did not ack it, and the consumer gave up after 2 deliveries (max_deliver).',
+  const { start, steps } = play.status.trace!;
+  const { sentence, spans } = await lab.call('traces.read', start);
+  expect(sentence).toMatch(/^IN\/rd gave up on it after .*: rd nak'ed it twice\.$/);
+  expect(
+    spans
+      .filter(({ kind }) => kind !== 'wait')
+      .map(nameOfSpan)
+      .toSorted(),
+  ).toEqual(['given up by rd', 'pub publish in.a', 'rd delivery 1', 'rd delivery 2', 'ui receives']);
+  expect(steps.map(({ from, to, outcome }) => `${from} > ${to}: ${outcome}`).toSorted()).toEqual([
+    'consumer IN/rd > service rd: lost',
+    'service pub > subject in.a: passed',
+    'stream IN > consumer IN/rd: passed',
+    'stream IN > subject out.a: passed',
+    'subject in.a > stream IN: passed',
+    'subject out.a > service ui: passed',
   ]);
+  expect((await lab.call('calls.summary', null)).programs).toEqual([]);
 });

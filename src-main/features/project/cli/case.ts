@@ -3,15 +3,17 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { requireNodeForLabs, type Cli } from '#cli/cli.ts';
 import type { Style } from '#cli/format/style.ts';
-import { waitFor, withLab, withOwnedWork } from '#cli/lab.ts';
+import { waitFor, withLab, withOwnedWork, type Lab } from '#cli/lab.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCount } from '#domain/text/count.ts';
+import type { TraceStart } from '#domain/trace/trace.ts';
 import { shownCommand } from '#features/codegen/model/shown-command.ts';
 import { targetError } from '#features/target/model/errors.ts';
+import { findTraces } from '#features/trace/cli/read-traces.ts';
 import { workspaceDir } from '#platform/workspace/paths.ts';
-import { CASE_EXTENSION, type CaseArrival, type CaseContents } from '../model/case.ts';
+import { CASE_EXTENSION, MAX_TRACES, notableTraces, type CaseArrival, type CaseContents } from '../model/case.ts';
 import { projectError } from '../model/errors.ts';
 import { readCase } from '../service/case/case-file.ts';
 import { unpackCase } from '../service/case/unpack-case.ts';
@@ -29,6 +31,8 @@ interface SaveOptions {
   mask: string[];
   data: boolean;
   recording: boolean;
+  traces?: boolean;
+  trace: string[];
   dryRun?: boolean;
   anyway?: boolean;
 }
@@ -47,6 +51,13 @@ export function caseCommand(cases: Command, cli: () => Cli): void {
     )
     .option('--no-data', 'leave out the streams and buckets')
     .option('--no-recording', 'leave out the recording')
+    .option('--traces', 'add the traces that failed or were slow, or else the newest, with their payloads')
+    .option(
+      '--trace <message>',
+      'add the trace of a message, such as ORDERS#3, or those with this id; you can repeat this option',
+      (value, all: string[]) => [...all, value],
+      [],
+    )
     .option('--dry-run', 'only list it')
     .option('--anyway', 'write it although it has secrets, or although streams in memory lose their messages')
     .action((file: string, options: SaveOptions) => save(cli(), file, options));
@@ -75,8 +86,9 @@ async function save(cli: Cli, file: string, options: SaveOptions): Promise<void>
   const path = resolve(file.toLowerCase().endsWith(CASE_EXTENSION) ? file : file + CASE_EXTENSION);
   if (cli.context !== null) throw targetError('lab-only', { what: 'a case' });
   if (existsSync(path) && !options.dryRun) throw projectError('project-exists', { file: path });
-  const wish = { masks: options.mask, withData: options.data, withRecording: options.recording };
   await withOwnedWork(cli, async ({ host }) => {
+    const traces = await tracesOf(host, options);
+    const wish = { masks: options.mask, withData: options.data, withRecording: options.recording, traces };
     const plan = await host.call('case.plan', wish);
     const restart = plan.restarts ? ['', 'The lab restarts to save its state.'] : [];
     if (options.dryRun) return out.answer(plan, (style) => [...caseLines(plan, style), ...restart]);
@@ -91,13 +103,25 @@ async function save(cli: Cli, file: string, options: SaveOptions): Promise<void>
         wayOut:
           "Nothing was written. --mask '$..NAME' hides a field, and needs no restart. --anyway writes the case as it is.",
       });
-    const saved = await host.call('case.save', { ...wish, path });
+    const saved = await host.call('case.save', { ...wish, listedAt: plan.listedAt, path });
     out.answer(saved, (style) => [
       ...saved.contents.notes.slice(plan.notes.length).map((note) => style.late(note)),
       '',
       `Wrote ${saved.path}, ${formatBytes(saved.bytes)}. \`jetlab case open\` or a double click opens it.`,
     ]);
   });
+}
+
+async function tracesOf(host: Lab['host'], { traces, trace }: SaveOptions): Promise<TraceStart[]> {
+  const starts = traces ? notableTraces((await host.call('traces.list', {})).traces) : [];
+  for (const text of trace) {
+    const [, stream, sequence] = /^([^\s#]+) *#([1-9]\d*)$/.exec(text) ?? [];
+    if (stream !== undefined) starts.push({ stream, sequence: Number(sequence) });
+    else starts.push(...(await findTraces(host, text)).map(({ start }) => start));
+  }
+  if (starts.length <= MAX_TRACES) return starts;
+  const reason = `a case can have ${MAX_TRACES} traces, and these are ${formatCount(starts.length)}`;
+  throw commandError('not-allowed', { reason, wayOut: 'Name fewer, or give an id that fewer messages have.' });
 }
 
 async function open(cli: Cli, file: string, options: { to?: string; open: boolean }): Promise<void> {
@@ -143,7 +167,8 @@ function arrivalIn(cli: Cli): Promise<CaseArrival> {
   });
 }
 
-function caseLines({ name, parts, files, failures, masks, secrets, notes }: CaseContents, style: Style): string[] {
+function caseLines(contents: CaseContents, style: Style): string[] {
+  const { name, parts, files, failures, traces = [], masks, secrets, notes } = contents;
   const sized = (bytes: number | null): string => (bytes === null ? '' : `  ${style.faint(formatBytes(bytes))}`);
   // Replaces control characters, because the texts of a case are untrusted and must not control the terminal.
   const plain = (text: string): string => text.replaceAll(/\p{Cc}/gu, ' ');
@@ -161,6 +186,7 @@ function caseLines({ name, parts, files, failures, masks, secrets, notes }: Case
       style.bad('Not as expected in the last run'),
       failures.map(({ path, reasons }) => `${path}: ${reasons.join('; ')}`),
     ),
+    ...traces.flatMap(({ title, payloads }) => section(`Payloads in the trace of ${plain(title)}`, payloads)),
     ...section('Masked', masks),
     ...(secrets.length === 0
       ? ['', 'Jetlab found nothing that looks like a secret.']

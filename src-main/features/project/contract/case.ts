@@ -20,6 +20,8 @@ export const cases = {
        */
       restarts: z.boolean(),
       loses: z.array(z.string()),
+      /** When the payloads of its traces were listed. Missing without traces. */
+      listedAt: z.number().optional(),
     }),
   }),
   /**

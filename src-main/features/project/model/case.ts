@@ -1,6 +1,8 @@
 import { z } from 'zod';
+import { TraceStart, type ListedTrace } from '#domain/trace/trace.ts';
 
 export const CASE_EXTENSION = '.jetlab';
+export const MAX_TRACES = 20;
 
 /** The contents of a case, as shown when it is saved and when it is opened. */
 export const CaseContents = z.object({
@@ -15,6 +17,8 @@ export const CaseContents = z.object({
   files: z.array(z.object({ path: z.string(), bytes: z.number() })),
   /** The requests that failed an expectation in their last run, with the reasons. */
   failures: z.array(z.object({ path: z.string(), reasons: z.array(z.string()) })),
+  /** The traces, each with its payloads: a subject and the start of the payload. Missing if the case has none. */
+  traces: z.array(z.object({ title: z.string(), payloads: z.array(z.string()) })).optional(),
   masks: z.array(z.string()),
   /** The locations of values that look like secrets, never the values themselves. */
   secrets: z.array(z.string()),
@@ -37,8 +41,17 @@ export const CaseWish = z.object({
   masks: z.array(z.string().trim().min(1).max(500)).max(100).default([]),
   withData: z.boolean().default(true),
   withRecording: z.boolean().default(true),
+  traces: z.array(TraceStart).max(MAX_TRACES).default([]),
+  /** The `listedAt` of the plan. A trace can grow, and the case leaves out the payloads that the user has not seen listed. */
+  listedAt: z.number().optional(),
 });
 export type CaseWish = z.infer<typeof CaseWish>;
+
+/** The traces that a case takes if the user names none: those that failed or were slow, or else the newest. */
+export function notableTraces(listed: readonly ListedTrace[]): TraceStart[] {
+  const notable = listed.filter(({ level, isSlow }) => isSlow || level === 'error' || level === 'warning');
+  return (notable.length > 0 ? notable : listed).slice(0, MAX_TRACES / 2).map(({ start }) => start);
+}
 
 /** The progress of filling a new lab from an opened case, which has the lab's data and a recording. */
 export const CaseArrival = z.object({

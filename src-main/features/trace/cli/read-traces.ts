@@ -1,5 +1,5 @@
 import type { Lab } from '#cli/lab.ts';
-import type { Trace } from '#domain/trace/trace.ts';
+import type { ListedTrace, Trace } from '#domain/trace/trace.ts';
 import { traceError } from '../model/errors.ts';
 
 /**
@@ -12,9 +12,18 @@ export async function searchTraces(
   search: string,
   limit: number,
 ): Promise<{ traces: Trace[]; more: number }> {
-  const found = await host.call('traces.list', { search });
-  if (found.traces.length === 0) throw traceError('trace-not-found', { search });
-  const newest = found.traces.toSorted((a, b) => a.at - b.at).slice(-limit);
-  const traces = await Promise.all(newest.map(({ start }) => host.call('traces.read', start)));
-  return { traces, more: found.traces.length - traces.length };
+  const found = await findTraces(host, search);
+  const traces = await Promise.all(found.slice(-limit).map(({ start }) => host.call('traces.read', start)));
+  return { traces, more: found.length - traces.length };
+}
+
+/**
+ * Lists the traces that have a text, oldest first.
+ *
+ * @throws JetlabError `trace-not-found`
+ */
+export async function findTraces(host: Lab['host'], search: string): Promise<ListedTrace[]> {
+  const { traces } = await host.call('traces.list', { search });
+  if (traces.length === 0) throw traceError('trace-not-found', { search });
+  return traces.toSorted((a, b) => a.at - b.at);
 }

@@ -20,6 +20,7 @@ const wholeNumber = integer(1, Number.MAX_SAFE_INTEGER);
 interface TraceOptions {
   search?: string;
   call?: number;
+  saved?: number;
   limit?: number;
   otlp?: string;
   svg?: string;
@@ -32,6 +33,11 @@ export function traceCommand(command: Command, cli: () => Cli): void {
       new Option('--call <id>', 'the trace of a call, by its id in `jetlab calls`')
         .argParser(wholeNumber)
         .conflicts('search'),
+    )
+    .addOption(
+      new Option('--saved <number>', 'in a lab that was opened from a case: one of its traces')
+        .argParser(wholeNumber)
+        .conflicts(['search', 'call']),
     )
     .option(
       '-n, --limit <count>',
@@ -79,10 +85,10 @@ function startOf(
   command: Command,
   stream: string | undefined,
   sequence: string | undefined,
-  { call, search }: TraceOptions,
+  { call, saved, search }: TraceOptions,
 ): TraceStart | null {
-  if (stream === undefined) return call === undefined ? null : { call };
-  if ((call ?? search) !== undefined)
+  if (stream === undefined) return call === undefined ? (saved === undefined ? null : { saved }) : { call };
+  if ((call ?? saved ?? search) !== undefined)
     command.error('error: give a stream and a sequence, --search or --call, and only one of them');
   if (sequence === undefined)
     command.error('error: give the sequence of the message too, or search for an id with --search');
@@ -115,7 +121,7 @@ function listLines(traces: readonly ListedTrace[], style: Style): string[] {
     const paint = level === 'error' ? style.bad : level === 'warning' || isSlow ? style.late : String;
     const took = `${formatLength(totalMs)}${isOpen ? '+' : ''}`;
     return [
-      'call' in start ? String(start.call) : '',
+      'call' in start ? String(start.call) : 'saved' in start ? `--saved ${start.saved}` : '',
       formatClockMs(at),
       visibleText(title),
       took,

@@ -14,6 +14,11 @@ const catalogue = {
         message: `Neither the call log nor ${start.stream} has message ${start.sequence}.`,
         help: 'It has not been stored yet, or it is gone from the stream and older than the log.',
       };
+    if ('saved' in start)
+      return {
+        message: `This lab has no saved trace ${start.saved}.`,
+        help: 'Only a lab that was opened from a case has saved traces.',
+      };
     return {
       message: `No program has received this message on ${start.subject}.`,
       help: 'Jetlab sees only programs that connect to the ports of the lab. Its own mocks and listeners are not among them.',

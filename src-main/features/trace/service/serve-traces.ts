@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { askSpans } from '#broker/trace/ask.ts';
 import { accountsOf } from '#domain/access/lab-access.ts';
 import { isJetlabError } from '#domain/errors.ts';
@@ -13,6 +14,7 @@ import { serve } from '#platform/rpc/serve.ts';
 import { trace as contract } from '../contract.ts';
 import { traceError } from '../model/errors.ts';
 import { incidentsIn } from '../model/timeline-incidents.ts';
+import { listSaved, readSavedTraces, SAVED_TRACES } from './saved-traces.ts';
 
 const [TRACE_EVERY_MS, LIST_EVERY_MS] = [300, 1_000];
 /** Of a longer timeline, only the newest events are searched for faults. */
@@ -21,14 +23,18 @@ const MAX_EVENTS = 2_000;
 interface Parts {
   lab: LabService;
   timeline: TimelineStore;
+  /** The folder of the workspace. */
+  root: string;
   isLogOn(): boolean;
 }
 
 /** Serves traces. The broker host ties the calls; this adds what the servers and the timeline know. */
-export function serveTraces({ lab, timeline, isLogOn }: Parts) {
-  const openLog = async () => {
+export function serveTraces({ lab, timeline, root, isLogOn }: Parts) {
+  let saved: Trace[] | null = null;
+  const savedTraces = () => (saved ??= readSavedTraces(join(root, SAVED_TRACES)));
+  const openLog = async ({ needsCalls = true } = {}) => {
     const log = await lab.run.callLog();
-    if (!isLogOn()) throw callError('call-log-off', {});
+    if (needsCalls && !isLogOn()) throw callError('call-log-off', {});
     return log;
   };
   const incidents = () => {
@@ -37,14 +43,20 @@ export function serveTraces({ lab, timeline, isLogOn }: Parts) {
     return incidentsIn(sinceStart, lab.status.groups.value);
   };
   const read = async (asked: TraceStart): Promise<Trace> => {
+    const kept = 'saved' in asked ? savedTraces()[asked.saved - 1] : undefined;
+    if (kept !== undefined) return kept;
     const facts = factsOf(lab);
     const start = 'stream' in asked ? { account: accountOf(asked.stream, facts, lab), ...asked } : asked;
-    const tree = await askSpans(await openLog(), start, facts, lab.run.account.api);
+    // Play follows its message also while the log is off.
+    const log = await openLog({ needsCalls: !('subject' in start) });
+    const tree = await askSpans(log, start, facts, lab.run.account.api);
     if (tree === null) throw traceError('trace-unknown', { start });
     return traceOf(tree, incidents());
   };
-  const list = async (query: TraceQuery): Promise<TraceList> =>
-    (await openLog()).traces({ query, facts: factsOf(lab), incidents: incidents() });
+  const list = async (query: TraceQuery): Promise<TraceList> => {
+    const { traces, hasMore } = await (await openLog()).traces({ query, facts: factsOf(lab), incidents: incidents() });
+    return { traces: [...listSaved(savedTraces(), query), ...traces], hasMore };
+  };
   // The servers are seldom asked for their streams while no window is open.
   const fresh =
     <I, O>(answer: (input: I) => Promise<O>) =>

@@ -1,10 +1,13 @@
+import { visibleText } from '#domain/text/visible-text.ts';
 import { lengthOf } from '#domain/trace/trace-text.ts';
 import { describeTie, nameOfSpan, type Span, type Trace } from '#domain/trace/trace.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { callsPath, consumerPath, streamPath } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { ShowTrace } from '#renderer/state/ShowTrace.tsx';
+import { bytesOf } from '#renderer/ui/base64.ts';
 import { Button } from '#renderer/ui/Button.tsx';
+import { Code } from '#renderer/ui/Code.tsx';
 import { Facts } from '#renderer/ui/Facts.tsx';
 import { count } from '#renderer/ui/figures.ts';
 import { Inspector, Section } from '#renderer/ui/Inspector.tsx';
@@ -39,6 +42,7 @@ export function SpanInspector({ trace, selected, onSelect }: SpanInspectorProps)
       >
         <WithoutCall row={row} now={trace.readAt} />
         {isSpan(row) && <TieOf span={row} />}
+        {isSpan(row) && row.message && <SavedMessage {...row.message} />}
       </Inspector>
     );
   }
@@ -64,6 +68,15 @@ export function SpanInspector({ trace, selected, onSelect }: SpanInspectorProps)
     </>
   );
   return <CallInspector key={call} id={call} onClose={close} ofSpan={{ lead, action }} />;
+}
+
+function SavedMessage({ headers, payload }: NonNullable<Span['message']>) {
+  const body = payload === null ? 'The case does not have the payload.' : new TextDecoder().decode(bytesOf(payload));
+  return (
+    <Section title="Message">
+      <Code label="Message" text={`${headers}${body}`.split(/\r?\n/).map(visibleText).join('\n')} wrap />
+    </Section>
+  );
 }
 
 function TieOf({ span: { tie } }: { span: Span }) {

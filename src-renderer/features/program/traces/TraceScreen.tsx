@@ -21,7 +21,8 @@ function Screen({ start }: { start: TraceStart }) {
   const { trace, refusal } = useTrace(start);
   const [selected, select] = useState<string | null>(null);
   const asked = 'stream' in start ? `${start.stream} #${start.sequence}` : 'a message';
-  const { stream = null, sequence = null } = 'stream' in start ? start : (trace?.spans[trace.focus] ?? {});
+  const { stream = null, sequence = null } =
+    'stream' in start ? start : 'saved' in start ? {} : (trace?.spans[trace.focus] ?? {});
   const step = (by: number) => {
     if (stream !== null && sequence !== null)
       navigate(tracePath({ ...('stream' in start && start), stream, sequence: sequence + by }));

@@ -16,6 +16,7 @@ export function isSpan(row: TraceRow): row is Span {
 export function keyOf(row: TraceRow): string {
   if (!isSpan(row)) return `${row.kind} ${row.about.join(' ')} ${row.at}`;
   const { call, kind, stream, sequence, consumer, delivery, target, at } = row;
+  if (row.message !== undefined) return `saved ${row.id}`;
   return call === null
     ? [kind, stream, sequence, consumer, delivery, target, sequence ?? at].join(' ')
     : `call ${call}`;

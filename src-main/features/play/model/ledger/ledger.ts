@@ -17,17 +17,6 @@ const CORE_TIMEOUT_MS = 3_000;
 /** A core NATS message that takes longer than this shows a backlog, as on an overloaded machine. */
 const LATE_MS = 1_000;
 
-/** An event: a message has passed a line of the canvas. */
-export interface Pass {
-  from: ElementId | null;
-  to: ElementId;
-  /** `node` is the node that the client is connected to. If `to` is a stream, `seq` is the message's sequence in it. */
-  node?: string | null;
-  seq?: number;
-  /** Set if the reader got the message, and failed on it. */
-  hasFailed?: true;
-}
-
 /**
  * Tracks every message of the stand-ins by its id. When a message is sent, the ledger expects it on each line that it
  * should reach. If it arrives on another line, the ledger starts tracking it there too. The ledger has no clock and
@@ -37,8 +26,6 @@ export class Ledger {
   readonly lines = new Map<string, LineLedger>();
   readonly streams = new Map<string, StreamLedger>();
   readonly flows = new FlowMeter();
-  /** Maps the id of each traced message to a listener, which is called whenever the message passes a line. */
-  readonly traced = new Map<number, (pass: Pass) => void>();
   routes = new MessageRoutes({ mappings: [], streams: [] });
   /**
    * The number of messages that could not be followed: a mapping chose their subject at random, Jetlab never saw that
@@ -101,24 +88,15 @@ export class Ledger {
    * Call this just before publishing a message. It records the message as expected on each line that it should reach.
    * Returns the streams that must store the message; none if a mapping chooses its subject at random.
    */
-  send(id: number, subject: string, node: string | null, now: number): Stop[] {
+  send(id: number, subject: string, now: number): Stop[] {
     const publication = this.publicationOf(id);
     if (publication === undefined) return [];
-    this.#pass(
-      id,
-      { from: publication.service === null ? null : `service ${publication.service}`, to: publication.element, node },
-      now,
-    );
+    if (publication.service !== null) this.#pass(`service ${publication.service}`, publication.element, now);
     for (const source of this.routes.mappingsOf(subject)) this.usedMappings.add(source);
     const mapped = this.routes.mapped(subject);
     if (mapped !== null) return this.#expect(id, publication, subject, mapped, now);
     this.#unmapped.set(id, { subject, sentAt: now });
     return [];
-  }
-
-  /** Whether the subject that a mapping has chosen for the message is still unknown. */
-  isUnmapped(id: number): boolean {
-    return this.#unmapped.has(id);
   }
 
   /**
@@ -174,10 +152,9 @@ export class Ledger {
     const { name: origin } =
       origins.find(({ name }) => name === copiedFrom || origins.length + subjects.length === 1) ?? {};
     const from: ElementId = origin === undefined ? this.#arrivedAs(publication, subject) : `stream ${origin}`;
-    if (from !== to) this.#pass(id, { from, to, seq }, now);
+    if (from !== to) this.#pass(from, to, now);
     const republished = this.routes.republished(stream, subject);
     if (republished === null) return;
-    this.traced.get(id)?.({ from: to, to: this.#plannedAs(republished) });
     const stops = this.routes.stops(republished);
     this.#due.expect(id, republished, stops, now);
     this.published(id, stops, 'unknown', now);
@@ -204,17 +181,17 @@ export class Ledger {
   }
 
   /** Records that the reader has handled a message. `id` is `null` if no stand-in has sent it. */
-  handled(line: LineLedger, id: number | null, service: string, node: string | null, now: number): void {
+  handled(line: LineLedger, id: number | null, service: string, now: number): void {
     if (id === null) line.foreign += 1;
     else line.handle(id);
     const { through, consumer, subjects } = line.line;
     const to: ElementId = `service ${service}`;
-    if (through.kind === 'core') return this.#pass(id, { from: `subject ${subjects[0]}`, to, node }, now);
+    if (through.kind === 'core') return this.#pass(`subject ${subjects[0]}`, to, now);
     const stream: ElementId = `stream ${through.stream}`;
-    if (through.kind === 'bucket') return this.#pass(id, { from: stream, to, node }, now);
+    if (through.kind === 'bucket') return this.#pass(stream, to, now);
     const element: ElementId = `consumer ${through.stream}/${consumer?.name}`;
-    this.#pass(id, { from: stream, to: element }, now);
-    this.#pass(id, { from: element, to, node }, now);
+    this.#pass(stream, element, now);
+    this.#pass(element, to, now);
   }
 
   /**
@@ -222,9 +199,7 @@ export class Ledger {
    *
    * @param delivery the consumer's delivery count for the message
    */
-  failed(line: LineLedger, id: number, service: string, delivery: number): void {
-    const [[from] = [null]] = flowsOf(line.line);
-    this.traced.get(id)?.({ from, to: `service ${service}`, hasFailed: true });
+  failed(line: LineLedger, id: number, delivery: number): void {
     const config = line.line.consumer?.config;
     if (config === undefined || config['ack_policy'] === 'none') return this.dropped(line, id, 'handler-failed');
     const max = config['max_deliver'];
@@ -353,7 +328,7 @@ export class Ledger {
    */
   #expect(id: number, publication: Publication, sentAs: string, subject: string, now: number): Stop[] {
     const arrivedAs = this.#arrivedAs(publication, subject);
-    if (arrivedAs !== publication.element) this.#pass(id, { from: publication.element, to: arrivedAs }, now);
+    if (arrivedAs !== publication.element) this.#pass(publication.element, arrivedAs, now);
     const stops = this.routes.stops(subject);
     const reached = this.#due.expect(id, subject, stops, now);
     const isStored = stops.length > 0;
@@ -373,20 +348,8 @@ export class Ledger {
     return target === undefined ? publication.element : `subject ${target}`;
   }
 
-  /**
-   * Returns the canvas element of the planned subject that matches a concrete subject. If none matches, builds an
-   * element id from the concrete subject.
-   */
-  #plannedAs(subject: string): ElementId {
-    const planned = this.publications.records.find(({ publication }) =>
-      subjectMatches(subject, toPattern(publication.name)),
-    );
-    return planned?.publication.element ?? `subject ${subject}`;
-  }
-
-  #pass(id: number | null, pass: Pass, now: number): void {
-    if (pass.from !== null) this.flows.counter(pass.from, pass.to, now).total += 1;
-    if (id !== null) this.traced.get(id)?.(pass);
+  #pass(from: ElementId, to: ElementId, now: number): void {
+    this.flows.counter(from, to, now).total += 1;
   }
 }
 

@@ -51,7 +51,6 @@ function figuresOf(
       const { text, cure } = explainLoss(cause, line, stream, {
         ...ledger.evidenceOf(tracked),
         maxReplicas: context.maxReplicas,
-        isSingle: false,
       });
       return { cause, count: ids.size, critical, text, cure: tracked.isRemoved ? null : cure };
     })

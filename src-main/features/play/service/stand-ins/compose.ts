@@ -11,6 +11,8 @@ const OBJECTS = 20;
 export interface Composed {
   subject: string;
   payload: Uint8Array | string;
+  /** Set for a message that the user has sent. */
+  isFollowed?: true;
   /**
    * Set for a put into an object store: the object's only chunk, which is published before the metadata in `payload`.
    * Together they replace the object's previous version.

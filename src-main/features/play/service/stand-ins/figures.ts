@@ -16,10 +16,7 @@ interface Sources {
 }
 
 /** Collects the current measurements. Leaves out traffic of the user's own programs that Jetlab cannot observe. */
-export function readFigures(
-  plan: PlayPlan,
-  { ledger, sender, schedule, standIns, watchOf }: Sources,
-): Omit<Figures, 'trace'> {
+export function readFigures(plan: PlayPlan, { ledger, sender, schedule, standIns, watchOf }: Sources): Figures {
   const now = performance.now();
   const isOwnProgram = (service: string | null): boolean =>
     service !== null && (standIns.get(service)?.knobs.isOwnProgram ?? false);

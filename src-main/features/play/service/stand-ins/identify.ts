@@ -4,7 +4,7 @@ import { ID_HEADER } from './protocol.ts';
 
 /** The id of a message; `null` if no stand-in has sent it. */
 export function idOf(ledger: Ledger, headers: MsgHdrs | undefined): number | null {
-  const id = Number(headers?.get(ID_HEADER) || NaN);
+  const id = Number.parseInt(headers?.get(ID_HEADER) ?? '', 10);
   return ledger.publicationOf(id) === undefined ? null : id;
 }
 

@@ -172,11 +172,11 @@ export class Instance {
     if (read !== undefined) read.held -= 1;
     const takesAck = delivery > 0 && line.line.consumer?.config['ack_policy'] !== 'none';
     if (Math.random() < knobs.failShare) {
-      if (id !== null) ledger.failed(line, id, name, delivery);
+      if (id !== null) ledger.failed(line, id, delivery);
       if (takesAck) message.respond(NAK);
       return;
     }
-    ledger.handled(line, id, name, this.node, now);
+    ledger.handled(line, id, name, now);
     this.#owner.onHandled();
     if (takesAck) message.respond('+ACK', { headers: ACK_HEADERS });
     // Reply only to requests. A message with `Nats-Msg-Id` was published to a stream, and its reply subject is meant

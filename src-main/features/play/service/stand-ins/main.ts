@@ -14,8 +14,8 @@ let last: Promise<unknown> = Promise.resolve();
 serveParent('The process of the stand-ins', async (message) => {
   const { id, name, input } = message as ToStandIns;
   const work = (): Promise<unknown> => player[name](input as never);
-  const answer = name === 'sendOne' ? work() : last.then(work);
-  if (name !== 'sendOne') last = answer.catch(() => undefined);
+  const answer = last.then(work);
+  last = answer.catch(() => undefined);
   await answer.then(
     (value) => send({ type: 'answer', id, value }),
     (error: unknown) => send({ type: 'refusal', id, reason: error instanceof Error ? error.message : String(error) }),

@@ -65,7 +65,7 @@ export class Observer {
     const text = message.string();
     if (text.startsWith('+TERM') && id !== null) line.lose(id, 'handler-failed');
     if (!/^(?:$|\+ACK|\+NXT)/.test(text)) return;
-    this.#ledger.handled(line, id, service, null, performance.now());
+    this.#ledger.handled(line, id, service, performance.now());
     this.#onOwnAck(service);
   }
 

@@ -6,7 +6,6 @@ import type { Rename } from '../../model/edit-plan.ts';
 import { findUnplayed } from '../../model/ledger/find-unplayed.ts';
 import { Ledger } from '../../model/ledger/ledger.ts';
 import type { StreamLedger } from '../../model/ledger/stream-ledger.ts';
-import { traceSteps, type TimedPass } from '../../model/ledger/trace.ts';
 import { isLimit, type PlayPlan } from '../../model/plan.ts';
 import { DEFAULT_KNOBS, type MessageTrace } from '../../model/status.ts';
 import { playApi } from '../play-api.ts';
@@ -36,12 +35,6 @@ const MAX_ASSETS_AT_FULL_PACE = 30;
 const FIRST_REPORT_MS = 80;
 const MAX_WAITING = 1_000_000;
 const HOLD_TIMEOUT_MS = 250;
-const TRACE_TIMEOUT_MS = 2_000;
-/**
- * How long `sendOne` waits to learn which subject a mapping chose. It is longer than the time after which the ledger
- * counts such a message as dropped.
- */
-const MAPPING_TIMEOUT_MS = 10_000;
 /** How long the readers may catch up after the last publish. */
 const CATCH_UP_MS = 1_000;
 /**
@@ -69,8 +62,6 @@ export class Player implements Requests {
   readonly #watches = new WeakMap<StreamLedger, StreamWatch>();
   #opened: { endpoints: Endpoints; api: JetStreamApi; observer: Observer } | null = null;
   #plan: PlayPlan | null = null;
-  /** The last message that `sendOne` sent. The figures include its trace until the next one is sent. */
-  #followed: { id: number; read(): MessageTrace } | null = null;
   #connections = 0;
   #reportEveryMs = 250;
   #reportedAt = 0;
@@ -132,7 +123,7 @@ export class Player implements Requests {
     return this.#figures(plan);
   }
 
-  async sendOne({ subject, concrete, payload }: InputOf<'sendOne'>): Promise<MessageTrace> {
+  async sendOne({ subject, concrete, payload }: InputOf<'sendOne'>): Promise<Omit<MessageTrace, 'steps'>> {
     const ledger = this.#ledger;
     const publications = this.#schedule.publications.filter(
       ({ publication }) => publication.element === `subject ${subject}`,
@@ -145,31 +136,14 @@ export class Player implements Requests {
     const { id, count } = ledger.nextId(paced.publication);
     const generated = paced.compose(count);
     const message = { subject: concrete ?? generated.subject, payload: payload ?? generated.payload };
-    const sentAt = performance.now();
-    const sinceSent = (): number => Math.round((performance.now() - sentAt) * 10) / 10;
-    const passes: TimedPass[] = [];
-    const leaderOf = (stream: string) => this.#watchOf(stream)?.figures.leader ?? null;
-    ledger.traced.set(id, (pass) => {
-      const node = pass.to.startsWith('stream ') ? leaderOf(pass.to.slice('stream '.length)) : (pass.node ?? null);
-      passes.push({ ...pass, node, afterMs: sinceSent() });
-    });
-    const head = {
+    const start = { subject: message.subject, since: Date.now() };
+    this.#sender.send(standIn, instance, paced.publication, id, { ...message, isFollowed: true }, performance.now());
+    return {
       planned: subject,
       subject: message.subject,
       payload: payload ?? Buffer.from(generated.payload).toString().trimEnd(),
+      start,
     };
-    const read = (): MessageTrace => ({ ...head, steps: traceSteps(ledger, { id, subject: head.subject, passes }) });
-    const before = this.#followed;
-    this.#followed = { id, read };
-    // Delete the previous message's trace only after a delay, because its `sendOne` call may still be waiting and needs
-    // it.
-    if (before) setTimeout(() => ledger.traced.delete(before.id), MAPPING_TIMEOUT_MS + TRACE_TIMEOUT_MS);
-    this.#sender.send(standIn, instance, paced.publication, id, message, sentAt);
-    const isOnItsWay = (): boolean =>
-      [...ledger.lines.values()].some((line) => line.waiting.has(id) && (line.isSubscribed || !line.stored.has(id)));
-    await waitUntil(() => !ledger.isUnmapped(id), { timeoutMs: MAPPING_TIMEOUT_MS, everyMs: 5 });
-    await waitUntil(() => !isOnItsWay(), { timeoutMs: TRACE_TIMEOUT_MS, everyMs: 5 });
-    return read();
   }
 
   async finish({ timeoutMs }: InputOf<'finish'>): Promise<{ figures: Figures; unchecked: string[] }> {
@@ -264,13 +238,12 @@ export class Player implements Requests {
 
   #figures(plan: PlayPlan): Figures {
     const [ledger, sender, schedule, standIns] = [this.#ledger, this.#sender, this.#schedule, this.#standIns];
-    const figures = readFigures(plan, {
+    return readFigures(plan, {
       ledger,
       sender,
       schedule,
       standIns,
       watchOf: (stream) => this.#watchOf(stream),
     });
-    return { ...figures, trace: this.#followed?.read() ?? null };
   }
 }

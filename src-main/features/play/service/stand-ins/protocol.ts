@@ -5,6 +5,8 @@ import type { Knobs, MessageTrace, PlayedService, PlayStatus } from '../../model
 
 /** The header with the id by which the ledger knows a message. */
 export const ID_HEADER = 'Jetlab-Play';
+/** Follows the id in the header of a message that the user has sent, so that the links keep its calls. */
+export const FOLLOWED_MARK = ' followed';
 /**
  * The header that marks an ack as sent by a stand-in. Such an ack can still be in transit after the user's program has
  * replaced the stand-in, and must not be counted for the program.
@@ -21,16 +23,12 @@ export interface Endpoints {
 }
 
 /** The part of Play's status that the process of the stand-ins measures. */
-export interface Figures extends Pick<
-  PlayStatus,
-  'measuredAt' | 'scaledDown' | 'flows' | 'streams' | 'balance' | 'trace'
-> {
+export interface Figures extends Pick<PlayStatus, 'measuredAt' | 'scaledDown' | 'flows' | 'streams' | 'balance'> {
   services: Pick<PlayedService, 'name' | 'sent' | 'sentPerSecond' | 'handled' | 'handledPerSecond'>[];
 }
 
 /**
- * The requests that the host sends to the stand-ins' process. The process handles one request at a time, except for
- * `sendOne`.
+ * The requests that the host sends to the stand-ins' process. The process handles one request at a time.
  */
 export interface Requests {
   open(endpoints: Endpoints): Promise<null>;
@@ -41,7 +39,11 @@ export interface Requests {
    * current plan stays.
    */
   play(input: { plan: PlayPlan | null; renames: Rename[]; knobs: [service: string, knobs: Knobs][] }): Promise<Figures>;
-  sendOne(input: { subject: string; concrete: string | null; payload: string | null }): Promise<MessageTrace>;
+  sendOne(input: {
+    subject: string;
+    concrete: string | null;
+    payload: string | null;
+  }): Promise<Omit<MessageTrace, 'steps'>>;
   /** Stops publishing and computes the final balance. */
   finish(input: { timeoutMs: number }): Promise<{ figures: Figures; unchecked: string[] }>;
 }

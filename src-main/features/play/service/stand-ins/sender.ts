@@ -7,7 +7,7 @@ import type { Publication } from '../../model/plan.ts';
 import type { PlayedStream } from '../../model/status.ts';
 import type { Composed } from './compose.ts';
 import type { Instance } from './instance.ts';
-import { ID_HEADER } from './protocol.ts';
+import { FOLLOWED_MARK, ID_HEADER } from './protocol.ts';
 import type { StandIn } from './stand-in.ts';
 
 /** The maximum number of unacked messages per stream. At this limit, the stream's publishers send no new messages. */
@@ -90,7 +90,7 @@ export class Sender {
     now: number,
   ): string | null {
     const ledger = this.#ledger;
-    const stops = ledger.send(id, message.subject, instance.node, now);
+    const stops = ledger.send(id, message.subject, now);
     standIn.sent.total += 1;
     const tracked = ledger.streams.get(stops[0]?.stream ?? '');
     if (tracked === undefined || tracked.stream.config['no_ack'] === true) {
@@ -177,7 +177,7 @@ export class Sender {
         headers.set('Nats-Rollup', 'sub');
         connection.publish(message.chunk.subject, message.chunk.payload, { headers });
       }
-      headers.set(ID_HEADER, String(id));
+      headers.set(ID_HEADER, message.isFollowed ? `${id}${FOLLOWED_MARK}` : String(id));
       if (isAcked) headers.set('Nats-Msg-Id', String(id));
       connection.publish(message.subject, message.payload, { headers, ...(reply && { reply }) });
       return true;

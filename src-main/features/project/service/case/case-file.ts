@@ -6,6 +6,7 @@ import { JetlabError } from '#domain/errors.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { fileError } from '#domain/text/file-errors.ts';
+import { SAVED_TRACES } from '#features/trace/service/saved-traces.ts';
 import { NewFile } from '#platform/workspace/files/new-file.ts';
 import { CaseAbout } from '../../model/case.ts';
 import { projectError } from '../../model/errors.ts';
@@ -17,6 +18,7 @@ import { readHead, regularFileSize } from '../read-file.ts';
  *     case.json                 what is in it
  *     project/…                 jetlab.yaml and the files that it names
  *     runs.json                 the results of the requests
+ *     traces.json               if the user has chosen traces
  *     recording.jetlab-replay
  *     state/…                   a saved state of the lab; or, with masks,
  *     streams/…                 a copy of each stream
@@ -25,6 +27,7 @@ export const PARTS = {
   about: 'case.json',
   project: 'project/',
   runs: 'runs.json',
+  traces: SAVED_TRACES,
   recording: 'recording.jetlab-replay',
   state: 'state/',
   streams: 'streams/',

@@ -13,9 +13,10 @@ import type { CaseWish } from '../../model/case.ts';
 import { failures, uncheckedLines, type RequestOutcome } from '../../model/request/outcome.ts';
 import { OutsideValues } from '../outside/outside-values.ts';
 import type { KeptRuns } from '../request/request-history.ts';
+import { carriedTraces } from './carried-traces.ts';
 import { carriedValues } from './carried-values.ts';
 import type { CaseEntry } from './case-file.ts';
-import { projectPart } from './case-file.ts';
+import { PARTS, projectPart } from './case-file.ts';
 import { projectFiles, secretsIn } from './project-files.ts';
 import { runsOfFiles } from './runs-of-files.ts';
 
@@ -39,10 +40,8 @@ export interface CasePlan {
  * Inspects everything that would go into a case. @throws JetlabError `lab-not-running`, `project-file-invalid`,
  * `invalid-config`
  */
-export async function planCase(
-  services: CoreServices,
-  { masks, withData, withRecording }: CaseWish,
-): Promise<CasePlan> {
+export async function planCase(services: CoreServices, wish: CaseWish): Promise<CasePlan> {
+  const { masks, withData, withRecording } = wish;
   const { workspace, router, lab } = services;
   const host = router.hostFor('app');
   const mask = masks.length === 0 ? null : maskOf(masks);
@@ -63,6 +62,18 @@ export async function planCase(
   for (const { path, outcomes } of runs) {
     const answers = outcomes.flatMap(({ steps }) => steps.flatMap(({ answer }) => answer ?? []));
     secrets.push(...secretsIn(Buffer.from(answers.join('\n'))).map(({ what }) => `the answers to ${path}: ${what}`));
+  }
+
+  const traced = wish.traces.length === 0 ? null : await carriedTraces(host, wish, mask);
+  if (traced !== null) {
+    const text = JSON.stringify(traced.saved);
+    entries.push({ name: PARTS.traces, text });
+    parts.push({
+      what: `${formatCountOf(traced.saved.length, 'trace')}, with headers and payloads`,
+      bytes: text.length,
+    });
+    secrets.push(...traced.secrets);
+    notes.push(...traced.notes);
   }
 
   const recordings = withRecording
@@ -145,6 +156,7 @@ export async function planCase(
     files,
     masks,
     notes,
+    ...(traced && { traces: traced.traces, listedAt: traced.listedAt }),
     restarts: isExact,
     loses,
     secrets: more > 0 ? [...found.slice(0, MAX_SECRETS), `${formatCount(more)} more`] : found,

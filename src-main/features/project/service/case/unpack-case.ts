@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { fileError } from '#domain/text/file-errors.ts';
 import { LabState } from '#features/lab-state/model/lab-state.ts';
+import { SavedTraces } from '#features/trace/service/saved-traces.ts';
 import { RESERVED_BYTES } from '#platform/workspace/disk-space.ts';
 import { safeSegment } from '#platform/workspace/files/file-name.ts';
 import { FolderGuard } from '#platform/workspace/files/folder-guard.ts';
@@ -39,6 +40,7 @@ export function unpackCase(
   if (!files.has(PARTS.project + PROJECT_FILE))
     throw projectError('case-file-unreadable', { path, reason: `it has no ${PROJECT_FILE}` });
   const runs = json(PARTS.runs, z.array(KeptRuns));
+  const traces = files.has(PARTS.traces) ? json(PARTS.traces, SavedTraces) : null;
   const stateFile = `${PARTS.state}state.json`;
   const state = files.has(stateFile) ? json(stateFile, z.object({ state: LabState })).state : null;
 
@@ -58,6 +60,7 @@ export function unpackCase(
       mkdirSync(dirname(file), { recursive: true });
       writeFileSync(file, bytes, { flag: 'wx' });
     }
+    if (traces !== null) writeFileSync(join(workspace, PARTS.traces), JSON.stringify(traces));
     const history = new RequestHistory(workspace);
     for (const run of runs) history.add(run.path, run.outcomes);
     writeArrival(workspace, { savedAt: about.savedAt, isOver: false, recording: null, problems: [], state });
