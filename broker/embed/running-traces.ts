@@ -23,7 +23,7 @@ export async function traceIn({ cluster, host }: Parts, asked: api.TracedMessage
   if (start === undefined && query === undefined)
     throw new ClusterError('option-invalid', 'Name the message with { stream, sequence }, { call } or { search }.');
   const api = jetStreamOn(portsIn(cluster.layout.block, firstReady(cluster)).directClient);
-  const tree = start && (await askSpans(host.calls, start, facts, api));
+  const tree = start && (await askSpans(host.calls, start, facts, { api, account: cluster.accountId }));
   if (!tree) throw new ClusterError('trace-unknown', `No message fits ${JSON.stringify(asked)}.`);
   const trace = traceOf(tree, []);
   return { ...trace, text: traceLines(trace).join('\n') };

@@ -33,6 +33,10 @@ export class ConsumerRows {
     const wait = { ...this.#common, kind: 'wait' as const, outcome: 'waited' as const, consumer, endedAt: at };
     if (previous !== undefined) {
       const since = previous.endedAt ?? at;
+      if ((count ?? 1) <= (previous.delivery ?? 1))
+        return [
+          this.#absence('unseen', 'delivered anew by', consumer, { at, result: 'it was reset, or created again' }),
+        ];
       return since < at ? [rowOf({ ...wait, at: since, name: waitAfter(previous), delivery: count })] : [];
     }
     if ((count ?? 1) > 1) {
@@ -51,8 +55,10 @@ export class ConsumerRows {
     if (outcome !== 'naked' && outcome !== 'unanswered' && outcome !== 'redelivered') return [];
     if (facts !== undefined && facts.maxDeliver > 0 && (delivery ?? 0) >= facts.maxDeliver) {
       const result = `max_deliver is ${facts.maxDeliver}`;
-      // The server has given up, so the delivery no longer goes on.
-      last.endedAt ??= last.at + (this.#stored.deliveries.find(({ id }) => id === last.call)?.ackWaitMs ?? 0);
+      // The server gives up after `ack_wait`, however long the program keeps the message.
+      const { at, rare, ackWaitMs = 0 } = this.#stored.deliveries.find(({ id }) => id === last.call) ?? {};
+      const givenUpAt = outcome === 'naked' || ackWaitMs === 0 ? Infinity : (rare?.progressAt ?? at ?? 0) + ackWaitMs;
+      last.endedAt = Math.min(endedAt ?? this.#snapshot.now, givenUpAt);
       return [this.#absence('given-up', 'given up by', consumer, { result, level: 'error', at: last.endedAt })];
     }
     if (endedAt === null) return [];
@@ -99,11 +105,13 @@ export class ConsumerRows {
           result: 'its filter may not take it',
         });
       if (delivered < sequence) return this.#pending(consumer, { at: from, name: 'waits in', target: stream });
-      const result =
-        createdAt > from + CLOCKS_DIFFER_MS
-          ? 'it began after it, or delivered it past the links'
-          : 'it was removed first, or delivered past the links';
-      return this.#absence('unseen', 'no delivery of', name, { level: 'unknown', result });
+      if (createdAt < from && this.#isPresent === false && !this.#stream?.isEmptiedByAcks) return this.#removed(name);
+      const reason =
+        createdAt > from ? 'it began after it' : this.#isPresent ? 'it skipped it' : 'it was removed first';
+      return this.#absence('unseen', 'no delivery of', name, {
+        level: 'unknown',
+        result: `${reason}, or delivered it past the links`,
+      });
     });
     if (filtered.length === 0) return rows;
     return [
@@ -125,10 +133,11 @@ export class ConsumerRows {
 
   #pending(consumer: ConsumerFacts, wait: Pick<Row, 'at' | 'name'> & Partial<Row>): Row {
     const { name, isPaused, isFull } = consumer;
-    if ((this.#stream?.firstSequence ?? 0) > this.#stored.sequence)
-      return this.#absence('removed', 'removed before a delivery of', name, {
-        level: 'error',
-        result: 'by a limit, a purge or a delete',
+    if (this.#isPresent === false) return this.#removed(name);
+    if (this.#isPresent === null)
+      return this.#absence('unseen', 'no delivery yet of', name, {
+        level: 'unknown',
+        result: 'it waits, or has been removed',
       });
     const open = { ...this.#common, ...wait, kind: 'wait' as const, consumer: name, endedAt: null };
     if (isPaused) return rowOf({ ...open, outcome: 'paused', level: 'warning', result: `${name} is paused` });
@@ -136,6 +145,21 @@ export class ConsumerRows {
     if (unread !== null) return rowOf({ ...open, outcome: 'unread', level: 'warning', result: unread });
     const result = wait.delivery ? '' : isFull ? `${name} is at max_ack_pending` : `for ${name}`;
     return rowOf({ ...open, outcome: 'queued', level: 'open', result });
+  }
+
+  /** Whether the stream still has the message; `null` if that has not been asked. */
+  get #isPresent(): boolean | null {
+    const { stream, sequence } = this.#stored;
+    const { firstSequence = 0, lastSequence = 0, hasGaps = false } = this.#stream ?? {};
+    if (sequence < firstSequence) return false;
+    return !hasGaps || sequence > lastSequence || (this.#snapshot.facts.presence?.[`${stream} ${sequence}`] ?? null);
+  }
+
+  #removed(consumer: string): Row {
+    return this.#absence('removed', 'removed before a delivery of', consumer, {
+      level: 'error',
+      result: 'by a limit, a purge or a delete',
+    });
   }
 
   /** `null` if a program reads the consumer. */

@@ -1,6 +1,7 @@
 import type { Tie } from '#domain/trace/trace.ts';
 import { turnTaker } from '../call/query/in-turns.ts';
 import { CallRecord } from '../call/record.ts';
+import { Stored } from './stored.ts';
 import type { Step, Tied, Ties } from './ties.ts';
 
 /** A step with what it has caused. */
@@ -31,8 +32,9 @@ export async function grow(start: Step, ties: Ties, maxSpans: number): Promise<G
   const add = (step: Step, tie: Tie | null): Branch => {
     const branch = { step, tie, effects: [], cut: null };
     branches.set(step, branch);
-    // A delivery comes with the row of its wait.
-    room -= step instanceof CallRecord && step.isDelivery ? 2 : 1;
+    // A delivery comes with the row of its wait. A stored message and a reply share the row of their publish or request.
+    if (step instanceof CallRecord) room -= step.isDelivery ? 2 : Number(step.operation !== 'reply');
+    else if (!(step instanceof Stored) || step.publish === null) room--;
     return branch;
   };
 

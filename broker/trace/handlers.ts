@@ -7,6 +7,7 @@ import type { Tie } from '#domain/trace/trace.ts';
 import { kindOf } from '../call/operations.ts';
 import { targetOf } from '../call/query/describe-call.ts';
 import type { CallRecord, Client } from '../call/record.ts';
+import { framesOf } from '../call/share.ts';
 import { messageOf } from './message.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -16,16 +17,19 @@ export interface Handled {
   tie: Tie;
 }
 
+const MAX_ANSWERS = 8;
+
 /** A call as the rules for ties see it. All that needs its frame or a regular expression is worked out when it is asked for. */
 class Sent implements Output {
   readonly call: CallRecord;
   readonly at: number;
   #ids: Ids | undefined;
   #kind: string | undefined;
+  #content: number | undefined;
 
-  constructor(call: CallRecord) {
+  constructor(call: CallRecord, at = call.at) {
     this.call = call;
-    this.at = call.at;
+    this.at = at;
   }
 
   get program(): string {
@@ -37,32 +41,38 @@ class Sent implements Output {
   }
 
   get kind(): string {
-    const { operation, consumer } = this.call;
-    const reader = consumer === null || consumer.config?.isOrdered ? '' : `${consumer.stream} ${consumer.name}`;
-    // A publish counts as a request until its ack has come.
-    return (this.#kind ??= `${operation === 'request' ? 'publish' : operation} ${reader} ${shapeOf(subjectOf(this.call))}`);
+    return (this.#kind ??= kindOfCall(this.call));
   }
 
   get ids(): Ids {
-    if (this.#ids !== undefined) return this.#ids;
+    return (this.#ids ??= this.readIds());
+  }
+
+  get content(): number {
+    return (this.#content ??= messageOf(this.call)?.digest ?? -this.call.id);
+  }
+
+  protected readIds(): Ids {
     const message = messageOf(this.call);
-    return (this.#ids = message === null ? NO_IDS : readIds({ ...message, subject: subjectOf(this.call) }, MAX_MARKS));
+    return message === null ? NO_IDS : readIds({ ...message, subject: subjectOf(this.call) }, MAX_MARKS);
   }
 }
 
 class Taken extends Sent implements Input {
   readonly until: number | null;
   #message: string | undefined;
-  #content: number | undefined;
 
-  constructor(call: CallRecord, snapshot: Snapshot) {
-    super(call);
-    const isOpen = call.endedAt === null && call.outcome !== 'acked' && snapshot.needsAck(call);
-    this.until = isOpen ? leftAt(call, snapshot) : call.endedAt;
+  constructor(call: CallRecord, until: number | null, at = call.at) {
+    super(call, at);
+    this.until = until;
   }
 
   get isDropped(): boolean {
     return this.call.operation === 'handle' && this.call.outcome !== 'acked';
+  }
+
+  get isWatched(): boolean {
+    return this.call.isDelivery && isOfBucket(this.call);
   }
 
   get closedAt(): number {
@@ -73,16 +83,30 @@ class Taken extends Sent implements Input {
     const { id, consumer, sequence } = this.call;
     return (this.#message ??= consumer === null ? String(id) : `${consumer.stream} ${consumer.name} ${sequence}`);
   }
+}
 
-  get content(): number {
-    return (this.#content ??= messageOf(this.call)?.digest ?? -this.call.id);
+/** The answer to a request of the program, with the ids that the program has learnt from it. */
+class Answer extends Taken {
+  protected override readIds(): Ids {
+    const asked = new Set(super.readIds().marks);
+    const payload =
+      framesOf(this.call)
+        .find(({ isFromServer }) => isFromServer)
+        ?.payload?.toString('latin1') ?? '';
+    const { marks, fields } = readIds({ subject: '', headers: '', payload }, MAX_MARKS);
+    const isNew = (_: number, at: number) => (marks[at] ?? 0) > 0 && !asked.has(marks[at] ?? 0);
+    return { marks: marks.filter(isNew), fields: fields.filter(isNew) };
   }
 }
 
+/** The calls of connections that may be of one process. */
 interface Family {
   inputs: Taken[];
   outputs: Sent[];
   causes: Causes<Taken, Sent>;
+  answers: Map<CallRecord, Answer>;
+  /** Ties outputs to answers in the place of inputs. */
+  learnt: Causes<Taken, Sent>;
 }
 
 /** Ties what programs send to what they had got, by the same rules as a trial. */
@@ -95,33 +119,66 @@ export class Handlers {
     this.#snapshot = snapshot;
   }
 
-  causeOf(send: CallRecord): Handled | null {
-    const { outputs, causes } = this.#familyOf(send.client);
+  /** @param steps through how many answers an id is followed back */
+  causeOf(send: CallRecord, steps = MAX_ANSWERS): Handled | null {
+    const { outputs, causes, learnt } = this.#familyOf(send.client);
     const output = outputs[countBefore(outputs, send.at)];
-    const cause = output?.call === send ? causes.of(output) : null;
-    return cause && { inputs: cause.inputs.map(({ call }) => call), tie: tieOf(cause, send) };
+    if (output?.call !== send) return null;
+    const cause = causes.of(output);
+    const own = cause && { inputs: cause.inputs.map(({ call }) => call), tie: tieOf(cause, send) };
+    if (steps === 0 || (own !== null && own.tie.certainty !== 'guess')) return own;
+    // A handler can ask for an id, such as that of a charge, and send only that one on.
+    const answer = learnt.of(output);
+    const [request] = answer?.certainty === 'known' ? answer.inputs : [];
+    const asked = request && this.causeOf(request.call, steps - 1);
+    if (!answer || !asked || asked.tie.certainty === 'guess') return own;
+    const isAtWork = asked.inputs.every(({ endedAt }) => endedAt === null || endedAt > send.at);
+    return isAtWork ? { inputs: asked.inputs, tie: { ...tieOf(answer, send), certainty: asked.tie.certainty } } : own;
   }
 
   effectsOf(call: CallRecord): CallRecord[] {
-    const { inputs, causes } = this.#familyOf(call.client);
+    const { inputs, causes, answers, learnt } = this.#familyOf(call.client);
     const input = inputs[countBefore(inputs, call.at)];
-    return input?.call === call ? causes.effectsOf(input).map((output) => output.call) : [];
+    if (input?.call !== call) return [];
+    const found = new Set(causes.effectsOf(input));
+    for (const { call: request } of found) {
+      const answer = answers.get(request);
+      for (const output of answer === undefined ? [] : learnt.effectsOf(answer))
+        if (this.causeOf(output.call)?.inputs.includes(call)) found.add(output);
+    }
+    return [...found].map((output) => output.call).filter((send) => this.causeOf(send)?.inputs.includes(call));
   }
 
   #familyOf(client: Client): Family {
     const name = this.#familyNameOf(client);
     const known = this.#families.get(name);
     if (known !== undefined) return known;
-    const { sends, receives, deliveries } = this.#snapshot;
+    const snapshot = this.#snapshot;
     const isOwn = (call: CallRecord) => this.#familyNameOf(call.client) === name;
-    const inputs = [...receives.all.filter(isOwn), ...deliveries.all.filter(isOwn)]
-      .sort((a, b) => a.id - b.id)
-      .map((call) => new Taken(call, this.#snapshot));
+    const untilOf = (call: CallRecord) =>
+      call.endedAt === null && call.outcome !== 'acked' && snapshot.needsAck(call)
+        ? leftAt(call, snapshot)
+        : call.endedAt;
+    const inputs = snapshot.inputs.filter(isOwn).map((call) => new Taken(call, untilOf(call)));
     // A reply has its request as its cause. A stand-in sends at its own rate, whatever it gets.
-    const own =
-      inputs.length === 0 || client.isOwn ? [] : sends.all.filter((call) => isOwn(call) && call.operation !== 'reply');
-    const outputs = own.map((call) => new Sent(call));
-    const family = { inputs, outputs, causes: new Causes(inputs, outputs) };
+    const sends =
+      inputs.length === 0 || client.isOwn
+        ? []
+        : snapshot.sends.all.filter((call) => isOwn(call) && call.operation !== 'reply');
+    const outputs = sends.map((call) => new Sent(call));
+    const answered = sends
+      .filter(({ outcome }) => outcome === 'answered')
+      .map((call) => new Answer(call, null, call.endedAt ?? 0));
+    const family = {
+      inputs,
+      outputs,
+      causes: new Causes(inputs, outputs),
+      answers: new Map(answered.map((answer) => [answer.call, answer])),
+      learnt: new Causes<Taken, Sent>(
+        answered.sort((a, b) => a.at - b.at),
+        outputs,
+      ),
+    };
     this.#families.set(name, family);
     return family;
   }
@@ -138,6 +195,15 @@ export class Handlers {
     this.#nameOf.set(client, name);
     return name;
   }
+}
+
+function kindOfCall(call: CallRecord): string {
+  const { operation, consumer } = call;
+  const reader = consumer === null || consumer.config?.isOrdered ? '' : `${consumer.stream} ${consumer.name}`;
+  // Any word can be the name of a key.
+  const shape = isOfBucket(call) ? subjectOf(call).split('.', 1)[0] : shapeOf(call.subject);
+  // A publish counts as a request until its ack has come.
+  return `${operation === 'request' ? 'publish' : operation} ${reader} ${shape}`;
 }
 
 /** When a delivery without an answer was over: the message came again, or the connection ended. */

@@ -125,6 +125,12 @@ class Layout {
     }
     const row = { ...rowOfCall(step, snapshot), tie };
     const inputs = isSend(step) && tie !== null && above !== undefined ? this.#ties.inputsOf(step) : 0;
+    // The call log knows one reply to a request, and several programs can give one.
+    const reply = branch.effects.find(
+      (effect) => effect.step instanceof CallRecord && effect.step.operation === 'reply',
+    );
+    if (reply !== undefined)
+      Object.assign(row, { name: 'answers', outcome: 'replied', endedAt: reply.step.at, result: '' });
     if (inputs > 1) row.result += `, for ${formatCount(inputs)} inputs`;
     if (row.kind === 'input' && above !== undefined && above.subject !== row.subject && !step.isDelivery) {
       const how = originOf(snapshot.messageOf(step))?.how === 'republish' ? 'republished' : 'mapped';

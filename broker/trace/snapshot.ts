@@ -55,6 +55,8 @@ export class Snapshot {
   /** The messages that programs got over core NATS. */
   readonly receives = new Calls();
   readonly deliveries = new Calls();
+  /** Both of these together. */
+  readonly inputs: CallRecord[] = [];
   /** The rows that stand for messages which came too fast. */
   readonly skipped: CallRecord[] = [];
   /** The latest pull or delivery of each consumer. */
@@ -139,9 +141,13 @@ export class Snapshot {
       if (outcome === 'stored' || outcome === 'duplicate') this.#addToStream(call);
     } else if (consumer !== null && call.isDelivery) {
       this.deliveries.all.push(call);
+      this.inputs.push(call);
       this.lastReads.set(consumer, call);
       this.#addToStream(call);
-    } else if (operation === 'receive') this.receives.all.push(call);
+    } else if (operation === 'receive') {
+      this.receives.all.push(call);
+      this.inputs.push(call);
+    }
   }
 
   #addToStream(call: CallRecord): void {

@@ -105,6 +105,11 @@ export function originOf(message: Message | null): Origin | null {
   return { stream: source.replace(/:.*/, ''), sequence: Number(sourced), how: 'source' };
 }
 
+/** The headers of a copy, without those that name its origin. */
+export function withoutOrigin(headers: string): string {
+  return headers.replaceAll(/\r\nNats-Stream(?:-Source)?:[^\r]*/g, '');
+}
+
 function wasStoredAt({ publish, deliveries, at }: Stored, time: number): boolean {
   if (publish === null || deliveries.length > 0) return Math.abs(at - time) < 1;
   return time >= publish.at - CLOCKS_DIFFER_MS && time <= (publish.endedAt ?? Infinity) + CLOCKS_DIFFER_MS;

@@ -4,10 +4,10 @@ import type { StreamFacts } from '#domain/trace/facts.ts';
 import type { Tie } from '#domain/trace/trace.ts';
 import type { CallRecord } from '../call/record.ts';
 import { Handlers } from './handlers.ts';
-import { addressOf, EMPTY, headerOf, isSame, traceIdOf } from './message.ts';
+import { addressOf, EMPTY, headerOf, isSame, traceIdOf, type Message } from './message.ts';
 import { LONGEST_DELAY_MS, mayBeStored, REACH, requestOf, senderOf, unackedPublishOf } from './same-message.ts';
 import { isOneAccount, isPublish, isSend, type Snapshot } from './snapshot.ts';
-import { CLOCKS_DIFFER_MS, originOf, Stored, StoredMessages } from './stored.ts';
+import { CLOCKS_DIFFER_MS, originOf, Stored, StoredMessages, withoutOrigin, type Origin } from './stored.ts';
 
 /*
  *     send ──► stored ──► delivery ──► send ──► …
@@ -71,6 +71,7 @@ export class Ties {
     if (isSend(step)) return isPublish(step) ? this.#arrivalsOf(step) : [];
     const sends = this.#handlers
       .effectsOf(step)
+      .filter((send) => !this.#isRetryOfFirstCause(send))
       .flatMap((send) => ({ step: send, tie: (this.#handlers.causeOf(send) as { tie: Tie }).tie }));
     const reply = step.isDelivery ? null : (this.snapshot.messageOf(step)?.reply ?? null);
     const replies = reply === null ? [] : this.#own(step, this.snapshot.sends.after(addressOf(reply), step.at, REACH));
@@ -104,6 +105,7 @@ export class Ties {
       ];
       const attempts = [...new Set([...equal, ...acked])].filter(
         (send) =>
+          isSend(send) &&
           send.subject === root.subject &&
           isOneAccount(send.client.account, root.client.account) &&
           headerOf(snapshot.messageOf(send), 'Nats-Msg-Id') === id,
@@ -134,7 +136,7 @@ export class Ties {
       return request && { step: request, tie: REPLY_SUBJECT };
     }
     if (isSend(step)) {
-      const cause = this.#handlers.causeOf(step);
+      const cause = this.#isRetryOfFirstCause(step) ? null : this.#handlers.causeOf(step);
       return cause?.inputs[0] === undefined ? null : { step: cause.inputs[0], tie: cause.tie };
     }
     if (step.isDelivery) {
@@ -145,8 +147,16 @@ export class Ties {
     const origin = originOf(this.snapshot.messageOf(step));
     // A program can forward a message with the headers of its republish.
     const isForwarded = sent !== null && originOf(this.snapshot.messageOf(sent.send)) !== null;
-    if (origin?.how === 'republish' && !isForwarded) return this.#origin(origin, step.client.account, step.at);
+    if (origin?.how === 'republish' && !isForwarded)
+      return this.#origin(origin, step.client.account, step.at, this.snapshot.messageOf(step));
     return sent === null ? { step: this.#outsideOf(step), tie: SAME_MESSAGE } : { step: sent.send, tie: sent.tie };
+  }
+
+  /** A duplicate has the ids of all that its first attempt has caused, and none of these is its cause. */
+  #isRetryOfFirstCause({ outcome, stream, sequence, client, at }: CallRecord): boolean {
+    const first =
+      outcome === 'duplicate' ? this.stored.latest(stream ?? '', sequence ?? 0, client.account, at)?.publish : null;
+    return first?.client.label === client.label && this.causeOf(first) === null;
   }
 
   #causeOfStored(stored: Stored): Tied | null {
@@ -154,16 +164,25 @@ export class Ties {
     if (publish !== null) return { step: publish, tie: SEQUENCE };
     const [first] = this.snapshot.streamNamed(stream, account)?.origins ?? [];
     // A mirror keeps the sequence and the time of each message.
-    if (first?.isMirrored) return { step: this.stored.ensure(first.name, sequence, account, at, null), tie: SEQUENCE };
+    if (first?.isMirrored) return this.#origin({ stream: first.name, sequence }, account, at, message);
     const origin = originOf(message && { ...message, reply: first === undefined ? null : '' });
-    if (origin !== null && origin.stream !== stream) return this.#origin(origin, account, at);
+    if (origin !== null && origin.stream !== stream) return this.#origin(origin, account, at, message);
     const sent = unackedPublishOf(stored, this.snapshot);
     return sent && { step: sent.send, tie: sent.tie };
   }
 
-  #origin({ stream, sequence }: { stream: string; sequence: number }, account: string | null, at: number): Tied {
+  /** @param copy stands for the message, if no call has shown that */
+  #origin({ stream, sequence }: Omit<Origin, 'how'>, account: string | null, at: number, copy: Message | null): Tied {
+    const isGuessed = ({ publish, deliveries }: Stored) => publish === null && deliveries.length === 0;
     const step =
-      this.stored.latest(stream, sequence, account, at) ?? this.stored.ensure(stream, sequence, account, at, null);
+      this.stored.latest(stream, sequence, account, at) ??
+      this.stored.at(stream, sequence).find(isGuessed) ??
+      this.stored.ensure(stream, sequence, account, at, null);
+    step.message ??= copy && {
+      ...copy,
+      subject: headerOf(copy, 'Nats-Subject') ?? copy.subject,
+      headers: withoutOrigin(copy.headers),
+    };
     return { step, tie: SEQUENCE };
   }
 
@@ -174,7 +193,15 @@ export class Ties {
     const acked = send.outcome === 'stored' ? this.stored.of(send) : undefined;
     const stored: Tied[] = acked ? [{ step: acked, tie: SEQUENCE }] : [];
     if (message === null) return stored;
-    if (mayBeStored(send)) stored.push(...this.#own(send, this.#storedOf(deliveries.after(message.digest, send.at))));
+    if (mayBeStored(send)) {
+      const isRepublished = Boolean(this.snapshot.takerOf(send)?.republishes);
+      const seen = [
+        deliveries.after(message.digest, send.at),
+        isRepublished ? receives.after(message.digest, send.at, REACH) : [],
+      ];
+      const originals = seen.flatMap((calls) => this.#own(send, this.#storedOf(calls)));
+      stored.push(...new Map(originals.map((tied) => [tied.step, tied])).values());
+    }
     return [...stored, ...this.#own(send, receives.after(message.digest, send.at, REACH), LONGEST_DELAY_MS)];
   }
 
@@ -210,12 +237,18 @@ export class Ties {
     return seen ?? this.stored.ensure(name, origin.sequence, account, origin.at, origin.message);
   }
 
-  *#storedOf(deliveries: Iterable<CallRecord>): Generator<Stored> {
+  /** The stored messages that some inputs come from, with the messages that these are copies of. */
+  *#storedOf(inputs: Iterable<CallRecord>): Generator<Stored> {
     const seen = new Set<Stored>();
-    for (const delivery of deliveries) {
-      const stored = this.stored.of(delivery);
-      if (stored !== undefined && !seen.has(stored)) yield stored;
-      if (stored !== undefined) seen.add(stored);
+    for (const input of inputs) {
+      for (
+        let step = this.causeOf(input)?.step;
+        step instanceof Stored && !seen.has(step);
+        step = this.causeOf(step)?.step
+      ) {
+        seen.add(step);
+        yield step;
+      }
     }
   }
 

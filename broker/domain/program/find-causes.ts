@@ -31,12 +31,19 @@ export function causeFinder(
   };
 }
 
-function outputOf({ at, program, connection, subject, marks, fields }: Observed): Output {
-  return { at, program, connection, kind: shapeOf(subject), ids: { marks: marks ?? [], fields: fields ?? [] } };
+function outputOf({ at, program, connection, subject, marks, fields, gist, print }: Observed): Output {
+  return {
+    at,
+    program,
+    connection,
+    kind: shapeOf(subject),
+    ids: { marks: marks ?? [], fields: fields ?? [] },
+    content: gist ?? print,
+  };
 }
 
 function inputOf(delivery: Delivery, next: Delivery | undefined, evidence: Evidence): Input {
-  const { at, stream, consumer, sequence, reply, repliedAt, gist, print } = delivery;
+  const { at, stream, consumer, sequence, reply, repliedAt } = delivery;
   const output = outputOf(delivery);
   const needsAck =
     evidence.consumers.find((each) => each.stream === stream && each.name === consumer)?.ackPolicy !== 'none';
@@ -48,6 +55,6 @@ function inputOf(delivery: Delivery, next: Delivery | undefined, evidence: Evide
     isDropped: reply !== 'ack',
     closedAt: Infinity,
     message: `${stream} ${consumer} ${sequence}`,
-    content: gist ?? print,
+    isWatched: false,
   };
 }

@@ -1,7 +1,8 @@
 import { countBefore } from './block-index.ts';
 import { Habit, MIN_SAMPLES } from './habit.ts';
 import { formOf, keyOf, placeOf, type Place } from './ids.ts';
-import { isOpenAt, nearest, OPEN_WITHOUT_ANSWER_MS, Work, type Input, type Match, type Output } from './work.ts';
+import { turnOf } from './turns.ts';
+import { endOf, isOpenAt, nearest, Work, type Input, type Match, type Output } from './work.ts';
 
 /*
  * Which input made a program send an output? The wire does not say. This is the one place that decides it, for a trace
@@ -41,8 +42,8 @@ const AFTER_ANSWER_MS = 20;
 const FAN_OUT_MS = 5_000;
 /** An input is ruled out if outputs follow another so many times sooner. */
 const MUCH_SOONER = 10;
-/** So many holders of a repeated id are checked for an output each. */
-const CHECKED_HOLDERS = 8;
+/** A program that has sent an id itself can send it again without an input. This long after one, that is as likely. */
+const ON_ITS_OWN_MS = 500;
 
 /** Ties the outputs of a program to its inputs. It reads only the messages around those that it is asked about. */
 export class Causes<I extends Input, O extends Output> {
@@ -90,10 +91,12 @@ export class Causes<I extends Input, O extends Output> {
     const shown = proofs.length > 0 ? proofs : matches;
     const by = placeOf((shown.find(({ mark }) => mark > 0) ?? shown[0])?.field ?? 0);
     const isUsual = habit.size < MIN_SAMPLES || habit.answersLast || habit.covers(input.kind);
-    const isPlausible = isUsual || (input.until === null && input.program === output.program);
+    const isPlausible =
+      isUsual || (input.until === null && input.program === output.program) || proofs.some(({ isUnique }) => !isUnique);
+    if (habit.isOvertaken(input, output)) return null;
     const alone = (certainty: Cause<I>['certainty']) => ({ inputs: [input], by, certainty });
     if (proofs.length === 0) return alone('guess');
-    if (!isPlausible) return alone('likely');
+    if (!isPlausible || this.#mayActOnItsOwn(first, output)) return alone('likely');
     if (rivals.length === 0) return alone('known');
     if (rivals.every((rival) => rival.input.message === input.message)) return alone('message');
     const batch = this.#batchOf(left, output);
@@ -102,15 +105,21 @@ export class Causes<I extends Input, O extends Output> {
 
   /** The inputs that share an id with an output. Ids that are common count only if there are no others. */
   #candidatesOf(output: O): Candidate<I>[] {
-    const all = this.#work.matchesOf(output);
-    if (all.length === 0) return [];
+    if (this.#work.matchesOf(output).length === 0) return [];
     const habit = this.#habitOf(output);
+    // A word that many messages have is a constant, and a short one that some have is an amount, unless it is copied.
+    const all = this.#work
+      .matchesOf(output)
+      .filter(({ mark, field, source, isUnique, isCommon }) =>
+        isCommon ? formOf(field) === 'random' : isUnique || mark > 0 || habit.column(field).sources.has(source),
+      );
     const gather = (matches: readonly Match<I>[]) => {
       const candidates = new Map<I, Candidate<I>>();
       for (const match of matches) {
+        const turn = match.isUnique ? null : turnOf(match, output, habit, this.#work);
         // Two open holders of a common id are enough to show that it ties to neither.
-        for (const input of match.isCommon ? openOf(match, output).slice(-2) : match.inputs) {
-          const weight = this.#weigh(match, input, output, habit);
+        for (const input of turn ? [turn] : match.isCommon ? openOf(match, output).slice(-2) : match.inputs) {
+          const weight = this.#weigh(match, input, output, habit, turn !== null);
           if (weight === 'none') continue;
           const candidate = candidates.get(input) ?? { input, matches: [], proofs: [] };
           candidate.matches.push(match);
@@ -125,33 +134,19 @@ export class Causes<I extends Input, O extends Output> {
   }
 
   /** What it says that an input has an id of the output. */
-  #weigh(match: Match<I>, input: I, output: O, habit: Habit<I, O>): 'proof' | 'hint' | 'none' {
+  #weigh(match: Match<I>, input: I, output: O, habit: Habit<I, O>, isItsTurn: boolean): 'proof' | 'hint' | 'none' {
     const { mark, field, isUnique, holders } = match;
     const isOpen = isOpenAt(input, output.at);
     const wasSentBefore = () => this.#work.wasSent(mark, output.program, holders[0]?.at ?? 0);
     // Another connection is taken for the same process only if the id can have reached the sender in no other way.
     if (input.program !== output.program && (mark < 0 || !isUnique || wasSentBefore())) return 'none';
     if (input.program !== output.program && input.until !== null && !isOpen) return 'hint';
-    if (!isUnique) return isOpen && this.#isRegular(match, output, habit) ? 'proof' : 'hint';
+    if (!isUnique) return isItsTurn ? 'proof' : 'hint';
     if (habit.identifies(match))
       return formOf(field) === 'number' && habit.column(field).mayBeCounted ? 'hint' : 'proof';
     // All outputs nearby have this value. It is an id if there is only one output, or if one input caused them all.
     const isFresh = formOf(field) === 'random' && (habit.size === 1 || output.at - input.at < FAN_OUT_MS);
     return mark > 0 && (isOpen || isFresh) ? 'proof' : 'none';
-  }
-
-  /**
-   * Whether an id that several messages have still ties, as in a loop: each such output is sent while one of them is
-   * open, and each of them has such an output.
-   */
-  #isRegular({ mark, field, holders, inputs }: Match<I>, output: O, habit: Habit<I, O>): boolean {
-    if (openOf({ inputs }, output).length !== 1 || !habit.isAlwaysWithin(field)) return false;
-    const near = holders.slice(Math.max(0, inputs.length - CHECKED_HOLDERS), inputs.length + 1);
-    // The last round of a loop sends nothing.
-    const done = near.filter((input) => !input.isDropped && input.until !== Infinity && input !== holders.at(-1));
-    return done.every(({ at, until }) =>
-      this.#work.outputsWith(mark, at, until ?? at).some(({ kind }) => kind === output.kind),
-    );
   }
 
   /** Rules out candidates, step by step. A step that would leave none is skipped. */
@@ -188,6 +183,12 @@ export class Causes<I extends Input, O extends Output> {
       const kept = left.length < 2 ? left : left.filter((candidate) => !isRuledOut(candidate, left));
       return kept.length > 0 ? kept : left;
     }, all);
+  }
+
+  /** Whether the program had the ids before the input, and is not handling that any more. */
+  #mayActOnItsOwn({ input, proofs }: Candidate<I>, output: O): boolean {
+    const isApart = input.isWatched || output.at - (input.until ?? input.at) > ON_ITS_OWN_MS;
+    return isApart && proofs.every(({ mark }) => this.#work.wasSent(mark, output.program, input.at));
   }
 
   /** Whether the program sent something for an input before it answered, and so does not answer first. */
@@ -246,7 +247,7 @@ export class Causes<I extends Input, O extends Output> {
 
 /** The holders of an id that were open at the time of an output. */
 function openOf<I extends Input>({ inputs }: Pick<Match<I>, 'inputs'>, { at: time }: Output): I[] {
-  return inputs.filter(({ at, until }) => (until ?? at + OPEN_WITHOUT_ANSWER_MS) > time);
+  return inputs.filter((input) => endOf(input) > time);
 }
 
 function hasMark<I>({ matches }: Candidate<I>, mark: number): boolean {

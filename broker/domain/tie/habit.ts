@@ -1,21 +1,12 @@
 import { countBefore } from './block-index.ts';
-import { formOf, keyOf, numberOf } from './ids.ts';
-import { isOpenAt, nearest, type Input, type Match, type Output, type Work } from './work.ts';
+import { columnOf, readColumn, type Column } from './column.ts';
+import { keyOf } from './ids.ts';
+import { endOf, isOpenAt, nearest, type Input, type Match, type Output, type Work } from './work.ts';
 
 /** With fewer outputs of a kind, what they have in common can be chance. */
 export const MIN_SAMPLES = 3;
 /** "Always" allows for this share of exceptions, such as the outputs around a fault. */
 const EXCEPTIONS = 0.1;
-
-/** What the outputs of one kind have in one field. */
-interface Column {
-  /** Whether its value differs from output to output, as an id does and the name of a host does not. */
-  varies: boolean;
-  /** Whether its value is nearly always that of a recent input, which rules out chance for short words. */
-  isCopied: boolean;
-  /** Whether a counter of the program's own would give the same numbers, and so tie outputs to the wrong inputs. */
-  mayBeCounted: boolean;
-}
 
 /**
  * How a program usually sends one kind of output, from a sample of its outputs around one time. One shared id can be a
@@ -36,15 +27,15 @@ export class Habit<I extends Input, O extends Output> {
   }
 
   column(field: number): Column {
-    const key = keyOf(field);
-    const column = this.#columns.get(key) ?? this.#read(key);
+    const key = columnOf(field);
+    const column = this.#columns.get(key) ?? readColumn(key, this.#sample, this.#work);
     this.#columns.set(key, column);
     return column;
   }
 
   /** Whether a match is by an id: one message has it, and it is neither a constant of the outputs nor chance. */
-  identifies({ mark, field, isUnique }: Match<I>): boolean {
-    return isUnique && (mark > 0 ? this.column(field).varies : this.column(field).isCopied);
+  identifies({ mark, field, source, isUnique }: Match<I>): boolean {
+    return isUnique && (mark > 0 ? this.column(field).varies : this.column(field).sources.has(source));
   }
 
   /** Whether these outputs are sent while the input with their id is open: the program answers last. */
@@ -60,6 +51,19 @@ export class Habit<I extends Input, O extends Output> {
       const following = this.#sample.filter((output) => this.#work.onlyOpenAt(output) !== null);
       return following.length >= this.size / 2;
     });
+  }
+
+  /**
+   * Whether an output follows a later input than the one whose id it has, as these outputs usually do. The program then
+   * remembers the id, as a mailer remembers a customer for the next order.
+   */
+  isOvertaken(input: I, output: O): boolean {
+    const follows = (earlier: I | undefined, later: O) =>
+      (this.#work.onlyOpenAt(later)?.at ?? 0) > (earlier ? endOf(earlier) : Infinity);
+    return (
+      follows(input, output) &&
+      this.#once('overtaken', () => isUsual(this.#tied, (each) => follows(each.inputs.at(-1), each.output)))
+    );
   }
 
   /** Whether each of these outputs is sent while an input with this field's value is open. */
@@ -117,48 +121,6 @@ export class Habit<I extends Input, O extends Output> {
   #once<T extends boolean | number>(name: string, find: () => T): T {
     if (!this.#known.has(name)) this.#known.set(name, find());
     return this.#known.get(name) as T;
-  }
-
-  #read(key: number): Column {
-    const rows = this.#sample.flatMap((output) => {
-      const at = output.ids.fields.findIndex((field) => keyOf(field) === key);
-      const [mark, field] = [output.ids.marks[at], output.ids.fields[at]];
-      if (mark === undefined || field === undefined) return [];
-      const holders = this.#work.matchesOf(output).filter((match) => match.mark === mark && match.isUnique);
-      const inputs = holders.flatMap((match) => match.inputs.slice(-1));
-      return { output, mark, isNumber: formOf(field) === 'number', inputs };
-    });
-    const values = new Set(rows.map(({ mark }) => mark)).size;
-    const varies = values > 1 && values >= rows.length / 5;
-    const isRecent = (input: I, output: O) => isOpenAt(input, output.at) || this.#isAmongLatest(input, output);
-    const isCopied =
-      varies &&
-      values >= Math.max(MIN_SAMPLES, rows.length / 4) &&
-      rows.filter(({ output, inputs }) => !inputs.some((input) => isRecent(input, output))).length <= rows.length / 20;
-    const isCounting = rows.every(({ mark, isNumber }, at) => {
-      const step = numberOf(mark) - numberOf(rows[at - 1]?.mark ?? mark);
-      return isNumber && (step === 1 || at === 0);
-    });
-    return { varies, isCopied, mayBeCounted: isCounting && !this.#areHandledInTurn(rows) };
-  }
-
-  /** An input that is not open is a likely cause only while few others have come. */
-  #isAmongLatest(input: I, output: O): boolean {
-    const { inputs } = this.#work;
-    return countBefore(inputs, output.at) - countBefore(inputs, input.at) <= 256;
-  }
-
-  /**
-   * Whether the inputs are done in the order of these outputs: each is answered before the next, or has its output
-   * before the next arrives. Then even a counter would name the right one.
-   */
-  #areHandledInTurn(rows: readonly { output: O; inputs: I[] }[]): boolean {
-    return rows.every(({ output, inputs }, at) => {
-      const later = rows[at + 1]?.inputs ?? [];
-      return inputs.some((input) =>
-        later.every((next) => output.at < next.at || (isOpenAt(input, output.at) && isOpenAt(next, input.until ?? 0))),
-      );
-    });
   }
 }
 

@@ -27,11 +27,12 @@ const [WORD, NUMBER, RANDOM] = [0, 1, 2];
 
 /** A word with fewer characters than this can occur in two unrelated messages by chance. */
 const LONG_WORD = 6;
-/** From this length on, a word counts as an id also without a digit. */
-const RANDOM_WORD = 16;
+/** From these lengths on, a word counts as an id also without a digit: any word, and one with many capitals. */
+const [RANDOM_WORD, MIXED_WORD] = [16, 8];
 /** A number with more digits does not fit into a double. */
 const MAX_DIGITS = 15;
 const UUID_LENGTH = 36;
+const [QUOTE, DASH, DOT, COLON, EQUALS, UNDERSCORE] = [34, 45, 46, 58, 61, 95];
 
 const UUID = /[\da-f]{8}-[\da-f]{4}-[\da-f]{4}-[\da-f]{4}-[\da-f]{12}/iy;
 /** RFC 3339, or a Unix time in seconds, milliseconds, microseconds or nanoseconds. */
@@ -65,6 +66,13 @@ export function readIds(message: { subject: string; headers: string; payload: st
   reader.read(message.payload, PAYLOAD, 0);
   return { marks: reader.marks, fields: reader.fields };
 }
+
+/** The keys under which a program may count for itself, whatever its input has under the same key. */
+export const COUNTER_KEYS = new Set(
+  ['id', 'ID', 'Id', 'n', 'i', 'no', 'num', 'number', 'seq', 'sequence', 'count', 'counter', 'index'].map((name) =>
+    keyOf(fieldOf(hashOf(name, 0, name.length), PAYLOAD, NUMBER)),
+  ),
+);
 
 /** The number that a mark of the form `number` stands for. */
 export function numberOf(mark: number): number {
@@ -142,14 +150,20 @@ class IdReader {
   #add(start: number, end: number, canBeRandom: boolean): void {
     const text = this.#text;
     const length = end - start;
-    let digits = 0;
-    for (let at = start; at < end; at++) if (isDigit(text.charCodeAt(at))) digits++;
-    if (digits === 0 && (length < RANDOM_WORD || !canBeRandom)) return;
+    let [digits, capitals] = [0, 0];
+    for (let at = start; at < end; at++) {
+      const code = text.charCodeAt(at);
+      if (isDigit(code)) digits++;
+      else if (code >= 65 && code <= 90) capitals++;
+    }
+    // A random id of letters in both cases can lack a digit by chance. No name has so many capitals.
+    const isMixed = length >= MIXED_WORD && capitals < length && 4 * capitals >= length + 4;
+    if (digits === 0 && ((length < RANDOM_WORD && !isMixed) || !canBeRandom)) return;
     const isNumber = digits === length && length <= MAX_DIGITS;
     const value = isNumber ? Number(text.slice(start, end)) : hashOf(text, start, end);
     const mark = length < LONG_WORD || value === 0 ? -value - 1 : value;
     const form = isNumber ? NUMBER : length >= RANDOM_WORD && canBeRandom ? RANDOM : WORD;
-    const field = ((this.#key & 0xff_ffff) << 4) | (this.#place << 2) | form;
+    const field = fieldOf(this.#key, this.#place, form);
     // An amount can equal a short id, so a short word is kept for each place where it stands.
     const known = this.marks.lastIndexOf(mark);
     if (known !== -1 && (mark > 0 || this.fields[known] === field)) return;
@@ -158,7 +172,9 @@ class IdReader {
   }
 }
 
-const [QUOTE, DASH, DOT, COLON, EQUALS, UNDERSCORE] = [34, 45, 46, 58, 61, 95];
+function fieldOf(key: number, place: number, form: number): number {
+  return ((key & 0xff_ffff) << 4) | (place << 2) | form;
+}
 
 const isDigit = (code: number) => code >= 48 && code <= 57;
 const isAlphanumeric = (code: number) => isDigit(code) || ((code | 32) >= 97 && (code | 32) <= 122 && code < 128);

@@ -9,6 +9,8 @@ export interface Output {
   /** The same for the messages that one place in the code sends or gets: their subject without its ids. */
   readonly kind: string;
   readonly ids: Ids;
+  /** The same for messages with equal content, such as one that was stored twice. */
+  readonly content: number;
 }
 
 /** A message that has reached a program. */
@@ -21,8 +23,8 @@ export interface Input extends Output {
   readonly closedAt: number;
   /** The same for all deliveries of one message. */
   readonly message: string;
-  /** The same for messages with equal content, such as one that was stored twice. */
-  readonly content: number;
+  /** Whether a watch of a bucket has shown it. A watch also shows a program its own writes. */
+  readonly isWatched: boolean;
 }
 
 /** The inputs of one kind that have an id of an output. */
@@ -30,6 +32,8 @@ export interface Match<I> {
   mark: number;
   /** Where the output has the id. */
   field: number;
+  /** The `keyOf` the field in which they have it. */
+  source: number;
   /** Those that came before the output, oldest first. There is at least one. */
   inputs: I[];
   /** Also those that came soon after it. */
@@ -143,11 +147,13 @@ export class Work<I extends Input, O extends Output> {
       ...this.#inputsByMark.find(mark, next - REACH, next + AHEAD),
     ];
     if (all[0] === undefined || all[0].at > output.at) return [];
-    const groups = groupByKind(all, mark).map((holders) => ({ holders, ...uniquenessOf(holders) }));
+    const groups = groupByKind(all, mark).map(([source, holders]) => ({ source, holders, ...uniquenessOf(holders) }));
     const isCommon = mark > 0 && groups.some((group) => group.isCommon);
-    return groups.flatMap(({ holders, isUnique }) => {
-      const inputs = isUnique || mark > 0 ? holders.filter(({ at }) => at < output.at) : [];
-      return inputs.length === 0 ? [] : { mark, field, inputs, holders, isUnique: isUnique && !isCommon, isCommon };
+    return groups.flatMap(({ source, holders, isUnique, isCommon: isFrequent }) => {
+      const inputs = mark > 0 || !isFrequent ? holders.filter(({ at }) => at < output.at) : [];
+      return inputs.length === 0
+        ? []
+        : { mark, field, source, inputs, holders, isUnique: isUnique && !isCommon, isCommon };
     });
   }
 }
@@ -174,7 +180,8 @@ function commonStartOf(a: string, b: string): number {
   return length;
 }
 
-function endOf({ at, until }: Input): number {
+/** When an input no longer counts as open. */
+export function endOf({ at, until }: Input): number {
   return until ?? at + OPEN_WITHOUT_ANSWER_MS;
 }
 
@@ -183,20 +190,19 @@ function marksOf({ ids }: Output): readonly number[] {
 }
 
 /** A short word is told apart by where it stands too: the order 3 is not the amount 3. */
-function groupByKind<I extends Input>(holders: I[], mark: number): I[][] {
-  if (holders.length === 1) return [holders];
+function groupByKind<I extends Input>(holders: I[], mark: number): [source: number, holders: I[]][] {
   const groups = new Map<string, Map<number, I[]>>();
   for (const input of holders) {
     const { marks, fields } = input.ids;
     const byKey = groups.get(input.kind) ?? new Map<number, I[]>();
     groups.set(input.kind, byKey);
     for (let at = marks.indexOf(mark); at !== -1; at = marks.indexOf(mark, at + 1)) {
-      const key = mark > 0 ? 0 : keyOf(fields[at] ?? 0);
+      const key = (mark > 0 ? byKey.keys().next().value : undefined) ?? keyOf(fields[at] ?? 0);
       const group = byKey.get(key) ?? [];
       if (group.at(-1) !== input && group.push(input) === 1) byKey.set(key, group);
     }
   }
-  return [...groups.values()].flatMap((byKey) => [...byKey.values()]);
+  return [...groups.values()].flatMap((byKey) => [...byKey]);
 }
 
 function uniquenessOf(holders: readonly Input[]): { isUnique: boolean; isCommon: boolean } {

@@ -6,6 +6,8 @@ import type { AccountMapping } from '#domain/subject/transform/mapping.ts';
 export interface TraceFacts {
   streams: StreamFacts[];
   mappings: AccountMapping[];
+  /** Whether a stream has a message, by "ORDERS 3". Only for messages that its first and last sequence do not tell about. */
+  presence?: Record<string, boolean>;
 }
 
 export interface StreamFacts {
@@ -16,6 +18,10 @@ export interface StreamFacts {
   subjects: string[];
   firstSequence: number;
   lastSequence: number;
+  /** Whether messages between these have been removed. */
+  hasGaps: boolean;
+  /** Whether an ack removes a message, as in a work queue. */
+  isEmptiedByAcks: boolean;
   /** Whether it stores messages under other subjects than those that they came with. */
   hasTransform: boolean;
   /** The streams that it copies, each with the subjects that it takes; all if there are none. */
@@ -109,6 +115,8 @@ function streamOf(
     subjects,
     firstSequence: state.first_seq,
     lastSequence: state.last_seq,
+    hasGaps: state.num_deleted > 0,
+    isEmptiedByAcks: config?.retention !== 'limits',
     hasTransform: Boolean(subject_transform),
     origins,
     republishes: republish ? republish.src || '>' : null,

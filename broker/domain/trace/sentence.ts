@@ -25,9 +25,20 @@ export function sentenceOf(way: Way, incidents: readonly Incident[]): string {
   const head = [reached, stop].filter(Boolean).join(', but ');
   const target = reached !== undefined ? (goal ?? way.last) : end;
   const reasons = target === undefined ? [] : reasonsOf(target, way, incidents);
-  const text = reasons.length === 0 ? head : `${head}: ${reasons.join(', then ')}`;
+  // Naks are the reason for a delay and for giving up, and only came before any other failure.
+  const joint = target === failure && failure?.outcome !== 'given-up' ? '; before that, ' : ': ';
+  const text = `${head}${reasons.length === 0 ? '' : joint}${reasons.join(', then ')}${end === undefined ? endingOf(way, after) : ''}`;
   // The name of a program keeps its letter case.
   return `${text.replace(/^(?:it|no|the|reached|answered|stored|dropped|sent) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`;
+}
+
+/** Names the span that ends last, if that is much later than the goal. */
+function endingOf(way: Way, after: (at: number) => string): string {
+  const { goal, last, start, roots } = way;
+  if (goal === undefined || last === undefined || last.program === null || roots.includes(last)) return '';
+  const laterMs = way.endOf(last) - way.endOf(goal);
+  const isNotable = laterMs >= Math.max(NOTABLE_MS, NOTABLE_SHARE * (way.endOf(last) - start));
+  return isNotable ? `; ${last.program} was done ${after(way.endOf(last))}` : '';
 }
 
 function arrived(way: Way, after: (at: number) => string): string {
@@ -132,7 +143,9 @@ function delaysOf(before: readonly Span[], way: Way, target: Span): Span[] {
     const later = before.slice(at + 1);
     if (span.kind === 'wait') return span.consumer === null ? [] : [span];
     if (span.kind === 'send') {
-      const attempts = later.filter((other) => other.parent === span.parent && other.kind === 'send');
+      const attempts = later.filter(
+        (other) => other.parent === span.parent && other.kind === 'send' && isFailedSend(span),
+      );
       const last = attempts.at(-1) ?? span;
       const isAsking = span.name === 'request' && way.childrenOf(span).length > 0;
       return isAsking ? [] : [{ ...span, stream: last.stream ?? span.stream, endedAt: last.endedAt }];

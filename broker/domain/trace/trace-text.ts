@@ -45,7 +45,7 @@ export function traceLines(trace: Trace): string[] {
       span.tie === null ? '' : describeTie(span.tie),
       span.result,
     ]),
-  ].map((row) => row.map((cell) => visibleText(cell)));
+  ].map((row) => row.map((cell) => oneLine(cell)));
   const widths = [0, 1, 2, 3].map((at) => rows.reduce((max, row) => Math.max(max, row[at]?.length ?? 0), 0));
   const table = rows.map(([name = '', start = '', took = '', tie = '', result]) =>
     [
@@ -61,8 +61,8 @@ export function traceLines(trace: Trace): string[] {
   const hasGuess = spans.some(({ tie }) => tie?.certainty === 'guess');
   const count = `${formatCountOf(spans.length, 'span')}, ${formatCountOf(programs.length, 'program')}.`;
   return [
-    visibleText(`${title}: ${sentence}`),
-    visibleText(
+    oneLine(`${title}: ${sentence}`),
+    oneLine(
       figuresOf(trace)
         .map((figure) => figure.join(' '))
         .join(' · '),
@@ -71,7 +71,7 @@ export function traceLines(trace: Trace): string[] {
     ...table,
     '',
     hasGuess ? `${count} What hangs on ┄ is a guess, and is left out of the sentence and the figures.` : count,
-    ...notes.map((note) => visibleText(note)),
+    ...notes.map((note) => oneLine(note)),
   ];
 }
 
@@ -90,4 +90,8 @@ function branchesOf(spans: readonly Span[]): string[] {
     if (above === null) return '';
     return `${above}${hasNext[id] ? '├' : '└'}${tie?.certainty === 'guess' ? '┄' : ' '}`;
   });
+}
+
+function oneLine(text: string): string {
+  return visibleText(text).replaceAll(/[\t\n]/g, ' ');
 }

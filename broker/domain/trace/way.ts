@@ -93,7 +93,7 @@ export class Way {
   before(last: Span): Span[] {
     const isAttempt = (earlier: Span, span: Span) =>
       span.consumer === null
-        ? earlier.kind === 'send' && earlier.subject === span.subject
+        ? isFailedSend(earlier) && earlier.subject === span.subject
         : earlier.consumer === span.consumer;
     return [last, ...this.ancestorsOf(last)]
       .reverse()

@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test';
 import { expect, test } from '../../fixtures.ts';
 import { CanvasPage } from '../../pages/canvas-page.ts';
 import { VERDICT_TIMEOUT_MS } from '../../pages/lab-page.ts';
+import { startShop } from '../../pages/shop-programs.ts';
 
 // `npm run pictures` runs this file. Each test makes one picture of the README or the manual.
 
@@ -48,6 +49,37 @@ test('messages', async ({ app, lab }) => {
   await page.getByRole('main').getByText('397', { exact: true }).click();
   await expect(page.getByRole('main')).toContainText('trace-397');
   await save(page, 'messages');
+});
+
+test('trace', async ({ app, lab }) => {
+  const { page } = app;
+  await app.ready();
+  await using shop = await startShop(lab.firstPort);
+  await shop.order(1);
+  await shop.order(2);
+  await expect.poll(async () => (await shop.manager.consumers.info('PAYMENTS', 'pack')).ack_floor.stream_seq).toBe(2);
+  // With all other leaders on other nodes, the kill holds up only the payment.
+  const leaderOf = async (stream: string) => (await shop.manager.streams.info(stream)).cluster?.leader ?? '';
+  const doomed = await leaderOf('PAYMENTS');
+  const [host, hold] = [shop.manager, { timeout: 30_000 }];
+  await expect
+    .poll(async () => (await leaderOf('ORDERS')) !== doomed || (await shop.stepDown('ORDERS')), hold)
+    .toBe(true);
+  await expect
+    .poll(
+      async () =>
+        (await host.consumers.info('ORDERS', 'charge')).cluster?.leader !== doomed ||
+        (await shop.stepDown('ORDERS', 'charge')),
+      hold,
+    )
+    .toBe(true);
+  await app.cluster.kill(doomed);
+  await shop.order(3);
+  await page.goto(new URL('/live/traces/stream/ORDERS/3', page.url()).href);
+  await expect(page.getByRole('region', { name: 'Summary' })).toContainText('Reached mailer', hold);
+  await page.getByRole('row', { name: /payments delivery 2/ }).click();
+  await expect(page.getByRole('complementary', { name: 'Call' })).toContainText('traceparent');
+  await save(page, 'trace');
 });
 
 test('play', async ({ app }) => {

@@ -78,6 +78,11 @@ describe('jetlab mcp', () => {
       frames: [{ from: 'program' }, { from: 'server' }],
     });
 
+    expect(await assistant.call('trace', { call: calls.rows[0]?.id })).toMatchObject({
+      title: expect.stringMatching(/^LAB_ORDERS #/),
+      rows: expect.arrayContaining([expect.objectContaining({ span: 'retry-without-id publish lab.orders.new' })]),
+    });
+
     expect(await assistant.call('clean_up')).toMatchObject({ deleted: [{ name: 'LAB_ORDERS' }], notDeleted: [] });
     const { out: stdout } = await lab.run('events', '--json');
     const acts = [...stdout.matchAll(/"actor": ?"(\w+)"/g)].map(([, actor]) => actor);

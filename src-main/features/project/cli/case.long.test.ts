@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { connect } from '@nats-io/transport-node';
 import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { cloneShop } from './testing/shop.ts';
@@ -52,4 +53,31 @@ test('somebody who opens a case sees the same failure, and nothing that was mask
     expect((await there('recording', 'list', '--json')).out).toContain('"imported"');
     await there('down');
   }
+});
+
+test('a case carries a trace with the payloads that it has listed, masked', async () => {
+  await using cloned = await cloneShop();
+  const { home, jetlab, jetlabIn } = cloned;
+  const { out } = await jetlab('up', '--detach');
+  const nc = await connect({ servers: /nats:\/\/\S+/.exec(out)?.[0] ?? '', name: 'web' });
+  await nc.request('orders.bug.created', '{"id":"order-4711","email":"ada@example.org"}');
+  await nc.close();
+  const path = join(home, 'traced.jetlab');
+
+  const saved = await jetlab('case', 'save', path, '--trace', 'order-4711', '--mask', '$..email');
+  await jetlab('down');
+
+  const masked = '{"id":"order-4711","email":"***"}';
+  expect(saved).toMatchObject({ code: 0, out: expect.stringContaining(`orders.bug.created ${masked}`) });
+  const { folder } = JSON.parse((await jetlabIn(home)('case', 'open', path, '--no-open', '--json')).out) as {
+    folder: string;
+  };
+  const there = jetlabIn(folder);
+  expect((await there('trace')).out).toMatch(/--saved 1 .* from the case/);
+  expect(JSON.parse((await there('trace', '--saved', '1', '--json')).out)).toMatchObject({
+    spans: expect.arrayContaining([
+      expect.objectContaining({ program: 'web', call: null, message: { headers: '', payload: btoa(masked) } }),
+    ]),
+  });
+  await there('down');
 });

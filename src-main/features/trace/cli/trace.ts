@@ -90,6 +90,8 @@ function startOf(
   if (stream === undefined) return call === undefined ? (saved === undefined ? null : { saved }) : { call };
   if ((call ?? saved ?? search) !== undefined)
     command.error('error: give a stream and a sequence, --search or --call, and only one of them');
+  const [, name, number] = /^(.+?) *#(\d+)$/.exec(stream) ?? [];
+  if (sequence === undefined && name !== undefined) return startOf(command, name, number, {});
   if (sequence === undefined)
     command.error('error: give the sequence of the message too, or search for an id with --search');
   if (!/^#?[1-9]\d{0,14}$/.test(sequence))

@@ -49,7 +49,7 @@ export function serveTraces({ lab, timeline, root, isLogOn }: Parts) {
     const start = 'stream' in asked ? { account: accountOf(asked.stream, facts, lab), ...asked } : asked;
     // Play follows its message also while the log is off.
     const log = await openLog({ needsCalls: !('subject' in start) });
-    const tree = await askSpans(log, start, facts, lab.run.account.api);
+    const tree = await askSpans(log, start, facts, { api: lab.run.account.api, account: lab.run.cluster.accountId });
     if (tree === null) throw traceError('trace-unknown', { start });
     return traceOf(tree, incidents());
   };
