@@ -164,8 +164,8 @@ export class ConsumerRows {
 
   /** `null` if a program reads the consumer. */
   #whyUnread({ name, hasReader }: ConsumerFacts): string | null {
-    const { lastReads, now, log } = this.#snapshot;
-    const [, last] = [...lastReads].find(([each]) => each.stream === this.#stored.stream && each.name === name) ?? [];
+    const { now, log } = this.#snapshot;
+    const last = this.#snapshot.lastReadOf(this.#stored.stream, name);
     const isConnected = last !== undefined && (log.accountOf(last.client)?.clients.size ?? 0) > 0;
     const isAtWork = last?.isDelivery === true && last.outcome === 'waiting';
     if (hasReader || (isConnected && (isAtWork || now - (last.endedAt ?? last.at) < READS_WITHIN_MS))) return null;

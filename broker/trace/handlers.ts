@@ -9,7 +9,7 @@ import { targetOf } from '../call/query/describe-call.ts';
 import type { CallRecord, Client } from '../call/record.ts';
 import { framesOf } from '../call/share.ts';
 import { messageOf } from './message.ts';
-import type { Snapshot } from './snapshot.ts';
+import type { Activity, Snapshot } from './snapshot.ts';
 
 /** The inputs that made a program send something. The likeliest is first. */
 export interface Handled {
@@ -112,8 +112,7 @@ interface Family {
 /** Ties what programs send to what they had got, by the same rules as a trial. */
 export class Handlers {
   readonly #snapshot: Snapshot;
-  readonly #families = new Map<string, Family>();
-  readonly #nameOf = new Map<Client, string>();
+  readonly #familyOfClient = new Map<Client, Family>();
 
   constructor(snapshot: Snapshot) {
     this.#snapshot = snapshot;
@@ -150,21 +149,23 @@ export class Handlers {
   }
 
   #familyOf(client: Client): Family {
-    const name = this.#familyNameOf(client);
-    const known = this.#families.get(name);
+    const known = this.#familyOfClient.get(client);
     if (known !== undefined) return known;
     const snapshot = this.#snapshot;
-    const isOwn = (call: CallRecord) => this.#familyNameOf(call.client) === name;
+    const name = familyNameOf(client);
+    const members = [...snapshot.activities].filter(([member]) => familyNameOf(member) === name);
+    const merged = (part: keyof Activity) =>
+      members.length === 1
+        ? (members[0]?.[1][part] ?? [])
+        : members.flatMap(([, own]) => own[part]).sort((a, b) => a.id - b.id);
     const untilOf = (call: CallRecord) =>
       call.endedAt === null && call.outcome !== 'acked' && snapshot.needsAck(call)
         ? leftAt(call, snapshot)
         : call.endedAt;
-    const inputs = snapshot.inputs.filter(isOwn).map((call) => new Taken(call, untilOf(call)));
     // A reply has its request as its cause. A stand-in sends at its own rate, whatever it gets.
-    const sends =
-      inputs.length === 0 || client.isOwn
-        ? []
-        : snapshot.sends.all.filter((call) => isOwn(call) && call.operation !== 'reply');
+    const hasInputs = !client.isOwn && members.some(([, { inputs }]) => inputs.length > 0);
+    const sends = hasInputs ? merged('sends').filter(({ operation }) => operation !== 'reply') : [];
+    const inputs = sends.length === 0 ? [] : merged('inputs').map((call) => new Taken(call, untilOf(call)));
     const outputs = sends.map((call) => new Sent(call));
     const answered = sends
       .filter(({ outcome }) => outcome === 'answered')
@@ -179,22 +180,17 @@ export class Handlers {
         outputs,
       ),
     };
-    this.#families.set(name, family);
+    for (const member of [client, ...members.map(([each]) => each)]) this.#familyOfClient.set(member, family);
     return family;
   }
+}
 
-  /**
-   * The same for connections that may be of one process. Frameworks open one to listen and one to publish, and name them
-   * `orders-listener` and `orders-publisher`, or not at all.
-   */
-  #familyNameOf(client: Client): string {
-    let name = this.#nameOf.get(client);
-    if (name !== undefined) return name;
-    const { program, account, isOwn } = client;
-    name = `${account} ${isOwn || program.startsWith('unnamed ') ? program : program.split(/[-_.:/\s]/, 1)[0]}`;
-    this.#nameOf.set(client, name);
-    return name;
-  }
+/**
+ * The same for connections that may be of one process. Frameworks open one to listen and one to publish, and name them
+ * `orders-listener` and `orders-publisher`, or not at all.
+ */
+function familyNameOf({ program, account, isOwn }: Client): string {
+  return `${account} ${isOwn || program.startsWith('unnamed ') ? program : program.split(/[-_.:/\s]/, 1)[0]}`;
 }
 
 function kindOfCall(call: CallRecord): string {
@@ -209,7 +205,7 @@ function kindOfCall(call: CallRecord): string {
 /** When a delivery without an answer was over: the message came again, or the connection ended. */
 export function leftAt(call: CallRecord, snapshot: Snapshot): number {
   const { stream, sequence, consumer, client, id, outcome } = call;
-  const same = outcome === 'waiting' ? [] : (snapshot.bySequence(stream ?? '').get(sequence ?? 0) ?? []);
+  const same = outcome === 'waiting' ? [] : snapshot.withSequence(stream, sequence);
   const next = same.find((other) => other.id > id && other.consumer === consumer);
   return Math.min(next?.at ?? Infinity, client.closedAt ?? Infinity);
 }

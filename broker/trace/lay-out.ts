@@ -68,7 +68,7 @@ class Layout {
     const lines = this.#folded(roots.map((branch) => this.#lineOf(branch)));
     return lines.flatMap((line, at) => {
       const before = lines[at - 1]?.row;
-      if (before === undefined || !isFailedSend(before as Span) || before.subject !== line.row.subject) return line;
+      if (before === undefined || !isFailedSend(before) || before.subject !== line.row.subject) return line;
       const { stream, subject, tie, at: endedAt } = line.row;
       const from = before.endedAt ?? endedAt;
       const wait = rowOf({
@@ -209,7 +209,7 @@ class Layout {
   /** Folds the attempts of a publish that failed in the same way, one after the other. */
   #folded(lines: Line[]): Line[] {
     const isPlain = ({ row, branch }: Line) =>
-      isFailedSend(row as Span) && branch?.effects.length === 0 && !this.#path.has(branch);
+      isFailedSend(row) && branch?.effects.length === 0 && !this.#path.has(branch);
     const runs: Line[][] = [];
     for (const line of lines) {
       const [run, first] = [runs.at(-1), runs.at(-1)?.[0]];

@@ -27,7 +27,7 @@ export async function listTraces(
   ties: Ties,
 ): Promise<TraceList> {
   const { snapshot } = ties;
-  const calls = [...snapshot.sends.all.filter(isPublish), ...snapshot.inputs]
+  const calls = [...snapshot.sends.all.filter(isPublish), ...snapshot.receives.all, ...snapshot.deliveries.all]
     .filter(({ client }) => !client.isOwn)
     .sort((a, b) => a.id - b.id);
   const sources: [CallRecord[], number][] =

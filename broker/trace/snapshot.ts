@@ -6,7 +6,7 @@ import type { CallLog } from '../call/call-log.ts';
 import type { Operation } from '../call/operations.ts';
 import { visitInTurns } from '../call/query/in-turns.ts';
 import { ownSubjectOf } from '../call/read/subjects.ts';
-import type { CallRecord, Consumer } from '../call/record.ts';
+import type { CallRecord, Client } from '../call/record.ts';
 import { keysOf, messageOf, type Message } from './message.ts';
 
 /** The operations that send a message which others can get. */
@@ -24,6 +24,11 @@ const PUBLISHES = new Set<Operation>([
 ]);
 const READS = new Set<Operation>(['get key', 'get object', 'object info', 'get message']);
 
+/** A search with a reach ends so many calls after the last that it has found. */
+const NEAR = 4_096;
+/** The calls of a stream get an index after so many searches. Making it takes as long as these. */
+const SEARCHES = 32;
+
 /** Calls in the order of time, to be found by the keys of their messages. */
 export class Calls {
   readonly all: CallRecord[] = [];
@@ -32,14 +37,20 @@ export class Calls {
   /** The calls with a key after a time, among the next `reach` calls. */
   after(key: number, at: number, reach = Infinity): Iterable<CallRecord> {
     const first = countBefore(this.all, at);
-    return this.#index.after(key, first, first + reach);
+    return this.#index.after(key, first, first + reach, reach === Infinity ? reach : NEAR);
   }
 
   /** The calls with a key before a time, newest first. */
-  before(key: number, at: number, reach = Infinity): Iterable<CallRecord> {
+  before(key: number, at: number, reach: number): Iterable<CallRecord> {
     const next = countBefore(this.all, at);
-    return this.#index.before(key, next - reach, next);
+    return this.#index.before(key, next - reach, next, NEAR);
   }
+}
+
+/** The calls of one connection that can be cause and effect. */
+export interface Activity {
+  inputs: CallRecord[];
+  sends: CallRecord[];
 }
 
 /**
@@ -55,15 +66,15 @@ export class Snapshot {
   /** The messages that programs got over core NATS. */
   readonly receives = new Calls();
   readonly deliveries = new Calls();
-  /** Both of these together. */
-  readonly inputs: CallRecord[] = [];
+  readonly activities = new Map<Client, Activity>();
   /** The rows that stand for messages which came too fast. */
   readonly skipped: CallRecord[] = [];
-  /** The latest pull or delivery of each consumer. */
-  readonly lastReads = new Map<Consumer, CallRecord>();
   /** The acked publishes and the deliveries of each stream. */
   readonly #byStream = new Map<string, CallRecord[]>();
   readonly #bySequence = new Map<string, Map<number, CallRecord[]>>();
+  readonly #lastReads = new Map<string, CallRecord | undefined>();
+  #searches = 0;
+  #subscribed: string[] | undefined;
   readonly #messages = new Map<CallRecord, Message | null>();
 
   private constructor(log: CallLog, facts: TraceFacts) {
@@ -87,6 +98,13 @@ export class Snapshot {
   messageOf(call: CallRecord): Message | null {
     if (!this.#messages.has(call)) this.#messages.set(call, messageOf(call));
     return this.#messages.get(call) ?? null;
+  }
+
+  /** The acked publishes and the deliveries with a sequence of a stream. */
+  withSequence(stream: string | null, sequence: number | null): CallRecord[] {
+    if (stream === null || sequence === null) return [];
+    if (++this.#searches > SEARCHES) return this.bySequence(stream).get(sequence) ?? [];
+    return this.#byStream.get(stream)?.filter((call) => call.sequence === sequence) ?? [];
   }
 
   /** The acked publishes and the deliveries of a stream, by sequence. */
@@ -120,6 +138,23 @@ export class Snapshot {
     return [subject, ...mapSubject(this.facts.mappings, subject).flatMap((mapped) => mapped.subject ?? [])];
   }
 
+  /** The latest pull or delivery of a consumer. */
+  lastReadOf(stream: string, name: string): CallRecord | undefined {
+    const key = `${stream} ${name}`;
+    const isRead = ({ consumer, operation, isDelivery }: CallRecord) =>
+      consumer?.name === name && consumer.stream === stream && (isDelivery || operation === 'pull');
+    if (!this.#lastReads.has(key)) this.#lastReads.set(key, this.log.calls.findLast(isRead));
+    return this.#lastReads.get(key);
+  }
+
+  /** Whether a program may have got a publish over core NATS. Mostly none listens to the subjects of a stream. */
+  mayBeHeard(send: CallRecord): boolean {
+    if (send.outcome !== 'stored' || send.client.isOwn || this.log.followed.mark !== null) return true;
+    const subjects = this.subjectsOf(send);
+    this.#subscribed ??= [...new Set([...this.log.accounts].flatMap(({ subscribed }) => [...subscribed.keys()]))];
+    return this.#subscribed.some((pattern) => subjects.some((subject) => subjectMatches(subject, pattern)));
+  }
+
   /** The stream that takes the subject of a publish. */
   takerOf(send: CallRecord): StreamFacts | undefined {
     const subjects = this.subjectsOf(send);
@@ -132,22 +167,26 @@ export class Snapshot {
   }
 
   #take(call: CallRecord): void {
-    const { operation, consumer, outcome } = call;
-    if (operation === 'pull' && consumer !== null) this.lastReads.set(consumer, call);
-    else if (operation === 'skipped') this.skipped.push(call);
-    else if (call.isFolded) return;
-    else if (isSend(call)) {
-      this.sends.all.push(call);
-      if (outcome === 'stored' || outcome === 'duplicate') this.#addToStream(call);
-    } else if (consumer !== null && call.isDelivery) {
+    const { operation, outcome } = call;
+    if (call.isFolded) return;
+    if (call.isDelivery) {
       this.deliveries.all.push(call);
-      this.inputs.push(call);
-      this.lastReads.set(consumer, call);
+      this.#activityOf(call.client).inputs.push(call);
       this.#addToStream(call);
     } else if (operation === 'receive') {
       this.receives.all.push(call);
-      this.inputs.push(call);
-    }
+      this.#activityOf(call.client).inputs.push(call);
+    } else if (operation === 'publish' || isSend(call)) {
+      this.sends.all.push(call);
+      this.#activityOf(call.client).sends.push(call);
+      if (outcome === 'stored' || outcome === 'duplicate') this.#addToStream(call);
+    } else if (operation === 'skipped') this.skipped.push(call);
+  }
+
+  #activityOf(client: Client): Activity {
+    let activity = this.activities.get(client);
+    if (activity === undefined) this.activities.set(client, (activity = { inputs: [], sends: [] }));
+    return activity;
   }
 
   #addToStream(call: CallRecord): void {

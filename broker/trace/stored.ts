@@ -78,7 +78,7 @@ export class StoredMessages {
     if (known !== undefined) return known;
     const all: Stored[] = [];
     this.#known.set(key, all);
-    for (const call of this.#snapshot.bySequence(stream).get(sequence) ?? []) {
+    for (const call of this.#snapshot.withSequence(stream, sequence)) {
       const [message, { account }] = [this.#snapshot.messageOf(call), call.client];
       if (call.outcome === 'stored') {
         const stored = new Stored(stream, sequence, account, call.endedAt ?? call.at);

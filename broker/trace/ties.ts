@@ -98,7 +98,7 @@ export class Ties {
       if (joined.length <= MAX_JOINED) for (const send of joined) found.set(send, known('traceparent'));
     }
     if (message !== null && id !== null) {
-      const acked = snapshot.bySequence(root.stream ?? '').get(root.sequence ?? 0) ?? [];
+      const acked = snapshot.withSequence(root.stream, root.sequence);
       const equal = [
         ...snapshot.sends.before(message.digest, root.at, REACH),
         ...snapshot.sends.after(message.digest, root.at, REACH),
@@ -202,6 +202,7 @@ export class Ties {
       const originals = seen.flatMap((calls) => this.#own(send, this.#storedOf(calls)));
       stored.push(...new Map(originals.map((tied) => [tied.step, tied])).values());
     }
+    if (!this.snapshot.mayBeHeard(send)) return stored;
     return [...stored, ...this.#own(send, receives.after(message.digest, send.at, REACH), LONGEST_DELAY_MS)];
   }
 

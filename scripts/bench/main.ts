@@ -38,6 +38,7 @@ import { shown } from './shown.ts';
 import { stalls } from './stalls.ts';
 import { startup } from './startup.ts';
 import { throughput } from './throughput.ts';
+import { traces } from './traces.ts';
 import { transfer } from './transfer.ts';
 import { upAgain } from './up-again.ts';
 
@@ -96,6 +97,7 @@ const measures: Record<string, () => Promise<object>> = {
   calls: () => calls(quick ? { rounds: 1, seconds: 2 } : { rounds: 7, seconds: 5 }),
   'calls-page': () =>
     callsPage(quick ? { rows: 5_000, rounds: 3, seconds: 2 } : { rows: 100_000, rounds: 40, seconds: 10 }),
+  traces: () => traces(quick ? { megabytes: 8, rounds: 3, seconds: 2 } : { megabytes: 64, rounds: 40, seconds: 8 }),
   'calls-memory': () => callsMemory({ minutes: quick ? 0.2 : 60 }),
   'idle-proxy': () => idleProxy({ rounds: quick ? 1 : 5, seconds: quick ? 1 : 10 }),
   listening: () => listening(quick ? { rounds: 1, seconds: 3 } : { rounds: 6, seconds: 10 }),

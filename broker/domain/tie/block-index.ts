@@ -26,16 +26,26 @@ export class BlockIndex<T> {
     return found;
   }
 
-  /** Like `find`, but it reads no further than the caller goes. */
-  *after(key: number, from: number, to: number): Generator<T> {
-    for (let at = Math.max(0, from); at < Math.min(to, this.#items.length); at += BLOCK - (at % BLOCK))
-      yield* this.find(key, at, Math.min(to, at + BLOCK - (at % BLOCK)));
+  /** Like `find`, but it reads no further than the caller goes, nor further than `near` places after the last found. */
+  *after(key: number, from: number, to: number, near: number): Generator<T> {
+    for (let at = Math.max(0, from), end = Math.min(to, this.#items.length); at < end; at += BLOCK - (at % BLOCK)) {
+      const found = this.find(key, at, Math.min(end, at + BLOCK - (at % BLOCK)));
+      if (found.length > 0) end = Math.min(to, this.#items.length, at + near);
+      yield* found;
+    }
   }
 
   /** Like `after`, from the end. */
-  *before(key: number, from: number, to: number): Generator<T> {
-    for (let end = Math.min(to, this.#items.length); end > Math.max(0, from); end -= ((end - 1) % BLOCK) + 1)
-      yield* this.find(key, Math.max(from, end - 1 - ((end - 1) % BLOCK)), end).reverse();
+  *before(key: number, from: number, to: number, near: number): Generator<T> {
+    for (
+      let end = Math.min(to, this.#items.length), start = Math.max(0, from);
+      end > start;
+      end -= ((end - 1) % BLOCK) + 1
+    ) {
+      const found = this.find(key, Math.max(start, end - 1 - ((end - 1) % BLOCK)), end);
+      if (found.length > 0) start = Math.max(0, from, end - near);
+      yield* found.reverse();
+    }
   }
 
   #read(block: number): Map<number, number[]> {

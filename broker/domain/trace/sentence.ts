@@ -18,7 +18,7 @@ export function sentenceOf(way: Way, incidents: readonly Incident[]): string {
   const goal = way.goal;
   const onItsWay = end === undefined ? [] : way.before(end);
   const after = (at: number) => `after ${formatLength(at - way.start)}`;
-  const stop = failure ? failed(failure, way, after(way.endOf(failure))) : open && goesOn(open, way, incidents);
+  const stop = failure ? failed(failure, after(way.endOf(failure))) : open && goesOn(open, way, incidents);
   // What the message reached on its way to a failure goes without saying.
   const isAside = goal !== undefined && !onItsWay.includes(goal) && goal.endedAt !== null;
   const reached = stop === undefined || isAside ? arrived(way, after) : undefined;
@@ -75,7 +75,7 @@ function notDelivered(root: Span, way: Way, after: (at: number) => string): stri
   return `stored${kind === 'send' ? ` ${after(endedAt ?? at)}` : ''} as ${place}${rest}`;
 }
 
-function failed(span: Span, way: Way, after: string): string {
+function failed(span: Span, after: string): string {
   const { program, name, target, stream, consumer, outcome, result } = span;
   switch (outcome) {
     case 'terminated':
@@ -85,7 +85,7 @@ function failed(span: Span, way: Way, after: string): string {
     case 'removed':
       return `${stream} removed it before ${consumer} delivered it`;
     case 'not-received':
-      return `no program received ${way.parentOf(span) ? `the publish of ${program} on ` : 'it on '}${target}`;
+      return `no program received the publish of ${program} on ${target}`;
     case 'unanswered':
       return `the ${name} of ${program} on ${target} got no answer`;
     default:

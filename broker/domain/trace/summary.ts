@@ -33,13 +33,17 @@ function levelOf(way: Way, { notes, isCut }: SpanTree): Level {
   return isCut || notes.length > 0 || spans.some(({ level }) => level === 'unknown') ? 'unknown' : 'ok';
 }
 
-/** The time that the waits and the failed publishes of a way cover together. */
+/** The time that the waits of a way cover together. A failed publish waits until its next attempt. */
 function waitingOf(spans: readonly Span[], way: Way): number {
-  const isLost = (span: Span) => isFailedSend(span) && way.childrenOf(span).length === 0 && !way.parentOf(span);
+  const waits = spans.flatMap((span, place) => {
+    const next = spans[place + 1];
+    if (span.kind === 'wait') return { from: span.at, to: way.endOf(span) };
+    return isFailedSend(span) && next?.parent === span.parent ? { from: span.at, to: next.at } : [];
+  });
   let [sum, until] = [0, way.start];
-  for (const span of spans.filter((each) => each.kind === 'wait' || isLost(each)).toSorted((a, b) => a.at - b.at)) {
-    sum += Math.max(0, way.endOf(span) - Math.max(until, span.at));
-    until = Math.max(until, way.endOf(span));
+  for (const { from, to } of waits.sort((a, b) => a.from - b.from)) {
+    sum += Math.max(0, to - Math.max(until, from));
+    until = Math.max(until, to);
   }
   return sum;
 }

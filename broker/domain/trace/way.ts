@@ -114,7 +114,7 @@ export class Way {
   }
 }
 
-export function isFailedSend({ kind, outcome }: Span): boolean {
+export function isFailedSend({ kind, outcome }: Pick<Span, 'kind' | 'outcome'>): boolean {
   return kind === 'send' && FAILED_SENDS.has(outcome);
 }
 

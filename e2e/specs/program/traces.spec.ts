@@ -55,7 +55,7 @@ test('a developer follows an order from the list, a call, a message and a key, a
   await page.getByRole('button', { name: 'Show in the list' }).click();
   await showTrace();
   await page.goto(new URL('/streams/ORDERS/messages', page.url()).href);
-  await page.getByRole('main').getByText('3', { exact: true }).first().click();
+  await page.getByRole('main').getByText('placed').first().click();
   await showTrace();
   await page.goto(new URL(`/kv/status/${id}`, page.url()).href);
   await showTrace(/^Show trace of revision/);

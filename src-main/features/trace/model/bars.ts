@@ -1,5 +1,6 @@
 import { lengthOf } from '#domain/trace/trace-text.ts';
 import type { Incident, Span } from '#domain/trace/trace.ts';
+import { isFailedSend } from '#domain/trace/way.ts';
 import type { Axis } from './axis.ts';
 
 /** How one row of the waterfall is drawn, on screen and in a picture. Places are in pixels. */
@@ -18,12 +19,7 @@ export interface Bar {
 const [SHORTEST, GAP, LETTER] = [3, 6, 6.4];
 
 export function barOf(row: Span | Incident, axis: Axis, width: number, now: number): Bar {
-  const look =
-    row.kind === 'absence'
-      ? null
-      : row.kind === 'send' || row.kind === 'input' || row.kind === 'stored'
-        ? 'work'
-        : row.kind;
+  const look = lookOf(row);
   const from = look === null ? 0 : Math.min(width - SHORTEST, axis.placeOf(row.at) * width);
   const to = look === null ? -GAP : Math.max(from + SHORTEST, axis.placeOf(row.endedAt ?? now) * width);
   const breaks = axis.folds.map((fold) => ((fold.from + fold.to) / 2) * width).filter((at) => at > from && at < to);
@@ -38,4 +34,10 @@ export function barOf(row: Span | Incident, axis: Axis, width: number, now: numb
       ? { from: 0, to: from - GAP }
       : { from: to + GAP, to: width };
   return { look, from, to, breaks, length, label: { ...room, isBefore: isBefore && !isOver, isOver } };
+}
+
+function lookOf(row: Span | Incident): Bar['look'] {
+  if (!('outcome' in row)) return row.kind;
+  if (row.kind === 'absence') return null;
+  return row.kind === 'wait' || isFailedSend(row) ? 'wait' : 'work';
 }

@@ -1,5 +1,6 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
+import { withShortIds } from '#domain/text/short-ids.ts';
 import { svgText } from '#domain/text/svg-text.ts';
 import { figuresOf, MAX_INDENT, shownProgramOf } from '#domain/trace/trace-text.ts';
 import { describeTie, type Incident, type Span, type Trace } from '#domain/trace/trace.ts';
@@ -123,7 +124,7 @@ class Pen {
     const { id, parent, depth, name, target, tie, level, kind } = span;
     const [x, y] = [MARGIN + INDENT * Math.min(depth, MAX_INDENT), yOf(id)];
     const program = shownProgramOf(span, spans) ?? '';
-    const words = fitted(`${program} ${name} ${target}`.trimStart(), TIES_AT - x - 8);
+    const words = fitted(`${program} ${name} ${withShortIds(target)}`.trimStart(), TIES_AT - x - 8);
     const dashes = tie?.certainty === 'guess' ? ' stroke-dasharray="2 2"' : '';
     const colour = this.#colours[kind === 'wait' || kind === 'absence' ? 'text-3' : 'text-1'];
     return [

@@ -23,8 +23,8 @@ import { useCallPage } from './use-call-page.ts';
 interface CallInspectorProps {
   id: number;
   onClose: () => void;
-  /** In a trace: what stands above the call, and in the place of "Show trace". */
-  ofSpan?: { lead: ReactNode; action: ReactNode };
+  /** In a trace: the name of its span, what stands above the call, and in the place of "Show trace". */
+  ofSpan?: { title: string; lead: ReactNode; action: ReactNode };
 }
 
 /** One call, decoded or as its frames. It follows the call until that has its result, and stays after the log has dropped it. */
@@ -41,7 +41,7 @@ export function CallInspector({ id, onClose, ofSpan }: CallInspectorProps) {
       width="lg"
       head={
         <>
-          <h2 className="nowrap">{detail?.call.operation ?? 'Call'}</h2>
+          <h2 className={ofSpan ? 'ellipsis' : 'nowrap'}>{ofSpan?.title ?? detail?.call.operation ?? 'Call'}</h2>
           {detail && <SafeText text={detail.call.target} className={styles.target} />}
         </>
       }

@@ -1,10 +1,11 @@
 import { memo } from 'react';
 import type { Call } from '#domain/call/call.ts';
+import { withShortIds } from '#domain/text/short-ids.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { clockMs, length } from '#renderer/ui/times.ts';
-import { barOf, iconOf, withShortIds } from './call-view.ts';
+import { barOf, iconOf } from './call-view.ts';
 import styles from './CallList.module.css';
 import { useCalls } from './calls-store.ts';
 

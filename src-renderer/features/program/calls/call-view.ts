@@ -3,17 +3,10 @@ import type { IconName } from '#renderer/ui/Icon.tsx';
 
 /** The durations between which a bar grows. */
 const [SHORTEST_MS, LONGEST_MS] = [0.3, 60_000];
-/** A long token with a digit, such as a UUID or a hash. */
-const LONG_ID = /(?=[\w-]*\d)(?:[\w-]{20,}|\b[\da-f]{14,}\b)/g;
 
 /** The width of a duration's bar on a logarithmic scale, from 0 to 1. */
 export function barOf(ms: number): number {
   return Math.min(1, Math.max(0, Math.log(ms / SHORTEST_MS) / Math.log(LONGEST_MS / SHORTEST_MS)));
-}
-
-/** Shortens long ids in the middle, so that the last token of a subject stays in view. */
-export function withShortIds(text: string): string {
-  return text.replaceAll(LONG_ID, (id) => `${id.slice(0, 4)}…${id.slice(-5)}`);
 }
 
 /** Whether a call is about a message. A connection, a subscription, a pull and most API calls are not. */

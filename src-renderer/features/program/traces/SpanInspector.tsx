@@ -67,7 +67,14 @@ export function SpanInspector({ trace, selected, onSelect }: SpanInspectorProps)
       {(trace.isCut || !row.isCounted) && <ShowTrace start={{ call }} size="md" iconLabel="Show the trace from here" />}
     </>
   );
-  return <CallInspector key={call} id={call} onClose={close} ofSpan={{ lead, action }} />;
+  return (
+    <CallInspector
+      key={call}
+      id={call}
+      onClose={close}
+      ofSpan={{ title: visibleText(`${row.program} ${row.name}`), lead, action }}
+    />
+  );
 }
 
 function SavedMessage({ headers, payload }: NonNullable<Span['message']>) {

@@ -1,12 +1,13 @@
 import { useState } from 'react';
+import { withShortIds } from '#domain/text/short-ids.ts';
 import type { TraceStart } from '#domain/trace/trace.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { tracePath, TRACES } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { EmptyState } from '#renderer/ui/EmptyState.tsx';
+import { Icon } from '#renderer/ui/Icon.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { ScreenBar } from '#renderer/ui/ScreenBar.tsx';
-import { withShortIds } from '../calls/call-view.ts';
 import { SpanInspector } from './SpanInspector.tsx';
 import { TraceExports } from './TraceExports.tsx';
 import { TraceView } from './TraceView.tsx';
@@ -34,7 +35,10 @@ function Screen({ start }: { start: TraceStart }) {
           title={`Trace of ${withShortIds(trace?.title ?? asked)}`}
           crumb={
             <>
-              <PathLink to={TRACES}>Traces</PathLink> /
+              <PathLink to={TRACES} className="text-3">
+                Traces
+              </PathLink>
+              <Icon name="chevron-right" size={14} />
             </>
           }
           actions={trace && <TraceExports trace={trace} />}

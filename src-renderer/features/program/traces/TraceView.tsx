@@ -1,10 +1,10 @@
+import { withShortIds } from '#domain/text/short-ids.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
 import { figuresOf } from '#domain/trace/trace-text.ts';
 import type { Trace } from '#domain/trace/trace.ts';
 import { counted } from '#renderer/ui/figures.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
-import { withShortIds } from '../calls/call-view.ts';
 import { useTraces } from './traces-store.ts';
 import styles from './TraceView.module.css';
 import { Waterfall } from './Waterfall.tsx';

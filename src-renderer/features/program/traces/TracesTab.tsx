@@ -1,4 +1,5 @@
 import { useDeferredValue, useState } from 'react';
+import { withShortIds } from '#domain/text/short-ids.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
 import type { ListedTrace, TraceList } from '#domain/trace/trace.ts';
 import { LiveTabs } from '#renderer/features/message/live/index.ts';
@@ -12,8 +13,9 @@ import { Icon } from '#renderer/ui/Icon.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
 import { ScreenBar } from '#renderer/ui/ScreenBar.tsx';
 import { clockMs, length } from '#renderer/ui/times.ts';
-import { iconOf, withShortIds } from '../calls/call-view.ts';
+import { iconOf } from '../calls/call-view.ts';
 import { useTraces } from './traces-store.ts';
+import styles from './TraceView.module.css';
 
 type Row = ListedTrace & { rank: number };
 
@@ -116,7 +118,7 @@ function Traces({ list, typed }: { list: TraceList | null; typed: string }) {
           placeholder="An order's id, a trace id or any text"
           value={typed}
           onChange={(search) => useTraces.setState({ search })}
-          style={{ width: 300 }}
+          className={styles.search}
         />
         <span className="end text-3 fs-12" role="status">
           {list && counted(rows.length, 'trace')}

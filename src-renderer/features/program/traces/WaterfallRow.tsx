@@ -1,3 +1,4 @@
+import { withShortIds } from '#domain/text/short-ids.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
 import { MAX_INDENT, shownProgramOf } from '#domain/trace/trace-text.ts';
 import { describeTie, nameOfSpan, type Incident, type Span, type Trace } from '#domain/trace/trace.ts';
@@ -5,7 +6,7 @@ import type { Axis } from '#features/trace/model/axis.ts';
 import { barOf } from '#features/trace/model/bars.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
-import { iconOf, withShortIds } from '../calls/call-view.ts';
+import { iconOf } from '../calls/call-view.ts';
 import { isSpan, keyOf, type TraceRow } from './span-view.ts';
 import styles from './Waterfall.module.css';
 
