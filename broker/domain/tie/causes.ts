@@ -107,12 +107,7 @@ export class Causes<I extends Input, O extends Output> {
   #candidatesOf(output: O): Candidate<I>[] {
     if (this.#work.matchesOf(output).length === 0) return [];
     const habit = this.#habitOf(output);
-    // A word that many messages have is a constant, and a short one that some have is an amount, unless it is copied.
-    const all = this.#work
-      .matchesOf(output)
-      .filter(({ mark, field, source, isUnique, isCommon }) =>
-        isCommon ? formOf(field) === 'random' : isUnique || mark > 0 || habit.column(field).sources.has(source),
-      );
+    const all = this.#work.matchesOf(output).filter((match) => habit.mayBeId(match));
     const gather = (matches: readonly Match<I>[]) => {
       const candidates = new Map<I, Candidate<I>>();
       for (const match of matches) {

@@ -1,6 +1,6 @@
 import { countBefore } from './block-index.ts';
 import { columnOf, readColumn, type Column } from './column.ts';
-import { keyOf } from './ids.ts';
+import { formOf, keyOf } from './ids.ts';
 import { endOf, isOpenAt, nearest, type Input, type Match, type Output, type Work } from './work.ts';
 
 /** With fewer outputs of a kind, what they have in common can be chance. */
@@ -36,6 +36,15 @@ export class Habit<I extends Input, O extends Output> {
   /** Whether a match is by an id: one message has it, and it is neither a constant of the outputs nor chance. */
   identifies({ mark, field, source, isUnique }: Match<I>): boolean {
     return isUnique && (mark > 0 ? this.column(field).varies : this.column(field).sources.has(source));
+  }
+
+  /**
+   * Whether a value can be an id. One that several messages have is rather a constant, such as the name of a host, or an
+   * amount. It is not if it is random, or if it varies from output to output and is copied.
+   */
+  mayBeId({ mark, field, source, isUnique, isCommon }: Match<I>): boolean {
+    if (isUnique || formOf(field) === 'random') return true;
+    return !isCommon && (mark > 0 ? this.column(field).varies : this.column(field).sources.has(source));
   }
 
   /** Whether these outputs are sent while the input with their id is open: the program answers last. */

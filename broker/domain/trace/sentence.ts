@@ -29,7 +29,7 @@ export function sentenceOf(way: Way, incidents: readonly Incident[]): string {
   const joint = target === failure && failure?.outcome !== 'given-up' ? '; before that, ' : ': ';
   const text = `${head}${reasons.length === 0 ? '' : joint}${reasons.join(', then ')}${end === undefined ? endingOf(way, after) : ''}`;
   // The name of a program keeps its letter case.
-  return `${text.replace(/^(?:it|no|the|reached|answered|stored|dropped|sent) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`;
+  return `${text.replace(/^(?:it|no|the|came|reached|answered|stored|dropped|sent) /, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`;
 }
 
 /** Names the span that ends last, if that is much later than the goal. */
@@ -53,7 +53,9 @@ function arrived(way: Way, after: (at: number) => string): string {
   }
   if (goal === undefined) return notDelivered(root, way, after);
   const answer = { acked: 'acked', replied: 'answered' }[goal.outcome as string];
-  if (answer === undefined) return `reached ${goal.program} ${after(goal.at)}`;
+  const isBack =
+    goal.program === root.program && way.spans.some(({ program }) => program !== null && program !== root.program);
+  if (answer === undefined) return `${isBack ? 'came back to' : 'reached'} ${goal.program} ${after(goal.at)}`;
   return `reached ${goal.program} and was ${answer} ${after(way.endOf(goal))}`;
 }
 
