@@ -5,6 +5,7 @@ import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import { withLab } from '#cli/lab.ts';
 import { writeTextFile } from '#cli/text-file.ts';
+import { commandError } from '#domain/command-errors.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatClockMs, formatLength } from '#domain/text/elapsed.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
@@ -48,7 +49,7 @@ export function traceCommand(command: Command, cli: () => Cli): void {
     .option('--svg <file>', 'also save it as a picture; of a search, the newest')
     .action((stream: string | undefined, sequence: string | undefined, options: TraceOptions) => {
       const { search, limit, otlp, svg } = options;
-      const start = startOf(command, stream, sequence, options);
+      const start = startOf(stream, sequence, options);
       if (start === null && search === undefined && (otlp ?? svg) !== undefined)
         command.error('error: name the message to save, with a stream and a sequence, --search or --call');
       return withLab(cli(), async ({ host }) => {
@@ -82,21 +83,17 @@ export function traceCommand(command: Command, cli: () => Cli): void {
 }
 
 function startOf(
-  command: Command,
   stream: string | undefined,
   sequence: string | undefined,
   { call, saved, search }: TraceOptions,
 ): TraceStart | null {
   if (stream === undefined) return call === undefined ? (saved === undefined ? null : { saved }) : { call };
-  if ((call ?? saved ?? search) !== undefined)
-    command.error('error: give a stream and a sequence, --search or --call, and only one of them');
-  const [, name, number] = /^(.+?) *#(\d+)$/.exec(stream) ?? [];
-  if (sequence === undefined && name !== undefined) return startOf(command, name, number, {});
-  if (sequence === undefined)
-    command.error('error: give the sequence of the message too, or search for an id with --search');
-  if (!/^#?[1-9]\d{0,14}$/.test(sequence))
-    command.error(`error: the sequence must be a whole number from 1 on, not '${visibleText(sequence)}'`);
-  return { stream, sequence: Number(sequence.replace('#', '')) };
+  const refusal = (issue: string) => commandError('bad-input', { name: 'trace', issues: [issue] });
+  if ((call ?? saved ?? search) !== undefined) throw refusal('give only one of a stream, --search and --call');
+  const [, name = '', number] = /^([^\s#]+) *[ #]+([1-9]\d{0,14})$/.exec(`${stream} ${sequence ?? ''}`.trim()) ?? [];
+  if (number === undefined)
+    throw refusal('write a stream and a sequence, such as ORDERS 3, or search for an id with --search');
+  return { stream: name, sequence: Number(number) };
 }
 
 function save(traces: readonly Trace[], { otlp, svg }: TraceOptions): void {

@@ -21,7 +21,7 @@ export function listSaved(traces: readonly Trace[], { search = '' }: TraceQuery)
   const has = (text: string) => text.toLowerCase().includes(search.toLowerCase());
   return traces.flatMap(({ title, sentence, level, isOpen, isCut, at, totalMs, waitingMs, programs, spans }, place) => {
     const isFound = spans.some(({ subject, message }) =>
-      has(`${subject}\n${message?.headers}\n${Buffer.from(message?.payload ?? '', 'base64')}`),
+      has(`${subject}\n${message?.headers}\n${Buffer.from(message?.payload ?? '', 'base64').toString()}`),
     );
     const { program = null, subject = '' } = spans[0] ?? {};
     const summary = { sentence, level, isOpen, isCut, at, totalMs, waitingMs, programs, program, subject };
