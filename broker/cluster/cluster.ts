@@ -229,6 +229,11 @@ export class Cluster {
     return this.#config.account;
   }
 
+  /** All accounts but that of the system, with Play's while it is there. */
+  get accounts(): LabAccess['tenants'] {
+    return accountsOf(this.#config.account, withPlayAccount(this.#config.access, this.#config.play));
+  }
+
   get access(): LabAccess {
     return this.#config.access;
   }
@@ -265,7 +270,7 @@ export class Cluster {
    * or measured, because it changes their timing.
    */
   quickElections(isAllowed: () => boolean = () => true): QuickElections {
-    const accounts = () => accountsOf(this.#config.account, withPlayAccount(this.#config.access, this.#config.play));
+    const accounts = () => this.accounts;
     return new QuickElections({
       sites: () => this.#layout.sites,
       ports: (node) => this.#portsOf(node),

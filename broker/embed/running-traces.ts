@@ -1,4 +1,3 @@
-import { accountsOf } from '#domain/access/lab-access.ts';
 import { streamFactsIn, type TraceFacts } from '#domain/trace/facts.ts';
 import { traceOf } from '#domain/trace/summary.ts';
 import { traceLines } from '#domain/trace/trace-text.ts';
@@ -6,7 +5,7 @@ import { TraceQuery, TraceStart } from '#domain/trace/trace.ts';
 import { portsIn } from '../cluster/cluster-layout.ts';
 import { jetStreamOn } from '../jetstream/ask-once.ts';
 import { NodeMonitor } from '../monitor/node-monitor.ts';
-import { askSpans } from '../trace/ask.ts';
+import { askSpans, mappingsOf } from '../trace/ask.ts';
 import type * as api from './api.d.ts';
 import { ClusterError } from './cluster-error.ts';
 import { firstReady, type Parts } from './open-parts.ts';
@@ -40,6 +39,5 @@ async function factsOf(cluster: Parts['cluster']): Promise<TraceFacts> {
       monitor.close();
       return jsz?.account_details ?? [];
     });
-  const mappings = accountsOf(cluster.account, cluster.access).flatMap((account) => account.mappings);
-  return { streams: streamFactsIn((await Promise.all(reports)).flat()), mappings };
+  return { streams: streamFactsIn((await Promise.all(reports)).flat()), mappings: mappingsOf(cluster) };
 }

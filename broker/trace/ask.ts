@@ -1,6 +1,8 @@
 import { NO_MESSAGE, serverCodeOf, type RequestContext } from '#domain/server-errors.ts';
 import type { StoredCopy, TraceFacts } from '#domain/trace/facts.ts';
 import type { SpanTree, TraceStart } from '#domain/trace/trace.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { accountId } from '../config/index.ts';
 import type { CallClient } from '../host/call-client.ts';
 import type { JetStreamApi } from '../jetstream/api.ts';
 
@@ -48,6 +50,11 @@ export async function askSpans(
   // The trace says that it does not know, if a stream does not answer.
   await Promise.allSettled(looks);
   return log.trace({ start, facts: { ...facts, presence }, copy });
+}
+
+/** The mappings of all accounts, for `TraceFacts`. */
+export function mappingsOf({ accounts, access }: Cluster): TraceFacts['mappings'] {
+  return Object.fromEntries(accounts.map(({ name, mappings }) => [accountId(access, name), mappings]));
 }
 
 async function readCopy(api: Streams['api'], stream: string, sequence: number): Promise<StoredCopy | null> {

@@ -1,5 +1,4 @@
 import { RECEIVED_WITHIN_MS } from '#domain/call/call.ts';
-import { mapSubject } from '#domain/subject/transform/mapping.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { Span } from '#domain/trace/trace.ts';
 import { isFailedSend } from '#domain/trace/way.ts';
@@ -101,11 +100,11 @@ class Layout {
 
   /** Says what became of a publish that has arrived nowhere, where the call log does not. */
   #unheard(send: CallRecord, span: Span): Line[] {
-    const { facts, now } = this.#ties.snapshot;
-    const dropped = mapSubject(facts.mappings, send.subject).find(
-      ({ subject, share }) => subject === null && share > 0,
-    );
-    if (send.operation !== 'publish' || now - send.at < RECEIVED_WITHIN_MS) return [];
+    const { snapshot } = this.#ties;
+    const dropped = snapshot
+      .mapped(send.subject, send.client.account)
+      .find(({ subject, share }) => subject === null && share > 0);
+    if (send.operation !== 'publish' || snapshot.now - send.at < RECEIVED_WITHIN_MS) return [];
     // The call log decides this only for the user's programs.
     if (send.client.isOwn && (span.stream === null || dropped !== undefined))
       Object.assign(span, { outcome: 'not-received', level: 'warning', result: 'no program received it' });

@@ -1,4 +1,3 @@
-import { mapSubject } from '#domain/subject/transform/mapping.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { countBefore } from '#domain/tie/block-index.ts';
 import type { StoredCopy } from '#domain/trace/facts.ts';
@@ -70,10 +69,10 @@ function stepOf(start: TraceStart, copy: StoredCopy | null, ties: Ties): Step | 
 
 /** The first message on a subject after a time that no program has published. */
 function sentByJetlab({ subject, since }: { subject: string; since: number }, ties: Ties): Step | undefined {
-  const { receives, deliveries, facts, log } = ties.snapshot;
+  const { receives, deliveries, log } = ties.snapshot;
   const followed = log.followed.calls.find((call) => call.at >= since && call.subject === subject && isSend(call));
   if (followed !== undefined) return followed;
-  const subjects = [subject, ...mapSubject(facts.mappings, subject).map((mapped) => mapped.subject)];
+  const subjects = [subject, ...ties.snapshot.mapped(subject, null).map((mapped) => mapped.subject)];
   const near = [receives, deliveries].flatMap(({ all }) =>
     all.slice(countBefore(all, since), countBefore(all, since + ARRIVES_WITHIN_MS)),
   );

@@ -1,5 +1,5 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
-import { mapSubject } from '#domain/subject/transform/mapping.ts';
+import { mapSubject, type MappedTo } from '#domain/subject/transform/mapping.ts';
 import { BlockIndex, countBefore } from '#domain/tie/block-index.ts';
 import type { StreamFacts, TraceFacts } from '#domain/trace/facts.ts';
 import type { CallLog } from '../call/call-log.ts';
@@ -132,10 +132,16 @@ export class Snapshot {
     return stream === undefined || stream.consumers.some(({ name, needsAck }) => name === consumer.name && needsAck);
   }
 
+  /** Where the mappings of an account send a subject. */
+  mapped(subject: string, account: string | null): MappedTo[] {
+    const { mappings } = this.facts;
+    return mapSubject(account === null ? Object.values(mappings).flat() : (mappings[account] ?? []), subject);
+  }
+
   /** The subjects under which a publish can arrive. A mapping can have several destinations. */
   subjectsOf(send: CallRecord): string[] {
     const subject = ownSubjectOf(send.subject) ?? send.subject;
-    return [subject, ...mapSubject(this.facts.mappings, subject).flatMap((mapped) => mapped.subject ?? [])];
+    return [subject, ...this.mapped(subject, send.client.account).flatMap((mapped) => mapped.subject ?? [])];
   }
 
   /** The latest pull or delivery of a consumer. */

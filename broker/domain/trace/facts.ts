@@ -5,7 +5,8 @@ import type { AccountMapping } from '#domain/subject/transform/mapping.ts';
 /** What the servers say about streams and consumers. The links do not show it, and a trace needs it for what did not happen. */
 export interface TraceFacts {
   streams: StreamFacts[];
-  mappings: AccountMapping[];
+  /** The mappings of each account, by its id. */
+  mappings: Record<string, AccountMapping[]>;
   /** Whether a stream has a message, by "ORDERS 3". Only for messages that its first and last sequence do not tell about. */
   presence?: Record<string, boolean>;
 }

@@ -56,7 +56,7 @@ export async function compareTies(
     if (seen.has(call)) continue;
     const tree = (await lab.host.calls.trace({
       start: { call },
-      facts: { streams: [], mappings: [] },
+      facts: { streams: [], mappings: {} },
       copy: null,
     })) as SpanTree;
     for (const span of tree.spans) {

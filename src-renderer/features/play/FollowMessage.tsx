@@ -6,6 +6,7 @@ import { openDialog } from '#renderer/state/dialogs.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Section } from '#renderer/ui/Inspector.tsx';
+import { Note } from '#renderer/ui/Note.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
 import { usePlay } from './play-state.ts';
 
@@ -35,6 +36,11 @@ export function FollowMessage({ subjects }: { subjects: readonly string[] }) {
           Send one message
         </Button>
         {send.error && <ErrorNote error={send.error} />}
+        {last?.steps
+          .filter(({ outcome }) => outcome === 'lost')
+          .map(({ from, to, text }) => (
+            <Note key={`${from} ${to}`} kind="down" title={text} />
+          ))}
         {last && (
           <Button icon="trace" onPress={() => show(last.start)}>
             Show trace

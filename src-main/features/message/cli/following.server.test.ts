@@ -7,6 +7,19 @@ import { ASKED, CliLab } from '#cli/testing/run-cli.ts';
 
 const lab = forAllTests(() => CliLab.up());
 
+test('`--follow` waits for the sequence of `--from`', async () => {
+  await lab.json('stream', 'add', 'AHEAD', '--subjects', 'ahead');
+  const following = lab.start('messages', 'AHEAD', '--from', '2', '--follow', '--json');
+  await following.waitForOutput('Following AHEAD');
+
+  for (const text of ['first', 'second']) await lab.json('pub', 'ahead', text);
+
+  await following.waitForOutput('second');
+  following.interrupt();
+  await following.ended();
+  expect(following.items<{ seq: number }>().map(({ seq }) => seq)).toEqual([2]);
+});
+
 test('`--follow` prints each message once when the leader is killed during the backlog', async () => {
   await using client = await connect({ port: lab.firstPort });
   const config = { name: 'LONG', subjects: ['long'], num_replicas: 3, allow_direct: false };
@@ -24,19 +37,6 @@ test('`--follow` prints each message once when the leader is killed during the b
   expect((await following.ended()).code).toBe(130);
   expect(following.items<{ seq: number }>().map(({ seq }) => seq)).toEqual(all);
   await lab.json('start', leader);
-});
-
-test('`--follow` waits for the sequence of `--from`', async () => {
-  await lab.json('stream', 'add', 'AHEAD', '--subjects', 'ahead');
-  const following = lab.start('messages', 'AHEAD', '--from', '2', '--follow', '--json');
-  await following.waitForOutput('Following AHEAD');
-
-  for (const text of ['first', 'second']) await lab.json('pub', 'ahead', text);
-
-  await following.waitForOutput('second');
-  following.interrupt();
-  await following.ended();
-  expect(following.items<{ seq: number }>().map(({ seq }) => seq)).toEqual([2]);
 });
 
 test('following commands go on after the lab has restarted with empty storage and restored its streams', async () => {

@@ -1,3 +1,4 @@
+import { RECEIVED_WITHIN_MS } from '#domain/call/call.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { nameOfSpan, type Span, type Trace } from '#domain/trace/trace.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
@@ -8,10 +9,10 @@ import type { TraceStep } from './status.ts';
 
 type Line = [from: ElementId | null, to: ElementId];
 
-const LOST = new Set<Span['outcome']>(['given-up', 'removed', 'terminated', 'not-received']);
+const LOST = new Set<Span['outcome']>(['given-up', 'removed', 'terminated']);
 
 /** The lines of the canvas that the spans of a trace lie on. */
-export function pathOf({ spans, at: began }: Trace, plan: PlayPlan, planned: string): TraceStep[] {
+export function pathOf({ spans, at: began, readAt }: Trace, plan: PlayPlan, planned: string): TraceStep[] {
   const [root] = spans;
   const subjectOf = ({ subject }: Span): ElementId => {
     if (subject === root?.subject) return `subject ${planned}`;
@@ -35,11 +36,6 @@ export function pathOf({ spans, at: began }: Trace, plan: PlayPlan, planned: str
     }
     if (kind === 'send') {
       const publisher: ElementId | null = plan.services.includes(program ?? '') ? `service ${program}` : null;
-      if (outcome === 'not-received')
-        return [
-          [publisher, subjectOf(span)],
-          ...readersOf(({ through, subjects }) => through.kind === 'core' && subjects.includes(planned)),
-        ];
       return [
         [publisher, subjectOf(span)],
         ...(outcome === 'stored' ? [[subjectOf(span), `stream ${stream}`] satisfies Line] : []),
@@ -64,7 +60,21 @@ export function pathOf({ spans, at: began }: Trace, plan: PlayPlan, planned: str
       }),
     );
   // The last span on a line says how the message has fared there.
-  return [...new Map(steps.map((step) => [`${step.from} ${step.to}`, step])).values()];
+  const last = [...new Map(steps.map((step) => [`${step.from} ${step.to}`, step])).values()];
+  // Only the design knows who should have got a message over core NATS.
+  const isOver = readAt - began > RECEIVED_WITHIN_MS;
+  const missed = plan.lines
+    .filter(
+      ({ through, subjects }) => through.kind === 'core' && subjects.includes(planned) && !plan.mapsTo[planned]?.length,
+    )
+    .filter((line) => !flowsOf(line).some(([from, to]) => last.some((step) => step.from === from && step.to === to)))
+    .flatMap((line) =>
+      flowsOf(line).map(([from, to], at): TraceStep => {
+        const text = `${line.readers[at]} has not received it`;
+        return { from, to, node: null, afterMs: 0, outcome: isOver ? 'lost' : 'waiting', text };
+      }),
+    );
+  return [...last, ...missed];
 }
 
 function outcomeOf({ outcome, endedAt, level }: Span): TraceStep['outcome'] {

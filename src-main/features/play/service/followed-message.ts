@@ -45,7 +45,7 @@ export class FollowedMessage {
       const trace = await read(start).catch(() => null);
       if (trace !== null) this.value = { ...this.value, steps: pathOf(trace, plan(), planned) };
       onChange();
-      const isDone = trace?.isOpen === false;
+      const isDone = trace?.isOpen === false && this.value.steps.every(({ outcome }) => outcome !== 'waiting');
       if (!isYoung || (isDone && trace.spans.some(({ kind }) => kind === 'input'))) settle();
       if (!isYoung && isDone) return;
     }

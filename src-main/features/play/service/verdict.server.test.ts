@@ -226,5 +226,5 @@ consumers: [{ stream: IN, durable_name: rd, ack_policy: explicit, max_deliver: 2
     'subject in.a > stream IN: passed',
     'subject out.a > service ui: passed',
   ]);
-  expect((await lab.call('calls.summary', null)).programs).toEqual([]);
+  expect((await lab.call('calls.list', { filter: { subject: 'in.a' }, limit: 0 })).total).toBe(0);
 });

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
-import { askSpans } from '#broker/trace/ask.ts';
-import { accountsOf } from '#domain/access/lab-access.ts';
+import { askSpans, mappingsOf } from '#broker/trace/ask.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { streamFactsIn, type TraceFacts } from '#domain/trace/facts.ts';
 import { traceOf } from '#domain/trace/summary.ts';
@@ -84,8 +83,7 @@ function factsOf({ run, watch }: LabService): TraceFacts {
   const streams = new Map(
     [...reportsOf(true), ...reportsOf(false)].map((each) => [`${each.account} ${each.name}`, each]),
   );
-  const mappings = accountsOf(run.cluster.account, run.cluster.access).flatMap((account) => account.mappings);
-  return { streams: [...streams.values()], mappings };
+  return { streams: [...streams.values()], mappings: mappingsOf(run.cluster) };
 }
 
 /** The account of the stream that a name means: Jetlab's own, unless only another has such a stream. */
