@@ -38,8 +38,8 @@ export class CallClient {
   }
 
   /** Lets a trace see the messages of stand-ins that have this text in their headers; `null` ends that. */
-  async follow(mark: string | null): Promise<void> {
-    await this.#ask({ do: 'follow', mark });
+  async follow(followed: { mark: string; account: string } | null): Promise<void> {
+    await this.#ask({ do: 'follow', followed });
   }
 
   /** The spans of one message; `null` if the log has nothing of it. */

@@ -80,7 +80,10 @@ export const Request = z.discriminatedUnion('do', [
   z.object({ do: z.literal('calls'), query: CallQuery }),
   z.object({ do: z.literal('call'), id: z.number() }),
   z.object({ do: z.literal('log-overview') }),
-  z.object({ do: z.literal('follow'), mark: z.string().min(1).nullable() }),
+  z.object({
+    do: z.literal('follow'),
+    followed: z.object({ mark: z.string().min(1), account: z.string() }).nullable(),
+  }),
   z.object({ do: z.literal('trace'), question: z.custom<TraceQuestion>() }),
   z.object({ do: z.literal('traces'), question: z.custom<ListQuestion>() }),
   z.object({ do: z.literal('used-subjects'), program: z.string() }),

@@ -60,7 +60,7 @@ export class RequestHandler {
       case 'log-overview':
         return links.programs.calls.overview();
       case 'follow':
-        links.programs.follow(request.mark);
+        links.programs.follow(request.followed);
         return null;
       case 'trace':
         return links.programs.calls.trace(request.question);

@@ -87,8 +87,11 @@ export class ObservedPrograms {
   }
 
   /** Keeps the calls of stand-ins about the messages with this text in their headers; `null` ends that. */
-  follow(mark: string | null): void {
-    this.#log.followed.mark = mark;
+  follow(followed: { mark: string; account: string } | null): void {
+    this.#log.followed.mark = followed?.mark ?? null;
+    // They were not read when the server told them their account.
+    for (const { client } of this.#open)
+      if (client.program.startsWith(STAND_IN_NAME)) client.account ??= followed?.account ?? null;
     this.#adjust();
   }
 

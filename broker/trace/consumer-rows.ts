@@ -1,6 +1,7 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import type { ConsumerFacts, StreamFacts } from '#domain/trace/facts.ts';
+import { missingUntil } from '../call/call-log.ts';
 import { rowOf, type Row } from './rows.ts';
 import type { Snapshot } from './snapshot.ts';
 import { CLOCKS_DIFFER_MS, type Stored } from './stored.ts';
@@ -105,6 +106,9 @@ export class ConsumerRows {
           result: 'its filter may not take it',
         });
       if (delivered < sequence) return this.#pending(consumer, { at: from, name: 'waits in', target: stream });
+      const { log } = this.#snapshot;
+      if (from < log.since || [...log.accounts].some((account) => missingUntil(account) >= from))
+        return this.#absence('unseen', 'no delivery of', name, { level: 'unknown', result: 'the log has a hole here' });
       if (createdAt < from && this.#isPresent === false && !this.#stream?.isEmptiedByAcks) return this.#removed(name);
       const reason =
         createdAt > from ? 'it began after it' : this.#isPresent ? 'it skipped it' : 'it was removed first';

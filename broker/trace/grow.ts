@@ -1,6 +1,7 @@
 import type { Tie } from '#domain/trace/trace.ts';
 import { turnTaker } from '../call/query/in-turns.ts';
 import { CallRecord } from '../call/record.ts';
+import { rootsWith } from './first-causes.ts';
 import { Stored } from './stored.ts';
 import type { Step, Tied, Ties } from './ties.ts';
 
@@ -47,7 +48,7 @@ export async function grow(start: Step, ties: Ties, maxSpans: number): Promise<G
     path.push((top = above));
     await takeTurns();
   }
-  const roots = (cause === null ? ties.rootsWith(top.step) : [{ step: top.step, tie: null }])
+  const roots = (cause === null ? rootsWith(top.step, ties) : [{ step: top.step, tie: null }])
     .filter(({ step }, at) => step === top.step || (at < maxSpans / 4 && !branches.has(step)))
     .map(({ step, tie }) => (step === top.step ? Object.assign(top, { tie }) : add(step, tie)));
 

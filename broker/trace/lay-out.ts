@@ -144,7 +144,7 @@ class Layout {
     const isMirrored = this.#ties.snapshot.streamNamed(stream, stored.account)?.origins[0]?.isMirrored === true;
     const copied = isMirrored
       ? 'mirrored to'
-      : originOf(message && { ...message, reply: '' })?.how === 'source'
+      : originOf(message, true)?.how === 'source'
         ? 'sourced into'
         : 'republished into';
     const row = {

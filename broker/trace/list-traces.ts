@@ -2,7 +2,7 @@ import { isProblem } from '#domain/call/call.ts';
 import { shapeOf } from '#domain/program/ledger.ts';
 import { incidentsOf } from '#domain/trace/incidents.ts';
 import { summaryOf } from '#domain/trace/summary.ts';
-import type { Incident, ListedTrace, TraceList, TraceQuery, TraceStart } from '#domain/trace/trace.ts';
+import type { Incident, ListedTrace, Tie, TraceList, TraceQuery, TraceStart } from '#domain/trace/trace.ts';
 import { levelOf } from '../call/query/describe-call.ts';
 import { visitInTurns } from '../call/query/in-turns.ts';
 import type { CallRecord } from '../call/record.ts';
@@ -64,18 +64,23 @@ function rootOf(call: CallRecord, ties: Ties, seen: Set<Step>, stopsAtGuess: boo
   for (let depth = 0; depth < SPANS / 4; depth++) {
     seen.add(step);
     const cause = ties.causeOf(step);
-    if (cause === null || (stopsAtGuess && cause.tie.certainty === 'guess')) break;
+    if (cause === null || (stopsAtGuess && isGuessedCause(cause.tie))) break;
     if (seen.has(cause.step)) return null;
     step = cause.step;
   }
   return step;
 }
 
+/** Which of several equal publishes a program has got matters little, so only the cause of a send counts here. */
+function isGuessedCause(tie: Tie | null): boolean {
+  return tie?.certainty === 'guess' && tie.by !== 'same message';
+}
+
 function remember({ roots, path }: Grown, seen: Set<Step>, stopsAtGuess: boolean): void {
   const all = stopsAtGuess && path.length > 1 ? path.slice(-1) : [...roots];
   for (const { step, effects } of all) {
     seen.add(step);
-    for (const effect of effects) if (!stopsAtGuess || effect.tie?.certainty !== 'guess') all.push(effect);
+    for (const effect of effects) if (!stopsAtGuess || !isGuessedCause(effect.tie)) all.push(effect);
   }
 }
 

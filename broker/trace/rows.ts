@@ -61,5 +61,6 @@ export function rowOfCall(record: CallRecord, snapshot: Snapshot): Row {
     return rowOf({ ...input, name, endedAt: record.endedAt ?? at, result: words });
   }
   const end = record.endedAt ?? (outcome === 'acked' || outcome === 'unknown' ? at : leftAt(record, snapshot));
-  return rowOf({ ...input, name: `delivery ${delivery}`, endedAt: end === Infinity ? null : end });
+  const words = record.rare?.isWithheld ? ({ kind: 'wait', name: `never gets delivery ${delivery}` } as const) : {};
+  return rowOf({ ...input, name: `delivery ${delivery}`, endedAt: end === Infinity ? null : end, ...words });
 }

@@ -17,6 +17,8 @@ export interface Sent {
 
 /** A message arrives within so many further calls, and within the longest delay that a link can add. */
 export const [REACH, LONGEST_DELAY_MS] = [32_768, 60_000];
+/** All subscriptions get one message within this time. */
+export const TOGETHER_MS = 100;
 /** The most equal messages that are compared. */
 const MAX_EQUAL = 64;
 /** An equal message is ruled out if it is older by this time, and by so many times the time that the newer took. */
@@ -44,9 +46,6 @@ export function senderOf(receive: CallRecord, snapshot: Snapshot): Sent | null {
   const own = equal.filter(({ client }) => isOneAccount(client.account, receive.client.account));
   const [latest, previous] = own.length > 0 ? own : equal;
   if (latest === undefined) return null;
-  if (previous === undefined)
-    return { send: latest, tie: tieOf(key === digest ? 'same message' : 'reply subject', true) };
-
   const received = equalTo(
     message,
     snapshot.receives.before(key, receive.at, REACH),
@@ -54,16 +53,23 @@ export function senderOf(receive: CallRecord, snapshot: Snapshot): Sent | null {
     snapshot,
     (other) => other.subject === receive.subject,
   );
+  const all = own.length > 0 ? own : equal;
   const hasArrived = (send: CallRecord, next: CallRecord) =>
     next.at - send.at > LOST_MS || received.some(({ at }) => at > send.at && at < next.at);
-  if (hasArrived(previous, latest) && isApart(previous, latest, receive.at))
-    return { send: latest, tie: tieOf('same message', true) };
-  // In a burst, the first that a connection gets is taken for the first that was sent.
-  const all = own.length > 0 ? own : equal;
   const end = all.findIndex((send, at) => at > 0 && hasArrived(send, all[at - 1] as CallRecord));
   const burst = (end === -1 ? all : all.slice(0, end)).reverse();
-  const got = received.filter(({ at, client }) => at > (burst[0]?.at ?? 0) && client === receive.client).length;
-  return { send: burst[got] ?? latest, tie: tieOf('same message', false) };
+  const got = received.filter(({ at }) => at > (burst[0]?.at ?? 0));
+  const gotHere = got.filter(({ client }) => client === receive.client);
+  // The connection has got each of these publishes before. This one has come past the links, as from "Send again".
+  if (gotHere.length >= burst.length && burst.length < MAX_EQUAL && receive.at - (gotHere[0]?.at ?? 0) > TOGETHER_MS)
+    return null;
+  if (previous === undefined)
+    return { send: latest, tie: tieOf(key === digest ? 'same message' : 'reply subject', true) };
+  if (burst.length === 1 && isApart(previous, latest, receive.at))
+    return { send: latest, tie: tieOf('same message', true) };
+  // In a burst, the first that arrives is taken for the first that was sent. The members of a queue group share them.
+  const place = snapshot.isInQueueGroup(receive) ? got.length : gotHere.length;
+  return { send: burst[place] ?? latest, tie: tieOf('same message', false) };
 }
 
 /** The publish of a stored message that no ack names: a core publish, a part of a batch, or one whose ack was lost. */
@@ -90,7 +96,10 @@ export function unackedPublishOf(stored: Stored, snapshot: Snapshot): Sent | nul
   if (latest === undefined) return null;
   return {
     send: latest,
-    tie: tieOf('same message', place === 0 && (previous === undefined || isApart(previous, latest, at))),
+    tie: tieOf(
+      'same message',
+      place === 0 && at - latest.at < LOST_MS && (previous === undefined || isApart(previous, latest, at)),
+    ),
   };
 }
 

@@ -73,6 +73,8 @@ export class Snapshot {
   readonly #byStream = new Map<string, CallRecord[]>();
   readonly #bySequence = new Map<string, Map<number, CallRecord[]>>();
   readonly #lastReads = new Map<string, CallRecord | undefined>();
+  /** The subscriptions with a queue group. */
+  readonly #queued: CallRecord[] = [];
   #searches = 0;
   #subscribed: string[] | undefined;
   readonly #messages = new Map<CallRecord, Message | null>();
@@ -144,6 +146,10 @@ export class Snapshot {
     return [subject, ...this.mapped(subject, send.client.account).flatMap((mapped) => mapped.subject ?? [])];
   }
 
+  isInQueueGroup({ client, subject }: CallRecord): boolean {
+    return this.#queued.some((subscribe) => subscribe.client === client && subjectMatches(subject, subscribe.subject));
+  }
+
   /** The latest pull or delivery of a consumer. */
   lastReadOf(stream: string, name: string): CallRecord | undefined {
     const key = `${stream} ${name}`;
@@ -177,7 +183,7 @@ export class Snapshot {
     if (call.isFolded) return;
     if (call.isDelivery) {
       this.deliveries.all.push(call);
-      this.#activityOf(call.client).inputs.push(call);
+      if (!call.rare?.isWithheld) this.#activityOf(call.client).inputs.push(call);
       this.#addToStream(call);
     } else if (operation === 'receive') {
       this.receives.all.push(call);
@@ -186,7 +192,8 @@ export class Snapshot {
       this.sends.all.push(call);
       this.#activityOf(call.client).sends.push(call);
       if (outcome === 'stored' || outcome === 'duplicate') this.#addToStream(call);
-    } else if (operation === 'skipped') this.skipped.push(call);
+    } else if (operation === 'subscribe' && call.rare?.name !== undefined) this.#queued.push(call);
+    else if (operation === 'skipped') this.skipped.push(call);
   }
 
   #activityOf(client: Client): Activity {

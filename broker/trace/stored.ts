@@ -92,13 +92,14 @@ export class StoredMessages {
   }
 }
 
-export function originOf(message: Message | null): Origin | null {
+/** @param mayBeSourced whether it is in a stream that has sources */
+export function originOf(message: Message | null, mayBeSourced = false): Origin | null {
   if (!message?.headers.includes('\nNats-Stream')) return null;
   // "ORDERS 3 > >". The name of a stream in another account or domain has a hash after a colon.
   const [source, sourced] = headerOf(message, 'Nats-Stream-Source')?.split(' ') ?? [];
   const [stream, republished] = [headerOf(message, 'Nats-Stream'), headerOf(message, 'Nats-Sequence')];
   // A republished message keeps the header of a source, and a sourced one those of a republish.
-  const isRepublished = message.reply === null || source === undefined;
+  const isRepublished = !mayBeSourced || source === undefined;
   if (stream !== null && Number(republished) > 0 && isRepublished)
     return { stream, sequence: Number(republished), how: 'republish' };
   if (source === undefined || !(Number(sourced) > 0)) return null;

@@ -1,11 +1,18 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
-import { countBefore } from '#domain/tie/block-index.ts';
 import type { StreamFacts } from '#domain/trace/facts.ts';
 import type { Tie } from '#domain/trace/trace.ts';
 import type { CallRecord } from '../call/record.ts';
 import { Handlers } from './handlers.ts';
-import { addressOf, EMPTY, headerOf, isSame, traceIdOf, type Message } from './message.ts';
-import { LONGEST_DELAY_MS, mayBeStored, REACH, requestOf, senderOf, unackedPublishOf } from './same-message.ts';
+import { addressOf, EMPTY, headerOf, isSame, type Message } from './message.ts';
+import {
+  LONGEST_DELAY_MS,
+  mayBeStored,
+  REACH,
+  requestOf,
+  senderOf,
+  TOGETHER_MS,
+  unackedPublishOf,
+} from './same-message.ts';
 import { isOneAccount, isPublish, isSend, type Snapshot } from './snapshot.ts';
 import { CLOCKS_DIFFER_MS, originOf, Stored, StoredMessages, withoutOrigin, type Origin } from './stored.ts';
 
@@ -37,10 +44,6 @@ const known = (by: Tie['by']): Tie => ({ by, where: null, certainty: 'known' });
 const [SEQUENCE, REPLY_SUBJECT, SAME_MESSAGE] = [known('sequence'), known('reply subject'), known('same message')];
 /** The search for the receivers of a message ends after so many equal messages of other publishes. */
 const MAX_STRANGERS = 256;
-/** First causes with one trace id are joined if they are among so many sends, and are no more than so many. */
-const [JOINED_WITHIN, MAX_JOINED] = [512, 8];
-/** All programs get a message from outside within this time. */
-const TOGETHER_MS = 100;
 
 /** Answers the two questions of a trace: what caused a step, and what did it cause? */
 export class Ties {
@@ -81,40 +84,6 @@ export class Ties {
   /** How many inputs a send is the result of. */
   inputsOf(send: CallRecord): number {
     return this.#handlers.causeOf(send)?.inputs.length ?? 0;
-  }
-
-  /** A first cause, with the others of its trace, oldest first: its retries, and sends with the same trace id. */
-  rootsWith(root: Step): { step: Step; tie: Tie | null }[] {
-    if (root instanceof Stored || root instanceof Outside) return [{ step: root, tie: null }];
-    const { snapshot } = this;
-    const message = snapshot.messageOf(root);
-    const [id, traceId] = [headerOf(message, 'Nats-Msg-Id'), traceIdOf(message)];
-    const found = new Map<CallRecord, Tie>();
-    const isFirstCause = (send: CallRecord) => isSend(send) && (send === root || this.causeOf(send) === null);
-    if (traceId !== null) {
-      const place = countBefore(snapshot.sends.all, root.at);
-      const near = snapshot.sends.all.slice(Math.max(0, place - JOINED_WITHIN), place + JOINED_WITHIN);
-      const joined = near.filter((send) => snapshot.messageOf(send)?.headers.includes(traceId) && isFirstCause(send));
-      if (joined.length <= MAX_JOINED) for (const send of joined) found.set(send, known('traceparent'));
-    }
-    if (message !== null && id !== null) {
-      const acked = snapshot.withSequence(root.stream, root.sequence);
-      const equal = [
-        ...snapshot.sends.before(message.digest, root.at, REACH),
-        ...snapshot.sends.after(message.digest, root.at, REACH),
-      ];
-      const attempts = [...new Set([...equal, ...acked])].filter(
-        (send) =>
-          isSend(send) &&
-          send.subject === root.subject &&
-          isOneAccount(send.client.account, root.client.account) &&
-          headerOf(snapshot.messageOf(send), 'Nats-Msg-Id') === id,
-      );
-      for (const send of attemptsAround(root, attempts).filter(isFirstCause))
-        found.set(send, { by: 'same id', where: 'header', certainty: 'known' });
-    }
-    const all = [...new Set([root, ...found.keys()])].sort((a, b) => a.at - b.at);
-    return all.map((step, at) => ({ step, tie: at === 0 ? null : (found.get(step) ?? null) }));
   }
 
   /** The streams that mirror or source a message, whether or not the log has seen the copy. */
@@ -165,7 +134,7 @@ export class Ties {
     const [first] = this.snapshot.streamNamed(stream, account)?.origins ?? [];
     // A mirror keeps the sequence and the time of each message.
     if (first?.isMirrored) return this.#origin({ stream: first.name, sequence }, account, at, message);
-    const origin = originOf(message && { ...message, reply: first === undefined ? null : '' });
+    const origin = originOf(message, first !== undefined);
     if (origin !== null && origin.stream !== stream) return this.#origin(origin, account, at, message);
     const sent = unackedPublishOf(stored, this.snapshot);
     return sent && { step: sent.send, tie: sent.tie };
@@ -178,6 +147,8 @@ export class Ties {
       this.stored.latest(stream, sequence, account, at) ??
       this.stored.at(stream, sequence).find(isGuessed) ??
       this.stored.ensure(stream, sequence, account, at, null);
+    // A copy can be much later than its origin.
+    if (isGuessed(step)) step.at = Math.min(step.at, at);
     step.message ??= copy && {
       ...copy,
       subject: headerOf(copy, 'Nats-Subject') ?? copy.subject,
@@ -200,7 +171,7 @@ export class Ties {
         isRepublished ? receives.after(message.digest, send.at, REACH) : [],
       ];
       const originals = seen.flatMap((calls) => this.#own(send, this.#storedOf(calls)));
-      stored.push(...new Map(originals.map((tied) => [tied.step, tied])).values());
+      stored.push(...eachOnce(originals));
     }
     if (!this.snapshot.mayBeHeard(send)) return stored;
     return [...stored, ...this.#own(send, receives.after(message.digest, send.at, REACH), LONGEST_DELAY_MS)];
@@ -218,19 +189,18 @@ export class Ties {
       )
       .map(({ facts }) => this.#mirrored(stored, facts));
     const republishes = this.snapshot.streamNamed(stream, account)?.republishes ?? null;
-    const from = (stored.publish?.at ?? at) - CLOCKS_DIFFER_MS;
+    const from = Math.min(at, this.causeOf(stored)?.step.at ?? at) - CLOCKS_DIFFER_MS;
     const digests =
       message === null ? [] : republishes === null ? [message.digest] : [...new Set([message.digest, EMPTY])];
     const isCopied = republishes !== null || copiers.some(({ isMirror }) => !isMirror);
-    return [
+    const all = [
       ...mirrored.map((step) => ({ step, tie: SEQUENCE })),
       ...digests.flatMap((digest) => [
         ...(isCopied ? this.#own(stored, this.#storedOf(deliveries.after(digest, from))) : []),
         ...(republishes === null ? [] : this.#own(stored, receives.after(digest, from, REACH), LONGEST_DELAY_MS)),
       ]),
-    ].filter(
-      ({ step }, place, all) => all.findIndex((other) => other.step === step) === place || !(step instanceof Stored),
-    );
+    ];
+    return eachOnce(all);
   }
 
   #mirrored(origin: Stored, { name, account }: StreamFacts): Stored {
@@ -285,13 +255,6 @@ export class Ties {
   }
 }
 
-/** An id can be used again after the stream has forgotten it. The attempts of one message are stored only once. */
-function attemptsAround(root: CallRecord, all: CallRecord[]): CallRecord[] {
-  const groups: CallRecord[][] = [[]];
-  for (const send of all.toSorted((a, b) => a.at - b.at)) {
-    const isDone = groups.at(-1)?.some(({ outcome }) => outcome === 'stored' || outcome === 'duplicate');
-    if (isDone && send.outcome !== 'duplicate') groups.push([]);
-    groups.at(-1)?.push(send);
-  }
-  return groups.find((group) => group.includes(root)) ?? [];
+function eachOnce(all: readonly Tied[]): Tied[] {
+  return [...new Map(all.map((tied) => [tied.step, tied])).values()];
 }

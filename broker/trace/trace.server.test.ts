@@ -126,7 +126,7 @@ test('follows a core publish into a stream, its mirror, its source and its repub
   );
   expect(
     rows
-      .filter((row) => !row.includes('wait'))
+      .filter((row) => !row.includes('waits in'))
       .map((row) => row.replace(/: .* \(/, ' ('))
       .toSorted(),
   ).toEqual([
@@ -217,6 +217,66 @@ test('ties equal core messages only if they are apart', async () => {
   const traces = await Promise.all(received.map(({ id }) => cluster.trace({ call: id })));
   expect(traces.slice(1, 3).map(({ spans }) => spans[1]?.tie?.certainty)).toEqual(['guess', 'guess']);
   expect(traces[3]!.spans[0]!.at).toBeGreaterThan(received[2]!.at);
+});
+
+test('ties each event to the one that it names as its cause, not to its sibling', async () => {
+  await using all = new TracedPrograms(cluster);
+  const [seeder, worker] = [await all.connect('seeder'), await all.connect('worker')];
+  await seeder.addStream('EVENTS');
+  const causeOf = new Map<number, number>();
+  await worker.read('EVENTS', async (message) => {
+    const { id, correlationId, level } = message.json<{ id: string; correlationId: string; level: string }>();
+    for (const side of level.length < 3 ? ['l', 'r'] : []) {
+      const event = { id: randomUUID(), correlationId, causationId: id, level: level + side };
+      causeOf.set((await worker.js.publish('events.new', JSON.stringify(event))).seq, message.seq);
+    }
+    message.ack();
+  });
+  const id = randomUUID();
+
+  await seeder.js.publish('events.new', JSON.stringify({ id, correlationId: id, level: '' }));
+
+  await until('all events are sent', () => causeOf.size === 14);
+  const { spans } = await all.trace({ stream: 'EVENTS', sequence: 1 });
+  const known = spans.filter(({ kind, tie }) => kind === 'send' && tie?.certainty === 'known');
+  expect(known.length).toBeGreaterThan(7);
+  expect(known.filter(({ parent, sequence }) => spans[parent!]!.sequence !== causeOf.get(sequence!))).toEqual([]);
+});
+
+test('says who has answered a request that several programs got', async () => {
+  await using all = new TracedPrograms(cluster);
+  const [asker, quiet, stock, spy] = await Promise.all(
+    ['asker', 'quiet', 'stock', 'spy'].map((name) => all.connect(name)),
+  );
+  for (const [program, answer] of [[quiet], [stock, 'ten'], [spy]] as const)
+    await program!.listen('stock.level', answer);
+
+  await asker!.nc.request('stock.level', 'tea');
+
+  const { rows } = await all.trace({ search: 'stock.level' }, 'quiet', 'spy', 'stock answers');
+  expect(rows.slice(1).toSorted()).toEqual([
+    '  quiet receives: received (reply subject)',
+    '  spy receives: received (reply subject)',
+    '  stock answers: replied (reply subject)',
+  ]);
+});
+
+test('does not take a message from outside the links for an equal one of a program', async () => {
+  await using all = new TracedPrograms(cluster);
+  const [caller, callee, own] = [
+    await all.connect('caller'),
+    await all.connect('callee'),
+    await all.connect('jetlab-test'),
+  ];
+  await callee.listen('hello');
+  caller.nc.publish('hello', 'again');
+  await all.trace({ search: 'again' }, 'callee receives');
+
+  // A second subscription of one connection would get the same message at once.
+  await delay(200);
+  own.nc.publish('hello', 'again');
+
+  expect((await all.trace({ search: 'again' }, 'its publish is not in the log')).programs).toEqual(['callee']);
 });
 
 test('follows each round of a loop with one id, and says where it cuts a long one', async () => {

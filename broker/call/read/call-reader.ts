@@ -177,7 +177,7 @@ export class CallReader {
     // After skipped messages, an answer without a request says nothing about the program.
     const isStray = subscription?.isInbox === true && (this.#log.accountOf(this.#client)?.skippedUntil ?? 0) > 0;
     call.isFolded = isStray || subject.startsWith('$SRV.');
-    if (reply !== null) remember(this.#log.open.received, reply, call);
+    if (reply !== null) this.#requests.received(reply, call);
     return call;
   }
 

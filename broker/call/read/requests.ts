@@ -28,6 +28,8 @@ export class Requests {
   readonly #client: Client;
   readonly #steps: Steps;
   readonly #answered = new Map<string, CallRecord>();
+  /** The latest requests that this connection has got. Other programs can have got them too. */
+  readonly #received = new Map<string, CallRecord>();
   /** The latest requests that the program has replied to, by reply subject. */
   readonly #replied = new Map<string, CallRecord>();
   #recent: CallRecord[] = [];
@@ -149,17 +151,29 @@ export class Requests {
     return undefined;
   }
 
+  /** Notes a message with a reply subject. */
+  received(reply: string, call: CallRecord): void {
+    const { received } = this.#log.open;
+    const other = received.get(reply);
+    // Only a request that several programs get is kept for each of them.
+    if (other === undefined || other.client === this.#client) remember(received, reply, call);
+    else remember(this.#received, reply, call, MAX_RECENT);
+  }
+
   /** Whether a program publishes on this subject to reply to a request. It can reply more than once. */
   isReply(subject: string, reply: string | null): boolean {
     const { received } = this.#log.open;
-    if (received.size + this.#replied.size > 0 && (received.has(subject) || this.#replied.has(subject))) return true;
+    const isAsked = (requests: Map<string, CallRecord>) => requests.size > 0 && requests.has(subject);
+    if (isAsked(received) || isAsked(this.#received) || isAsked(this.#replied)) return true;
     return reply === null && subject.startsWith('_INBOX.');
   }
 
   /** Records a program's reply. */
   reply(frame: Frame, subject: string): CallRecord {
     const { asked, received } = this.#log.open;
-    const request = received.get(subject) ?? this.#replied.get(subject);
+    const open = this.#received.has(subject) ? this.#received : received;
+    const [first, replied] = [open.get(subject), this.#replied.get(subject)];
+    const request = first?.client === this.#client ? first : (replied ?? first);
     // The reply to an auth callout has credentials too, whatever its inbox is called.
     const call = this.#begin('reply', subject, request?.subject.startsWith('$SYS.') ? null : frame, null);
     const asker = asked.get(subject);
@@ -172,7 +186,7 @@ export class Requests {
       call.note({ name: request.subject }).isFolded = request.isFolded;
       call.count = ++request.count;
     }
-    if (request !== undefined && received.delete(subject)) {
+    if (request !== undefined && request === first && open.delete(subject)) {
       // Another subject than an inbox can also be one on which the program publishes by itself.
       if (subject.includes('_INBOX') || asker !== undefined) remember(this.#replied, subject, request, MAX_ANSWERED);
       request.outcome = 'replied';

@@ -42,7 +42,7 @@ const AFTER_ANSWER_MS = 20;
 const FAN_OUT_MS = 5_000;
 /** An input is ruled out if outputs follow another so many times sooner. */
 const MUCH_SOONER = 10;
-/** A program that has sent an id itself can send it again without an input. This long after one, that is as likely. */
+/** An output this long after an input is its result only if such inputs usually have one. */
 const ON_ITS_OWN_MS = 500;
 
 /** Ties the outputs of a program to its inputs. It reads only the messages around those that it is asked about. */
@@ -96,7 +96,7 @@ export class Causes<I extends Input, O extends Output> {
     if (habit.isOvertaken(input, output)) return null;
     const alone = (certainty: Cause<I>['certainty']) => ({ inputs: [input], by, certainty });
     if (proofs.length === 0) return alone('guess');
-    if (!isPlausible || this.#mayActOnItsOwn(first, output)) return alone('likely');
+    if (!isPlausible || this.#mayActOnItsOwn(first, output, habit)) return alone('likely');
     if (rivals.length === 0) return alone('known');
     if (rivals.every((rival) => rival.input.message === input.message)) return alone('message');
     const batch = this.#batchOf(left, output);
@@ -135,12 +135,14 @@ export class Causes<I extends Input, O extends Output> {
     const wasSentBefore = () => this.#work.wasSent(mark, output.program, holders[0]?.at ?? 0);
     // Another connection is taken for the same process only if the id can have reached the sender in no other way.
     if (input.program !== output.program && (mark < 0 || !isUnique || wasSentBefore())) return 'none';
-    if (input.program !== output.program && input.until !== null && !isOpen) return 'hint';
+    if (input.program !== output.program && !isOpen) return 'hint';
     if (!isUnique) return isItsTurn ? 'proof' : 'hint';
     if (habit.identifies(match))
       return formOf(field) === 'number' && habit.column(field).mayBeCounted ? 'hint' : 'proof';
     // All outputs nearby have this value. It is an id if there is only one output, or if one input caused them all.
-    const isFresh = formOf(field) === 'random' && (habit.size === 1 || output.at - input.at < FAN_OUT_MS);
+    const isFresh =
+      formOf(field) === 'random' &&
+      (habit.size === 1 || (output.at - input.at < FAN_OUT_MS && !this.#work.hasLater(input, output)));
     return mark > 0 && (isOpen || isFresh) ? 'proof' : 'none';
   }
 
@@ -148,6 +150,12 @@ export class Causes<I extends Input, O extends Output> {
   #narrow(all: Candidate<I>[], output: O, habit: Habit<I, O>): Candidate<I>[] {
     const isAnswered = ({ input }: Candidate<I>) => input.until !== null && input.until < output.at;
     const steps: ((candidate: Candidate<I>, others: Candidate<I>[]) => boolean)[] = [
+      // It only names the same cause as the output, as in a `causationId`, and that cause is still open.
+      (own, others) =>
+        own.matches.every(({ field, source }) => source === keyOf(field)) &&
+        others.some((other) => isOpenAt(other.input, output.at) && isNamedBy(other, own)),
+      // The program has looked it up in a cache, for a message that it is handling.
+      ({ input }, others) => input.isWatched && others.some((other) => isOpenAt(other.input, output.at)),
       // The message has come again.
       (own, others) =>
         isAnswered(own) && others.some(({ input }) => input.at > own.input.at && isCopy(input, own.input)),
@@ -180,10 +188,15 @@ export class Causes<I extends Input, O extends Output> {
     }, all);
   }
 
-  /** Whether the program had the ids before the input, and is not handling that any more. */
-  #mayActOnItsOwn({ input, proofs }: Candidate<I>, output: O): boolean {
-    const isApart = input.isWatched || output.at - (input.until ?? input.at) > ON_ITS_OWN_MS;
-    return isApart && proofs.every(({ mark }) => this.#work.wasSent(mark, output.program, input.at));
+  /** Whether something that the wire does not show can be the cause: a timer, a call by HTTP, a look into a cache. */
+  #mayActOnItsOwn({ input, proofs }: Candidate<I>, output: O, habit: Habit<I, O>): boolean {
+    if (isOpenAt(input, output.at)) return false;
+    if (habit.isTimer || (input.isWatched && this.#work.isAnswering(output))) return true;
+    const isLate = output.at - (input.until ?? input.at) > ON_ITS_OWN_MS;
+    if (isLate && (habit.size < MIN_SAMPLES || !habit.covers(input.kind))) return true;
+    return (
+      (isLate || input.isWatched) && proofs.every(({ mark }) => this.#work.wasSent(mark, output.program, input.at))
+    );
   }
 
   /** Whether the program sent something for an input before it answered, and so does not answer first. */
@@ -243,6 +256,15 @@ export class Causes<I extends Input, O extends Output> {
 /** The holders of an id that were open at the time of an output. */
 function openOf<I extends Input>({ inputs }: Pick<Match<I>, 'inputs'>, { at: time }: Output): I[] {
   return inputs.filter((input) => endOf(input) > time);
+}
+
+/** Whether a later message of the same kind has an id of a candidate in another field. */
+function isNamedBy<I extends Input>(earlier: Candidate<I>, later: Candidate<I>): boolean {
+  const isElsewhere = ({ mark, source }: Match<I>) =>
+    later.matches.some((its) => its.mark === mark && its.source !== source);
+  return (
+    earlier.input.kind === later.input.kind && earlier.input.at < later.input.at && earlier.proofs.some(isElsewhere)
+  );
 }
 
 function hasMark<I>({ matches }: Candidate<I>, mark: number): boolean {

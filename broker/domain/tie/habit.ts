@@ -7,6 +7,7 @@ import { endOf, isOpenAt, nearest, type Input, type Match, type Output, type Wor
 export const MIN_SAMPLES = 3;
 /** "Always" allows for this share of exceptions, such as the outputs around a fault. */
 const EXCEPTIONS = 0.1;
+const SHORTEST_TIMER_MS = 50;
 
 /**
  * How a program usually sends one kind of output, from a sample of its outputs around one time. One shared id can be a
@@ -73,6 +74,17 @@ export class Habit<I extends Input, O extends Output> {
       follows(input, output) &&
       this.#once('overtaken', () => isUsual(this.#tied, (each) => follows(each.inputs.at(-1), each.output)))
     );
+  }
+
+  /** Whether these outputs come at a steady pace, and name one input again and again, as a heartbeat names the latest. */
+  get isTimer(): boolean {
+    return this.#once('isTimer', () => {
+      const gaps = this.#sample.slice(1).map(({ at }, place) => at - (this.#sample[place]?.at ?? at));
+      const usual = gaps.toSorted((a, b) => a - b)[gaps.length >> 1] ?? 0;
+      const named = new Set(this.#tied.map(({ inputs }) => inputs.at(-1)));
+      const isSteady = usual >= SHORTEST_TIMER_MS && isUsual(gaps, (gap) => Math.abs(gap - usual) < usual / 4);
+      return isSteady && named.size < this.#tied.length * (1 - 2 * EXCEPTIONS);
+    });
   }
 
   /** Whether each of these outputs is sent while an input with this field's value is open. */

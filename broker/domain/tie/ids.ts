@@ -1,5 +1,5 @@
 /*
- * The words of a message that can identify a piece of work: UUIDs, trace ids, and anything else with a digit. Nothing
+ * The words of a message that can identify a piece of work: UUIDs, trace ids, e-mail addresses, and anything with a digit. Nothing
  * here knows a format. A payload is read as text, so JSON, Protobuf and forms all give their ids.
  */
 
@@ -32,13 +32,14 @@ const [RANDOM_WORD, MIXED_WORD] = [16, 8];
 /** A number with more digits does not fit into a double. */
 const MAX_DIGITS = 15;
 const UUID_LENGTH = 36;
-const [QUOTE, DASH, DOT, COLON, EQUALS, UNDERSCORE] = [34, 45, 46, 58, 61, 95];
+const [QUOTE, DASH, DOT, COLON, EQUALS, AT, UNDERSCORE] = [34, 45, 46, 58, 61, 64, 95];
 
 const UUID = /[\da-f]{8}-[\da-f]{4}-[\da-f]{4}-[\da-f]{4}-[\da-f]{12}/iy;
 /** RFC 3339, or a Unix time in seconds, milliseconds, microseconds or nanoseconds. */
 export const TIME_STAMP =
   /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?|(?<![\w-])[12]\d{9}(?:\d{3}){0,3}(?:\.\d+)?(?![\w-])/;
 const TIME_STAMP_HERE = new RegExp(TIME_STAMP, 'y');
+const ADDRESS = /(?<=([\w.+-]{1,64}))@[\w-]{1,63}(?:\.[\w-]{1,63}){1,8}/y;
 const HEADER_LINE = /\n([^:\r\n]+):[ \t]*([^\r\n]*)/g;
 /** Headers that the servers and the client libraries fill with sequences, times and names. */
 const SERVERS_HEADER = /^(?:Nats-(?!Msg-Id$)|KV-)/i;
@@ -98,7 +99,7 @@ class IdReader {
     for (let at = 0; at < text.length && this.marks.length < this.#max;) {
       const code = text.charCodeAt(at);
       if (isAlphanumeric(code)) at = this.#timeStampEnd(at) ?? this.#word(at);
-      else at++;
+      else at = code === AT ? this.#address(at) : at + 1;
       if (code === DOT && place === SUBJECT) this.#key++;
     }
   }
@@ -136,6 +137,15 @@ class IdReader {
     return end;
   }
 
+  /** Reads the e-mail address around an `@`, and returns where to go on. */
+  #address(at: number): number {
+    ADDRESS.lastIndex = at;
+    const [, before = ''] = ADDRESS.exec(this.#text) ?? [];
+    if (before === '') return at + 1;
+    this.#push(hashOf(this.#text, at - before.length, ADDRESS.lastIndex), WORD);
+    return ADDRESS.lastIndex;
+  }
+
   #isUuid(start: number): boolean {
     UUID.lastIndex = start;
     return UUID.test(this.#text);
@@ -161,8 +171,14 @@ class IdReader {
     if (digits === 0 && ((length < RANDOM_WORD && !isMixed) || !canBeRandom)) return;
     const isNumber = digits === length && length <= MAX_DIGITS;
     const value = isNumber ? Number(text.slice(start, end)) : hashOf(text, start, end);
-    const mark = length < LONG_WORD || value === 0 ? -value - 1 : value;
+    // A prefix makes a short number an id: `ord-1`.
+    const isShort = length < LONG_WORD && (canBeRandom || isDigit(text.charCodeAt(start)));
+    const mark = isShort || value === 0 ? -value - 1 : value;
     const form = isNumber ? NUMBER : length >= RANDOM_WORD && canBeRandom ? RANDOM : WORD;
+    this.#push(mark, form);
+  }
+
+  #push(mark: number, form: number): void {
     const field = fieldOf(this.#key, this.#place, form);
     // An amount can equal a short id, so a short word is kept for each place where it stands.
     const known = this.marks.lastIndexOf(mark);

@@ -30,7 +30,7 @@ export function turnOf<I extends Input, O extends Output>(
   const done = near.filter((holder) => !holder.isDropped && holder.until !== Infinity && holder !== holders.at(-1));
   if (!habit.isAlwaysWithin(field) || done.some(({ at, until }) => outputsIn(at, until ?? at).length === 0))
     return null;
-  if (open.length === 1 || isLoop(open, outputsIn)) return open.at(-1) ?? null;
+  if (open.length === 1 || isLoop(open, near, outputsIn)) return open.at(-1) ?? null;
   return open.length <= CHECKED_HOLDERS ? firstAnswered(open, inputs, outputsIn) : null;
 }
 
@@ -41,7 +41,9 @@ function lastInTurn<I extends Input>({ holders, inputs }: Match<I>, outputsIn: O
 }
 
 /** Whether each input is what the one before it has sent. The next round can arrive before the program has acked. */
-function isLoop(open: readonly Input[], outputsIn: OutputsIn): boolean {
+function isLoop(open: readonly Input[], near: readonly Input[], outputsIn: OutputsIn): boolean {
+  // A handler that sends two messages can still be at work when the first comes back.
+  if (near.slice(1).some(({ at }, place) => outputsIn(near[place]?.at ?? at, at).length !== 1)) return false;
   return open.slice(1).every((next, place) => {
     const { at, content } = open[place] as Input;
     return content !== next.content && outputsIn(at, next.at).some((sent) => sent.content === next.content);

@@ -109,6 +109,17 @@ export class Work<I extends Input, O extends Output> {
     return second === undefined ? (only ?? null) : null;
   }
 
+  /** Whether an input has come between another and an output. */
+  hasLater({ at }: I, output: O): boolean {
+    return countBefore(this.inputs, output.at) - countBefore(this.inputs, at) > 1;
+  }
+
+  /** Whether the program was handling a message at the time of an output that it had to answer. */
+  isAnswering(output: O): boolean {
+    const next = countBefore(this.inputs, output.at);
+    return this.inputs.slice(Math.max(0, next - REACH), next).some((input) => isOpenAt(input, output.at));
+  }
+
   /** Whether a program had sent an id before this time. */
   wasSent(mark: number, program: string, before: number): boolean {
     const next = countBefore(this.outputs, before);
@@ -189,7 +200,7 @@ function marksOf({ ids }: Output): readonly number[] {
   return ids.marks;
 }
 
-/** A short word is told apart by where it stands too: the order 3 is not the amount 3. */
+/** A word is told apart by where it stands too: the order 3 is not the amount 3, nor a message's id that of its cause. */
 function groupByKind<I extends Input>(holders: I[], mark: number): [source: number, holders: I[]][] {
   const groups = new Map<string, Map<number, I[]>>();
   for (const input of holders) {
@@ -197,7 +208,7 @@ function groupByKind<I extends Input>(holders: I[], mark: number): [source: numb
     const byKey = groups.get(input.kind) ?? new Map<number, I[]>();
     groups.set(input.kind, byKey);
     for (let at = marks.indexOf(mark); at !== -1; at = marks.indexOf(mark, at + 1)) {
-      const key = (mark > 0 ? byKey.keys().next().value : undefined) ?? keyOf(fields[at] ?? 0);
+      const key = keyOf(fields[at] ?? 0);
       const group = byKey.get(key) ?? [];
       if (group.at(-1) !== input && group.push(input) === 1) byKey.set(key, group);
     }

@@ -35,7 +35,13 @@ export function sentenceOf(way: Way, incidents: readonly Incident[]): string {
 /** Names the span that ends last, if that is much later than the goal. */
 function endingOf(way: Way, after: (at: number) => string): string {
   const { goal, last, start, roots } = way;
-  if (goal === undefined || last === undefined || last.program === null || roots.includes(last)) return '';
+  if (
+    goal === undefined ||
+    last === undefined ||
+    last.program === null ||
+    (roots.includes(last) && last.name === 'request')
+  )
+    return '';
   const laterMs = way.endOf(last) - way.endOf(goal);
   const isNotable = laterMs >= Math.max(NOTABLE_MS, NOTABLE_SHARE * (way.endOf(last) - start));
   return isNotable ? `; ${last.program} was done ${after(way.endOf(last))}` : '';
@@ -51,6 +57,7 @@ function arrived(way: Way, after: (at: number) => string): string {
     const isOnlyAsked = goal === undefined || way.parentOf(goal)?.name === 'request';
     return isOnlyAsked ? answered : `${answered}, and reached ${goal.program} ${after(goal.at)}`;
   }
+  if (goal === root) return `reached ${root.program}, and which publish that was is a guess`;
   if (goal === undefined) return notDelivered(root, way, after);
   const answer = { acked: 'acked', replied: 'answered' }[goal.outcome as string];
   const isBack =
@@ -117,7 +124,7 @@ function reasonsOf(target: Span, way: Way, incidents: readonly Incident[]): stri
     const [{ at, program, outcome }] = all as [Span];
     reasons.push({ at, text: `${program} ${RETURNS[outcome]}${all.length === 1 ? '' : ` ${timesOf(all.length)}`}` });
   }
-  const delays = delaysOf(before, way, target).filter(({ outcome }) => RETURNS[outcome] === undefined);
+  const delays = delaysOf(before, way, target).filter((span) => span.kind !== 'input' || !RETURNS[span.outcome]);
   const longest = latestOf(delays, (span) => way.endOf(span) - span.at);
   const lengthMs = longest === undefined ? 0 : way.endOf(longest) - longest.at;
   if (longest !== undefined && lengthMs >= Math.max(NOTABLE_MS, NOTABLE_SHARE * totalMs)) {

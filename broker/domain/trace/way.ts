@@ -32,7 +32,8 @@ export class Way {
    */
   get last(): Span | undefined {
     const isAside = (span: Span) =>
-      STUCK.has(span.outcome) && this.siblingsOf(span).some(({ kind }) => kind === 'input');
+      STUCK.has(span.outcome) &&
+      this.siblingsOf(span).some(({ kind, consumer }) => kind === 'input' && consumer !== span.consumer);
     const timed = this.spans.filter((span) => span.kind !== 'absence' && !isAside(span));
     return latestOf(timed, (span) => this.endOf(span));
   }

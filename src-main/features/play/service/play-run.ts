@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { accountId } from '#broker/config/index.ts';
 import type { LoadServer } from '#broker/load/index.ts';
 import { PLAY_ACCOUNT } from '#domain/access/play-account.ts';
 import { formatCount, formatFew } from '#domain/text/count.ts';
@@ -219,7 +220,10 @@ export class PlayRun {
   async sendOne(input: Parameters<Requests['sendOne']>[0]): Promise<MessageTrace> {
     const { lab, readTrace } = this.#options;
     checkMessage(this.#plan, input);
-    await lab.run.host.calls.follow(`${FOLLOWED_MARK}\r\n`);
+    await lab.run.host.calls.follow({
+      mark: `${FOLLOWED_MARK}\r\n`,
+      account: accountId(lab.run.cluster.access, PLAY_ACCOUNT),
+    });
     const followed = new FollowedMessage(await this.#process.ask('sendOne', input), {
       read: readTrace,
       plan: () => this.#plan,
