@@ -62,8 +62,16 @@ test('a heartbeat that names the latest order is not its result', () => {
   expect(new Set(knownCauses(orders, beats))).toEqual(new Set([null]));
 });
 
-test('one message long after an ack is not known to be its result', () => {
-  expect(knownCauses([got(0, 1, { id: UUIDS[0] })], [sent(5_000, { refund: UUIDS[0] })])).toEqual([null]);
+test('a message long after an ack is not known to be its result', () => {
+  const orders = each(4, (n) => got(10 * n, 10 * n + 1, { id: UUIDS[n] }));
+  const after = (ms: number) =>
+    knownCauses(
+      orders,
+      each(4, (n) => sent(10 * n + ms, { refund: UUIDS[n] })),
+    );
+
+  expect(after(700)).toEqual([0, 1, 2, 3]);
+  expect(after(5_000)).toEqual([null, null, null, null]);
 });
 
 test('a value from a watched key does not take the result from the order', () => {

@@ -44,6 +44,8 @@ const FAN_OUT_MS = 5_000;
 const MUCH_SOONER = 10;
 /** An output this long after an input is its result only if such inputs usually have one. */
 const ON_ITS_OWN_MS = 500;
+/** This long after an answer, even that can be a request by HTTP about the same order. */
+const LONG_AFTER_ANSWER_MS = 2_000;
 
 /** Ties the outputs of a program to its inputs. It reads only the messages around those that it is asked about. */
 export class Causes<I extends Input, O extends Output> {
@@ -192,6 +194,7 @@ export class Causes<I extends Input, O extends Output> {
   #mayActOnItsOwn({ input, proofs }: Candidate<I>, output: O, habit: Habit<I, O>): boolean {
     if (isOpenAt(input, output.at)) return false;
     if (habit.isTimer || (input.isWatched && this.#work.isAnswering(output))) return true;
+    if (output.at - (input.until ?? output.at) > LONG_AFTER_ANSWER_MS) return true;
     const isLate = output.at - (input.until ?? input.at) > ON_ITS_OWN_MS;
     if (isLate && (habit.size < MIN_SAMPLES || !habit.covers(input.kind))) return true;
     return (
