@@ -2,11 +2,11 @@ import { formatCount } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { overlapOf, touches } from './incidents.ts';
 import type { Incident, Span } from './trace.ts';
-import { isFailedSend, latestOf, type Way } from './way.ts';
+import { isFailedSend, type Way } from './way.ts';
 
 /** A shorter delay is no reason worth giving, nor is one that is a smaller part of the whole. */
 const [NOTABLE_MS, NOTABLE_SHARE] = [100, 0.25];
-const MAX_REASONS = 3;
+const [MAX_REASONS, MAX_DELAYS] = [3, 2];
 /** The shares of a delay that an incident must cover to be its reason, and to be named at all. */
 const [MOST, A_PART] = [0.7, 0.05];
 
@@ -125,16 +125,31 @@ function reasonsOf(target: Span, way: Way, incidents: readonly Incident[]): stri
     reasons.push({ at, text: `${program} ${RETURNS[outcome]}${all.length === 1 ? '' : ` ${timesOf(all.length)}`}` });
   }
   const delays = delaysOf(before, way, target).filter((span) => span.kind !== 'input' || !RETURNS[span.outcome]);
-  const longest = latestOf(delays, (span) => way.endOf(span) - span.at);
-  const lengthMs = longest === undefined ? 0 : way.endOf(longest) - longest.at;
-  if (longest !== undefined && lengthMs >= Math.max(NOTABLE_MS, NOTABLE_SHARE * totalMs)) {
-    const text = delayWords(longest, way, incidents);
-    if (text !== null) reasons.push({ at: longest.at, text });
+  const lengthOf = (span: Span) => way.endOf(span) - span.at;
+  const isNotable = (span: Span) =>
+    lengthOf(span) >= NOTABLE_MS &&
+    (lengthOf(span) >= NOTABLE_SHARE * totalMs || incidentWords(span, way, incidents) !== null);
+  // Of the attempts of a publish, the first stands for all.
+  const notable = delays
+    .filter(isNotable)
+    .filter((span, at, all) => span.kind !== 'send' || all[at - 1]?.endedAt !== span.endedAt);
+  for (const span of notable.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, MAX_DELAYS)) {
+    const text = delayWords(span, way, incidents);
+    if (text !== null) reasons.push({ at: span.at, text });
   }
-  return reasons
+  const texts = reasons
     .toSorted((a, b) => a.at - b.at)
     .slice(-MAX_REASONS)
     .map(({ text }) => text);
+  // A fault is named once.
+  return texts.map((text, at) =>
+    incidents.reduce((own, { clause }) => {
+      const after = ` after ${clause}`;
+      return clause !== '' && texts.slice(0, at).some((earlier) => earlier.includes(after))
+        ? own.replace(after, '')
+        : own;
+    }, text),
+  );
 }
 
 const RETURNS: Partial<Record<Span['outcome'], string>> = {

@@ -119,6 +119,6 @@ export function isFailedSend({ kind, outcome }: Pick<Span, 'kind' | 'outcome'>):
   return kind === 'send' && FAILED_SENDS.has(outcome);
 }
 
-export function latestOf(spans: readonly Span[], timeOf: (span: Span) => number): Span | undefined {
+function latestOf(spans: readonly Span[], timeOf: (span: Span) => number): Span | undefined {
   return spans.reduce<Span | undefined>((last, span) => (last && timeOf(last) > timeOf(span) ? last : span), undefined);
 }

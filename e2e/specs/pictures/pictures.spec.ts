@@ -59,20 +59,14 @@ test('trace', async ({ app, lab }) => {
   await shop.order(2);
   await expect.poll(async () => (await shop.manager.consumers.info('PAYMENTS', 'pack')).ack_floor.stream_seq).toBe(2);
   // With all other leaders on other nodes, the kill holds up only the payment.
-  const leaderOf = async (stream: string) => (await shop.manager.streams.info(stream)).cluster?.leader ?? '';
-  const doomed = await leaderOf('PAYMENTS');
-  const [host, hold] = [shop.manager, { timeout: 30_000 }];
-  await expect
-    .poll(async () => (await leaderOf('ORDERS')) !== doomed || (await shop.stepDown('ORDERS')), hold)
-    .toBe(true);
-  await expect
-    .poll(
-      async () =>
-        (await host.consumers.info('ORDERS', 'charge')).cluster?.leader !== doomed ||
-        (await shop.stepDown('ORDERS', 'charge')),
-      hold,
-    )
-    .toBe(true);
+  const { streams, consumers } = shop.manager;
+  const leaderOf = async (stream: string, consumer?: string) =>
+    (await (consumer ? consumers.info(stream, consumer) : streams.info(stream))).cluster?.leader;
+  const [doomed = '', hold] = [await leaderOf('PAYMENTS'), { timeout: 30_000 }];
+  for (const [stream, consumer] of [['ORDERS'], ['KV_status'], ['ORDERS', 'charge'], ['PAYMENTS', 'pack']] as const) {
+    if ((await leaderOf(stream, consumer)) === doomed) await shop.stepDown(stream, consumer);
+    await expect(async () => expect([doomed, undefined]).not.toContain(await leaderOf(stream, consumer))).toPass(hold);
+  }
   await app.cluster.kill(doomed);
   await shop.order(3);
   await page.goto(new URL('/live/traces/stream/ORDERS/3', page.url()).href);

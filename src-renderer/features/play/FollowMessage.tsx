@@ -17,7 +17,12 @@ export function FollowMessage({ subjects }: { subjects: readonly string[] }) {
   const subject = subjects.find((candidate) => candidate === wanted) ?? subjects[0];
   const last = usePlay(({ status }) => (status?.trace?.planned === subject ? status?.trace : null));
   if (subject === undefined) return null;
-  const show = (start: TraceStart) => openDialog((close) => <TraceDialog start={start} onClose={close} />);
+  const show = (start: TraceStart) =>
+    openDialog((close) => (
+      <TraceDialog start={start} onClose={close}>
+        <Losses />
+      </TraceDialog>
+    ));
   const follow = async () => {
     const sent = await send.call({ subject });
     if (sent) show(sent.start);
@@ -36,11 +41,6 @@ export function FollowMessage({ subjects }: { subjects: readonly string[] }) {
           Send one message
         </Button>
         {send.error && <ErrorNote error={send.error} />}
-        {last?.steps
-          .filter(({ outcome }) => outcome === 'lost')
-          .map(({ from, to, text }) => (
-            <Note key={`${from} ${to}`} kind="down" title={text} />
-          ))}
         {last && (
           <Button icon="trace" onPress={() => show(last.start)}>
             Show trace
@@ -49,4 +49,11 @@ export function FollowMessage({ subjects }: { subjects: readonly string[] }) {
       </div>
     </Section>
   );
+}
+
+/** The readers of the design that the message will never reach. */
+function Losses() {
+  const steps = usePlay(({ status }) => status?.trace?.steps);
+  const lost = new Set(steps?.flatMap(({ outcome, text }) => (outcome === 'lost' ? text : [])));
+  return [...lost].map((text) => <Note key={text} kind="down" title={text} />);
 }

@@ -39,12 +39,10 @@ test('prints, lists, searches and saves the trace of an order that a killed lead
     () =>
       lab
         .json<Trace>('trace', 'ORDERS', '2')
-        .then((now) => !now.isOpen && now.incidents.some(({ result }) => result.includes('leads')) && now),
+        .then((now) => !now.isOpen && now.incidents.some(({ title }) => title === 'ORDERS had no leader') && now),
     ASKED,
   );
-  expect(trace.sentence).toMatch(
-    /^Reached billing and was acked after .* for a leader of ORDERS.* after you killed n\d/,
-  );
+  expect(trace.sentence).toMatch(/^Reached billing and was acked after .* for a leader of ORDERS after you killed n\d/);
   expect(trace.incidents[0]?.title).toMatch(/^n\d killed from the command line$/);
   expect(trace.id).toBe(TRACE_ID);
   const { traces } = await lab.json<TraceList>('trace');

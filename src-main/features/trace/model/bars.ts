@@ -17,6 +17,8 @@ export interface Bar {
 }
 
 const [SHORTEST, GAP, LETTER] = [3, 6, 6.4];
+/** With less room on both sides, a label would show no more than the length. */
+const LEAST_ROOM = 96;
 
 export function barOf(row: Span | Incident, axis: Axis, width: number, now: number): Bar {
   const look = lookOf(row);
@@ -27,9 +29,9 @@ export function barOf(row: Span | Incident, axis: Axis, width: number, now: numb
   const needed = (length.length + row.result.length + 4) * LETTER;
   const [before, after] = [from - GAP, width - to - GAP];
   const isBefore = after < needed && before > after;
-  const isOver = Math.max(before, after) < Math.min(needed, to - from);
+  const isOver = Math.max(before, after) < Math.min(needed, LEAST_ROOM);
   const room = isOver
-    ? { from: from + GAP, to }
+    ? { from: from + 3 * GAP, to: to - 3 * GAP }
     : isBefore
       ? { from: 0, to: from - GAP }
       : { from: to + GAP, to: width };

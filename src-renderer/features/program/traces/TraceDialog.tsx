@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { TraceStart } from '#domain/trace/trace.ts';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
@@ -7,8 +7,15 @@ import styles from './TraceView.module.css';
 import { TraceView } from './TraceView.tsx';
 import { useTrace } from './use-trace.ts';
 
+interface TraceDialogProps {
+  start: TraceStart;
+  onClose: () => void;
+  /** What the screen knows beyond the trace. */
+  children?: ReactNode;
+}
+
 /** A trace over a screen that must stay open. */
-export function TraceDialog({ start, onClose }: { start: TraceStart; onClose: () => void }) {
+export function TraceDialog({ start, onClose, children }: TraceDialogProps) {
   const { trace, refusal } = useTrace(start);
   const [selected, select] = useState<string | null>(null);
   return (
@@ -20,6 +27,7 @@ export function TraceDialog({ start, onClose }: { start: TraceStart; onClose: ()
       onClose={onClose}
       footer={trace && <TraceExports trace={trace} size="lg" />}
     >
+      {children}
       {trace !== null && (
         <div className={styles.inDialog}>
           <TraceView trace={trace} selected={selected} onSelect={select} />
