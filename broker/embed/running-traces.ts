@@ -15,6 +15,9 @@ const REPORT_MS = 1_000;
 /** Implements `cluster.trace(message)`. A search finds only traces from `since` on. */
 export async function traceIn({ cluster, host }: Parts, asked: api.TracedMessage, since: number): Promise<api.Trace> {
   const facts = await factsOf(cluster);
+  const mapped = Object.values(facts.mappings).flatMap((all) => all.map(({ subject }) => subject));
+  // Without these, a core publish that a stream or a mapping takes would count as not received.
+  await host.calls.noteStreams([{ name: null, account: null, subjects: mapped, createdAt: 0 }, ...facts.streams]);
   const query = TraceQuery.required().safeParse(asked).data;
   const found =
     query && (await host.calls.traces({ query, facts, incidents: [] })).traces.filter(({ at }) => at >= since);

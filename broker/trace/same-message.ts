@@ -98,7 +98,9 @@ export function unackedPublishOf(stored: Stored, snapshot: Snapshot): Sent | nul
     send: latest,
     tie: tieOf(
       'same message',
-      place === 0 && at - latest.at < LOST_MS && (previous === undefined || isApart(previous, latest, at)),
+      place === 0 &&
+        (!stored.isTimed || at - latest.at < LOST_MS) &&
+        (previous === undefined || isApart(previous, latest, at)),
     ),
   };
 }

@@ -13,6 +13,8 @@ export class Stored {
   account: string | null;
   /** When the stream stored it. Without a delivery, it is the time of the ack. */
   at: number;
+  /** Whether `at` is the stream's own time, and not that of an ack or of a copy. */
+  isTimed = false;
   /** `null` if neither a call nor the stream has shown it. */
   message: Message | null = null;
   /** The publish that was acked with its sequence. */
@@ -67,7 +69,7 @@ export class StoredMessages {
     const stored = known ?? new Stored(stream, sequence, account, at);
     if (known === undefined) all.push(stored);
     stored.account ??= account;
-    if (stored.deliveries.length === 0 && message !== null) Object.assign(stored, { message, at });
+    if (stored.deliveries.length === 0 && message !== null) Object.assign(stored, { message, at, isTimed: true });
     return stored;
   }
 

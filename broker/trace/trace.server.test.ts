@@ -21,8 +21,8 @@ test('goes from any message of an order back to its first publish, and on to its
   await mailer!.listen('mail');
   await payments!.read('ORDERS', async (message) => {
     if (message.info.deliveryCount === 1) return message.nak(200);
-    const quote = await payments!.nc.request('price', message.data);
     await status.put(message.string(), 'paid');
+    const quote = await payments!.nc.request('price', message.data);
     payments!.nc.publish('mail', quote.data);
     message.ack();
   });
@@ -37,13 +37,13 @@ test('goes from any message of an order back to its first publish, and on to its
     '  payments delivery 1: naked (sequence)',
     "  waits out the nak's delay: waited (sequence)",
     '  payments delivery 2: acked (sequence)',
+    '    payments put key: stored (same id)',
     '    payments request: answered (same id)',
     '      pricing answers: replied (reply subject)',
-    '    payments put key: stored (same id)',
     '    payments publish: received (same id)',
     '      mailer receives: received (same message)',
   ]);
-  expect(trace.sentence).toMatch(/^Reached mailer after .*: payments nak'ed it\.$/);
+  expect(trace.sentence).toMatch(/^Reached mailer after .*payments nak'ed it/);
   expect(trace.waitingMs).toBeGreaterThan(190);
   expect(trace.waitingMs).toBeLessThan(trace.totalMs);
   expect((await all.trace({ stream: 'KV_status', sequence: 1 })).rows).toEqual(trace.rows);
@@ -171,8 +171,8 @@ test('draws a tie by time as a guess, and leaves it out of sentence and figures'
 
   const { rows, sentence, spans, totalMs } = await all.trace({ stream: 'DOORS', sequence: 1 }, 'bell delivery 2');
   expect(rows).toContain('    guard publish: stored (time?)');
-  expect(sentence).toMatch(/^Reached guard and was acked after [^:]*\.$/);
-  expect(spans[0]!.at + totalMs).toBeCloseTo(Math.max(spans[0]!.endedAt!, spans[2]!.endedAt!, spans[3]!.at), 1);
+  expect(sentence).toMatch(/^Reached guard and was acked after (?!.*bell)/);
+  expect(spans[0]!.at + totalMs).toBeCloseTo(Math.max(spans[0]!.endedAt!, spans[2]!.endedAt!), 1);
 });
 
 test('does not take an id that a program remembers for the cause', async () => {

@@ -33,7 +33,7 @@ test('a developer follows an order from the list, a call, a message and a key, a
   await expect(spans).toContainText(/delivery 3.*in the program/);
   paid.resolve();
   await expect(summary).toContainText('Reached mailer');
-  await expect(spans.getByRole('row', { name: /publish mail\.sent/ })).toContainText('time only');
+  await expect(spans.getByRole('row', { name: /put key status/ })).toContainText('same id in key');
 
   await spans.getByRole('row', { name: /payments delivery 2/ }).click();
   await expect(page.getByRole('complementary', { name: 'Call' })).toContainText(

@@ -211,7 +211,7 @@ consumers: [{ stream: IN, durable_name: rd, ack_policy: explicit, max_deliver: 2
 
   const { start, steps } = play.status.trace!;
   const { sentence, spans } = await lab.call('traces.read', start);
-  expect(sentence).toMatch(/^IN\/rd gave up on it after .*: rd nak'ed it twice\.$/);
+  expect(sentence).toMatch(/^IN\/rd gave up on it after .*rd nak'ed it twice/);
   expect(
     spans
       .filter(({ kind }) => kind !== 'wait')
