@@ -18,7 +18,7 @@ export interface Bar {
 
 const [SHORTEST, GAP, LETTER] = [3, 6, 6.4];
 /** With less room on both sides, a label would show no more than the length. */
-const LEAST_ROOM = 96;
+const MIN_ROOM = 96;
 
 export function barOf(row: Span | Incident, axis: Axis, width: number, now: number): Bar {
   const look = lookOf(row);
@@ -29,7 +29,7 @@ export function barOf(row: Span | Incident, axis: Axis, width: number, now: numb
   const needed = (length.length + row.result.length + 4) * LETTER;
   const [before, after] = [from - GAP, width - to - GAP];
   const isBefore = after < needed && before > after;
-  const isOver = Math.max(before, after) < Math.min(needed, LEAST_ROOM);
+  const isOver = Math.max(before, after) < Math.min(needed, MIN_ROOM);
   const room = isOver
     ? { from: from + 3 * GAP, to: to - 3 * GAP }
     : isBefore
