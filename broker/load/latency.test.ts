@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { LatencyHistogram, LatencyWindow } from './latency.ts';
+import { LatencyHistogram } from '#domain/latency-histogram.ts';
+import { LatencyWindow } from './latency.ts';
 
 test('a quantile is never below the exact one and at most 2.2 % above', () => {
   const latencies = fc.array(fc.double({ min: 0.001, max: 60_000, noNaN: true }), { minLength: 1, maxLength: 300 });

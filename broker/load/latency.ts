@@ -1,51 +1,4 @@
-/**
- * The number of histogram buckets per octave (a doubling of the latency). With 32, a reported quantile is at most about
- * 2.2 % above the true value.
- */
-const PER_OCTAVE = 32;
-/** The histogram covers up to 2^27 microseconds (134 s), which is longer than Jetlab retries any message. */
-const OCTAVES = 27;
-const BUCKETS = PER_OCTAVE * OCTAVES + 1;
-
-/**
- * Counts latencies in fixed logarithmic buckets, from one microsecond up. It uses constant memory, and recording an ack
- * only increments counters.
- */
-export class LatencyHistogram {
-  readonly #counts = new Uint32Array(BUCKETS);
-  #total = 0;
-
-  get total(): number {
-    return this.#total;
-  }
-
-  add(ms: number): void {
-    this.#counts[bucketOf(ms)]! += 1;
-    this.#total += 1;
-  }
-
-  merge(other: LatencyHistogram): void {
-    for (let i = 0; i < BUCKETS; i += 1) this.#counts[i]! += other.#counts[i]!;
-    this.#total += other.#total;
-  }
-
-  clear(): void {
-    this.#counts.fill(0);
-    this.#total = 0;
-  }
-
-  /** The value that `q` (0 to 1) of the latencies do not exceed, in milliseconds. `null` if there are none. */
-  quantile(q: number): number | null {
-    if (this.#total === 0) return null;
-    const rank = Math.max(1, Math.ceil(q * this.#total));
-    let seen = 0;
-    for (let i = 0; i < BUCKETS; i += 1) {
-      seen += this.#counts[i]!;
-      if (seen >= rank) return upperEdgeMs(i);
-    }
-    return upperEdgeMs(BUCKETS - 1);
-  }
-}
+import { LatencyHistogram } from '#domain/latency-histogram.ts';
 
 /** Acks per second and two quantiles of their latency, for a period of time. */
 export interface LatencySummary {
@@ -96,13 +49,4 @@ function summary(histogram: LatencyHistogram, ms: number): LatencySummary {
     p50Ms: histogram.quantile(0.5),
     p99Ms: histogram.quantile(0.99),
   };
-}
-
-function bucketOf(ms: number): number {
-  const us = Math.max(1, ms * 1_000);
-  return Math.min(BUCKETS - 1, Math.ceil(Math.log2(us) * PER_OCTAVE));
-}
-
-function upperEdgeMs(bucket: number): number {
-  return 2 ** (bucket / PER_OCTAVE) / 1_000;
 }

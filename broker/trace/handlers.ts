@@ -162,8 +162,9 @@ export class Handlers {
       call.endedAt === null && call.outcome !== 'acked' && snapshot.needsAck(call)
         ? leftAt(call, snapshot)
         : call.endedAt;
-    // A reply has its request as its cause. A stand-in sends at its own rate, whatever it gets.
-    const hasInputs = !client.isOwn && members.some(([, { inputs }]) => inputs.length > 0);
+    // A reply has its request as its cause. Of Jetlab's own clients, only a stand-in sends because of what it got.
+    const hasInputs =
+      (!client.isOwn || snapshot.log.followed.mark !== null) && members.some(([, { inputs }]) => inputs.length > 0);
     const sends = hasInputs ? merged('sends').filter(({ operation }) => operation !== 'reply') : [];
     const inputs = sends.length === 0 ? [] : merged('inputs').map((call) => new Taken(call, untilOf(call)));
     const outputs = sends.map((call) => new Sent(call));

@@ -1,17 +1,28 @@
 version: 1
 name: shop
 description: |-
-  A small shop to draw on and to play. It has one mistake: shipping gets new orders over core NATS,
-  and misses them while it is stopped.
+  A small shop to draw on and to play. Each order causes a payment, and each payment a parcel and a mail.
+  It has one mistake: shipping cannot keep up.
 services:
-  - name: warehouse
-    puts: [KV_prices]
+  - name: payments
+    instances: 2
+    reads: [ORDERS/charge]
+    handles:
+      - input: orders.{region}.placed
+        work: 40ms
+        fails: 2%
+        requests: [price.quote]
+        publishes: ["payments.{id}.captured"]
+  - name: pricing
+    handles:
+      - { input: price.quote, work: 2ms }
   - name: shipping
-    reads: [ORDERS/shipping]
-  - name: billing
-    reads: [ORDERS/billing, AUDIT/ledger]
-  - name: storefront
-    watches: [KV_prices]
+    reads: [PAYMENTS/pack]
+    handles:
+      - input: payments.{id}.captured
+        work: 70ms
+        publishes: [mail.send]
+        puts: [KV_status]
 
 placeholders:
   - name: region
@@ -20,80 +31,44 @@ placeholders:
   - name: id
     type: uuid
     distinct: 2000
-  - name: sku
-    type: pattern
-    pattern: "[A-Z]{2}-[0-9]{4}"
-    examples: [TX-1180, BK-2207]
-    distinct: 800
 
 subjects:
-  - subject: orders.{region}.created
+  - subject: orders.{region}.placed
     purpose: A customer placed an order
     kind: event
     durability: loss-critical
-    rate: 24
-    size: 620
-    owner: checkout
-    publishers: [checkout]
-    subscribers: [shipping, billing]
-  - subject: orders.{region}.paid
-    purpose: The shop received the payment
-    kind: event
-    durability: loss-critical
     rate: 20
-    size: 310
-    owner: checkout
-    publishers: [checkout]
-    subscribers: [shipping]
-  - subject: orders.{region}.cancelled
-    purpose: The order was cancelled
-    kind: event
-    durability: loss-critical
-    rate: 1
-    size: 240
-    owner: checkout
-    publishers: [checkout]
+    size: 620
+    publishers: [api]
+  - subject: price.quote
+    purpose: Asks what an order costs
+    kind: request
+    size: 120
+    timeout: 1s
+    subscribers: [{ name: pricing, queue: pricing }]
   - subject: payments.{id}.captured
     purpose: The provider took the amount
     kind: event
     durability: loss-critical
-    rate: 20
     size: 350
-    owner: gateway
-    publishers: [gateway]
-    subscribers: [billing]
-  - subject: payments.{id}.refunded
-    purpose: The customer received a refund
-    kind: event
-    durability: loss-critical
-    rate: 1
-    size: 350
-    owner: gateway
-    publishers: [gateway]
-    subscribers: [billing]
-  - subject: stock.{sku}.level
-    purpose: Stock level, shown in the shop
-    kind: state
+  - subject: mail.send
+    purpose: Tells the customer that the parcel is on its way
+    kind: command
     durability: loss-tolerant
-    rate: 60
-    size: 60
-    owner: warehouse
-    publishers: [warehouse]
-    subscribers: [storefront]
+    size: 240
+    subscribers: [mailer]
 
 streams:
   - name: ORDERS
     subjects: [orders.>]
     num_replicas: 3
     max_age: 7d
-    max_bytes: 1073741824
-  - name: AUDIT
+  - name: PAYMENTS
     subjects: [payments.>]
     num_replicas: 3
     max_age: 365d
-    max_bytes: 1073741824
-  - name: KV_prices
-    subjects: [$KV.prices.>]
+  - name: KV_status
+    subjects: [$KV.status.>]
     num_replicas: 3
     allow_direct: true
     allow_rollup_hdrs: true
@@ -103,13 +78,8 @@ streams:
 
 consumers:
   - stream: ORDERS
-    durable_name: shipping
-    filter_subject: orders.*.paid
+    durable_name: charge
     ack_policy: explicit
-  - stream: ORDERS
-    durable_name: billing
-    filter_subject: orders.*.created
-    ack_policy: explicit
-  - stream: AUDIT
-    durable_name: ledger
+  - stream: PAYMENTS
+    durable_name: pack
     ack_policy: explicit

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { DesignId, DesignSource } from '#features/design/model/design.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
-import { Knobs, MessageTrace, PlayStatus } from './model/status.ts';
+import { KnobPatch, MessageTrace, PlayStatus } from './model/status.ts';
 
 /**
  * The contract for playing a design on the lab, in an account of its own, with a stand-in for each service. Available
@@ -34,7 +34,7 @@ export const play = {
   'play.stop': command({ effect: 'write', input: z.null(), output: PlayStatus.nullable() }),
   'play.setService': command({
     effect: 'write',
-    input: z.object({ name: z.string(), patch: Knobs.partial() }),
+    input: z.object({ name: z.string(), patch: KnobPatch }),
     output: z.null(),
   }),
   /**

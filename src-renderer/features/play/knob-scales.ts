@@ -21,7 +21,7 @@ export const workTimeScale = withStops([0, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1
   parse(text) {
     const seconds = numberIn(text, 's');
     const ms = Number.isNaN(seconds) ? numberIn(text, '(?:ms)?') : Math.round(seconds * 1_000);
-    return Knobs.shape.handleMs.safeParse(ms).data ?? null;
+    return KnobPatch.shape.handleMs.safeParse(ms).data ?? null;
   },
 });
 

@@ -4,7 +4,7 @@ const name = z.string().min(1).max(255);
 
 /** The schema of an `ElementId`, such as `service billing`, for use in contracts. */
 export const Element = z.templateLiteral([
-  z.enum(['service', 'domain', 'subject', 'stream', 'consumer']),
+  z.enum(['service', 'domain', 'subject', 'stream', 'consumer', 'input']),
   ' ',
   z.string(),
 ]);

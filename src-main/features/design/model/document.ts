@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
+import { Duration, Share } from './flow/quantities.ts';
 
 export const DESIGN_VERSION = 1;
 
@@ -63,6 +64,10 @@ export const PlannedSubject = z.looseObject({
     .min(1)
     .optional()
     .describe('Subjects with the same word here are read in one common order. Name a placeholder, or any word.'),
+  timeout: Duration.optional().describe('For a request: how long a caller waits for the reply. 1s unless given.'),
+  within: Duration.optional().describe(
+    'The time in which 99 % of the messages must be handled, with all that they cause.',
+  ),
   schema: z
     .union([z.string(), z.boolean(), z.record(z.string(), z.unknown())])
     .optional()
@@ -137,6 +142,26 @@ export const Note = z.looseObject({
 });
 export type Note = z.infer<typeof Note>;
 
+const amount = {
+  share: Share.optional().describe('The share of the inputs that cause it, such as 10%.'),
+  count: z.number().min(0).max(10_000).optional().describe('How many of them one input causes.'),
+};
+const subjectOutputs = z.array(z.union([z.string(), z.looseObject({ subject: z.string(), ...amount })]));
+
+/** What a service does for each message of one input. */
+export const PlannedHandler = z.looseObject({
+  input: z.string().min(1).describe('A subject, a wildcard, a consumer as STREAM/consumer, or a bucket as KV_name.'),
+  work: Duration.optional().describe('How long it works on a message, without the time of its requests.'),
+  fails: Share.optional().describe('The share of the deliveries on which it fails, such as 2%.'),
+  requests: subjectOutputs.optional().describe('The requests that it sends first. It waits for each reply.'),
+  publishes: subjectOutputs.optional().describe('What it publishes after its work.'),
+  puts: z
+    .array(z.union([z.string(), z.looseObject({ bucket: z.string(), ...amount })]))
+    .optional()
+    .describe('The buckets that it writes to after its work, by their streams.'),
+});
+export type PlannedHandler = z.infer<typeof PlannedHandler>;
+
 /** The details of a service, such as its owner, that cannot be derived from the subjects that it publishes or reads. */
 export const PlannedService = z.looseObject({
   name: z.string().min(1),
@@ -149,6 +174,18 @@ export const PlannedService = z.looseObject({
     .describe('All consumers that it reads, each as STREAM/consumer. With this field, no name is matched.'),
   puts: names.optional().describe('The buckets that it writes to, by their streams: KV_prices, OBJ_images.'),
   watches: names.optional().describe('The buckets that it watches, by their streams.'),
+  instances: z.number().int().min(1).optional().describe('How many of it run. 1 unless given.'),
+  concurrency: z
+    .number()
+    .int()
+    .min(1)
+    .max(10_000)
+    .optional()
+    .describe('How many messages an instance handles at once. 1 unless given.'),
+  per_instance: names
+    .optional()
+    .describe('What each instance has for itself: a consumer as STREAM/consumer, or a value of a {placeholder}.'),
+  handles: z.array(PlannedHandler).optional().describe('What it does for each input.'),
 });
 export type PlannedService = z.infer<typeof PlannedService>;
 

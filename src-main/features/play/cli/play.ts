@@ -28,7 +28,7 @@ interface PlayEvent {
 const DEFAULT_MS = 30_000;
 const MAX_MS = 7 * 86_400_000;
 const NODE_START_TIMEOUT_MS = 60_000;
-const VERDICT_EXIT = { held: EXIT.ok, lost: EXIT.fail, inconclusive: EXIT.inconclusive };
+const VERDICT_EXIT = { held: EXIT.ok, lost: EXIT.fail, slow: EXIT.fail, inconclusive: EXIT.inconclusive };
 const VERBS = { stop: 'Stopped', start: 'Started', kill: 'Killed', 'start-node': 'Started' };
 
 /** Adds the command `jetlab design play`. */
@@ -37,7 +37,7 @@ export function addPlayCommand(design: Command, cli: () => Cli): void {
   const play = design
     .command('play <file>')
     .description(
-      'run the design in the lab with stand-ins for its services; exit code 10 if a loss-critical message is lost',
+      'run the design in the lab with stand-ins for its services; exit code 10 if a loss-critical message is lost, or a limit of time is broken',
     )
     .option('--for <duration>', 'how long the stand-ins publish (default: 30s)', millis)
     .option('--stop <service>', 'stop this service for the middle third of the time; can be repeated', collect)
@@ -130,7 +130,7 @@ async function playDesign(
   );
   const unchecked = [...status.unchecked, ...(isComplete ? [] : ['It was stopped before its time was over.'])];
   const verdict = verdictOf({ ...status, unchecked });
-  const { designName: design, notes, scaledDown, services, streams, failure } = status;
+  const { designName: design, notes, scaledDown, services, streams, failure, times } = status;
   const balance = withPossibleCures(canvas, status.balance);
   const answer = {
     design,
@@ -142,6 +142,7 @@ async function playDesign(
     failure,
     unchecked,
     balance,
+    times,
     services,
     streams,
   };

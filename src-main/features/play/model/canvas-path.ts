@@ -36,6 +36,7 @@ export function pathOf({ spans, at: began, readAt }: Trace, plan: PlayPlan, plan
     }
     if (kind === 'send') {
       const publisher: ElementId | null = plan.services.includes(program ?? '') ? `service ${program}` : null;
+      if (/^\$(?:KV|O)\./.test(span.subject) && span !== root) return [[publisher, `stream ${stream}`]];
       return [
         [publisher, subjectOf(span)],
         ...(outcome === 'stored' ? [[subjectOf(span), `stream ${stream}`] satisfies Line] : []),

@@ -104,6 +104,7 @@ export function planConsumer(planned: PlannedConsumer, name: string, maxReplicas
   return {
     stream: planned.stream,
     name,
+    plannedName: name,
     filters: [...consumerFilters(planned)],
     isWatch: false,
     inactiveMs,
@@ -124,7 +125,7 @@ export function planWatch({ name: stream, label, kind }: Store, service: string)
     ack_policy: 'explicit',
     ...(filters[0] && { filter_subject: filters[0] }),
   };
-  return { stream, name, filters, isWatch: true, inactiveMs: null, config };
+  return { stream, name, plannedName: name, filters, isWatch: true, inactiveMs: null, config };
 }
 
 function serverFields(config: object): WireConfig {

@@ -2,22 +2,33 @@ import type { LabLimits } from '#domain/limits/limits.ts';
 import { formatFew } from '#domain/text/count.ts';
 import { parseDuration } from '#domain/text/duration.ts';
 import { MessageRoutes } from '#features/canvas/model/message-routes.ts';
-import { subscriberName, subscriberQueue, type Design, type PlannedSubject } from '#features/design/model/document.ts';
+import { type Design, type PlannedSubject } from '#features/design/model/document.ts';
 import { environmentOn, inEnvironment } from '#features/design/model/environment.ts';
+import { queueOf } from '#features/design/model/flow/handlers.ts';
+import { millisOf } from '#features/design/model/flow/quantities.ts';
+import { ownPublishers } from '#features/design/model/flow/rates.ts';
+import { asWritten, withFlows } from '#features/design/model/flow/with-flows.ts';
 import { firstAccountOnly } from '#features/design/model/isolation/accounts.ts';
+import { checkHandlers } from '#features/design/model/lint/handler-rules.ts';
 import { lintDesign } from '#features/design/model/lint/lint-session.ts';
 import { checkUses } from '#features/design/model/lint/reader-rules.ts';
+import { checkRequests } from '#features/design/model/lint/request-rules.ts';
+import { Coverage } from '#features/design/model/match/coverage.ts';
 import { DEFAULT_SIZE, payloadText } from '#features/design/model/sample-payload.ts';
 import { systemOf, type Route, type Store, type System } from '#features/design/model/system/system.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import type { Through } from './balance.ts';
 import { playError } from './errors.ts';
 import { planConsumer, planStreams, planWatch, type AddNote } from './plan-assets.ts';
+import { Instances } from './plan-instances.ts';
+import { planStandIns } from './plan-stand-ins.ts';
 import type { Publication, PlanConsumer, PlanLine, PlayPlan } from './plan.ts';
 import { withSubjectParts } from './subject-parts.ts';
 
 /** The rate, in messages per second, for a subject that has a publisher but declares no rate. */
 const DEFAULT_RATE = 5;
+/** How long a caller waits for a reply unless the subject says it: as long as the JavaScript client does. */
+const DEFAULT_TIMEOUT_MS = 1_000;
 const KEY_PUTS_PER_SECOND = 5;
 const OBJECT_PUTS_PER_SECOND = 1;
 const OBJECT_SIZE = 4_096;
@@ -45,7 +56,8 @@ export function planPlay(whole: Design, { nodes, region, limits }: PlaySite): Pl
   }
   const environment = environmentOn(whole, null);
   const planned = inEnvironment(whole, environment);
-  const design = firstAccountOnly(planned);
+  const instances = new Instances(firstAccountOnly(planned));
+  const { design } = instances;
   const system = systemOf(design);
   const notes: PlayPlan['notes'] = [];
   const note: AddNote = (element, text) => notes.push({ element, text });
@@ -59,23 +71,30 @@ export function planPlay(whole: Design, { nodes, region, limits }: PlaySite): Pl
     // Pin the streams to the region. Otherwise the server would choose another region if a node of this one is down.
     for (const { config } of streams) config['placement'] = { cluster: region };
   }
-  const lines = [...consumerLines(system, maxReplicas, note), ...watchLines(system), ...storeLines(system)];
+  const lines = [
+    ...coreLines(system),
+    ...consumerLines(system, maxReplicas, note),
+    ...watchLines(system),
+    ...storeLines(system),
+  ].map((line) => instances.mark(line));
+  const publications = [
+    ...subjectPublications(design, system, new MessageRoutes({ mappings: [], streams }), note),
+    ...putPublications(system, note),
+  ];
   const mapsTo = Map.groupBy(system.mappings, ({ from }) => from.name);
   const plan: PlayPlan = {
     services: system.services.map(({ name }) => name),
+    standIns: planStandIns(design, system, { publications, lines }, note),
     placeholders: design.placeholders,
     mappings: design.mappings.filter(({ to }) => to.length > 0),
     mapsTo: Object.fromEntries([...mapsTo].map(([from, all]) => [from, all.map(({ to }) => to.name)])),
     streams,
     consumers: lines.flatMap(({ consumer }) => consumer ?? []),
-    publications: [
-      ...subjectPublications(design, system, new MessageRoutes({ mappings: [], streams }), note),
-      ...putPublications(system, note),
-    ],
-    lines: [...coreLines(system), ...lines],
+    publications,
+    lines,
     maxReplicas,
     notes,
-    unplayed: unplayedParts(planned),
+    unplayed: [...unplayedParts(planned), ...unmeasuredLimits(system, publications)],
   };
   return withSubjectParts(plan, system);
 }
@@ -90,7 +109,9 @@ function unplayedParts(design: Design): string[] {
       : [];
   return [
     ...(first === design ? [] : ['The design uses several accounts, and Play has only one.']),
-    ...checkUses(design).map(({ text }) => text),
+    ...[...checkUses(design), ...checkHandlers(design)].map(({ text }) => text),
+    // These are errors, unless the design has lowered their severity.
+    ...checkRequests(withFlows(design), new Coverage(design)).map(({ text }) => text),
     ...denied.slice(0, 1).map(({ text }) => `Roles are not played. ${text}`),
     ...first.mappings
       .filter(({ to }) => to.some(({ cluster }) => cluster !== undefined))
@@ -98,11 +119,21 @@ function unplayedParts(design: Design): string[] {
   ];
 }
 
+function unmeasuredLimits({ subjects }: System, publications: readonly Publication[]): string[] {
+  return subjects
+    .filter(
+      ({ name, planned }) =>
+        planned.within !== undefined && !publications.some((own) => own.name === name && own.withinMs !== null),
+    )
+    .map(({ name }) => `Only handlers publish ${name}. State its within on the subject that causes it.`);
+}
+
 function subjectPublications(design: Design, system: System, routes: MessageRoutes, note: AddNote): Publication[] {
   const mappedTo = new Set(system.mappings.map(({ to }) => to));
   const unrated: string[] = [];
   const byJetlab: string[] = [];
   const silent: string[] = [];
+  const caused: string[] = [];
   const routed = new Set([
     ...system.routes.flatMap(({ subject, stores, reader }) => (stores.length > 0 || reader ? subject : [])),
     ...system.mappings.map(({ from }) => from),
@@ -111,14 +142,18 @@ function subjectPublications(design: Design, system: System, routes: MessageRout
   const publications = system.subjects.flatMap((subject) => {
     const { name, planned } = subject;
     const publishers = [...new Set(planned.publishers)];
-    let rate = planned.rate ?? DEFAULT_RATE;
+    const own = ownPublishers(planned, system.handlers);
+    const written = asWritten(planned).rate;
+    let rate = written ?? DEFAULT_RATE;
     if (publishers.length > 0) {
-      if (planned.rate === undefined) unrated.push(name);
+      if (written === undefined && own.length > 0) unrated.push(name);
+      if (written !== undefined && own.length === 0) caused.push(name);
     } else if (mappedTo.has(subject) || routes.isRepublishedTo(toPattern(name))) rate = 0;
     else {
-      rate = planned.rate ?? 0;
+      rate = written ?? 0;
       (rate > 0 ? byJetlab : silent).push(name);
     }
+    const isCaused = (service: string | null): boolean => service !== null && !own.includes(service);
     if (rate > 0 && !routed.has(subject)) unread.push(name);
     const text = payloadText(design, planned);
     return (publishers.length > 0 ? publishers : [null]).map((service): Publication => ({
@@ -127,8 +162,12 @@ function subjectPublications(design: Design, system: System, routes: MessageRout
       kind: planned.kind === 'request' ? 'request' : 'message',
       name,
       element: `subject ${name}`,
-      perSecond: rate / Math.max(1, publishers.length),
+      perSecond: isCaused(service) ? 0 : rate / Math.max(1, own.length),
+      isCaused: isCaused(service),
       isCritical: planned.durability === 'loss-critical',
+      isTolerant: planned.durability === 'loss-tolerant',
+      timeoutMs: planned.timeout === undefined ? DEFAULT_TIMEOUT_MS : millisOf(planned.timeout),
+      withinMs: planned.within === undefined || isCaused(service) ? null : millisOf(planned.within),
       keep: keepOf(planned),
       text,
       size: planned.size ?? DEFAULT_SIZE,
@@ -138,6 +177,7 @@ function subjectPublications(design: Design, system: System, routes: MessageRout
     if (names.length > 0) note(names.length === 1 ? `subject ${names[0]}` : null, `${text}: ${formatFew(names)}.`);
   };
   noteAbout(unrated, `No rate is planned, so the stand-ins send ${DEFAULT_RATE} messages a second`);
+  noteAbout(caused, 'Only handlers publish these subjects, so their rate does not count');
   noteAbout(byJetlab, 'No publisher is planned, so Jetlab itself sends the planned rate');
   noteAbout(silent, 'Neither a publisher nor a rate is planned, so nothing is sent');
   noteAbout(unread, 'No stream and no reader is planned, so the balance does not count these subjects');
@@ -149,22 +189,27 @@ function keepOf({ keep = 'forever' }: PlannedSubject): Publication['keep'] {
   return keep === 'done' ? 'forever' : parseDuration(keep) / 1e6 || 'forever';
 }
 
-function putPublications({ bucketUses }: System, note: AddNote): Publication[] {
+function putPublications({ bucketUses, handlers }: System, note: AddNote): Publication[] {
   return bucketUses
     .filter(({ use }) => use === 'put')
     .map(({ service, store }): Publication => {
       const isKeys = store.kind === 'KV bucket';
       const perSecond = isKeys ? KEY_PUTS_PER_SECOND : OBJECT_PUTS_PER_SECOND;
       const what = isKeys ? `${perSecond} values` : `${perSecond} object`;
-      note(`stream ${store.name}`, `${service.name} puts ${what} a second into ${store.label}.`);
+      const isCaused = ownPublishers({ subject: store.name, publishers: [service.name] }, handlers).length === 0;
+      if (!isCaused) note(`stream ${store.name}`, `${service.name} puts ${what} a second into ${store.label}.`);
       return {
         key: JSON.stringify([service.name, 'put', store.name]),
         service: service.name,
         kind: isKeys ? 'key' : 'object',
         name: store.label,
         element: `stream ${store.name}`,
-        perSecond,
+        perSecond: isCaused ? 0 : perSecond,
+        isCaused,
         isCritical: false,
+        isTolerant: true,
+        timeoutMs: 0,
+        withinMs: null,
         // A bucket's values are meant to be replaced and to expire, so their removal is never a loss.
         keep: 0,
         text: null,
@@ -177,17 +222,14 @@ function putPublications({ bucketUses }: System, note: AddNote): Publication[] {
  * Returns one line for each pair of a subject and a core NATS subscriber. The members of a queue group share one line.
  */
 function coreLines({ routes }: System): PlanLine[] {
-  const queueOf = ({ subject, reader }: Route): string | null => {
-    const subscriber = subject.planned.subscribers?.find((item) => subscriberName(item) === reader?.name);
-    return subscriber === undefined ? null : subscriberQueue(subscriber);
-  };
+  const groupOf = ({ subject, reader }: Route): string | null => queueOf(subject.planned, reader?.name ?? '');
   const byKey = Map.groupBy(
     routes.filter(({ stores, reader }) => stores.length === 0 && reader !== null),
     (route) =>
-      `core ${route.subject.name} ${queueOf(route) === null ? 'to' : 'queue'} ${queueOf(route) ?? route.reader?.name}`,
+      `core ${route.subject.name} ${groupOf(route) === null ? 'to' : 'queue'} ${groupOf(route) ?? route.reader?.name}`,
   );
   return [...byKey].map(([key, own]) => ({
-    ...lineOf(key, { kind: 'core', queue: own[0] ? queueOf(own[0]) : null }, own, null),
+    ...lineOf(key, { kind: 'core', queue: own[0] ? groupOf(own[0]) : null }, own, null),
     readers: [...new Set(own.flatMap(({ reader }) => reader?.name ?? []))],
   }));
 }
@@ -246,6 +288,8 @@ function lineOf(key: string, through: Through, routes: readonly Route[], consume
     publishers: [...new Set(routes.flatMap(({ publisher }) => publisher?.name ?? []))],
     isCritical: routes.some(({ subject }) => subject.planned.durability === 'loss-critical'),
     consumer,
+    instance: null,
+    ownSubjects: null,
     isPlanned: true,
   };
 }

@@ -1,6 +1,7 @@
 import type { PlannedMapping } from '#domain/access/roles.ts';
 import type { RoutedStream } from '#features/canvas/model/message-routes.ts';
 import type { Placeholder } from '#features/design/model/document.ts';
+import type { Handler } from '#features/design/model/flow/handlers.ts';
 import type { ElementId, Store } from '#features/design/model/system/system.ts';
 import type { Through } from './balance.ts';
 import type { PlayStatus } from './status.ts';
@@ -14,6 +15,8 @@ import type { PlayStatus } from './status.ts';
 /** Everything that Jetlab does to play a design, as plain data. */
 export interface PlayPlan {
   services: string[];
+  /** How the design sets up the stand-in of each service, in the same order. */
+  standIns: PlanStandIn[];
   placeholders: Placeholder[];
   mappings: PlannedMapping[];
   /** Maps each planned subject that is the source of a mapping to the planned subjects that it is mapped to. */
@@ -32,6 +35,27 @@ export interface PlayPlan {
   unplayed: string[];
 }
 
+export interface PlanStandIn {
+  name: string;
+  instances: number;
+  concurrency: number;
+  handlers: PlanHandler[];
+}
+
+export interface PlanHandler extends Pick<Handler, 'input' | 'kind' | 'subjects' | 'workMs' | 'failShare'> {
+  element: ElementId;
+  requests: PlanOutput[];
+  /** Its publishes and puts. */
+  results: PlanOutput[];
+}
+
+export interface PlanOutput {
+  publication: Publication;
+  perInput: number;
+  /** Whether a service reads it. If not, the way of a message ends here. */
+  isRead: boolean;
+}
+
 /** A configuration with wire names and units. */
 export type WireConfig = Record<string, unknown>;
 
@@ -45,6 +69,8 @@ export interface PlanStream extends RoutedStream {
 export interface PlanConsumer {
   stream: string;
   name: string;
+  /** Its name on the canvas. The consumers of several instances share one. */
+  plannedName: string;
   filters: string[];
   /** Whether the consumer simulates a service's watch of a bucket. Such a consumer is not in the design. */
   isWatch: boolean;
@@ -64,7 +90,14 @@ export interface Publication {
   /** The canvas element that gets the messages: the subject, or the stream of the bucket. */
   element: ElementId;
   perSecond: number;
+  /** Whether a handler sends its messages. Its `perSecond` is then 0. */
+  isCaused: boolean;
   isCritical: boolean;
+  isTolerant: boolean;
+  /** How long the caller of a request waits. */
+  timeoutMs: number;
+  /** The limit for the time of a first message with all that it causes. */
+  withinMs: number | null;
   /**
    * How long a stream must keep a message: until a newer message with the same subject arrives (`last`), forever, or
    * this many milliseconds.
@@ -91,6 +124,10 @@ export interface PlanLine {
   isCritical: boolean;
   /** The line's consumer. `null` for a core NATS line, and for a line that counts a stream's unread messages. */
   consumer: PlanConsumer | null;
+  /** The instance of the reader that has the consumer for itself, from 0; `null` if all share the line. */
+  instance: number | null;
+  /** Over core NATS, what each instance subscribes to; `null` if all subscribe to the whole subject. */
+  ownSubjects: string[] | null;
   /**
    * Whether the design expects messages on this line. Each stream has a line for the messages that no consumer gets,
    * and only such a line can be unplanned. That happens if nothing is published to the stream, or if consumers or

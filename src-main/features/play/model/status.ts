@@ -4,19 +4,24 @@ import { TraceStart } from '#domain/trace/trace.ts';
 import { Element } from '#features/canvas/model/named-gesture.ts';
 import type { Line } from '#features/design/model/gesture/gesture.ts';
 import { BalanceRow } from './balance.ts';
+import { PlayTimes } from './times.ts';
 
 const count = z.number().int();
 const sinceEpoch = z.number().describe('milliseconds since the epoch');
+
+export const MAX_INSTANCES = 16;
 
 /** What the user can set for the stand-in of a service. */
 export const Knobs = z.object({
   isRunning: z.boolean(),
   /** Each instance has its own connection. The instances share the planned rate. */
-  instances: z.number().int().min(1).max(16),
+  instances: z.number().int().min(1).max(MAX_INSTANCES),
+  /** How many messages an instance works on at once. */
+  concurrency: z.number().int().min(1).max(10_000),
   /** Multiplies the planned rates of what the service publishes and puts. */
   rateFactor: z.number().min(0).max(1_000),
-  /** The time that an instance works on each message. It handles one message at a time. */
-  handleMs: z.number().min(0).max(60_000),
+  /** The time that an instance works on each message. Once set, it replaces the `work` of all handlers. */
+  handleMs: z.number().min(0),
   /** The share of deliveries that fail, from 0 to 1. */
   failShare: z.number().min(0).max(1),
   /** Whether the user's program takes the place of the stand-in. */
@@ -24,9 +29,13 @@ export const Knobs = z.object({
 });
 export type Knobs = z.infer<typeof Knobs>;
 
+/** What the user can set at once. A design can have a longer work time. */
+export const KnobPatch = Knobs.extend({ handleMs: Knobs.shape.handleMs.max(60_000) }).partial();
+
 export const DEFAULT_KNOBS: Knobs = {
   isRunning: true,
   instances: 1,
+  concurrency: 1,
   rateFactor: 1,
   handleMs: 0,
   failShare: 0,
@@ -49,6 +58,8 @@ export type OwnProgram = z.infer<typeof OwnProgram>;
 export const PlayedService = z.object({
   name: z.string(),
   knobs: Knobs,
+  /** The knobs that the user has set, in place of what the design says. */
+  changed: z.array(Knobs.keyof()),
   stoppedAt: sinceEpoch.nullable(),
   /**
    * The number of messages and bucket puts that the service has sent. The `sent…` fields are `null` if the service
@@ -152,6 +163,7 @@ export const PlayStatus = z.object({
   flows: z.record(z.string(), z.record(z.string(), z.number())),
   streams: z.array(PlayedStream),
   balance: z.array(BalanceRow),
+  times: PlayTimes,
   /** The path that the last message sent with `play.sendOne` has taken so far. */
   trace: MessageTrace.nullable(),
   /**

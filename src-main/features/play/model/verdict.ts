@@ -1,10 +1,15 @@
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import type { BalanceRow, Loss } from './balance.ts';
 import type { PlayStatus } from './status.ts';
+import { brokenTimes, timeRemarks } from './time-words.ts';
+import { NO_TIMES, PlayTimes } from './times.ts';
 
 export interface PlayVerdict {
-  /** `held`: messages were sent, all are accounted for, and no loss-critical one is lost. */
-  verdict: 'held' | 'lost' | 'inconclusive';
+  /**
+   * `held`: messages were sent, all are accounted for, and no loss-critical one is lost. `slow`: a subject has not kept
+   * its `within`, or a running replier let requests time out.
+   */
+  verdict: 'held' | 'lost' | 'slow' | 'inconclusive';
   /** The number of lost loss-critical messages. A message that two readers miss counts twice. */
   criticalLost: number;
   text: string;
@@ -16,20 +21,26 @@ export function verdictOf({
   unchecked,
   failure,
   scaledDown,
-}: Pick<PlayStatus, 'balance' | 'unchecked' | 'failure' | 'scaledDown'>): PlayVerdict {
+  times = NO_TIMES,
+}: Pick<PlayStatus, 'balance' | 'unchecked' | 'failure' | 'scaledDown'> & { times?: PlayTimes }): PlayVerdict {
   // An `unconfirmed` message got no ack, but the stream may have stored it. In a row without a consumer, being stored
   // is all that counts, so such a message is not a certain loss.
   const isUnknown = ({ handled }: BalanceRow, { cause }: Loss) => cause === 'unconfirmed' && handled === null;
   const losses = balance.flatMap((row) => row.losses.filter((loss) => !isUnknown(row, loss)));
   const criticalLost = losses.reduce((sum, { critical }) => sum + critical, 0);
+  const broken = brokenTimes(times);
   if (criticalLost > 0) {
     const text = `${formatCountOf(criticalLost, 'loss-critical message was', 'loss-critical messages were')} lost.`;
-    return { verdict: 'lost', criticalLost, text };
+    return { verdict: 'lost', criticalLost, text: [text, ...broken].join(' ') };
   }
+  if (broken.length > 0) return { verdict: 'slow', criticalLost, text: [...broken, ...timeRemarks(times)].join(' ') };
   const stalled = balance.flatMap(({ readers, handled, waiting }) => (handled === 0 && waiting ? readers : []));
   const doubts = [
     ...(failure === null ? [] : [failure.message]),
     ...unchecked,
+    ...times.limits
+      .filter(({ of }) => of === 0)
+      .map(({ subject }) => `No message of ${subject} was timed for its within.`),
     ...balance.flatMap((row) =>
       row.losses
         .filter((loss) => isUnknown(row, loss))
@@ -53,8 +64,24 @@ export function verdictOf({
       : `${formatCountOf(others, 'message was', 'messages were')} lost, and none of them is declared loss-critical.`,
     ...(waiting === 0 ? [] : [`${formatCountOf(waiting, 'message is', 'messages are')} not handled yet.`]),
     ...(scaledDown === null ? [] : ['This holds only for what was sent, which is less than planned.']),
+    ...timeRemarks(times),
   ].join(' ');
   return { verdict: 'held', criticalLost, text };
+}
+
+/** What can be said in one line while a design still plays. Its `verdict` is `null` unless something has gone wrong. */
+export function verdictSoFar({ balance, times }: PlayStatus): { verdict: 'lost' | 'slow' | null; text: string } {
+  const losses = balance.flatMap((row) => row.losses);
+  const sum = (figure: 'count' | 'critical'): number => losses.reduce((all, loss) => all + loss[figure], 0);
+  const broken = brokenTimes(times);
+  const lost =
+    sum('critical') > 0
+      ? `${formatCountOf(sum('critical'), 'loss-critical message is', 'loss-critical messages are')} lost.`
+      : sum('count') > 0
+        ? `${formatCountOf(sum('count'), 'message is', 'messages are')} lost, none declared loss-critical.`
+        : 'No loss counted so far.';
+  const text = [lost, ...broken, ...timeRemarks(times)].join(' ');
+  return { verdict: sum('critical') > 0 ? 'lost' : broken.length > 0 ? 'slow' : null, text };
 }
 
 /** Returns a sentence for each consumer through which stored messages should have reached a reader, but none did. */

@@ -12,8 +12,10 @@ import { checkMessage } from '../model/check-message.ts';
 import { findRenames, keepFixedFields, keepWatches, type Rename } from '../model/edit-plan.ts';
 import { playError } from '../model/errors.ts';
 import { planPlay } from '../model/plan-play.ts';
+import { knobsOf, withoutEditedKnobs } from '../model/plan-stand-ins.ts';
 import type { PlayPlan } from '../model/plan.ts';
 import { DEFAULT_KNOBS, type Knobs, type MessageTrace, type PlayStatus } from '../model/status.ts';
+import { NO_TIMES } from '../model/times.ts';
 import { changeAssets, NO_ASSETS } from './change-assets.ts';
 import { FollowedMessage } from './followed-message.ts';
 import type { PlayAccount } from './play-account.ts';
@@ -42,7 +44,8 @@ export interface PlayRunOptions {
 }
 
 interface ServiceState {
-  knobs: Knobs;
+  /** The knobs that the user has set. */
+  set: Partial<Knobs>;
   stoppedAt: number | null;
   /**
    * The service name that determines the login of the user's program; `null` if no program replaces the stand-in. It
@@ -56,6 +59,7 @@ export class PlayRun {
   readonly #options: PlayRunOptions;
   readonly #process: StandInProcess;
   readonly #knobs = new Map<string, ServiceState>();
+  #design: Design;
   #plan: PlayPlan;
   #head: Pick<
     PlayStatus,
@@ -68,6 +72,7 @@ export class PlayRun {
     flows: {},
     streams: [],
     balance: [],
+    times: NO_TIMES,
   };
   #followed: FollowedMessage | null = null;
   #connected: Set<string> | null = null;
@@ -77,6 +82,7 @@ export class PlayRun {
   /** @throws JetlabError `play-has-errors` */
   constructor(design: Design, designId: string | null, options: PlayRunOptions) {
     this.#options = options;
+    this.#design = design;
     this.#plan = this.#planOf(design);
     this.#head = {
       state: 'starting',
@@ -110,14 +116,24 @@ export class PlayRun {
       ...this.#figures,
       trace: this.#followed?.value ?? null,
       notes: this.#plan.notes,
-      services: this.#plan.services.map((name) => {
-        const { knobs, stoppedAt, login } = this.#knobsOf(name);
+      services: this.#plan.standIns.map((planned) => {
+        const { name } = planned;
+        const { set, stoppedAt, login } = this.#stateOf(name);
+        const changed = Object.keys(set) as (keyof Knobs)[];
         const ownProgram =
           login !== null && isPlaying
             ? { ...account.loginOf(login, urls), isConnected: this.#connected?.has(login) ?? null }
             : null;
         const unmeasured = { sent: null, sentPerSecond: null, handled: null, handledPerSecond: null };
-        return { name, ...unmeasured, ...figures.get(name), knobs, stoppedAt, ownProgram };
+        return {
+          name,
+          ...unmeasured,
+          ...figures.get(name),
+          knobs: knobsOf(planned, set),
+          changed,
+          stoppedAt,
+          ownProgram,
+        };
       }),
       streams: this.#figures.streams.map((stream) => ({
         ...stream,
@@ -174,18 +190,20 @@ export class PlayRun {
     let isHeld = false;
     try {
       const design = await read();
+      this.#forgetEditedKnobs(design);
       const edited = this.#planOf(design);
       const renames = findRenames(before, edited);
       const { plan, kept } = keepFixedFields(before, keepWatches(before, edited, renames));
       if (!isDeepStrictEqual(plan, before)) {
         isHeld = true;
         await this.#process.ask('hold', null);
-        for (const [from, to] of renames) this.#knobs.set(to, this.#knobsOf(from));
+        for (const [from, to] of renames) this.#knobs.set(to, this.#stateOf(from));
         await account.write(plan.mappings, this.#logins(plan));
         await account.withApi((api) => changeAssets(api, before, plan));
         this.#plan = plan;
         await this.#play(plan, renames);
       }
+      this.#design = design;
       const refusedEdit = kept.length === 0 ? null : toErrorData(needsRestart(kept), 'play.update');
       this.#change({ designName: design.name, refusedEdit });
     } catch (error) {
@@ -199,19 +217,26 @@ export class PlayRun {
   async setService(name: string, patch: { [K in keyof Knobs]?: Knobs[K] | undefined }): Promise<void> {
     const { services, mappings } = this.#plan;
     if (!services.includes(name)) throw playError('play-service-unknown', { name, known: services });
-    const before = this.#knobsOf(name);
+    const before = this.#stateOf(name);
     const given = Object.entries(patch).filter(([, value]) => value !== undefined);
-    const knobs: Knobs = { ...before.knobs, ...Object.fromEntries(given) };
+    const set: Partial<Knobs> = { ...before.set, ...Object.fromEntries(given) };
+    const knobs = { ...DEFAULT_KNOBS, ...set };
     let { login } = before;
-    if (knobs.isOwnProgram !== before.knobs.isOwnProgram) {
+    if (knobs.isOwnProgram !== (before.login !== null)) {
       const others = this.#logins(this.#plan).filter((other) => other !== before.login);
       login = knobs.isOwnProgram ? name : null;
       while (login !== null && others.includes(login)) login += '_';
       await this.#options.account.write(mappings, login === null ? others : [...others, login].toSorted());
       this.#connected = null;
     }
-    this.#knobs.set(name, { knobs, login, stoppedAt: knobs.isRunning ? null : (before.stoppedAt ?? Date.now()) });
+    this.#knobs.set(name, { set, login, stoppedAt: knobs.isRunning ? null : (before.stoppedAt ?? Date.now()) });
     this.#change({});
+    // What each instance has for itself is part of the plan.
+    if (
+      patch.instances !== undefined &&
+      this.#design.services?.some((service) => service.name === name && service.per_instance)
+    )
+      await this.update(() => Promise.resolve(this.#design));
     await this.#play(null);
     // Report the new figures at once. Otherwise the caller would see them only at the next reporting interval.
     this.#change({});
@@ -278,25 +303,40 @@ export class PlayRun {
   #planOf(design: Design): PlayPlan {
     const { lab, links } = this.#options;
     const [first, other] = lab.status.sites;
-    return planPlay(design, {
-      nodes: links.length,
-      region: first && other ? first.name : null,
-      limits: lab.runOrNull?.limits,
+    const services = design.services?.map((service) => {
+      const { instances } = this.#stateOf(service.name).set;
+      return service.per_instance && instances !== undefined ? { ...service, instances } : service;
     });
+    return planPlay(
+      { ...design, ...(services && { services }) },
+      {
+        nodes: links.length,
+        region: first && other ? first.name : null,
+        limits: lab.runOrNull?.limits,
+      },
+    );
   }
 
   async #play(plan: PlayPlan | null, renames: Rename[] = []): Promise<void> {
     for (const name of this.#knobs.keys()) if (!this.#plan.services.includes(name)) this.#knobs.delete(name);
-    const knobs = [...this.#knobs].map(([name, known]): [string, Knobs] => [name, known.knobs]);
+    const knobs = [...this.#knobs].map(([name, { set }]): [string, Partial<Knobs>] => [name, set]);
     this.#show(await this.#process.ask('play', { plan, renames, knobs }));
   }
 
-  #knobsOf(name: string): ServiceState {
-    return this.#knobs.get(name) ?? { knobs: DEFAULT_KNOBS, stoppedAt: null, login: null };
+  #forgetEditedKnobs(next: Design): void {
+    const [before, after] = [this.#design, next].map(
+      ({ services = [] }) => new Map(services.map((service) => [service.name, service])),
+    );
+    for (const [name, state] of this.#knobs)
+      state.set = withoutEditedKnobs(state.set, before?.get(name), after?.get(name));
+  }
+
+  #stateOf(name: string): ServiceState {
+    return this.#knobs.get(name) ?? { set: {}, stoppedAt: null, login: null };
   }
 
   #logins({ services }: PlayPlan): string[] {
-    return services.flatMap((name) => this.#knobsOf(name).login ?? []).toSorted();
+    return services.flatMap((name) => this.#stateOf(name).login ?? []).toSorted();
   }
 
   async #findOwnPrograms(): Promise<void> {

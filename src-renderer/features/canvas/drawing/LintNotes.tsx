@@ -129,6 +129,8 @@ function keyOf(target: ViolationTarget): string | undefined {
       return `stream ${target.stream}`;
     case 'consumer':
       return `consumer ${target.stream}/${target.consumer}`;
+    case 'service':
+      return `service ${target.service}`;
     case 'placeholder':
     case 'role':
       return undefined;

@@ -16,6 +16,8 @@ export function chosenOf(target: ViolationTarget): Chosen | null {
       return { kind: 'stream', name: target.stream };
     case 'consumer':
       return { kind: 'consumer', stream: target.stream, name: target.consumer };
+    case 'service':
+      return { kind: 'service', name: target.service };
     case 'role':
       return { kind: 'role', name: target.role };
     case 'mapping': {

@@ -73,6 +73,8 @@ export function positionOf(parsed: Read, { target }: Pick<Violation, 'target'>):
         ];
       case 'mapping':
         return ['mappings', design.mappings.findIndex((mapping) => mapping.subject === target.subject)];
+      case 'service':
+        return ['services', (design.services ?? []).findIndex(({ name }) => name === target.service)];
       case 'role':
         return ['roles', design.roles.findIndex((role) => role.name === target.role)];
     }

@@ -8,6 +8,7 @@ import {
 } from '../document.ts';
 import { changeBetween, type Change } from '../edit/change.ts';
 import { keepReaders } from '../edit/service-uses.ts';
+import { withFlows } from '../flow/with-flows.ts';
 import { sourceOf } from '../lint/fixes.ts';
 import { coveringWildcards } from '../match/covering-wildcards.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
@@ -95,7 +96,8 @@ const APPROACHES: readonly Pick<Proposal, 'id' | 'title' | 'about'>[] = [
  * @param branch the path of the branch; empty for the whole design
  * @param changes `new` keeps the design's streams as they are, and proposes streams only for the other subjects
  */
-export function adviseDesign(whole: Design, branch = '', changes: 'all' | 'new' = 'all'): Advice {
+export function adviseDesign(written: Design, branch = '', changes: 'all' | 'new' = 'all'): Advice {
+  const whole = withFlows(written);
   const others = coveringWildcards(whole.subjects);
   const design = { ...whole, subjects: whole.subjects.filter((subject) => !others.has(subject)) };
   const needs = needsOf(design, branch);

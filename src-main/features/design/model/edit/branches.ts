@@ -1,5 +1,6 @@
 import { tokenOf } from '#domain/subject/tokens.ts';
 import type { Design, Placeholder, PlannedSubject } from '../document.ts';
+import { followSubjects, replaceSubjects } from '../flow/edit-handlers.ts';
 import { isInBranch } from '../tree/token-tree.ts';
 import { replaceItems, type Change, type EditStep } from './change.ts';
 import { followRename } from './follow.ts';
@@ -50,9 +51,8 @@ export function duplicateBranch(design: Design, path: string, token: string): Ch
 }
 
 export function removeBranch(design: Design, path: string): Change {
-  const gone = new Map<number, null>();
-  for (const [at, { subject }] of design.subjects.entries()) if (isInBranch(subject, path)) gone.set(at, null);
-  return { title: `Remove ${path}`, steps: replaceItems('subjects', gone) };
+  const gone = design.subjects.flatMap(({ subject }, at) => (isInBranch(subject, path) ? at : []));
+  return { title: `Remove ${path}`, steps: replaceSubjects(design, new Map(gone.map((at) => [at, []]))) };
 }
 
 /** Moves some children of a branch to a new branch: `orders.{paid,refunded}` -> `payments.{paid,refunded}`. */
@@ -85,7 +85,7 @@ export function spreadPlaceholder(design: Design, path: string): Change {
       );
     }
   }
-  return { title: `Split ${path} into its values`, steps: replaceItems('subjects', spread) };
+  return { title: `Split ${path} into its values`, steps: replaceSubjects(design, spread) };
 }
 
 /**
@@ -149,13 +149,15 @@ function moveSubjects(design: Design, renamed: (subject: string) => string): Edi
     else moved.push([at, next]);
   }
   const changed = new Map<number, PlannedSubject | null>();
+  const names = new Map<string, string[]>();
   for (const [at, subject] of moved) {
     const item = design.subjects[at];
     if (item === undefined) continue;
     changed.set(at, taken.has(subject) ? null : { ...item, subject });
+    names.set(item.subject, [subject]);
     taken.add(subject);
   }
-  return replaceItems('subjects', changed);
+  return [...replaceItems('subjects', changed), ...followSubjects(design, names)];
 }
 
 function parentOf(path: string): string {

@@ -1,4 +1,5 @@
 import type { Design, DesignField, DesignList, ItemOf, PlannedConsumer, PlannedSubject } from '../document.ts';
+import { replaceSubjects } from '../flow/edit-handlers.ts';
 import { consumerPath } from '../system/consumer-readers.ts';
 import { placeholderNames } from '../tokens.ts';
 import { addPlaceholder } from './branches.ts';
@@ -77,7 +78,7 @@ export function removeItem(design: Design, list: DesignList, at: number): Change
 /** Removes several subjects by index. */
 export function removeSubjects(design: Design, indexes: readonly number[]): Change {
   const what = indexes.length === 1 ? (design.subjects[indexes[0] ?? 0]?.subject ?? '') : `${indexes.length} subjects`;
-  return { title: `Remove ${what}`, steps: replaceItems('subjects', new Map(indexes.map((at) => [at, null]))) };
+  return { title: `Remove ${what}`, steps: replaceSubjects(design, new Map(indexes.map((at) => [at, []]))) };
 }
 
 export function setField<F extends DesignField>(field: F, value: Design[F] | undefined): Change {

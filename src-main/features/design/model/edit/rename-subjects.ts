@@ -1,5 +1,6 @@
 import { tokenOf } from '#domain/subject/tokens.ts';
 import type { Design, Placeholder, PlannedSubject } from '../document.ts';
+import { followSubjects } from '../flow/edit-handlers.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
 import { toPattern } from '../tokens.ts';
 import { isInBranch } from '../tree/token-tree.ts';
@@ -37,6 +38,10 @@ export function renameSubjects(
     ...replaceItems('subjects', renamedSubjects(design, renames)),
     ...replaceItems('placeholders', renamedPlaceholders(design, renames)),
     ...rewriteSubjectFields(design, (pattern) => follow(pattern, changed, same)),
+    ...followSubjects(
+      design,
+      new Map([...renames].map(([name, after]) => [name, [after.map(({ text }) => text).join('.')]])),
+    ),
     ...replaceItems(
       'notes',
       changedItems(design.notes, (note) => ({ ...note, on: renamedBranch(note.on, renames) })),

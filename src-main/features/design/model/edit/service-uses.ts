@@ -1,4 +1,5 @@
 import type { Design, PlannedService } from '../document.ts';
+import { withFollowedUses } from '../flow/edit-handlers.ts';
 import { readersOf } from '../system/consumer-readers.ts';
 import type { EditStep } from './change.ts';
 
@@ -6,7 +7,7 @@ import type { EditStep } from './change.ts';
 export const USE_FIELDS = ['reads', 'puts', 'watches'] as const;
 
 /**
- * Returns the step that renames entries of `reads`, `puts` and `watches`. If `follow` returns `null`, the entry is
+ * Returns the step that renames the consumers and buckets that services name. If `follow` returns `null`, the entry is
  * removed.
  */
 export function followUses({ services = [] }: Design, follow: (use: string) => string | null): EditStep[] {
@@ -20,7 +21,7 @@ export function followUses({ services = [] }: Design, follow: (use: string) => s
               service[field].flatMap((use) => follow(use) ?? []),
             )
           : result,
-      service,
+      withFollowedUses(service, follow),
     ),
   );
   return next.every((service, at) => service === services[at]) ? [] : [{ field: 'services', value: next }];

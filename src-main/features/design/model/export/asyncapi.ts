@@ -1,4 +1,5 @@
 import { Design, subscriberName, subscriberQueue, type Placeholder, type PlannedSubject } from '../document.ts';
+import { asWritten } from '../flow/with-flows.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { placeholderNames } from '../tokens.ts';
 import { camel, subjectModels } from './model.ts';
@@ -19,7 +20,12 @@ export const CHANNEL_EXTENSIONS = {
   'x-keep': 'keep',
   'x-schedule': 'schedule',
   'x-ordered-by': 'order',
+  'x-timeout': 'timeout',
+  'x-within': 'within',
 } as const;
+
+/** The reply of a request goes to the subject that each request names. */
+const REPLY = { address: { description: 'The reply subject of the request', location: '$message.header#/replyTo' } };
 
 /** An AsyncAPI 3.0 document as JSON: a channel for each subject, and an operation for each publisher and subscriber. */
 export function asyncApi(design: Design): string {
@@ -31,7 +37,8 @@ export function asyncApi(design: Design): string {
     const id = camel(words);
     const message = `${id}Message`;
     messages[message] = messageOf(planned, message);
-    channels[id] = channelOf(planned, message, placeholders);
+    // The handlers go into `OWN_PARTS`, so an import would add the rates that they cause a second time.
+    channels[id] = channelOf({ ...planned, rate: asWritten(planned).rate }, message, placeholders);
     const on = { channel: { $ref: `#/channels/${id}` }, messages: [{ $ref: `#/channels/${id}/messages/${message}` }] };
     const operation = (service: string, action: 'send' | 'receive', more: object): void => {
       const does = action === 'send' ? 'publishes' : 'receives';
@@ -42,6 +49,7 @@ export function asyncApi(design: Design): string {
         ...(key(service) === service ? {} : { 'x-service': service }),
         ...on,
         title: `${service} ${does} ${planned.subject}`,
+        ...(planned.kind === 'request' && { reply: REPLY }),
         ...more,
       };
     };

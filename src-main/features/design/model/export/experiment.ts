@@ -1,4 +1,5 @@
 import { consumerName, type Design } from '../document.ts';
+import { withFlows } from '../flow/with-flows.ts';
 import { Coverage } from '../match/coverage.ts';
 import { placeholdersByName, sampleSubject } from '../placeholder.ts';
 import { comment } from './model.ts';
@@ -17,7 +18,7 @@ const SIZE = { least: 48, most: 100_000 };
 export function experimentFile(design: Design): string {
   const coverage = new Coverage(design);
   const placeholders = placeholdersByName(design.placeholders);
-  const planned = design.subjects.filter((subject) => (subject.rate ?? 0) > 0);
+  const planned = withFlows(design).subjects.filter((subject) => (subject.rate ?? 0) > 0);
   const taken = (stream: string) =>
     planned.filter((item) => coverage.capturesOf(item.subject).some((capture) => capture.stream === stream));
   const [busiest] = design.streams

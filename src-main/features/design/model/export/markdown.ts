@@ -11,6 +11,7 @@ import {
   type Placeholder,
   type PlannedStream,
 } from '../document.ts';
+import { withFlows } from '../flow/with-flows.ts';
 import { Coverage } from '../match/coverage.ts';
 import { REPLIES, UNRESTRICTED } from './unrestricted.ts';
 
@@ -34,7 +35,7 @@ export function markdown(design: Design): string {
   const coverage = new Coverage(design);
   const out = [`# ${text(design.name)}`, ''];
   if (design.description !== undefined) out.push(markdownParagraphs(design.description), '');
-  const groups = Map.groupBy(design.subjects, (subject) => subject.subject.split('.')[0] ?? '');
+  const groups = Map.groupBy(withFlows(design).subjects, (subject) => subject.subject.split('.')[0] ?? '');
   for (const [first, subjects] of groups) {
     out.push(`## ${text(first)}`, '');
     table(

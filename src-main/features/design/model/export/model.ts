@@ -1,5 +1,6 @@
 import { tokensOf } from '#domain/subject/tokens.ts';
 import type { Design, Placeholder, PlannedSubject } from '../document.ts';
+import { withFlows } from '../flow/with-flows.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { toPattern } from '../tokens.ts';
 
@@ -26,7 +27,7 @@ export interface Parameter {
 export function subjectModels(design: Design): SubjectModel[] {
   const placeholders = placeholdersByName(design.placeholders);
   const taken = new Set<string>();
-  return design.subjects.map((planned) => {
+  return withFlows(design).subjects.map((planned) => {
     const parameters: Parameter[] = [];
     const names = new Set<string>();
     const parts = tokensOf(planned.subject).map((token): SubjectModel['parts'][number] => {

@@ -9,6 +9,7 @@ import {
   type Design,
   type PlannedSubject,
 } from '../document.ts';
+import { withFlows } from '../flow/with-flows.ts';
 import { toPattern } from '../tokens.ts';
 import type { Access } from './access.ts';
 import { accountOf } from './accounts.ts';
@@ -48,7 +49,8 @@ const MAX_LISTED = 20;
  * Computes, for each pair of roles, whether one can read or write the other's subjects, through permissions, mappings,
  * imports or inboxes.
  */
-export function isolationOf(design: Design): Isolation {
+export function isolationOf(written: Design): Isolation {
+  const design = withFlows(written);
   const { roles } = design;
   const owned = ownedSubjects(design);
   const pairs: Pair[] = [];

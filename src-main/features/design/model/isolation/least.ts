@@ -11,6 +11,7 @@ import {
   type PlannedStream,
 } from '../document.ts';
 import { replaceItems, type Change } from '../edit/change.ts';
+import { withFlows } from '../flow/with-flows.ts';
 import { consumerPath, readersOf } from '../system/consumer-readers.ts';
 import { toPattern } from '../tokens.ts';
 import { accountOf } from './accounts.ts';
@@ -19,7 +20,8 @@ import { accountOf } from './accounts.ts';
  * Returns the subjects that the services of a role need according to the design: the subjects that they publish or
  * receive, the inbox for replies to their requests, and the JetStream API subjects of their consumers and buckets.
  */
-export function neededSubjects(design: Design, name: string): { publish: string[]; subscribe: string[] } {
+export function neededSubjects(written: Design, name: string): { publish: string[]; subscribe: string[] } {
+  const design = withFlows(written);
   const isMember = (service: string): boolean => rolesOf(design.roles, service).some((role) => role.name === name);
   const subjects = (isOurs: (planned: Design['subjects'][number]) => boolean): string[] =>
     design.subjects.filter(isOurs).map((subject) => toPattern(subject.subject));
@@ -121,7 +123,7 @@ export function addServiceRoles(design: Design, services: readonly string[]): Ch
 
 function limited(design: Design, role: PlannedRole): PlannedRole {
   const { publish, subscribe } = neededSubjects(design, role.name);
-  const responders = design.subjects.flatMap(({ kind, subscribers = [] }) =>
+  const responders = withFlows(design).subjects.flatMap(({ kind, subscribers = [] }) =>
     kind === 'request' || kind === 'command' ? subscribers.map(subscriberName) : [],
   );
   const responds = responders.some((service) => rolesOf(design.roles, service).includes(role));

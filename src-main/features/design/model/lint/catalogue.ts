@@ -56,6 +56,19 @@ export const LINT_RULES = {
     'No such consumer or bucket',
     'The service lists a consumer or a bucket that is not in the design, so no line is drawn for it.',
   ),
+  'unknown-in-handler': error(
+    'Handler without its subject',
+    'A handler names an input or an output that is not in the design, so the flow ends there.',
+  ),
+  'request-in-stream': error(
+    'Request in a stream',
+    'A stream acks each message that has a reply subject. The caller takes that ack for the reply, unless the stream has no_ack.',
+  ),
+  'request-unanswered': error('Nobody answers', 'A request without a subscriber fails at once with "no responders".'),
+  'endless-loop': warning(
+    'Endless loop',
+    'Each message in the loop causes at least one more, so the traffic never ends. Give one of its outputs a share.',
+  ),
   'work-queue-filters': error(
     'Work queue shared',
     'In a work queue each message goes to one consumer. The server refuses filters that overlap (10100), and a second consumer without a filter (10099).',

@@ -1,4 +1,5 @@
 import { streamSubjects, type Design, type PlannedSubject } from '../document.ts';
+import { withFlows } from '../flow/with-flows.ts';
 import type { HouseRules } from '../house/house-rules.ts';
 import { Coverage } from '../match/coverage.ts';
 import { PlannedIndex } from '../match/planned-index.ts';
@@ -9,12 +10,14 @@ import { checkConfigs } from './config-rules.ts';
 import { ConsumerLint } from './consumer-rules.ts';
 import { checkEnvironments } from './environment-rules.ts';
 import { checkMappings, checkRoles, PermissionLint } from './flow-rules.ts';
+import { checkHandlers } from './handler-rules.ts';
 import { HouseLint } from './house-lint.ts';
 import { checkAgeUnits, checkKeep } from './keep-rules.ts';
 import { checkLabLimits, type LintLimits } from './lab-limit-rules.ts';
 import { limitsOf } from './limits.ts';
 import { checkPlaceholders } from './placeholder-rules.ts';
 import { checkUses, CoreReaderLint } from './reader-rules.ts';
+import { checkRequests } from './request-rules.ts';
 import { checkSchedules } from './schedule-rules.ts';
 import { checkSamePatterns, checkSiblings } from './sibling-rules.ts';
 import { checkDistinct } from './size-rules.ts';
@@ -67,6 +70,8 @@ export class LintSession {
     consumers: NONE,
     coreReaders: NONE,
     uses: NONE,
+    handlers: NONE,
+    requests: NONE,
     roles: NONE,
     permissions: NONE,
     mappings: NONE,
@@ -81,7 +86,8 @@ export class LintSession {
    * @param house rules of the team, if it has any
    * @param labLimits the limits of the lab, if it has any
    */
-  lint(design: Design, house: HouseRules | null = null, labLimits: LintLimits | null = null): Violation[] {
+  lint(written: Design, house: HouseRules | null = null, labLimits: LintLimits | null = null): Violation[] {
+    const design = withFlows(written);
     const before = this.#design;
     const changed = (...fields: (keyof Design)[]): boolean =>
       before === null ||
@@ -125,6 +131,9 @@ export class LintSession {
       reported.coreReaders = this.#coreReaderLint.check(design);
     if (changed('subjects', 'streams', 'consumers')) reported.schedules = checkSchedules(design);
     if (changed('services', 'streams', 'consumers')) reported.uses = checkUses(design);
+    if (changed('services', 'subjects', 'streams', 'consumers')) reported.handlers = checkHandlers(design);
+    if (changed('subjects', 'streams', 'placeholders', 'mappings', 'accounts'))
+      reported.requests = checkRequests(design, context.coverage);
     if (changed('roles')) reported.roles = [...checkRoles(design.roles), ...checkAckForms(design.roles)];
     if (changed('roles', 'subjects')) reported.permissions = this.#permissionLint.check(design);
     if (changed('placeholders')) reported.placeholders = checkPlaceholders(design.placeholders);

@@ -10,6 +10,7 @@ export type ViolationTarget =
   | { is: 'stream'; stream: string }
   | { is: 'consumer'; stream: string; consumer: string }
   | { is: 'mapping'; subject: string }
+  | { is: 'service'; service: string }
   | { is: 'role'; role: string };
 
 /** A fix for a violation. A fix is `safe` if it cannot alter the intent of the design, so it needs no review. */

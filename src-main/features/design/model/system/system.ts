@@ -8,6 +8,8 @@ import {
   type PlannedStream,
   type PlannedSubject,
 } from '../document.ts';
+import { handlersOf, type Handler } from '../flow/handlers.ts';
+import { withFlows } from '../flow/with-flows.ts';
 import { consumerReaders } from './consumer-readers.ts';
 import { mostFrequent } from './most-frequent.ts';
 import { liveRates, withObserved, type Observed } from './observed.ts';
@@ -21,9 +23,10 @@ import { SubjectRoutes } from './routes.ts';
  */
 
 /**
- * A part of a system by kind and name: `service billing`, `domain orders`, `subject a.b`, `stream A`, `consumer A/b`.
+ * A part of a system by kind and name: `service billing`, `domain orders`, `subject a.b`, `stream A`, `consumer A/b`, and
+ * `input a.b billing` for what a service does with one of its inputs.
  */
-export type ElementId = `${'service' | 'domain' | 'subject' | 'stream' | 'consumer'} ${string}`;
+export type ElementId = `${'service' | 'domain' | 'subject' | 'stream' | 'consumer' | 'input'} ${string}`;
 
 /**
  * The message flow of a design, from which the system map is drawn: which service sends which subject to which reader,
@@ -37,6 +40,7 @@ export interface System {
   routes: readonly Route[];
   bucketUses: readonly BucketUse[];
   mappings: readonly SubjectMapping[];
+  handlers: readonly Handler[];
 }
 
 /** The use of a bucket by a service, which puts into the bucket or watches it. */
@@ -76,6 +80,7 @@ export interface Service {
    * even if no line leads to it.
    */
   isReader: boolean;
+  instances: number;
 }
 
 /** A stream, or the stream of a bucket. */
@@ -120,7 +125,8 @@ const MAX_DOMAINS = 16;
  *
  * @param observed the traffic of a cluster, which adds subjects and clients that the design does not have
  */
-export function systemOf(design: Design, observed: Observed = {}): System {
+export function systemOf(written: Design, observed: Observed = {}): System {
+  const design = withFlows(written);
   const planned = withObserved(design.subjects, observed);
   const rates = liveRates(planned, observed);
   const groups = new Map(
@@ -147,6 +153,7 @@ export function systemOf(design: Design, observed: Observed = {}): System {
     routes,
     bucketUses: bucketUsesOf(design, services, stores),
     mappings: subjectRoutes.mappingsBetween(subjects),
+    handlers: handlersOf(written),
   };
 }
 
@@ -168,11 +175,17 @@ export function partOf(system: System, elements: readonly ElementId[]): System {
   const subjects = system.subjects.filter((subject) => met.has(`subject ${subject.name}`));
   const services = system.services.filter((service) => met.has(`service ${service.name}`));
   const mappings = system.mappings.filter(({ from, to }) => subjects.includes(from) && subjects.includes(to));
-  return { name: system.name, subjects, services, stores, routes, bucketUses, mappings };
+  const handlers = system.handlers.filter(({ service }) => met.has(`service ${service}`));
+  return { name: system.name, subjects, services, stores, routes, bucketUses, mappings, handlers };
 }
 
 export function consumerElement(store: Store, consumer: Consumer): ElementId {
   return `consumer ${store.name}/${consumer.name}`;
+}
+
+/** The element for one input of a service. An input has no spaces, but the name of a service can. */
+export function inputElement({ service, input }: Pick<Handler, 'service' | 'input'>): ElementId {
+  return `input ${input} ${service}`;
 }
 
 /** `service billing` -> `['service', 'billing']`. */
@@ -202,7 +215,7 @@ function servicesOf(
     (item) => item.name,
   );
   const all = [...new Set([...subjects.flatMap(clientsOf), ...declared.keys()])].map((name): Service => {
-    const { description = '', owner, external = false, reads } = declared.get(name) ?? {};
+    const { description = '', owner, external = false, reads, instances = 1 } = declared.get(name) ?? {};
     const usual = external ? null : mostFrequent((owned.get(name) ?? []).map((item) => item.owner));
     const group = groups.get(`service ${name}`) ?? null;
     return {
@@ -213,6 +226,7 @@ function servicesOf(
       isExternal: external,
       isUnplanned: !known.has(name),
       isReader: reads !== undefined,
+      instances,
     };
   });
   return new Map(all.map((service) => [service.name, service]));

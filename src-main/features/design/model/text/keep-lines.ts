@@ -2,7 +2,7 @@ import { DESIGN_LISTS, type Design, type DesignList } from '../document.ts';
 import { parseDesign, type ParsedDesign } from './parse.ts';
 import { patchYaml } from './patch-yaml.ts';
 import { COMMENT_KEY } from './plain-yaml.ts';
-import { fieldLines, itemInFile, printDesign } from './print.ts';
+import { fieldLines, itemInFile, printDesign, settingInFile } from './print.ts';
 
 /** The text of a design file, together with the design that was parsed from it. */
 export interface DesignText extends Pick<ParsedDesign, 'locate'> {
@@ -135,7 +135,9 @@ type Item = Record<string, unknown>;
 
 /** Converts a top-level field of the design to the form that it has in the file. */
 function inFile(key: string, value: unknown): unknown {
-  return isList(key) && Array.isArray(value) ? value.map((item) => itemInFile(key, item as Item)) : value;
+  return isList(key) && Array.isArray(value)
+    ? value.map((item) => itemInFile(key, item as Item))
+    : settingInFile(key, value);
 }
 
 function nameOf(item: unknown): string {

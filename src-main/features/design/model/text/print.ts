@@ -20,6 +20,8 @@ const ORDER: Record<DesignList, readonly string[]> = {
     'keep',
     'schedule',
     'order',
+    'timeout',
+    'within',
     'owner',
     'publishers',
     'subscribers',
@@ -46,7 +48,7 @@ export function printDesign(design: Design): string {
   const lost = new Map(unread?.fields ?? []);
   const field = (key: string, value: unknown): void => {
     printComment(out, Object.hasOwn(comments, key) ? comments[key] : undefined, '');
-    printField(out, keyInFile(key), value, '');
+    printField(out, keyInFile(key), settingInFile(key, value), '');
   };
   for (const key of HEAD) {
     const value = design[key] ?? lost.get(key);
@@ -77,12 +79,22 @@ export function printDesign(design: Design): string {
 /** The lines of one top-level field, or of a list with its items. */
 export function fieldLines(key: string, value: unknown): string[] {
   const out: string[] = [];
-  if (!isList(key) || !Array.isArray(value)) printField(out, keyInFile(key), value, '');
+  if (!isList(key) || !Array.isArray(value)) printField(out, keyInFile(key), settingInFile(key, value), '');
   else {
     out.push(`${key}:`);
     for (const item of value) printItem(out, key, item);
   }
   return out;
+}
+
+/** Converts a top-level field that is no list to its form in the file: services get their invalid values back. */
+export function settingInFile(key: string, value: unknown): unknown {
+  if (key !== 'services' || !Array.isArray(value)) return value;
+  return value.map((service: unknown) => {
+    if (!isMap(service)) return service;
+    const { [UNREAD_KEY]: unread = [], ...fields } = service;
+    return { ...fields, ...Object.fromEntries((unread as UnreadFields).filter(([field]) => !(field in fields))) };
+  });
 }
 
 /** The text of a design as JSON, for tools without YAML. Leaves out comments. */
@@ -91,7 +103,8 @@ export function printDesignJson(design: Design): string {
   const unread = design[UNREAD_KEY] as { fields: UnreadFields; items: UnreadItems } | undefined;
   for (const [key, value] of [...Object.entries(design), ...(unread?.fields ?? [])]) {
     if (isOwn(key) || (plain[key] !== undefined && isList(key) && (value as unknown[]).length === 0)) continue;
-    plain[keyInFile(key)] = isList(key) && Array.isArray(value) ? jsonItems(key, value, unread?.items ?? []) : value;
+    plain[keyInFile(key)] =
+      isList(key) && Array.isArray(value) ? jsonItems(key, value, unread?.items ?? []) : settingInFile(key, value);
   }
   return `${JSON.stringify(plain, null, 2)}\n`;
 }

@@ -14,6 +14,7 @@ import {
   Placeholder,
   PlannedConsumer,
   PlannedSchema,
+  PlannedService,
   PlannedStream,
   PlannedSubject,
   type DesignList,
@@ -71,6 +72,9 @@ const NEEDED: Record<DesignList, readonly string[]> = {
  */
 const LATER_FIELDS: ReadonlySet<string> = new Set(['services', 'map', 'environments']);
 
+/** The same for the fields of a subject and of a service. */
+const LATER_OF_SUBJECT: ReadonlySet<string> = new Set(['timeout', 'within']);
+const LATER_OF_SERVICE: ReadonlySet<string> = new Set(['instances', 'concurrency', 'per_instance', 'handles']);
 /** Fields in bytes, which a file may write as `60MB`. */
 const BYTES_FIELDS = ['max_bytes', 'max_msg_size'];
 
@@ -92,7 +96,8 @@ export const NANOS_FIELDS: ReadonlySet<string> = new Set([
  * from the design's regular fields.
  */
 export function leavesOut(design: Design): boolean {
-  return UNREAD_KEY in design || DESIGN_LISTS.some((list) => design[list].some((item) => UNREAD_KEY in item));
+  const lists = [design.services ?? [], ...DESIGN_LISTS.map((list) => design[list])];
+  return UNREAD_KEY in design || lists.some((items) => items.some((item) => UNREAD_KEY in item));
 }
 
 /**
@@ -115,10 +120,12 @@ export function readDesign(value: Record<string, unknown>): { design: Design; is
       design[key] = readList(key, given, issues, unreadItems);
     } else if (Object.hasOwn(Design.shape, key)) {
       const schema = Design.shape[key as 'name'];
-      const read = schema.safeParse(given);
+      const valid =
+        key === 'services' && Array.isArray(given) ? given.map((raw, at) => readService(raw, at, issues)) : given;
+      const read = schema.safeParse(valid);
       if (read.success) {
         design[key] = read.data;
-        issues.push(...unknownFields(schema, given, [key]));
+        issues.push(...unknownFields(schema, valid, [key]));
       } else {
         const kind = LATER_FIELDS.has(key) ? 'newer' : 'value';
         issues.push(...read.error.issues.map((issue): ReadIssue => ({ ...describe([key], issue), kind })));
@@ -132,6 +139,21 @@ export function readDesign(value: Record<string, unknown>): { design: Design; is
   if (!Object.hasOwn(value, 'version')) design['version'] = DESIGN_VERSION;
   if (unread.length > 0 || unreadItems.length > 0) design[UNREAD_KEY] = { fields: unread, items: unreadItems };
   return { design: design as Design, issues: [...issues, ...twice(design as Design)] };
+}
+
+/** Moves the invalid values of a service's later fields under `UNREAD_KEY`, so that its other fields still count. */
+function readService(raw: unknown, at: number, issues: ReadIssue[]): unknown {
+  const found = (PlannedService.safeParse(raw).error?.issues ?? []).filter(({ path }) =>
+    LATER_OF_SERVICE.has(String(path[0])),
+  );
+  if (found.length === 0 || !isMap(raw)) return raw;
+  // A list of handlers is meant for Jetlab. Without it, the design would play as another system.
+  const hasHandlers = Array.isArray(raw['handles']) && raw['handles'].some((item) => isMap(item) && 'input' in item);
+  for (const issue of found)
+    issues.push({ ...describe(['services', at], issue), kind: hasHandlers ? 'value' : 'newer' });
+  const isBad = ([key]: [string, unknown]): boolean => found.some(({ path }) => path[0] === key);
+  const entries = Object.entries(raw);
+  return { ...Object.fromEntries(entries.filter((entry) => !isBad(entry))), [UNREAD_KEY]: entries.filter(isBad) };
 }
 
 function readList(
@@ -163,7 +185,10 @@ function readItem(list: DesignList, raw: unknown, path: (string | number)[], iss
     return item;
   }
   const bad = new Set(read.error.issues.map((issue) => String(issue.path[0])));
-  issues.push(...read.error.issues.map((issue) => describe(path, issue)));
+  for (const issue of read.error.issues) {
+    const isLater = list === 'subjects' && LATER_OF_SUBJECT.has(String(issue.path[0]));
+    issues.push({ ...describe(path, issue), ...(isLater && { kind: 'newer' }) });
+  }
   if (NEEDED[list].some((field) => bad.has(field))) return null;
   const kept: Fields = {};
   const unread: [string, unknown][] = [];

@@ -6,6 +6,7 @@ import type { LossCause } from '../balance.ts';
 import type { Rename } from '../edit-plan.ts';
 import type { LossEvidence, PublishError } from '../explain-loss.ts';
 import { isLimit, type Publication, type PlanLine, type PlayPlan } from '../plan.ts';
+import type { Origin } from '../timing/timings.ts';
 import { DueLines } from './due-lines.ts';
 import { FlowMeter } from './flow-meter.ts';
 import { LineLedger } from './line-ledger.ts';
@@ -16,6 +17,12 @@ import { StreamLedger } from './stream-ledger.ts';
 const CORE_TIMEOUT_MS = 3_000;
 /** A core NATS message that takes longer than this shows a backlog, as on an overloaded machine. */
 const LATE_MS = 1_000;
+
+/** A message as its publisher has sent it. */
+interface Sent {
+  subject: string;
+  origin: Origin | null;
+}
 
 /**
  * Tracks every message of the stand-ins by its id. When a message is sent, the ledger expects it on each line that it
@@ -39,7 +46,7 @@ export class Ledger {
    * The messages for which a mapping chooses the subject at random, by id. An entry stays until Jetlab's subscriber
    * sees the chosen subject, or until it times out.
    */
-  readonly #unmapped = new Map<number, { subject: string; sentAt: number }>();
+  readonly #unmapped = new Map<number, Sent & { sentAt: number }>();
   #mapsTo = new Map<string, string[]>();
   #due = new DueLines([], this.streams);
   /** When a core NATS message last arrived late. */
@@ -88,14 +95,14 @@ export class Ledger {
    * Call this just before publishing a message. It records the message as expected on each line that it should reach.
    * Returns the streams that must store the message; none if a mapping chooses its subject at random.
    */
-  send(id: number, subject: string, now: number): Stop[] {
+  send(id: number, subject: string, now: number, origin: Origin | null = null): Stop[] {
     const publication = this.publicationOf(id);
     if (publication === undefined) return [];
     if (publication.service !== null) this.#pass(`service ${publication.service}`, publication.element, now);
     for (const source of this.routes.mappingsOf(subject)) this.usedMappings.add(source);
     const mapped = this.routes.mapped(subject);
-    if (mapped !== null) return this.#expect(id, publication, subject, mapped, now);
-    this.#unmapped.set(id, { subject, sentAt: now });
+    if (mapped !== null) return this.#expect(id, publication, { subject, origin }, mapped, now);
+    this.#unmapped.set(id, { subject, origin, sentAt: now });
     return [];
   }
 
@@ -108,7 +115,7 @@ export class Ledger {
     const sent = this.#unmapped.get(id);
     if (!publication || !sent) return;
     this.#unmapped.delete(id);
-    this.published(id, this.#expect(id, publication, sent.subject, subject, now), 'unknown', now);
+    this.published(id, this.#expect(id, publication, sent, subject, now), 'unknown', now);
   }
 
   /**
@@ -189,7 +196,7 @@ export class Ledger {
     if (through.kind === 'core') return this.#pass(`subject ${subjects[0]}`, to, now);
     const stream: ElementId = `stream ${through.stream}`;
     if (through.kind === 'bucket') return this.#pass(stream, to, now);
-    const element: ElementId = `consumer ${through.stream}/${consumer?.name}`;
+    const element: ElementId = `consumer ${through.stream}/${consumer?.plannedName}`;
     this.#pass(stream, element, now);
     this.#pass(element, to, now);
   }
@@ -326,11 +333,18 @@ export class Ledger {
    *
    * @param subject the result of applying the mappings to `sentAs`
    */
-  #expect(id: number, publication: Publication, sentAs: string, subject: string, now: number): Stop[] {
+  #expect(
+    id: number,
+    publication: Publication,
+    { subject: sentAs, origin }: Sent,
+    subject: string,
+    now: number,
+  ): Stop[] {
     const arrivedAs = this.#arrivedAs(publication, subject);
     if (arrivedAs !== publication.element) this.#pass(publication.element, arrivedAs, now);
     const stops = this.routes.stops(subject);
     const reached = this.#due.expect(id, subject, stops, now);
+    if (origin !== null) for (const { waiting } of reached) Object.assign(waiting.get(id) ?? {}, { origin });
     const isStored = stops.length > 0;
     if (isStored && subject === sentAs) return stops;
     const unmappedStops = subject === sentAs ? [] : this.routes.stops(sentAs);
@@ -356,12 +370,12 @@ export class Ledger {
 /**
  * Converts a row of the balance to lines on the canvas: one from the row's subject, consumer or bucket to each reader.
  */
-export function flowsOf({ through, subjects, readers }: PlanLine): [ElementId, ElementId][] {
+export function flowsOf({ through, subjects, readers, consumer }: PlanLine): [ElementId, ElementId][] {
   const from: ElementId =
     through.kind === 'core'
       ? `subject ${subjects[0]}`
       : through.kind === 'bucket'
         ? `stream ${through.stream}`
-        : `consumer ${through.stream}/${through.consumer}`;
+        : `consumer ${through.stream}/${consumer?.plannedName}`;
   return readers.map((reader) => [from, `service ${reader}`]);
 }

@@ -2,6 +2,7 @@ import { subjectMatches } from '#domain/subject/subject.ts';
 import type { LossCause } from '../balance.ts';
 import type { LossEvidence, PublishError } from '../explain-loss.ts';
 import type { PlanLine } from '../plan.ts';
+import type { Origin } from '../timing/timings.ts';
 import { IdSet } from './id-set.ts';
 import type { PublicationRegistry } from './publication-registry.ts';
 
@@ -34,6 +35,8 @@ export interface Waiting {
   /** How many instances of the reader have received the message and not yet finished it. */
   held: number;
   deliveries: number;
+  /** Set for a message that a handler has sent. */
+  origin: Origin | null;
   /**
    * Whether the message was stored before the line existed, and no poll has confirmed yet that the stream still has it.
    */
@@ -133,6 +136,7 @@ export class LineLedger {
       missingSince: null,
       held: 0,
       deliveries: 0,
+      origin: null,
       isUnconfirmed: false,
     };
     this.waiting.set(id, waiting);

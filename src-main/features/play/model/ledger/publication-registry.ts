@@ -3,6 +3,11 @@ import type { Publication } from '../plan.ts';
 /** The size of each publication's range of ids: id = publication number × this constant + message number. */
 const IDS_PER_PUBLICATION = 2 ** 32;
 
+/** How many messages the publication of a message had sent before it. */
+export function countOf(id: number): number {
+  return id % IDS_PER_PUBLICATION;
+}
+
 /** A publication, how many messages it has sent, and every line on which one of those messages was expected. */
 interface PublicationRecord<Line> {
   publication: Publication;

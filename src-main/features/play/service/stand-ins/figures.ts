@@ -1,6 +1,7 @@
 import { flowsOf, type Ledger } from '../../model/ledger/ledger.ts';
 import { readBalance } from '../../model/ledger/read-balance.ts';
 import type { PlayPlan } from '../../model/plan.ts';
+import type { PlayTimes } from '../../model/times.ts';
 import type { Figures } from './protocol.ts';
 import type { Schedule } from './schedule.ts';
 import type { Sender } from './sender.ts';
@@ -12,11 +13,12 @@ interface Sources {
   sender: Sender;
   schedule: Schedule;
   standIns: ReadonlyMap<string, StandIn>;
+  times: PlayTimes;
   watchOf(stream: string): StreamWatch | undefined;
 }
 
 /** Collects the current measurements. Leaves out traffic of the user's own programs that Jetlab cannot observe. */
-export function readFigures(plan: PlayPlan, { ledger, sender, schedule, standIns, watchOf }: Sources): Figures {
+export function readFigures(plan: PlayPlan, { ledger, sender, schedule, standIns, times, watchOf }: Sources): Figures {
   const now = performance.now();
   const isOwnProgram = (service: string | null): boolean =>
     service !== null && (standIns.get(service)?.knobs.isOwnProgram ?? false);
@@ -38,6 +40,7 @@ export function readFigures(plan: PlayPlan, { ledger, sender, schedule, standIns
   return {
     measuredAt: Date.now(),
     scaledDown: schedule.scaledDown,
+    times,
     services: plan.services.flatMap((name) => {
       const standIn = standIns.get(name);
       if (standIn === undefined) return [];

@@ -1,14 +1,13 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { createInbox, headers, type Msg, type NatsConnection, type Subscription } from '@nats-io/nats-core';
+import { createInbox, type Msg, type NatsConnection, type Subscription } from '@nats-io/nats-core';
 import { Pull } from '#broker/client/index.ts';
 import { isAckSubject, type DeliveryInfo } from '#domain/consumer/ack-subject.ts';
 import { patternOf } from '../../model/ledger/due-lines.ts';
-import type { Ledger } from '../../model/ledger/ledger.ts';
 import type { LineLedger } from '../../model/ledger/line-ledger.ts';
 import { isLimit, type PlanConsumer } from '../../model/plan.ts';
-import type { Knobs } from '../../model/status.ts';
 import { idOf, sourceOf } from './identify.ts';
-import { STAND_IN_ACK_HEADER } from './protocol.ts';
+import type { StandIn } from './stand-in.ts';
+import { Worker, type Delivery } from './worker.ts';
 
 /**
  * The maximum number of core NATS messages that an instance buffers. It drops further messages, as a client library
@@ -19,52 +18,27 @@ const MAX_HELD = 10_000;
 const PULL_AHEAD_MS = 200;
 const MAX_BATCH = 500;
 const EXPIRES_MS = 1_000;
-const NAK = `-NAK ${JSON.stringify({ delay: 500e6 })}`;
 const DRAIN_TIMEOUT_MS = 1_000;
-const ACK_HEADERS = headers();
-ACK_HEADERS.set(STAND_IN_ACK_HEADER, 'true');
-
-/** What an instance needs from its stand-in. */
-export interface InstanceOwner {
-  readonly name: string;
-  readonly knobs: Knobs;
-  readonly ledger: Ledger;
-  onHandled(): void;
-  /**
-   * Called with each reply to the instance's publishes. `tokens` is the part of the reply subject after the inbox
-   * prefix.
-   */
-  onReply(tokens: string[], message: Msg): void;
-}
-
-interface Delivery {
-  line: LineLedger;
-  id: number | null;
-  message: Msg;
-  arrivedAt: number;
-  /** The consumer's delivery count for the message; 0 for core NATS. */
-  delivery: number;
-}
-
-/** One instance of a stand-in: a connection that reads the service's lines and handles one message at a time. */
+/** One instance of a stand-in: a connection that reads the service's lines, and gives their messages to its worker. */
 export class Instance {
   readonly connection: NatsConnection;
   readonly inbox = createInbox();
+  readonly worker: Worker;
   isConnected = true;
-  /** While frozen, the instance buffers incoming messages, but does not handle them or pull more. */
-  isFrozen = false;
-  readonly #owner: InstanceOwner;
-  readonly #reads = new Map<LineLedger, { subscription: Subscription; pull: Pull | null; held: number }>();
-  readonly #held: Delivery[] = [];
-  #freeAt = 0;
-  #isLeaving = false;
+  isLeaving = false;
+  readonly #owner: StandIn;
+  /** Its place among the instances of its service, from 0. */
+  readonly #number: number;
+  readonly #reads = new Map<LineLedger, { subscription: Subscription; pull: Pull | null; subject: string }>();
 
-  constructor(connection: NatsConnection, owner: InstanceOwner) {
+  constructor(connection: NatsConnection, owner: StandIn, number: number) {
     this.connection = connection;
+    this.worker = new Worker(owner, this);
     this.#owner = owner;
+    this.#number = number;
     connection.subscribe(`${this.inbox}.>`, {
       callback: (error, message) => {
-        if (!error) owner.onReply(message.subject.slice(this.inbox.length + 1).split('.'), message);
+        if (!error) owner.sender.onReply(message.subject.slice(this.inbox.length + 1).split('.'), message);
       },
     });
     void this.#followStatus();
@@ -78,55 +52,45 @@ export class Instance {
    * Makes the instance read the messages of exactly these lines: subscribes for new lines, and unsubscribes for lines
    * that are not in the list.
    */
-  read(lines: readonly LineLedger[]): void {
-    for (const [line, { subscription }] of this.#reads) {
-      if (lines.includes(line)) continue;
+  read(all: readonly LineLedger[]): void {
+    const lines = all.filter(({ line }) => (line.instance ?? this.#number) === this.#number);
+    const subjectOf = ({ line }: LineLedger): string =>
+      line.consumer ? '' : (line.ownSubjects?.[this.#number] ?? patternOf(line));
+    for (const [line, { subscription, subject }] of this.#reads) {
+      if (lines.includes(line) && subject === subjectOf(line)) continue;
       subscription.unsubscribe();
       this.#reads.delete(line);
     }
     for (const line of lines.filter((item) => !this.#reads.has(item))) {
       const { through } = line.line;
+      const subject = subjectOf(line);
       const pull =
         through.kind === 'core'
           ? null
           : new Pull(this.connection, { onDelivery: (message, info) => this.#pulled(line, message, info) });
       const subscription =
         pull?.subscription ??
-        this.connection.subscribe(patternOf(line.line), {
+        this.connection.subscribe(subject, {
           ...(through.kind === 'core' && through.queue !== null && { queue: through.queue }),
           callback: (error, message) => void (error || this.#received(line, message)),
         });
-      this.#reads.set(line, { subscription, pull, held: this.#held.filter((item) => item.line === line).length });
+      this.#reads.set(line, { subscription, pull, subject });
     }
   }
 
-  /** Finishes the messages whose simulated handling time has elapsed, and pulls more. */
+  /** Finishes the messages whose work time has passed, and pulls more. */
   work(now: number): void {
-    if (this.isFrozen) return;
-    const { handleMs } = this.#owner.knobs;
-    for (let [next] = this.#held; next !== undefined; [next] = this.#held) {
-      const doneAt = Math.max(this.#freeAt, next.arrivedAt) + handleMs;
-      if (doneAt > now) break;
-      this.#freeAt = doneAt;
-      this.#held.shift();
-      this.#handle(next, now);
-    }
-    if (!this.isConnected || this.#isLeaving) return;
-    const batch = Math.min(MAX_BATCH, Math.ceil(PULL_AHEAD_MS / handleMs));
-    for (const [{ line }, { pull, held }] of this.#reads)
-      if (line.consumer && held < batch && pull?.isDue(now)) pull.request(requestFor(line.consumer, batch - held));
+    this.worker.work(now);
+    this.#pull(now);
   }
 
   /** Drains the subscriptions, and then drops the buffered messages that are still unhandled. */
   async stopReading(): Promise<void> {
-    this.#isLeaving = true;
+    this.isLeaving = true;
     const reads = [...this.#reads.values()];
     const drained = Promise.allSettled(reads.map(({ subscription }) => subscription.drain()));
     await Promise.race([drained, delay(DRAIN_TIMEOUT_MS)]);
-    this.isFrozen = true;
-    for (const { line, id, delivery } of this.#held.splice(0)) {
-      if (id !== null) this.#owner.ledger.dropped(line, id, delivery === 0 ? 'not-subscribed' : null);
-    }
+    this.worker.drop();
   }
 
   async close(): Promise<void> {
@@ -154,35 +118,33 @@ export class Instance {
   #take(taken: Delivery): void {
     const { line, id, message, arrivedAt, delivery } = taken;
     const { ledger } = this.#owner;
-    const read = this.#reads.get(line);
-    if (read === undefined || line.isRemoved || (this.#isLeaving && this.isFrozen)) return;
+    if (!this.#reads.has(line) || line.isRemoved || (this.isLeaving && this.worker.isFrozen)) return;
     if (id !== null) ledger.delivered(line, id, message.subject, arrivedAt);
-    if (delivery === 0 && this.#held.length >= MAX_HELD) {
+    if (delivery === 0 && this.worker.held >= MAX_HELD) {
       if (id !== null) ledger.dropped(line, id, 'slow-reader');
       return;
     }
-    read.held += 1;
-    this.#held.push(taken);
-    this.work(arrivedAt);
+    this.worker.add(taken);
+    this.#pull(arrivedAt);
   }
 
-  #handle({ line, id, message, delivery }: Delivery, now: number): void {
-    const { ledger, knobs, name } = this.#owner;
-    const read = this.#reads.get(line);
-    if (read !== undefined) read.held -= 1;
-    const takesAck = delivery > 0 && line.line.consumer?.config['ack_policy'] !== 'none';
-    if (Math.random() < knobs.failShare) {
-      if (id !== null) ledger.failed(line, id, delivery);
-      if (takesAck) message.respond(NAK);
-      return;
-    }
-    ledger.handled(line, id, name, now);
-    this.#owner.onHandled();
-    if (takesAck) message.respond('+ACK', { headers: ACK_HEADERS });
-    // Reply only to requests. A message with `Nats-Msg-Id` was published to a stream, and its reply subject is meant
-    // for the stream's ack.
-    else if (delivery === 0 && message.reply && !message.headers?.has('Nats-Msg-Id')) {
-      message.respond(JSON.stringify({ handledBy: name }));
+  #pull(now: number): void {
+    const { worker } = this;
+    if (worker.isFrozen || !this.isConnected || this.isLeaving) return;
+    const { knobs, handlers } = this.#owner;
+    // Until it has measured how long its requests take, it must not take more than it can ack in time.
+    const eachMs = Math.max(
+      this.#owner.set.handleMs ?? 0,
+      worker.usualMs ?? (handlers.haveOutputs ? PULL_AHEAD_MS : knobs.handleMs),
+    );
+    const batch = Math.min(
+      Math.max(MAX_BATCH, knobs.concurrency),
+      knobs.concurrency * Math.ceil(PULL_AHEAD_MS / eachMs),
+    );
+    for (const [tracked, { pull }] of this.#reads) {
+      const { consumer } = tracked.line;
+      const room = batch - worker.heldOn(tracked);
+      if (consumer && room > 0 && pull?.isDue(now)) pull.request(requestFor(consumer, room));
     }
   }
 

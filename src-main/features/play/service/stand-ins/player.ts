@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import type { JetStreamApi } from '#broker/jetstream/api.ts';
 import { connectWithRetry } from '#broker/load/index.ts';
 import { waitUntil } from '#broker/wait/index.ts';
@@ -7,7 +8,8 @@ import { findUnplayed } from '../../model/ledger/find-unplayed.ts';
 import { Ledger } from '../../model/ledger/ledger.ts';
 import type { StreamLedger } from '../../model/ledger/stream-ledger.ts';
 import { isLimit, type PlayPlan } from '../../model/plan.ts';
-import { DEFAULT_KNOBS, type MessageTrace } from '../../model/status.ts';
+import { type MessageTrace } from '../../model/status.ts';
+import { Timings } from '../../model/timing/timings.ts';
 import { playApi } from '../play-api.ts';
 import { AbsenceWatch } from './absence-watch.ts';
 import { awaitInterest } from './await-interest.ts';
@@ -35,8 +37,8 @@ const MAX_ASSETS_AT_FULL_PACE = 30;
 const FIRST_REPORT_MS = 80;
 const MAX_WAITING = 1_000_000;
 const HOLD_TIMEOUT_MS = 250;
-/** How long the readers may catch up after the last publish. */
-const CATCH_UP_MS = 1_000;
+/** How long the readers may catch up after the last publish. A chain gets the work time of its stages too, up to the second. */
+const [CATCH_UP_MS, MAX_CATCH_UP_MS] = [1_000, 5_000];
 /**
  * The name of Jetlab's own stand-in, which publishes on subjects that have no publisher in the design. No service can
  * have this name.
@@ -55,6 +57,7 @@ type InputOf<Name extends keyof Requests> = Parameters<Requests[Name]>[0];
 export class Player implements Requests {
   readonly #report: (message: FromStandIns) => void;
   readonly #ledger = new Ledger();
+  readonly #timings = new Timings(this.#ledger);
   readonly #sender = new Sender(this.#ledger);
   readonly #schedule = new Schedule(this.#ledger, this.#sender);
   readonly #standIns = new Map<string, StandIn>();
@@ -65,6 +68,8 @@ export class Player implements Requests {
   #connections = 0;
   #reportEveryMs = 250;
   #reportedAt = 0;
+  /** When the readers stopped for the final balance. */
+  #endedAt: number | null = null;
 
   constructor(report: (message: FromStandIns) => void) {
     this.#report = report;
@@ -80,6 +85,7 @@ export class Player implements Requests {
 
   async hold(): Promise<null> {
     this.#schedule.pause();
+    for (const { handlers, instances } of this.#standIns.values()) if (handlers.haveOutputs) freeze(instances, true);
     await waitUntil(() => this.#sender.unacked === 0, { timeoutMs: HOLD_TIMEOUT_MS, everyMs: 2 });
     return null;
   }
@@ -91,8 +97,8 @@ export class Player implements Requests {
     const knobsOf = new Map(knobs);
     for (const name of [JETLAB, ...plan.services]) this.#standIn(name);
     for (const [name, standIn] of this.#standIns) {
-      const isPlanned = name === JETLAB || plan.services.includes(name);
-      standIn.knobs = knobsOf.get(name) ?? { ...DEFAULT_KNOBS, isRunning: isPlanned };
+      const planned = plan.standIns.find((other) => other.name === name);
+      standIn.use(planned, knobsOf.get(name) ?? { isRunning: name === JETLAB || planned !== undefined });
     }
     const lines = [...this.#ledger.lines.values()].filter(({ isRemoved }) => !isRemoved);
     const readersOf = ({ line }: (typeof lines)[number]) => line.readers.map((name) => this.#standIn(name));
@@ -118,6 +124,8 @@ export class Player implements Requests {
     await awaitInterest([...newReaders], this.#instances);
     for (const line of starting) line.isSubscribed = true;
     this.#absences.use(plan);
+    freeze(this.#instances, false);
+    this.#timings.sample(performance.now());
     this.#schedule.resume(performance.now());
     this.#reportedAt = performance.now() - this.#reportEveryMs + FIRST_REPORT_MS;
     return this.#figures(plan);
@@ -137,7 +145,11 @@ export class Player implements Requests {
     const generated = paced.compose(count);
     const message = { subject: concrete ?? generated.subject, payload: payload ?? generated.payload };
     const start = { subject: message.subject, since: Date.now() };
-    this.#sender.send(standIn, instance, paced.publication, id, { ...message, isFollowed: true }, performance.now());
+    const traceparent = `00-${randomBytes(16).toString('hex')}-${randomBytes(8).toString('hex')}-01`;
+    this.#sender.send(
+      { standIn, instance, publication: paced.publication, id, message: { ...message, traceparent } },
+      performance.now(),
+    );
     return {
       planned: subject,
       subject: message.subject,
@@ -150,13 +162,23 @@ export class Player implements Requests {
     if (this.#plan === null) throw new Error('The stand-ins have no plan');
     const ledger = this.#ledger;
     const absences = this.#absences.findings;
+    const deadline = performance.now() + timeoutMs;
     this.#schedule.pause();
-    await waitUntil(() => this.#sender.unacked === 0, { timeoutMs, everyMs: 10 });
-    this.#sender.giveUp(performance.now());
+    await waitUntil(() => this.#sender.unackedFirst === 0, { timeoutMs, everyMs: 10 });
     const isRead = () =>
       [...ledger.lines.values()].every(({ waiting, isSubscribed }) => !isSubscribed || waiting.size === 0);
-    await waitUntil(isRead, { timeoutMs: CATCH_UP_MS, everyMs: 10 });
-    for (const instance of this.#instances) instance.isFrozen = true;
+    const workMs = this.#plan.standIns
+      .flatMap(({ handlers }) => handlers)
+      .reduce((sum, handler) => sum + handler.workMs, 0);
+    await waitUntil(isRead, { timeoutMs: Math.min(CATCH_UP_MS + workMs, MAX_CATCH_UP_MS), everyMs: 10 });
+
+    freeze(this.#instances, true);
+    this.#endedAt = performance.now();
+    await waitUntil(() => this.#sender.unacked === 0, {
+      timeoutMs: Math.max(0, deadline - performance.now()),
+      everyMs: 10,
+    });
+    this.#sender.giveUp(performance.now());
     const frozenAt = performance.now();
     const unanswered = () =>
       [...ledger.streams.keys()].filter((name) => !(Number(this.#watchOf(name)?.auditedAt) > frozenAt));
@@ -205,7 +227,9 @@ export class Player implements Requests {
       this.#standIns.get(name) ??
       new StandIn(name, {
         ledger: this.#ledger,
-        onReply: (tokens, reply) => this.#sender.onReply(tokens, reply),
+        timings: this.#timings,
+        sender: this.#sender,
+        composerOf: (publication) => this.#schedule.composerOf(publication),
         connect: (connectionName) => {
           const { clientUrls: urls = [], login = {} } = this.#opened?.endpoints ?? {};
           // Rotate the URLs for each connection, so that the instances are spread over the nodes.
@@ -226,11 +250,14 @@ export class Player implements Requests {
     const now = performance.now();
     this.#schedule.tick(now);
     this.#sender.tick(now);
+    // A frozen replier is no fault of the design.
+    if (this.#endedAt === null) this.#sender.requests.expire(now);
     for (const { instances } of this.#standIns.values()) for (const instance of instances) instance.work(now);
     this.#absences.check(this.#standIns, now);
     if (this.#plan === null || now - this.#reportedAt < this.#reportEveryMs) return;
     this.#reportedAt = now;
     this.#ledger.expire(now);
+    if (!this.#schedule.isPaused) this.#timings.sample(now);
     this.#report({ type: 'figures', figures: this.#figures(this.#plan) });
     const waiting = [...this.#ledger.lines.values()].reduce((sum, line) => sum + line.waiting.size, 0);
     if (waiting > MAX_WAITING) this.#report({ type: 'full', waiting });
@@ -243,7 +270,15 @@ export class Player implements Requests {
       sender,
       schedule,
       standIns,
+      times: {
+        ...this.#timings.read((service) => standIns.get(service)?.knobs, this.#endedAt),
+        requests: sender.requests.read(this.#endedAt !== null),
+      },
       watchOf: (stream) => this.#watchOf(stream),
     });
   }
+}
+
+function freeze(instances: readonly Instance[], isFrozen: boolean): void {
+  for (const { worker } of instances) worker.isFrozen = isFrozen;
 }

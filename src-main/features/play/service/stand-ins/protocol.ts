@@ -5,6 +5,8 @@ import type { Knobs, MessageTrace, PlayedService, PlayStatus } from '../../model
 
 /** The header with the id by which the ledger knows a message. */
 export const ID_HEADER = 'Jetlab-Play';
+/** The header of a handler's output: the id of its input, and that of the first message of the chain. */
+export const CAUSE_HEADER = 'Jetlab-Cause';
 /** Follows the id in the header of a message that the user has sent, so that the links keep its calls. */
 export const FOLLOWED_MARK = ' followed';
 /**
@@ -12,6 +14,9 @@ export const FOLLOWED_MARK = ' followed';
  * replaced the stand-in, and must not be counted for the program.
  */
 export const STAND_IN_ACK_HEADER = 'Jetlab-Stand-In';
+
+/** The header of a reply that reports a failure, as in the services API. */
+export const ERROR_HEADER = 'Nats-Service-Error';
 
 /** Where the stand-ins connect. */
 export interface Endpoints {
@@ -23,7 +28,10 @@ export interface Endpoints {
 }
 
 /** The part of Play's status that the process of the stand-ins measures. */
-export interface Figures extends Pick<PlayStatus, 'measuredAt' | 'scaledDown' | 'flows' | 'streams' | 'balance'> {
+export interface Figures extends Pick<
+  PlayStatus,
+  'measuredAt' | 'scaledDown' | 'flows' | 'streams' | 'balance' | 'times'
+> {
   services: Pick<PlayedService, 'name' | 'sent' | 'sentPerSecond' | 'handled' | 'handledPerSecond'>[];
 }
 
@@ -32,13 +40,17 @@ export interface Figures extends Pick<PlayStatus, 'measuredAt' | 'scaledDown' | 
  */
 export interface Requests {
   open(endpoints: Endpoints): Promise<null>;
-  /** Pauses the publishers until the next `play`, so that no message is on its way while the servers are changed. */
+  /** Pauses all that publish until the next `play`, so that no message is on its way while the servers are changed. */
   hold(input: null): Promise<null>;
   /**
    * Applies a plan and the settings of the stand-ins, and resolves when they are in effect. With `plan: null`, the
    * current plan stays.
    */
-  play(input: { plan: PlayPlan | null; renames: Rename[]; knobs: [service: string, knobs: Knobs][] }): Promise<Figures>;
+  play(input: {
+    plan: PlayPlan | null;
+    renames: Rename[];
+    knobs: [service: string, set: Partial<Knobs>][];
+  }): Promise<Figures>;
   sendOne(input: {
     subject: string;
     concrete: string | null;

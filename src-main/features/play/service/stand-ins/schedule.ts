@@ -4,7 +4,7 @@ import { placeholdersByName } from '#features/design/model/placeholder.ts';
 import type { Ledger } from '../../model/ledger/ledger.ts';
 import type { Publication, PlayPlan } from '../../model/plan.ts';
 import type { PlayStatus } from '../../model/status.ts';
-import { composerOf, type Composed } from './compose.ts';
+import { composerOf, type Compose } from './compose.ts';
 import type { Sender } from './sender.ts';
 import type { StandIn } from './stand-in.ts';
 
@@ -23,7 +23,7 @@ const MIN_PER_SECOND = 200;
 export interface PacedPublication {
   publication: Publication;
   standIn: StandIn;
-  compose(count: number): Composed;
+  compose: Compose;
   perSecond: number;
   pacer: Pacer;
   /** The stream from which the publication's last message expected an ack; `null` if there was none. */
@@ -36,6 +36,7 @@ export interface PacedPublication {
  */
 export class Schedule {
   publications: PacedPublication[] = [];
+  #byKey = new Map<string, PacedPublication>();
   readonly #ledger: Ledger;
   readonly #sender: Sender;
   /**
@@ -86,7 +87,7 @@ export class Schedule {
   }
 
   use({ publications, placeholders }: PlayPlan, standInOf: (publication: Publication) => StandIn): void {
-    const before = new Map(this.publications.map((paced) => [paced.publication.key, paced]));
+    const before = this.#byKey;
     const byName = placeholdersByName(placeholders);
     this.publications = publications.map((publication) => {
       const standIn = standInOf(publication);
@@ -96,9 +97,19 @@ export class Schedule {
       const compose = known?.publication === publication ? known.compose : composerOf(publication, byName);
       return { publication, standIn, compose, perSecond, pacer, stream: null };
     });
+    this.#byKey = new Map(this.publications.map((paced) => [paced.publication.key, paced]));
     this.#wanted = this.publications.reduce((sum, { perSecond }) => sum + perSecond, 0);
     const bytes = this.publications.reduce((sum, { perSecond, publication }) => sum + perSecond * publication.size, 0);
     this.#maxShare = Math.min(1, MAX_PER_SECOND / this.#wanted, MAX_BYTES_PER_SECOND / bytes);
+  }
+
+  /** An edit can remove a publication while a handler is about to send it. */
+  composerOf(publication: Publication): Compose {
+    return this.#byKey.get(publication.key)?.compose ?? composerOf(publication, new Map());
+  }
+
+  get isPaused(): boolean {
+    return this.#tickedAt === null;
   }
 
   pause(): void {
@@ -133,7 +144,7 @@ export class Schedule {
         }
         this.#sent += 1;
         const { id, count } = this.#ledger.nextId(publication);
-        paced.stream = this.#sender.send(standIn, instance, publication, id, paced.compose(count), now);
+        paced.stream = this.#sender.send({ standIn, instance, publication, id, message: paced.compose(count) }, now);
       }
     }
     if (now - this.#adjusted.at >= ADJUST_EVERY_MS) this.#adjust(now);

@@ -5,9 +5,11 @@ import type { PublishError } from '../../model/explain-loss.ts';
 import type { Ledger } from '../../model/ledger/ledger.ts';
 import type { Publication } from '../../model/plan.ts';
 import type { PlayedStream } from '../../model/status.ts';
+import { OpenRequests } from '../../model/timing/open-requests.ts';
+import type { Origin } from '../../model/timing/timings.ts';
 import type { Composed } from './compose.ts';
 import type { Instance } from './instance.ts';
-import { FOLLOWED_MARK, ID_HEADER } from './protocol.ts';
+import { CAUSE_HEADER, ERROR_HEADER, FOLLOWED_MARK, ID_HEADER } from './protocol.ts';
 import type { StandIn } from './stand-in.ts';
 
 /** The maximum number of unacked messages per stream. At this limit, the stream's publishers send no new messages. */
@@ -18,12 +20,24 @@ const MIN_GAP_MS = 1_000;
  * for: no responders; JetStream is not available or not enabled yet; an earlier attempt is still in process.
  */
 const NO_REFUSAL = new Set([503, 10008, 10039, 10076, 10158]);
+/** The token of a reply subject that tells the reply to a request from the ack of a stream. */
+const REPLY = 'reply';
 const TOO_LARGE = { isRefusal: true, text: 'the message is larger than max_payload of the server' };
 
-interface Unacked {
-  id: number;
+/** A message that a stand-in sends. */
+export interface Sending {
   standIn: StandIn;
+  instance: Instance;
+  publication: Publication;
+  id: number;
   message: Composed;
+  origin?: Origin | null;
+  /** Called once: when the ack or the reply has come or has failed to, and at once if neither is due. */
+  onEnd?: (isDone: boolean) => void;
+}
+
+interface Unacked {
+  sending: Sending;
   stops: Stop[];
   /** The last error with which an attempt was answered. */
   error: PublishError | null;
@@ -51,12 +65,16 @@ type Attempt = Ended['message'];
  * arrives. Any other message is sent once.
  */
 export class Sender {
+  readonly requests: OpenRequests;
+  /** How many first messages wait for their ack. */
+  unackedFirst = 0;
   readonly #ledger: Ledger;
   readonly #queues: Queue[] = [];
   readonly #byStream = new Map<string, Queue>();
 
   constructor(ledger: Ledger) {
     this.#ledger = ledger;
+    this.requests = new OpenRequests(ledger);
   }
 
   get unacked(): number {
@@ -81,42 +99,45 @@ export class Sender {
   }
 
   /** Publishes a message. Returns the name of the stream that must ack it; `null` if no ack is expected. */
-  send(
-    standIn: StandIn,
-    instance: Instance,
-    publication: Publication,
-    id: number,
-    message: Composed,
-    now: number,
-  ): string | null {
+  send(sending: Sending, now: number): string | null {
+    const { standIn, instance, publication, id, message, origin, onEnd } = sending;
     const ledger = this.#ledger;
-    const stops = ledger.send(id, message.subject, now);
+    const stops = ledger.send(id, message.subject, now, origin);
     standIn.sent.total += 1;
+
     const tracked = ledger.streams.get(stops[0]?.stream ?? '');
     if (tracked === undefined || tracked.stream.config['no_ack'] === true) {
-      const reply = publication.kind === 'request' ? `${instance.inbox}.reply.${id}` : undefined;
-      if (this.#publish(instance, id, message, reply, false)) ledger.published(id, stops, 'unknown', now);
-      else ledger.published(id, stops, 'failed', now, TOO_LARGE);
+      const reply = publication.kind === 'request' ? `${instance.inbox}.${REPLY}.${id}` : undefined;
+      const isSent = this.#publish(instance, id, message, reply, false);
+      ledger.published(id, stops, isSent ? 'unknown' : 'failed', now, isSent ? null : TOO_LARGE);
+      if (!isSent || reply === undefined) onEnd?.(isSent);
+      else this.requests.add(publication, id, { sentAt: now, isWanted: () => !instance.isLeaving, onEnd });
       return null;
     }
+
     const queue = this.#queueOf(tracked.stream.name);
     const attempt = queue.outbox.take(now);
     const { lastSeq, generation } = tracked;
-    queue.unacked.set(attempt.seq, { id, standIn, message, stops, error: null, before: { lastSeq, generation } });
+    queue.unacked.set(attempt.seq, { sending, stops, error: null, before: { lastSeq, generation } });
     standIn.unacked += 1;
+    if (!publication.isCaused) this.unackedFirst += 1;
     queue.gaps.expect(epochNow());
     this.#attempt(queue, attempt, instance, now);
     return queue.stream;
   }
 
   /**
-   * Handles a stream's reply to a publish. The first argument has the last tokens of the reply subject: the numbers of
+   * Handles the reply to a request, or that of a stream to a publish. The first argument has the last tokens of the reply subject: the numbers of
    * the queue, the message and the attempt.
    */
   onReply([number, seq, attempt]: string[], reply: Msg): void {
+    const now = performance.now();
+    if (number === REPLY) {
+      const isError = reply.headers !== undefined && (reply.headers.hasError || reply.headers.has(ERROR_HEADER));
+      return this.requests.replied(Number(seq), isError, now);
+    }
     const queue = this.#queues[Number(number)];
     if (queue === undefined) return;
-    const now = performance.now();
     const answer = readAnswer(reply.headers?.code ?? 0, reply.data);
     const unacked = queue.unacked.get(Number(seq));
     if (unacked && answer.kind !== 'ack' && answer.code !== undefined)
@@ -131,7 +152,7 @@ export class Sender {
       if (queue.outbox.inFlight === 0) continue;
       for (const ended of queue.outbox.expire(now)) this.#end(queue, ended, now);
       for (const attempt of queue.outbox.due(now)) {
-        const { standIn, message } = queue.unacked.get(attempt.seq) ?? {};
+        const { standIn, message } = queue.unacked.get(attempt.seq)?.sending ?? {};
         const instance = standIn?.nextInstance();
         const subject = message && this.#ledger.routes.mapped(message.subject);
         const isStillStored = subject && this.#ledger.routes.stops(subject)[0]?.stream === queue.stream;
@@ -149,7 +170,8 @@ export class Sender {
     const unacked = queue.unacked.get(attempt.seq);
     if (unacked === undefined) return;
     const reply = `${instance.inbox}.${queue.number}.${attempt.seq}.${attempt.attempts + 1}`;
-    if (this.#publish(instance, unacked.id, unacked.message, reply, true)) queue.outbox.attempted(attempt, now);
+    if (this.#publish(instance, unacked.sending.id, unacked.sending.message, reply, true))
+      queue.outbox.attempted(attempt, now);
     else {
       unacked.error = TOO_LARGE;
       this.#abandon(queue, attempt, now);
@@ -177,7 +199,9 @@ export class Sender {
         headers.set('Nats-Rollup', 'sub');
         connection.publish(message.chunk.subject, message.chunk.payload, { headers });
       }
-      headers.set(ID_HEADER, message.isFollowed ? `${id}${FOLLOWED_MARK}` : String(id));
+      headers.set(ID_HEADER, message.traceparent ? `${id}${FOLLOWED_MARK}` : String(id));
+      if (message.traceparent) headers.set('traceparent', message.traceparent);
+      if (message.cause) headers.set(CAUSE_HEADER, message.cause);
       if (isAcked) headers.set('Nats-Msg-Id', String(id));
       connection.publish(message.subject, message.payload, { headers, ...(reply && { reply }) });
       return true;
@@ -189,9 +213,11 @@ export class Sender {
   #end(queue: Queue, ended: Ended | null, now: number): void {
     const unacked = ended && queue.unacked.get(ended.message.seq);
     if (!ended || !unacked) return;
-    const { id, standIn, stops, error, before } = unacked;
+    const { sending, stops, error, before } = unacked;
+    const { id, standIn, publication, onEnd } = sending;
     queue.unacked.delete(ended.message.seq);
     standIn.unacked -= 1;
+    if (!publication.isCaused) this.unackedFirst -= 1;
     const { ack, outcome } = ended;
     if (ack !== null || error?.isRefusal || queue.outbox.inFlight === 0) {
       const { gap } = queue.gaps.acked(epochNow(), queue.outbox.inFlight) ?? {};
@@ -204,6 +230,7 @@ export class Sender {
     if (ack && ack.sequence <= before.lastSeq && tracked?.generation === before.generation) tracked.restart(now);
     if (ack) this.#ledger.published(id, stops, ack.sequence, now);
     else this.#ledger.published(id, stops, outcome === 'indeterminate' ? 'unknown' : 'failed', now, error);
+    onEnd?.(ack !== null);
   }
 
   #queueOf(stream: string): Queue {

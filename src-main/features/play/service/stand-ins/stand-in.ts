@@ -1,12 +1,18 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Msg, NatsConnection } from '@nats-io/nats-core';
+import type { NatsConnection } from '@nats-io/nats-core';
 import { waitUntil } from '#broker/wait/index.ts';
 import { STAND_IN_NAME } from '#domain/access/play-account.ts';
 import { Counter } from '../../model/ledger/flow-meter.ts';
 import type { Ledger } from '../../model/ledger/ledger.ts';
 import type { LineLedger } from '../../model/ledger/line-ledger.ts';
-import { DEFAULT_KNOBS } from '../../model/status.ts';
-import { Instance, type InstanceOwner } from './instance.ts';
+import { knobsOf } from '../../model/plan-stand-ins.ts';
+import type { PlanHandler, PlanOutput, PlanStandIn, Publication } from '../../model/plan.ts';
+import { DEFAULT_KNOBS, type Knobs } from '../../model/status.ts';
+import type { Timings } from '../../model/timing/timings.ts';
+import type { Compose } from './compose.ts';
+import { Handlers, type Cause } from './handlers.ts';
+import { Instance } from './instance.ts';
+import type { Sender, Sending } from './sender.ts';
 
 /**
  * How long `run` waits for new instances to connect. After that they keep trying in the background, for example while
@@ -17,18 +23,24 @@ const LAST_ACKS_TIMEOUT_MS = 1_000;
 
 export interface StandInOptions {
   ledger: Ledger;
+  timings: Timings;
+  sender: Sender;
+  composerOf(publication: Publication): Compose;
   connect(name: string): Promise<NatsConnection>;
-  onReply(tokens: string[], message: Msg): void;
 }
 
 /** The stand-in for one service, with its instances. */
-export class StandIn implements InstanceOwner {
+export class StandIn {
   name: string;
   readonly ledger: Ledger;
-  readonly onReply: StandInOptions['onReply'];
+  readonly timings: Timings;
+  readonly sender: Sender;
   readonly sent = new Counter(performance.now());
   readonly handled = new Counter(performance.now());
   knobs = DEFAULT_KNOBS;
+  /** The knobs that the user has set. */
+  set: Partial<Knobs> = {};
+  handlers = new Handlers([]);
   /** How many of its publishes wait for their ack. */
   unacked = 0;
   /**
@@ -37,16 +49,44 @@ export class StandIn implements InstanceOwner {
    */
   isStarting = false;
   readonly instances: Instance[] = [];
-  readonly #connect: StandInOptions['connect'];
+  readonly #options: StandInOptions;
+  #planned: PlanStandIn | undefined;
   #lines: readonly LineLedger[] = [];
   #connecting = 0;
   #turn = 0;
 
-  constructor(name: string, { ledger, connect, onReply }: StandInOptions) {
+  constructor(name: string, options: StandInOptions) {
     this.name = name;
-    this.ledger = ledger;
-    this.onReply = onReply;
-    this.#connect = connect;
+    this.ledger = options.ledger;
+    this.timings = options.timings;
+    this.sender = options.sender;
+    this.#options = options;
+  }
+
+  /** Takes what the design says of the service, and what the user has set. Call `run` afterwards. */
+  use(planned: PlanStandIn | undefined, set: Partial<Knobs>): void {
+    if (planned !== this.#planned) this.handlers = new Handlers(planned?.handlers ?? []);
+    this.#planned = planned;
+    this.set = set;
+    this.knobs = knobsOf(planned, set);
+  }
+
+  /** Sends one output of a handler. */
+  sendOutput(
+    handler: PlanHandler,
+    { publication }: PlanOutput,
+    cause: Cause,
+    sending: Pick<Sending, 'instance' | 'origin' | 'onEnd'>,
+    now: number,
+  ): void {
+    const { id, count } = this.ledger.nextId(publication);
+    const message = {
+      ...this.#options.composerOf(publication)(count, cause),
+      cause: cause.cause,
+      traceparent: cause.traceparent,
+    };
+    this.ledger.flows.counter(handler.element, publication.element, now).total += 1;
+    this.sender.send({ standIn: this, publication, id, message, ...sending }, now);
   }
 
   get isActive(): boolean {
@@ -70,7 +110,10 @@ export class StandIn implements InstanceOwner {
     if (leaving.length > 0) {
       await Promise.all(leaving.map((instance) => instance.stopReading()));
       for (const line of lines) line.unsubscribedAt = performance.now();
-      if (!this.isActive) await waitUntil(() => this.unacked === 0, { timeoutMs: LAST_ACKS_TIMEOUT_MS, everyMs: 5 });
+      await waitUntil(() => (this.isActive ? leaving.every(({ worker }) => worker.isSettled) : this.unacked === 0), {
+        timeoutMs: LAST_ACKS_TIMEOUT_MS,
+        everyMs: 5,
+      });
       await Promise.all(this.instances.splice(this.#wanted).map((instance) => instance.close()));
     }
     for (const instance of this.instances) instance.read(lines);
@@ -87,10 +130,10 @@ export class StandIn implements InstanceOwner {
 
   async #open(): Promise<void> {
     const number = this.instances.length + (this.#connecting += 1);
-    const connection = await this.#connect(`${STAND_IN_NAME} ${this.name || 'publisher'} ${number}`);
+    const connection = await this.#options.connect(`${STAND_IN_NAME} ${this.name || 'publisher'} ${number}`);
     this.#connecting -= 1;
     if (this.instances.length >= this.#wanted) return connection.close();
-    const instance = new Instance(connection, this);
+    const instance = new Instance(connection, this, this.instances.length);
     instance.read(this.#lines);
     this.instances.push(instance);
   }

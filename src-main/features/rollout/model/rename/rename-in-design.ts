@@ -22,9 +22,15 @@ export function renameInDesign(design: Design, renaming: Renaming): { change: Ch
       isSubset(toPattern(subject), renaming.from) ? [[subject, renamedTokens(subject, renaming)] as const] : [],
     ),
   );
-  const { subjects, placeholders, notes } = applyChange(design, renameSubjects(design, tokens, title)).design;
+  const { subjects, placeholders, notes, services } = applyChange(design, renameSubjects(design, tokens, title)).design;
   const assets: FollowedNames[] = [];
-  const next = { ...withNewNamesIn(design, renaming, assets), subjects, placeholders, notes };
+  const next = {
+    ...withNewNamesIn(design, renaming, assets),
+    subjects,
+    placeholders,
+    notes,
+    ...(services && { services }),
+  };
   return {
     change: changeBetween(design, next, title),
     names: [

@@ -2,6 +2,7 @@ import { connect } from '@nats-io/transport-node';
 import { clientOptions } from '#broker/login/index.ts';
 import type { InputOf, OutputOf } from '#features/contracts.ts';
 import type { DesignTraffic } from '#features/design/model/design.ts';
+import { withFlows } from '#features/design/model/flow/with-flows.ts';
 import { printDesign } from '#features/design/model/text/print.ts';
 import type { DesignReader } from '#features/design/service/design-reader.ts';
 import type { Target } from '#features/target/service/target.ts';
@@ -49,7 +50,7 @@ export function serveSampling({ reader, target, applier, clientUrls }: SamplingP
   }
 
   async function simulate(input: InputOf<'design.simulate'>): Promise<null> {
-    const planned = await reader.read(input.design);
+    const planned = withFlows(await reader.read(input.design));
     if (simulation.isRunning) throw rolloutError('simulation-running', {});
     if (!planned.subjects.some((subject) => (subject.rate ?? 0) > 0))
       throw rolloutError('design-idle', { id: planned.name });

@@ -10,6 +10,7 @@ import { natsError } from '#domain/nats-errors.ts';
 import { checkSubject, describeSubjectProblem, subjectMatches } from '#domain/subject/subject.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { InputOf } from '#features/contracts.ts';
+import { withFlows } from '#features/design/model/flow/with-flows.ts';
 import { printDesign } from '#features/design/model/text/print.ts';
 import type { DesignReader } from '#features/design/service/design-reader.ts';
 import { asText } from '#features/kv/service/import/parsed-key.ts';
@@ -173,7 +174,7 @@ export class TrafficService {
       });
     }
     const { reader } = this.#options;
-    const design = plan === null ? null : await reader.read(plan);
+    const design = plan === null ? null : withFlows(await reader.read(plan));
     const own = name === undefined ? null : (await reader.parse(observed.text)).design;
     const text = own === null || name === undefined ? observed.text : printDesign({ ...own, name });
     return { ...observed, text, ...againstPlan(observed.rows, design) };

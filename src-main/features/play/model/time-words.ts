@@ -1,0 +1,64 @@
+import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { formatLength } from '#domain/text/elapsed.ts';
+import { rateText } from '#features/design/model/system/drawing.ts';
+import type { PlayTimes, Requests, Stage, TimeLimit, Way } from './times.ts';
+
+/** A `within` is kept if no more than this share of the messages take longer. */
+const MAX_LATE = 0.01;
+
+/** Sentences about the limits of time that a design has broken, and about callers that a replier has kept waiting. */
+export function brokenTimes({ limits, requests }: PlayTimes): string[] {
+  return [
+    ...limits.filter(({ late, of }) => late > of * MAX_LATE).map(describeLimit),
+    ...requests.filter(({ tooSlow }) => tooSlow > 0).map(describeTimeouts),
+  ];
+}
+
+/** Sentences about the times that break nothing: the fastest growing backlog, other timeouts, and the longest chain. */
+export function timeRemarks({ stages, ways, requests }: PlayTimes): string[] {
+  const [behind] = stages
+    .filter(({ growthPerSecond }) => growthPerSecond > 0)
+    .toSorted((a, b) => b.growthPerSecond - a.growthPerSecond);
+  const chain = ways.find(({ isChain }) => isChain);
+  return [
+    ...(behind
+      ? [
+          `${behind.service} falls behind by ${rateText(behind.growthPerSecond)}${behind.instancesNeeded === null || behind.handledPerSecond === 0 ? '' : `: it needs ${formatCountOf(behind.instancesNeeded, 'instance')}`}.`,
+        ]
+      : []),
+    ...requests
+      .filter(({ timedOut, tooSlow }) => timedOut > 0 && tooSlow === 0)
+      .slice(0, 1)
+      .map(describeTimeouts),
+    ...(chain
+      ? [`${nameOfWay(chain)} takes ${formatLength(chain.totalMs.median)}, p99 ${formatLength(chain.totalMs.p99)}.`]
+      : []),
+  ];
+}
+
+/** "api to mailer". */
+export function nameOfWay({ from, subject, to }: Way): string {
+  return `${from ?? subject} to ${to}`;
+}
+
+/** What the backlog of a stage does, in a few words: "grows by 6/s". Empty if it has none to speak of. */
+export function describeBacklog({ backlog, growthPerSecond: growth, drainMs }: Stage): string {
+  if (growth < 0) return `drains in ${formatLength(drainMs)}`;
+  const drains = drainMs === null ? '' : `${formatLength(drainMs)} of work`;
+  if (growth > 0) return [`grows by ${rateText(growth)}`, drains].filter(Boolean).join(', ');
+  return backlog > 0 && Number(drainMs) >= 1_000 ? `stays, ${drains}` : '';
+}
+
+/** What the callers of a request have got: "812 answered in 3 ms, p99 9 ms; 2 timed out". */
+export function describeRequests({ answered, failed, timedOut, replyMs }: Requests): string {
+  const time = replyMs === null ? '' : ` in ${formatLength(replyMs.median)}, p99 ${formatLength(replyMs.p99)}`;
+  return `${formatCount(answered)} answered${time}; ${formatCount(timedOut)} timed out${failed > 0 ? `; ${formatCount(failed)} failed` : ''}`;
+}
+
+function describeLimit({ subject, withinMs, late, of }: TimeLimit): string {
+  return `${formatCount(late)} of ${formatCountOf(of, 'message')} of ${subject} took longer than ${formatLength(withinMs)}.`;
+}
+
+function describeTimeouts({ subject, timeoutMs, answered, failed, timedOut }: Requests): string {
+  return `${formatCount(timedOut)} of ${formatCountOf(answered + failed + timedOut, 'request')} on ${subject} timed out after ${formatLength(timeoutMs)}.`;
+}
