@@ -11,11 +11,10 @@ export function followOnMap(design: Design, follow: (element: string) => string 
   const { map } = design;
   if (!map) return design;
   const places = Object.entries(map.places ?? {}).flatMap(([key, position]) => {
-    // The key of a service's card starts with `publisher` or `reader`, because a service can be drawn in both columns.
-    // Keep that prefix.
-    const side = /^(?:publisher|reader) /.exec(key)?.[0] ?? 'service ';
-    const next = follow(key.replace(/^(?:publisher|reader) /, 'service '));
-    return next === null ? [] : [[next.replace(/^service /, side), position] as const];
+    // A box has a place in each layout, and a service one in both columns. The prefix of the key says which.
+    const [, layout = '', side = 'service '] = /^(flow )?(publisher |reader )?/.exec(key) ?? [];
+    const next = follow(key.slice(layout.length).replace(/^(?:publisher|reader) /, 'service '));
+    return next === null ? [] : [[layout + next.replace(/^service /, side), position] as const];
   });
   const groups = Object.entries(map.groups ?? {})
     .map(([name, members]) => [name, members.flatMap((member) => follow(member) ?? [])] as const)

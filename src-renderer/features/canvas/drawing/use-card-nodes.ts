@@ -25,7 +25,7 @@ export function useCardNodes({ drawing, chosen, emphasis, layOutWith, onMove }: 
   const [framed, setFramed] = useState<ReadonlySet<string> | null>(null);
   const isFraming = useRef(false);
   const shown = useMemo(
-    () => (held ? layOutWith({ [held.card.key]: held.position }) : drawing),
+    () => (held ? layOutWith({ [placeKeyOf(held.card)]: held.position }) : drawing),
     [held, layOutWith, drawing],
   );
   const resting = useMemo(() => {

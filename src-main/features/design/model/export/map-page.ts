@@ -1,10 +1,12 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import { svgText } from '#domain/text/svg-text.ts';
 import type { Design } from '../document.ts';
+import { hasHandlers } from '../flow/handlers.ts';
 import { layOutByDomain } from '../system/by-domain.ts';
 import { layOutByService } from '../system/by-service.ts';
 import { wholeSvg } from '../system/draw.ts';
 import { rateText, type Item, type Drawing } from '../system/drawing.ts';
+import { layOutByFlow } from '../system/flow/by-flow.ts';
 import { PAPER, THEMED } from '../system/palette.ts';
 import { shape, shapeText, type Shape } from '../system/shape.ts';
 import { partOf, systemOf, type Route, type System, type ElementId } from '../system/system.ts';
@@ -13,11 +15,11 @@ import { webPage } from './web-page.ts';
 const WIDTH = 1280;
 
 /**
- * Draws the system map as SVG, with the subjects grouped by domain. Shows the names of all subjects if they fit on a
- * page.
+ * Draws the system map as SVG: by flow if the design has handlers, and else with the subjects grouped by domain.
  */
 export function mapSvg(design: Design): string {
-  return `${shapeText(wholeSvg(overview(systemOf(design), design), `System map of ${design.name}`, { palette: PAPER }))}\n`;
+  const drawing = (hasHandlers(design) ? byFlow : overview)(systemOf(design), design);
+  return `${shapeText(wholeSvg(drawing, `System map of ${design.name}`, { palette: PAPER }))}\n`;
 }
 
 /**
@@ -44,6 +46,7 @@ export function mapPage(design: Design): string {
   return webPage(`System map of ${design.name}`, [
     `<p>${svgText((design.description ?? '').replaceAll('\n', ' '))} ${counts.join(', ')}.</p>`,
     `<nav aria-label="Domains">${domains.map(link).join('')}</nav>`,
+    ...(hasHandlers(design) ? [drawn(byFlow(system, design), 'By flow'), '<h2>By domain</h2>'] : []),
     drawn(overview(system, design), 'By domain'),
     ...(system.services.length === 0
       ? []
@@ -79,4 +82,8 @@ export function mapPage(design: Design): string {
 
 function overview(system: System, { map }: Design): Drawing {
   return layOutByDomain(system, { width: WIDTH, height: system.subjects.length <= 16 ? Infinity : 900 }, map?.places);
+}
+
+function byFlow(system: System, { map }: Design): Drawing {
+  return layOutByFlow(system, { width: WIDTH, height: Infinity }, map?.places);
 }

@@ -1,7 +1,7 @@
 import type { Design, MapArrangement, PlannedService } from '../document.ts';
 import type { Change } from '../edit/change.ts';
 import { serviceNames } from './consumer-readers.ts';
-import { round, within, type Card, type Size } from './drawing.ts';
+import { placeKeyOf, round, within, type Card, type Size } from './drawing.ts';
 import type { ElementId } from './system.ts';
 
 /**
@@ -14,7 +14,7 @@ export function positionAfter(card: Card, { width, height }: Size, right: number
 }
 
 export function moveCard({ map }: Design, card: Card, position: number[]): Change {
-  return arranged(`Move ${card.label}`, { ...map, places: { ...map?.places, [card.key]: position } });
+  return arranged(`Move ${card.label}`, { ...map, places: { ...map?.places, [placeKeyOf(card)]: position } });
 }
 
 export function forgetPositions({ map }: Design): Change {

@@ -212,7 +212,8 @@ function ownerOf(subjects: readonly Subject[]): string {
   return `${mostFrequent(owners) ?? ''}${others > 0 ? ` +${others}` : ''}`;
 }
 
-function subjectPart({ name, planned, rate, isUnplanned }: Subject, form: Part['form']): Part {
+/** Creates the part of a card for one subject, without position and size. */
+export function subjectPart({ name, planned, rate, isUnplanned }: Subject, form: Part['form']): Part {
   const facts = [planned.durability, rateText(rate), isUnplanned && 'not in the design'].filter(Boolean);
   return {
     ...BLANK,

@@ -1,16 +1,16 @@
 import {
   MARGIN,
   round,
-  shortened,
   textWidth,
   TWO_LINES,
   type Card,
-  type Font,
   type Item,
   type Link,
   type Part,
   type Drawing,
 } from './drawing.ts';
+import { doubleLine, drawFlowLines, flowLegend, flowRow } from './flow/draw-flow.ts';
+import { iconAt, ICONS, words, type Type } from './lettering.ts';
 import type { Palette } from './palette.ts';
 import { shape, type Shape } from './shape.ts';
 import type { Route, ElementId } from './system.ts';
@@ -43,18 +43,6 @@ export function emphasisOn(routes: readonly Route[], elements: readonly ElementI
   };
 }
 
-/** The icon paths, on a 16 × 16 grid like the icons of the window. */
-const ICONS = {
-  stream: 'M2 4h12M2 8h12M2 12h8',
-  'KV bucket': 'M2.2 11a2.8 2.8 0 1 0 5.6 0a2.8 2.8 0 1 0-5.6 0M7 9 13.5 2.5M11 5l2.2 2.2',
-  'object bucket': 'M8 1.7 13.6 4.8v6.4L8 14.3 2.4 11.2V4.8zM2.6 5 8 8l5.4-3M8 8v6',
-  'loss-critical': 'M8 1.6 13.2 3.4v4c0 3.4-2.3 5.7-5.2 6.9-2.9-1.2-5.2-3.5-5.2-6.9v-4zM5.4 7.8l1.9 1.9 3.4-3.7',
-  'loss-tolerant': 'M2.2 8a5.8 5.8 0 1 0 11.6 0a5.8 5.8 0 1 0-11.6 0',
-  consumer: 'M4 3v5.5h8M9.5 6 12 8.5 9.5 11',
-  down: 'M5 1.8h6L14.2 5v6L11 14.2H5L1.8 11V5zM5.7 5.7l4.6 4.6M10.3 5.7l-4.6 4.6',
-  late: 'M8 2 14.5 13.5h-13zM8 6.5v3.2M8 11.4v.2',
-};
-
 /** Converts a laid-out system map to SVG shapes, ordered from back to front. */
 export function draw(drawing: Drawing, style: Style): Shape[] {
   return [drawLines(drawing, style), ...drawing.cards.flatMap((card) => drawCard(card, style))];
@@ -66,8 +54,9 @@ export function drawCard(card: Card, style: Style): Shape[] {
 }
 
 /** The lines with their labels, and the captions of the columns. */
-export function drawLines({ links, columns }: Drawing, style: Style): Shape {
+export function drawLines({ links, columns, isFlow }: Drawing, style: Style): Shape {
   const { palette: c } = style;
+  if (isFlow) return drawFlowLines(links, (link) => (style.emphasis ? toneOfLink(link, style.emphasis) : 'plain'), c);
   // The more lines there are, the lighter they are drawn, so that their crossings stay readable.
   const opacity = links.length > 150 ? 0.36 : links.length > 60 ? 0.46 : 0.6;
   const lines = links.map((link) => ({ link, tone: toneOf(link.routes, style.emphasis?.routes) }));
@@ -99,7 +88,8 @@ export function drawLines({ links, columns }: Drawing, style: Style): Shape {
 }
 
 /** The legend of the lines. Its height is `LEGEND`. */
-export function legend({ cards, links }: Drawing, y: number, c: Palette, rates = 'planned rate'): Shape {
+export function legend({ cards, links, isFlow }: Drawing, y: number, c: Palette, rates = 'planned rate'): Shape {
+  if (isFlow) return flowLegend(links, y + LEGEND / 2, c);
   const hasRates = links.some((link) => link.routes.some((route) => route.subject.rate !== null));
   const dashes = { stroke: c['line-control'], 'stroke-width': 1.3, 'stroke-dasharray': '5 3' };
   const marks = { stroke: c.critical, 'stroke-width': 10, 'stroke-dasharray': '5 3' };
@@ -107,6 +97,9 @@ export function legend({ cards, links }: Drawing, y: number, c: Palette, rates =
     ['Loss-critical', { stroke: c.critical, 'stroke-width': 3 }],
     ['May be lost, or not declared', { stroke: c['line-control'], 'stroke-width': 3 }],
     ...(links.some((link) => link.isCore) ? [['Core NATS, no stream', dashes] as const] : []),
+    ...(links.some((link) => link.isRequest)
+      ? [['Request and reply', { stroke: c['line-control'], 'stroke-width': 1, d: `M0 -1.5h21m-21 3h21` }] as const]
+      : []),
     ...(hasRates ? [[`Width: ${rates}`, { stroke: c['line-control'], 'stroke-width': 7 }] as const] : []),
     ...(cards.some((card) => [card, ...card.parts].some((item) => item.isUnplanned))
       ? [['Not in the design', { ...dashes, stroke: c.cut, 'stroke-width': 10 }] as const]
@@ -118,7 +111,7 @@ export function legend({ cards, links }: Drawing, y: number, c: Palette, rates =
     const at = x;
     x += 44 + textWidth(text, 11, 'ui');
     return [
-      shape('path', { d: `M${round(at)} ${y + LEGEND / 2}h21`, opacity: 0.7, ...stroke }),
+      shape('path', { d: 'M0 0h21', transform: `translate(${round(at)} ${y + LEGEND / 2})`, opacity: 0.7, ...stroke }),
       words(text, at + 28, y + LEGEND / 2, Infinity, { size: 11, fill: c['text-3'] }, c),
     ];
   });
@@ -127,8 +120,8 @@ export function legend({ cards, links }: Drawing, y: number, c: Palette, rates =
 
 export const LEGEND = 28;
 
-/** Returns the drawing and its legend as a standalone SVG. */
-export function wholeSvg(drawing: Drawing, title: string, style: Style, rates?: string): Shape {
+/** Returns the drawing and its legend as a standalone SVG, with the shapes `above` on top. */
+export function wholeSvg(drawing: Drawing, title: string, style: Style, rates?: string, above: Shape[] = []): Shape {
   const { width } = drawing;
   const height = drawing.height + LEGEND;
   const frame = { xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox: `0 0 ${width} ${height}` };
@@ -136,6 +129,7 @@ export function wholeSvg(drawing: Drawing, title: string, style: Style, rates?: 
     shape('title', {}, title),
     shape('rect', { width, height, fill: style.palette['bg-canvas'] }),
     ...draw(drawing, style),
+    ...above,
     legend(drawing, drawing.height - 6, style.palette, rates),
   ]);
 }
@@ -146,12 +140,21 @@ function toneOf<T>(own: readonly T[], tones: ReadonlyMap<T, Tone | 'lit'> | unde
   return found.has('down') ? 'down' : found.has('late') ? 'late' : found.has('lit') ? 'lit' : null;
 }
 
+/** A link without routes, such as a put, is lit if both its ends are. */
+function toneOfLink({ routes, lines }: Link, emphasis: Emphasis): Tone | 'lit' | null {
+  if (routes.length > 0) return toneOf(routes, emphasis.routes);
+  return lines.some(({ from, to }) => emphasis.elements.has(from) && emphasis.elements.has(to)) ? 'lit' : null;
+}
+
 function line(link: Link, tone: Tone | 'lit' | null, opacity: number, c: Palette): Shape {
   const { path, width, arrow } = link;
   const colour = tone === 'down' || tone === 'late' ? c[tone] : link.isCritical ? c.critical : c['line-control'];
   // Grey is lighter than the other colours, so give it more opacity.
   const seen = Math.min(1, round(opacity * (colour === c['line-control'] ? 14 : 10)) / 10);
-  const shapes = [...(link.title === '' ? [] : [shape('title', {}, link.title)]), ...strokes(path, width, link.isCore)];
+  const shapes = [
+    ...(link.title === '' ? [] : [shape('title', {}, link.title)]),
+    ...(link.isRequest ? doubleLine(path, Math.max(1, width - 2), c) : strokes(path, width, link.isCore)),
+  ];
   if (arrow) {
     const size = round(3 + width * 0.55);
     const transform = `translate(${round(arrow.x)} ${round(arrow.y)}) rotate(${round((arrow.angle * 180) / Math.PI)})`;
@@ -178,6 +181,8 @@ function cardShape(card: Card, style: Style): Shape {
   const isHit = tone === 'down' || tone === 'late';
   const isChosen = style.chosen?.has(card.key) === true;
   const isBack = Boolean(style.emphasis) && tone === null;
+  const isFlow = card.placeKey !== undefined;
+  const unplanned = isFlow ? 'late' : 'cut';
   const edge = isBack
     ? c['line-1']
     : isStore
@@ -196,11 +201,11 @@ function cardShape(card: Card, style: Style): Shape {
       : isHit
         ? c[`${tone}-tint`]
         : card.isUnplanned
-          ? c['cut-tint']
+          ? c[`${unplanned}-tint`]
           : kind === 'external'
             ? c['bg-canvas']
             : c['bg-surface'],
-    stroke: isChosen ? c.accent : isHit ? c[tone] : card.isUnplanned ? c.cut : edge,
+    stroke: isChosen ? c.accent : isHit ? c[tone] : card.isUnplanned ? c[unplanned] : edge,
     'stroke-width': isChosen ? 2 : 1,
     'stroke-dasharray': kind === 'external' || card.isUnplanned ? '4 3' : undefined,
   });
@@ -208,11 +213,11 @@ function cardShape(card: Card, style: Style): Shape {
     card.parts[0]?.form === 'row'
       ? [shape('path', { d: `M${x + 1} ${y + head.height}h${width - 2}`, stroke: c['line-1'] })]
       : [];
-  const icon = isHit ? tone : isStore ? kind : null;
+  const icon = isHit ? tone : isStore ? kind : isFlow && kind !== 'subject' ? 'service' : null;
   const label = {
-    size: head.height < 20 ? 11 : 12,
-    weight: isBack ? 400 : 600,
-    font: isStore ? 'data' : 'ui',
+    size: head.height < 20 ? 11 : isFlow && kind === 'service' ? 13 : 12,
+    weight: isBack || kind === 'subject' ? 400 : 600,
+    font: isStore || kind === 'subject' ? 'data' : 'ui',
     fill: isBack ? c['text-3'] : c['text-1'],
   } as const;
   const shapes = lettering(
@@ -244,9 +249,13 @@ function partShape(part: Part, card: Card, style: Style): Shape {
           ? c.critical
           : c['line-control'];
   const fill = isBack ? c['text-3'] : c['text-1'];
+  if (kind === 'input' || kind === 'output' || kind === 'sends') {
+    const isDim = Boolean(style.emphasis) && toneOf(card.holds, style.emphasis?.elements) === null;
+    return framed(part, flowRow(part, card, { isChosen, isDim }, c), style);
+  }
   if (form === 'row') {
     const icon = isHit ? tone : kind === 'subject' || kind === 'service' ? null : kind;
-    const back = isChosen ? c['bg-selected'] : part.isUnplanned ? c['cut-tint'] : 'none';
+    const back = isChosen ? c['bg-selected'] : part.isUnplanned ? c[card.placeKey ? 'late-tint' : 'cut-tint'] : 'none';
     const area = shape('rect', { x: x + 1, y, width: width - 2, height, fill: back, 'pointer-events': 'all' });
     const label = { size: 12, font: kind === 'service' ? 'ui' : 'data', fill } as const;
     return framed(
@@ -303,14 +312,6 @@ function framed(item: Item, shapes: Shape[], { wrap }: Style): Shape {
   return wrap ? wrap(item, all) : shape('g', {}, all);
 }
 
-interface Type {
-  size: number;
-  font?: Font;
-  weight?: number;
-  fill: string;
-  anchor?: 'end';
-}
-
 /**
  * Draws the icon, label, detail and figure (a rate or count) of a card or row. The figure's right edge is at `right`.
  */
@@ -346,33 +347,6 @@ function lettering(
         c,
       ),
     );
-  if (icon) {
-    const transform = `translate(${round(box.x + 8)} ${round(y - 6.5)}) scale(0.8)`;
-    const dash = icon[0] === 'loss-tolerant' ? '2.2 2.35' : undefined;
-    shapes.push(
-      shape('path', {
-        d: ICONS[icon[0]],
-        transform,
-        fill: 'none',
-        stroke: icon[1],
-        'stroke-width': 1.6,
-        'stroke-linejoin': 'round',
-        'stroke-dasharray': dash,
-      }),
-    );
-  }
+  if (icon) shapes.push(iconAt(icon[0], box.x + 8, y, icon[1]));
   return shapes;
-}
-
-/** One line of text with its middle at `y`. */
-function words(
-  text: string,
-  x: number,
-  y: number,
-  width: number,
-  { size, font = 'ui', weight, fill, anchor }: Type,
-  c: Palette,
-): Shape {
-  const type = { 'font-family': c[`font-${font}`], 'font-size': size, 'font-weight': weight, 'text-anchor': anchor };
-  return shape('text', { x: round(x), y: round(y + size * 0.35), fill, ...type }, shortened(text, width, size, font));
 }

@@ -11,6 +11,8 @@ export interface Drawing extends Size {
   links: Link[];
   /** Empty for a layout without columns. */
   columns: Column[];
+  /** Set for the layout by flow, which has its own lines and legend. */
+  isFlow?: true;
 }
 
 /**
@@ -62,10 +64,12 @@ export interface Item extends Box {
   isUnplanned: boolean;
   /** The pixels at the bottom of a card's header or of a row that stay free for measured figures. */
   reserved: number;
+  /** Set if the design has it, and no program was seen to use it. */
+  isUnseen?: boolean;
 }
 
 export interface Card extends Item {
-  kind: 'service' | 'external' | 'team' | 'domain' | 'stream' | 'KV bucket' | 'object bucket';
+  kind: 'service' | 'external' | 'team' | 'domain' | 'subject' | 'stream' | 'KV bucket' | 'object bucket';
   /**
    * The size of the card's header, at the upper left. If it is at least `TWO_LINES` high, the detail goes below the
    * label.
@@ -73,12 +77,19 @@ export interface Card extends Item {
   head: Size;
   /** The x and y of each part are relative to the corner of the card. */
   parts: Part[];
+  /** The key under which its position is stored, if that is not `key`. */
+  placeKey?: string;
 }
 
 /** A subject, consumer or service in a card: a row, a short name, or a mark without a name. */
 export interface Part extends Item {
   form: 'row' | 'name' | 'mark';
-  kind: 'loss-critical' | 'loss-tolerant' | 'subject' | 'consumer' | 'service';
+  /** An `output` is caused by the `input` above it. A service `sends` by itself. */
+  kind: 'loss-critical' | 'loss-tolerant' | 'subject' | 'consumer' | 'service' | 'input' | 'output' | 'sends';
+  /** What a service does with it, before the label: "for each", "publishes". */
+  verb?: string;
+  /** The line that the row of an output stands for. */
+  line?: Line;
 }
 
 export interface Link {
@@ -97,9 +108,20 @@ export interface Link {
   isCritical: boolean;
   /** Whether the link is drawn dashed, to show that its routes use core NATS without any stream. */
   isCore: boolean;
+  /** Whether it carries only requests, so that replies come back on it. */
+  isRequest: boolean;
   /** The arrow's tip and its direction in radians. Needed only if the line does not run from left to right. */
   arrow?: { x: number; y: number; angle: number };
   label?: { text: string; x: number; y: number };
+  /** In the layout by flow: the lines whose rates add up to that of the link, and the planned rate as it is shown. */
+  metered?: readonly Line[];
+  rate?: string;
+  /** Where the replies of a request arrive. */
+  replyArrows?: readonly Point[];
+  /** The tips of further ends, which `arrow` would have too. */
+  moreArrows?: readonly Point[];
+  isUnplanned?: boolean;
+  isUnseen?: boolean;
 }
 
 export type Positions = Readonly<Record<string, readonly number[]>>;
@@ -206,6 +228,9 @@ export function bundled(hops: readonly Hop[]): Bundle[] {
       width: rate === null ? (all.length > 50 ? 1.5 : 2) : round(1 + (widest - 1) * Math.sqrt(rate / max)),
       isCritical: subjects.some((subject) => subject.planned.durability === 'loss-critical'),
       isCore: own.every((hop) => hop.isCore),
+      isRequest:
+        subjects.length > 0 &&
+        own.every(({ route }) => route?.subject.planned.kind === 'request' && route.stores.length === 0),
     };
   });
 }
@@ -214,9 +239,15 @@ export function lineKey({ from, to }: Line): string {
   return `${from}\n${to}`;
 }
 
+/** The key under which the design stores the position of a card. */
+export function placeKeyOf({ placeKey, key }: Card): string {
+  return placeKey ?? key;
+}
+
 /** Puts a card where the user has moved it. Returns whether it has a stored position. */
 export function moveToPosition(card: Card, positions: Positions, { width, height }: Size): boolean {
-  const [x, y] = (Object.hasOwn(positions, card.key) ? positions[card.key] : undefined) ?? [];
+  const key = placeKeyOf(card);
+  const [x, y] = (Object.hasOwn(positions, key) ? positions[key] : undefined) ?? [];
   if (x === undefined || y === undefined) return false;
   card.x = within((x / 100) * width - card.width / 2, 0, width - card.width);
   card.y = within((y / 100) * height - card.height / 2, 0, height - card.height);
