@@ -28,9 +28,9 @@ test('without acks there is no latency', () => {
 test('counts a very long latency in the last bucket', () => {
   const histogram = new LatencyHistogram();
 
-  histogram.add(10_000_000);
+  histogram.add(1e9);
 
-  expect(histogram.quantile(0.5)).toBeCloseTo(2 ** 27 / 1_000, 0);
+  expect(histogram.quantile(0.5)).toBeCloseTo(2 ** 37 / 1_000, 0);
 });
 
 test('the figures of the last second leave out older acks', () => {

@@ -10,12 +10,11 @@ services:
     handles:
       - input: orders.{region}.placed
         work: 40ms
-        fails: 2%
+        fails: "2%"
         requests: [price.quote]
         publishes: ["payments.{id}.captured"]
   - name: pricing
-    handles:
-      - { input: price.quote, work: 2ms }
+    handles: [{ input: price.quote, work: 2ms }]
   - name: shipping
     reads: [PAYMENTS/pack]
     handles:

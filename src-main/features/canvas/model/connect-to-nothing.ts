@@ -2,10 +2,11 @@ import { addSubjects } from '#features/design/model/edit/items.ts';
 import { boxesOf, isSubjects, type Box } from '#features/design/model/gesture/boxes.ts';
 import type { Canvas, Outcome } from '#features/design/model/gesture/gesture.ts';
 import { freeServiceName, newBucket, newStream, newSubject } from '#features/design/model/gesture/new-items.ts';
-import { applied, only } from '#features/design/model/gesture/outcome.ts';
+import { applied, only, outcomeOf } from '#features/design/model/gesture/outcome.ts';
 import { readNewConsumer } from '#features/design/model/gesture/read-subjects.ts';
 import { storeSubjects } from '#features/design/model/gesture/store-subjects.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
+import { connectInputToNothing } from './connect-input.ts';
 import { publish, toService, bucketLine } from './connect.ts';
 import { copyStream } from './copy-stream.ts';
 
@@ -16,11 +17,29 @@ import { copyStream } from './copy-stream.ts';
 export function connectToNothing(
   canvas: Canvas,
   from: ElementId,
-  column: 'publishers' | 'subjects' | 'stores' | 'readers',
+  column: 'publishers' | 'subjects' | 'stores' | 'readers' | 'anywhere',
 ): Outcome | null {
+  const input = boxesOf(canvas).input(from);
+  if (input) return connectInputToNothing(canvas, input);
   const start = boxesOf(canvas).get(from);
   if (!start) return null;
   switch (column) {
+    case 'anywhere': {
+      // A layout without columns adds what comes next on the way of a message.
+      const needsStream =
+        isSubjects(start) &&
+        start.subjects.some((subject) => !boxesOf(canvas).storeOf(subject) && subject.planned.kind !== 'request');
+      const order =
+        start.is === 'service'
+          ? (['subjects', 'stores'] as const)
+          : needsStream
+            ? (['stores', 'readers'] as const)
+            : (['readers'] as const);
+      const outcomes = order.flatMap((next) => connectToNothing(canvas, from, next) ?? []);
+      return (
+        outcomeOf(outcomes.flatMap((outcome) => ('offers' in outcome ? outcome.offers : []))) ?? outcomes[0] ?? null
+      );
+    }
     case 'publishers':
       return newPublisher(canvas, start);
     case 'subjects':

@@ -1,19 +1,30 @@
-import { consumerFilters, consumerName, type PlannedStream } from '#features/design/model/document.ts';
+import { consumerFilters, consumerName, type Design, type PlannedStream } from '#features/design/model/document.ts';
 import { withService, withUses } from '#features/design/model/edit/service-uses.ts';
 import { withConsumer, withStream } from '#features/design/model/gesture/assets.ts';
 import { boxesOf, isSubjects, type Box, type SubjectsBox } from '#features/design/model/gesture/boxes.ts';
 import type { Canvas, Outcome } from '#features/design/model/gesture/gesture.ts';
-import { namesOf, only, refuse, withSubjects } from '#features/design/model/gesture/outcome.ts';
-import { consumerOf, filterConsumer, readConsumer, subscribe } from '#features/design/model/gesture/read-subjects.ts';
+import { namesOf, offer, only, refuse, withSubjects, type Draft } from '#features/design/model/gesture/outcome.ts';
+import {
+  consumerOf,
+  filterConsumer,
+  readConsumer,
+  subscribe,
+  withOwn,
+} from '#features/design/model/gesture/read-subjects.ts';
 import { storeSubjects } from '#features/design/model/gesture/store-subjects.ts';
 import { consumerPath } from '#features/design/model/system/consumer-readers.ts';
 import type { ElementId, Store } from '#features/design/model/system/system.ts';
+import { connectInput } from './connect-input.ts';
 import { copyStream } from './copy-stream.ts';
 import { mapSubject } from './map-subject.ts';
+import { withOtherMeanings } from './other-meanings.ts';
 
 /** Returns the outcome of drawing a line from one element to another; `null` if such a line has no meaning. */
 export function connect(canvas: Canvas, from: ElementId, to: ElementId): Outcome | null {
   const boxes = boxesOf(canvas);
+  const [input, reader] = [boxes.input(from), boxes.input(to)];
+  if (input) return from === to ? null : connectInput(canvas, input, to);
+  if (reader) return from === `service ${reader.service}` ? null : connect(canvas, from, `service ${reader.service}`);
   const [start, end] = [boxes.get(from), boxes.get(to)];
   if (!start || !end || from === to) return null;
   if (end.is === 'service') return toService(canvas, start, end.name, false);
@@ -51,7 +62,7 @@ export function toService(canvas: Canvas, from: Box, service: string, isNew: boo
       return null;
     case 'subject':
     case 'domain':
-      return subscribe(canvas, from, service, isNew);
+      return withOtherMeanings(canvas, from, service, subscribe(canvas, from, service, isNew));
     case 'consumer':
       return readConsumer(canvas, from, service, isNew);
     case 'bucket':
@@ -103,24 +114,33 @@ export function bucketLine(
 }
 
 function readStream(canvas: Canvas, store: Store, service: string, isNew: boolean): Outcome {
-  const own = store.consumers.find((consumer) => consumer.service?.name === service);
-  if (own) {
-    const instead = consumerFilters(own.config).length === 0 ? null : `Draw a subject to ${own.name} to read more.`;
-    return refuse(`${service} reads it already, through the consumer ${own.name}.`, instead);
+  const known = store.consumers.find((consumer) => consumer.service?.name === service);
+  if (known) {
+    const instead = consumerFilters(known.config).length === 0 ? null : `Draw a subject to ${known.name} to read more.`;
+    return refuse(`${service} reads it already, through the consumer ${known.name}.`, instead);
   }
   const made = consumerOf(canvas, store, service);
   if (!('consumer' in made)) return made;
   const { consumer } = made;
   const filters = consumerFilters(consumer);
   const what = filters.length === 0 ? `all of ${store.label}` : `${namesOf(filters)} from ${store.label}`;
-  return only(
+  const draft = (design: Design): Draft => ({
+    design: withConsumer(design, consumer),
+    readers: new Map([[consumerPath(consumer), service]]),
+    element: isNew ? `service ${service}` : null,
+  });
+  const shared = offer(
     canvas,
     'Read through a new consumer',
     `let ${service} read ${what}, through a new consumer ${consumerName(consumer)}`,
-    () => ({
-      design: withConsumer(canvas.design, consumer),
-      readers: new Map([[consumerPath(consumer), service]]),
-      element: isNew ? `service ${service}` : null,
-    }),
+    () => draft(canvas.design),
   );
+  if (store.config['retention'] === 'workqueue') return { offers: [shared] };
+  const own = offer(
+    canvas,
+    'A consumer for each instance',
+    `let each instance of ${service} read ${what}, through a consumer of its own`,
+    () => draft(withOwn(canvas.design, service, consumerPath(consumer))),
+  );
+  return { offers: [shared, own] };
 }

@@ -8,6 +8,8 @@ import {
 } from '#features/design/model/document.ts';
 import { addSubjects, withPatch } from '#features/design/model/edit/items.ts';
 import { withService } from '#features/design/model/edit/service-uses.ts';
+import { withFollowedUses } from '#features/design/model/flow/edit-handlers.ts';
+import { asWritten } from '#features/design/model/flow/with-flows.ts';
 import { checkConsumer, checkStream, withConsumer, withStream } from '#features/design/model/gesture/assets.ts';
 import { boxesOf, isSubjects, type Box } from '#features/design/model/gesture/boxes.ts';
 import type { Canvas, Outcome } from '#features/design/model/gesture/gesture.ts';
@@ -88,7 +90,18 @@ class Copies {
         if (refused && isSelected) return refused;
       }
     }
+    this.#followConsumers();
     return null;
+  }
+
+  /** Lets the copy of a service name its own consumers, where its original names one. */
+  #followConsumers(): void {
+    const copies = new Map([...this.#consumers].map(([{ config }, path]) => [consumerPath(config), path]));
+    const paths = new Set(this.#canvas.design.consumers.map(consumerPath));
+    for (const name of this.#services.values())
+      this.design = withService(this.design, name, (own) =>
+        withFollowedUses(own, (use) => (paths.has(use) ? (copies.get(use) ?? null) : use)),
+      );
   }
 
   elementOf(box: Box): ElementId {
@@ -131,8 +144,9 @@ class Copies {
 
   #subject(subject: Subject, name: string): void {
     if (this.#subjects.has(subject)) return;
-    const { publishers = [], subscribers = [] } = subject.planned;
-    const copy: PlannedSubject = { ...withoutComment(subject.planned), subject: name };
+    const written = asWritten(subject.planned);
+    const { publishers = [], subscribers = [] } = written;
+    const copy: PlannedSubject = { ...withoutComment(written), subject: name };
     this.design = withSubjects(applied(this.design, addSubjects(this.design, [copy])), [name], () => ({
       publishers: publishers.map((service) => this.#services.get(service) ?? service),
       subscribers: subscribers

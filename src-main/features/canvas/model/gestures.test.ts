@@ -23,9 +23,9 @@ import { duplicateBoxes } from './duplicate.ts';
 import { describeLine, linesOf } from './lines.ts';
 import { removeBoxes, removeLines } from './remove.ts';
 import { renameBox } from './rename.ts';
-import { after, canvasOf, sampleText } from './testing/gestures.ts';
+import { after, canvasOf, PIPES } from './testing/gestures.ts';
 
-const shop = canvasOf(parseDesign(sampleText('shop')).design ?? {});
+const shop = canvasOf(parseDesign(PIPES).design ?? {});
 const CREATED = 'subject orders.{region}.created';
 const PAID = 'subject orders.{region}.paid';
 const CANCELLED = 'subject orders.{region}.cancelled';
@@ -44,7 +44,7 @@ test('a new user draws a system with default names, and names each box afterward
   canvas = after(canvas, addBox(canvas, 'service', null));
   canvas = after(canvas, connectToNothing(canvas, 'service service', 'subjects'));
   canvas = after(canvas, connectToNothing(canvas, 'subject topic.event', 'stores'));
-  canvas = after(canvas, connectToNothing(canvas, 'subject topic.event', 'readers'), 2);
+  canvas = after(canvas, connectToNothing(canvas, 'subject topic.event', 'readers'));
   canvas = after(canvas, connectToNothing(canvas, 'service reader', 'stores'));
 
   canvas = renamed(canvas, 'subject topic.event', 'orders.{id}.created');
@@ -79,12 +79,22 @@ describe('a line', () => {
     [
       CANCELLED,
       'service storefront',
-      ['Subscribe without a stream: may lose messages', 'Share in a queue group', 'Read it through a consumer'],
+      [
+        'Read it through a consumer',
+        'Subscribe without a stream: may lose messages',
+        'Share in a queue group',
+        'A {region} for each instance',
+      ],
     ],
     [
       'subject stock.{sku}.level',
       'service billing',
-      ['Subscribe without a stream: may lose messages', 'Share in a queue group', 'Reply to requests'],
+      [
+        'Subscribe without a stream: may lose messages',
+        'Share in a queue group',
+        'Reply to requests',
+        'A {sku} for each instance',
+      ],
     ],
     ['service checkout', PAID, expect.objectContaining({ reason: 'checkout publishes it already.' })],
     ['stream ORDERS', 'stream AUDIT', ['Source from ORDERS']],
@@ -147,10 +157,7 @@ describe('a line', () => {
   });
 
   test('changes only its own lines of a file with comments', () => {
-    const text = sampleText('shop').replace(
-      '  - name: shipping\n',
-      '  # Packs the parcels.\n  - name: shipping # team two\n',
-    );
+    const text = PIPES.replace('  - name: shipping\n', '  # Packs the parcels.\n  - name: shipping # team two\n');
     const file = { ...parseDesign(text), text } as Parameters<typeof printChanged>[0];
 
     const next = printChanged(file, drawn(canvasOf(file.design), 'service gateway', 'stream KV_prices').design);

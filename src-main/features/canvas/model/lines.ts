@@ -1,6 +1,13 @@
 import type { Line } from '#features/design/model/gesture/gesture.ts';
 import { originsOf } from '#features/design/model/system/routes.ts';
-import { consumerElement, kindAndName, type ElementId, type System } from '#features/design/model/system/system.ts';
+import {
+  consumerElement,
+  inputElement,
+  kindAndName,
+  serviceOfInput,
+  type ElementId,
+  type System,
+} from '#features/design/model/system/system.ts';
 
 /** Returns all lines that the canvas draws for a system, without duplicates. */
 export function linesOf(system: System): Line[] {
@@ -26,6 +33,9 @@ export function linesOf(system: System): Line[] {
     if (use === 'put') add(`service ${service.name}`, `stream ${store.name}`);
     else add(`stream ${store.name}`, `service ${service.name}`);
   }
+  for (const handler of system.handlers)
+    for (const { verb, target } of handler.outputs)
+      add(inputElement(handler), `${verb === 'puts' ? 'stream' : 'subject'} ${target}`);
   return [...lines.values()];
 }
 
@@ -37,6 +47,10 @@ export function describeLine(line: Line): string {
       return `${from} publishes ${to}`;
     case 'service stream':
       return `${from} puts into ${to}`;
+    case 'input subject':
+      return `${serviceOfInput(line.from)} sends ${to} for each ${from}`;
+    case 'input stream':
+      return `${serviceOfInput(line.from)} puts into ${to} for each ${from}`;
     case 'subject stream':
       return `${to} stores ${from}`;
     case 'subject consumer':
@@ -58,6 +72,7 @@ export function describeLine(line: Line): string {
 
 function shownName(element: ElementId): string {
   const [kind, name] = kindAndName(element);
+  if (kind === 'input') return name.slice(0, name.indexOf(' '));
   if (kind === 'consumer') return name.slice(name.indexOf('/') + 1);
   return kind === 'stream' ? name.replace(/^(?:KV|OBJ)_/, '') : name;
 }

@@ -5,6 +5,7 @@ import { consumerFilters, consumerName, type Design, type Placeholder } from '#f
 import type { RenamedToken } from '#features/design/model/edit/rename-subjects.ts';
 import { rewriteSubjectFields } from '#features/design/model/edit/subject-fields.ts';
 import { environmentNames, inEnvironment } from '#features/design/model/environment.ts';
+import { withFlows } from '#features/design/model/flow/with-flows.ts';
 import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
 import { placeholderAccepts, placeholdersByName, sampleSubject } from '#features/design/model/placeholder.ts';
 import { coreReaders } from '#features/design/model/system/core-readers.ts';
@@ -70,7 +71,8 @@ export function findChangedRecipient(
  * Returns a function that lists the recipients of a concrete subject. Each recipient maps to the last rule, such as a
  * republish, that changed the subject on the way; `null` if no rule did.
  */
-function recipientsIn(design: Design): (subject: string) => Map<string, string | null> {
+function recipientsIn(written: Design): (subject: string) => Map<string, string | null> {
+  const design = withFlows(written);
   const routes = new MessageRoutes({ mappings: [], streams: design.streams.map(routedStream) });
   const consumers = Map.groupBy(design.consumers, ({ stream }) => stream);
   const subscribers = new PatternIndex<string[]>();

@@ -3,15 +3,23 @@ import { narrowPatterns } from '#features/design/model/advice/stream-patterns.ts
 import { consumerFilters, subscriberName, type Design, type PlannedStream } from '#features/design/model/document.ts';
 import { removeItem, withPatch } from '#features/design/model/edit/items.ts';
 import { withService, withUses } from '#features/design/model/edit/service-uses.ts';
+import {
+  followSubjects,
+  withHandler,
+  withoutInputs,
+  withoutOutputs,
+} from '#features/design/model/flow/edit-handlers.ts';
 import { chosenSubjects, withConsumer, withStream } from '#features/design/model/gesture/assets.ts';
 import { boxesOf, type Boxes } from '#features/design/model/gesture/boxes.ts';
 import type { Canvas } from '#features/design/model/gesture/gesture.ts';
 import { applied, withSubjects, type Draft } from '#features/design/model/gesture/outcome.ts';
 import { withFilters } from '#features/design/model/gesture/patterns.ts';
 import { consumerPath } from '#features/design/model/system/consumer-readers.ts';
+import type { Input } from '#features/design/model/system/inputs.ts';
 import { originsOf, SubjectRoutes } from '#features/design/model/system/routes.ts';
 import {
   consumerElement,
+  inputElement,
   systemOf,
   type Consumer,
   type Store,
@@ -69,6 +77,9 @@ export class Removal {
     const gone = new Set(subjects);
     for (const { from, to } of mappings) if (gone.has(from) || gone.has(to)) this.mapping(from, to);
     for (const { name } of subjects) this.#elements.add(`subject ${name}`);
+    this.#design = applied(this.#design, {
+      steps: followSubjects(this.#design, new Map(subjects.map(({ name }) => [name, []]))),
+    });
     this.#design = {
       ...this.#design,
       subjects: this.#design.subjects.filter(({ subject }) => !this.#elements.has(`subject ${subject}`)),
@@ -101,7 +112,29 @@ export class Removal {
     this.#elements.add(consumerElement(store, consumer));
   }
 
+  /** Removes an output of a service's handlers: of all, or of that for one input. */
+  output(service: string, target: string, input?: string): void {
+    if (this.#canvas.system.handlers.some((handler) => handler.service === service))
+      this.#design = withService(this.#design, service, (own) => withoutOutputs(own, target, input));
+  }
+
+  /** Removes what a service does for an input. It still gets the input. */
+  handler({ service, input, kind, routes }: Input): void {
+    const overCore = routes.flatMap(({ subject, stores }) => (stores.length === 0 ? subject.name : []));
+    this.#design = withSubjects(this.#design, overCore, ({ subscribers = [] }) => ({
+      subscribers: subscribers.map(subscriberName).includes(service) ? subscribers : [...subscribers, service],
+    }));
+    this.#design = withService(this.#design, service, (own) =>
+      withHandler(
+        kind === 'bucket' ? withUses(own, 'watches', [...new Set([...(own.watches ?? []), input])]) : own,
+        input,
+        () => ({ input }),
+      ),
+    );
+  }
+
   publisher(service: string, subjects: readonly Subject[]): void {
+    for (const { name } of subjects) this.output(service, name);
     this.#design = withSubjects(
       this.#design,
       subjects.map(({ name }) => name),
@@ -110,6 +143,11 @@ export class Removal {
   }
 
   subscriber(subjects: readonly Subject[], service: string): void {
+    this.#design = withoutInputs(
+      this.#design,
+      service,
+      subjects.map(({ name }) => name),
+    );
     this.#design = withSubjects(
       this.#design,
       subjects.map(({ name }) => name),
@@ -125,7 +163,12 @@ export class Removal {
   }
 
   bucketUse(service: string, field: 'puts' | 'watches', store: Store): void {
-    if (field === 'watches') this.subscriber([...this.#boxes.storedIn(store).keys()], service);
+    if (field === 'puts') this.output(service, store.name);
+    else {
+      const input = this.#boxes.input(inputElement({ service, input: store.name }));
+      if (input?.handler) this.handler(input);
+      this.subscriber([...this.#boxes.storedIn(store).keys()], service);
+    }
     const uses = this.#design.services?.find(({ name }) => name === service)?.[field];
     if (uses)
       this.#design = withService(this.#design, service, (entry) =>

@@ -2,7 +2,8 @@ import { checkAssets } from '#features/design/model/gesture/assets.ts';
 import { boxesOf, isSubjects, type Box } from '#features/design/model/gesture/boxes.ts';
 import type { Canvas, Line, Outcome } from '#features/design/model/gesture/gesture.ts';
 import { namesOf, only, refuse, settle } from '#features/design/model/gesture/outcome.ts';
-import { systemOf, type ElementId, type Subject } from '#features/design/model/system/system.ts';
+import type { Input } from '#features/design/model/system/inputs.ts';
+import { kindAndName, systemOf, type ElementId, type Subject } from '#features/design/model/system/system.ts';
 import { describeLine, linesOf } from './lines.ts';
 import { Removal } from './removal.ts';
 
@@ -12,7 +13,11 @@ import { Removal } from './removal.ts';
  */
 export function removeBoxes(canvas: Canvas, elements: readonly ElementId[]): Outcome {
   const boxes = [...new Set(elements)].flatMap((element) => boxesOf(canvas).get(element) ?? []);
-  if (boxes.length === 0) return refuse('Nothing is selected.');
+  if (boxes.length === 0)
+    return removeInputs(
+      canvas,
+      elements.flatMap((element) => boxesOf(canvas).input(element) ?? []),
+    );
   const removal = new Removal(canvas);
   for (const box of boxes) {
     if (box.is === 'service') removal.service(box.name);
@@ -26,6 +31,27 @@ export function removeBoxes(canvas: Canvas, elements: readonly ElementId[]): Out
   for (const box of boxes) if (box.is === 'stream' || box.is === 'bucket') removal.alsoRemoved.delete(box.store);
   const what = boxes.length <= 2 ? namesOf(boxes.map(({ name }) => name)) : `${boxes.length} boxes`;
   return only(canvas, 'Remove', `remove ${what}${alsoRemoved(removal)}`, () => draft);
+}
+
+/** Removes the handlers of inputs. Of an input without one, it removes the lines that deliver it. */
+function removeInputs(canvas: Canvas, inputs: readonly Input[]): Outcome {
+  if (inputs.length === 0) return refuse('Nothing is selected.');
+  const handled = inputs.filter(({ handler }) => handler !== null);
+  if (handled.length === 0) {
+    const lines = inputs.flatMap(({ service, kind, input, sources }): Line[] => {
+      const [own, reader] = [`subject ${input}`, `service ${service}`] as const;
+      if (kind !== 'subjects') return sources.map((from) => ({ from, to: reader }));
+      return sources.length === 0 ? [{ from: own, to: reader }] : sources.map((to) => ({ from: own, to }));
+    });
+    return removeLines(canvas, lines);
+  }
+  const removal = new Removal(canvas);
+  for (const input of handled) removal.handler(input);
+  const what = namesOf(
+    handled.map(({ service, input }) => `what ${service} does for ${input}`),
+    'handler',
+  );
+  return only(canvas, 'Remove', `remove ${what}`, () => removal.finish());
 }
 
 /**
@@ -45,6 +71,10 @@ export function removeLines(canvas: Canvas, selected: readonly Line[]): Outcome 
   const [first] = lines;
   if (!first) return refuse('There is no such line.');
   const removal = new Removal(canvas);
+  for (const { from, to } of lines) {
+    const input = boxes.input(from);
+    if (input) removal.output(input.service, kindAndName(to)[1], input.input);
+  }
   for (const [to, own] of Map.groupBy(lines, (line) => line.to)) {
     const end = boxes.get(to);
     if (end)

@@ -49,6 +49,7 @@ export function withGesture(design: Design, gesture: NamedGesture): Drawn {
 
 function taken({ design }: Canvas, outcome: Outcome): Drawn {
   if ('refusal' in outcome) return outcome;
-  const { change, element } = outcome.offers[0].edit();
+  // As data, a line from a subject to a service is a core subscription. `read-through-consumer` says the other thing.
+  const { change, element } = (outcome.offers.find(({ way }) => way === 'core') ?? outcome.offers[0]).edit();
   return { design: applied(design, change), element };
 }

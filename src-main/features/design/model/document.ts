@@ -168,12 +168,6 @@ export const PlannedService = z.looseObject({
   description: z.string().optional(),
   owner: z.string().optional().describe('Unless given, the owner of most subjects that it publishes.'),
   external: z.boolean().optional().describe('A system of others, such as a payment provider.'),
-  consumers: names.optional().describe('Names of its consumers, where they do not begin or end with its own name.'),
-  reads: names
-    .optional()
-    .describe('All consumers that it reads, each as STREAM/consumer. With this field, no name is matched.'),
-  puts: names.optional().describe('The buckets that it writes to, by their streams: KV_prices, OBJ_images.'),
-  watches: names.optional().describe('The buckets that it watches, by their streams.'),
   instances: z.number().int().min(1).optional().describe('How many of it run. 1 unless given.'),
   concurrency: z
     .number()
@@ -182,6 +176,12 @@ export const PlannedService = z.looseObject({
     .max(10_000)
     .optional()
     .describe('How many messages an instance handles at once. 1 unless given.'),
+  consumers: names.optional().describe('Names of its consumers, where they do not begin or end with its own name.'),
+  reads: names
+    .optional()
+    .describe('All consumers that it reads, each as STREAM/consumer. With this field, no name is matched.'),
+  puts: names.optional().describe('The buckets that it writes to, by their streams: KV_prices, OBJ_images.'),
+  watches: names.optional().describe('The buckets that it watches, by their streams.'),
   per_instance: names
     .optional()
     .describe('What each instance has for itself: a consumer as STREAM/consumer, or a value of a {placeholder}.'),

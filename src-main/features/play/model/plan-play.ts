@@ -26,7 +26,7 @@ import type { Publication, PlanConsumer, PlanLine, PlayPlan } from './plan.ts';
 import { withSubjectParts } from './subject-parts.ts';
 
 /** The rate, in messages per second, for a subject that has a publisher but declares no rate. */
-const DEFAULT_RATE = 5;
+export const DEFAULT_RATE = 5;
 /** How long a caller waits for a reply unless the subject says it: as long as the JavaScript client does. */
 const DEFAULT_TIMEOUT_MS = 1_000;
 const KEY_PUTS_PER_SECOND = 5;

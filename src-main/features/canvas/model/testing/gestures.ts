@@ -89,8 +89,14 @@ export function sampleText(name: string): string {
   return readFileSync(join(import.meta.dirname, '../../../../../resources/designs', `${name}.yaml`), 'utf8');
 }
 
+/** A shop in which no service says what it does for an input. */
+export const PIPES = readFileSync(
+  join(import.meta.dirname, '../../../design/model/system/testing/shop-of-pipes.yaml'),
+  'utf8',
+);
+
 /** The design texts to which the tests apply random gestures. */
-export const START_TEXTS = ['version: 1\nname: empty\n', BY_HAND, sampleText('shop'), sampleText('orders'), WIRED];
+export const START_TEXTS = ['version: 1\nname: empty\n', BY_HAND, PIPES, sampleText('orders'), WIRED];
 
 export function canvasOf(part: Partial<Design>): Canvas {
   const design = { ...emptyDesign('test'), ...part };

@@ -22,8 +22,9 @@ interface Group {
  * such as regions.
  *
  * @param max stops splitting at about this number of domains
+ * @param skipsPrefix whether a first token that all subjects share, such as the name of the product, is no domain
  */
-export function domainsOf(subjects: readonly PlannedSubject[], max: number): string[] {
+export function domainsOf(subjects: readonly PlannedSubject[], max: number, { skipsPrefix = false } = {}): string[] {
   const words = subjects.map((subject) => wordsOf(subject.subject));
   const groups = new Map<string, Group>();
   const add = (members: Iterable<number>, depth: number): void => {
@@ -34,7 +35,7 @@ export function domainsOf(subjects: readonly PlannedSubject[], max: number): str
       group.members.push(at);
     }
   };
-  add(subjects.keys(), 1);
+  add(subjects.keys(), skipsPrefix && haveOnePrefix(subjects, words, max) ? 2 : 1);
   const large = Math.max(2 * PER_PART, (2 * subjects.length) / max);
   while (groups.size < max) {
     const [name, group] = [...groups]
@@ -59,6 +60,19 @@ export function domainsOf(subjects: readonly PlannedSubject[], max: number): str
   const found: string[] = Array.from({ length: subjects.length }, () => '');
   for (const [name, { members }] of groups) for (const at of members) found[at] = name;
   return found;
+}
+
+/** Whether all subjects begin with one word, and the second word names an area and not an event or a value. */
+function haveOnePrefix(subjects: readonly PlannedSubject[], words: readonly string[][], max: number): boolean {
+  if (words.some((own) => own.length < 2 || own[0] !== words[0]?.[0])) return false;
+  const parts = Map.groupBy(subjects.keys(), (at) => words[at]?.[1] ?? '');
+  const deep = words.filter((own) => own.length > 2).length;
+  return (
+    parts.size > 1 &&
+    parts.size <= max &&
+    deep * 2 > words.length &&
+    inAlikeParts(parts, subjects, words, 1) * 2 <= words.length
+  );
 }
 
 /**

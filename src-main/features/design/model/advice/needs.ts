@@ -71,7 +71,8 @@ export function needsOf(design: Design, branch: string): Needs {
     if (branch !== '' && !isInBranch(subject, branch)) continue;
     if (RESERVED.test(subject) || checkPlannedSubject(subject).length > 0) continue;
     if (durability === 'loss-tolerant' && keep === undefined) needs.core += 1;
-    else if (durability === undefined && keep === undefined && kind === 'request') needs.core += 1;
+    // A stream would answer a request with its ack.
+    else if (kind === 'request') needs.core += 1;
     else {
       const patterns = patternsOf(subject, placeholders);
       if (patterns === null) {

@@ -25,7 +25,7 @@ export const CHANNEL_EXTENSIONS = {
 } as const;
 
 /** The reply of a request goes to the subject that each request names. */
-const REPLY = { address: { description: 'The reply subject of the request', location: '$message.header#/replyTo' } };
+export const REPLY = { address: { location: '$message.header#/replyTo' } };
 
 /** An AsyncAPI 3.0 document as JSON: a channel for each subject, and an operation for each publisher and subscriber. */
 export function asyncApi(design: Design): string {

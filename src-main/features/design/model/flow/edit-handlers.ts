@@ -27,10 +27,6 @@ export function withOutput(handler: PlannedHandler, verb: Verb, target: string, 
   return { ...handler, [verb]: at < 0 ? [...outputs, output] : outputs.with(at, output as PlannedOutput) };
 }
 
-export function withoutOutput(handler: PlannedHandler, target: string): PlannedHandler {
-  return withOutputs(handler, (output) => (isFor(output, target) ? [] : [output]));
-}
-
 /** Returns the steps that replace planned subjects by index, each with none or several, and let the handlers follow. */
 export function replaceSubjects(
   design: Design,
@@ -49,7 +45,8 @@ export function replaceSubjects(
  */
 export function followSubjects(design: Design, names: ReadonlyMap<string, readonly string[]>): EditStep[] {
   const handlers = handlersOf(design);
-  if (handlers.length === 0) return [];
+  if (handlers.length === 0 && !design.services?.some(({ per_instance: own }) => own)) return [];
+  const all = design.subjects.flatMap(({ subject }) => names.get(subject) ?? subject);
   const byPattern = new Map([...names].map(([name, next]) => [toPattern(name), next]));
   const services = (design.services ?? []).map((service) => {
     const own = handlers.filter((handler) => handler.service === service.name);
@@ -67,9 +64,38 @@ export function followSubjects(design: Design, names: ReadonlyMap<string, readon
         (isWildcard && inputs.every((input) => isSubset(toPattern(input), toPattern(planned.input))));
       return stays ? [next] : [...new Set(inputs)].map((input) => ({ ...next, input }));
     });
-    return withHandlers(withOwnTokens(service, names), handles);
+    return withHandlers(withOwnTokens(service, names, all), handles);
   });
   return JSON.stringify(services) === JSON.stringify(design.services) ? [] : [{ field: 'services', value: services }];
+}
+
+/** Lets no handler of a service take these subjects any more. A wildcard is replaced with the subjects that remain. */
+export function withoutInputs(design: Design, service: string, gone: readonly string[]): Design {
+  const own = handlersOf(design).filter((handler) => handler.service === service);
+  if (!own.some(({ kind, subjects }) => kind === 'subjects' && subjects.some((subject) => gone.includes(subject))))
+    return design;
+  const services = design.services?.map((entry) => {
+    if (entry.name !== service) return entry;
+    const handles = (entry.handles ?? []).flatMap((planned, at) => {
+      const { kind, subjects = [] } = own[at] ?? {};
+      const rest = subjects.filter((subject) => !gone.includes(subject));
+      return kind !== 'subjects' || rest.length === subjects.length
+        ? [planned]
+        : rest.map((input) => ({ ...planned, input }));
+    });
+    return withHandlers(entry, handles);
+  });
+  return { ...design, services: services ?? [] };
+}
+
+/** Removes an output from all handlers of a service, or from that of one input. */
+export function withoutOutputs(service: PlannedService, target: string, input?: string): PlannedService {
+  const handles = (service.handles ?? []).map((handler) =>
+    (input ?? handler.input) === handler.input
+      ? withOutputs(handler, (output) => (isFor(output, target) ? [] : [output]))
+      : handler,
+  );
+  return withHandlers(service, handles);
 }
 
 /** Renames the consumers and buckets that the handlers of a service name. `null` removes what names one. */
@@ -89,12 +115,14 @@ export function withFollowedUses(service: PlannedService, follow: (use: string) 
   return JSON.stringify(next) === JSON.stringify(service) ? service : next;
 }
 
-/** Lets `per_instance` follow a placeholder that is renamed in its place. */
-function withOwnTokens(service: PlannedService, names: ReadonlyMap<string, readonly string[]>): PlannedService {
+/** Lets `per_instance` follow a placeholder that the subjects no longer have: to the one in its place, or away. */
+function withOwnTokens(service: PlannedService, names: ReadonlyMap<string, readonly string[]>, all: readonly string[]): PlannedService {
+  const has = (token: string) => (subject: string) => subject.split('.').includes(token);
   return withOwn(service, (token) => {
-    const [from = '', [to = ''] = []] = [...names].find(([name]) => name.split('.').includes(token)) ?? [];
-    const renamed = to.split('.').includes(token) ? token : to.split('.')[from.split('.').indexOf(token)];
-    return renamed?.startsWith('{') ? renamed : token;
+    const [from, [to = ''] = []] = [...names].find(([name]) => has(token)(name)) ?? [];
+    if (from === undefined || all.some(has(token))) return token;
+    const renamed = to.split('.')[from.split('.').indexOf(token)];
+    return renamed?.startsWith('{') ? renamed : [];
   });
 }
 

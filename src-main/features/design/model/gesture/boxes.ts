@@ -1,5 +1,6 @@
 import { streamSubjects } from '../document.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
+import { inputsOf, type Input } from '../system/inputs.ts';
 import {
   consumerElement,
   type Consumer,
@@ -43,10 +44,12 @@ export class Boxes {
   /** Finds the streams whose subjects overlap with a pattern. */
   readonly stores = new PatternIndex<Store>();
   readonly #boxes = new Map<ElementId, Box>();
+  readonly #system: System;
   readonly #routes: ReadonlyMap<Subject, readonly Route[]>;
   readonly #stored = new Map<Store, Map<Subject, string>>();
 
   constructor(system: System) {
+    this.#system = system;
     for (const service of system.services)
       this.#boxes.set(`service ${service.name}`, { is: 'service', name: service.name, service });
     for (const subject of system.subjects) {
@@ -73,6 +76,11 @@ export class Boxes {
   /** `null` if the system has no such element. */
   get(element: ElementId | null): Box | null {
     return (element === null ? undefined : this.#boxes.get(element)) ?? null;
+  }
+
+  /** `null` if the element is no input of a service. */
+  input(element: ElementId | null): Input | null {
+    return (element?.startsWith('input ') && inputsOf(this.#system).find((input) => input.element === element)) || null;
   }
 
   routesOf(subject: Subject): readonly Route[] {

@@ -24,6 +24,8 @@ export interface Edit {
   change: Change;
   /** The element that the gesture has created or renamed, for the window to select. */
   element: ElementId | null;
+  /** Set if `element` is new and has a default name, although the line ended on a box. */
+  needsName?: boolean;
 }
 
 /** An edit of the design that the canvas offers for a gesture, such as a drag. */
@@ -34,6 +36,8 @@ export interface Offer {
    * The full description of the effect, worded to follow "Release to …": "let billing read orders.paid from ORDERS".
    */
   effect: string;
+  /** For a line to a service, how the service then gets the messages. */
+  way?: 'core' | 'queue' | 'reply' | 'consumer' | 'own-subject';
   /** Computes the edit. It is computed lazily, because a drag collects the offers of every box but applies only one. */
   edit(): Edit;
 }
@@ -47,6 +51,8 @@ export interface Refusal {
    * become wider.
    */
   isOfServer: boolean;
+  /** For a line that exists already, the edits that give it another meaning. */
+  others?: () => Offer[];
 }
 
 /** The offers of a gesture, with the default offer first, or the reason why the gesture is refused. */

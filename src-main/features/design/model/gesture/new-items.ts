@@ -17,7 +17,7 @@ import type { Canvas } from './gesture.ts';
 import { branchOf } from './patterns.ts';
 
 /** Messages per second of a new subject: enough to see a flow in Play. */
-const NEW_RATE = 5;
+export const NEW_RATE = 5;
 
 /** Returns `wanted`, or else the first of `wanted-2`, `wanted-3` and so on that is not taken. */
 export function freeName(wanted: string, isTaken: (name: string) => boolean, separator = '-'): string {

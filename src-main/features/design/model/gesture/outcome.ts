@@ -3,10 +3,12 @@ import { subscriberName, type Design, type PlannedSubject } from '../document.ts
 import { applyChange, changeBetween, type Change } from '../edit/change.ts';
 import { withPatch } from '../edit/items.ts';
 import { withReaders, withService } from '../edit/service-uses.ts';
+import { withHandler, withoutInputs } from '../flow/edit-handlers.ts';
+import { handlersOf, type Handler } from '../flow/handlers.ts';
 import type { Wrong } from '../lint/config-rules.ts';
 import { readersOf, serviceNames } from '../system/consumer-readers.ts';
 import { systemOf, type ElementId } from '../system/system.ts';
-import type { Canvas, Offer, Outcome, Refusal } from './gesture.ts';
+import type { Canvas, Edit, Offer, Outcome, Refusal } from './gesture.ts';
 
 /** The design after a gesture, before `settle` has undone the gesture's unwanted side effects. */
 export interface Draft {
@@ -40,6 +42,32 @@ export function offer(canvas: Canvas, label: string, effect: string, draft: () =
 /** Creates the outcome of a gesture that has only one possible edit, so that the user need not choose. */
 export function only(canvas: Canvas, label: string, effect: string, draft: () => Draft): Outcome {
   return { offers: [offer(canvas, label, effect, draft)] };
+}
+
+/**
+ * Joins two edits into one gesture: `first` has been made, and `outcome` is that of a gesture on its result.
+ *
+ * @param finish changes the result of each offer once more
+ */
+export function afterEdit(
+  canvas: Canvas,
+  first: Design,
+  outcome: Outcome | null,
+  finish: (design: Design, edit: Edit) => { design: Design } & Omit<Edit, 'change'>,
+): Offer[] {
+  return (outcome && 'offers' in outcome ? outcome.offers : []).map((second) => ({
+    ...second,
+    edit: () => {
+      const made = second.edit();
+      const { design, ...edit } = finish(applied(first, made.change), made);
+      return { ...edit, change: changeBetween(canvas.design, design, made.change.title) };
+    },
+  }));
+}
+
+/** The outcome with these offers; `null` if there are none. */
+export function outcomeOf([first, ...others]: readonly Offer[]): Outcome | null {
+  return first === undefined ? null : { offers: [first, ...others] };
 }
 
 /** Creates a refusal by Jetlab, for a gesture whose result the server might accept. */
@@ -103,6 +131,7 @@ export function settle(canvas: Canvas, draft: Draft): Design {
   const wanted = new Map([...kept, ...decided]);
   const pinned = [...decided.values()].filter((name) => name !== null);
   let design = withoutNewCoreLines(canvas, withReaders(draft.design, wanted, pinned), draft.renamedSubjects);
+  design = withoutLostConsumers(canvas, design);
   const named = serviceNames({ ...design, services: [] });
   const { routes, bucketUses, services } = canvas.system;
   const readers = new Set([
@@ -129,11 +158,28 @@ function withoutNewCoreLines({ system }: Canvas, design: Design, renamed?: Reado
   );
   if (lost.length === 0) return design;
   const pairs = new Set(lost.map(({ subject, reader }) => pair(subject.name, reader.name)));
-  return withSubjects(
+  // A handler of such a subject would subscribe the service again.
+  const unhandled = lost.reduce(
+    (next, { subject, reader }) => withoutInputs(next, reader.name, [subject.name]),
     design,
+  );
+  return withSubjects(
+    unhandled,
     lost.map(({ subject }) => subject.name),
     ({ subject, subscribers = [] }) => ({
       subscribers: subscribers.filter((subscriber) => !pairs.has(pair(subject, subscriberName(subscriber)))),
     }),
   );
+}
+
+/** Removes the handlers of consumers that their services no longer read. */
+function withoutLostConsumers({ system }: Canvas, design: Design): Design {
+  const isLost = ({ service, input, kind }: Handler): boolean =>
+    kind === null && system.handlers.some((old) => old.service === service && old.input === input && old.kind !== null);
+  return handlersOf(design)
+    .filter(isLost)
+    .reduce(
+      (next, { service, input }) => withService(next, service, (own) => withHandler(own, input, () => ({ input }))),
+      design,
+    );
 }

@@ -27,8 +27,10 @@ export function branchOf(subject: Subject): string | null {
 /**
  * Returns the `>` patterns that match all these subjects, ordered from the widest (their whole domain) to the
  * narrowest.
+ *
+ * @param isBeyondDomain whether to return those that are wider than the domain instead
  */
-export function wildcardsOver(subjects: readonly Subject[]): string[] {
+export function wildcardsOver(subjects: readonly Subject[], isBeyondDomain = false): string[] {
   const [first] = subjects;
   const branch = first && branchOf(first);
   if (!first || !branch) return [];
@@ -38,7 +40,7 @@ export function wildcardsOver(subjects: readonly Subject[]): string[] {
       .slice(0, at + 1)
       .map(({ text }) => text)
       .join('.')}.`;
-    const fits = is === 'literal' && prefix.length > branch.length;
+    const fits = is === 'literal' && prefix.length > branch.length !== isBeyondDomain;
     return fits && subjects.every(({ name }) => name.startsWith(prefix)) ? [`${prefix}>`] : [];
   });
 }

@@ -6,13 +6,14 @@ import {
   type PlannedConsumer,
   type Subscriber,
 } from '../document.ts';
+import { withService } from '../edit/service-uses.ts';
 import { joined } from '../lint/fixes.ts';
 import { consumerPath } from '../system/consumer-readers.ts';
 import type { Store, Subject } from '../system/system.ts';
-import { toPattern } from '../tokens.ts';
+import { placeholderNames, toPattern } from '../tokens.ts';
 import { checkFilters, withConsumer, withStream } from './assets.ts';
 import { boxesOf, type ConsumerBox, type SubjectsBox } from './boxes.ts';
-import type { Canvas, Outcome } from './gesture.ts';
+import type { Canvas, Offer, Outcome } from './gesture.ts';
 import { consumerNameFor, newConsumer } from './new-items.ts';
 import { namesOf, offer, only, refuse, withSubjects, type Draft, type Refused } from './outcome.ts';
 import { wildcardsOver, withFilters } from './patterns.ts';
@@ -67,8 +68,8 @@ export function filterConsumer(canvas: Canvas, from: SubjectsBox, { store, consu
 }
 
 /**
- * Returns the outcome of drawing a line from a subject or domain to a service. It can offer a core subscription, a
- * queue group, request and reply, and a consumer.
+ * Returns the outcome of drawing a line from a subject or domain to a service. It can offer a consumer, which comes
+ * first for a stored subject, a core subscription, a queue group, request and reply, and a subject for each instance.
  *
  * @param isNew whether the gesture creates the service
  */
@@ -117,15 +118,42 @@ export function subscribe(canvas: Canvas, from: SubjectsBox, service: string, is
     `let ${service} reply to requests on ${what}`,
     core({ name: service, queue }, { kind: 'request' }),
   );
-  if (isRequest) return { offers: [reply] };
+  const [asPlain, asGroup, asReply] = [
+    { ...plain, way: 'core' },
+    { ...group, way: 'queue' },
+    { ...reply, way: 'reply' },
+  ] as const;
+  if (isRequest) return { offers: [asReply] };
+
+  const ofInstance = (subjects.length === 1 ? placeholderNames(names[0] ?? '') : []).map((name): Offer => ({
+    ...offer(
+      canvas,
+      `A {${name}} for each instance`,
+      `let each instance of ${service} subscribe to ${what} with a {${name}} of its own`,
+      () => {
+        const { design } = core(service)();
+        return { design: withOwn(design, service, `{${name}}`), element };
+      },
+    ),
+    way: 'own-subject',
+  }));
+  const overCore = [asPlain, asGroup, ...ofInstance] as const;
   if (stored.length === 0)
     return {
       offers: subjects.some(({ planned }) => planned.durability === 'loss-critical')
-        ? [plain, group]
-        : [plain, group, reply],
+        ? overCore
+        : [asPlain, asGroup, asReply, ...ofInstance],
     };
   const durable = readDurably(canvas, stored, service, isNew);
-  return { offers: [plain, group, ...('offers' in durable ? durable.offers : [])] };
+  return { offers: 'offers' in durable ? [{ ...durable.offers[0], way: 'consumer' }, ...overCore] : overCore };
+}
+
+/** Gives each instance of a service a consumer of its own, or its own value of a placeholder. */
+export function withOwn(design: Design, service: string, entry: string): Design {
+  return withService(design, service, (own) => ({
+    ...own,
+    per_instance: [...new Set([...(own.per_instance ?? []), entry])],
+  }));
 }
 
 /**

@@ -7,7 +7,7 @@ import { checkStream, chosenSubjects, isPushConsumerOf, withStream } from './ass
 import { boxesOf, type SubjectsBox } from './boxes.ts';
 import type { Canvas, Offer, Outcome } from './gesture.ts';
 import { newStream } from './new-items.ts';
-import { namesOf, offer, refuse, serverRefuses, type Refused } from './outcome.ts';
+import { namesOf, offer, refuse, serverRefuses, withSubjects, type Refused } from './outcome.ts';
 import { streamPatternsOf, wildcardsOver } from './patterns.ts';
 
 /** One way to extend a stream's subjects so that it stores some planned subjects. */
@@ -32,7 +32,19 @@ export function storeSubjects(canvas: Canvas, from: SubjectsBox, store: Store | 
       canvas,
       `Store ${namesOf(patterns)}`,
       `store ${namesOf(subjects.map(({ name }) => name))} in ${store ? '' : 'a new stream '}${stream.name}, as ${namesOf(patterns)}`,
-      () => ({ design: withStream(canvas.design, next), element: store ? null : `stream ${stream.name}` }),
+      () => {
+        // A subject is stored so that it is not lost. Undeclared, Play would pass a design that loses it.
+        const drawn = subjects.filter(
+          (subject) =>
+            from.subjects.includes(subject) && (subject.planned.durability === undefined || isTolerant(subject)),
+        );
+        const declared = withSubjects(
+          canvas.design,
+          drawn.map(({ name }) => name),
+          () => ({ durability: 'loss-critical' }),
+        );
+        return { design: withStream(declared, next), element: store ? null : `stream ${stream.name}` };
+      },
     ),
   );
   return { offers: offers as [Offer, ...Offer[]] };
@@ -44,9 +56,9 @@ export function streamFor({ design }: Canvas, subjects: readonly Subject[]): Pla
 }
 
 /**
- * Returns up to two ways to make a stream store the `wanted` subjects. The first way adds the widest wildcard that does
- * not capture subjects that belong elsewhere. The second adds the exact subjects. Subjects that some stream already
- * stores are skipped.
+ * Returns the ways to make a stream store the `wanted` subjects: each level of wildcard within their domain, widest
+ * first, then those beyond the domain, and last the exact subjects. No wildcard captures a subject that belongs
+ * elsewhere. Subjects that some stream already stores are skipped.
  */
 export function storings(
   canvas: Canvas,
@@ -66,7 +78,7 @@ export function storings(
   const fits = (subject: Subject): boolean =>
     subjects.includes(subject) ||
     isOwn(subject) ||
-    (subject.domain === subjects[0]?.domain && !isTolerant(subject) && checkSubject(canvas, subject, stream) === null);
+    (!isTolerant(subject) && checkSubject(canvas, subject, stream) === null);
   const under = (patterns: readonly string[]): Subject[] => [
     ...new Set(patterns.flatMap((pattern) => [...boxes.subjects.colliding(pattern)])),
   ];
@@ -75,16 +87,21 @@ export function storings(
     patterns,
     subjects: taken,
   });
-  const wide = wildcardsOver(subjects)
-    .map((wildcard) => streamPatternsOf(design, wildcard))
-    .filter((patterns) => under(patterns).every(fits))
-    .map((patterns) =>
-      storing(
-        patterns,
-        under(patterns).filter((subject) => !isOwn(subject)),
-      ),
-    )
-    .find((way) => checkStoring(canvas, way) === null);
+  const levels = (isBeyondDomain: boolean): Storing[] =>
+    wildcardsOver(subjects, isBeyondDomain)
+      .map((wildcard) => streamPatternsOf(design, wildcard))
+      .filter((patterns) =>
+        under(patterns).every(
+          (subject) => fits(subject) && (isBeyondDomain || isOwn(subject) || subject.domain === subjects[0]?.domain),
+        ),
+      )
+      .map((patterns) =>
+        storing(
+          patterns,
+          under(patterns).filter((subject) => !isOwn(subject)),
+        ),
+      )
+      .filter((way) => checkStoring(canvas, way) === null);
   const exact = storing(
     joined(
       [],
@@ -93,8 +110,11 @@ export function storings(
     subjects,
   );
   const refused = checkStoring(canvas, exact);
-  if (!wide) return refused ?? [exact];
-  return refused || wide.patterns.join(' ') === exact.patterns.join(' ') ? [wide] : [wide, exact];
+  const [first, ...narrower] = levels(false);
+  const last =
+    refused || [first, ...narrower].some((way) => way?.patterns.join(' ') === exact.patterns.join(' ')) ? [] : [exact];
+  if (!first) return refused ?? [exact];
+  return [first, ...narrower, ...levels(true), ...last];
 }
 
 /**

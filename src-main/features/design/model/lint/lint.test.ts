@@ -48,6 +48,39 @@ const CASES: Record<LintRuleId, { broken: Part; says: string; fix?: string; hous
     says: 'shop watches prices, but the design has no such bucket. Write it as KV_name or OBJ_name.',
     fix: 'Remove prices from shop',
   },
+  'unknown-in-handler': {
+    broken: {
+      subjects: [subject('orders.paid')],
+      services: [{ name: 'shop', handles: [{ input: 'orders.paid', publishes: ['mail.send'] }] }],
+    },
+    says: 'shop publishes mail.send, but the design has no such subject.',
+    fix: 'Add mail.send',
+  },
+  'request-in-stream': {
+    broken: {
+      subjects: [subject('lib.loan.opened'), subject('lib.api.find', { kind: 'request', subscribers: ['catalog'] })],
+      streams: [{ name: 'LIB', subjects: ['lib.>'] }],
+    },
+    says: 'lib.api.find is a request, but LIB takes it. Callers get the ack of LIB in place of the reply.',
+    fix: 'Narrow LIB',
+  },
+  'request-unanswered': {
+    broken: {
+      subjects: [subject('orders.paid'), subject('price.quote')],
+      services: [{ name: 'shop', handles: [{ input: 'orders.paid', requests: ['price.quote'] }] }],
+    },
+    says: 'No service answers price.quote, so every request of shop fails.',
+  },
+  'endless-loop': {
+    broken: {
+      subjects: [subject('ball.ping'), subject('ball.pong')],
+      services: [
+        { name: 'ann', handles: [{ input: 'ball.ping', publishes: [{ subject: 'ball.pong', share: '50%' }] }] },
+        { name: 'bob', handles: [{ input: 'ball.pong', publishes: [{ subject: 'ball.ping', count: 2 }] }] },
+      ],
+    },
+    says: 'ball.ping → ball.pong → ball.ping: this loop through bob and ann feeds itself without end.',
+  },
   'tolerant-stored': {
     broken: {
       subjects: [

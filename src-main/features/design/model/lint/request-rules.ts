@@ -1,7 +1,8 @@
 import { subjectsCollide } from '#domain/subject/subject.ts';
 import { narrowPatterns } from '../advice/stream-patterns.ts';
 import { streamSubjects, type Design, type PlannedSubject } from '../document.ts';
-import { withFlows } from '../flow/with-flows.ts';
+import { updateSubjects } from '../edit/items.ts';
+import { asWritten, withFlows } from '../flow/with-flows.ts';
 import type { Coverage } from '../match/coverage.ts';
 import { toPattern } from '../tokens.ts';
 import { changeStream } from './fixes.ts';
@@ -23,7 +24,10 @@ export function checkRequests(design: Design, coverage: Coverage): RuleResult[] 
           target,
           also: [{ is: 'stream', stream }],
           text: `${subject} is a request, but ${stream} takes it. Callers get the ack of ${stream} in place of the reply.`,
-          fixes: leaveOutRequests(design, stream),
+          fixes: [
+            ...leaveOutRequests(design, stream),
+            ...(asWritten(planned).kind === 'request' ? [makeCommand(subject)] : []),
+          ],
         }));
       }
       if (publishers.length === 0 || mayBeAnswered(design, planned)) return [];
@@ -71,4 +75,10 @@ function leaveOutRequests(linted: Design, name: string): Fix[] {
       change: (design) => changeStream(design, name, () => ({ subjects: narrowed(design) })),
     },
   ];
+}
+
+function makeCommand(name: string): Fix {
+  const change = (design: Design) =>
+    updateSubjects(design, [design.subjects.findIndex(({ subject }) => subject === name)], { kind: 'command' });
+  return { title: 'Make it a command without a reply', safe: false, change };
 }

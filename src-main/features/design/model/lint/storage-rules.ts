@@ -24,7 +24,8 @@ export function checkStorage(
   const branches = new Map<string, string[]>();
   for (const planned of subjects) {
     const { subject, durability } = planned;
-    if (durability !== 'loss-critical' || coverage.capturesOf(subject).length > 0) continue;
+    if (durability !== 'loss-critical' || planned.kind === 'request' || coverage.capturesOf(subject).length > 0)
+      continue;
     const branch = branchOf(planned);
     if (branch === null) continue;
     const unstored = branches.get(branch);

@@ -91,7 +91,8 @@ function checkTokens(
 
 function checkDurability(planned: PlannedSubject, context: SubjectContext, describe: Report): void {
   const { subject, durability } = planned;
-  if (durability === undefined) return;
+  // No stream may store a request, whatever it declares. `checkRequests` says that.
+  if (durability === undefined || planned.kind === 'request') return;
   const captures = context.coverage.capturesOf(subject);
   if (durability === 'loss-critical') {
     const [part] = captures;

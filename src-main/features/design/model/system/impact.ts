@@ -1,8 +1,10 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import { replicasOf } from '../advice/cost.ts';
+import { ownPublishers } from '../flow/rates.ts';
 import { listed } from './cards.ts';
 import type { Emphasis, Tone } from './draw.ts';
-import { consumerElement, type BucketUse, type Route, type System, type ElementId } from './system.ts';
+import { inputsOf, type Input } from './inputs.ts';
+import { consumerElement, type BucketUse, type ElementId, type Route, type Subject, type System } from './system.ts';
 
 /** A hypothetical outage that the user chooses. */
 export type Outage =
@@ -17,8 +19,8 @@ export interface Impact extends Emphasis {
 }
 
 /**
- * Computes the direct effects of an outage on the system map. Indirect effects are left out, because a design does not
- * say what a service does when its input stops.
+ * Computes the effects of an outage on the system map. They reach as far as `handles` says what a service does with
+ * its inputs.
  */
 export function impactOf(system: System, outage: Outage): Impact {
   const impact = {
@@ -42,7 +44,7 @@ export function impactOf(system: System, outage: Outage): Impact {
   for (const element of stopped) mark(element, 'down');
   const isUp = (kind: 'service' | 'stream', element: { name: string } | null | undefined): boolean =>
     !element || !stopped.has(`${kind} ${element.name}`);
-  const sent = new Set(system.routes.filter((route) => isUp('service', route.publisher)).map((route) => route.subject));
+  const sent = stillSent(system, stopped);
   const answered = new Set(
     system.routes.filter((route) => route.reader && isUp('service', route.reader)).map((route) => route.subject),
   );
@@ -121,6 +123,32 @@ export function impactOf(system: System, outage: Outage): Impact {
   }
   impact.effects.sort((a, b) => Number(a.tone === 'late') - Number(b.tone === 'late'));
   return impact;
+}
+
+/** The subjects that are still published: by a running service by itself, or by a handler that still gets its input. */
+function stillSent(system: System, stopped: ReadonlySet<ElementId>): Set<Subject> {
+  const sent = new Set(
+    system.subjects.filter(({ planned }) => {
+      const own = ownPublishers(planned, system.handlers);
+      return !planned.publishers?.length || own.some((name) => !stopped.has(`service ${name}`));
+    }),
+  );
+  const gets = ({ kind, routes }: Input): boolean =>
+    kind === 'bucket' ||
+    routes.some(
+      ({ subject, stores }) => sent.has(subject) && stores.every(({ name }) => !stopped.has(`stream ${name}`)),
+    );
+  const running = inputsOf(system).filter(
+    ({ service, handler }) => handler !== null && !stopped.has(`service ${service}`),
+  );
+  for (let before = -1; sent.size > before;) {
+    before = sent.size;
+    const targets = new Set(
+      running.filter(gets).flatMap(({ handler }) => handler?.outputs.map(({ target }) => target) ?? []),
+    );
+    for (const subject of system.subjects) if (targets.has(subject.name)) sent.add(subject);
+  }
+  return sent;
 }
 
 /** The effects on the services that put into a bucket or watch it. */

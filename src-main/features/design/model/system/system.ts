@@ -134,7 +134,7 @@ export function systemOf(written: Design, observed: Observed = {}): System {
       members.map((member) => [member, group] as const),
     ),
   );
-  const domains = domainsOf(planned, MAX_DOMAINS);
+  const domains = domainsOf(planned, MAX_DOMAINS, { skipsPrefix: true });
   const subjects = planned.map((item, at): Subject => {
     const domain = domains[at] || item.subject;
     const rate = rates === null ? (item.rate ?? null) : (rates.get(item.subject) ?? 0);
@@ -186,6 +186,11 @@ export function consumerElement(store: Store, consumer: Consumer): ElementId {
 /** The element for one input of a service. An input has no spaces, but the name of a service can. */
 export function inputElement({ service, input }: Pick<Handler, 'service' | 'input'>): ElementId {
   return `input ${input} ${service}`;
+}
+
+/** The service of an `inputElement`. */
+export function serviceOfInput(element: ElementId): string {
+  return kindAndName(kindAndName(element)[1])[1];
 }
 
 /** `service billing` -> `['service', 'billing']`. */

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { PIPES } from '#features/canvas/model/testing/gestures.ts';
 import { markdown } from '#features/design/model/export/markdown.ts';
 import { gapsOf, read } from '../testing/read-import.ts';
 
@@ -65,7 +66,7 @@ test.each(['shop', 'orders', 'fleet-telemetry'])('the Markdown export of %s lack
 });
 
 test('what somebody has changed in a Markdown export is named', () => {
-  const page = markdown(example('shop'));
+  const page = markdown(read(PIPES).design);
 
   expect(gapsOf(page.replace('| AUDIT | 1/s', '| OTHER | 1/s'))).toContain('Stored in');
   expect(gapsOf(page.replace('## stock', '## Retired'))).toContain('took nothing');

@@ -1,5 +1,6 @@
+import { isSameValue } from '#features/config/model/config-diff.ts';
 import { PLACEHOLDER_TYPES } from '#features/design/model/document.ts';
-import { CHANNEL_EXTENSIONS, OWN_PARTS } from '#features/design/model/export/asyncapi.ts';
+import { CHANNEL_EXTENSIONS, OWN_PARTS, REPLY } from '#features/design/model/export/asyncapi.ts';
 import { fields, type Fields } from '../../imported-design.ts';
 import { changed, type Remark } from '../../remarks/remark.ts';
 import { unusedFields, type LineOf } from '../../remarks/unused-fields.ts';
@@ -93,8 +94,11 @@ export function ignoredFields(root: Fields, isVersion2: boolean, lineOf: LineOf)
   const areIdsDerived = Object.keys(fields(root['operations'])).every((id) => /\.(?:send|receive)\./.test(id));
   // The export makes names and titles from the subjects, so those of any other document are lost.
   const isOwn = OWN_PARTS in root;
+  const replies = Object.values(fields(root['operations'])).flatMap((operation) => fields(operation)['reply'] ?? []);
   const implied = [
     ...(isJson ? CONTENT_TYPES : []),
+    // The export writes it for each channel whose `x-kind` is a request.
+    ...(isOwn && replies.every((reply) => isSameValue(reply, REPLY)) ? ['operations/*/reply/**'] : []),
     ...(fields(root['info'])['version'] === '1.0.0' ? ['info/version'] : []),
     ...(isOwn && areNamedById ? ['components/messages/*/name'] : []),
     ...(isOwn && Object.entries(fields(root['operations'])).every((entry) => hasOwnTitle(entry, root))
