@@ -1,6 +1,7 @@
 import type { ActivityQuery, StreamActivity } from '#domain/call/activity.ts';
 import type { CallPage, CallQuery, LogOverview, LogSettings, StreamSubjects } from '#domain/call/call-log.ts';
 import type { CallDetail } from '#domain/call/call.ts';
+import { ProgramFlows, type FlowQuery } from '#domain/call/flows.ts';
 import type { UsedSubjects } from '#domain/call/used-subjects.ts';
 import type { ListQuestion, TraceQuestion } from '#domain/trace/question.ts';
 import type { SpanTree, TraceList } from '#domain/trace/trace.ts';
@@ -60,6 +61,11 @@ export class CallClient {
   /** What the programs have done with some streams; `null` while the log is off. */
   async activity(query: ActivityQuery): Promise<StreamActivity[] | null> {
     return (await this.#ask({ do: 'activity', query })) as StreamActivity[] | null;
+  }
+
+  /** The programs as services with their inputs and outputs; `null` while the log is off. */
+  async flows(query: FlowQuery): Promise<ProgramFlows | null> {
+    return (await this.#ask({ do: 'flows', query })) as ProgramFlows | null;
   }
 
   async usedSubjects(program: string): Promise<UsedSubjects> {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { ActivityQuery } from '#domain/call/activity.ts';
 import { CallQuery, LogSettings, StreamSubjects } from '#domain/call/call-log.ts';
+import type { FlowQuery } from '#domain/call/flows.ts';
 import { ClientProtocol, Refusal } from '#domain/lab/listeners.ts';
 import { NODE_NAME } from '#domain/lab/node-name.ts';
 import { ProgramName, Trip } from '#domain/program/trip.ts';
@@ -89,6 +90,7 @@ export const Request = z.discriminatedUnion('do', [
   z.object({ do: z.literal('trace'), question: z.custom<TraceQuestion>() }),
   z.object({ do: z.literal('traces'), question: z.custom<ListQuestion>() }),
   z.object({ do: z.literal('activity'), query: z.custom<ActivityQuery>() }),
+  z.object({ do: z.literal('flows'), query: z.custom<FlowQuery>() }),
   z.object({ do: z.literal('used-subjects'), program: z.string() }),
   z.object({ do: z.literal('rename-program'), program: z.string(), name: ProgramName }),
   z.object({ do: z.literal('watch-programs'), watch: z.enum(['none', 'counts', 'ledger']) }),

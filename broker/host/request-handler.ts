@@ -71,6 +71,8 @@ export class RequestHandler {
         return links.programs.calls.traces(request.question);
       case 'activity':
         return links.programs.calls.activity(request.query);
+      case 'flows':
+        return links.programs.calls.flows(request.query);
       case 'used-subjects':
         return links.programs.calls.usedSubjects(request.program);
       case 'rename-program':

@@ -2,9 +2,11 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ActivityQuery, StreamActivity } from '#domain/call/activity.ts';
 import type { CallPage, CallQuery, LogOverview, StreamSubjects } from '#domain/call/call-log.ts';
 import type { CallDetail } from '#domain/call/call.ts';
+import { ProgramFlows, type FlowQuery } from '#domain/call/flows.ts';
 import type { UsedSubjects } from '#domain/call/used-subjects.ts';
 import type { ListQuestion, TraceQuestion } from '#domain/trace/question.ts';
 import type { SpanTree, TraceList } from '#domain/trace/trace.ts';
+import { readFlows } from '../../flow/read-flows.ts';
 import { listTraces } from '../../trace/list-traces.ts';
 import { readTrace } from '../../trace/read-trace.ts';
 import { Snapshot } from '../../trace/snapshot.ts';
@@ -102,6 +104,11 @@ export class LogReader {
   /** What the programs have done with some streams; `null` while the log is off. */
   activity(query: ActivityQuery): Promise<StreamActivity[] | null> {
     return this.#read(async () => (this.#log.settings.isOn ? readActivity(this.#log, query) : null));
+  }
+
+  /** The programs as services with their inputs and outputs; `null` while the log is off. */
+  flows(query: FlowQuery): Promise<ProgramFlows | null> {
+    return this.#read(async () => (this.#log.settings.isOn ? readFlows(this.#log, query) : null));
   }
 
   /** The spans of one message; `null` if the log has nothing of it. */

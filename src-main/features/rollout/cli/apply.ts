@@ -1,4 +1,5 @@
 import { InvalidArgumentError, type Command } from 'commander';
+import { millis } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { PLAIN } from '#cli/format/style.ts';
@@ -8,7 +9,9 @@ import { lintData, violationLines } from '#features/design/cli/format/lint.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { environmentOn, inEnvironment } from '#features/design/model/environment.ts';
 import { lintDesign } from '#features/design/model/lint/lint-session.ts';
+import { requireComplete } from '#features/design/model/text/require-complete.ts';
 import { confirmOption, requireConfirmed } from './confirm-steps.ts';
+import { diffPrograms } from './diff-programs.ts';
 import { differenceLines, keptLines, reportLines } from './format-apply.ts';
 
 const ENVIRONMENT = [
@@ -29,9 +32,24 @@ export function addApplyCommands(design: Command, cli: () => Cli): void {
     .command('diff <file>')
     .description('compare a design with the running lab; exit code 10 if they differ')
     .option(...ENVIRONMENT)
-    .action((file: string, options: { environment?: string }) =>
+    .option(
+      '--programs',
+      'compare its services with what the programs on the lab have done; exit code 10 if they do more',
+    )
+    .option('--since <duration>', 'with --programs: only the calls of this last time, such as 5m', millis)
+    .action((file: string, options: { environment?: string; programs?: boolean; since?: number }, command: Command) =>
       withLab(cli(), async (lab) => {
+        if (options.since !== undefined && options.programs !== true) command.error('error: --since needs --programs');
         const parsed = readAndWarn(cli(), file);
+        if (options.programs === true) {
+          requireComplete(file, parsed.problems, 'whole');
+          return diffPrograms(
+            cli(),
+            lab,
+            inEnvironment(parsed.design, options.environment ?? environmentOn(parsed.design, null)),
+            options.since,
+          );
+        }
         const text = assetsText(file, parsed);
         const environment = environmentFor(cli(), parsed.design, options.environment);
         const compared = await lab.host.call('design.compare', { design: { text }, environment });

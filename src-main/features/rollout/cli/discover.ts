@@ -32,7 +32,10 @@ export function addDiscoverCommand(design: Command, cli: () => Cli): void {
     .option('--subject <pattern>', 'only subjects of this pattern', '>')
     .option('--plan <file>', 'say what this design does not know')
     .option('--fields', 'show the fields of the payloads')
-    .option('--out <file>', 'write a design of what was heard')
+    .option(
+      '--out <file>',
+      'write a design of what was heard; on the lab also of what each program reads, puts and handles',
+    )
     .action(async (options: DiscoverOptions) => {
       const { subject, plan, out } = options;
       const text = plan === undefined ? null : readTextFile(plan, DESIGN_FILE);
@@ -49,7 +52,7 @@ export function addDiscoverCommand(design: Command, cli: () => Cli): void {
         const report = await lab.host.call('traffic.report', { plan: text === null ? null : { text }, name });
         if (out !== undefined) writeTextFile(out, report.text);
         cli().out.answer({ watch, ...report }, (style) => trafficLines(watch, report, options.fields === true, style));
-        if (out !== undefined) cli().out.remark(`Wrote ${out}. It leaves out key-value buckets and object stores.`);
+        if (out !== undefined) cli().out.remark(`Wrote ${out}. It leaves out the buckets that no program uses.`);
       });
     });
 }

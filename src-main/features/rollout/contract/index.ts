@@ -1,6 +1,7 @@
 import { applied } from './applied.ts';
 import { apply } from './apply.ts';
 import { environment } from './environment.ts';
+import { programs } from './programs.ts';
 import { rehearsal, rename } from './rename.ts';
 import { sampling } from './sampling.ts';
 import { sync } from './sync.ts';
@@ -16,4 +17,5 @@ export const rollout = {
   ...rehearsal,
   ...traffic,
   ...sampling,
+  ...programs,
 };

@@ -176,7 +176,7 @@ function skeletonOf(level: Level): Set<string> {
 }
 
 /** Derives a placeholder's name from the literal token before it: `orders` -> `orderId`. */
-function nameFor(path: readonly string[], type: Placeholder['type']): string {
+export function nameFor(path: readonly string[], type: Placeholder['type']): string {
   const before = path.findLast((token) => !token.startsWith('{')) ?? 'value';
   const word = before
     .replace(/[^A-Za-z0-9]+(.)?/g, (_, letter: string | undefined) => (letter ?? '').toUpperCase())

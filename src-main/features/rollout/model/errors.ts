@@ -2,6 +2,12 @@ import { defineErrors } from '#domain/errors.ts';
 import { formatRestore } from './apply/restore-text.ts';
 
 const catalogue = {
+  'programs-unseen': (d: { isLab: boolean }) => ({
+    message: d.isLab
+      ? 'The call log is off, so Jetlab does not see what programs do.'
+      : 'Jetlab sees what programs do only on the lab.',
+    help: d.isLab ? 'Switch it on with `jetlab calls --on`, or in the Settings.' : 'Run them against the lab.',
+  }),
   'design-idle': (d: { id: string }) => ({
     message: `No subject of ${d.id} has a rate, so there is nothing to publish.`,
     help: 'Give at least one subject a rate.',

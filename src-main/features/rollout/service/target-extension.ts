@@ -8,6 +8,7 @@ import { serveApply } from './apply/serve-apply.ts';
 import { serveEnvironments } from './apply/serve-environments.ts';
 import { serveSync } from './apply/serve-sync.ts';
 import { TakeBackService } from './apply/take-back-service.ts';
+import { servePrograms } from './programs/serve-programs.ts';
 import { KeptRenames } from './rename/kept-renames.ts';
 import { Renamer } from './rename/renamer.ts';
 import { serveRename } from './rename/serve-rename.ts';
@@ -34,6 +35,7 @@ export const rolloutExtension: TargetExtension = ({ target, files, entries, extr
         }).served,
         ...new TakeBackService({ target, applier, renames, log, keeper }).served,
         ...serveSync({ reader, applier, renames }),
+        ...servePrograms({ target, applier }),
         ...serveEnvironments({ open, reader }),
         ...serveRename(new Renamer({ target, applier, by: renames.by })),
       };

@@ -1,6 +1,6 @@
 import type { OutputOf } from '#features/contracts.ts';
 import type { Design, PlannedSubject } from '#features/design/model/document.ts';
-import { applyChange, replaceItems } from '#features/design/model/edit/change.ts';
+import { applyChange } from '#features/design/model/edit/change.ts';
 
 type Inference = OutputOf<'design.discover'>['inferences'][number];
 
@@ -44,7 +44,7 @@ export function confirmInferences(design: Design, inferences: readonly Inference
   const placeholders = design.placeholders
     .filter((placeholder) => !confirmed.literal.has(placeholder.name))
     .map((placeholder) => ({ ...placeholder, name: names.get(placeholder.name) ?? placeholder.name }));
-  const { design: changed } = applyChange(design, { title: '', steps: replaceItems('subjects', next) });
+  const { design: changed } = applyChange(design, { title: '', steps: replaceSubjects(design, next) });
   return { ...changed, placeholders };
 }
 

@@ -271,7 +271,9 @@ test('for any design, each proposal stores what must be stored, once, and is don
       for (const proposal of adviseDesign(design).proposals) {
         const next = accept(design, proposal);
         // If subjects overlap, the patterns that take the stored ones may have to take a request too.
-        const overlap = subjects.some((one) => subjects.some((other) => other !== one && subjectsCollide(toPattern(other.subject), toPattern(one.subject))));
+        const overlap = subjects.some((one) =>
+          subjects.some((other) => other !== one && subjectsCollide(toPattern(other.subject), toPattern(one.subject))),
+        );
         const refused = lintDesign(next).filter(
           ({ severity, rule }) => severity === 'error' && !(rule === 'request-in-stream' && overlap),
         );

@@ -116,7 +116,11 @@ export function withFollowedUses(service: PlannedService, follow: (use: string) 
 }
 
 /** Lets `per_instance` follow a placeholder that the subjects no longer have: to the one in its place, or away. */
-function withOwnTokens(service: PlannedService, names: ReadonlyMap<string, readonly string[]>, all: readonly string[]): PlannedService {
+function withOwnTokens(
+  service: PlannedService,
+  names: ReadonlyMap<string, readonly string[]>,
+  all: readonly string[],
+): PlannedService {
   const has = (token: string) => (subject: string) => subject.split('.').includes(token);
   return withOwn(service, (token) => {
     const [from, [to = ''] = []] = [...names].find(([name]) => has(token)(name)) ?? [];

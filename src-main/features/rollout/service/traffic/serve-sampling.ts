@@ -12,6 +12,7 @@ import { sampling } from '../../contract/sampling.ts';
 import { discover } from '../../model/discover.ts';
 import { rolloutError } from '../../model/errors.ts';
 import type { Applier } from '../apply/applier.ts';
+import { addPrograms } from '../programs/add-programs.ts';
 import { sampleTraffic } from './sample-traffic.ts';
 import { SimulationRun } from './simulation.ts';
 import { trafficOf } from './traffic-source.ts';
@@ -36,7 +37,11 @@ export function serveSampling({ reader, target, applier, clientUrls }: SamplingP
     const { design: found, inferences } = discover(live, seen, input.name ?? 'discovered', {
       withBuckets: input.withBuckets ?? false,
     });
-    return { text: printDesign(found), inferences, seen: { subjects: seen.length, messages } };
+    return {
+      text: printDesign(await addPrograms(found, { target, applier })),
+      inferences,
+      seen: { subjects: seen.length, messages },
+    };
   }
 
   function ratesOf(id: string): Cell<DesignTraffic> {

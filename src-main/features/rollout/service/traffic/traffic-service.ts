@@ -25,6 +25,7 @@ import { againstPlan } from '../../model/traffic/against-plan.ts';
 import { SeenTree } from '../../model/traffic/seen-tree.ts';
 import { TrafficReport, TrafficRow, TrafficWatch } from '../../model/traffic/traffic.ts';
 import type { Applier } from '../apply/applier.ts';
+import { addPrograms } from '../programs/add-programs.ts';
 import { BoundedListener } from './bounded-listener.ts';
 import { allStoredSubjects } from './sample-traffic.ts';
 import { SeenClients } from './seen-clients.ts';
@@ -213,7 +214,7 @@ export class TrafficService {
       left: tree.left,
       knowsPublishers: clients.knowsPublishers,
       knowsSubscribers: clients.knowsSubscribers,
-      text: printDesign({ ...design, subjects }),
+      text: printDesign(await addPrograms({ ...design, subjects }, this.#options, watched)),
       inferences,
     };
   }
