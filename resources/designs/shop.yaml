@@ -10,7 +10,7 @@ services:
     handles:
       - input: orders.{region}.placed
         work: 40ms
-        fails: "2%"
+        fails: 2%
         requests: [price.quote]
         publishes: ["payments.{id}.captured"]
   - name: pricing

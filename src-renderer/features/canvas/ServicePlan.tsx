@@ -17,6 +17,8 @@ import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { Inspector, Section } from '#renderer/ui/Inspector.tsx';
 import { useFocusStays } from '#renderer/ui/use-focus-stays.ts';
 import { perform, refusalText } from './drawing/canvas-state.ts';
+import { HandlerPlans, InstanceFields } from './HandlerPlans.tsx';
+import { ProgramFacts } from './programs/ProgramFacts.tsx';
 
 /** The inspector for a service: its details and lines, and the settings of its stand-in while the design plays. */
 export function ServicePlan({ design, service: name, onClose }: SlotProps['inspector.service']) {
@@ -55,6 +57,7 @@ export function ServicePlan({ design, service: name, onClose }: SlotProps['inspe
       ) : (
         <>
           {isPlayed && <Slot name="canvas.service" service={name} subjects={[...subjects]} />}
+          <ProgramFacts name={name} />
           <Section title="Service">
             <ValueField label="Name" value={name} onTake={rename} />
             <ValueField
@@ -68,10 +71,12 @@ export function ServicePlan({ design, service: name, onClose }: SlotProps['inspe
               value={declared?.description ?? ''}
               onTake={(text) => set({ description: text.trim() })}
             />
+            <InstanceFields design={design} service={name} />
             <Checkbox isOn={declared?.external ?? false} onChange={(external) => void set({ external })}>
               An external system
             </Checkbox>
           </Section>
+          <HandlerPlans canvas={canvas} service={name} />
           <Section title="Lines">
             <KeepsFocus>
               {lines.length === 0 && (

@@ -7,12 +7,14 @@ import { perform, refusalText } from './drawing/canvas-state.ts';
 import { CanvasGuide } from './drawing/CanvasGuide.tsx';
 import { renameElement } from './drawing/rename-element.ts';
 import type { Scene, Selection } from './drawing/scene.ts';
+import { RunningView } from './programs/RunningView.tsx';
 import { ServicePlan } from './ServicePlan.tsx';
 import { SystemView } from './system/SystemView.tsx';
 
 /** What the canvas adds to the Designer. */
 export const canvasSlots: Partial<Slots> = {
   'designer.system': SystemView,
+  'designer.running': RunningView,
   'inspector.guide': CanvasGuide,
   'inspector.service': ServicePlan,
   'designer.rename'(design, element, name) {

@@ -27,6 +27,8 @@ export function routeOf([, id, view]: readonly string[]): DesignerRoute {
 }
 
 export const DESIGNS_PATH = '/designer';
+/** The canvas with the programs that run. No design can have this name. */
+export const RUNNING_PATH = '/designer/~running';
 
 export function pathOfDesign(id: string, view: View = 'map'): string {
   const path = `/designer/${encodeURIComponent(id)}`;

@@ -24,6 +24,8 @@ declare module '#renderer/state/slots.tsx' {
     /** After a name in that list. */
     'designs.state': { id: string };
     'designer.system': OpenDesign;
+    /** The screen for `RUNNING_PATH`. */
+    'designer.running': object;
     'designer.compare': OpenDesign;
     'designer.environments': OpenDesign;
     /** Below the title bar. */

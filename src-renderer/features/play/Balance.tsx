@@ -3,6 +3,9 @@ import { listed } from '#features/design/model/system/cards.ts';
 import type { BalanceRow, Loss } from '#features/play/model/balance.ts';
 import { cureOf } from '#features/play/model/cure.ts';
 import type { PlayStatus } from '#features/play/model/status.ts';
+import { describeRequests } from '#features/play/model/time-words.ts';
+import { PlayTimes } from '#features/play/model/times.ts';
+import { verdictOf, verdictSoFar } from '#features/play/model/verdict.ts';
 import { perform } from '#renderer/features/canvas/drawing/canvas-state.ts';
 import type { Selection } from '#renderer/features/canvas/drawing/scene.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -40,6 +43,7 @@ export function Balance({ canvas, selection }: { canvas: Canvas; selection: Sele
     .toSorted((a, b) => (state === 'ended' ? 0 : Number(a.isRemoved) - Number(b.isRemoved)));
   return (
     <section className={styles.balance} aria-label="Balance" tabIndex={0}>
+      <Verdict status={status} />
       {warningsOf(status).map((text) => (
         <p key={text} className={styles.warning} role="status">
           <Icon name="warn" size={14} /> {text}
@@ -68,6 +72,7 @@ export function Balance({ canvas, selection }: { canvas: Canvas; selection: Sele
         {rows.map((row) => (
           <tbody key={row.key} className={cx(selected.has(row) && styles.selected)}>
             <Row row={row} />
+            <TimeRow row={row} times={status.times} />
             {row.losses.map((loss) => (
               <LossRow key={loss.cause} canvas={canvas} loss={loss} />
             ))}
@@ -103,6 +108,36 @@ function Row({ row }: { row: BalanceRow }) {
   );
 }
 
+/** The one line that says how the design does. */
+function Verdict({ status }: { status: PlayStatus }) {
+  const { verdict, text } = status.state === 'ended' ? verdictOf(status) : verdictSoFar(status);
+  const isBad = verdict === 'lost' || verdict === 'slow';
+  const isLate = verdict === 'inconclusive' || status.times.stages.some(({ growthPerSecond }) => growthPerSecond > 0);
+  return (
+    <p
+      className={styles.verdict}
+      data-tone={isBad ? 'down' : isLate ? 'late' : undefined}
+      role="group"
+      aria-label="Verdict"
+      title={text}
+    >
+      <Icon name={isBad ? 'error' : isLate ? 'warn' : verdict === 'held' ? 'check' : 'play'} size={14} />
+      <span className="ellipsis">{text}</span>
+    </p>
+  );
+}
+
+/** What the callers of a request have got. */
+function TimeRow({ row, times }: { row: BalanceRow; times: PlayTimes }) {
+  const requests = times.requests.find(({ subject }) => row.through.kind === 'core' && row.planned.includes(subject));
+  if (requests === undefined) return null;
+  return (
+    <tr className={requests.timedOut > 0 ? styles.loss : styles.removed}>
+      <td colSpan={3 + FIGURES.length}>{describeRequests(requests)}</td>
+    </tr>
+  );
+}
+
 function LossRow({ canvas, loss }: { canvas: Canvas; loss: Loss }) {
   const outcome = cureOf(canvas, loss);
   return (
@@ -128,6 +163,7 @@ function warningsOf({ failure, refusedEdit, scaledDown, unchecked }: PlayStatus)
     ...(failure ? [`It ended by itself. ${failure.message}`] : []),
     ...(refusedEdit ? [`An edit is not fully in effect. ${refusedEdit.message}`] : []),
     ...(scaledDown ? [scaledDown.text] : []),
+    // The verdict has them too, but no space for them.
     ...unchecked,
   ];
 }

@@ -1,5 +1,7 @@
 import { lineKey, rateText, type Item, type Link } from '#features/design/model/system/drawing.ts';
+import { figuresOfPlay } from '#features/play/model/flow-figures.ts';
 import { flowOn, type MessageTrace, type PlayStatus } from '#features/play/model/status.ts';
+import { FlowOverlay } from '#renderer/features/canvas/drawing/FlowOverlay.tsx';
 import type { Scene } from '#renderer/features/canvas/drawing/scene.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { count } from '#renderer/ui/figures.ts';
@@ -28,42 +30,48 @@ export function PlayFigures({ scene }: { scene: Scene }) {
     <>
       <svg className={styles.flows} aria-hidden="true">
         <g className={styles.dots} strokeDashoffset={offset}>
-          {flows.map(({ link, rate }) => rate !== null && rate > 0 && <Dots key={link.key} link={link} rate={rate} />)}
+          {flows.map(
+            ({ link, rate }) =>
+              !scene.drawing.isFlow && rate !== null && rate > 0 && <Dots key={link.key} link={link} rate={rate} />,
+          )}
         </g>
         {[...lost.keys()].map((link) => (
           <path key={link.key} d={link.path} className={styles.losing} />
         ))}
         {trace && <TracePath key={JSON.stringify(trace.start)} trace={trace} links={links} />}
       </svg>
-      <div className={styles.figures}>
-        {scene.items.map((item) =>
-          /^(?:subject|domain) /.test(item.key) ? (
-            <SubjectRate key={item.key} scene={scene} item={item} status={status} />
-          ) : (
-            <BoxFigures key={item.key} scene={scene} item={item} status={status} />
-          ),
-        )}
-        {flows.map(({ link, rate }) => {
-          const gone = lost.get(link);
-          const style = { left: link.middle.x, top: link.middle.y };
-          if (gone !== undefined) {
+      {scene.drawing.isFlow && <FlowOverlay drawing={scene.drawing} figures={figuresOfPlay(status, lost)} />}
+      {!scene.drawing.isFlow && (
+        <div className={styles.figures}>
+          {scene.items.map((item) =>
+            /^(?:subject|domain) /.test(item.key) ? (
+              <SubjectRate key={item.key} scene={scene} item={item} status={status} />
+            ) : (
+              <BoxFigures key={item.key} scene={scene} item={item} status={status} />
+            ),
+          )}
+          {flows.map(({ link, rate }) => {
+            const gone = lost.get(link);
+            const style = { left: link.middle.x, top: link.middle.y };
+            if (gone !== undefined) {
+              return (
+                <span key={link.key} className={cx(styles.onLine, styles.lost)} style={style}>
+                  <Icon name="error" size={12} /> {count(gone)} lost
+                </span>
+              );
+            }
+            const isLabelled =
+              rate !== null && links.length <= MAX_LABELLED && (endsAtReader(link) || link.routes.length === 0);
             return (
-              <span key={link.key} className={cx(styles.onLine, styles.lost)} style={style}>
-                <Icon name="error" size={12} /> {count(gone)} lost
-              </span>
+              isLabelled && (
+                <span key={link.key} className={styles.onLine} style={style}>
+                  {rateText(rate)}
+                </span>
+              )
             );
-          }
-          const isLabelled =
-            rate !== null && links.length <= MAX_LABELLED && (endsAtReader(link) || link.routes.length === 0);
-          return (
-            isLabelled && (
-              <span key={link.key} className={styles.onLine} style={style}>
-                {rateText(rate)}
-              </span>
-            )
-          );
-        })}
-      </div>
+          })}
+        </div>
+      )}
     </>
   );
 }

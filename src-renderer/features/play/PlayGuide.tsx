@@ -4,6 +4,7 @@ import styles from '#renderer/features/design/inspector/inspector.module.css';
 import { Section } from '#renderer/ui/Inspector.tsx';
 import { FollowMessage } from './FollowMessage.tsx';
 import { usePlay } from './play-state.ts';
+import { WayTimes } from './StageTimes.tsx';
 
 /** The help beside the canvas while a design plays. */
 export function PlayGuide({ design }: { design: Design }) {
@@ -16,6 +17,7 @@ export function PlayGuide({ design }: { design: Design }) {
           fail.
         </p>
       </Section>
+      <WayTimes />
       <FollowMessage subjects={design.subjects.map(({ subject }) => subject)} />
       {notes.length > 0 && (
         <Section title="Played differently from the design">

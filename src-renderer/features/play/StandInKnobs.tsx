@@ -1,5 +1,9 @@
+import { canvasOf } from '#features/canvas/model/canvas-of.ts';
+import { saveKnobs } from '#features/play/model/save-knobs.ts';
 import type { Knobs, OwnProgram } from '#features/play/model/status.ts';
+import { perform } from '#renderer/features/canvas/drawing/canvas-state.ts';
 import { shown } from '#renderer/features/design/document/design-files.ts';
+import { useDesign } from '#renderer/features/design/document/design-state.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -8,12 +12,18 @@ import { CopyValue } from '#renderer/ui/CopyValue.tsx';
 import { Facts } from '#renderer/ui/Facts.tsx';
 import { Section } from '#renderer/ui/Inspector.tsx';
 import { Slider } from '#renderer/ui/Slider.tsx';
-import { failShareScale, instancesScale, rateScale, workTimeScale } from './knob-scales.ts';
+import { concurrencyScale, failShareScale, instancesScale, rateScale, workTimeScale } from './knob-scales.ts';
 import { usePlay } from './play-state.ts';
 import styles from './Play.module.css';
 
 const SLIDERS = [
   { knob: 'instances', label: 'Instances', scale: instancesScale, help: '1 to 16, each with its own connection' },
+  {
+    knob: 'concurrency',
+    label: 'Concurrency',
+    scale: concurrencyScale,
+    help: '1 to 10,000 messages at once in each instance',
+  },
   { knob: 'rateFactor', label: 'Rate', scale: rateScale, help: '0 to 1,000 times the planned rates of what it sends' },
   { knob: 'handleMs', label: 'Work time', scale: workTimeScale, help: '0 to 60 s for each message that it reads' },
   { knob: 'failShare', label: 'Failures', scale: failShareScale, help: 'It fails on 0 to 100 % of its messages' },
@@ -23,13 +33,20 @@ const SLIDERS = [
 export function StandInKnobs({ name }: { name: string }) {
   const host = useHost();
   const service = usePlay(({ status }) => status?.services.find((candidate) => candidate.name === name));
+  const design = useDesign((state) => state.history?.design);
   if (!service) return null;
   const { knobs, ownProgram } = service;
+  const saving = design && saveKnobs(canvasOf(design), service);
   const set = (patch: Partial<Knobs>, done?: string) =>
     shown(`Jetlab could not change ${name}`, async () => {
       await host.call('play.setService', { name, patch });
       if (done) announce(done);
     });
+  const save = () => {
+    perform(saving ?? null);
+    // The rates of the design now have the factor.
+    return set({ rateFactor: 1 });
+  };
   return (
     <Section title="Stand-in" end={<span className="text-3 fs-11">changes apply at once</span>}>
       <div className={styles.actions}>
@@ -54,6 +71,11 @@ export function StandInKnobs({ name }: { name: string }) {
         SLIDERS.map(({ knob, ...slider }) => (
           <Slider key={knob} {...slider} value={knobs[knob]} onCommit={(value) => set({ [knob]: value })} />
         ))
+      )}
+      {saving && (
+        <Button size="sm" icon="edit" onPress={() => void save()}>
+          Save in the design
+        </Button>
       )}
     </Section>
   );

@@ -11,6 +11,7 @@ import { PlayFigures } from './PlayFigures.tsx';
 import { PlayGuide } from './PlayGuide.tsx';
 import { PlayStrip } from './PlayStrip.tsx';
 import { refuseRename } from './refuse-rename.ts';
+import { StageTimes } from './StageTimes.tsx';
 import { StandInKnobs } from './StandInKnobs.tsx';
 
 /** What Play adds to the Designer and its canvas. */
@@ -43,6 +44,7 @@ function StandIn({ service, subjects }: SlotProps['canvas.service']) {
     <>
       <StandInKnobs name={service} />
       <Backlog service={service} />
+      <StageTimes service={service} />
       <FollowMessage subjects={subjects} />
     </>
   );

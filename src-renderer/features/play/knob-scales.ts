@@ -1,10 +1,16 @@
-import { Knobs } from '#features/play/model/status.ts';
+import { KnobPatch, Knobs } from '#features/play/model/status.ts';
 import type { SliderScale } from '#renderer/ui/slider-scale.ts';
 
 export const instancesScale = withStops([1, 2, 3, 4, 6, 8, 12, 16], {
   neutral: 1,
   format: String,
   parse: (text) => Knobs.shape.instances.safeParse(numberIn(text, '')).data ?? null,
+});
+
+export const concurrencyScale = withStops([1, 2, 4, 8, 16, 32, 64, 128, 256, 1_000], {
+  neutral: 1,
+  format: String,
+  parse: (text) => Knobs.shape.concurrency.safeParse(numberIn(text, '')).data ?? null,
 });
 
 /** The slider scale for the factor that multiplies the planned rates. */

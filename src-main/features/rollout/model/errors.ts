@@ -6,7 +6,7 @@ const catalogue = {
     message: d.isLab
       ? 'The call log is off, so Jetlab does not see what programs do.'
       : 'Jetlab sees what programs do only on the lab.',
-    help: d.isLab ? 'Switch it on with `jetlab calls --on`, or in the Settings.' : 'Run them against the lab.',
+    help: d.isLab ? 'Switch it on with `jetlab calls --record on`, or in the Settings.' : 'Run them against the lab.',
   }),
   'design-idle': (d: { id: string }) => ({
     message: `No subject of ${d.id} has a rate, so there is nothing to publish.`,

@@ -1,3 +1,4 @@
+import { addClients } from '#features/canvas/model/add-clients.ts';
 import type { BoxKind } from '#features/design/model/gesture/gesture.ts';
 import { useDesign } from '#renderer/features/design/document/design-state.ts';
 import { nextTitles } from '#renderer/features/design/document/history.ts';
@@ -7,6 +8,7 @@ import { Icon } from '#renderer/ui/Icon.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { Kbd } from '#renderer/ui/Kbd.tsx';
 import styles from './AddButtons.module.css';
+import { perform } from './canvas-state.ts';
 import { add, BOXES } from './commands.ts';
 import type { Scene, Selection } from './scene.ts';
 
@@ -91,4 +93,16 @@ export function AddSlots({ scene, selection }: AddProps) {
       ))}
     </div>
   ));
+}
+
+/** The button that makes a design without services playable. */
+export function AddClients({ scene }: Pick<AddProps, 'scene'>) {
+  const outcome = addClients(scene.canvas);
+  return (
+    outcome && (
+      <Button size="sm" icon="plus" onPress={() => perform(outcome)}>
+        Add publishers and readers
+      </Button>
+    )
+  );
 }

@@ -7,6 +7,8 @@ import { Facts } from '#renderer/ui/Facts.tsx';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { Inspector, Section } from '#renderer/ui/Inspector.tsx';
 import { Keys } from '#renderer/ui/Kbd.tsx';
+import { ProgramsGuide } from '../programs/ProgramFacts.tsx';
+import { usePrograms } from '../programs/programs-state.ts';
 
 const LINES = [
   ['Service to subject', 'it publishes'],
@@ -18,6 +20,7 @@ const LINES = [
   ['Subject to subject', 'a mapping'],
   ['Service to bucket', 'it puts'],
   ['Bucket to service', 'it watches'],
+  ['Input to output, by flow', 'it causes that'],
 ] as const;
 
 const KEYS = [
@@ -34,7 +37,8 @@ const KEYS = [
  */
 export function CanvasGuide({ design }: { design: Design }) {
   const isPlayed = useLive((state) => state.isPlayed);
-  const title = isPlayed ? 'Playing' : 'Drawing';
+  const hasPrograms = usePrograms((state) => state.shown !== null);
+  const title = isPlayed ? 'Playing' : hasPrograms ? 'Programs' : 'Drawing';
   return (
     <Inspector
       label={title}
@@ -46,7 +50,7 @@ export function CanvasGuide({ design }: { design: Design }) {
         </>
       }
     >
-      {isPlayed ? <Slot name="canvas.guide" design={design} /> : <DrawGuide />}
+      {isPlayed ? <Slot name="canvas.guide" design={design} /> : hasPrograms ? <ProgramsGuide /> : <DrawGuide />}
     </Inspector>
   );
 }

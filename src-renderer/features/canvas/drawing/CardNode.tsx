@@ -14,6 +14,7 @@ type CardData = {
   /** The keys of the selected items of this card. */
   chosen: ReadonlySet<string>;
   emphasis: Emphasis | null;
+  isReadOnly: boolean;
 };
 export type CardNodeType = Node<CardData, 'card'>;
 
@@ -92,12 +93,25 @@ export const CardNode = memo(
  * of its rows have a handle. Smaller items on the card have one only while they are selected. A handle with `isQuiet`
  * is visible only while the pointer is on the card.
  */
-function handlesOf({ card, chosen }: CardData): { item: Item; left: number; top: number; isQuiet: boolean }[] {
+function handlesOf({
+  card,
+  chosen,
+  isReadOnly,
+}: CardData): { item: Item; left: number; top: number; isQuiet: boolean }[] {
+  if (isReadOnly) return [];
+  // By flow, lines leave the rows themselves, and circles on all of them would hide that.
+  const isFlow = card.placeKey !== undefined;
   const hasRows = card.parts[0]?.form === 'row';
-  const isQuiet = card.height < 28 || card.key.startsWith('reader') || (card.kind === 'domain' && hasRows);
+  const isQuiet =
+    (isFlow && hasRows) || card.height < 28 || card.key.startsWith('reader') || (card.kind === 'domain' && hasRows);
   const head = { item: card, left: card.width, top: (hasRows ? card.head.height : card.height) / 2, isQuiet };
   const parts = card.parts
     .filter((part) => part.form === 'row' || chosen.has(part.key))
-    .map((part) => ({ item: part, left: part.x + part.width, top: part.y + part.height / 2, isQuiet: false }));
+    .map((part) => ({
+      item: part,
+      left: part.x + part.width,
+      top: part.y + part.height / 2,
+      isQuiet: isFlow && !chosen.has(part.key),
+    }));
   return [head, ...parts].filter(({ item }) => elementOf(item) !== null);
 }

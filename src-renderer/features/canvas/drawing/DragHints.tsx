@@ -75,7 +75,7 @@ const Targets = memo(function Targets({ scene, drag }: { scene: Scene; drag: Lin
     // label.
     const isRefusedRow = 'refusal' in outcome && scene.cardOf(item)?.key !== item.key;
     const isAhead = item.x > drag.source.x || item.key.startsWith('stream');
-    const isLabelled = !isCrowded && isAhead && !isRefusedRow && !/^(?:subject|domain) /.test(item.key);
+    const isLabelled = !isCrowded && isAhead && !isRefusedRow && !/^(?:subject|domain|input|output) /.test(item.key);
     if (!isLabelled && 'refusal' in outcome) return null;
     return (
       <Hint key={item.key} scene={scene} item={item} outcome={outcome} state={isLabelled ? 'labelled' : 'tinted'} />

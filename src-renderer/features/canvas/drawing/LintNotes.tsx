@@ -107,6 +107,9 @@ interface Spot extends Point {
 function spotOf(scene: Scene, { target, service }: PlainViolation): Spot | null {
   const [from, to] = [keyOf(target), `service ${service}`];
   const link = scene.drawing.links.find(({ lines }) => lines.some((line) => line.from === from && line.to === to));
+  // By flow, the middle of a link has its rate.
+  if (link && scene.drawing.isFlow)
+    return { key: link.key, x: link.middle.x + 34, y: link.middle.y, isOnLane: false, isOnLine: false };
   if (link) return { key: link.key, ...link.middle, isOnLane: link.to.startsWith('lane'), isOnLine: true };
   const domain = scene.canvas.system.subjects.find(({ name }) => `subject ${name}` === from)?.domain;
   const item = scene.item(from ?? '') ?? scene.item(`domain ${domain}`);

@@ -1,6 +1,6 @@
 import { kindAndName, type ElementId } from '#features/design/model/system/system.ts';
 import { RenameField } from '#renderer/features/design/map/RenameField.tsx';
-import { perform, refusalText, useCanvas } from './canvas-state.ts';
+import { nameNew, perform, refusalText, useCanvas } from './canvas-state.ts';
 import styles from './Canvas.module.css';
 import { renameElement } from './rename-element.ts';
 import type { Scene } from './scene.ts';
@@ -25,8 +25,10 @@ export function NameField({ scene, element, onDone }: NameFieldProps) {
   const rename = (to: string): string | null => {
     const outcome = to === name ? null : renameElement(scene.canvas, element, to);
     if (outcome && 'refusal' in outcome) return refusalText(outcome.refusal);
+    const { isNamingNew } = useCanvas.getState();
     close();
-    perform(outcome);
+    if (isNamingNew) nameNew(outcome, to);
+    else perform(outcome);
     return null;
   };
   return (

@@ -1,6 +1,6 @@
 import { ReactFlow, SelectionMode, useReactFlow, ViewportPortal, type OnConnectEnd } from '@xyflow/react';
-import '@xyflow/react/base.css';
 import { useEffect, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
+import '@xyflow/react/base.css';
 import { emphasisOn, type Emphasis } from '#features/design/model/system/draw.ts';
 import type { Drawing, Item, Point, Positions } from '#features/design/model/system/drawing.ts';
 import type { Route } from '#features/design/model/system/system.ts';
@@ -15,6 +15,7 @@ import { contextMenu, lineMenu } from './commands.ts';
 import { DragHints } from './DragHints.tsx';
 import type { LineDrag } from './line-drag.ts';
 import { NameField } from './NameField.tsx';
+import { routeElementsOf } from './scene.ts';
 import { useCardNodes } from './use-card-nodes.ts';
 import { MAX_ZOOM, MIN_ZOOM, useKeepInView } from './viewport.ts';
 
@@ -46,7 +47,7 @@ const REST_MS = 120;
  * in the exported map.
  */
 export function SystemCanvas({ routes, emphasis: given, drag, layOutWith, children, ...context }: SystemCanvasProps) {
-  const { scene, selection, onOpen, onMove } = context;
+  const { scene, selection, isReadOnly = false, onOpen, onMove } = context;
   const flow = useReactFlow();
   const root = useRef<HTMLDivElement>(null);
   const naming = useCanvas((state) => state.naming);
@@ -57,14 +58,16 @@ export function SystemCanvas({ routes, emphasis: given, drag, layOutWith, childr
   const emphasis = useMemo(() => {
     if (given || routes === null || isDragging) return given;
     const lit = selection.items.length > 0 ? selection.items : scene.items.filter(({ key }) => key === rested);
-    return lit.length === 0
-      ? null
-      : emphasisOn(
-          routes,
-          lit.flatMap((item) => item.holds),
-        );
+    return lit.length === 0 ? null : emphasisOn(routes, lit.flatMap(routeElementsOf));
   }, [given, routes, isDragging, selection, scene, rested]);
-  const cards = useCardNodes({ drawing: scene.drawing, chosen: selection.items, emphasis, layOutWith, onMove });
+  const cards = useCardNodes({
+    drawing: scene.drawing,
+    chosen: selection.items,
+    emphasis,
+    isReadOnly,
+    layOutWith,
+    onMove,
+  });
   useKeepInView(current, root);
   useEffect(() => {
     if (takeFocusRequest()) root.current?.focus({ preventScroll: true });
@@ -95,7 +98,7 @@ export function SystemCanvas({ routes, emphasis: given, drag, layOutWith, childr
     focus();
   };
   const onContextMenu = (event: MouseEvent) => {
-    if (event.target instanceof HTMLInputElement) return;
+    if (isReadOnly || event.target instanceof HTMLInputElement) return;
     event.preventDefault();
     const key = keyAt(event);
     if (!selection.items.some((item) => item.key === key)) select(key === null ? [] : [key]);

@@ -9,6 +9,8 @@ import type { Scene, Selection } from './scene.ts';
 export interface KeyContext {
   scene: Scene;
   selection: Selection;
+  /** Whether the drawing is no design, and so takes no edits. */
+  isReadOnly?: boolean;
   /** Zooms into an item. */
   onOpen: (item: Item) => void;
   onBack: () => void;
@@ -34,6 +36,7 @@ export function commandOfKey(event: KeyboardEvent, context: KeyContext): (() => 
   const isEmpty = current === undefined && selection.links.length === 0;
   if (event.altKey) return null;
   if (event.key in ARROWS || event.key === 'Home' || event.key === 'End') return () => navigate(event, context);
+  if (context.isReadOnly) return is('Escape') ? () => select([]) : null;
   const kind = BOX_KINDS.find((candidate) => is(BOXES[candidate].key));
   if (kind) return () => add(scene, selection, kind);
   if (is('Mod+A')) return () => select(scene.drawing.cards.map((card) => card.key));

@@ -1,4 +1,6 @@
 import { create } from 'zustand';
+import { canvasOf } from '#features/canvas/model/canvas-of.ts';
+import { renameBox } from '#features/canvas/model/rename.ts';
 import type { Design } from '#features/design/model/document.ts';
 import type { Offer, Outcome, Refusal } from '#features/design/model/gesture/gesture.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
@@ -15,6 +17,8 @@ export interface Taken {
   others: readonly Offer[];
   /** The design that the gesture has produced. */
   design: Design;
+  /** The name that the user has given the gesture's new box afterwards. That is a second edit. */
+  name: string | null;
 }
 
 interface CanvasState {
@@ -73,29 +77,48 @@ export function perform(outcome: Outcome | null, { asksName = false } = {}): voi
   announce(`Not possible. ${refusalText(outcome.refusal)}`);
 }
 
+/** Gives a box that the last gesture has made its name. The gesture's alternatives stay on offer. */
+export function nameNew(outcome: Outcome | null, name: string): void {
+  const { taken } = useCanvas.getState();
+  perform(outcome);
+  const design = useDesign.getState().history?.design;
+  if (taken?.others.length && design && design !== taken.design)
+    useCanvas.setState({ taken: { ...taken, design, name } });
+}
+
 /** Undoes the edit of the last gesture, and applies one of that gesture's alternative edits instead. */
-export function takeInstead({ offer, others }: Taken, wanted: Offer): void {
-  useDesign.getState().undo();
-  take(wanted, [offer, ...others.filter((other) => other !== wanted)], false);
+export function takeInstead({ offer, others, name }: Taken, wanted: Offer): void {
+  const { undo } = useDesign.getState();
+  const named = useCanvas.getState().keys[0]?.split(' ', 1)[0];
+  if (name !== null) undo();
+  undo();
+  const element = take(wanted, [offer, ...others.filter((other) => other !== wanted)], false);
+  const design = useDesign.getState().history?.design;
+  // A name fits only the kind of box that it was typed for.
+  if (name !== null && design && element?.startsWith(`${named} `))
+    nameNew(renameBox(canvasOf(design), element, name, { isNew: true }), name);
 }
 
 export function refusalText({ reason, instead }: Refusal): string {
   return instead === null ? reason : `${reason} ${instead}`;
 }
 
-function take(offer: Offer, others: readonly Offer[], asksName: boolean): void {
+/** Applies an offer, and returns the element that it has made. */
+function take(offer: Offer, others: readonly Offer[], asksName: boolean): ElementId | null {
   const before = useDesign.getState().history?.design;
-  const { change, element } = offer.edit();
+  const { change, element, needsName = false } = offer.edit();
   useDesign.getState().change(change);
   const design = useDesign.getState().history?.design;
-  if (design === undefined || design === before) return;
+  if (design === undefined || design === before) return null;
+  const naming = asksName || needsName ? element : null;
   useCanvas.setState(({ keys, created }) => ({
     keys: element === null ? keys : [element],
-    naming: asksName ? element : null,
-    isNamingNew: asksName && element !== null,
+    naming,
+    isNamingNew: naming !== null,
     created: element === null ? created : [...created, element],
-    taken: { offer, others, design },
+    taken: { offer, others, design, name: null },
     refusal: null,
   }));
   announce(change.title);
+  return element;
 }

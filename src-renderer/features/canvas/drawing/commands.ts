@@ -5,12 +5,13 @@ import { duplicateBoxes } from '#features/canvas/model/duplicate.ts';
 import { describeLine, linesOf } from '#features/canvas/model/lines.ts';
 import { removeBoxes, removeLines } from '#features/canvas/model/remove.ts';
 import type { BoxKind, Line, Outcome } from '#features/design/model/gesture/gesture.ts';
-import type { Column, Item } from '#features/design/model/system/drawing.ts';
+import { outcomeOf } from '#features/design/model/gesture/outcome.ts';
+import type { Column, Item, Link } from '#features/design/model/system/drawing.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 import type { MenuEntry, MenuGroup } from '#renderer/ui/Menu.tsx';
 import { perform, useCanvas } from './canvas-state.ts';
-import { elementOf, type Scene, type Selection } from './scene.ts';
+import { elementOf, lineOf, type Scene, type Selection } from './scene.ts';
 
 /* What the user can do on the canvas. Buttons, menus and keys all run these functions. */
 
@@ -41,7 +42,10 @@ export function add({ canvas }: Scene, { items }: Selection, kind: BoxKind): voi
 }
 
 export function rename({ items: [item, ...others] }: Selection): void {
-  if (item && others.length === 0) useCanvas.setState({ naming: elementOf(item), isNamingNew: false });
+  const element = item && others.length === 0 ? elementOf(item) : null;
+  // An input has the name of its subject, consumer or bucket.
+  if (element && !element.startsWith('input '))
+    useCanvas.setState({ naming: element, isNamingNew: false, taken: null });
 }
 
 export function duplicate({ canvas }: Scene, { items }: Selection): void {
@@ -50,9 +54,17 @@ export function duplicate({ canvas }: Scene, { items }: Selection): void {
 
 /** Removes the selected boxes, or the selected lines if no box is selected. */
 export function remove({ canvas }: Scene, { items, links }: Selection): void {
-  const lines = links.flatMap((link) => link.lines);
-  if (items.length > 0) perform(removeBoxes(canvas, elementsIn(items)));
+  const boxes = items.filter((item) => lineOf(item) === undefined);
+  // The row of an output stands for its line, and not for the subject or bucket, which others may use too.
+  const lines = items.length > 0 ? items.flatMap((item) => lineOf(item) ?? []) : links.flatMap(removableLines);
+  if (boxes.length > 0) perform(removeBoxes(canvas, elementsIn(boxes)));
   else if (lines.length > 0) perform(removeLines(canvas, lines));
+}
+
+/** The lines that go when a link is removed. By flow, a link from the row of an output leaves that row. */
+export function removableLines({ lines, metered }: Link): readonly Line[] {
+  const ends = metered === undefined ? [] : lines.filter(({ from }) => from.startsWith('subject '));
+  return ends.length > 0 ? ends : (metered ?? lines);
 }
 
 /**
@@ -62,7 +74,8 @@ export function remove({ canvas }: Scene, { items, links }: Selection): void {
 export function outcomesFrom({ canvas, items }: Scene, from: ElementId): Map<Item, Outcome> {
   return new Map(
     items.flatMap((item) => {
-      const to = elementOf(item);
+      // Only a service can draw to the output of another. Any other line is meant for the service that has the row.
+      const to = lineOf(item) && !/^(?:input|service) /.test(from) ? null : elementOf(item);
       const outcome = to === null ? null : connect(canvas, from, to);
       return outcome === null ? [] : [[item, outcome] as const];
     }),
@@ -84,6 +97,8 @@ export function lineMenu(scene: Scene, source: Item): MenuGroup[] {
   const refused: MenuEntry[] = [];
   for (const { item, outcome } of targets.values()) {
     if ('offers' in outcome) possible.push(...offerEntries(item.key, `${item.label}: `, outcome, false));
+    else if (outcome.refusal.others)
+      possible.push(...offerEntries(item.key, `${item.label}, instead: `, outcomeOf(outcome.refusal.others()), false));
     else
       refused.push({
         id: item.key,
@@ -92,9 +107,11 @@ export function lineMenu(scene: Scene, source: Item): MenuGroup[] {
         onSelect: () => perform(outcome),
       });
   }
-  const fresh = scene.drawing.columns.flatMap(({ id }) =>
-    offerEntries(id, NEW_IN[id], connectToNothing(scene.canvas, from, id), true),
-  );
+  const fresh = scene.drawing.isFlow
+    ? offerEntries('new', '', connectToNothing(scene.canvas, from, 'anywhere'), true)
+    : scene.drawing.columns.flatMap(({ id }) =>
+        offerEntries(id, NEW_IN[id], connectToNothing(scene.canvas, from, id), true),
+      );
   return [
     { heading: 'To something new', entries: fresh },
     { heading: 'To', entries: possible },

@@ -43,12 +43,12 @@ export class LineDrag {
       const outcome = this.outcomes.get(target);
       if (outcome) return { target, outcome };
     }
-    const column = this.#scene.columnAt(point);
+    const column = this.#scene.drawing.isFlow ? 'anywhere' : this.#scene.columnAt(point)?.id;
     if (items.length > 0 || column === undefined) return null;
-    if (!this.#onNothing.has(column.id)) {
-      const outcome = connectToNothing(this.#scene.canvas, this.#from, column.id);
-      this.#onNothing.set(column.id, outcome && { target: null, outcome });
+    if (!this.#onNothing.has(column)) {
+      const outcome = connectToNothing(this.#scene.canvas, this.#from, column);
+      this.#onNothing.set(column, outcome && { target: null, outcome });
     }
-    return this.#onNothing.get(column.id) ?? null;
+    return this.#onNothing.get(column) ?? null;
   }
 }

@@ -1,4 +1,4 @@
-import type { Canvas } from '#features/design/model/gesture/gesture.ts';
+import type { Canvas, Line } from '#features/design/model/gesture/gesture.ts';
 import {
   itemsOf,
   type Box,
@@ -6,9 +6,10 @@ import {
   type Drawing,
   type Item,
   type Link,
+  type Part,
   type Point,
 } from '#features/design/model/system/drawing.ts';
-import type { ElementId } from '#features/design/model/system/system.ts';
+import { serviceOfInput, type ElementId } from '#features/design/model/system/system.ts';
 
 /** A design as it is on screen: its drawing, with lookups for the boxes. */
 export class Scene {
@@ -93,6 +94,18 @@ export interface Selection {
  */
 export function elementOf({ holds, isUnplanned }: Item): ElementId | null {
   return holds.length > 1 || isUnplanned ? null : (holds[0] ?? null);
+}
+
+/** The elements that routes have for an item. The input of a service stands for the service. */
+export function routeElementsOf({ holds }: Pick<Item, 'holds'>): ElementId[] {
+  return holds.map((element): ElementId =>
+    element.startsWith('input ') ? `service ${serviceOfInput(element)}` : element,
+  );
+}
+
+/** The line that an item stands for, if it is the row of an output. */
+export function lineOf(item: Item): Line | undefined {
+  return (item as Partial<Part>).line;
 }
 
 /** Converts a box to the CSS position and size of an element on the canvas. */

@@ -2,7 +2,13 @@ import type { OnNodesChange } from '@xyflow/react';
 import { useMemo, useRef, useState } from 'react';
 import { positionAfter } from '#features/design/model/system/arrange.ts';
 import type { Emphasis } from '#features/design/model/system/draw.ts';
-import type { Card, Drawing, Item, Positions } from '#features/design/model/system/drawing.ts';
+import {
+  placeKeyOf,
+  type Card,
+  type Drawing,
+  type Item,
+  type Positions,
+} from '#features/design/model/system/drawing.ts';
 import { select } from './canvas-state.ts';
 import { nodeOf, type CardNodeType } from './CardNode.tsx';
 
@@ -10,6 +16,7 @@ interface CardNodesOptions {
   drawing: Drawing;
   chosen: readonly Item[];
   emphasis: Emphasis | null;
+  isReadOnly: boolean;
   /** Lays the system out again with these cards moved. */
   layOutWith: (positions: Positions) => Drawing;
   onMove: ((card: Card, position: number[]) => void) | null;
@@ -19,7 +26,7 @@ interface CardNodesOptions {
  * Turns the cards of a drawing into React Flow nodes, so that the user can drag them and select them with a rectangle.
  * Returns the props for React Flow, and the drawing with the dragged card at its current position.
  */
-export function useCardNodes({ drawing, chosen, emphasis, layOutWith, onMove }: CardNodesOptions) {
+export function useCardNodes({ drawing, chosen, emphasis, isReadOnly, layOutWith, onMove }: CardNodesOptions) {
   const [held, setHeld] = useState<{ card: Card; position: number[] } | null>(null);
   /** The cards inside the selection rectangle; `null` while no rectangle is being drawn. */
   const [framed, setFramed] = useState<ReadonlySet<string> | null>(null);
@@ -31,10 +38,10 @@ export function useCardNodes({ drawing, chosen, emphasis, layOutWith, onMove }: 
   const resting = useMemo(() => {
     const keys = new Set([...chosen.map((item) => item.key), ...(framed ?? [])]);
     return drawing.cards.map((card) => ({
-      ...nodeOf({ card, chosen: keys, emphasis }),
+      ...nodeOf({ card, chosen: keys, emphasis, isReadOnly }),
       selected: framed?.has(card.key) === true,
     }));
-  }, [drawing, chosen, framed, emphasis]);
+  }, [drawing, chosen, framed, emphasis, isReadOnly]);
   // During a drag the nodes keep their data, so that their shapes are not drawn again.
   const nodes = useMemo(() => {
     if (shown === drawing) return resting;

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent } from 'react';
 import type { Design } from '#features/design/model/document.ts';
-import { kindAndName } from '#features/design/model/system/system.ts';
+import { kindAndName, serviceOfInput } from '#features/design/model/system/system.ts';
 import { useDesign, type Chosen } from '#renderer/features/design/document/design-state.ts';
 import { useLive } from '#renderer/features/design/view/live-state.ts';
 import { useView } from '#renderer/state/view.ts';
@@ -16,6 +16,7 @@ export function chosenIn(design: Design, { items: [item, ...others] }: Selection
   const element = item && others.length === 0 ? elementOf(item) : null;
   if (element === null) return null;
   const [kind, name] = kindAndName(element);
+  if (kind === 'input') return { kind: 'service', name: serviceOfInput(element) };
   if (kind === 'service' || kind === 'stream') return { kind, name };
   const [stream = '', consumer = ''] = name.split('/');
   if (kind === 'consumer') return { kind, stream, name: consumer };

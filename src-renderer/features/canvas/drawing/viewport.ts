@@ -1,9 +1,11 @@
 import { useReactFlow, type Viewport } from '@xyflow/react';
-import { useEffect, useEffectEvent, type RefObject } from 'react';
-import { within, type Item, type Size } from '#features/design/model/system/drawing.ts';
+import { useRef, useLayoutEffect, useEffect, useEffectEvent, type RefObject } from 'react';
+import { within, type Drawing, type Item, type Size } from '#features/design/model/system/drawing.ts';
 
 export const MIN_ZOOM = 0.2;
 export const MAX_ZOOM = 3;
+/** A tall drawing by flow is shown no smaller than this at first. */
+const READABLE_ZOOM = 0.55;
 /** The distance that a selected item keeps from the edge of the canvas. */
 const PADDING = 8;
 
@@ -14,6 +16,27 @@ const PADDING = 8;
 export function viewportFor(content: Size, frame: Size): Viewport {
   const zoom = within(Math.min(frame.width / content.width, frame.height / content.height), MIN_ZOOM, 1);
   return { x: Math.round((frame.width - content.width * zoom) / 2), y: 0, zoom };
+}
+
+/**
+ * Fits the drawing into its frame at first, and whenever `view` changes. A drawing by flow is also fitted when it grows,
+ * unless the user has zoomed or panned since. Returns the function that fits all of it.
+ */
+export function useFit(drawing: Drawing, frame: Size, view: unknown, heightBelow = 0): () => void {
+  const flow = useReactFlow();
+  const fitted = useRef<Viewport | null>(null);
+  const show = (height: number): void => {
+    fitted.current = viewportFor({ width: drawing.width, height }, frame);
+    void flow.setViewport(fitted.current);
+  };
+  const fit = useEffectEvent((isForced: boolean) => {
+    const isUntouched = JSON.stringify(flow.getViewport()) === JSON.stringify(fitted.current);
+    if (isForced || (drawing.isFlow && isUntouched))
+      show(drawing.isFlow ? Math.min(drawing.height, frame.height / READABLE_ZOOM) : frame.height);
+  });
+  useLayoutEffect(() => fit(true), [frame, view]);
+  useLayoutEffect(() => fit(false), [drawing.width, drawing.height]);
+  return () => show(drawing.height + heightBelow);
 }
 
 /** Pans the canvas to bring a newly selected item into view. */

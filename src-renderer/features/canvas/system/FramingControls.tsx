@@ -23,13 +23,14 @@ export function FramingControls({ system, by, onReframe }: FramingControlsProps)
         label="Lay out"
         size="sm"
         options={[
+          { id: 'flow', label: 'By flow' },
           { id: 'domain', label: 'By domain' },
           { id: 'service', label: 'By service' },
         ]}
         value={by}
         onChange={(next) => onReframe({ by: next })}
       />
-      <Find system={system} onReframe={onReframe} />
+      <Find system={system} by={by} onReframe={onReframe} />
     </div>
   );
 }
@@ -54,7 +55,7 @@ export function Trail({ trail, onReframe }: Pick<Framing, 'trail'> & Pick<Framin
 }
 
 /** The search field of the system map. Enter zooms into the first match. */
-function Find({ system, onReframe }: Omit<FramingControlsProps, 'by'>) {
+function Find({ system, by, onReframe }: FramingControlsProps) {
   const list = useId();
   const [typed, setTyped] = useState('');
   const found = useMemo(() => {
@@ -70,7 +71,7 @@ function Find({ system, onReframe }: Omit<FramingControlsProps, 'by'>) {
   }, [system, typed]);
   const go = (element: ElementId | undefined) => {
     if (element === undefined) return;
-    onReframe({ by: 'domain', trail: [{ label: kindAndName(element)[1], holds: [element] }] });
+    onReframe({ by: by === 'flow' ? by : 'domain', trail: [{ label: kindAndName(element)[1], holds: [element] }] });
     setTyped('');
   };
   return (

@@ -9,6 +9,7 @@ import { savePng } from '#renderer/ui/save-image.ts';
 import { saveText } from '#renderer/ui/save-text.ts';
 import type { Framing } from './framing.ts';
 import type { Stopped } from './ImpactPanel.tsx';
+import { copySvg } from './shown-svg.ts';
 
 interface MapMenusProps {
   id: string;
@@ -87,6 +88,7 @@ export function MapMenus({ id, design, showsAll, nodes, asShown, onReframe, onSt
             entries: [
               { id: 'svg', label: 'SVG', onSelect: () => saveText(`${id}-system.svg`, asShown()) },
               { id: 'png', label: 'PNG', onSelect: () => void savePng(`${id}-system.png`, asShown()) },
+              { id: 'copy', label: 'Copy as SVG', onSelect: () => void copySvg(asShown()) },
             ],
           },
           {

@@ -15,8 +15,8 @@ import { useView } from '#renderer/state/view.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { counted } from '#renderer/ui/figures.ts';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
-import { duplicate, remove, rename } from '../drawing/commands.ts';
-import type { Scene, Selection } from '../drawing/scene.ts';
+import { duplicate, removableLines, remove, rename } from '../drawing/commands.ts';
+import { routeElementsOf, type Scene, type Selection } from '../drawing/scene.ts';
 import { chosenIn } from '../drawing/use-inspected.ts';
 import { GroupDialog } from './GroupDialog.tsx';
 import type { Stopped } from './ImpactPanel.tsx';
@@ -54,7 +54,7 @@ export function SystemFoot({ id, scene, system, selection, rates, onOpen, onStop
   if (first === undefined && links.length > 0) {
     return (
       <div className={styles.foot} role="group" aria-label="Selection">
-        <span className={styles.about}>{listed(links.flatMap((link) => link.lines).map(describeLine), 2)}</span>
+        <span className={styles.about}>{listed(links.flatMap(removableLines).map(describeLine), 2)}</span>
         {removeButton}
       </div>
     );
@@ -77,7 +77,7 @@ export function SystemFoot({ id, scene, system, selection, rates, onOpen, onStop
       </div>
     );
   }
-  const holds = [...new Set(chosen.flatMap((item) => item.holds))];
+  const holds = [...new Set(chosen.flatMap(routeElementsOf))];
   const label = listed([...new Set(chosen.map((item) => item.label))], 3);
   const areAll = (...kinds: string[]): boolean => holds.every((element) => kinds.includes(kindAndName(element)[0]));
   const grouped = new Set(Object.values(design.map?.groups ?? {}).flat());

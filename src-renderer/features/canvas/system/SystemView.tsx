@@ -1,39 +1,46 @@
-import { ReactFlowProvider, useReactFlow } from '@xyflow/react';
-import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState } from 'react';
+import { ReactFlowProvider } from '@xyflow/react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
 import { canvasOf } from '#features/canvas/model/canvas-of.ts';
+import { withDifferences } from '#features/canvas/model/programs/mark-differences.ts';
+import { figuresOfPrograms } from '#features/canvas/model/programs/program-figures.ts';
+import { hasHandlers } from '#features/design/model/flow/handlers.ts';
 import { moveCard } from '#features/design/model/system/arrange.ts';
 import { layOutByDomain } from '#features/design/model/system/by-domain.ts';
 import { layOutByService } from '#features/design/model/system/by-service.ts';
-import { wholeSvg } from '#features/design/model/system/draw.ts';
 import type { Card, Item, Positions } from '#features/design/model/system/drawing.ts';
+import { layOutByFlow } from '#features/design/model/system/flow/by-flow.ts';
 import { impactOf } from '#features/design/model/system/impact.ts';
-import { paletteOf } from '#features/design/model/system/palette.ts';
-import { shapeText } from '#features/design/model/system/shape.ts';
 import { kindAndName, partOf, systemOf } from '#features/design/model/system/system.ts';
 import { useDesign } from '#renderer/features/design/document/design-state.ts';
 import { useLive } from '#renderer/features/design/view/live-state.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { pointMark } from '#renderer/state/points.ts';
+import { currentTarget } from '#renderer/state/route.ts';
 import { Slot, type SlotProps } from '#renderer/state/slots.tsx';
 import { cx } from '#renderer/ui/cx.ts';
+import { Switch } from '#renderer/ui/Switch.tsx';
 import { useSize } from '#renderer/ui/use-size.ts';
-import { AddSlots, AddStrip, SLOTS_HEIGHT, UndoButtons } from '../drawing/AddButtons.tsx';
+import { AddClients, AddSlots, AddStrip, SLOTS_HEIGHT, UndoButtons } from '../drawing/AddButtons.tsx';
 import { resetCanvas, useCanvas } from '../drawing/canvas-state.ts';
 import { ClusterNotes } from '../drawing/ClusterNotes.tsx';
 import { DragStatus } from '../drawing/DragHints.tsx';
+import { FlowOverlay } from '../drawing/FlowOverlay.tsx';
 import { GestureStatus } from '../drawing/GestureStatus.tsx';
 import { LineDrag } from '../drawing/line-drag.ts';
 import { LintNotes } from '../drawing/LintNotes.tsx';
-import { Scene } from '../drawing/scene.ts';
+import { routeElementsOf, Scene } from '../drawing/scene.ts';
 import { SystemCanvas } from '../drawing/SystemCanvas.tsx';
 import { chosenIn, useInspected } from '../drawing/use-inspected.ts';
-import { viewportFor } from '../drawing/viewport.ts';
+import { useFit } from '../drawing/viewport.ts';
 import { ZoomButtons } from '../drawing/ZoomButtons.tsx';
+import { AddOnLines } from '../programs/Differences.tsx';
+import { useComparison, useTraceWay } from '../programs/programs-state.ts';
 import { WHOLE, type Framing } from './framing.ts';
 import { FramingControls, Trail } from './FramingControls.tsx';
 import { ImpactPanel, type Stopped } from './ImpactPanel.tsx';
 import { MapMenus } from './MapMenus.tsx';
 import { NARROWEST, scaleToPlay } from './play-scale.ts';
+import { shownSvg } from './shown-svg.ts';
 import { SystemFoot } from './SystemFoot.tsx';
 import styles from './SystemView.module.css';
 import { useObserved } from './use-observed.ts';
@@ -56,7 +63,8 @@ export function SystemView(props: SlotProps['designer.system']) {
 
 function SystemEditor({ id, design }: SlotProps['designer.system']) {
   const [frame, frameSize] = useSize<HTMLDivElement>();
-  const [framing, setFraming] = useState(WHOLE);
+  const [framing, setFraming] = useState<Framing>(() => ({ ...WHOLE, by: hasHandlers(design) ? 'flow' : 'domain' }));
+  const [wantsPrograms, setWantsPrograms] = useState(false);
   const [stopped, setStopped] = useState<Stopped | null>(null);
   const { by, trail, showsAll } = framing;
   const keys = useCanvas((state) => state.keys);
@@ -68,14 +76,24 @@ function SystemEditor({ id, design }: SlotProps['designer.system']) {
   const observed = useObserved(isPlayed ? undefined : traffic);
 
   const canvas = useMemo(() => canvasOf(design), [design]);
-  const whole = useMemo(() => (observed ? systemOf(design, observed) : canvas.system), [design, canvas, observed]);
+  const showsPrograms = wantsPrograms && by === 'flow' && !isPlayed;
+  const programs = useComparison(canvas, showsPrograms);
+  const { comparison, differences } = programs;
+  const figures = useMemo(() => comparison && figuresOfPrograms(comparison.seen), [comparison]);
+  const whole = useMemo(
+    () => programs.system ?? (observed ? systemOf(design, observed) : canvas.system),
+    [design, canvas, observed, programs.system],
+  );
   const system = useMemo(
     () => trail.reduce((part, { holds }) => partOf(part, [...holds, ...created]), whole),
     [whole, trail, created],
   );
   const isWhole = trail.length === 0;
-  const slotsHeight = isPlayed || by === 'service' ? 0 : SLOTS_HEIGHT;
-  const scale = useMemo(() => (isPlayed ? scaleToPlay(system, frameSize) : 1), [isPlayed, system, frameSize]);
+  const slotsHeight = isPlayed || by !== 'domain' ? 0 : SLOTS_HEIGHT;
+  const scale = useMemo(
+    () => (isPlayed && by !== 'flow' ? scaleToPlay(system, frameSize) : 1),
+    [isPlayed, by, system, frameSize],
+  );
   const layOutWith = useCallback(
     (moved: Positions) => {
       const size = {
@@ -83,11 +101,15 @@ function SystemEditor({ id, design }: SlotProps['designer.system']) {
         height: showsAll ? Infinity : Math.max(0, Math.floor(frameSize.height / scale) - slotsHeight),
       };
       const positions = isWhole ? { ...design.map?.places, ...moved } : {};
+      if (by === 'flow') {
+        const drawing = layOutByFlow(system, frameSize, positions, isPlayed || differences ? 'play' : 'draw');
+        return differences ? withDifferences(drawing, canvas, differences) : drawing;
+      }
       return by === 'domain'
         ? layOutByDomain(system, size, positions, isPlayed ? 'play' : 'draw')
         : layOutByService(system, size, positions);
     },
-    [system, by, frameSize, scale, slotsHeight, showsAll, isWhole, isPlayed, design.map],
+    [system, by, frameSize, scale, slotsHeight, showsAll, isWhole, isPlayed, design.map, canvas, differences],
   );
   const scene = useMemo(() => new Scene(canvas, layOutWith({})), [canvas, layOutWith]);
   const selection = useMemo(() => scene.selection(keys), [scene, keys]);
@@ -98,30 +120,30 @@ function SystemEditor({ id, design }: SlotProps['designer.system']) {
   );
   useInspected(keys, () => chosenIn(design, selection));
 
-  const flow = useReactFlow();
-  const show = (height: number) =>
-    void flow.setViewport(viewportFor({ width: scene.drawing.width, height }, frameSize));
-  const showFromTop = useEffectEvent(() => show(frameSize.height));
-  useLayoutEffect(() => showFromTop(), [frameSize, framing, isPlayed, scale]);
+  const way = useTraceWay(whole);
+  const view = useMemo(() => [framing, isPlayed, scale], [framing, isPlayed, scale]);
+  const fit = useFit(scene.drawing, frameSize, view, slotsHeight);
 
   const reframe = (next: Partial<Framing>) => {
     setFraming({ ...framing, ...next });
     if (next.by !== undefined || next.trail !== undefined) resetCanvas();
   };
-  const open = ({ label, holds }: Pick<Item, 'label' | 'holds'>) => {
+  const open = (item: Pick<Item, 'label' | 'holds'>) => {
+    const holds = routeElementsOf(item);
     if (holds.join('\n') === trail.at(-1)?.holds.join('\n')) return;
     const [kind, name] = kindAndName(holds[0] ?? '');
-    reframe({ by: 'domain', trail: [...trail, { label: kind === 'subject' ? name : label, holds }] });
+    const label = kind === 'subject' || item.holds[0]?.startsWith('input ') ? name : item.label;
+    reframe({ by: by === 'flow' ? by : 'domain', trail: [...trail, { label, holds }] });
   };
   const move = (card: Card, position: number[]) =>
     useDesign.getState().change(moveCard(design, card, position), `move ${card.key}`);
   const rates = observed ? 'live rate' : 'planned rate';
-  const asShown = (): string => {
-    const style = getComputedStyle(document.body);
-    const palette = paletteOf((token) => style.getPropertyValue(`--${token}`).trim());
-    const title = [`System map of ${design.name}`, ...trail.map((step) => step.label)].join(', ');
-    return shapeText(wholeSvg(scene.drawing, title, { palette, emphasis: impact }, rates));
+  const title = [`System map of ${design.name}`, ...trail.map((step) => step.label)].join(', ');
+  const showPrograms = (isOn: boolean) => {
+    setWantsPrograms(isOn);
+    if (isOn && by !== 'flow') reframe({ by: 'flow' });
   };
+
   return (
     <div className={cx(styles.view, isPlayed && styles.playing)}>
       <div className={styles.bar}>
@@ -135,7 +157,7 @@ function SystemEditor({ id, design }: SlotProps['designer.system']) {
             selection={selection}
             drag={drag}
             routes={system.subjects.length > FEW_SUBJECTS && !isPlayed ? system.routes : null}
-            emphasis={impact}
+            emphasis={impact ?? way}
             layOutWith={layOutWith}
             onOpen={open}
             onBack={() => (stopped ? setStopped(null) : !isWhole && reframe({ trail: trail.slice(0, -1) }))}
@@ -143,6 +165,8 @@ function SystemEditor({ id, design }: SlotProps['designer.system']) {
           >
             {isPlayed && <Slot name="canvas.figures" scene={scene} />}
             {!isPlayed && !drag && <ClusterNotes id={id} scene={scene} />}
+            {figures && <FlowOverlay drawing={scene.drawing} figures={figures} />}
+            {comparison && <AddOnLines scene={scene} comparison={comparison} />}
             <LintNotes scene={scene} isPlaying={isPlayed} />
             {slotsHeight > 0 && <AddSlots scene={scene} selection={selection} />}
           </SystemCanvas>
@@ -159,18 +183,26 @@ function SystemEditor({ id, design }: SlotProps['designer.system']) {
       </div>
       <div className={styles.tools}>
         <Trail trail={trail} onReframe={reframe} />
-        <div className={styles.status}>{drag ? <DragStatus drag={drag} /> : <GestureStatus design={design} />}</div>
+        <div className={styles.status}>
+          {drag ? <DragStatus drag={drag} /> : (programs.refusal ?? <GestureStatus design={design} />)}
+        </div>
+        <AddClients scene={scene} />
+        {!isPlayed && currentTarget() === null && (
+          <Switch isOn={showsPrograms} onChange={showPrograms}>
+            Programs
+          </Switch>
+        )}
         {isPlayed && <UndoButtons />}
         <MapMenus
           id={id}
           design={design}
           showsAll={showsAll}
           nodes={[...new Set((streams ?? []).flatMap((stream) => stream.replicas))].toSorted()}
-          asShown={asShown}
+          asShown={() => shownSvg(scene.drawing, title, impact ?? way, rates)}
           onReframe={reframe}
           onStop={setStopped}
         />
-        <ZoomButtons onFit={() => show(scene.drawing.height + slotsHeight)} />
+        <ZoomButtons onFit={fit} />
       </div>
       {stopped && impact && <ImpactPanel stopped={stopped} impact={impact} onClose={() => setStopped(null)} />}
       {!isPlayed && (

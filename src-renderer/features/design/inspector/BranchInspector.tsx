@@ -2,6 +2,8 @@ import { useState } from 'react';
 import { formatRate } from '#features/design/model/audit.ts';
 import type { PlannedSubject } from '#features/design/model/document.ts';
 import { updateSubjects } from '#features/design/model/edit/items.ts';
+import { Duration } from '#features/design/model/flow/quantities.ts';
+import { withFlows } from '#features/design/model/flow/with-flows.ts';
 import { sampleSubject } from '#features/design/model/placeholder.ts';
 import { TABLE_COLUMNS } from '#features/design/model/table/columns.ts';
 import { subjectsUnder } from '#features/design/model/tree/token-tree.ts';
@@ -62,6 +64,12 @@ export function BranchInspector({ model, path, onClose }: BranchInspectorProps) 
 function OfSubject({ model, subject, index }: { model: DesignModel; subject: PlannedSubject; index: number }) {
   const [seed, setSeed] = useState(0);
   const sample = sampleSubject(subject.subject, model.placeholders, seed);
+  const isRequest = withFlows(model.design).subjects[index]?.kind === 'request';
+  const takeTime = (field: 'timeout' | 'within') => (text: string) => {
+    const read = Duration.optional().safeParse(text.trim() || undefined);
+    if (read.success) update(index, { [field]: read.data });
+    return read.success ? null : 'Enter a duration such as 500ms.';
+  };
   return (
     <>
       <Section>
@@ -123,6 +131,15 @@ function OfSubject({ model, subject, index }: { model: DesignModel; subject: Pla
             }}
           />
         ))}
+        {isRequest && (
+          <ValueField label="Timeout" value={subject.timeout ?? ''} placeholder="1s" onTake={takeTime('timeout')} />
+        )}
+        <ValueField
+          label="Within"
+          value={subject.within ?? ''}
+          help="Play checks that 99 % are handled in this time, with all that they cause."
+          onTake={takeTime('within')}
+        />
       </Section>
       <MatchTestView model={model} asked={sample} />
       <Receivers model={model} subject={subject} index={index} />

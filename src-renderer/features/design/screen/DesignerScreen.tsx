@@ -1,6 +1,6 @@
 import { partsOf, usePath } from '#renderer/state/route.ts';
 import { isSlotFilled, Slot } from '#renderer/state/slots.tsx';
-import { routeOf } from '../designer-path.ts';
+import { routeOf, RUNNING_PATH } from '../designer-path.ts';
 import { DesignList } from '../document/DesignList.tsx';
 import { DesignEditor } from './DesignEditor.tsx';
 
@@ -9,7 +9,9 @@ import { DesignEditor } from './DesignEditor.tsx';
  * servers.
  */
 export function DesignerScreen() {
-  const parts = partsOf(usePath());
+  const path = usePath();
+  const parts = partsOf(path);
+  if (path === RUNNING_PATH) return <Slot name="designer.running" />;
   if (parts[0] === 'namespace') return <Slot name="designer.namespace" />;
   const route = routeOf(parts);
   const content =

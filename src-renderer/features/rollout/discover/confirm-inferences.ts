@@ -1,6 +1,7 @@
 import type { OutputOf } from '#features/contracts.ts';
 import type { Design, PlannedSubject } from '#features/design/model/document.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
+import { replaceSubjects } from '#features/design/model/flow/edit-handlers.ts';
 
 type Inference = OutputOf<'design.discover'>['inferences'][number];
 
