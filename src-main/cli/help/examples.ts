@@ -126,6 +126,7 @@ design lint shop.yaml
 design role shop.yaml billing --write
 design play shop.yaml --for 30s --stop shipping --kill n2
 design diff shop.yaml
+design diff shop.yaml --programs --since 10m
 design apply shop.yaml
 design advise shop.yaml
 design isolation shop.yaml --try

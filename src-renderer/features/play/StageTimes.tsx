@@ -5,13 +5,13 @@ import { MAX_INSTANCES } from '#features/play/model/status.ts';
 import { describeBacklog, nameOfWay } from '#features/play/model/time-words.ts';
 import type { Spread } from '#features/play/model/times.ts';
 import { shown } from '#renderer/features/design/document/design-files.ts';
-import styles from '#renderer/features/design/inspector/inspector.module.css';
 import { useHost } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Facts } from '#renderer/ui/Facts.tsx';
 import { count, counted } from '#renderer/ui/figures.ts';
 import { Section } from '#renderer/ui/Inspector.tsx';
 import { usePlay } from './play-state.ts';
+import styles from './Play.module.css';
 import { throughText } from './row-lines.ts';
 
 const MAX_STAGES = 4;
@@ -39,18 +39,20 @@ export function StageTimes({ service }: { service: string }) {
             ...(stages.length > 1 ? [['Input', listed(stage.subjects, 1) || throughText(stage.through)] as const] : []),
             ['Waiting', spreadText(stage.waitMs)],
             ['Work', spreadText(stage.workMs)],
-            ['In, handled', `${rateText(stage.arrivingPerSecond)}, ${rateText(stage.handledPerSecond)}`],
+            ['Handles', `${rateText(stage.handledPerSecond)} of ${rateText(stage.arrivingPerSecond)}`],
             ...(describeBacklog(stage) === '' ? [] : [['Backlog', describeBacklog(stage)] as const]),
           ]}
         />
       ))}
       {needed !== null && (
-        <p className={styles.caption}>{counted(needed, 'instance keeps', 'instances keep')} up with what arrives.</p>
-      )}
-      {needed !== null && needed > instances && needed <= MAX_INSTANCES && (
-        <Button size="sm" icon="plus" onPress={() => void start(needed)}>
-          Run {needed} instances
-        </Button>
+        <p className={styles.needed}>
+          {counted(needed, 'instance keeps', 'instances keep')} up.
+          {needed > instances && needed <= MAX_INSTANCES && (
+            <Button size="sm" icon="plus" onPress={() => void start(needed)}>
+              Run {needed} instances
+            </Button>
+          )}
+        </p>
       )}
     </Section>
   );

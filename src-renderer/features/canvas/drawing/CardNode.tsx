@@ -103,7 +103,10 @@ function handlesOf({
   const isFlow = card.placeKey !== undefined;
   const hasRows = card.parts[0]?.form === 'row';
   const isQuiet =
-    (isFlow && hasRows) || card.height < 28 || card.key.startsWith('reader') || (card.kind === 'domain' && hasRows);
+    (isFlow && (hasRows || card.kind !== 'service')) ||
+    card.height < 28 ||
+    card.key.startsWith('reader') ||
+    (card.kind === 'domain' && hasRows);
   const head = { item: card, left: card.width, top: (hasRows ? card.head.height : card.height) / 2, isQuiet };
   const parts = card.parts
     .filter((part) => part.form === 'row' || chosen.has(part.key))

@@ -39,7 +39,7 @@ export function ClusterNotes({ id, scene }: { id: string; scene: Scene }) {
     const state = stream.state === 'same' && changed.length > 0 ? 'differs' : stream.state;
     // A small card has little space, so show its note only if the stream differs from the cluster.
     if (WORDS[state] === undefined || (card.height < 44 && state !== 'differs')) return null;
-    // By flow, the header has no second line.
+    // By flow, the header has no second line, so the note stands below the card.
     if (scene.drawing.isFlow && state !== 'differs') return null;
     const parts = [...stream.fields.map(({ field }) => field), ...changed.map(({ name }) => `consumer ${name}`)];
     return (
@@ -48,7 +48,10 @@ export function ClusterNotes({ id, scene }: { id: string; scene: Scene }) {
         type="button"
         className={cx(styles.cluster, 'nopan')}
         data-state={state}
-        style={{ left: card.x + card.width - 8, top: scene.drawing.isFlow ? card.y : card.y + card.head.height - 12 }}
+        style={{
+          left: card.x + card.width - 8,
+          top: card.y + (scene.drawing.isFlow ? card.height + 4 : card.head.height - 12),
+        }}
         aria-label={`${card.label}: ${WORDS[state]}`}
         title={state === 'differs' ? parts.join(', ') : undefined}
         onClick={() => navigate(pathOfDesign(id, 'compare'))}

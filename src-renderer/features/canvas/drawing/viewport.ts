@@ -26,7 +26,9 @@ export function useFit(drawing: Drawing, frame: Size, view: unknown, heightBelow
   const flow = useReactFlow();
   const fitted = useRef<Viewport | null>(null);
   const show = (height: number): void => {
-    fitted.current = viewportFor({ width: drawing.width, height }, frame);
+    const fits = viewportFor({ width: drawing.width, height }, frame);
+    // The columns of the other layouts begin at the top.
+    fitted.current = drawing.isFlow ? { ...fits, y: Math.round((frame.height - height * fits.zoom) / 2) } : fits;
     void flow.setViewport(fitted.current);
   };
   const fit = useEffectEvent((isForced: boolean) => {
@@ -34,7 +36,7 @@ export function useFit(drawing: Drawing, frame: Size, view: unknown, heightBelow
     if (isForced || (drawing.isFlow && isUntouched))
       show(drawing.isFlow ? Math.min(drawing.height, frame.height / READABLE_ZOOM) : frame.height);
   });
-  useLayoutEffect(() => fit(true), [frame, view]);
+  useLayoutEffect(() => fit(true), [frame, view, flow.viewportInitialized]);
   useLayoutEffect(() => fit(false), [drawing.width, drawing.height]);
   return () => show(drawing.height + heightBelow);
 }

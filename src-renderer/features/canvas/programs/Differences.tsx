@@ -66,7 +66,7 @@ export function Differences({ service }: { service?: string }) {
       {unseen.slice(0, MAX_LISTED).map((use) => (
         <div key={describeUse(use)} className={styles.difference}>
           <p className="line">
-            <Icon name="cut" size={12} />
+            <Icon name="eye" size={12} />
             <span className="breaks">Never seen: {describeUse(use)}.</span>
           </p>
           <Button size="sm" onPress={() => perform(removeLines(canvasOf(design), [lineOfUse(use)]))}>
@@ -83,10 +83,10 @@ function Unplanned({ design, use, comparison }: { design: Design; use: SeenUse; 
   // The edit that is shown is the one that is made, so it must not change with each new rate.
   const first = useSameLines({ use, comparison }, comparison.unplanned.map(describeUse).join());
   const next = useMemo(() => takeDifference(design, first.use, first.comparison), [design, first]);
-  const rows = useMemo(() => {
-    const { rows: all } = diffRows(printDesign(design), printDesign(next));
-    return all.filter(({ kind }, at) => kind !== 'same' || (all[at + 1]?.kind ?? 'same') !== 'same');
-  }, [design, next]);
+  const rows = useMemo(
+    () => diffRows(printDesign(design), printDesign(next)).rows.filter(({ kind }) => kind !== 'same'),
+    [design, next],
+  );
   const obstacle = obstacleTo(design, use);
   return (
     <div className={styles.difference}>
@@ -101,16 +101,10 @@ function Unplanned({ design, use, comparison }: { design: Design; use: SeenUse; 
       {obstacle === null && (
         <>
           <pre className={styles.edit} tabIndex={0} role="group" aria-label="The edit">
-            {rows.map(({ kind, before, after }, at) =>
-              kind === 'same' ? (
-                <span key={at}>{`  ${after?.text}`}</span>
-              ) : (
-                [
-                  before && <del key={`${at} before`}>{`- ${before.text}`}</del>,
-                  after && <ins key={`${at} after`}>{`+ ${after.text}`}</ins>,
-                ]
-              ),
-            )}
+            {rows.map(({ before, after }, at) => [
+              before && <del key={`${at} before`}>{`- ${before.text}`}</del>,
+              after && <ins key={`${at} after`}>{`+ ${after.text}`}</ins>,
+            ])}
           </pre>
           <Button size="sm" icon="plus" onPress={() => take(`Add: ${describeUse(use)}`, design, next)}>
             Add to design

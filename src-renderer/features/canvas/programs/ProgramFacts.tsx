@@ -65,7 +65,7 @@ export function ProgramFacts({ name }: { name: string }) {
       <Section title="Program">
         <Facts
           rows={[
-            ['Connections', program.isConnected ? `up to ${instances}` : 'none now'],
+            ['Instances', program.isConnected ? count(instances) : 'none is connected'],
             ['Errors and warnings', count(errors)],
             ...consumers.flatMap(({ stream, name: consumer }) => {
               const own = seen.running.backlogs[`${stream}/${consumer}`];
@@ -77,7 +77,7 @@ export function ProgramFacts({ name }: { name: string }) {
             ...(gets.length > 0 ? [['Gets from', gets.join(', ')] as const] : []),
           ]}
         />
-        <div className="chips">
+        <div className={styles.actions}>
           {callers.slice(0, MAX_TRACES).map((caller) => (
             <Button key={caller} size="sm" icon="terminal" onPress={() => navigate(callsPath(caller))}>
               {callers.length === 1 ? 'Show its calls' : `Calls of ${caller}`}

@@ -103,7 +103,7 @@ export const SAMPLES: readonly Start[] = [
   {
     id: 'shop',
     title: 'Sample: shop',
-    about: 'Six services, two streams and a bucket, with one mistake to find.',
+    about: 'An order’s way through five services, with one mistake to find.',
     name: 'shop',
     design: () => sample('shop', shopText),
   },

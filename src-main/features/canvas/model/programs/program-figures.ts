@@ -46,7 +46,7 @@ export function figuresOfPrograms({ all, running }: SeenUses): FlowFigures {
           ? null
           : program.outputs.find(({ verb, tookMs }) => verb !== 'requests' && tookMs !== null)?.tookMs;
       const time =
-        inProgramMs > 0 ? `in it ${formatLength(inProgramMs)}` : ackMs ? `ack in ${formatLength(ackMs)}` : '';
+        inProgramMs > 0 ? `takes ${formatLength(inProgramMs)}` : ackMs ? `ack in ${formatLength(ackMs)}` : '';
       return { text: [program.instances > 1 && `${program.instances} ×`, time].filter(Boolean).join(' ') };
     },
     ofStore: (name) =>

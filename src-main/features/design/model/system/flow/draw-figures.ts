@@ -120,7 +120,7 @@ function onConsumer(
   const trend = growth === 0 ? remark : `${growth > 0 ? 'grows' : 'drains'} by ${rateText(Math.abs(growth))}`;
   return [
     ...(isLate
-      ? [shape('rect', { x: x + 1, y, width: width - 2, height, rx: 3, fill: c.late, 'fill-opacity': 0.15 })]
+      ? [shape('rect', { x: x + 1, y, width: width - 2, height, rx: 3, fill: c.late, 'fill-opacity': 0.1 })]
       : []),
     ...(waitMs === null
       ? []

@@ -10,11 +10,11 @@ import type { ElementId, Service, Store, Subject, System } from '../system.ts';
 const [HEAD, ROW] = [34, 26];
 /** The space before the text of a row, and that of an output, which stands under its input. */
 export const [PADDING, INDENT] = [10, 24];
-const [NARROWEST, WIDEST] = [176, 320];
+const [NARROWEST, WIDEST] = [176, 340];
 /** The height that a consumer gets for its measured backlog. */
 const BACKLOG = 22;
 /** The width that a header keeps free for a measured figure. */
-const MEASURED = 'in it for 999 ms';
+const MEASURED = '9 × works 999 ms';
 
 /** The card of a service: what it sends by itself, and each input with the outputs that it causes. */
 export function flowServiceCard(service: Service, inputs: readonly Input[], system: System, isMeasured: boolean): Card {
@@ -149,7 +149,7 @@ function sized(card: Card, headWidth: number): Card {
       (kind === 'output' ? INDENT : PADDING) +
       textWidth(verb, 11, 'ui') +
       textWidth(`${label} ${figure}`, 11, 'data') +
-      (figure === '' ? 12 : 22),
+      (figure === '' ? 18 : 28),
   );
   const width = Math.ceil(within(Math.max(headWidth, ...rows), NARROWEST, WIDEST));
   const parts = card.parts.map((part, at) => ({ ...part, y: HEAD + at * ROW, width, height: ROW }));
