@@ -101,11 +101,11 @@ export async function readFlows(log: CallLog, query: FlowQuery): Promise<Program
     programs: programs.filter(
       (own) => own.isConnected || own.inputs.length + own.outputs.length + own.consumers.length > 0,
     ),
-    patterns: [...bySubject].map(([pattern, [{ calls = [] } = {}]]) => ({
-      pattern,
-      wildcards: patterns.wildcardsOf(pattern),
-      size: Math.round(calls.reduce((sum, { size }) => sum + size, 0) / calls.length),
-    })),
+    patterns: [...bySubject].map(([pattern, [first]]) => {
+      const calls = first?.calls ?? [];
+      const size = Math.round(calls.reduce((sum, call) => sum + call.size, 0) / calls.length);
+      return { pattern, wildcards: patterns.wildcardsOf(pattern), size };
+    }),
     way: slowestWay(inputs, serviceOf, ties),
     unchecked: uncheckedIn(log, sorted, query.since),
   };

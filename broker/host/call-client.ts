@@ -1,7 +1,7 @@
 import type { ActivityQuery, StreamActivity } from '#domain/call/activity.ts';
 import type { CallPage, CallQuery, LogOverview, LogSettings, StreamSubjects } from '#domain/call/call-log.ts';
 import type { CallDetail } from '#domain/call/call.ts';
-import { ProgramFlows, type FlowQuery } from '#domain/call/flows.ts';
+import type { FlowQuery, ProgramFlows } from '#domain/call/flows.ts';
 import type { UsedSubjects } from '#domain/call/used-subjects.ts';
 import type { ListQuestion, TraceQuestion } from '#domain/trace/question.ts';
 import type { SpanTree, TraceList } from '#domain/trace/trace.ts';

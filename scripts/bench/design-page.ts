@@ -4,6 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Locator, Page } from '@playwright/test';
 import { tempFolder } from '#core/testing/temp-folder.ts';
 import { company } from '#features/design/model/system/testing/company.ts';
+import { pipeline } from '#features/design/model/system/testing/pipeline.ts';
 import { printDesign } from '#features/design/model/text/print.ts';
 import { madeUp } from './made-up-design.ts';
 import { openBrowser } from './open-browser.ts';
@@ -12,6 +13,7 @@ import { spread } from './statistics.ts';
 import { WebLab } from './web-lab.ts';
 
 const TIMEOUT_MS = 60_000;
+const FLOW_SERVICES = 30;
 const MAP_SIZES = [10, 60, 500];
 
 /**
@@ -75,32 +77,35 @@ export async function designMap({ edits }: { edits: number }): Promise<object> {
   await mkdir(join(folder.path, 'designs'), { recursive: true });
   for (const size of MAP_SIZES)
     await writeFile(join(folder.path, 'designs', `company-${size}.yaml`), printDesign(company(size)));
+  await writeFile(join(folder.path, 'designs', 'flow.yaml'), printDesign(pipeline(FLOW_SERVICES)));
   await using browser = await openBrowser();
   await using lab = await WebLab.start(folder.path);
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(lab.url);
   const map = page.getByRole('application', { name: 'System map' });
   const gestureMs: Record<string, object> = {};
-  for (const size of MAP_SIZES) {
+  const gestures = async (design: string, service: string): Promise<object> => {
     await page.getByRole('link', { name: 'Designer' }).first().click();
-    await page.getByRole('row', { name: new RegExp(`^company-${size}\\b`) }).dblclick();
+    await page.getByRole('row', { name: new RegExp(`^${design}\\b`) }).dblclick();
     await page.getByRole('radio', { name: 'System' }).click();
     // Duplicate a consuming service, which adds a box, consumers and lines. The loop then times undo and redo of that
     // change.
-    await map.getByRole('button', { name: 'Service analytics' }).click();
+    await map.getByRole('button', { name: `Service ${service}` }).click({ position: { x: 8, y: 4 } });
     await page.keyboard.press('ControlOrMeta+d');
-    await map.getByRole('button', { name: 'Service analytics-copy' }).waitFor();
+    await map.getByRole('button', { name: `Service ${service}-copy` }).waitFor();
     const all: number[] = [];
     for (let i = 0; i < 2 * Math.ceil(edits / 2) + 4; i += 1) all.push(await redrawn(page, i % 2 === 1));
     // Skips the first runs, in which the browser compiles the code.
-    gestureMs[`${size} subjects`] = spread(all.slice(4), 1);
-  }
+    return spread(all.slice(4), 1);
+  };
+  const byFlowMs = { [`${FLOW_SERVICES} services`]: await gestures('flow', 'fraud'), wanted: '< 300 ms' };
+  for (const size of MAP_SIZES) gestureMs[`${size} subjects`] = await gestures(`company-${size}`, 'analytics');
   const dragFps = {
     of: `${MAP_SIZES.at(-1)} subjects`,
     box: await dragged(page, map.getByRole('button', { name: /^Stream / }).first()),
     line: await dragged(page, map.getByTitle(/^Drag a line from/).nth(20)),
   };
-  return { gestureMs: { ...gestureMs, wanted: '< 50 ms' }, dragFps: { ...dragFps, wanted: '≥ 50' } };
+  return { gestureMs: { ...gestureMs, wanted: '< 50 ms' }, byFlowMs, dragFps: { ...dragFps, wanted: '≥ 50' } };
 }
 
 /** Drags from an element in a circle for three seconds, and back to where it began. */

@@ -7,11 +7,12 @@ import type { PlayStatus } from '#features/play/model/status.ts';
 import { spread } from './statistics.ts';
 
 const RATE = 5_000;
+const STAGES = 3;
 const MANY_SUBJECTS = 500;
 
 /**
  * Measures the playing of designs: the time until each sample design handles its first message, the time until an edit
- * takes effect, playing at a high rate, and the status of a large design.
+ * takes effect, playing at a high rate through one stage and through three, and the status of a large design.
  */
 export async function play({ rounds, seconds }: { rounds: number; seconds: number }): Promise<object> {
   await using lab = await TestCore.ready();
@@ -50,6 +51,10 @@ export async function play({ rounds, seconds }: { rounds: number; seconds: numbe
   const statusBytes = JSON.stringify(status.value).length;
   await stop();
 
+  await start(chainOf(STAGES, RATE));
+  await delay(seconds * 1_000);
+  const chain = await stop();
+
   await start(designOf(2, RATE / 2, 1));
   await delay(seconds * 1_000);
   const playedMs = Date.now() - (status.value?.startedAt ?? 0);
@@ -69,6 +74,17 @@ export async function play({ rounds, seconds }: { rounds: number; seconds: numbe
       twice,
       unchecked,
       scaledDown,
+    },
+    chain: {
+      stages: chain?.balance.map((row) => ({
+        sent: row.sent,
+        handled: row.handled,
+        waiting: row.waiting,
+        lost: row.lost,
+      })),
+      endToEndMs: chain?.times.ways[0]?.totalMs,
+      unchecked: chain?.unchecked,
+      scaledDown: chain?.scaledDown,
     },
     wanted: `first flow < 2,000 ms; edit < 500 ms; ${RATE} a second, with sent = stored = handled + waiting and nothing unchecked`,
   };
@@ -91,5 +107,21 @@ function designOf(subjects: number, rate: number, readers: number): string {
     })),
     streams: [{ name: 'BENCH', subjects: ['bench.>'], num_replicas: 3 }],
     consumers: names.map((name) => ({ stream: 'BENCH', durable_name: name, ack_policy: 'explicit' })),
+  });
+}
+
+/** Returns a design in which each stage reads a stream of three replicas, and publishes to that of the next. */
+function chainOf(length: number, rate: number): string {
+  const stages = Array.from({ length }, (_, at) => `stage${at}`);
+  return JSON.stringify({
+    version: 1,
+    name: 'chain',
+    services: stages.map((name, at) => ({
+      name,
+      handles: [{ input: `${name}.in`, publishes: stages.slice(at + 1, at + 2).map((next) => `${next}.in`) }],
+    })),
+    subjects: stages.map((name, at) => ({ subject: `${name}.in`, ...(at === 0 && { rate, publishers: ['source'] }) })),
+    streams: stages.map((name) => ({ name: name.toUpperCase(), subjects: [`${name}.>`], num_replicas: 3 })),
+    consumers: stages.map((name) => ({ stream: name.toUpperCase(), durable_name: name, ack_policy: 'explicit' })),
   });
 }

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
@@ -12,11 +12,10 @@ import { meetsAA } from '../../pages/meets-aa.ts';
 
 const MAX_GESTURES = 25;
 
-async function newDesign(app: App, template?: string): Promise<CanvasPage> {
+async function newDesign(app: App): Promise<CanvasPage> {
   await app.ready();
   await app.command('New design');
   await expect(app.page.getByRole('textbox', { name: 'Name' })).toBeFocused();
-  if (template) await app.page.getByText(template).click();
   await app.page.getByRole('button', { name: 'Create design' }).press('Enter');
   const canvas = new CanvasPage(app.page);
   await expect(canvas.map).toBeVisible();
@@ -142,8 +141,12 @@ test('the canvas says what a line would do, fixes a warning on its line, and und
   lab,
 }) => {
   const { page } = app;
-  const canvas = await newDesign(app, 'Sample: shop');
-  const saved = () => readFileSync(join(lab.workspace, 'designs', 'shop.yaml'), 'utf8');
+  const file = join(lab.workspace, 'designs', 'shop.yaml');
+  cpSync(join(import.meta.dirname, '../../../src-main/features/design/model/system/testing/shop-of-pipes.yaml'), file);
+  await app.ready();
+  await page.goto(new URL('/designer/shop/system', page.url()).href);
+  const canvas = new CanvasPage(page);
+  const saved = () => readFileSync(file, 'utf8');
   const original = saved();
 
   await canvas.drag('orders.{region}.cancelled', canvas.box('Stream AUDIT'));
@@ -184,8 +187,10 @@ test('one click on Streams shows the running cluster on the canvas', async ({ ap
   await app.page.getByRole('button', { name: 'Show on canvas' }).click();
 
   const canvas = new CanvasPage(app.page);
-  await expect(canvas.box('Subject orders.created')).toBeVisible();
   await expect(canvas.box('Consumer billing')).toBeVisible();
+  await app.page.getByRole('button', { name: 'Save as design' }).click();
+  await app.page.getByRole('radio', { name: 'By domain' }).click();
+  await expect(canvas.box('Subject orders.created')).toBeVisible();
   for (const bucket of ['prices', 'images'])
     await expect(canvas.map.getByRole('button', { name: `${bucket}: on the cluster` })).toBeVisible();
   await expect(canvas.map.getByRole('button', { name: 'ORDERS: on the cluster' })).toBeVisible();

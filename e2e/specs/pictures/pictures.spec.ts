@@ -83,10 +83,8 @@ test('play', async ({ app }) => {
   await app.open('Designer');
   await page.getByRole('button', { name: /^Sample: shop/ }).click();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect.poll(async () => (await canvas.figuresOf('billing')).handled).toBeGreaterThan(200);
   await canvas.click(canvas.box('Service shipping'));
-  await page.getByRole('button', { name: 'Stop shipping' }).click();
-  await expect(canvas.map.getByText(/\d{3} lost/)).toBeVisible();
+  await expect.poll(async () => (await canvas.figuresOf('shipping')).waiting, { timeout: 60_000 }).toBeGreaterThan(160);
   await save(page, 'play');
 });
 

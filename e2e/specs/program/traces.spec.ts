@@ -68,10 +68,10 @@ test('Play shows the trace of the message that the user sends', async ({ app }) 
   await app.open('Designer');
   await page.getByRole('button', { name: /^Sample: shop/ }).click();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect.poll(async () => (await canvas.figuresOf('billing')).handled).toBeGreaterThan(0);
+  await expect.poll(async () => (await canvas.figuresOf('payments')).handled).toBeGreaterThan(0);
 
   await page.getByRole('button', { name: 'Send one message' }).click();
 
   const dialog = page.getByRole('dialog', { name: /^Trace of/ });
-  await expect(dialog).toContainText(/Reached .*checkout.*publish.*delivery 1.*acked/s);
+  await expect(dialog).toContainText(/Reached .*api.*publish.*delivery 1.*acked/s);
 });

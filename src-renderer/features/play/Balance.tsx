@@ -4,7 +4,7 @@ import type { BalanceRow, Loss } from '#features/play/model/balance.ts';
 import { cureOf } from '#features/play/model/cure.ts';
 import type { PlayStatus } from '#features/play/model/status.ts';
 import { describeRequests } from '#features/play/model/time-words.ts';
-import { PlayTimes } from '#features/play/model/times.ts';
+import type { PlayTimes } from '#features/play/model/times.ts';
 import { verdictOf, verdictSoFar } from '#features/play/model/verdict.ts';
 import { perform } from '#renderer/features/canvas/drawing/canvas-state.ts';
 import type { Selection } from '#renderer/features/canvas/drawing/scene.ts';

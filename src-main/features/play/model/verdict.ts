@@ -2,7 +2,7 @@ import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import type { BalanceRow, Loss } from './balance.ts';
 import type { PlayStatus } from './status.ts';
 import { brokenTimes, timeRemarks } from './time-words.ts';
-import { NO_TIMES, PlayTimes } from './times.ts';
+import { NO_TIMES, type PlayTimes } from './times.ts';
 
 export interface PlayVerdict {
   /**

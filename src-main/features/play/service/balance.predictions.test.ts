@@ -1,24 +1,14 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import { until } from '#broker/testing/index.ts';
-import { TEST_ENTRIES, TestCore } from '#core/testing/test-core.ts';
-import { toPattern } from '#features/design/model/tokens.ts';
-import type { BalanceRow } from '../model/balance.ts';
-import type { PlayStatus } from '../model/status.ts';
-import { CLIENT_LOG, type Seen } from './testing/client-log.ts';
-import { PlayedLab } from './testing/played-lab.ts';
-import { Witness, type Figures } from './testing/witness.ts';
+import type { TestCore } from '#core/testing/test-core.ts';
+import type { Knobs } from '../model/status.ts';
+import { labWithClientLog, playWitnessed, SEEDS } from './testing/witnessed-play.ts';
 
 /*
  * Plays random designs while readers stop and nodes are killed, and compares Play's balance with one that `Witness`
- * computes independently. `JETLAB_TEST_SEED=… JETLAB_SITUATIONS=1` runs one seed.
+ * computes independently.
  */
 
-const COUNT = Number(process.env['JETLAB_SITUATIONS'] ?? 3);
-const FIRST_SEED = Number(process.env['JETLAB_TEST_SEED'] ?? 1);
 const READERS = ['ann', 'bob', 'cy'];
 const PUBLISHERS = ['pat', 'pia'];
 
@@ -62,38 +52,22 @@ const situation = fc.record({
 type Situation = typeof situation extends fc.Arbitrary<infer Value> ? Value : never;
 
 let lab: TestCore;
-beforeAll(async () => {
-  const standIns = join(import.meta.dirname, 'testing/logged-stand-ins.ts');
-  lab = await TestCore.ready({ elections: 'quick', entries: { ...TEST_ENTRIES, standIns } });
-});
+beforeAll(async () => void (lab = await labWithClientLog()));
 afterEach(() => lab.call('play.stop', null));
 afterAll(() => lab[Symbol.asyncDispose]());
 
-test.for(Array.from({ length: COUNT }, (_, at) => FIRST_SEED + at))(
+test.for(SEEDS)(
   'a subscriber and a reading of the streams agree with the balance of seed %i',
   { timeout: 300_000 },
   async (seed) => {
     const [given] = fc.sample(situation, { seed, numRuns: 1, unbiased: true }) as [Situation];
     // Never kill n1, because the `Witness`, which computes the expected balance, is connected to it.
     const kills = [null, 'n2', 'n3'][seed % 3] ?? null;
-    const setAll = (names: string[], patch: Parameters<PlayedLab['set']>[1]) =>
-      Promise.all(names.map((name) => play.set(name, patch)));
+    const setAll = (names: string[], patch: Partial<Knobs>) => Promise.all(names.map((name) => play.set(name, patch)));
     const readers = (stops: string) => READERS.filter((_, at) => given.readers[at]?.stops === stops);
-    const sendMore = async () => {
-      const sent = () => play.status.services.reduce((sum, service) => sum + (service.sent ?? 0), 0);
-      const before = sent();
-      await play.until('more messages', () => sent() > before + 80);
-    };
-    const logFile = join(lab.workspace, `clients-${seed}.log`);
-    writeFileSync(logFile, '');
-    process.env[CLIENT_LOG] = logFile;
-    // Start at rate 0, so that nothing is sent until the `Witness` has subscribed.
-    const play = await PlayedLab.start(lab, designOf(given, 0));
-    await play.set('witness', { isOwnProgram: true });
-    const connect = (node: string) => lab.connect([node], { user: 'play-witness', pass: 'play-witness' });
-    const [connection, ...others] = await Promise.all([connect('n1'), connect('n2'), connect('n3')]);
-    const witness = await Witness.listen(connection, others, logFile);
-    await Promise.all(others.map((other) => other.close()));
+    const witnessed = await playWitnessed(lab, designOf(given, 0));
+    const { play } = witnessed;
+    const sendMore = () => witnessed.sendMore(80);
     await Promise.all(READERS.map((name, at) => play.set(name, given.readers[at]?.knobs ?? {})));
     await lab.call('play.update', { source: { text: designOf(given, 20) } });
 
@@ -108,58 +82,12 @@ test.for(Array.from({ length: COUNT }, (_, at) => FIRST_SEED + at))(
     await sendMore();
     await setAll(PUBLISHERS, { rateFactor: 0 });
 
-    const isRead = ({ readers: [name = ''] }: BalanceRow) => !readers('for good').includes(name);
-    // A delivery whose ack was lost comes again, so the figures are final only when no consumer waits for an ack.
-    const isSettled = ({ through, waiting }: BalanceRow): boolean => {
-      if (through.kind !== 'stream' || through.consumer === null) return waiting === 0;
-      const { consumers = [] } = play.status.streams.find(({ name }) => name === through.stream) ?? {};
-      return waiting === 0 && consumers.find(({ name }) => name === through.consumer)?.waitingForAck === 0;
-    };
-    let expected: (Figures & { key: string })[] = [];
-    let unheard: readonly Seen[] = [];
-    const agree = async (): Promise<boolean> => {
-      if (!play.status.balance.filter(isRead).every(isSettled)) return false;
-      const evidence = await witness.evidence();
-      const witnessed = ({ through, subjects, readers: names }: BalanceRow): Promise<Figures> | Figures => {
-        if (through.kind === 'core') return evidence.core(toPattern(subjects[0] ?? ''), names);
-        const consumer = through.kind === 'stream' ? through.consumer : null;
-        return evidence.stream(through.stream, consumer, dueOn(given, through.stream, consumer));
-      };
-      expected = await Promise.all(
-        play.status.balance.map(async (row) => ({ key: row.key, ...(await witnessed(row)) })),
-      );
-      ({ unheard } = evidence);
-      return isDeepStrictEqual(figuresOf(play.status), expected);
-    };
-    const lastSeen = () => ({
-      differences: figuresOf(play.status)
-        .map((row, at) => ({ row, expected: expected[at] }))
-        .filter((pair) => !isDeepStrictEqual(pair.row, pair.expected)),
-      unheard: unheard.map(({ subject }) => subject),
-      streams: play.status.streams,
-      given,
-    });
-    await until('the witness agrees', agree, { everyMs: 500, lastSeen });
-    await connection.close();
-    const ended = await play.stop();
+    await witnessed.untilAgreed({ stopped: readers('for good'), dueOn: (...line) => dueOn(given, ...line) });
+    const ended = await witnessed.stop();
 
-    expect(ended).toMatchObject({ failure: null, refusedEdit: null, unchecked: [] });
-    expect(figuresOf(ended)).toEqual(expected);
     expect(ended.balance.some(({ sent }) => Number(sent) > 20)).toBe(true);
   },
 );
-
-function figuresOf({ balance }: PlayStatus): (Figures & { key: string })[] {
-  return balance.map(({ key, sent, stored, handled, waiting, lost, twice }) => ({
-    key,
-    sent,
-    stored,
-    handled,
-    waiting,
-    lost,
-    twice,
-  }));
-}
 
 /**
  * Builds the streams of a random design. A stream that sets `retention` gets at most one consumer, because a work queue

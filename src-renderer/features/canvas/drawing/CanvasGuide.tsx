@@ -15,7 +15,7 @@ const LINES = [
   ['Subject to stream', 'it is stored'],
   ['Stream to service', 'a consumer'],
   ['Subject to consumer', 'its filter'],
-  ['Subject to service', 'core NATS'],
+  ['Subject to service', 'it reads'],
   ['Stream to stream', 'a source or mirror'],
   ['Subject to subject', 'a mapping'],
   ['Service to bucket', 'it puts'],

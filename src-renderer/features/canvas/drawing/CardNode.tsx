@@ -75,7 +75,7 @@ export const CardNode = memo(
             type="source"
             position={Position.Right}
             isConnectableEnd={false}
-            title={`Drag a line from ${item.label}`}
+            title={`Drag a line from ${item.key.startsWith('input ') ? 'the input ' : ''}${item.label}`}
             className={cx(styles.handle, isQuiet && styles.quiet)}
             style={{ left, top, width: HANDLE, height: HANDLE }}
           />

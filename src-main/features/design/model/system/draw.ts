@@ -10,7 +10,7 @@ import {
   type Drawing,
 } from './drawing.ts';
 import { doubleLine, drawFlowLines, flowLegend, flowRow } from './flow/draw-flow.ts';
-import { iconAt, ICONS, words, type Type } from './lettering.ts';
+import { iconAt, words, type ICONS, type Type } from './lettering.ts';
 import type { Palette } from './palette.ts';
 import { shape, type Shape } from './shape.ts';
 import type { Route, ElementId } from './system.ts';

@@ -4,10 +4,8 @@ import { readPlainScalar } from '#domain/yaml/plain-scalar.ts';
 const WRITTEN_NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[-+]?\d+)?$/;
 /** Texts that YAML 1.2, or YAML 1.1 in other tools, could read as another type. */
 const AMBIGUOUS = /^(?:[-+.]?\d|[-+]?\.(?:inf|nan|\d)|(?:null|true|false|yes|no|on|off|y|n)$|~)/i;
-/**
- * Matches durations such as `7d` and `1h30m`. Like percentages, they need no quotes, because both YAML 1.1 and 1.2 read them as strings.
- */
-const DURATION = /^(?:\d+(?:ns|us|ms|d|h|m|s))+$/;
+/** Matches `7d`, `1h30m`, `2.5ms` and `2%`. They need no quotes, because both YAML 1.1 and 1.2 read them as strings. */
+const QUANTITY = /^(?:\d+(?:\.\d+)?(?:ns|us|ms|d|h|m|s|%))+$/;
 /** Matches a single line of printable characters whose first character has no special meaning in YAML. */
 const PLAIN_BLOCK = /^[A-Za-z_$/(\u00a1-\ud7ff\ue000-\ufefe\uff00-\ufffd][^\p{Cc}\p{Cs}\p{Zl}\p{Zp}\ufeff]*$/u;
 
@@ -21,7 +19,7 @@ function isPlain(text: string): boolean {
 export function writeScalar(value: string | number | boolean | null, inFlow = false): string {
   if (typeof value === 'number') return Number.isFinite(value) ? writeNumber(value) : JSON.stringify(String(value));
   if (typeof value !== 'string') return String(value);
-  if (DURATION.test(value) || /^\d+(?:\.\d+)?%$/.test(value)) return value;
+  if (QUANTITY.test(value)) return value;
   if (AMBIGUOUS.test(value) || !isPlain(value)) return quoteDouble(value);
   return inFlow && /[[\]{},]|^\?/.test(value) ? quoteDouble(value) : value;
 }

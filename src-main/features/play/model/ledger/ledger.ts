@@ -6,7 +6,7 @@ import type { LossCause } from '../balance.ts';
 import type { Rename } from '../edit-plan.ts';
 import type { LossEvidence, PublishError } from '../explain-loss.ts';
 import { isLimit, type Publication, type PlanLine, type PlayPlan } from '../plan.ts';
-import type { Origin } from '../timing/timings.ts';
+import type { Origin } from '../timing/origin.ts';
 import { DueLines } from './due-lines.ts';
 import { FlowMeter } from './flow-meter.ts';
 import { LineLedger } from './line-ledger.ts';

@@ -2,7 +2,7 @@ import { subjectMatches } from '#domain/subject/subject.ts';
 import type { LossCause } from '../balance.ts';
 import type { LossEvidence, PublishError } from '../explain-loss.ts';
 import type { PlanLine } from '../plan.ts';
-import type { Origin } from '../timing/timings.ts';
+import type { Origin } from '../timing/origin.ts';
 import { IdSet } from './id-set.ts';
 import type { PublicationRegistry } from './publication-registry.ts';
 

@@ -1,25 +1,13 @@
 import type { Ledger } from '../ledger/ledger.ts';
 import type { LineLedger, Waiting } from '../ledger/line-ledger.ts';
-import type { Publication } from '../plan.ts';
 import type { Knobs } from '../status.ts';
 import type { PlayTimes, Stage, TimeLimit, Way } from '../times.ts';
+import type { Origin } from './origin.ts';
 import { SpreadMeter } from './spread-meter.ts';
 import { StageMeter } from './stage-meter.ts';
 
 /** A measured load that is this little above a whole number of instances is chance. */
 const TOLERANCE = 0.02;
-
-/** The first message that a message goes back to, and what has happened on the way. */
-export interface Origin {
-  first: Publication;
-  since: number;
-  /** The time that services have worked on the way. The rest of it was waiting. */
-  workMs: number;
-  /** The row of the balance with the longest wait so far; `null` for a first message. */
-  longest: { row: string; ms: number } | null;
-  /** Whether it is a request that a handler waits for, which then goes on with the way. */
-  isAwaited: boolean;
-}
 
 /** One attempt of a reader on a message. */
 export interface Attempt {
@@ -155,7 +143,7 @@ export class Timings {
     const ways = this.#ledger.publications.records.flatMap(({ publication: { key, name: subject, service: from } }) =>
       [...(this.#ways.get(key) ?? [])].flatMap(([to, { totals, waits, works, waitsAt, isChain }]): Way[] => {
         const [totalMs, waitMs, workMs] = [totals.read(isWhole), waits.read(isWhole), works.read(isWhole)];
-        const [[row = ''] = []] = [...waitsAt].toSorted(([, a], [, b]) => b - a);
+        const row = [...waitsAt].toSorted(([, a], [, b]) => b - a)[0]?.[0] ?? '';
         return totalMs && waitMs && workMs
           ? [{ subject, from, to, isChain, count: totals.count, totalMs, waitMs, workMs, waitsAt: row }]
           : [];

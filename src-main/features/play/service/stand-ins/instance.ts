@@ -6,8 +6,7 @@ import { patternOf } from '../../model/ledger/due-lines.ts';
 import type { LineLedger } from '../../model/ledger/line-ledger.ts';
 import { isLimit, type PlanConsumer } from '../../model/plan.ts';
 import { idOf, sourceOf } from './identify.ts';
-import type { StandIn } from './stand-in.ts';
-import { Worker, type Delivery } from './worker.ts';
+import { Worker, type Delivery, type Owner } from './worker.ts';
 
 /**
  * The maximum number of core NATS messages that an instance buffers. It drops further messages, as a client library
@@ -19,6 +18,7 @@ const PULL_AHEAD_MS = 200;
 const MAX_BATCH = 500;
 const EXPIRES_MS = 1_000;
 const DRAIN_TIMEOUT_MS = 1_000;
+
 /** One instance of a stand-in: a connection that reads the service's lines, and gives their messages to its worker. */
 export class Instance {
   readonly connection: NatsConnection;
@@ -26,12 +26,12 @@ export class Instance {
   readonly worker: Worker;
   isConnected = true;
   isLeaving = false;
-  readonly #owner: StandIn;
+  readonly #owner: Owner;
   /** Its place among the instances of its service, from 0. */
   readonly #number: number;
   readonly #reads = new Map<LineLedger, { subscription: Subscription; pull: Pull | null; subject: string }>();
 
-  constructor(connection: NatsConnection, owner: StandIn, number: number) {
+  constructor(connection: NatsConnection, owner: Owner, number: number) {
     this.connection = connection;
     this.worker = new Worker(owner, this);
     this.#owner = owner;

@@ -1,16 +1,15 @@
-import { headers as createHeaders, type Msg } from '@nats-io/nats-core';
+import { headers as createHeaders, type Msg, type NatsConnection } from '@nats-io/nats-core';
 import { AckGaps, Outbox, readAnswer, type Ended } from '#broker/load/index.ts';
 import type { Stop } from '#features/canvas/model/message-routes.ts';
 import type { PublishError } from '../../model/explain-loss.ts';
+import type { Counter } from '../../model/ledger/flow-meter.ts';
 import type { Ledger } from '../../model/ledger/ledger.ts';
 import type { Publication } from '../../model/plan.ts';
 import type { PlayedStream } from '../../model/status.ts';
 import { OpenRequests } from '../../model/timing/open-requests.ts';
-import type { Origin } from '../../model/timing/timings.ts';
+import type { Origin } from '../../model/timing/origin.ts';
 import type { Composed } from './compose.ts';
-import type { Instance } from './instance.ts';
 import { CAUSE_HEADER, ERROR_HEADER, FOLLOWED_MARK, ID_HEADER } from './protocol.ts';
-import type { StandIn } from './stand-in.ts';
 
 /** The maximum number of unacked messages per stream. At this limit, the stream's publishers send no new messages. */
 const MAX_UNACKED = 2_000;
@@ -24,10 +23,25 @@ const NO_REFUSAL = new Set([503, 10008, 10039, 10076, 10158]);
 const REPLY = 'reply';
 const TOO_LARGE = { isRefusal: true, text: 'the message is larger than max_payload of the server' };
 
+/** What the sender needs of an instance. */
+export interface Client {
+  readonly connection: NatsConnection;
+  readonly inbox: string;
+  readonly isLeaving: boolean;
+}
+
+/** What the sender needs of a stand-in. */
+interface Publisher {
+  readonly sent: Counter;
+  readonly isActive: boolean;
+  unacked: number;
+  nextInstance(): Client | undefined;
+}
+
 /** A message that a stand-in sends. */
 export interface Sending {
-  standIn: StandIn;
-  instance: Instance;
+  standIn: Publisher;
+  instance: Client;
   publication: Publication;
   id: number;
   message: Composed;
@@ -166,7 +180,7 @@ export class Sender {
     for (const queue of this.#queues) for (const ended of queue.outbox.giveUp(now)) this.#end(queue, ended, now);
   }
 
-  #attempt(queue: Queue, attempt: Attempt, instance: Instance, now: number): void {
+  #attempt(queue: Queue, attempt: Attempt, instance: Client, now: number): void {
     const unacked = queue.unacked.get(attempt.seq);
     if (unacked === undefined) return;
     const reply = `${instance.inbox}.${queue.number}.${attempt.seq}.${attempt.attempts + 1}`;
@@ -187,7 +201,7 @@ export class Sender {
 
   /** Publishes a message. Returns false if the client library refuses it as larger than the server allows. */
   #publish(
-    { connection }: Instance,
+    { connection }: Client,
     id: number,
     message: Composed,
     reply: string | undefined,

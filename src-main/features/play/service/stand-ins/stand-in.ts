@@ -38,7 +38,6 @@ export class StandIn {
   readonly sent = new Counter(performance.now());
   readonly handled = new Counter(performance.now());
   knobs = DEFAULT_KNOBS;
-  /** The knobs that the user has set. */
   set: Partial<Knobs> = {};
   handlers = new Handlers([]);
   /** How many of its publishes wait for their ack. */

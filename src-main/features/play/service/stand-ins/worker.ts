@@ -1,11 +1,12 @@
 import { headers, type Msg } from '@nats-io/transport-node';
+import type { Ledger } from '#features/play/model/ledger/ledger.ts';
 import type { LineLedger } from '#features/play/model/ledger/line-ledger.ts';
-import type { PlanOutput } from '#features/play/model/plan.ts';
-import type { Attempt } from '#features/play/model/timing/timings.ts';
-import { causeOf, type Match } from './handlers.ts';
-import type { Instance } from './instance.ts';
+import type { PlanHandler, PlanOutput } from '#features/play/model/plan.ts';
+import type { Knobs } from '#features/play/model/status.ts';
+import type { Attempt, Timings } from '#features/play/model/timing/timings.ts';
+import { causeOf, type Cause, type Handlers, type Match } from './handlers.ts';
 import { ERROR_HEADER, STAND_IN_ACK_HEADER } from './protocol.ts';
-import type { StandIn } from './stand-in.ts';
+import type { Client, Sender, Sending } from './sender.ts';
 
 /*
  *     waits ──► requests ──► work ──► outputs ──► their acks ──► ack, or reply
@@ -24,6 +25,28 @@ ACK_HEADERS.set(STAND_IN_ACK_HEADER, 'true');
 const ERROR_HEADERS = headers();
 ERROR_HEADERS.set(ERROR_HEADER, 'the stand-in failed');
 ERROR_HEADERS.set(`${ERROR_HEADER}-Code`, '500');
+
+/** What an instance and its worker need of their stand-in. */
+export interface Owner {
+  readonly name: string;
+  readonly knobs: Knobs;
+  /** The knobs that the user has set. */
+  readonly set: Partial<Knobs>;
+  readonly handlers: Handlers;
+  readonly ledger: Ledger;
+  readonly timings: Timings;
+  readonly sender: Sender;
+  onHandled(): void;
+  sendOutput(
+    handler: PlanHandler,
+    output: PlanOutput,
+    cause: Cause,
+    sending: Pick<Sending, 'instance' | 'origin' | 'onEnd'>,
+    now: number,
+  ): void;
+}
+
+type Instance = Client & { work(now: number): void };
 
 /** A message that an instance has received. */
 export interface Delivery {
@@ -51,7 +74,7 @@ export class Worker {
   held = 0;
   /** How long a message has lately taken a slot; `null` before the first. */
   usualMs: number | null = null;
-  readonly #standIn: StandIn;
+  readonly #standIn: Owner;
   readonly #instance: Instance;
   /** The line whose turn it is comes first. */
   readonly #queues = new Map<LineLedger, Delivery[]>();
@@ -63,7 +86,7 @@ export class Worker {
   #dueAt = Infinity;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(standIn: StandIn, instance: Instance) {
+  constructor(standIn: Owner, instance: Instance) {
     this.#standIn = standIn;
     this.#instance = instance;
   }
