@@ -1,3 +1,4 @@
+import { PLAY_ACCOUNT } from '#domain/access/play-account.ts';
 import { isProblem } from '#domain/call/call.ts';
 import type { FlowQuery, ProgramFlows, SeenInput, SeenProgram } from '#domain/call/flows.ts';
 import { subjectsCollide } from '#domain/subject/subject.ts';
@@ -124,7 +125,8 @@ async function sortCalls(log: CallLog, { account, since }: FlowQuery): Promise<S
     const { client, operation, consumer, isFolded } = call;
     // What a program has subscribed to counts for as long as it is connected.
     const lasts = operation === 'connect' || operation === 'subscribe' || operation.startsWith('watch');
-    if (client.isOwn || (lasts ? (client.closedAt ?? Infinity) : call.at) < since) return;
+    if (client.isOwn || client.account === PLAY_ACCOUNT || (lasts ? (client.closedAt ?? Infinity) : call.at) < since)
+      return;
     if ((client.account ?? account) !== account) return void sorted.strangers.add(client.program);
     sorted.clients.add(client);
     if (!isFolded && isProblem(levelOf(call))) sorted.errors.set(client, (sorted.errors.get(client) ?? 0) + 1);

@@ -1,4 +1,5 @@
 import { canvasOf } from '#features/canvas/model/canvas-of.ts';
+import { ownPublishers } from '#features/design/model/flow/rates.ts';
 import { saveKnobs } from '#features/play/model/save-knobs.ts';
 import type { Knobs, OwnProgram } from '#features/play/model/status.ts';
 import { perform } from '#renderer/features/canvas/drawing/canvas-state.ts';
@@ -25,7 +26,7 @@ const SLIDERS = [
     help: '1 to 10,000 messages at once in each instance',
   },
   { knob: 'rateFactor', label: 'Rate', scale: rateScale, help: '0 to 1,000 times the planned rates of what it sends' },
-  { knob: 'handleMs', label: 'Work time', scale: workTimeScale, help: '0 to 60 s for each message that it reads' },
+  { knob: 'handleMs', label: 'Work time', scale: workTimeScale, help: '0 to 60 s for a message of its slowest input' },
   { knob: 'failShare', label: 'Failures', scale: failShareScale, help: 'It fails on 0 to 100 % of its messages' },
 ] as const;
 
@@ -36,7 +37,13 @@ export function StandInKnobs({ name }: { name: string }) {
   const design = useDesign((state) => state.history?.design);
   if (!service) return null;
   const { knobs, ownProgram } = service;
-  const saving = design && saveKnobs(canvasOf(design), service);
+  const canvas = design && canvasOf(design);
+  const saving = canvas && saveKnobs(canvas, service);
+  const handlers = canvas?.system.handlers ?? [];
+  const onlyHandles =
+    handlers.some((handler) => handler.service === name) &&
+    !design?.services?.find((own) => own.name === name)?.puts?.length &&
+    !design?.subjects.some((planned) => ownPublishers(planned, handlers).includes(name));
   const set = (patch: Partial<Knobs>, done?: string) =>
     shown(`Jetlab could not change ${name}`, async () => {
       await host.call('play.setService', { name, patch });
@@ -68,7 +75,7 @@ export function StandInKnobs({ name }: { name: string }) {
       {ownProgram ? (
         <OwnProgramFacts program={ownProgram} />
       ) : (
-        SLIDERS.map(({ knob, ...slider }) => (
+        SLIDERS.filter(({ knob }) => knob !== 'rateFactor' || !onlyHandles).map(({ knob, ...slider }) => (
           <Slider key={knob} {...slider} value={knobs[knob]} onCommit={(value) => set({ [knob]: value })} />
         ))
       )}

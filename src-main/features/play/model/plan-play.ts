@@ -16,6 +16,7 @@ import { checkRequests } from '#features/design/model/lint/request-rules.ts';
 import { Coverage } from '#features/design/model/match/coverage.ts';
 import { DEFAULT_SIZE, payloadText } from '#features/design/model/sample-payload.ts';
 import { systemOf, type Route, type Store, type System } from '#features/design/model/system/system.ts';
+import { UNREAD_KEY, type UnreadFields } from '#features/design/model/text/read-design.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import type { Through } from './balance.ts';
 import { playError } from './errors.ts';
@@ -119,13 +120,15 @@ function unplayedParts(design: Design): string[] {
   ];
 }
 
-function unmeasuredLimits({ subjects }: System, publications: readonly Publication[]): string[] {
-  return subjects
-    .filter(
-      ({ name, planned }) =>
-        planned.within !== undefined && !publications.some((own) => own.name === name && own.withinMs !== null),
-    )
-    .map(({ name }) => `Only handlers publish ${name}. State its within on the subject that causes it.`);
+function unmeasuredLimits({ subjects, handlers }: System, publications: readonly Publication[]): string[] {
+  return subjects.flatMap(({ name, planned }) => {
+    // A design without handlers may have had a field of that name before Jetlab knew it.
+    if (handlers.length > 0 && (planned[UNREAD_KEY] as UnreadFields | undefined)?.some(([key]) => key === 'within'))
+      return `The within of ${name} is no duration such as 500ms.`;
+    return planned.within === undefined || publications.some((own) => own.name === name && own.withinMs !== null)
+      ? []
+      : `Only handlers publish ${name}. State its within on the subject that causes it.`;
+  });
 }
 
 function subjectPublications(design: Design, system: System, routes: MessageRoutes, note: AddNote): Publication[] {

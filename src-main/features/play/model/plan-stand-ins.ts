@@ -52,16 +52,27 @@ export function planStandIns(
 /** The knobs of a stand-in: what the user has set, and else what the design says. Of several handlers, the slowest counts. */
 export function knobsOf(planned: PlanStandIn | undefined, set: Partial<Knobs>): Knobs {
   const { instances = 1, concurrency = 1, handlers = [] } = planned ?? {};
-  const highest = (figure: 'workMs' | 'failShare'): number =>
-    Math.max(0, ...handlers.map((handler) => handler[figure]));
   return {
     ...DEFAULT_KNOBS,
     instances,
     concurrency,
-    handleMs: highest('workMs'),
-    failShare: highest('failShare'),
+    handleMs: highestOf(handlers, 'workMs'),
+    failShare: highestOf(handlers, 'failShare'),
     ...set,
   };
+}
+
+/** The longest work time, or the highest share of failures, among the handlers of a service. */
+export function highestOf(
+  handlers: readonly Pick<PlanHandler, 'workMs' | 'failShare'>[],
+  figure: 'workMs' | 'failShare',
+): number {
+  return handlers.reduce((highest, handler) => Math.max(highest, handler[figure]), 0);
+}
+
+/** A knob sets the highest value of a service's handlers. The others keep their proportion. */
+export function scaledBy(knob: number, own: number, highest: number): number {
+  return highest === 0 ? knob : (knob * own) / highest;
 }
 
 /** Forgets the knobs whose values an edit of the design has changed, so that the edit takes effect. */

@@ -6,8 +6,9 @@ import { writeMillis, writeShare } from '#features/design/model/flow/quantities.
 import { ownPublishers } from '#features/design/model/flow/rates.ts';
 import type { Canvas, Outcome } from '#features/design/model/gesture/gesture.ts';
 import { only, withSubjects } from '#features/design/model/gesture/outcome.ts';
-import { inputsOf } from '#features/design/model/system/inputs.ts';
+import { inputsOf, type Input } from '#features/design/model/system/inputs.ts';
 import { DEFAULT_RATE } from './plan-play.ts';
+import { highestOf, scaledBy } from './plan-stand-ins.ts';
 import type { PlayedService } from './status.ts';
 
 /** The edit that writes the knobs that the user has set into the design; `null` if the design has them all. */
@@ -20,15 +21,21 @@ export function saveKnobs(
     ...(changed.includes('instances') && { instances: instances === 1 ? undefined : instances }),
     ...(changed.includes('concurrency') && { concurrency: concurrency === 1 ? undefined : concurrency }),
   };
-  const ofHandler = {
-    ...(changed.includes('handleMs') && { work: handleMs === 0 ? undefined : writeMillis(handleMs) }),
-    ...(changed.includes('failShare') && { fails: failShare === 0 ? undefined : writeShare(failShare) }),
+  const inputs = inputsOf(canvas.system).filter(({ service }) => service === name);
+  const handlers = inputs.flatMap(({ handler }) => handler ?? []);
+  const ofHandler = ({ handler }: Input) => {
+    const work = scaledBy(handleMs, handler?.workMs ?? 0, highestOf(handlers, 'workMs'));
+    const fails = scaledBy(failShare, handler?.failShare ?? 0, highestOf(handlers, 'failShare'));
+    return {
+      ...(changed.includes('handleMs') && { work: work === 0 ? undefined : writeMillis(work) }),
+      ...(changed.includes('failShare') && { fails: fails === 0 ? undefined : writeShare(fails) }),
+    };
   };
   const withKnobs = (service: PlannedService): PlannedService =>
-    inputsOf(canvas.system)
-      .filter((input) => input.service === name && Object.keys(ofHandler).length > 0)
+    inputs
+      .filter((input) => input.handler || Object.values(ofHandler(input)).some(Boolean))
       .reduce(
-        (next, { input }) => withHandler(next, input, (handler) => withPatch(handler, ofHandler)),
+        (next, own) => withHandler(next, own.input, (handler) => withPatch(handler, ofHandler(own))),
         withPatch(service, ofService),
       );
   const declared = canvas.design.services?.find((service) => service.name === name) ?? { name };

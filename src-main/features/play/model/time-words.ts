@@ -21,11 +21,7 @@ export function timeRemarks({ stages, ways, requests }: PlayTimes): string[] {
     .toSorted((a, b) => b.growthPerSecond - a.growthPerSecond);
   const chain = ways.find(({ isChain }) => isChain);
   return [
-    ...(behind
-      ? [
-          `${behind.service} falls behind by ${rateText(behind.growthPerSecond)}${behind.instancesNeeded === null || behind.handledPerSecond === 0 ? '' : `: it needs ${formatCountOf(behind.instancesNeeded, 'instance')}`}.`,
-        ]
-      : []),
+    ...(behind ? [describeLag(behind, stages)] : []),
     ...requests
       .filter(({ timedOut, tooSlow }) => timedOut > 0 && tooSlow === 0)
       .slice(0, 1)
@@ -55,8 +51,19 @@ export function describeRequests({ answered, failed, timedOut, replyMs }: Reques
   return `${formatCount(answered)} answered${time}; ${formatCount(timedOut)} timed out${failed > 0 ? `; ${formatCount(failed)} failed` : ''}`;
 }
 
+/** A stage can fall behind because its replier lacks instances, or only while another stage catches up. */
+function describeLag(behind: Stage, stages: readonly Stage[]): string {
+  const { service, growthPerSecond, handledPerSecond, instancesNeeded } = behind;
+  const short = [behind, ...stages].find((stage) => Number(stage.instancesNeeded) > stage.instances);
+  const rate = rateText(growthPerSecond);
+  if (instancesNeeded === null || handledPerSecond === 0) return `${service} falls behind by ${rate}.`;
+  if (short === undefined) return `The backlog of ${service} grows by ${rate}.`;
+  const needed = formatCountOf(short.instancesNeeded ?? 0, 'instance');
+  return `${service} falls behind by ${rate}: ${short.service === service ? 'it' : short.service} needs ${needed}.`;
+}
+
 function describeLimit({ subject, withinMs, late, of }: TimeLimit): string {
-  return `${formatCount(late)} of ${formatCountOf(of, 'message')} of ${subject} took longer than ${formatLength(withinMs)}.`;
+  return `${formatCount(late)} of ${formatCountOf(of, 'message')} of ${subject} ${late === 1 ? 'was' : 'were'} not handled within ${formatLength(withinMs)}.`;
 }
 
 function describeTimeouts({ subject, timeoutMs, answered, failed, timedOut }: Requests): string {

@@ -26,6 +26,7 @@ export const Stage = z.object({
   growthPerSecond: z.number(),
   /** When a backlog that drains will be gone. For any other, how long it would take if the publishers stopped. */
   drainMs: z.number().nullable(),
+  instances: count,
   /** How many instances of the service keep up with all its lines; `null` if unknown, or if no number does. */
   instancesNeeded: count.nullable(),
 });
@@ -37,7 +38,7 @@ export const Way = z.object({
   /** The publisher of the first message; `null` for Jetlab. */
   from: z.string().nullable(),
   to: z.string(),
-  /** Whether other services lie between these. */
+  /** Whether a handler of the design lies on it. */
   isChain: z.boolean(),
   count,
   totalMs: Spread,
@@ -62,12 +63,13 @@ export const Requests = z.object({
 });
 export type Requests = z.infer<typeof Requests>;
 
-/** How a subject has kept its `within`, on its slowest way. */
+/** How a subject has kept its `within`. */
 export const TimeLimit = z.object({
   subject: z.string(),
   withinMs: z.number(),
-  /** The messages that took longer. At the end, also those that have waited longer. */
+  /** Its messages of which something was handled later, or is lost. At the end, also if it has waited longer. */
   late: count,
+  /** At the end, without those that still wait within the limit. */
   of: count,
 });
 export type TimeLimit = z.infer<typeof TimeLimit>;

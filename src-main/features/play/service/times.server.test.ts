@@ -50,7 +50,10 @@ test('a stage that handles half of what arrives has the backlog and the wait tha
   expectWithinATenth(ended.times.ways[0]?.totalMs.p99, Number(handled) * 50 + 100);
   expect([2, 3]).toContain(stage?.instancesNeeded);
   expect(play.row('consumer B/second').sent).toBe(handled);
-  expect(verdictOf(ended)).toMatchObject({ verdict: 'slow', text: expect.stringContaining('took longer than 1.0 s') });
+  expect(verdictOf(ended)).toMatchObject({
+    verdict: 'slow',
+    text: expect.stringContaining('not handled within 1.0 s'),
+  });
 });
 
 test('a stopped stage starves the next, and one message is followed through both', async () => {
@@ -127,4 +130,44 @@ consumers: [{ stream: NEWS, durable_name: cache, ack_policy: explicit }]
 
   expect(balance.map(({ readers }) => readers.join()).toSorted()).toEqual(['agent', 'cache', 'cache']);
   for (const { sent, handled, twice } of balance) expect({ handled, twice }).toEqual({ handled: sent, twice: 0 });
+});
+
+test('a within counts first messages, and those of which an output is lost', async () => {
+  const play = await PlayedLab.start(
+    lab,
+    `version: 1
+name: rows
+services:
+  - { name: splitter, handles: [{ input: file.in, publishes: [{ subject: row.out, count: 200 }] }] }
+  - { name: loader, handles: [{ input: row.out, fails: 0.5% }] }
+subjects:
+  - { subject: file.in, rate: 10, within: 60s, publishers: [ftp], subscribers: [splitter] }
+  - { subject: row.out, subscribers: [loader] }
+`,
+  );
+  await play.grows('core file.in to splitter', 'handled', 30);
+  const ended = await play.stop();
+
+  expect(ended.times.limits).toMatchObject([{ of: play.row('core file.in to splitter').sent }]);
+  expect(verdictOf(ended).verdict).toBe('slow');
+});
+
+test('a caller that waits for its replier is not the one that needs instances', async () => {
+  const play = await PlayedLab.start(
+    lab,
+    `version: 1
+name: rides
+services:
+  - { name: match, instances: 4, handles: [{ input: ride.asked, requests: [geo.route] }] }
+  - { name: geo, handles: [{ input: geo.route, work: 125ms }] }
+subjects:
+  - { subject: ride.asked, rate: 20, publishers: [app] }
+  - { subject: geo.route, timeout: 60s, subscribers: [{ name: geo, queue: geo }] }
+streams: [{ name: RIDE, subjects: [ride.>] }]
+consumers: [{ stream: RIDE, durable_name: match, ack_policy: explicit }]
+`,
+  );
+  await play.grows('consumer RIDE/match', 'waiting', 90);
+
+  expect(verdictOf(await play.stop()).text).toMatch(/match falls behind by .*: geo needs 3 instances/);
 });

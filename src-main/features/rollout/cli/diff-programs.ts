@@ -25,13 +25,10 @@ export async function diffPrograms(
   });
   const { seen, unplanned, unseen, agreeing } = comparePrograms(design, systemOf(design), running);
   const unchecked = [...(seen.all.length === 0 ? ['No program has sent or read anything.'] : []), ...running.unchecked];
-  const plain = ({ service, verb, target, input }: Use) => ({
-    service,
-    verb,
-    target,
-    input,
-    text: describeUse({ service, verb, target, input }),
-  });
+  const plain = (use: Use) => {
+    const { service, verb, target, input } = use;
+    return { service, verb, target, input, text: describeUse(use) };
+  };
   const answer = { unplanned: unplanned.map(plain), unseen: unseen.map(plain), agreeing, unchecked };
 
   const verdict =

@@ -52,7 +52,9 @@ export function addDiscoverCommand(design: Command, cli: () => Cli): void {
         const report = await lab.host.call('traffic.report', { plan: text === null ? null : { text }, name });
         if (out !== undefined) writeTextFile(out, report.text);
         cli().out.answer({ watch, ...report }, (style) => trafficLines(watch, report, options.fields === true, style));
-        if (out !== undefined) cli().out.remark(`Wrote ${out}. It leaves out the buckets that no program uses.`);
+        const unused = /^ {2}- name: (?:KV|OBJ)_/m.test(report.text) ? ' that no program uses' : '';
+        if (out !== undefined)
+          cli().out.remark(`Wrote ${out}. It leaves out key-value buckets and object stores${unused}.`);
       });
     });
 }

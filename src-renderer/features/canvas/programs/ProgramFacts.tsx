@@ -85,7 +85,11 @@ export function ProgramFacts({ name }: { name: string }) {
           ))}
         </div>
       </Section>
-      {outputs.some(({ cause }) => cause === null) && <Section title="By itself">{outputRows(undefined)}</Section>}
+      {outputs.some(({ cause }) => cause === null) && (
+        <Section title={inputs.length === 0 ? 'By itself' : 'With no cause that Jetlab can see'}>
+          {outputRows(undefined)}
+        </Section>
+      )}
       {inputs.map(({ input, count: got, failed, inProgramMs }) => (
         <Section key={input} title={`For each ${seen.nameOf(input)}`}>
           <p className={styles.row}>

@@ -61,7 +61,7 @@ function Running() {
     running,
     JSON.stringify([
       seen?.all.map(describeUse),
-      running?.programs.map(({ name }) => name),
+      running?.programs.map(({ name, outputs }) => [name, outputs.map(({ cause }) => roughly(cause?.perInput ?? 1))]),
       running?.streams,
       running?.consumers,
     ]),
@@ -160,4 +160,9 @@ function Running() {
       )}
     </div>
   );
+}
+
+/** A share in steps of 5 %. Each change of it lays the canvas out again. */
+function roughly(share: number): number {
+  return Math.round(share * 20);
 }

@@ -4,12 +4,15 @@ import type { Design } from '../document.ts';
 import { moveBranch, removeBranch, renameToken, spreadPlaceholder } from '../edit/branches.ts';
 import { applyChange, type Change } from '../edit/change.ts';
 import { renameConsumer, renameStream } from '../edit/rename-item.ts';
+import { withService } from '../edit/service-uses.ts';
 import { asyncApi } from '../export/asyncapi.ts';
 import { lintDesign } from '../lint/lint-session.ts';
 import { impactOf } from '../system/impact.ts';
 import { systemOf } from '../system/system.ts';
+import { printChanged } from '../text/keep-lines.ts';
 import { parseDesign } from '../text/parse.ts';
 import { printDesign } from '../text/print.ts';
+import { withHandler } from './edit-handlers.ts';
 import { ratesOf } from './rates.ts';
 import { withFlows } from './with-flows.ts';
 
@@ -153,4 +156,17 @@ test('AsyncAPI has a reply for both sides of a request', () => {
     'payments.send.priceQuote',
     'pricing.receive.priceQuote',
   ]);
+});
+
+test('a new field of a service or a handler changes only its own line of the file', () => {
+  const text =
+    'version: 1\nname: two\nsubjects: [{ subject: a.b }]\nservices:\n  - name: x # mine\n    handles:\n      - { input: a.b, fails: 1% }\n';
+  const { design, locate } = parseDesign(text);
+  const next = withService(design!, 'x', (own) =>
+    withHandler({ ...own, instances: 2 }, 'a.b', (handler) => ({ ...handler, work: '5ms' })),
+  );
+
+  expect(printChanged({ text, design: design!, locate }, next)).toBe(
+    text.replace('mine\n', 'mine\n    instances: 2\n').replace('a.b, fails', 'a.b, work: 5ms, fails'),
+  );
 });

@@ -1,5 +1,5 @@
 import { nanosFromWire, parseDuration, writeDuration } from '#domain/text/duration.ts';
-import { DESIGN_LISTS, type Design, type DesignList } from '../document.ts';
+import { DESIGN_LISTS, PlannedService, type Design, type DesignList } from '../document.ts';
 import { AMBIGUOUS_KEY, withAmbiguousTexts } from './ambiguous-durations.ts';
 import { COMMENT_KEY } from './plain-yaml.ts';
 import { NANOS_FIELDS, UNREAD_KEY, type UnreadFields, type UnreadItems } from './read-design.ts';
@@ -87,12 +87,15 @@ export function fieldLines(key: string, value: unknown): string[] {
   return out;
 }
 
-/** Converts a top-level field that is no list to its form in the file: services get their invalid values back. */
+/**
+ * Converts a top-level field that is no list to its form in the file. Services get their invalid values back, and their
+ * fields in the order in which they are read.
+ */
 export function settingInFile(key: string, value: unknown): unknown {
   if (key !== 'services' || !Array.isArray(value)) return value;
   return value.map((service: unknown) => {
     if (!isMap(service)) return service;
-    const { [UNREAD_KEY]: unread = [], ...fields } = service;
+    const { [UNREAD_KEY]: unread = [], ...fields } = PlannedService.safeParse(service).data ?? service;
     return { ...fields, ...Object.fromEntries((unread as UnreadFields).filter(([field]) => !(field in fields))) };
   });
 }

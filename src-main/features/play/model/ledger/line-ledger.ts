@@ -66,6 +66,8 @@ export class LineLedger {
   readonly handled = new IdSet();
   readonly stored = new IdSet();
   readonly lost = new Map<LossCause, { ids: IdSet; critical: number }>();
+  /** For each lost message that goes back to a subject with a `within`, the id of that first message. */
+  readonly lostOfLimited = new Map<number, number>();
   /** The messages that the reader has handled more than once. */
   readonly repeated = new IdSet();
   /** The different errors with which streams have answered publishes for this line. */
@@ -228,17 +230,23 @@ export class LineLedger {
 
   /** Counts a waiting message as lost. */
   lose(id: number, cause: LossCause): void {
+    const { origin } = this.waiting.get(id) ?? {};
     if (!this.waiting.delete(id)) return;
     const isHandled = (other: LineLedger): boolean => other.sharesReader(this) && other.handled.has(id);
     if ((this.isRemoved || cause === 'line-removed') && this.#others(id).some(isHandled)) return this.handled.add(id);
     let loss = this.lost.get(cause);
     if (loss === undefined) this.lost.set(cause, (loss = { ids: new IdSet(), critical: 0 }));
     loss.ids.add(id);
+    const firstId = origin?.firstId ?? id;
+    const isLimited = typeof this.#publications.publicationOf(firstId)?.withinMs === 'number';
+    // A caller asks again, and a watch needs only the newest value.
+    if (isLimited && !origin?.awaitedBy.length && cause !== 'replaced') this.lostOfLimited.set(id, firstId);
     if (this.#isCritical(id)) loss.critical += 1;
   }
 
   /** Removes a message from the lost messages. The caller must then call `expect` or `handle` for it. */
   forgetLoss(id: number): void {
+    this.lostOfLimited.delete(id);
     for (const loss of this.lost.values()) if (loss.ids.delete(id) && this.#isCritical(id)) loss.critical -= 1;
   }
 

@@ -3,11 +3,12 @@ import type { Publication } from '../plan.ts';
 /** The first message that a message goes back to, and what has happened on the way. */
 export interface Origin {
   first: Publication;
+  firstId: number;
   since: number;
   /** The time that services have worked on the way. The rest of it was waiting. */
   workMs: number;
   /** The row of the balance with the longest wait so far; `null` for a first message. */
   longest: { row: string; ms: number } | null;
-  /** Whether it is a request that a handler waits for, which then goes on with the way. */
-  isAwaited: boolean;
+  /** For a request of a handler, the rows of the balance whose readers wait for it. They then go on with the way. */
+  awaitedBy: readonly string[];
 }

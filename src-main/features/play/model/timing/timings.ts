@@ -15,6 +15,7 @@ export interface Attempt {
   sentAt: number;
   startedAt: number;
   origin: Origin | null;
+  hasHandler: boolean;
 }
 
 class WayMeter {
@@ -23,7 +24,6 @@ class WayMeter {
   readonly works = new SpreadMeter();
   readonly waitsAt = new Map<string, number>();
   isChain = false;
-  late = 0;
 }
 
 /** Measures the times of stages and of whole ways. Like the ledger, it has no clock. */
@@ -32,6 +32,8 @@ export class Timings {
   readonly #stages = new Map<LineLedger, StageMeter>();
   /** By the key of the first message's publication, and by the last service. */
   readonly #ways = new Map<string, Map<string, WayMeter>>();
+  /** The ids of the first messages that have broken their `within`. */
+  readonly #late = new Set<number>();
 
   constructor(ledger: Ledger) {
     this.#ledger = ledger;
@@ -47,22 +49,17 @@ export class Timings {
   originOf(id: number, { origin, expectedAt }: Waiting): Origin | null {
     const first = origin === null ? this.#ledger.publicationOf(id) : undefined;
     return first?.isCaused === false
-      ? { first, since: expectedAt, workMs: 0, longest: null, isAwaited: false }
+      ? { first, firstId: id, since: expectedAt, workMs: 0, longest: null, awaitedBy: [] }
       : origin;
   }
 
   /** The origin of the messages that an attempt sends now. */
-  originAfter({ line, sentAt, startedAt, origin }: Attempt, now: number): Origin | null {
+  originAfter({ line, sentAt, startedAt, origin }: Attempt, now: number, isAwaited = false): Origin | null {
     if (origin === null) return null;
     const ms = startedAt - sentAt;
     const longest = ms > (origin.longest?.ms ?? -Infinity) ? { row: line.line.key, ms } : origin.longest;
-    return {
-      first: origin.first,
-      since: origin.since,
-      workMs: origin.workMs + now - startedAt,
-      longest,
-      isAwaited: false,
-    };
+    const awaitedBy = isAwaited ? [...origin.awaitedBy, line.line.key] : [];
+    return { ...origin, workMs: origin.workMs + now - startedAt, longest, awaitedBy };
   }
 
   /**
@@ -71,11 +68,17 @@ export class Timings {
    * @param isLast whether it has sent nothing on to another reader
    */
   worked(attempt: Attempt, service: string, isLast: boolean, now: number): void {
-    const { line, sentAt, startedAt } = attempt;
+    const { line, sentAt, startedAt, origin } = attempt;
     const stage = this.stageOf(line);
     stage.waits.add(startedAt - sentAt, now);
     stage.works.add(now - startedAt, now);
-    const end = isLast && !attempt.origin?.isAwaited ? this.originAfter(attempt, now) : null;
+    if (origin !== null && isOverdue(origin, now)) this.#late.add(origin.firstId);
+    for (const row of origin?.awaitedBy ?? []) {
+      const waiting = this.#ledger.lines.get(row);
+      const caller = waiting && this.stageOf(waiting);
+      caller?.waitedFor(stage, startedAt - sentAt);
+    }
+    const end = isLast && origin?.awaitedBy.length === 0 ? this.originAfter(attempt, now) : null;
     if (end === null) return;
 
     const { first, since, workMs, longest } = end;
@@ -85,9 +88,8 @@ export class Timings {
     way.totals.add(now - since, now);
     way.waits.add(now - since - workMs, now);
     way.works.add(workMs, now);
-    way.isChain ||= attempt.origin?.longest !== null;
+    way.isChain ||= attempt.hasHandler || origin?.longest !== null;
     if (longest !== null) way.waitsAt.set(longest.row, (way.waitsAt.get(longest.row) ?? 0) + 1);
-    if (now - since > (first.withinMs ?? Infinity)) way.late += 1;
   }
 
   /** Updates the rates and backlogs. Call it regularly while the publishers run. */
@@ -95,12 +97,18 @@ export class Timings {
     for (const line of this.#readLines) this.stageOf(line).sample(line, now);
   }
 
+  /** Makes the trends begin anew, because the time before a stop or a start says nothing about them. */
+  restart(isNewLoad: boolean): void {
+    for (const stage of this.#stages.values()) stage.restart(isNewLoad);
+  }
+
   /** @param endedAt when the readers stopped for the final balance; `null` while they run */
   read(knobsOf: (service: string) => Knobs | undefined, endedAt: number | null): Omit<PlayTimes, 'requests'> {
     const isWhole = endedAt !== null;
     const byService = Map.groupBy(this.#readLines, ({ line }) => line.readers[0] ?? '');
     const stages = [...byService].flatMap(([service, lines]) => {
-      const instancesNeeded = this.#instancesFor(lines, knobsOf(service));
+      const knobs = knobsOf(service);
+      const instancesNeeded = this.#instancesFor(lines, knobs);
       return lines.map((tracked): Stage => {
         const { key: row, through, subjects } = tracked.line;
         const { waits, works, trend } = this.stageOf(tracked);
@@ -112,6 +120,7 @@ export class Timings {
           waitMs: waits.read(isWhole),
           workMs: works.read(isWhole),
           ...trend,
+          instances: knobs?.instances ?? 1,
           instancesNeeded,
         };
       });
@@ -153,33 +162,32 @@ export class Timings {
   }
 
   #readLimits(endedAt: number | null): TimeLimit[] {
-    const limited = this.#ledger.publications.records
-      .map(({ publication }) => publication)
-      .filter(({ withinMs }) => withinMs !== null);
-    const overdue = endedAt === null || limited.length === 0 ? null : this.#overdue(endedAt);
-    return [...Map.groupBy(limited, ({ name }) => name)].map(([subject, own]) => {
-      const ways = own.flatMap(({ key }) => [...(this.#ways.get(key)?.values() ?? [])]);
-      const [worst] = ways.toSorted((a, b) => b.late / b.totals.count - a.late / a.totals.count);
-      const open = overdue?.get(subject)?.size ?? 0;
+    const limited = this.#ledger.publications.records.filter(({ publication }) => publication.withinMs !== null);
+    if (limited.length === 0) return [];
+    const [late, open] = [new Set(this.#late), new Set<number>()];
+    for (const line of this.#readLines) {
+      for (const firstId of line.lostOfLimited.values()) late.add(firstId);
+      if (endedAt === null) continue;
+      for (const [id, waiting] of line.waiting) {
+        const origin = this.originOf(id, waiting);
+        if (origin !== null) (isOverdue(origin, endedAt) ? late : open).add(origin.firstId);
+      }
+    }
+    const bySubject = (ids: Iterable<number>) => Map.groupBy(ids, (id) => this.#ledger.publicationOf(id)?.name);
+    const [lateOn, undecidedOn] = [bySubject(late), bySubject([...open].filter((id) => !late.has(id)))];
+    return [...Map.groupBy(limited, ({ publication }) => publication.name)].map(([subject, own]) => {
+      const isTimed = own.some(({ publication }) => this.#ways.has(publication.key)) || lateOn.has(subject);
+      const sent = own.reduce((sum, record) => sum + record.sent, 0);
       return {
         subject,
-        withinMs: own[0]?.withinMs ?? 0,
-        late: (worst?.late ?? 0) + open,
-        of: (worst?.totals.count ?? 0) + open,
+        withinMs: own[0]?.publication.withinMs ?? 0,
+        late: lateOn.get(subject)?.length ?? 0,
+        of: isTimed ? sent - (undecidedOn.get(subject)?.length ?? 0) : 0,
       };
     });
   }
+}
 
-  /** The ids of the messages that still wait beyond a limit, by the subject that has the limit. */
-  #overdue(now: number): Map<string, Set<number>> {
-    const found = new Map<string, Set<number>>();
-    for (const line of this.#readLines) {
-      for (const [id, waiting] of line.waiting) {
-        const origin = this.originOf(id, waiting);
-        if (origin === null || now - origin.since <= (origin.first.withinMs ?? Infinity)) continue;
-        found.set(origin.first.name, (found.get(origin.first.name) ?? new Set<number>()).add(id));
-      }
-    }
-    return found;
-  }
+function isOverdue({ first, since }: Origin, now: number): boolean {
+  return now - since > (first.withinMs ?? Infinity);
 }

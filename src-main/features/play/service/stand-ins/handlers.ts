@@ -1,6 +1,7 @@
 import type { Msg } from '@nats-io/transport-node';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
+import { highestOf, scaledBy } from '#features/play/model/plan-stand-ins.ts';
 import type { PlanHandler, PlanLine, PlanOutput } from '#features/play/model/plan.ts';
 import type { Composed, Inherited } from './compose.ts';
 import { CAUSE_HEADER, FOLLOWED_MARK, ID_HEADER } from './protocol.ts';
@@ -32,6 +33,11 @@ export class Handlers {
 
   get haveOutputs(): boolean {
     return this.#all.some(({ requests, results }) => requests.length + results.length > 0);
+  }
+
+  /** The work time or the failures of a handler, with the knob of its service at this value. */
+  scaled(handler: PlanHandler | undefined, figure: 'workMs' | 'failShare', knob: number): number {
+    return scaledBy(knob, handler?.[figure] ?? 0, highestOf(this.#all, figure));
   }
 
   /** @param planned the planned subject on which a stand-in has published the message */

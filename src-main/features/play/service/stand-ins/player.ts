@@ -58,6 +58,8 @@ export class Player implements Requests {
   readonly #report: (message: FromStandIns) => void;
   readonly #ledger = new Ledger();
   readonly #timings = new Timings(this.#ledger);
+  /** The knobs that decide how much each stage has to do. */
+  #load = '';
   readonly #sender = new Sender(this.#ledger);
   readonly #schedule = new Schedule(this.#ledger, this.#sender);
   readonly #standIns = new Map<string, StandIn>();
@@ -125,6 +127,9 @@ export class Player implements Requests {
     for (const line of starting) line.isSubscribed = true;
     this.#absences.use(plan);
     freeze(this.#instances, false);
+    const load = JSON.stringify([...this.#standIns.values()].map((own) => ({ ...own.knobs, isRunning: true })));
+    this.#timings.restart(next !== null || load !== this.#load);
+    this.#load = load;
     this.#timings.sample(performance.now());
     this.#schedule.resume(performance.now());
     this.#reportedAt = performance.now() - this.#reportEveryMs + FIRST_REPORT_MS;

@@ -150,6 +150,7 @@ export class Worker {
         arrivedAt,
         delivery,
         match,
+        hasHandler: match !== null,
         startedAt,
         sentAt: waiting?.expectedAt ?? arrivedAt,
         origin: id === null || waiting === undefined ? null : timings.originOf(id, waiting),
@@ -194,12 +195,12 @@ export class Worker {
 
   #finishIfDue(job: Job, now: number): boolean {
     if (job.workFrom === null) return false;
-    const { set, handlers, timings, name } = this.#standIn;
+    const { knobs, handlers, timings, name } = this.#standIn;
     const { handler } = job.match ?? {};
-    const dueAt = job.workFrom + (set.handleMs ?? handler?.workMs ?? 0);
+    const dueAt = job.workFrom + handlers.scaled(handler, 'workMs', knobs.handleMs);
     if (dueAt > now) return this.#wakeAt(dueAt, now);
 
-    const hasFailed = Math.random() < (set.failShare ?? handler?.failShare ?? 0);
+    const hasFailed = Math.random() < handlers.scaled(handler, 'failShare', knobs.failShare);
     this.#free(job, Math.max(dueAt, now - CATCH_UP_MS), !hasFailed);
     const results = hasFailed || handler === undefined ? [] : handlers.due(handler.results);
     if (job.isNew && !hasFailed) timings.worked(job, name, !results.some(({ isRead }) => isRead), now);
@@ -230,8 +231,8 @@ export class Worker {
   #send(job: Job, output: PlanOutput, isAwaited: boolean, now: number, onEnd: (isDone: boolean) => void): void {
     const { message, id, match } = job;
     if (match === null) return;
-    const origin = this.#standIn.timings.originAfter(job, now);
-    const sent = { instance: this.#instance, origin: origin && { ...origin, isAwaited }, onEnd };
+    const origin = this.#standIn.timings.originAfter(job, now, isAwaited);
+    const sent = { instance: this.#instance, origin, onEnd };
     this.#standIn.sendOutput(match.handler, output, causeOf(message, id, match), sent, now);
   }
 

@@ -22,6 +22,8 @@ export function comparePrograms(design: Design, system: System, running: Running
   const designed = usesOf(system);
   const agree = (planned: Use, use: SeenUse): boolean => {
     if (planned.service !== use.service || planned.target !== use.target || planned.verb !== use.verb) return false;
+    // Without the queue group, each instance gets every message.
+    if (planned.isQueued && use.inputs.every(({ overCore }) => overCore?.queue === null)) return false;
     // A cause counts only if the design names one, and more than time ties the output to another.
     if (planned.input === null || use.input === null || use.output?.cause?.tie === 'time only') return true;
     const handler = system.handlers.find(

@@ -39,9 +39,10 @@ export function takeUse(before: Design, use: SeenUse, seen: SeenUses): Design {
     const queue = inputs[0]?.overCore?.queue ?? null;
     return settled(
       withSubjects(design, [target], ({ subscribers = [] }) => ({
-        subscribers: subscribers.map(subscriberName).includes(service)
-          ? subscribers
-          : [...subscribers, queue === null ? service : { name: service, queue }],
+        subscribers: [
+          ...subscribers.filter((other) => subscriberName(other) !== service),
+          queue === null ? service : { name: service, queue },
+        ],
       })),
     );
   }

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Design } from '#features/design/model/document.ts';
+import { queueOf } from '#features/design/model/flow/handlers.ts';
 import type { Line } from '#features/design/model/gesture/gesture.ts';
 import { serviceNames } from '#features/design/model/system/consumer-readers.ts';
 import { inputElement, type System } from '#features/design/model/system/system.ts';
@@ -14,6 +15,8 @@ export const Use = z.object({
   target: z.string(),
   /** The input that causes an output; `null` if there is none, or if that is unknown. */
   input: z.string().nullable(),
+  /** Set for a subscription that a design puts into a queue group. */
+  isQueued: z.boolean().optional(),
 });
 export type Use = z.infer<typeof Use>;
 
@@ -27,8 +30,8 @@ const WORDS: Record<Use['verb'], string> = {
 };
 
 /** "shipping publishes mail.send for each payments.{id}.captured". */
-export function describeUse({ service, verb, target, input }: Use): string {
-  return `${service} ${WORDS[verb]} ${target}${input === null ? '' : ` for each ${input}`}`;
+export function describeUse({ service, verb, target, input, isQueued }: Use): string {
+  return `${service} ${WORDS[verb]} ${target}${isQueued ? ' in a queue group' : ''}${input === null ? '' : ` for each ${input}`}`;
 }
 
 /** The line of the canvas that stands for a use. */
@@ -74,6 +77,7 @@ export function usesOf({ services, subjects, routes, stores, bucketUses, handler
           verb: bucket ? 'watches' : 'subscribes',
           target: (bucket ?? subject).name,
           input: null,
+          isQueued: !bucket && queueOf(subject.planned, reader.name) !== null,
         },
       ];
     }),
