@@ -1,6 +1,5 @@
 import { isSubset } from '#domain/subject/subject.ts';
 import {
-  consumerFilters,
   subscriberName,
   subscriberQueue,
   type Design,
@@ -75,7 +74,7 @@ export class Ways {
   of(service: string, subject: string): Way[] {
     const ways = this.#routes.chainsOf(subject).flatMap(({ stores, storedAs }) =>
       this.consumersOf(service)
-        .filter((own) => own.stream === stores.at(-1)?.name && this.#routes.passes(storedAs, consumerFilters(own)))
+        .filter((own) => own.stream === stores.at(-1)?.name && this.#routes.takes(own, storedAs))
         .map((consumer) => ({ consumer, arrivesAs: storedAs })),
     );
     return ways.length > 0 ? ways : [{ consumer: null, arrivesAs: subject }];

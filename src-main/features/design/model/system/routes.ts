@@ -1,6 +1,12 @@
 import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
 import { parseTransform, transformImage } from '#domain/subject/transform/transform.ts';
-import type { Design, Placeholder, PlannedStream } from '../document.ts';
+import {
+  consumerFilters,
+  type Design,
+  type Placeholder,
+  type PlannedConsumer,
+  type PlannedStream,
+} from '../document.ts';
 import { Coverage, extentOf } from '../match/coverage.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { toPattern } from '../tokens.ts';
@@ -29,6 +35,9 @@ interface Chain<T> {
   storedAs: string;
 }
 
+/** What each consumer takes, by the placeholders of its design. An edit keeps most of them the same objects. */
+const taken = new WeakMap<readonly Placeholder[], WeakMap<PlannedConsumer, Map<string, boolean>>>();
+
 /** Finds the streams that get a subject's messages: directly, after a mapping, or through a mirror or source. */
 export class SubjectRoutes<T extends { name: string; config: PlannedStream }> {
   readonly #coverage: Coverage;
@@ -36,8 +45,11 @@ export class SubjectRoutes<T extends { name: string; config: PlannedStream }> {
   readonly #placeholders: ReadonlyMap<string, Placeholder>;
   readonly #stores: ReadonlyMap<string, T>;
   readonly #copies: ReadonlyMap<string, (Origin & { store: T })[]>;
+  readonly #taken: WeakMap<PlannedConsumer, Map<string, boolean>>;
 
   constructor(design: Design, stores: readonly T[]) {
+    this.#taken = taken.get(design.placeholders) ?? new WeakMap();
+    taken.set(design.placeholders, this.#taken);
     this.#coverage = new Coverage(design);
     this.#mappings = design.mappings;
     this.#placeholders = placeholdersByName(design.placeholders);
@@ -90,6 +102,14 @@ export class SubjectRoutes<T extends { name: string; config: PlannedStream }> {
           return subjects.filter((to) => to !== from && this.passes(to.name, images)).map((to) => ({ from, to }));
         }),
     );
+  }
+
+  /** Whether a consumer takes any message of a subject, named as its stream stores it. */
+  takes(consumer: PlannedConsumer, storedAs: string): boolean {
+    const known = this.#taken.get(consumer) ?? new Map<string, boolean>();
+    const takes = known.get(storedAs) ?? this.passes(storedAs, consumerFilters(consumer));
+    this.#taken.set(consumer, known.set(storedAs, takes));
+    return takes;
   }
 
   /** Whether the filters match any message of the subject. An empty list matches everything. */

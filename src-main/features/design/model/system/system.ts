@@ -1,6 +1,5 @@
 import { domainsOf } from '../advice/domains.ts';
 import {
-  consumerFilters,
   consumerName,
   subscriberName,
   type Design,
@@ -279,9 +278,7 @@ function routesOf(
 ): Route[] {
   const { publishers = [], subscribers = [] } = subject.planned;
   const ends = subjectRoutes.chainsOf(subject.name).flatMap(({ stores, storedAs }): End[] => {
-    const read = (stores.at(-1)?.consumers ?? []).filter((consumer) =>
-      subjectRoutes.passes(storedAs, consumerFilters(consumer.config)),
-    );
+    const read = (stores.at(-1)?.consumers ?? []).filter((consumer) => subjectRoutes.takes(consumer.config, storedAs));
     if (read.length === 0) return [{ stores, storedAs, consumer: null, reader: null }];
     return read.map((consumer) => ({ stores, storedAs, consumer, reader: consumer.service }));
   });
