@@ -54,7 +54,8 @@ export function Balance({ canvas, selection }: { canvas: Canvas; selection: Sele
           <tr>
             <th>
               <span className="line">
-                <strong>{state === 'ended' ? 'Final balance' : 'Balance'}</strong> sent = handled + waiting + lost
+                <strong>{state === 'ended' ? 'Final balance' : 'Balance'}</strong>
+                <span className="ellipsis">sent = handled + waiting + lost</span>
                 {state === 'ended' && (
                   <IconButton icon="close" size="sm" label="Close the balance" onPress={closeBalance} />
                 )}

@@ -28,7 +28,8 @@ export function useFit(drawing: Drawing, frame: Size, view: unknown, heightBelow
   const show = (height: number): void => {
     const fits = viewportFor({ width: drawing.width, height }, frame);
     // The columns of the other layouts begin at the top.
-    fitted.current = drawing.isFlow ? { ...fits, y: Math.round((frame.height - height * fits.zoom) / 2) } : fits;
+    const y = drawing.isFlow ? Math.max(0, Math.round((frame.height - drawing.height * fits.zoom) / 2)) : 0;
+    fitted.current = { ...fits, y };
     void flow.setViewport(fitted.current);
   };
   const fit = useEffectEvent((isForced: boolean) => {
