@@ -47,6 +47,7 @@ test('a user replays a kill, and opens the recording in a workspace without a cl
   await app.command('Mark and name this moment');
   await app.page.getByRole('textbox', { name: 'Name' }).fill('no leader');
   await app.page.getByRole('button', { name: 'Add mark' }).click();
+  await expect(app.page.getByRole('dialog')).toBeHidden();
   await app.command('Play at 4×');
   await expect(app.cluster.leaderOf('ORDERS')).toBeVisible();
   await app.page.keyboard.press('Escape');

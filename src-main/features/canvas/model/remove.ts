@@ -1,3 +1,4 @@
+import type { Design, PlannedService } from '#features/design/model/document.ts';
 import { checkAssets } from '#features/design/model/gesture/assets.ts';
 import { boxesOf, isSubjects, type Box } from '#features/design/model/gesture/boxes.ts';
 import type { Canvas, Line, Outcome } from '#features/design/model/gesture/gesture.ts';
@@ -30,7 +31,12 @@ export function removeBoxes(canvas: Canvas, elements: readonly ElementId[]): Out
   if (refused) return refuse(refused.refusal.reason);
   for (const box of boxes) if (box.is === 'stream' || box.is === 'bucket') removal.alsoRemoved.delete(box.store);
   const what = boxes.length <= 2 ? namesOf(boxes.map(({ name }) => name)) : `${boxes.length} boxes`;
-  return only(canvas, 'Remove', `remove ${what}${alsoRemoved(removal)}`, () => draft);
+  return only(
+    canvas,
+    'Remove',
+    `remove ${what}${alsoRemoved(removal)}${lostHandlers(canvas, draft.design)}`,
+    () => draft,
+  );
 }
 
 /** Removes the handlers of inputs. Of an input without one, it removes the lines that deliver it. */
@@ -125,6 +131,15 @@ function alsoRemoved(removal: Removal): string {
   const names = [...removal.alsoRemoved.values()];
   if (names.length === 0) return '';
   return `, and ${names.length <= 3 ? names.join(' and ') : `${names.length} streams and consumers`}, which would have no line left`;
+}
+
+/** Names the services that stay, and lose what they did for an input. */
+function lostHandlers({ design }: Canvas, { services = [] }: Design): string {
+  const countOf = (service: PlannedService | undefined): number => service?.handles?.length ?? 0;
+  const names = services
+    .filter((service) => countOf(service) < countOf(design.services?.find(({ name }) => name === service.name)))
+    .map(({ name }) => name);
+  return names.length === 0 ? '' : `, with a handler of ${namesOf(names, 'service')}`;
 }
 
 function keyOf({ from, to }: Line): string {

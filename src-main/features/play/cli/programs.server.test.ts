@@ -29,9 +29,11 @@ test.skipIf(!existsSync(SHOP))('programs become a design that plays as they run,
   const text = readFileSync(file, 'utf8');
   const { services = [] } = parseDesign(text).design ?? {};
   const handled = services.flatMap(({ name, reads, handles = [] }) =>
-    handles.map(({ input, requests = [], publishes = [], puts = [] }) =>
-      [name, ...(reads ?? []), input, ...[...requests, ...publishes, ...puts].map(targetOf)].join(' '),
-    ),
+    handles
+      .filter((handler) => handler.publishes)
+      .map(({ input, requests = [], publishes = [], puts = [] }) =>
+        [name, ...(reads ?? []), input, ...[...requests, ...publishes, ...puts].map(targetOf)].join(' '),
+      ),
   );
   expect(new Set(handled.map((line) => line.replaceAll(/\.(eu|us|\{\w+\})\./g, '.*.')))).toEqual(
     new Set([
@@ -48,6 +50,12 @@ test.skipIf(!existsSync(SHOP))('programs become a design that plays as they run,
   expect(sent).toEqual({ payments: orders, pricing, shipping: orders, status: orders, mailer: orders });
   // As in the programs, a declined order asks again.
   expect(pricing).toBeGreaterThanOrEqual(orders);
+
+  writeFileSync(file, text.replace('durable_name: pack', 'durable_name: pack\n    filter_subject: payments.*.failed'));
+  expect(await lab.run('design', 'diff', file, '--programs')).toMatchObject({
+    code: 10,
+    out: expect.stringContaining('shipping reads the consumer PAYMENTS/pack, and gets payments.'),
+  });
 
   writeFileSync(file, text.replaceAll('mail.send', 'mail.post'));
   const { code, out } = await lab.run('design', 'diff', file, '--programs');

@@ -1,10 +1,9 @@
 import { formatCount } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
+import type { FlowFigures } from '#features/canvas/model/draw-figures.ts';
 import type { Link } from '#features/design/model/system/drawing.ts';
-import type { FlowFigures } from '#features/design/model/system/flow/draw-figures.ts';
 import { flowOn, type PlayStatus } from './status.ts';
 import { nameOfWay } from './time-words.ts';
-import type { Stage } from './times.ts';
 
 /**
  * What Play has measured, for the layout by flow.
@@ -19,7 +18,6 @@ export function figuresOfPlay(status: PlayStatus, lost: ReadonlyMap<Link, number
   } = status;
   const [way] = ways;
   const waitsAt = stages.find(({ row }) => row === way?.waitsAt);
-  const pathOf = ({ through }: Stage) => (through.kind === 'stream' ? `${through.stream}/${through.consumer}` : null);
   return {
     rateOn: (line) => flowOn(status, line),
     troubleOn(link) {
@@ -57,12 +55,19 @@ export function figuresOfPlay(status: PlayStatus, lost: ReadonlyMap<Link, number
       const [streamName, name] = path.split('/');
       const stream = streams.find((other) => other.name === streamName);
       const consumer = stream?.consumers.find((other) => other.name === name);
-      const stage = stages.find((other) => pathOf(other) === path);
+      const own = stages.filter((stage) => stage.consumer === path);
+      const sum = (figure: 'backlog' | 'growthPerSecond') => own.reduce((all, stage) => all + stage[figure], 0);
+      const waits = own.flatMap(({ waitMs }) => waitMs?.median ?? []);
       if (consumer === undefined) return null;
       const remark = consumer.redelivered ? `${formatCount(consumer.redelivered)} redelivered` : '';
       // The ledger does not know the messages of a user's program.
-      const backlog = Math.max(stage?.backlog ?? 0, consumer.pending ?? 0);
-      return { backlog, growthPerSecond: stage?.growthPerSecond ?? 0, waitMs: stage?.waitMs?.median ?? null, remark };
+      const backlog = Math.max(sum('backlog'), consumer.pending ?? 0);
+      return {
+        backlog,
+        growthPerSecond: sum('growthPerSecond'),
+        waitMs: waits.length > 0 ? Math.max(...waits) : null,
+        remark,
+      };
     },
     way:
       way === undefined

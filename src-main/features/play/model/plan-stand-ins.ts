@@ -24,6 +24,8 @@ export function planStandIns(
     const declared = design.services?.find((service) => service.name === name) ?? { name };
     if (instances > MAX_INSTANCES)
       note(`service ${name}`, `${name} plays with ${MAX_INSTANCES} of its ${instances} instances.`);
+    for (const token of declared.per_instance?.filter((entry) => entry.startsWith('{')) ?? [])
+      note(`service ${name}`, `Play sends only the values of ${token} that the instances of ${name} have.`);
     const planned = (handlersOf.get(name) ?? []).map((handler): PlanHandler => {
       const { input, kind, subjects, workMs, failShare } = handler;
       const outputs = (areRequests: boolean): PlanOutput[] =>

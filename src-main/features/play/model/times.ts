@@ -13,6 +13,8 @@ export const Stage = z.object({
   row: z.string(),
   service: z.string(),
   through: Through,
+  /** The consumer as the design names it. With `per_instance`, several stages have the same. */
+  consumer: z.string().nullable(),
   subjects: z.array(z.string()),
   /** From the publish until the reader begins the attempt that succeeds. */
   waitMs: Spread.nullable(),

@@ -72,7 +72,7 @@ test.for(SEEDS)(
       );
       // A stop or a kill can come between the outputs and the ack, and the redelivery then repeats them.
       if (kills === null && stops === 'never' && twice === 0)
-        expect(outputs).toHaveLength(Math.round(Number(handled) * perInput));
+        expect(Math.abs(outputs.length - Number(handled) * perInput)).toBeLessThanOrEqual(perInput < 1 ? 1 : 0);
       if (perInput >= 1)
         expect([...byInput.values()].filter(({ length }) => length >= perInput).length).toBeGreaterThanOrEqual(
           Number(handled),

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
+import { drawFigures, type FlowFigures } from '#features/canvas/model/draw-figures.ts';
 import type { Drawing } from '#features/design/model/system/drawing.ts';
-import { drawFigures, type FlowFigures } from '#features/design/model/system/flow/draw-figures.ts';
 import { THEMED } from '#features/design/model/system/palette.ts';
 import { shapeElement } from '#renderer/features/design/parts/shape-element.ts';
 import styles from './Canvas.module.css';

@@ -5,7 +5,7 @@ import { duplicateBoxes } from '#features/canvas/model/duplicate.ts';
 import { describeLine, linesOf } from '#features/canvas/model/lines.ts';
 import { removeBoxes, removeLines } from '#features/canvas/model/remove.ts';
 import type { BoxKind, Line, Outcome } from '#features/design/model/gesture/gesture.ts';
-import { outcomeOf } from '#features/design/model/gesture/outcome.ts';
+import { outcomeOf, refuse } from '#features/design/model/gesture/outcome.ts';
 import type { Column, Item, Link } from '#features/design/model/system/drawing.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
@@ -44,8 +44,9 @@ export function add({ canvas }: Scene, { items }: Selection, kind: BoxKind): voi
 export function rename({ items: [item, ...others] }: Selection): void {
   const element = item && others.length === 0 ? elementOf(item) : null;
   // An input has the name of its subject, consumer or bucket.
-  if (element && !element.startsWith('input '))
-    useCanvas.setState({ naming: element, isNamingNew: false, taken: null });
+  const reason = 'Rename it where it comes from: in the row that sends it, or in the stream that has it.';
+  if (element?.startsWith('input ')) perform(refuse(reason));
+  else if (element) useCanvas.setState({ naming: element, isNamingNew: false, taken: null });
 }
 
 export function duplicate({ canvas }: Scene, { items }: Selection): void {

@@ -27,8 +27,11 @@ export function useFit(drawing: Drawing, frame: Size, view: unknown, heightBelow
   const fitted = useRef<Viewport | null>(null);
   const show = (height: number): void => {
     const fits = viewportFor({ width: drawing.width, height }, frame);
-    // The columns of the other layouts begin at the top.
-    const y = drawing.isFlow ? Math.max(0, Math.round((frame.height - drawing.height * fits.zoom) / 2)) : 0;
+    // The columns of the other layouts begin at the top. Of a tall flow, its first box must be in sight.
+    const room = frame.height - drawing.height * fits.zoom;
+    const first = drawing.cards.toSorted((a, b) => a.x - b.x)[0]?.y ?? 0;
+    const top = room >= 0 ? room / 2 : within(0.7 * frame.height - first * fits.zoom, room, 0);
+    const y = drawing.isFlow ? Math.round(top) : 0;
     fitted.current = { ...fits, y };
     void flow.setViewport(fitted.current);
   };

@@ -1,6 +1,6 @@
+import { drawFigures } from '#features/canvas/model/draw-figures.ts';
 import { wholeSvg, type Emphasis } from '#features/design/model/system/draw.ts';
 import type { Drawing } from '#features/design/model/system/drawing.ts';
-import { drawFigures } from '#features/design/model/system/flow/draw-figures.ts';
 import { paletteOf } from '#features/design/model/system/palette.ts';
 import { shapeText } from '#features/design/model/system/shape.ts';
 import { copyText } from '#renderer/ui/copy-text.ts';

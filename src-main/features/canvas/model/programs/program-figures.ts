@@ -2,10 +2,10 @@ import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { Line } from '#features/design/model/gesture/gesture.ts';
 import { lineKey, rateText } from '#features/design/model/system/drawing.ts';
-import type { FlowFigures } from '#features/design/model/system/flow/draw-figures.ts';
 import { serviceOfInput } from '#features/design/model/system/system.ts';
 import type { SeenUse, SeenUses } from '#features/rollout/model/programs/seen-uses.ts';
 import { lineOfUse } from '#features/rollout/model/programs/uses.ts';
+import type { FlowFigures } from '../draw-figures.ts';
 
 /** What the call log and the servers say of the programs, for the layout by flow. */
 export function figuresOfPrograms({ all, running }: SeenUses): FlowFigures {

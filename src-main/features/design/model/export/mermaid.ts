@@ -24,7 +24,7 @@ export function mermaid(system: System): string {
 }
 
 function chart(
-  { routes, stores, subjects, bucketUses }: System,
+  { routes, stores, subjects, bucketUses, handlers }: System,
   form: (typeof FORMS)[number],
 ): { lines: string[]; edges: number } {
   const lines = ['flowchart LR'];
@@ -41,7 +41,9 @@ function chart(
   const service = (side: string, service: Route['reader']): string | null => {
     if (service === null) return null;
     const name = form === 'teams' ? (service.group ?? service.owner ?? service.name) : service.name;
-    return service.isExternal ? node(`${side} ${name}`, name, '[[', ']]') : node(`${side} ${name}`, name, '([', '])');
+    // In a flow, a service joins its inputs with its outputs.
+    const key = `${handlers.length > 0 ? 'service' : side} ${name}`;
+    return service.isExternal ? node(key, name, '[[', ']]') : node(key, name, '([', '])');
   };
   for (const [at, [domain, own]] of [
     ...Map.groupBy(subjects, (subject) => subject.group ?? subject.domain),

@@ -17,7 +17,7 @@ import type { Canvas, Offer, Outcome } from './gesture.ts';
 import { consumerNameFor, newConsumer } from './new-items.ts';
 import { namesOf, offer, only, refuse, withSubjects, type Draft, type Refused } from './outcome.ts';
 import { wildcardsOver, withFilters } from './patterns.ts';
-import { storings, streamFor } from './store-subjects.ts';
+import { storings, streamFor, withCritical } from './store-subjects.ts';
 
 /**
  * Returns the outcome of drawing a line from a subject or domain to a consumer: the subjects join the consumer's
@@ -36,8 +36,8 @@ export function filterConsumer(canvas: Canvas, from: SubjectsBox, { store, consu
     // Make the stream capture the exact subjects and not a wildcard, because a consumer without a filter would also get
     // everything else that the wildcard matches.
     const way = ways.at(-1) ?? ways[0];
-    design = withStream(design, way.stream);
     subjects = way.subjects.filter((subject) => from.subjects.includes(subject));
+    design = withStream(withCritical(design, subjects), way.stream);
   }
   const filters = consumerFilters(consumer.config);
   const isRead = (subject: Subject): boolean => boxes.routesOf(subject).some((route) => route.consumer === consumer);

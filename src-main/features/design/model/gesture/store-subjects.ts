@@ -1,4 +1,4 @@
-import type { PlannedStream } from '../document.ts';
+import type { Design, PlannedStream } from '../document.ts';
 import { joined, streamNameFor } from '../lint/fixes.ts';
 import { checkStreamSubjects } from '../lint/stream-rules.ts';
 import { originsOf } from '../system/routes.ts';
@@ -33,15 +33,9 @@ export function storeSubjects(canvas: Canvas, from: SubjectsBox, store: Store | 
       `Store ${namesOf(patterns)}`,
       `store ${namesOf(subjects.map(({ name }) => name))} in ${store ? '' : 'a new stream '}${stream.name}, as ${namesOf(patterns)}`,
       () => {
-        // A subject is stored so that it is not lost. Undeclared, Play would pass a design that loses it.
-        const drawn = subjects.filter(
-          (subject) =>
-            from.subjects.includes(subject) && (subject.planned.durability === undefined || isTolerant(subject)),
-        );
-        const declared = withSubjects(
+        const declared = withCritical(
           canvas.design,
-          drawn.map(({ name }) => name),
-          () => ({ durability: 'loss-critical' }),
+          subjects.filter((subject) => from.subjects.includes(subject)),
         );
         return { design: withStream(declared, next), element: store ? null : `stream ${stream.name}` };
       },
@@ -169,4 +163,14 @@ function checkSubject(canvas: Canvas, subject: Subject, stream: PlannedStream): 
   if (subject.planned.kind === 'request')
     return refuse('A stream would answer each request with its ack.', 'Draw it to the service that replies.');
   return null;
+}
+
+/** Declares subjects that a line has just stored. Undeclared, Play would pass a design that loses them. */
+export function withCritical(design: Design, subjects: readonly Subject[]): Design {
+  const drawn = subjects.filter((subject) => subject.planned.durability === undefined || isTolerant(subject));
+  return withSubjects(
+    design,
+    drawn.map(({ name }) => name),
+    () => ({ durability: 'loss-critical' }),
+  );
 }

@@ -110,12 +110,13 @@ export class Timings {
       const knobs = knobsOf(service);
       const instancesNeeded = this.#instancesFor(lines, knobs);
       return lines.map((tracked): Stage => {
-        const { key: row, through, subjects } = tracked.line;
+        const { key: row, through, subjects, consumer } = tracked.line;
         const { waits, works, trend } = this.stageOf(tracked);
         return {
           row,
           service,
           through,
+          consumer: consumer ? `${consumer.stream}/${consumer.plannedName}` : null,
           subjects,
           waitMs: waits.read(isWhole),
           workMs: works.read(isWhole),

@@ -60,9 +60,11 @@ export class Handlers {
   due(outputs: readonly PlanOutput[]): PlanOutput[] {
     return outputs.flatMap((output) => {
       if (output.perInput === 1) return output;
-      const owed = (this.#owed.get(output) ?? 0.5) + output.perInput;
-      this.#owed.set(output, owed % 1);
-      return Array.from({ length: Math.floor(owed) }, () => output);
+      const owed = (this.#owed.get(output) ?? 0) + output.perInput;
+      // Rounds at random. Otherwise two shares would run in step, and always meet the same messages.
+      const count = Math.max(0, Math.floor(owed + Math.random()));
+      this.#owed.set(output, owed - count);
+      return Array.from({ length: count }, () => output);
     });
   }
 }

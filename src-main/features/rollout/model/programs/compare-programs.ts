@@ -1,5 +1,8 @@
-import type { Design } from '#features/design/model/document.ts';
+import { subjectsCollide } from '#domain/subject/subject.ts';
+import { consumerFilters, type Design } from '#features/design/model/document.ts';
+import { consumerPath } from '#features/design/model/system/consumer-readers.ts';
 import type { System } from '#features/design/model/system/system.ts';
+import { toPattern } from '#features/design/model/tokens.ts';
 import type { Running } from './running.ts';
 import { SeenUses, type SeenUse } from './seen-uses.ts';
 import { takeUse } from './take-use.ts';
@@ -33,10 +36,19 @@ export function comparePrograms(design: Design, system: System, running: Running
   };
   const unseen = designed.filter((planned) => !seen.all.some((use) => agree(planned, use)));
   const external = new Set(system.services.flatMap(({ name, isExternal }) => (isExternal ? name : [])));
-  const unplanned = seen.all.filter(
-    (use) => !external.has(use.service) && !designed.some((planned) => agree(planned, use)),
-  );
+  const unplanned = seen.all
+    .filter((use) => !external.has(use.service))
+    .flatMap((use) => (designed.some((planned) => agree(planned, use)) ? pastFilters(design, use, seen) : use));
   return { seen, unplanned, unseen, agreeing: designed.length - unseen.length };
+}
+
+/** The subjects that a designed consumer has delivered, and that its designed filters do not take. */
+function pastFilters({ consumers }: Design, use: SeenUse, seen: SeenUses): SeenUse[] {
+  const consumer = use.verb === 'reads' && consumers.find((own) => consumerPath(own) === use.target);
+  const filters = consumer ? consumerFilters(consumer).map(toPattern) : [];
+  return use.inputs
+    .filter(({ input }) => filters.length > 0 && !filters.some((filter) => subjectsCollide(filter, input)))
+    .map((input) => ({ ...use, input: seen.nameOf(input.input), inputs: [input] }));
 }
 
 /** Takes a difference into the design. An output brings the way of its input, and the readers that are new with its subject. */

@@ -1,5 +1,11 @@
 import { subjectsCollide } from '#domain/subject/subject.ts';
-import { streamSubjects, subscriberName, type Design, type PlannedSubject } from '#features/design/model/document.ts';
+import {
+  consumerFilters,
+  streamSubjects,
+  subscriberName,
+  type Design,
+  type PlannedSubject,
+} from '#features/design/model/document.ts';
 import { addSubjects } from '#features/design/model/edit/items.ts';
 import { withReaders, withService, withUses } from '#features/design/model/edit/service-uses.ts';
 import { withHandler, withOutput } from '#features/design/model/flow/edit-handlers.ts';
@@ -71,8 +77,12 @@ export function takeUse(before: Design, use: SeenUse, seen: SeenUses): Design {
   );
 }
 
-function withRead(design: Design, { service, target, inputs, isTemporary }: SeenUse, seen: SeenUses): Design {
-  if (design.consumers.some((consumer) => consumerPath(consumer) === target)) return design;
+function withRead(design: Design, { service, target, input, inputs, isTemporary }: SeenUse, seen: SeenUses): Design {
+  const planned = design.consumers.find((consumer) => consumerPath(consumer) === target);
+  if (planned !== undefined)
+    return input === null
+      ? design
+      : withConsumer(design, withFilters(planned, [...consumerFilters(planned), toPattern(input)]));
   const live = seen.running.consumers.find((consumer) => consumerPath(consumer) === target);
   if (live !== undefined) return withConsumer(design, live);
   const [stream = '', name = ''] = target.split('/');
@@ -86,7 +96,7 @@ function withRead(design: Design, { service, target, inputs, isTemporary }: Seen
     design,
     withFilters(
       made,
-      inputs.map(({ input }) => input),
+      inputs.map((own) => own.input),
     ),
   );
   return isTemporary ? withOwn(next, service, target) : next;

@@ -31,7 +31,7 @@ const WORDS: Record<Use['verb'], string> = {
 
 /** "shipping publishes mail.send for each payments.{id}.captured". */
 export function describeUse({ service, verb, target, input, isQueued }: Use): string {
-  return `${service} ${WORDS[verb]} ${target}${isQueued ? ' in a queue group' : ''}${input === null ? '' : ` for each ${input}`}`;
+  return `${service} ${WORDS[verb]} ${target}${isQueued ? ' in a queue group' : ''}${input === null ? '' : `${verb === 'reads' ? ', and gets' : ' for each'} ${input}`}`;
 }
 
 /** The line of the canvas that stands for a use. */

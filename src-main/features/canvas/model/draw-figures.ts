@@ -1,13 +1,21 @@
 import { formatCount } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import type { Line } from '../../gesture/gesture.ts';
-import { rateText, round, textWidth, type Card, type Drawing, type Link, type Part } from '../drawing.ts';
-import { words } from '../lettering.ts';
-import type { Palette } from '../palette.ts';
-import { shape, type Shape } from '../shape.ts';
-import { kindAndName } from '../system.ts';
-import { SUMMARY } from './by-flow.ts';
-import { tag } from './draw-flow.ts';
+import type { Line } from '#features/design/model/gesture/gesture.ts';
+import {
+  rateText,
+  round,
+  textWidth,
+  type Card,
+  type Drawing,
+  type Link,
+  type Part,
+} from '#features/design/model/system/drawing.ts';
+import { SUMMARY } from '#features/design/model/system/flow/by-flow.ts';
+import { tag } from '#features/design/model/system/flow/draw-flow.ts';
+import { words } from '#features/design/model/system/lettering.ts';
+import type { Palette } from '#features/design/model/system/palette.ts';
+import { shape, type Shape } from '#features/design/model/system/shape.ts';
+import { kindAndName } from '#features/design/model/system/system.ts';
 
 /** A backlog of more messages than this is marked even while it does not grow. A few are always in transit. */
 const MIN_BACKLOG = 20;
