@@ -19,7 +19,14 @@ export class OpenCalls {
   consumer(stream: string, name: string): Consumer {
     if (this.#latest?.name === name && this.#latest.stream === stream) return this.#latest;
     const key = `${stream} ${name}`;
-    const consumer = this.#consumers.get(key) ?? { stream, name, config: null, open: new Map(), unacked: new Set() };
+    const consumer = this.#consumers.get(key) ?? {
+      stream,
+      name,
+      config: null,
+      lastSeq: 0,
+      open: new Map(),
+      unacked: new Set(),
+    };
     // Sets it anew, so that a consumer in use is never among the oldest.
     this.#consumers.delete(key);
     remember(this.#consumers, key, consumer, MAX_CONSUMERS);

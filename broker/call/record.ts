@@ -40,6 +40,8 @@ export interface Consumer {
     isDurable: boolean;
     createdAt: number;
   } | null;
+  /** The consumer sequence of its latest delivery. */
+  lastSeq: number;
   /** The deliveries without an answer, by stream sequence. */
   readonly open: Map<number, CallRecord>;
   /** Under `ack_policy: all`, the deliveries that no ack has covered, oldest first. */
@@ -89,6 +91,12 @@ export interface Rare {
   isWithheld?: boolean;
   /** The `Nats-Msg-Id` of a message that a trip may hit, if the log does not have its frame. */
   messageId?: string;
+  /** The reply subject of a delivery to a program in debug mode, if the log does not have its frame. */
+  ackSubject?: string;
+  /** Whether the link has reported progress for it. */
+  wasKeptAlive?: boolean;
+  /** Whether the link has delivered it again, without the server. */
+  isRepeat?: boolean;
 }
 
 /**

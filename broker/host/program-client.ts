@@ -1,9 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
+import { Debugged, type DebugMode, type RepeatedMessage } from '#domain/program/debug.ts';
 import type { Ledger } from '#domain/program/ledger.ts';
 import { Program } from '#domain/program/program.ts';
 import { TripState, type Trip } from '#domain/program/trip.ts';
 import type { ObservedPublish } from '../program/index.ts';
+import type { NamedGroup } from '../program/process-names.ts';
 import { ObservedPublishes, type Request } from './protocol.ts';
 
 /** Both methods return the publishes since the last call. */
@@ -62,6 +64,29 @@ export class ProgramClient {
    */
   async ledger(from: number): Promise<Ledger> {
     return (await this.#ask({ do: 'ledger', from })) as Ledger;
+  }
+
+  /** Names the process groups of started programs. All connections that one opens are that program. */
+  async setGroups(groups: NamedGroup[]): Promise<void> {
+    await this.#ask({ do: 'set-groups', groups });
+  }
+
+  /** Sets the programs that are in debug mode. */
+  async setDebugged(modes: [name: string, mode: DebugMode][]): Promise<void> {
+    await this.#ask({ do: 'set-debugged', modes });
+  }
+
+  async debugged(): Promise<Debugged[]> {
+    return z.array(Debugged).parse(await this.#ask({ do: 'debugged' }));
+  }
+
+  /**
+   * Delivers the message of a call again to its program, and returns the id of the new call.
+   *
+   * @param stored the message as its stream has it, for the case that the log lacks a part
+   */
+  async deliverAgain(call: number, stored: RepeatedMessage | null): Promise<number> {
+    return z.number().parse(await this.#ask({ do: 'deliver-again', call, stored }));
   }
 
   async setTrip(id: string, trip: Trip): Promise<void> {

@@ -4,6 +4,7 @@ import { CallQuery, LogSettings, StreamSubjects } from '#domain/call/call-log.ts
 import type { FlowQuery } from '#domain/call/flows.ts';
 import { ClientProtocol, Refusal } from '#domain/lab/listeners.ts';
 import { NODE_NAME } from '#domain/lab/node-name.ts';
+import { DebugMode, RepeatedMessage } from '#domain/program/debug.ts';
 import { ProgramName, Trip } from '#domain/program/trip.ts';
 import type { ListQuestion, TraceQuestion } from '#domain/trace/question.ts';
 
@@ -94,6 +95,10 @@ export const Request = z.discriminatedUnion('do', [
   z.object({ do: z.literal('used-subjects'), program: z.string() }),
   z.object({ do: z.literal('rename-program'), program: z.string(), name: ProgramName }),
   z.object({ do: z.literal('watch-programs'), watch: z.enum(['none', 'counts', 'ledger']) }),
+  z.object({ do: z.literal('set-groups'), groups: z.array(z.tuple([pid, z.string().nullable()])) }),
+  z.object({ do: z.literal('set-debugged'), modes: z.array(z.tuple([z.string(), DebugMode])) }),
+  z.object({ do: z.literal('debugged') }),
+  z.object({ do: z.literal('deliver-again'), call: z.number(), stored: RepeatedMessage.nullable() }),
   z.object({ do: z.literal('programs') }),
   z.object({ do: z.literal('program-names') }),
   z.object({ do: z.literal('ledger'), from: z.number() }),

@@ -80,6 +80,16 @@ export class RequestHandler {
       case 'watch-programs':
         links.programs.watch(request.watch);
         return null;
+      case 'set-groups':
+        links.programs.setGroups(request.groups);
+        return null;
+      case 'set-debugged':
+        links.programs.setDebugged(request.modes);
+        return null;
+      case 'debugged':
+        return links.programs.debugged();
+      case 'deliver-again':
+        return links.programs.deliverAgain(request.call, request.stored);
       case 'programs':
         return links.programs.programs();
       case 'program-names':

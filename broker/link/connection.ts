@@ -31,6 +31,8 @@ export interface ConnectionEvents {
 export class Connection {
   /** Called once. `isBroken` is true if the connection was closed by anything other than the side that opened it. */
   onClosed: (isBroken: boolean) => void = () => undefined;
+  /** Called when the side that opened the connection has ended it. The server still gets the frames that it returns. */
+  onLeaving: () => Buffer | null = () => null;
   readonly #targetPort: number;
   readonly #timeouts: DialTimeouts;
   readonly #dialer: Socket;
@@ -44,6 +46,7 @@ export class Connection {
   #lateReset: NodeJS.Timeout | null = null;
   #taps: Record<Direction, MakeStage> | null = null;
   #firstEnded: 'dialer' | 'other' | null = null;
+  #readAhead = 0;
   #open = 1;
 
   constructor(options: {
@@ -90,6 +93,18 @@ export class Connection {
   /** The port that the server behind the link sees as this connection's remote port; `null` before it is connected. */
   get port(): number | null {
     return this.#target?.localPort ?? null;
+  }
+
+  /** The ports at both ends of the socket that the dialer has opened; `null` once that is closed. */
+  get dialed(): { from: number; to: number } | null {
+    const { remotePort: from, localPort: to } = this.#dialer;
+    return from === undefined || to === undefined ? null : { from, to };
+  }
+
+  /** Goes on reading from the server until so many bytes wait for the dialer. */
+  setReadAhead(bytes: number): void {
+    this.#readAhead = bytes;
+    this.#flows?.down.setReadAhead(bytes);
   }
 
   /**
@@ -160,14 +175,26 @@ export class Connection {
     const flows = { up: flow('up', this.#dialer, target), down: flow('down', target, this.#dialer) };
     // Set the flows before the first bytes pass, because reading those bytes can install a tap or end the connection.
     this.#flows = flows;
+    flows.down.setReadAhead(this.#readAhead);
     for (const chunk of early) flows.up.push(chunk);
   }
 
   #watch(socket: Socket): void {
-    const ended = () => (this.#firstEnded ??= socket === this.#dialer ? 'dialer' : 'other');
+    /** Returns whether it has closed both sides. */
+    const ended = (): boolean => {
+      const isLeaving = this.#firstEnded === null && socket === this.#dialer;
+      this.#firstEnded ??= isLeaving ? 'dialer' : 'other';
+      const last = isLeaving && !isHeld(this.#mode, 'up') ? this.onLeaving() : null;
+      if (last === null) return false;
+      this.#flows?.up.close();
+      this.#flows?.down.close();
+      this.#target?.resume().end(last);
+      this.#dialer.destroy();
+      return true;
+    };
     socket.on('end', ended);
     socket.on('error', () => {
-      ended();
+      if (ended()) return;
       const lateMs = slowCloseOf(this.#mode);
       if (lateMs === 0) this.reset();
       else this.#lateReset ??= setTimeout(() => this.reset(), lateMs);

@@ -39,6 +39,7 @@ export class Flow {
   #tap: { stage: Stage; at: FlowEnd } | null = null;
   #sourceEnded = false;
   #sinkFull = false;
+  #readAhead = 0;
   #sinkEnded = false;
   #closed = false;
 
@@ -110,6 +111,12 @@ export class Flow {
     this.#adjust();
   }
 
+  /** Goes on reading the source until so many bytes wait for the sink. */
+  setReadAhead(bytes: number): void {
+    this.#readAhead = bytes;
+    this.#adjust();
+  }
+
   /** Stops the flow's timers and listeners. Leaves the sockets open, because the `Connection` owns them. */
   close(): void {
     this.#closed = true;
@@ -169,7 +176,7 @@ export class Flow {
   };
 
   #isFull(): boolean {
-    if (this.#sinkFull || this.#tap?.stage.full) return true;
+    if ((this.#sinkFull && this.#sink.writableLength >= this.#readAhead) || this.#tap?.stage.full) return true;
     for (const stage of this.#stages) if (stage.full) return true;
     return false;
   }

@@ -1,5 +1,7 @@
 import { STAND_IN_NAME } from '#domain/access/play-account.ts';
 import type { LogSettings } from '#domain/call/call-log.ts';
+import type { Debugged, DebugMode, RepeatedMessage } from '#domain/program/debug.ts';
+import { programError } from '#domain/program/errors.ts';
 import { TROUBLE_MS } from '#domain/program/judge.ts';
 import type { Ledger } from '#domain/program/ledger.ts';
 import type { Program } from '#domain/program/program.ts';
@@ -9,9 +11,12 @@ import { LogReader } from '../call/query/log-reader.ts';
 import { CallReader } from '../call/read/call-reader.ts';
 import type { Client } from '../call/record.ts';
 import type { Connection, ConnectInfo } from '../link/index.ts';
+import type { Owner } from '../process/index.ts';
 import { ClientNames, NOT_READABLE, whyNoTrips } from './client-names.ts';
+import { deliverAgain } from './deliver-again.ts';
 import { Hearing, type ObservedPublish } from './hearing.ts';
 import { HeldLedger, ledgerInLog } from './ledgers.ts';
+import { ProcessNames, type NamedGroup } from './process-names.ts';
 import { ProgramStats } from './program-stats.ts';
 import { Tap } from './tap.ts';
 import { SetTrip } from './trips.ts';
@@ -19,6 +24,9 @@ import { SetTrip } from './trips.ts';
 const SWEEP_EVERY_MS = 250;
 /** How many program names are remembered. Some programs use a new name for each connection. */
 const MAX_PROGRAMS = 200;
+const JUST_NOW_MS = 1_000;
+const JUDGED = 'A trial or a test judges the programs now.';
+const UNREACHABLE = 'It connects with TLS, MQTT or a WebSocket, into which Jetlab cannot write.';
 
 /** `counts` is what a list of programs needs. `ledger` is what a verdict needs: each message, at any rate. */
 export type Watch = 'none' | 'counts' | 'ledger';
@@ -52,6 +60,8 @@ export class ObservedPrograms {
   readonly #known = new Map<string, Known>();
   readonly #trips = new Map<string, SetTrip>();
   readonly #hearings = new Map<string, Hearing>();
+  readonly #processNames = new ProcessNames();
+  #debugged = new Map<string, DebugMode>();
   #watch: Watch = 'none';
   #ledger: HeldLedger | null = null;
   #sweeper: NodeJS.Timeout | null = null;
@@ -60,6 +70,9 @@ export class ObservedPrograms {
   add(node: string, connection: Connection, connectInfo: ConnectInfo): void {
     const open: Open = { client: this.#names.clientOf(node, connectInfo), connection, tap: null };
     const { client } = open;
+    const owner = client.isOwn ? null : this.#processNames.ownerOf(connection);
+    if (owner instanceof Promise) void this.#adopt(open, owner);
+    else Object.assign(client, this.#namesOf(client, owner));
     this.#log.connected(client);
     const known = this.#join(open);
     if (known.reconnects < known.broken) known.reconnects++;
@@ -84,6 +97,53 @@ export class ObservedPrograms {
   watch(watch: Watch): void {
     this.#watch = watch;
     this.#adjust();
+  }
+
+  /** Names the process groups of started programs. All connections that one opens are that program. */
+  setGroups(groups: readonly NamedGroup[]): void {
+    if (!this.#processNames.set(groups)) return;
+    // A quick process can connect before its group is known here.
+    const recent = this.#open.filter(({ client }) => !client.isOwn && Date.now() - client.connectedAt < JUST_NOW_MS);
+    for (const open of recent) void this.#adopt(open, this.#processNames.ownerOf(open.connection));
+  }
+
+  /** Sets the programs that are in debug mode. */
+  setDebugged(modes: readonly (readonly [name: string, mode: DebugMode])[]): void {
+    this.#debugged = new Map(modes);
+    this.#adjust();
+  }
+
+  debugged(): Debugged[] {
+    return [...this.#debugged].map(([program, mode]) => {
+      const open = [...(this.#known.get(program)?.open ?? [])];
+      const silent = open.flatMap(({ tap }) => tap?.debugStage.silentSince ?? []);
+      const isReachable = whyNoTrips(open.map(({ client }) => client)) === null;
+      return {
+        program,
+        mode,
+        silentSince: silent.length === 0 ? null : Math.min(...silent),
+        keptAlive: open.reduce((sum, { tap }) => sum + (tap?.debugStage.keptAlive ?? 0), 0),
+        obstacle: this.#watch === 'ledger' ? JUDGED : isReachable ? null : UNREACHABLE,
+      };
+    });
+  }
+
+  /**
+   * Delivers the message of a call again to its program. Returns the id of the new call.
+   *
+   * @throws JetlabError `not-repeated`
+   */
+  async deliverAgain(id: number, stored: RepeatedMessage | null): Promise<number> {
+    const call = this.#log.find(id);
+    if (call === undefined || this.#watch === 'ledger') {
+      const reason = call === undefined ? 'The call log has dropped that call.' : JUDGED;
+      throw programError('not-repeated', { reason, wayOut: 'Try it with a later message.' });
+    }
+    return deliverAgain(call, stored, () =>
+      [...(this.#known.get(call.client.program)?.open ?? [])].flatMap(({ tap, client }) =>
+        whyNoTrips([client]) === null ? (tap ?? []) : [],
+      ),
+    );
   }
 
   /** Keeps the calls of stand-ins about the messages with this text in their headers; `null` ends that. */
@@ -181,6 +241,19 @@ export class ObservedPrograms {
     return [...this.#known.values()].flatMap(({ open }) => [...open]);
   }
 
+  #namesOf(client: Client, owner: Owner | null): Pick<Client, 'program' | 'label' | 'isUnnamed'> | null {
+    const name = owner && this.#processNames.programOf(client, owner);
+    return name === null || name === client.program ? null : { program: name, label: name, isUnnamed: false };
+  }
+
+  async #adopt(open: Open, owner: Owner | null | Promise<Owner | null>): Promise<void> {
+    const names = this.#namesOf(open.client, await owner);
+    if (names === null) return;
+    if (open.client.closedAt === null) this.#rename(open, names);
+    else Object.assign(open.client, names);
+    this.calls.renamed();
+  }
+
   #join(open: Open): Known {
     const { client } = open;
     const known = this.#known.get(client.program) ?? { open: new Set<Open>(), broken: 0, reconnects: 0, stats: null };
@@ -232,12 +305,14 @@ export class ObservedPrograms {
     const isRecorded = isOwn
       ? this.#log.followed.mark !== null && program.startsWith(STAND_IN_NAME)
       : this.#log.settings.isOn;
-    const isWanted = stats !== null || hearings.length > 0 || isRecorded;
+    const mode = this.#watch === 'ledger' ? null : (this.#debugged.get(program) ?? null);
+    const isWanted = stats !== null || hearings.length > 0 || isRecorded || mode !== null;
     for (const open of known.open) {
       if (stats !== null && !stats.open.has(open.client.number)) stats.connected(open.client.number);
       if (isWanted && open.client.unreadable === null) open.tap ??= this.#tapOf(open);
       else if (!isWanted) open.tap = open.tap?.remove() ?? null;
       if (open.tap !== null) open.tap.readers = { stats, ledger: stats && this.#ledger, hearings, trips };
+      open.tap?.debugStage.set(whyNoTrips([open.client]) === null ? mode : null);
     }
   }
 

@@ -3,11 +3,14 @@ import { Pace } from '../call/pace.ts';
 import { CallReader } from '../call/read/call-reader.ts';
 import type { CallRecord, Client } from '../call/record.ts';
 import { FrameFilter, websocketReader, type Connection, type Frame, type FrameAction } from '../link/index.ts';
+import { DebugStage } from './debug-stage.ts';
 import type { Hearing } from './hearing.ts';
 import { isPublish } from './ledger-entries.ts';
 import type { HeldLedger } from './ledgers.ts';
 import type { ProgramStats } from './program-stats.ts';
+import { RepeatStage } from './repeat-stage.ts';
 import { skippedAs } from './skipped.ts';
+import type { TapParts } from './tap-parts.ts';
 import { TripStage } from './trip-stage.ts';
 import type { SetTrip } from './trips.ts';
 
@@ -31,10 +34,14 @@ export interface TapEvents {
  *
  *     program ◄──► frames ──► CallReader ──► CallLog
  *                     │           └────────► counts, ledger, hearings
- *                     └─ TripStage: drops, holds or answers a frame
+ *                     ├─ TripStage:   drops, holds or answers a frame
+ *                     ├─ DebugStage:  answers for a program that is stopped
+ *                     └─ RepeatStage: delivers a message again
  */
 export class Tap {
   readonly reader: CallReader;
+  readonly debugStage: DebugStage;
+  readonly repeatStage: RepeatStage;
   readers: Readers = { stats: null, ledger: null, hearings: [], trips: [] };
   readonly #log: CallLog;
   readonly #client: Client;
@@ -42,6 +49,7 @@ export class Tap {
   readonly #events: TapEvents;
   readonly #pace = new Pace();
   readonly #tripStage: TripStage;
+  #up: FrameFilter | null = null;
   #down: FrameFilter | null = null;
   /** The row that counts the messages which come too fast, while they do. */
   #skipped: CallRecord | null = null;
@@ -52,14 +60,18 @@ export class Tap {
     this.#connection = connection;
     this.#events = events;
     this.reader = new CallReader(log, client);
-    this.#tripStage = new TripStage({
+    const parts: TapParts = {
       log,
       client,
       connection,
       reader: this.reader,
-      insert: (frame) => this.#down?.insert(frame),
+      insert: (frames) => this.#down?.insert(frames),
+      send: (frames) => this.#up?.insert(frames),
       arrived: (call) => this.#arrived(call),
-    });
+    };
+    this.#tripStage = new TripStage(parts);
+    this.debugStage = new DebugStage(parts);
+    this.repeatStage = new RepeatStage(parts);
     if (client.protocol === 'websocket') this.#tapWebSocket();
     else this.#tapTcp();
   }
@@ -67,15 +79,20 @@ export class Tap {
   /** Takes the tap off a connection that goes on. */
   remove(): void {
     this.#tripStage.sendDelayed();
+    this.debugStage.set(null);
     this.#connection.setTaps(null);
     this.reader.skip();
   }
 
   #tapTcp(): void {
-    const isFiltering = () => this.readers.trips.some(({ left }) => left > 0);
+    const isFiltering = () =>
+      this.debugStage.isActive || this.repeatStage.isActive || this.readers.trips.some(({ left }) => left > 0);
     this.#connection.setTaps({
       up: (out) =>
-        new FrameFilter(out, { isFiltering, decide: (frame, canChange) => this.#take(frame, false, canChange) }),
+        (this.#up = new FrameFilter(out, {
+          isFiltering,
+          decide: (frame, canChange) => this.#take(frame, false, canChange),
+        })),
       down: (out) =>
         (this.#down = new FrameFilter(out, {
           isFiltering,
@@ -95,6 +112,7 @@ export class Tap {
 
   #take(frame: Frame, isFromServer: boolean, canChange: boolean): FrameAction {
     if (this.#client.unreadable !== null || this.#isUnwanted(frame)) return 'pass';
+    if (!frame.isMessage && this.debugStage.takes(frame, isFromServer) && canChange) return 'drop';
     try {
       if (this.#tripStage.releases(frame) || this.#skips(frame, isFromServer)) return 'pass';
       return isFromServer ? this.#fromServer(frame, canChange) : this.#fromProgram(frame, canChange);
@@ -115,6 +133,7 @@ export class Tap {
 
   #fromProgram(frame: Frame, canChange: boolean): FrameAction {
     const call = this.reader.sent(frame);
+    if (canChange && this.repeatStage.isActive && this.repeatStage.fromProgram(frame, call) === 'drop') return 'drop';
     if (call === null) return 'pass';
     const { stats, hearings, trips } = this.readers;
     if (call.isDelivery) {
@@ -133,7 +152,9 @@ export class Tap {
 
   #fromServer(frame: Frame, canChange: boolean): FrameAction {
     const call = this.reader.received(frame);
+    if (call === null && this.repeatStage.isActive) this.repeatStage.fromServer(frame);
     if (call === null) return 'pass';
+    if (this.debugStage.mode !== null && call.isDelivery) this.debugStage.delivered(call, frame);
     const { stats, trips } = this.readers;
     if (call.isDelivery || call.operation === 'receive') this.#pace.count(frame, true);
     if (stats === null) return 'pass';
@@ -164,7 +185,8 @@ export class Tap {
     // A frame at the start of its buffer is the first of a read, so the clock is asked once for each read.
     if (frame.start === 0) this.#pace.refill();
     const { stats, ledger, hearings, trips } = this.readers;
-    if (!this.#pace.isTooFast || ledger !== null || hearings.length + trips.length > 0) {
+    const isNeeded = ledger !== null || this.debugStage.isActive || hearings.length + trips.length > 0;
+    if (!this.#pace.isTooFast || isNeeded) {
       this.#skipped = null;
       return false;
     }

@@ -1,33 +1,22 @@
-import type { CallLog } from '../call/call-log.ts';
-import { frameOf, type CallReader } from '../call/read/call-reader.ts';
-import type { CallRecord, Client } from '../call/record.ts';
+import { frameOf } from '../call/read/call-reader.ts';
+import type { CallRecord } from '../call/record.ts';
 import { framesOf } from '../call/share.ts';
-import type { Connection, Frame, FrameAction } from '../link/index.ts';
+import type { Frame, FrameAction } from '../link/index.ts';
 import { idIn } from './hash.ts';
 import { isPublish } from './ledger-entries.ts';
 import { refusalOf } from './refusal.ts';
+import type { TapParts } from './tap-parts.ts';
 import { takeTrip, type SetTrip } from './trips.ts';
-
-interface Parts {
-  log: CallLog;
-  client: Client;
-  connection: Connection;
-  reader: CallReader;
-  /** Writes a whole frame to the program. */
-  insert(frame: Buffer): void;
-  /** Called when a frame that was held back, or that Jetlab has made, reaches the program. */
-  arrived(call: CallRecord): void;
-}
 
 /** Applies the trips of a program to the frames of one of its connections. */
 export class TripStage {
-  readonly #parts: Parts;
+  readonly #parts: TapParts;
   /** One function for each ack that is being delayed. Calling it sends the ack. */
   readonly #delayed = new Set<() => void>();
   /** The delivery that a trip is holding back from the program. */
   #slow: { frame: Frame; call: CallRecord; by: SetTrip } | null = null;
 
-  constructor(parts: Parts) {
+  constructor(parts: TapParts) {
     this.#parts = parts;
   }
 

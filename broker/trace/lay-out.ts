@@ -48,9 +48,16 @@ export function layOut({ roots, path }: Grown, ties: Ties): { spans: Span[]; foc
     for (const line of layout.beneath(branch, span).reverse()) stack.push({ ...line, parent: span });
   }
   // A message that its publish has stored has no row of its own.
-  const focus = places.get(path.findLast((branch) => places.has(branch)) as Branch) ?? 0;
+  const repeat = path.findIndex(isRepeat);
+  const asked = repeat < 0 ? path : path.slice(0, Math.max(1, repeat));
+  const focus = places.get(asked.findLast((branch) => places.has(branch)) as Branch) ?? 0;
   for (const span of spans) span.isCounted = parts[span.id] === parts[focus];
   return { spans, focus };
+}
+
+/** What the user has had delivered again is no part of the message's way, and of its figures. */
+function isRepeat({ step }: Branch): boolean {
+  return step instanceof CallRecord && step.rare?.isRepeat === true;
 }
 
 class Layout {
@@ -169,8 +176,9 @@ class Layout {
       call instanceof CallRecord && call.isDelivery ? call.consumer : null;
     const byConsumer = Map.groupBy(effects, consumerOf);
     const lines = [...byConsumer].flatMap(([consumer, all]): Line[] => {
-      const own = all.map((branch) => this.#lineOf(branch, above));
-      if (consumer === null) return own;
+      const own = all.filter((branch) => !isRepeat(branch)).map((branch) => this.#lineOf(branch, above));
+      const repeats = all.filter(isRepeat).map((branch) => ({ ...this.#lineOf(branch, above), isAside: true }));
+      if (consumer === null || own.length === 0) return [...own, ...repeats];
       if (consumer.config?.isOrdered) {
         // A reader that replays old messages says nothing about how long their way took.
         const isReplay = consumer.config.createdAt > stored.at + CLOCKS_DIFFER_MS;
@@ -182,6 +190,7 @@ class Layout {
       return [
         ...own.flatMap((line, at) => [...rows.before(line.row, own[at - 1]?.row, from).map((row) => ({ row })), line]),
         ...after.map((row) => ({ row })),
+        ...repeats,
       ];
     });
     if (cut !== 0) return lines;

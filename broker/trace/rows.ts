@@ -62,5 +62,6 @@ export function rowOfCall(record: CallRecord, snapshot: Snapshot): Row {
   }
   const end = record.endedAt ?? (outcome === 'acked' || outcome === 'unknown' ? at : leftAt(record, snapshot));
   const words = record.rare?.isWithheld ? ({ kind: 'wait', name: `never gets delivery ${delivery}` } as const) : {};
-  return rowOf({ ...input, name: `delivery ${delivery}`, endedAt: end === Infinity ? null : end, ...words });
+  const name = record.rare?.isRepeat ? 'delivered again' : `delivery ${delivery}`;
+  return rowOf({ ...input, name, endedAt: end === Infinity ? null : end, ...words });
 }

@@ -1,7 +1,8 @@
+import { join } from 'node:path';
 import type { Actor } from '#domain/lab/node.ts';
 import { AccessService } from '#features/access/service/access-service.ts';
 import { CalloutService } from '#features/access/service/callout/callout-service.ts';
-import { clientUrls } from '#features/cluster/model/client-urls.ts';
+import { clientUrls, reachableUrl } from '#features/cluster/model/client-urls.ts';
 import { reportCrashLosses } from '#features/cluster/service/crash-losses.ts';
 import { OwnConfig } from '#features/cluster/service/own-config.ts';
 import { serveLab } from '#features/cluster/service/serve-lab.ts';
@@ -24,8 +25,11 @@ import { LoadRecorder } from '#features/load/service/record-load.ts';
 import { MemberService } from '#features/member/service/member-service.ts';
 import type { ServeMetrics } from '#features/metrics/service/metrics-server.ts';
 import { MetricsService } from '#features/metrics/service/metrics-service.ts';
+import { loginVariables } from '#features/program/model/variables.ts';
 import { CallService } from '#features/program/service/call-service.ts';
+import { DebugService } from '#features/program/service/debug-service.ts';
 import { ProgramService } from '#features/program/service/program-service.ts';
+import { Runner } from '#features/program/service/runner/runner.ts';
 import { serveSettings } from '#features/settings/service/serve-settings.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';
 import { FaultRecorder } from '#features/timeline/service/record-faults.ts';
@@ -169,6 +173,26 @@ export async function openLabTools(
       trace: (draft) => router.hostFor('app').call('trace.publish', { draft, isOnlyTraced: true }),
     }),
   );
+  const runner = ends.use(
+    new Runner({
+      lab,
+      file: join(workspace.files.root, 'programs.json'),
+      variablesFor: async (user) => {
+        const addresses = await router.hostFor('app').call('listener.addresses', null);
+        const [webSocket] = addresses.find(({ name }) => name === 'websocket')?.urls ?? [];
+        return {
+          NATS_URL: reachableUrl(lab.status.snapshot.value),
+          ...(webSocket && { NATS_WS_URL: webSocket }),
+          ...loginVariables(await access.helpFor(user)),
+        };
+      },
+    }),
+  );
+  router.onAnswered(({ name, answer }) => name === 'lab.stop' && answer.ok && void runner.stopAll());
+  const experiment = {
+    subscribe: (deliver: (name: string | null) => void) =>
+      summary.value.subscribe((value) => deliver(value.experiment)),
+  };
   router.add({
     ...serveLab({
       lab,
@@ -189,6 +213,8 @@ export async function openLabTools(
     ...members.served,
     ...ends.use(new ProgramService(lab, new ProgramRecorder(recorder, leaderOf))).served,
     ...calls.served,
+    ...runner.served,
+    ...ends.use(new DebugService({ lab, recorder, experiment, named: () => runner.names })).served,
     ...serveTraces({
       lab,
       timeline: stores.timeline,
@@ -210,5 +236,5 @@ export async function openLabTools(
   // During a load or a fault, the lab is polled as often as if a window were subscribed.
   lab.watch.alsoWatchedBy(() => load.status.at === 'running' || faults.set.length > 0);
   lab.elections.keepWhile(() => faults.set.length > 0 || elections.isWatched);
-  return { load, faults, members, versions, summary, metrics };
+  return { load, faults, members, versions, summary, metrics, runner };
 }

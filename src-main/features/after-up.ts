@@ -1,4 +1,5 @@
 import type { Cli } from '#cli/cli.ts';
+import { startProjectPrograms } from '#features/project/cli/start-programs.ts';
 import type { UpOptions } from './cluster/cli/up/up-options.ts';
 import type { Host } from './contracts.ts';
 import { checkProject } from './project/cli/check-project.ts';
@@ -12,4 +13,7 @@ export const BEFORE_UP: readonly ((cli: Cli) => Promise<void>)[] = [checkProject
 export const AFTER_FAILED_UP: readonly ((cli: Cli) => Promise<boolean>)[] = [renewServerSettings];
 
 /** The hooks that features run when `jetlab up` has a ready lab. */
-export const AFTER_UP: readonly ((cli: Cli, host: Host, options: UpOptions) => Promise<void>)[] = [setUpProject];
+export const AFTER_UP: readonly ((cli: Cli, host: Host, options: UpOptions) => Promise<void>)[] = [
+  setUpProject,
+  startProjectPrograms,
+];

@@ -194,7 +194,7 @@ export const GROUPS: readonly CommandGroup[] = [
       ],
       'logs [options] [nodes...]': [
         'show the logs of the nodes, sorted by time',
-        async () => (await import('./cluster/cli/logs.ts')).logsCommand,
+        async () => (await import('./program/cli/logs.ts')).logsCommand,
       ],
       'metrics [options]': [
         'print the metrics of the nodes for Prometheus, or let Prometheus read them',
@@ -232,6 +232,14 @@ export const GROUPS: readonly CommandGroup[] = [
       'trace [options] [stream] [sequence]': [
         'follow one message through all programs; without a message, list the recent traces',
         async () => (await import('./trace/cli/trace.ts')).traceCommand,
+      ],
+      'debug [options] [program]': [
+        'let a program stop at a breakpoint without getting its messages again',
+        async () => (await import('./program/cli/debug.ts')).debugCommand,
+      ],
+      'again [options] <program> [stream] [sequence]': [
+        'deliver a message again to one program; without a message, the last one that it got',
+        async () => (await import('./program/cli/again.ts')).againCommand,
       ],
       'judge [options] <program>': [
         'watch a program, and say on request what it lost or stored twice, and what it answered',

@@ -49,7 +49,9 @@ export function describeCall(call: CallRecord): Call {
     outcome,
     level: levelOf(call),
     result,
-    resultNote: [note, trip].filter(Boolean).join(', '),
+    resultNote: [note, trip, rare?.wasKeptAlive && 'kept alive by Jetlab', rare?.isRepeat && 'repeated by Jetlab']
+      .filter(Boolean)
+      .join(', '),
     durationMs: endedAt === null ? null : endedAt - at,
     code: rare?.code ?? null,
     stream,

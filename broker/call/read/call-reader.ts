@@ -63,6 +63,11 @@ export class CallReader {
     return this.subscriptions.forReply(reply)?.sid ?? this.#answerSid;
   }
 
+  /** The subscription on which the connection would take a delivery of this consumer now. */
+  inboxFor(consumer: Consumer): Subscription | undefined {
+    return this.#pulls.inboxFor(consumer) ?? [...this.subscriptions.all].find(({ call }) => call.consumer === consumer);
+  }
+
   /** Records the start of the connection. Its CONNECT is written anew, from the fields that are no credentials. */
   connected(name: string | null): void {
     const { lang, version, unreadable } = this.#client;

@@ -25,6 +25,7 @@ export function recordDelivery(log: CallLog, client: Client, frame: Frame, info:
   call.stream = consumer.stream;
   call.sequence = info.streamSeq;
   call.count = info.attempt;
+  consumer.lastSeq = info.consumerSeq;
   call.isFolded = operation === 'receive object' && subject.includes('.C.');
   if (isOrdered || (!needsAck && operation !== 'receive')) return call;
 
@@ -69,7 +70,7 @@ export function recordAck(log: CallLog, client: Client, frame: Frame, info: Deli
     if (earlier?.endedAt === null) consumer.open.set(info.streamSeq, earlier);
     else consumer.open.delete(info.streamSeq);
   }
-  if (call.outcome === 'acked' && consumer.config?.ackPolicy === 'all') ackEarlier(log, call);
+  if (call.outcome === 'acked' && consumer.config?.ackPolicy === 'all' && !call.rare?.isRepeat) ackEarlier(log, call);
   return noteAnswer(call, ack);
 }
 

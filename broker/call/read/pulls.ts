@@ -58,6 +58,11 @@ export class Pulls {
     if (pull.requests.length === 0) this.#end(pull, inbox, at);
   }
 
+  /** The subscription on which a pull of this consumer is open. */
+  inboxFor(consumer: Consumer): Subscription | undefined {
+    return [...this.#open].findLast(([, pulls]) => pulls.some(({ call }) => call.consumer === consumer))?.[0];
+  }
+
   /** Records a status for the pull that it belongs to. Returns whether there is one. */
   status(frame: Frame, subject: string, { code, text }: Refusal, inbox: Subscription | undefined): boolean {
     const isAsked = ({ reply }: Pull['requests'][number]) => reply === subject;

@@ -21,6 +21,8 @@ import type { Tally } from './tally.ts';
 
 /** The longest time that a message published without a reply subject takes to reach its stream. */
 const IN_TRANSIT_MS = 2_000;
+/** Of more answers to one input, a story has the first and the last. */
+const MAX_TOLD = 5;
 /**
  * A program counts as having no backoff if at least `retries` attempts of one message, and at least half of them, each
  * come within `withinMs` of a refusal.
@@ -224,21 +226,28 @@ function judgeUnsettled(
     return tally.cannotTell('whether it was replaced: the program was working on a message that it got again');
   }
   const input = work?.entry.last;
-  const finished = input?.reply
-    ? ` It answered its input, ${input.stream} #${input.sequence}, with ${input.reply}.`
-    : '';
+  const replies = work?.entry.arrived.map(({ reply }) => reply ?? 'nothing') ?? [];
+  const answers = (replies.length > MAX_TOLD ? [...replies.slice(0, 2), '…', ...replies.slice(-2)] : replies).join(
+    ', ',
+  );
+  const finished = input?.reply ? ` It answered its input, ${input.stream} #${input.sequence}, with ${answers}.` : '';
   const consumer = e.consumers.find(({ stream, name }) => stream === input?.stream && name === input.consumer);
   const isLastNak = input?.reply === 'nak' && input.attempt === consumer?.maxDeliver;
   const limit = isLastNak ? ` That was its last delivery, because max_deliver is ${input.attempt}.` : '';
   const isCovered = input?.reply === 'nak' && !isLastNak && consumer?.ackPolicy === 'all';
   const covered = isCovered ? ' With ack_policy all, its next ack has acked that input too.' : '';
-  const end = `It did not send it again within ${formatLength(e.now - last.at)}.${finished}${limit}${covered}`;
+  const tries = message.attempts.length;
+  const gaveUp =
+    tries > 1
+      ? `It tried ${tries} times in ${formatLength(last.at - message.first.at)}, and not again`
+      : 'It did not send it again';
+  const end = `${gaveUp} within ${formatLength(e.now - last.at)}.${finished}${limit}${covered}`;
   if (last.reply === null) {
     tally.add('no-ack-asked', last, `It published without asking for an ack. The message is not in ${message.stream}.`);
   } else if (last.answer === 'refused') {
-    tally.add('refusal-ignored', last, `The publish was refused: ${last.reason ?? 'no reason'}. ${end}`);
+    tally.add('refusal-ignored', last, `The publish was refused: ${last.reason ?? 'no reason'}. ${end}`, tries);
   } else {
-    tally.add('not-sent-again', last, `It had no answer, and the message is not in ${message.stream}. ${end}`);
+    tally.add('not-sent-again', last, `It had no answer, and the message is not in ${message.stream}. ${end}`, tries);
   }
 }
 

@@ -13,11 +13,11 @@ export class Tally {
   readonly #unknown = new Map<string, number>();
 
   /** Counts a mistake. The first message with this kind of mistake is kept as the example. */
-  add(kind: MistakeKind, observed: Placed, did: string): void {
+  add(kind: MistakeKind, observed: Placed, did: string, tries = 1): void {
     const { program, at, subject, size, id, stream, sequence, consumer = null } = observed;
     const key = `${kind} ${program}`;
     const message = { at, subject, size, id, stream, sequence, consumer };
-    const before = this.#mistakes.get(key) ?? { kind, program, count: 0, message, did };
+    const before = this.#mistakes.get(key) ?? { kind, program, count: 0, message, did, ...(tries > 1 && { tries }) };
     this.#mistakes.set(key, { ...before, count: before.count + 1 });
   }
 

@@ -55,6 +55,8 @@ export const Mistake = z.object({
   message: Hit.nullable(),
   /** What the program did with the example `message`, as sentences. */
   did: z.string(),
+  /** How often the program sent that message before it gave up, if more than once. */
+  tries: z.number().optional(),
 });
 export type Mistake = z.infer<typeof Mistake>;
 

@@ -1,4 +1,4 @@
-# A shop of four programs. `jetlab up` in this folder starts its lab.
+# A shop of four programs. `jetlab up` in this folder starts its lab, and then them.
 jetlab: project
 name: shop
 
@@ -15,6 +15,12 @@ schemas:
 
 # Sent once to a new lab.
 messages: [first]
+
+programs:
+  orders: { run: node orders.mjs }
+  worker: { run: node worker.mjs }
+  payments: { mock: mocks/payments.yaml }
+  web: { run: npx --no vite web, env: { VITE_NATS_URL: '${NATS_WS_URL}' } }
 
 environments:
   local: { variables: { customer: 7 } }

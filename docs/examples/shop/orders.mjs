@@ -2,8 +2,8 @@
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 
-const servers = (process.env.NATS_URL ?? 'nats://127.0.0.1:4222').split(',');
-const client = await connect({ servers, name: 'orders' });
+const { NATS_URL = 'nats://127.0.0.1:4222', NATS_USER: user, NATS_PASSWORD: pass } = process.env;
+const client = await connect({ servers: NATS_URL.split(','), user, pass, name: 'orders' });
 const streams = jetstream(client);
 
 for await (const request of client.subscribe('orders.create', { queue: 'orders' })) {

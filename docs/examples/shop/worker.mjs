@@ -3,8 +3,8 @@ import { jetstream } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { connect } from '@nats-io/transport-node';
 
-const servers = (process.env.NATS_URL ?? 'nats://127.0.0.1:4222').split(',');
-const client = await connect({ servers, name: 'worker' });
+const { NATS_URL = 'nats://127.0.0.1:4222', NATS_USER: user, NATS_PASSWORD: pass } = process.env;
+const client = await connect({ servers: NATS_URL.split(','), user, pass, name: 'worker' });
 const streams = jetstream(client);
 const settings = await new Kvm(streams).open('settings');
 const consumer = await streams.consumers.get('ORDERS', 'worker');
@@ -14,6 +14,7 @@ for await (const message of await consumer.consume()) {
   try {
     await client.request('payments.charge', JSON.stringify(order), { timeout: 2_000 });
     await settings.put(`paid.${order.id}`, 'true');
+    console.log(`Charged ${order.total} for order ${order.id}`);
     message.ack();
   } catch {
     // Asks for a redelivery in 500 ms: the payment service may be down, or a leader is being elected.

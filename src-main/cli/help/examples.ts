@@ -179,6 +179,7 @@ events --follow
 changes --since 12h
 history ORDERS/billing --since 12h
 logs n1 --follow
+logs payments
 metrics --serve
 recording list
 recording save --to failover.jetlab-replay
@@ -193,6 +194,15 @@ diagnostics
 connect
 connect --lang python
 programs --follow
+programs list
+programs start
+programs restart payments
+programs more payments
+programs stop payments
+programs mine payments
+debug payments
+debug payments --off
+again payments ORDERS 3
 calls
 calls billing --errors
 calls --follow --subject 'orders.>'
@@ -202,6 +212,7 @@ trace --search order-17 --otlp order-17.json
 judge orders-api
 production deploy --for helm
 try -- npm start
+try payments
 try --client orders-api
 mcp --read-only
 connection list

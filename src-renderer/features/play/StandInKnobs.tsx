@@ -2,10 +2,13 @@ import { canvasOf } from '#features/canvas/model/canvas-of.ts';
 import { ownPublishers } from '#features/design/model/flow/rates.ts';
 import { saveKnobs } from '#features/play/model/save-knobs.ts';
 import type { Knobs, OwnProgram } from '#features/play/model/status.ts';
+import { describeState } from '#features/program/model/runner.ts';
 import { perform } from '#renderer/features/canvas/drawing/canvas-state.ts';
 import { shown } from '#renderer/features/design/document/design-files.ts';
 import { useDesign } from '#renderer/features/design/document/design-state.ts';
-import { useHost } from '#renderer/host/index.ts';
+import { startPrograms } from '#renderer/features/program/index.ts';
+import { useHost, useTopic } from '#renderer/host/index.ts';
+import { currentTarget } from '#renderer/state/route.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Chip } from '#renderer/ui/Chip.tsx';
@@ -73,7 +76,10 @@ export function StandInKnobs({ name }: { name: string }) {
         </Button>
       </div>
       {ownProgram ? (
-        <OwnProgramFacts program={ownProgram} />
+        <>
+          <OwnProgramFacts program={ownProgram} />
+          <ProgramOfProject name={name} />
+        </>
       ) : (
         SLIDERS.filter(({ knob }) => knob !== 'rateFactor' || !onlyHandles).map(({ knob, ...slider }) => (
           <Slider key={knob} {...slider} value={knobs[knob]} onCommit={(value) => set({ [knob]: value })} />
@@ -109,5 +115,22 @@ function OwnProgramFacts({ program: { address, login, isConnected } }: { program
         lands in the lab’s own account, where its messages reach your own streams.
       </p>
     </>
+  );
+}
+
+/** If the project has a program with the name of the service, Jetlab runs it with the login of the design. */
+function ProgramOfProject({ name }: { name: string }) {
+  const host = useHost();
+  const program = useTopic(currentTarget() === null ? 'runner.list' : null, null)?.find((own) => own.name === name);
+  if (program === undefined) return null;
+  return (
+    <p className={styles.needed}>
+      In jetlab.yaml: {describeState(program)}.
+      {program.state !== 'running' && (
+        <Button size="sm" icon="play" onPress={() => startPrograms(host, [program])}>
+          Run it here
+        </Button>
+      )}
+    </p>
   );
 }

@@ -1,32 +1,46 @@
+import type { ComponentProps, ReactNode } from 'react';
 import type { Injection } from '#domain/lab/fault.ts';
 import type { WatchedProgram } from '#domain/program/program.ts';
+import { visibleText } from '#domain/text/visible-text.ts';
+import { describeDebugged } from '#features/program/model/format-debugged.ts';
+import { describeState } from '#features/program/model/runner.ts';
+import { tellingLines } from '#features/program/model/telling-lines.ts';
 import { ActionMenu, menuEntry, type ActionTools } from '#renderer/actions/index.ts';
-import { useTopic } from '#renderer/host/index.ts';
+import { useHost, useTopic } from '#renderer/host/index.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { callsPath } from '#renderer/state/paths.ts';
 import { pointMark } from '#renderer/state/points.ts';
 import { Slot } from '#renderer/state/slots.tsx';
 import { Button } from '#renderer/ui/Button.tsx';
 import { cx } from '#renderer/ui/cx.ts';
-import { count } from '#renderer/ui/figures.ts';
+import { count, counted } from '#renderer/ui/figures.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import type { MenuGroup } from '#renderer/ui/Menu.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { clock, latency } from '#renderer/ui/times.ts';
 import styles from './ProgramLanes.module.css';
+import { ProgramControls } from './run/ProgramControls.tsx';
+import { startPrograms } from './run/start-programs.tsx';
 import { chooseTrip, TRIP_ACTIONS } from './trip-actions.tsx';
 
 const FIGURES = ['Publishes/s', 'Answers/s', 'To the ack', 'Received/s', 'Handled/s', 'Reconnects'];
 
 /**
- * Shows a row below the topology view for each of the user's connected programs: its current rates, and what its latest
+ * Shows a row below the topology view for each connected program, and for each of the project: its current rates, and what its latest
  * outage and trip (a fault on one message) did to its messages. Renders nothing without programs.
  */
 export function ProgramLanes() {
   const all = useTopic('program.list', null) ?? [];
   const injections = useTopic('fault.injections', null) ?? [];
   const programs = all.filter(({ nodes, gaps }) => nodes.length > 0 || gaps.at(-1)?.endedAt === null);
-  if (programs.length === 0) return null;
+  const ofProject = useTopic('runner.list', null) ?? [];
+  const debugged = useTopic('debug.list', null) ?? [];
+  const host = useHost();
+  const names = [
+    ...new Set([...ofProject, ...programs].map(({ name }) => name).concat(debugged.map(({ program }) => program))),
+  ];
+  const stopped = ofProject.filter(({ state }) => state === 'stopped' || state === 'ended');
+  if (names.length === 0) return null;
   return (
     <section className={styles.lanes} aria-label="Your programs" tabIndex={0} {...pointMark('cluster.programs')}>
       <table>
@@ -44,17 +58,38 @@ export function ProgramLanes() {
               </th>
             ))}
             <th scope="col" className={styles.menu}>
-              <span className="visually-hidden">Faults</span>
+              {stopped.length > 0 ? (
+                <Button size="sm" variant="quiet" icon="play" onPress={() => startPrograms(host, stopped)}>
+                  Start {stopped.length === 1 ? stopped[0]?.name : counted(stopped.length, 'program')}
+                </Button>
+              ) : (
+                <span className="visually-hidden">Actions</span>
+              )}
             </th>
           </tr>
         </thead>
-        {programs.map((program) => (
-          <Lane
-            key={program.name}
-            program={program}
-            trip={injections.findLast((injection) => isTripOf(injection, program))}
-          />
-        ))}
+        {names
+          .toSorted((a, b) => a.localeCompare(b, 'en'))
+          .map((name) => {
+            const program = programs.find((own) => own.name === name);
+            const controls = {
+              name,
+              started: ofProject.find((own) => own.name === name),
+              debugged: debugged.find((own) => own.program === name),
+            };
+            return (
+              <tbody key={name}>
+                {program ? (
+                  <Lane program={program} trip={injections.findLast((injection) => isTripOf(injection, program))}>
+                    <ProgramControls {...controls} />
+                  </Lane>
+                ) : (
+                  <Unconnected {...controls} />
+                )}
+                <RunReports {...controls} />
+              </tbody>
+            );
+          })}
       </table>
     </section>
   );
@@ -65,7 +100,59 @@ function isTripOf({ recipe, endedAt }: Injection, { name, connectedAt, gaps }: W
   return 'program' in recipe && recipe.program === name && isRecent;
 }
 
-function Lane({ program, trip }: { program: WatchedProgram; trip: Injection | undefined }) {
+type Controls = ComponentProps<typeof ProgramControls>;
+
+/** The row of a program that has no connection through the links. */
+function Unconnected(controls: Controls) {
+  const { name, started } = controls;
+  return (
+    <tr>
+      <th scope="row" className={styles.first}>
+        <PathLink to={callsPath(name)}>
+          <SafeText text={name} className="mono" />
+        </PathLink>
+      </th>
+      <td colSpan={FIGURES.length + 1} className="ellipsis text-3">
+        {sentence(started ? describeState(started) : 'not connected')}
+        {started && started.state !== 'own' && (
+          <>
+            {' '}
+            · <SafeText text={started.command} className="mono" />
+          </>
+        )}
+      </td>
+      <td className={styles.menu}>
+        <ProgramControls {...controls} />
+      </td>
+    </tr>
+  );
+}
+
+/** Says that a program is stopped in a debugger, and what it printed before it failed. */
+function RunReports({ started, debugged }: Controls) {
+  const { ended } = started?.processes.findLast((process) => process.ended && process.ended.code !== 0) ?? {};
+  const isAtWork = debugged && (debugged.silentSince !== null || debugged.keptAlive > 0 || debugged.obstacle !== null);
+  return (
+    <>
+      {isAtWork && <Reported icon="pause" text={describeDebugged(debugged)} />}
+      {ended && (
+        <Reported icon="error" variant={styles.down} at={ended.at} text={`It ended with ${ended.how}.`}>
+          {ended.lastLines.length > 0 && <pre>{tellingLines(ended.lastLines, 2).map(visibleText).join('\n')}</pre>}
+        </Reported>
+      )}
+    </>
+  );
+}
+
+function Lane({
+  program,
+  trip,
+  children,
+}: {
+  program: WatchedProgram;
+  trip: Injection | undefined;
+  children: ReactNode;
+}) {
   const {
     name,
     language,
@@ -96,7 +183,7 @@ function Lane({ program, trip }: { program: WatchedProgram; trip: Injection | un
   ];
   const gap = gaps.at(-1);
   return (
-    <tbody>
+    <>
       <tr>
         <th scope="row" className={styles.first}>
           <PathLink to={callsPath(name)}>
@@ -125,6 +212,7 @@ function Lane({ program, trip }: { program: WatchedProgram; trip: Injection | un
               </Button>
             </ActionMenu>
           )}
+          {children}
         </td>
       </tr>
       {notWatched !== null && <Reported icon="lock" text={`Not watched. ${notWatched}`} />}
@@ -139,7 +227,7 @@ function Lane({ program, trip }: { program: WatchedProgram; trip: Injection | un
       {gap && story !== null && (
         <Reported icon="clock" variant={styles.down} at={gap.startedAt} text={sentence(story.slice(name.length + 2))} />
       )}
-    </tbody>
+    </>
   );
 }
 
@@ -148,8 +236,10 @@ function Reported({
   variant,
   at,
   text,
+  children,
 }: {
-  icon: 'lock' | 'bolt' | 'clock';
+  icon: 'lock' | 'bolt' | 'clock' | 'pause' | 'error';
+  children?: ReactNode;
   variant?: string | undefined;
   at?: number;
   text: string;
@@ -162,6 +252,7 @@ function Reported({
           {at !== undefined && <time className="mono text-3">{clock(at)}</time>}
           <SafeText text={text} />
         </p>
+        {children}
       </td>
     </tr>
   );

@@ -1,3 +1,4 @@
+import { EXAMPLE } from '#features/trial/model/advice.ts';
 import type { TrialSummary } from '#features/trial/model/summary.ts';
 import { Code } from '#renderer/ui/Code.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
@@ -43,7 +44,12 @@ export function TrialResult({ summary }: { summary: TrialSummary }) {
       {mistakes.map((mistake) => (
         <Note key={mistake.headline} kind="down" title={<SafeText text={mistake.headline} />}>
           <Paragraphs parts={mistake.parts} />
-          {mistake.code !== null && <Code label="Mend" text={mistake.code} />}
+          {mistake.code !== null && (
+            <>
+              <p className="text-3 fs-12">{EXAMPLE}</p>
+              <Code label="Mend" text={mistake.code} />
+            </>
+          )}
         </Note>
       ))}
       <div className="text-3">

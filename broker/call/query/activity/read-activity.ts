@@ -20,7 +20,7 @@ export async function readActivity(log: CallLog, { account, streams }: ActivityQ
   );
   await visitInTurns(log.calls, (call) => {
     const own = found.get(call.stream ?? '');
-    if (own === undefined || (call.client.account ?? account) !== account) return;
+    if (own === undefined || call.rare?.isRepeat || (call.client.account ?? account) !== account) return;
     const { createdAt, subjects } = own.asked;
     if (call.at < createdAt - CLOCKS_DIFFER_MS) return;
     if (call.operation !== 'publish') own.others.push(call);

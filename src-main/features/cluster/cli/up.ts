@@ -31,6 +31,7 @@ export function upCommand(up: Command, cli: () => Cli): void {
       'with --apply: repeat the name of something whose change loses data; once for each',
       (name, earlier: string[] | undefined) => [...(earlier ?? []), name],
     )
+    .option('--no-programs', 'in a project: do not start its programs')
     .option('--quick-elections', 'with --temporary: a killed leader has a successor at once, not after 4 to 9 s')
     .action(async ({ portBase: first, ...rest }: Omit<UpOptions, 'portBase'> & { portBase?: number | 'auto' }) => {
       const options: UpOptions = first === undefined ? rest : { ...rest, portBase: first === 'auto' ? null : first };

@@ -123,6 +123,8 @@ const EVENT_KINDS = {
   'publish.gap': { icon: 'send', importance: 75, election: null, traffic: 'gap' },
   'program.run': { ...PLAIN, traffic: 'run' },
   'program.gap': { ...PLAIN, traffic: 'gap' },
+  'program.debug': { ...PLAIN, icon: 'pause' },
+  'program.again': { ...PLAIN, icon: 'send' },
   'assistant.publish': PLAIN,
   'assistant.key': PLAIN,
   'assistant.object': PLAIN,

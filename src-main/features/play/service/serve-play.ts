@@ -30,13 +30,22 @@ interface PlayOptions {
   entry: string;
   clientLinks(): LoadServer[];
   readTrace: PlayRunOptions['readTrace'];
+  onStatus: (status: PlayStatus) => void;
 }
 
 /**
  * Serves the commands of Play, which runs one design at a time on the lab. Also removes the account and streams that an
  * earlier run has left in the lab.
  */
-export function servePlay({ lab, reader, labDir, entry, clientLinks, readTrace }: PlayOptions): Served<typeof play> {
+export function servePlay({
+  lab,
+  reader,
+  labDir,
+  entry,
+  clientLinks,
+  readTrace,
+  onStatus,
+}: PlayOptions): Served<typeof play> {
   const account = new PlayAccount(lab, join(labDir, ACCESS_FOLDER));
   const status = new Cell<PlayStatus | null>(null);
   let run: PlayRun | null = null;
@@ -96,7 +105,10 @@ export function servePlay({ lab, reader, labDir, entry, clientLinks, readTrace }
           entry,
           links,
           readTrace,
-          report: (value, urgency) => status.set(value, urgency),
+          report: (value, urgency) => {
+            status.set(value, urgency);
+            onStatus(value);
+          },
           onFailure: () => void stop(started, 'close'),
         });
         run = started;

@@ -3,12 +3,15 @@ import type { Cli } from '#cli/cli.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import { waitFor, withLab, type Lab } from '#cli/lab.ts';
+import { valueOf } from '#cli/lab.ts';
 import type { WatchedProgram } from '#domain/program/program.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
+import { addRunCommands, runnerLines } from './run-programs.ts';
 
 export function programsCommand(command: Command, cli: () => Cli): void {
+  addRunCommands(command, cli);
   command
     .option('-f, --follow', 'keep watching, and say what each gap did to the messages of a program')
     .action((options: { follow?: boolean }) =>
@@ -21,8 +24,13 @@ export function programsCommand(command: Command, cli: () => Cli): void {
           what: 'Measuring the programs',
           withinMs: 30_000,
         });
-        if (stop === null) return cli().out.answer(programs, (style) => programLines(programs, style));
-        cli().out.item({ programs }, (style) => programLines(programs, style));
+        const ofProject = await valueOf(lab, 'runner.list', null);
+        const lines = (style: Style) => [
+          ...(ofProject.length > 0 ? [...runnerLines(ofProject, style), ''] : []),
+          ...programLines(programs, style),
+        ];
+        if (stop === null) return cli().out.answer(programs, lines);
+        cli().out.item({ programs }, lines);
         await Promise.race([cli().interrupt.requested(), lab.lost]).finally(stop);
       }),
     );

@@ -19,13 +19,24 @@ const catalogue = {
     message: `${d.name} cannot be the name of a program.`,
     help: 'Names that begin with "jetlab-" or "unnamed " are Jetlab\'s own. Choose another.',
   }),
+  'program-not-in-project': (d: { name: string; known: string[] }) => ({
+    message: `The project has no program ${d.name}.`,
+    help:
+      d.known.length === 0
+        ? 'List your programs under `programs` in jetlab.yaml.'
+        : `It has ${formatFew(d.known, 10)}.`,
+  }),
+  'program-not-started': (d: { name: string; reason: string; wayOut: string }) => ({
+    message: `Jetlab has not started ${d.name}: ${d.reason}.`,
+    help: d.wayOut,
+  }),
   'call-log-off': (_: object) => ({
     message: 'The call log is switched off.',
     help: 'Switch it on with `jetlab calls --record on`, or in Settings.',
   }),
 };
 
-/** Creates an error about the call log. */
+/** Creates an error about the call log, or about a program of the project. */
 export const callError = defineErrors(catalogue);
 
 declare module '#domain/errors.ts' {

@@ -18,6 +18,7 @@ export interface LaterField {
 
 /** For the path of an invalid value, the later field that has it; `null` if the whole file must be refused. */
 export function laterFieldAt(field: string): LaterField | null {
+  if (/^programs\b/.test(field)) return { path: ['programs'], store: null };
   if (SETTING.test(field)) return { path: field.split('.'), store: null };
   const [own, bucket, objectStore] = OF_BUCKET.exec(field) ?? [];
   if (own === undefined) return null;

@@ -3,6 +3,7 @@ import { Callout } from '#domain/access/callout.ts';
 import { JoinedShape, LabSize } from '#domain/lab/lab-shape.ts';
 import { ServerVersion } from '#domain/lab/server-version.ts';
 import { LimitsInFile } from '#domain/limits/written-limits.ts';
+import { ProjectPrograms } from '#features/program/model/runner.ts';
 import { TrySettings } from '#features/program/model/try-settings.ts';
 import { BucketName, Path, ProjectBucket, ProjectObjectStore } from './bucket-file.ts';
 import { ProjectListeners } from './lab-listeners.ts';
@@ -53,6 +54,7 @@ export const ProjectFile = z.object({
   schemas: z.array(Schema).max(2_000).default([]).describe('what payloads must be, besides what the design says'),
   requests: Path.default('requests'),
   mocks: Path.default('mocks'),
+  programs: ProjectPrograms.default({}).describe('what jetlab up starts'),
   try: TrySettings.optional().describe('what jetlab try plays, and what it allows'),
   environments: z
     .record(z.string().regex(/^[\w-]{1,64}$/, 'a name of letters, digits, - and _'), Environment)

@@ -19,6 +19,7 @@ import { knownProjects } from './known-projects.ts';
 import { runningHost, startDesktopApp, startWebHost } from './other-host.ts';
 import { projectGuard, setAllowedFiles } from './outside/allowed-files.ts';
 import { OutsideValues } from './outside/outside-values.ts';
+import { programSpecs } from './program-specs.ts';
 import { linkDesign } from './project-folders.ts';
 import { readProject, type Project } from './read-project.ts';
 import { remarksOn } from './remarks.ts';
@@ -33,7 +34,7 @@ const SERVICES_MS = 2_500;
 
 /** The feature for projects: the lab of a folder with a `jetlab.yaml`, switching to other projects, and cases. */
 export const project: Feature = (services) => {
-  const { project: file, workspace, router, lab, metrics, ends } = services;
+  const { project: file, workspace, router, lab, metrics, runner, options, ends } = services;
   const { root } = workspace.files;
   // Clear the list of files outside the project that the host may read, because that permission lasts only until the
   // host restarts.
@@ -66,6 +67,7 @@ export const project: Feature = (services) => {
   function notify(): void {
     if (file === null) return;
     const design = linkDesign(root);
+    runner.refresh();
     if (value.isWatched)
       value.set({
         ...viewOf(root, file),
@@ -76,6 +78,11 @@ export const project: Feature = (services) => {
       });
   }
 
+  runner.use(() => {
+    const read = file === null ? null : tryRead(file);
+    const jetlab = [process.execPath, options.entries.cli, '--workspace', root];
+    return read === null || read instanceof JetlabError ? [] : programSpecs(read, jetlab);
+  });
   function onDone(): void {
     setUps += 1;
     notify();

@@ -2,6 +2,7 @@ import type { Style } from '#cli/format/style.ts';
 import { facts, table } from '#cli/format/table.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
+import { EXAMPLE } from '../model/advice.ts';
 import {
   FIGURE_TITLES,
   figuresOf,
@@ -32,7 +33,10 @@ export function reportLines(report: TrialReport, style: Style, plan: TrialPlan):
     const where = mistake.message === null ? '' : visibleText(` The first is on ${mistake.message.subject}.`);
     if (mistake.isAllowed) return ['', `${headline}${where} This is allowed.${also}`];
     const parts = partsOf(mistake).map(([name, text]) => [style.faint(name), visibleText(text)] as const);
-    const code = mistake.code?.split('\n').map((line) => ['', `  ${line}`] as const) ?? [];
+    const code =
+      mistake.code === null
+        ? []
+        : [EXAMPLE, ...mistake.code.split('\n').map((line) => `  ${line}`)].map((line) => ['', line] as const);
     const again = [style.faint('Again'), againCommand(situation.id, plan)] as const;
     return ['', style.strong(headline) + also, ...facts([...parts, ...code, again]).map((line) => `  ${line}`)];
   });

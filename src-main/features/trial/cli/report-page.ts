@@ -1,5 +1,6 @@
 import { html, htmlPage } from '#broker/page/index.ts';
 import { formatDateAndClock, formatLength } from '#domain/text/elapsed.ts';
+import { EXAMPLE } from '../model/advice.ts';
 import {
   FIGURE_TITLES,
   figuresOf,
@@ -42,7 +43,7 @@ export function trialPage(report: TrialReport, plan: TrialPlan): string {
                 <td>
                   ${text}${
                     name === 'Mend' && mistake.code !== null
-                      ? html`<p></p>
+                      ? html`<p>${EXAMPLE}</p>
                           <pre class="mono">${mistake.code}</pre>`
                       : null
                   }

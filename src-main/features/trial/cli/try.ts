@@ -20,6 +20,7 @@ import { readYamlFile } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 import { trialJunit } from '../model/format-report.ts';
 import { harmsOf, USUALLY_ALLOWED } from '../model/report.ts';
 import { reportLines } from './format.ts';
+import { programOfProject } from './program-of-project.ts';
 import { Progress } from './progress.ts';
 import { trialPage } from './report-page.ts';
 import type { TrialPlan } from './run/plan.ts';
@@ -40,7 +41,8 @@ interface TryOptions extends Omit<TrySettings, 'situations' | 'drive' | 'check'>
 const isShort = (id: keyof typeof SITUATIONS) => (SITUATIONS[id] as Situation).isShort === true;
 
 const HELP = `
-The command after -- is started with NATS_URL set to the lab. With --client, Jetlab takes a program that is running.
+The command after -- is started with NATS_URL set to the lab. The name of a program in jetlab.yaml stands for its
+command. With --client, Jetlab takes a program that is running.
 
 Situations (* the short set):
 ${facts(SITUATION_IDS.map((id) => [`  ${id}${isShort(id) ? ' *' : ''}`, SITUATIONS[id].title])).join('\n')}
@@ -85,13 +87,14 @@ export function tryCommand(command: Command, cli: () => Cli): void {
       cancelAtEndOfInput(cli().interrupt);
       const plan = planOf(words, options, cli());
       const progress = new Progress(cli().out, plan.situations.length);
-      const report = await inLab(cli(), plan.command !== null, (lab) => {
+      const report = await inLab(cli(), plan.command !== null, async (lab) => {
         const stop = new AbortController();
         void cli()
           .interrupt.requested()
           .then(() => stop.abort());
         void lab.lost.catch((error: unknown) => stop.abort(error));
-        return runTrial(lab, plan, { signal: stop.signal, progress }).finally(() => progress.end());
+        const command = (await programOfProject(lab, cli(), plan.command)) ?? plan.command;
+        return runTrial(lab, { ...plan, command }, { signal: stop.signal, progress }).finally(() => progress.end());
       });
       if (report === null) return void (process.exitCode = EXIT.interrupted);
       cli().out.answer(report, (style) => reportLines(report, style, plan));

@@ -109,10 +109,13 @@ const UNSURE = 'Without an ack a program cannot know whether its message is stor
 const SEND_AGAIN = 'Send it again with the same Nats-Msg-Id, after a growing pause, until it is acked.';
 const OR_REPORT =
   'If the program hands the error to its caller instead, let the command of --drive fail then, or allow lost.';
+const TRY_LONGER =
+  'It gives up too soon: an election can take 10 s. Let it pause between its tries, and try more often.';
+const OR_SET_ASIDE = 'Give a nak a delay, and store an input that it gives up as a dead letter.';
 const OR_NAK = 'Or nak the input, and ack it only when its result is stored.';
 
 const ADVICE: Record<MistakeKind, [why: string, mend: string, code?: Lines]> = {
-  'not-sent-again': [`${UNSURE} This one is not.`, SEND_AGAIN, RETRY],
+  'not-sent-again': [`${UNSURE} This one is not.`, `${SEND_AGAIN} Each publish needs a time limit for that.`, RETRY],
   'not-sent-after-crash': [
     'The caller takes the work as done. A message that is only in memory, or marked as sent before its ack, ends with the process.',
     'Answer after the ack, or keep the message in an outbox until it is acked. If the program sends it later, give a longer --patience.',
@@ -239,20 +242,36 @@ const JOB_ENDED: Omit<Advice, 'code'> = {
  * Returns the advice for a mistake, with code for the program's client library where the code fits.
  *
  * @param client the field `lang` of the program's CONNECT
+ * @param shape.version the version of that client
  * @param shape.isWorker whether the program publishes its results for messages that it consumes and acks
  */
 export function adviceOn(
-  { kind, message }: Mistake,
+  { kind, message, tries }: Mistake,
   client: string | null,
-  { isJob, isWorker }: { isJob: boolean; isWorker: boolean },
+  { isJob, isWorker, version = null }: { isJob: boolean; isWorker: boolean; version?: string | null },
 ): Advice {
   const [why, usual, lines] = ADVICE[kind];
   if (isJob && kind === 'ended') return { ...JOB_ENDED, code: null };
   const isObject = message !== null && (isObjectChunk(message) || isObjectWrite(message));
   const forStore = isObject ? FOR_OBJECTS[kind] : message !== null && isKeyWrite(message) ? FOR_KEYS[kind] : undefined;
   const isGivenUp = kind === 'not-sent-again' || kind === 'refusal-ignored';
+  if (isGivenUp && tries !== undefined)
+    return { why, mend: `${TRY_LONGER} ${isWorker ? OR_SET_ASIDE : OR_REPORT}`, code: null };
   const mend = [forStore ?? usual, ...(isGivenUp ? [isWorker ? OR_NAK : OR_REPORT] : [])].join(' ');
   if (forStore !== undefined) return { why, mend, code: null };
   const [, language] = LANGUAGES.find(([pattern]) => pattern.test(client ?? '')) ?? [];
-  return { why, mend, code: (language && lines?.[language]) ?? null };
+  const code = (language && lines?.[language]) ?? null;
+  return { why, mend, code: code && language === 'go' && isFirstGoApi(version) ? inFirstGoApi(code) : code };
+}
+
+/** What stands above the code of a mend. A framework has its own words for the same. */
+export const EXAMPLE = 'An example for the plain client:';
+
+/** The package `jetstream` came with nats.go 1.26. */
+function isFirstGoApi(version: string | null): boolean {
+  return Number(/^1\.(\d+)/.exec(version ?? '')?.[1]) < 26;
+}
+
+function inFirstGoApi(code: string): string {
+  return code.replaceAll('Publish(ctx, ', 'Publish(').replaceAll('jetstream.WithMsgID', 'nats.MsgId');
 }

@@ -56,12 +56,17 @@ export function resultOf(
   { allowed, programs, isJob }: Pick<TrialReport, 'allowed' | 'programs' | 'isJob'>,
 ): SituationResult {
   const mistakes = played.mistakes.map((mistake) => {
-    const language = programs.find(({ name }) => name === mistake.program)?.language ?? null;
+    const { language = null, version = null } = programs.find(({ name }) => name === mistake.program) ?? {};
     const harm = HARM_OF[mistake.kind];
     const isWorker = (played.verdict?.work ?? []).some(
       ({ program, needsAcks, resultsIn }) => program === mistake.program && needsAcks && resultsIn.length > 0,
     );
-    return { ...mistake, harm, isAllowed: allowed.includes(harm), ...adviceOn(mistake, language, { isJob, isWorker }) };
+    return {
+      ...mistake,
+      harm,
+      isAllowed: allowed.includes(harm),
+      ...adviceOn(mistake, language, { isJob, isWorker, version }),
+    };
   });
   const isFailed = mistakes.some(({ isAllowed }) => !isAllowed);
   const checks = checksOf(played);

@@ -14,6 +14,8 @@ import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { TabBar, TabPanel, Tabs } from '#renderer/ui/Tabs.tsx';
 import { clockMs, length } from '#renderer/ui/times.ts';
 import { Tooltip } from '#renderer/ui/Tooltip.tsx';
+import { DeliverAgain } from '../run/DeliverAgain.tsx';
+import { CallOutput } from '../run/Output.tsx';
 import { hasTrace, headersOf, partsOf, replyOf } from './call-view.ts';
 import { CallFrames } from './CallFrames.tsx';
 import styles from './CallInspector.module.css';
@@ -51,6 +53,9 @@ export function CallInspector({ id, onClose, ofSpan }: CallInspectorProps) {
           <>
             {ofSpan?.action ?? <ShowTrace start={{ call: id }} size="md" />}
             {['publish', 'request'].includes(detail.call.operation) && <SendAgain {...detail} />}
+            {/^(?:handle|receive)/.test(detail.call.operation) && (
+              <DeliverAgain call={detail.call} isInTrace={ofSpan !== undefined} />
+            )}
           </>
         )
       }
@@ -91,6 +96,7 @@ function Decoded({ call, frames }: CallDetail) {
   return (
     <>
       <Result call={call} />
+      <CallOutput call={call} />
       {first && <Message title={isSent ? 'Sent' : 'Received'} frame={first} subject={call.subject} />}
       {answer && <Message title="Answer" frame={answer} />}
     </>

@@ -8,6 +8,8 @@ import { Slot } from '#renderer/state/slots.tsx';
 import { Button } from '#renderer/ui/Button.tsx';
 import { EmptyState } from '#renderer/ui/EmptyState.tsx';
 import { ScreenBar } from '#renderer/ui/ScreenBar.tsx';
+import { OutputPanel } from '../run/Output.tsx';
+import { ProgramControls } from '../run/ProgramControls.tsx';
 import { CallFilterBar } from './CallFilterBar.tsx';
 import { CallInspector } from './CallInspector.tsx';
 import { CallList } from './CallList.tsx';
@@ -23,6 +25,8 @@ export function ProgramsTab({ program }: { program: string | null }) {
   const isLab = currentTarget() === null;
   const overview = useTopic(isLab ? 'calls.overview' : null, null);
   const { selected, pausedAt } = useCalls();
+  const started = useTopic(isLab ? 'runner.list' : null, null)?.find(({ name }) => name === program);
+  const debugged = useTopic(isLab ? 'debug.list' : null, null)?.find((own) => own.program === program);
   const hasCalls = overview?.isOn === true && overview.programs.length > 0;
   const chosen = overview?.programs.find(({ name }) => name === program);
   return (
@@ -33,6 +37,9 @@ export function ProgramsTab({ program }: { program: string | null }) {
           actions={
             hasCalls && (
               <>
+                {chosen && (started || (!chosen.isUnnamed && chosen.unreadable === null)) && (
+                  <ProgramControls name={chosen.name} started={started} debugged={debugged} />
+                )}
                 {chosen?.isUnnamed && (
                   <Button
                     icon="edit"
@@ -67,6 +74,7 @@ export function ProgramsTab({ program }: { program: string | null }) {
         ) : (
           overview !== undefined && <NoCalls overview={overview} />
         )}
+        {isLab && <OutputPanel program={program} />}
       </div>
       {hasCalls && selected !== null && (
         <CallInspector id={selected} onClose={() => useCalls.setState({ selected: null })} />

@@ -14,6 +14,8 @@ export interface UpOptions {
   apply?: boolean;
   /** The names that the user has given to confirm changes that cannot be undone. */
   confirm?: string[];
+  /** In a project, also starts its programs. Only `jetlab up` itself sets it. */
+  programs?: boolean;
   /** A lab for tests, with a workspace and ports of its own. */
   temporary?: boolean;
   /** Speeds up elections. Only for a temporary lab: in other labs, users want to see how long an election takes. */

@@ -1,5 +1,5 @@
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
-import { cp, mkdtemp, readdir, rm } from 'node:fs/promises';
+import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findFirstPortForListeners } from '#broker/testing/free-block.ts';
@@ -23,6 +23,9 @@ export async function cloneShop() {
   const home = await mkdtemp(join(tmpdir(), 'jetlab project-'));
   const [origin, shop] = [join(home, 'origin'), join(home, 'shop')];
   await cp(EXAMPLE, origin, { recursive: true });
+  // The tests start the programs that they need. These would lack their packages here.
+  const file = join(origin, 'jetlab.yaml');
+  await writeFile(file, (await readFile(file, 'utf8')).replace(/^programs:\n(?: .*\n)*/m, ''));
   const commit = ['-c', 'user.name=test', '-c', 'user.email=test@example.invalid', 'commit', '--message', 'Shop'];
   for (const args of [['init'], ['add', '.'], commit, ['clone', '.', shop]])
     execFileSync('git', args, { cwd: origin, env: { PATH: process.env['PATH'], HOME: home }, stdio: 'ignore' });

@@ -21,7 +21,9 @@ import { checkReplicas } from './replicas.ts';
 export async function setUp(context: SetUpContext): Promise<void> {
   const { run, project } = context;
   // A setting that is left out looks as if it had been removed from the file, and `--apply` would switch it off.
-  const problems = project.leftOut.flatMap(({ store, problem }) => (store === null ? problem : []));
+  const problems = project.leftOut.flatMap(({ store, path, problem }) =>
+    store === null && path[0] !== 'programs' ? problem : [],
+  );
   if (run.mode === 'all' && problems.length > 0)
     throw fileError('project-file-invalid', { file: project.file, problems });
   // Ask before any deletion if jetlab.yaml has an unknown section. A misspelt section, such as `bucket:`, looks as if

@@ -4,6 +4,7 @@ import type { Lease } from '#domain/program/verdict.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import type { LabView } from './lab-view.ts';
 import type { TrialContext } from './plan.ts';
+import { isDriven } from './steady.ts';
 
 const WHY_NOT: Record<Situation['needs'], string> = {
   anything: 'The program uses no stream, and answers no requests.',
@@ -48,10 +49,11 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
     const takes = consumer !== undefined && total.taken > 0;
     const acks = takes && total.acked > 0;
     const stream = target?.stream ?? consumer?.stream;
+    const answers = other.replied > 0 || (isDriven(context) && other.received > 0);
     const does: Record<Situation['needs'], boolean> = {
-      anything: stream !== undefined || other.replied > 0,
+      anything: stream !== undefined || answers,
       stream: stream !== undefined,
-      serves: (takes || other.replied > 0) && !waits && !acks,
+      serves: (takes || answers) && !waits && !acks,
       lease: leases.some((lease) => lease.program === name),
       publishes: target !== undefined,
       waits,

@@ -1,9 +1,11 @@
+import { KEPT_BYTES } from '#domain/call/call.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { parseTemplate, type Template } from '#features/message/model/message-template.ts';
 import { templateOf } from '../../model/feed-template.ts';
 import type { LabView } from './lab-view.ts';
 
+const SEARCHED_CALLS = 200;
 const DEFAULT_PAYLOAD = '{"id":"{{uuid}}"}';
 
 /** Makes the messages that Jetlab sends on one subject, which can have wildcards. */
@@ -15,7 +17,7 @@ export interface FeedSource {
 
 /**
  * Returns the source of messages for a subject. It uses the first payload that exists: the user's, a sample of the
- * subject's schema, that of the newest stored message, or the default.
+ * subject's schema, that of the newest stored message or of a call, or the default.
  */
 export async function sourceOf(view: LabView, pattern: string, payload: string | null): Promise<FeedSource> {
   const isKey = pattern.startsWith('$KV.');
@@ -34,7 +36,7 @@ export async function sourceOf(view: LabView, pattern: string, payload: string |
 
   // Start numeric ids at a random number, so that they differ from those of earlier trials. They still fit 32 bits.
   const firstNumber = 100_000_000 + Math.floor(Math.random() * 800_000_000);
-  const stored = await newestOn(view, pattern);
+  const stored = (await newestOn(view, pattern)) ?? (isKey ? null : await lastSeenOn(view, pattern));
   const sample = isKey && stored ? null : await view.host.call('payload.sample', { subject: subjectAt(0) });
   for (const text of sample === null
     ? []
@@ -67,6 +69,26 @@ async function newestOn({ host, streams }: LabView, pattern: string) {
   const [row] = (await host.call('message.page', { ...page, columns: [] })).rows;
   const [message] = row ? (await host.call('message.read', { stream, seq: row.seq, filter, limit: 1 })).messages : [];
   return message === undefined || message.payload === '' ? null : { ...message, origin: `${stream} #${message.seq}` };
+}
+
+/** The newest message on a subject that a program has sent, and that was answered, stored or received. */
+async function lastSeenOn({ host }: LabView, subject: string) {
+  const { calls = [] } =
+    (await host.call('calls.list', { filter: { subject }, limit: SEARCHED_CALLS }).catch(() => null)) ?? {};
+  const call = calls.findLast(
+    ({ operation, outcome, size }) =>
+      /^(?:request|publish)$/.test(operation) &&
+      /^(?:answered|stored|received)$/.test(outcome) &&
+      size > 0 &&
+      size <= KEPT_BYTES,
+  );
+  const [frame] = call ? (await host.call('calls.detail', { id: call.id })).frames : [];
+  if (!call || !frame?.payload) return null;
+  // The log has masked the secret headers.
+  const headers = [...frame.headers.matchAll(/^([^:\s]+):[ \t]*(?!\*+\r)(\S.*?)\r$/gm)].map(
+    ([, name = '', value = '']): [string, string] => [name, value],
+  );
+  return { subject: call.subject, payload: frame.payload, headers, origin: `a ${call.operation} of ${call.program}` };
 }
 
 /** @throws JetlabError `bad-input` */

@@ -4,6 +4,7 @@ import type { FaultRecipe } from '#domain/lab/fault.ts';
 import { SITUATIONS, type Situation, type SituationAim, type SituationId } from '#domain/program/situations.ts';
 import { isTrip } from '#domain/program/trip.ts';
 import type { Lease, Mistake, ProgramVerdict } from '#domain/program/verdict.ts';
+import { formatLength } from '#domain/text/elapsed.ts';
 import { isUnseen } from '../../model/checks.ts';
 import type { Played } from '../../model/played.ts';
 import { aimsOf } from './aims.ts';
@@ -14,7 +15,7 @@ import type { TrialContext } from './plan.ts';
 import { RESUME_TIMEOUT_MS } from './program-under-test.ts';
 import { hasShownNothing, maxHits, repeated } from './repeats.ts';
 import { leasesOf, nextWrite, stallHolder } from './stall-holder.ts';
-import { missingStream, whyNoWork } from './steady.ts';
+import { isDriven, missingStream, showsNothing, whyNoWork } from './steady.ts';
 import { settle, verdictOf, type Period } from './verdicts.ts';
 
 /**
@@ -96,7 +97,11 @@ export class Play {
   async watch(): Promise<string | null> {
     const context = this.#context;
     const { underTest, startedAt: from } = context;
-    const isAtWork = await underTest.learn(SITUATIONS.steady.lasts);
+    const isAtWork = await underTest.learn(SITUATIONS.steady.lasts, () => showsNothing(context));
+    const { drive, view, patienceMs } = context;
+    // The first run can fail, because it begins before the program has.
+    if (drive && underTest.sum('answered') + underTest.sum('taken') === 0)
+      await view.until(() => drive.successes > 0 || drive.finished > 1, patienceMs);
     const period = { from, to: Date.now() };
     const noWork = whyNoWork(await verdictOf(period, context), context);
     if (noWork === null) this.#verdict = await settle((this.period = period), context);
@@ -200,7 +205,7 @@ export class Play {
     if (!isOneAtATime && stuck === null) await hitResult();
     if (process === 'one-of-two-stalled' && this.#seen.proofs.length > 0) underTest.kill('newest');
     // Check again that the program is still working, because a timeout can make it exit long after the fault.
-    this.#wentOn(stuck ?? (await underTest.whyNotGoingOn()));
+    this.#wentOn(stuck ?? (await underTest.whyNotGoingOn()) ?? (await this.#whyCallsFail()));
   }
 
   /**
@@ -288,6 +293,17 @@ export class Play {
     if (this.#id !== 'crash' || risky === undefined) return this.#cannotPlay(reason);
     const risk = risky.ackedEarly > 0 ? 'acks before its result is stored' : 'may ack before its work is done';
     this.leaveOpen(`${risky.program} ${risk}. ${reason} Give its command after --.`);
+  }
+
+  /** If only the runs of `--drive` show that the programs work, waits until one that begins now has succeeded. */
+  async #whyCallsFail(): Promise<Mistake | null> {
+    const { drive, underTest, view } = this.#context;
+    const shown = underTest.sum('answered') + underTest.sum('taken') + underTest.sum('replied');
+    if (drive === null || shown > 0 || !isDriven(this.#context)) return null;
+    const before = drive.successes;
+    if (await view.until(() => drive.successes > before + 1, RESUME_TIMEOUT_MS)) return null;
+    const did = `The command of --drive has failed for ${formatLength(RESUME_TIMEOUT_MS)}, although no fault was set. ${drive.failure ?? ''}`;
+    return { kind: 'silent', program: underTest.names.join(', '), count: 1, message: null, did };
   }
 
   #cannotPlay(reason: string): void {

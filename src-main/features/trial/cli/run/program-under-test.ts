@@ -180,13 +180,15 @@ export class ProgramUnderTest {
   /**
    * Watches the programs for at least `leastMs`, and remembers their recurring activity. Activity that occurs only at
    * the start, such as filling a stream, is not expected later. Returns `false` if they do nothing.
+   *
+   * @param isHopeless ends the wait early
    */
-  async learn(leastMs: number): Promise<boolean> {
+  async learn(leastMs: number, isHopeless = () => false): Promise<boolean> {
     const start = new Map(this.programs.map((program) => [program.name, countsOf(program)]));
     const signs = (since?: typeof start) => activitiesOf(this.programs, since);
     await this.until(() => false, leastMs);
-    await this.until(() => signs(start).length === signs().length, SELDOM_MS);
-    await this.until(() => signs(start).length > 0, RESUME_TIMEOUT_MS - SELDOM_MS);
+    await this.until(() => signs(start).length === signs().length || isHopeless(), SELDOM_MS);
+    await this.until(() => signs(start).length > 0 || isHopeless(), RESUME_TIMEOUT_MS - SELDOM_MS);
     if (this.ended?.exitCode === 0) {
       this.isJob = true;
       // Wait for the programs' subjects, which the host lists a second after their publishes.
@@ -250,7 +252,7 @@ export class ProgramUnderTest {
   runAgain(): void {
     while (this.#instances.length > 0) this.kill();
     this.starts.push(Date.now());
-    if (this.#command) this.#instances.push(new Instance(this.#command, { NATS_URL: this.#url() }));
+    if (this.#command) this.#spawn(this.#command);
   }
 
   /** Stalls the oldest instance, or lets it continue. */
@@ -262,7 +264,8 @@ export class ProgramUnderTest {
   adopt(): boolean {
     if (this.#command === null) return true;
     for (const { name, connectedAt } of this.#view.programs) {
-      if (connectedAt >= this.#since && !this.#others.has(name)) this.#names.add(name);
+      const isMeant = name === (this.#command.ofProject?.name ?? name);
+      if (isMeant && connectedAt >= this.#since && !this.#others.has(name)) this.#names.add(name);
     }
     return this.#names.size > 0;
   }
@@ -304,14 +307,23 @@ export class ProgramUnderTest {
 
   async #start(isConnected: () => boolean): Promise<boolean> {
     if (this.#command === null) return false;
-    const instance = new Instance(this.#command, { NATS_URL: this.#url() });
-    this.#instances.push(instance);
+    const instance = this.#spawn(this.#command);
     await this.#view.until(
       () => isConnected() || instance.ended !== null || (this.#names.size === 0 && this.#twins().length > 0),
       CONNECTS_MS,
     );
     if (instance.ended !== null) await this.#view.refresh();
     return isConnected();
+  }
+
+  #spawn(command: ProgramCommand): Instance {
+    const instance = new Instance(command, { NATS_URL: this.#url() });
+    const { pid } = instance;
+    this.#instances.push(instance);
+    // Without the claim, as with a host of an earlier version, each connection keeps its own name.
+    if (pid !== undefined)
+      this.#view.host.call('runner.claim', { pid, name: command.ofProject?.name ?? null }).catch(() => undefined);
+    return instance;
   }
 
   #twins(): WatchedProgram[] {

@@ -11,7 +11,7 @@ import { LabView } from './lab-view.ts';
 import type { TrialContext, TrialPlan } from './plan.ts';
 import { Play } from './play.ts';
 import { ProgramUnderTest, notTried } from './program-under-test.ts';
-import { replicaNotes } from './steady.ts';
+import { coreReadsOf, replicaNotes } from './steady.ts';
 import { UserCheck } from './user-check.ts';
 import { audit } from './verdicts.ts';
 
@@ -92,6 +92,8 @@ async function playAll(context: TrialContext, plan: TrialPlan, progress: Progres
     )
       play.leaveOpen((givenUp = 'The program had stopped working.'));
     else await play.run();
+    if (id === 'steady' && !plan.allowed.includes('lost'))
+      for (const text of coreReadsOf(context)) play.leaveOpen(text);
     hasStopped = play.played.wentOn === false;
     progress.played(resultOf(play.played, rules()));
   }
@@ -132,9 +134,11 @@ function notesOf(context: TrialContext): string[] {
       (subject) =>
         `Jetlab also sent its first messages on ${subject}, before it saw that the program publishes there. --feed avoids that.`,
     ),
-    ...(feed?.subjects ?? [])
-      .flatMap((subject) => feed?.origins.get(subject) ?? [])
-      .map((origin) => `Their payload is made from ${origin}.`),
+    ...new Set(
+      (feed?.subjects ?? [])
+        .flatMap((subject) => feed?.origins.get(subject) ?? [])
+        .map((origin) => `Their payload is made from ${origin}.`),
+    ),
     ...(underTest.isJob ? ['The program ends when its work is done, so Jetlab ran it once for each situation.'] : []),
     ...replicaNotes(context),
   ];

@@ -1,8 +1,10 @@
 import type { ProgramVerdict } from '#domain/program/verdict.ts';
+import { subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
 import type { TrialContext } from './plan.ts';
 
+const GIVE_DRIVE = 'If it serves calls, give --drive a command that makes one, and that fails if the call does.';
 const GIVE_PAYLOAD = 'Give --payload a message that it accepts, or --drive a command that makes real work.';
 
 /**
@@ -30,9 +32,15 @@ export function whyNoWork(verdict: ProgramVerdict, context: TrialContext): strin
     return `The command of --drive fails. ${drive.failure}`;
   if (verdict.published + verdict.taken + underTest.sum('replied') > 0 || verdict.unread.length > 0 || ended?.exitCode)
     return null;
+  if (isDriven(context)) return null;
   const subjects = underTest.programs.flatMap((program) => program.subjects).slice(0, 3);
   const core = 'Core NATS keeps no messages, so there is nothing to hold the program against.';
-  return `${subjects.length > 0 ? `No stream takes ${subjects.join(', ')}.` : 'It uses no stream, and answers no requests.'} ${core}`;
+  const listens = underTest.programs.some(({ subscriptions }) => subscriptions.length > 0);
+  if (subjects.length > 0)
+    return `No stream takes ${subjects.join(', ')}. ${core}${listens && !drive ? ` ${GIVE_DRIVE}` : ''}`;
+  if (feed && underTest.sum('received') > 0)
+    return 'It got the requests of Jetlab, and answered none. Give --payload a request that it understands, or call it once with its own client, and Jetlab repeats that.';
+  return `It uses no stream, and answers no requests. ${core}`;
 }
 
 /**
@@ -60,4 +68,41 @@ export function replicaNotes({ view, underTest }: TrialContext): string[] {
       ({ name }) =>
         `${name} has one replica. It takes no messages while its node is down, and is back only when that node is.`,
     );
+}
+
+/** Whether the runs of `--drive` reach the programs and succeed. That shows their work, however they answer. */
+export function isDriven({ drive, underTest }: TrialContext): boolean {
+  return drive !== null && drive.successes > 0 && underTest.sum('received') > 0;
+}
+
+/** Names the subscriptions by which a program reads a stored subject without a consumer. */
+export function coreReadsOf({ view, underTest }: TrialContext): string[] {
+  return underTest.programs.flatMap(({ name, subscriptions, consumers }) =>
+    view.streams
+      .filter((stream) => consumers.every((consumer) => consumer.stream !== stream.name))
+      .flatMap((stream) => {
+        const takes = (subject: string) =>
+          stream.subjects.some((own) => !own.startsWith('$') && subjectsCollide(own, subject));
+        const subject = subscriptions.find(takes);
+        return subject === undefined
+          ? []
+          : `${stream.name} stores ${subject}, and ${name} reads it without a consumer. So it misses all that comes while it is away. Let it read through a consumer, or allow lost.`;
+      }),
+  );
+}
+
+/** Whether programs that listen have, in all the time of `--patience`, used no stream and answered nobody. */
+export function showsNothing({ underTest, view, drive, startedAt, patienceMs }: TrialContext): boolean {
+  const { programs } = underTest;
+  const isStored = (subject: string) =>
+    view.streams.some(({ subjects }) => subjects.some((own) => subjectsCollide(own, subject)));
+  return (
+    drive === null &&
+    Date.now() - startedAt > patienceMs &&
+    underTest.sum('answered') + underTest.sum('taken') + underTest.sum('replied') === 0 &&
+    programs.every(
+      ({ subjects, subscriptions, consumers }) =>
+        subscriptions.length > 0 && consumers.length === 0 && !subjects.some(isStored),
+    )
+  );
 }

@@ -1,16 +1,12 @@
 import { spawn } from 'node:child_process';
 
-/**
- * The watchdog's script. It waits until its standard input closes, and then kills the process group whose id is its
- * argument. On Windows the argument is the pid of a shell. That shell has exited with its parent by then, so the script
- * kills the shell's children.
- */
-const SCRIPT = `
-const pid = Number(process.argv[1]);
+/** Waits until its standard input closes, and then kills the process group of its argument. */
+const POSIX = 'read -r _; kill -9 "-$0"';
+
+/** The same on Windows, for the pid of a shell. That shell has exited with its parent by then, so it kills its children. */
+const WINDOWS = `
 process.stdin.resume().on('close', () => {
-  if (process.platform !== 'win32') return process.kill(-pid, 'SIGKILL');
-  const line = 'Get-CimInstance Win32_Process | Where-Object ParentProcessId -eq ' + pid +
-    ' | ForEach-Object { taskkill /pid $_.ProcessId /t /f }';
+  const line = 'Get-CimInstance Win32_Process | Where-Object ParentProcessId -eq ' + Number(process.argv[1]) + ' | ForEach-Object { taskkill /pid $_.ProcessId /t /f }';
   require('node:child_process').spawnSync('powershell', ['-NoProfile', '-Command', line], { windowsHide: true });
 });`;
 
@@ -24,7 +20,11 @@ process.stdin.resume().on('close', () => {
 export function startWatchdog(pid: number): () => void {
   // Drops `NODE_OPTIONS`, which is meant for the user's program and not for the watchdog.
   const { NODE_OPTIONS: _, ...env } = process.env;
-  const watchdog = spawn(process.execPath, ['--input-type=commonjs', '--eval', SCRIPT, String(pid)], {
+  const [program, ...args] =
+    process.platform === 'win32'
+      ? [process.execPath, '--input-type=commonjs', '--eval', WINDOWS]
+      : ['/bin/sh', '-c', POSIX];
+  const watchdog = spawn(program, [...args, String(pid)], {
     detached: true,
     windowsHide: true,
     stdio: ['pipe', 'ignore', 'ignore'],
