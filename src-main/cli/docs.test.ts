@@ -13,7 +13,7 @@ const BEGIN =
   '<!-- The rest is written from the program: npx vitest run --project unit --update=true src-main/cli/docs -->';
 
 const pages = globSync(
-  '{README.md,CONTRIBUTING.md,SECURITY.md,docs/*.md,{broker,src-main,src-renderer,resources}/**/README.md}',
+  '{README.md,CONTRIBUTING.md,SECURITY.md,docs/{,reference/}*.md,{broker,src-main,src-renderer,resources}/**/README.md}',
   {
     cwd: ROOT,
   },

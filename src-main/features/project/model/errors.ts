@@ -65,7 +65,7 @@ const catalogue = {
   }),
   'request-missing': (d: { path: string }) => ({
     message: `There is no request in ${d.path}.`,
-    help: 'A request is a YAML file that begins with jetlab: request. See docs/projects.md.',
+    help: 'A request is a YAML file that begins with jetlab: request. See docs/requests.md.',
   }),
   'request-changed': (d: { path: string }) => ({
     message: `Another program has changed ${d.path} since you opened it.`,
@@ -93,7 +93,7 @@ const catalogue = {
   }),
   'mock-missing': (d: { path: string }) => ({
     message: `There is no mock in ${d.path}.`,
-    help: 'A mock is a YAML file that begins with jetlab: mock. See docs/projects.md.',
+    help: 'A mock is a YAML file that begins with jetlab: mock. See docs/mocks.md.',
   }),
 };
 
