@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { apiSubjects } from '#domain/api-subjects.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { frameOf } from '../call/read/call-reader.ts';
 import type { Subscription } from '../call/read/subscriptions.ts';
@@ -90,10 +91,10 @@ export class RepeatStage {
   #answered(frame: Frame, call: CallRecord | null): 'drop' {
     const { reader, insert } = this.#parts;
     const { reply } = frame;
-    const { stream, name } = call?.consumer ?? {};
+    const { stream = '', name = '' } = call?.consumer ?? {};
     if (reply === null) return 'drop';
     if (ackIn(frame)?.is === 'next')
-      this.#publish(`$JS.API.CONSUMER.MSG.NEXT.${stream}.${name}`, reply, frame.text(frame.size).slice(4).trim());
+      this.#publish(apiSubjects.nextMessage(stream, name), reply, frame.text(frame.size).slice(4).trim());
     else if (reader.sidFor(reply) !== undefined) insert(Buffer.from(`MSG ${reply} ${reader.sidFor(reply)} 0\r\n\r\n`));
     return 'drop';
   }

@@ -32,6 +32,7 @@ test('a user agrees to the commands, reads the output, and tries a corrected han
   const programs = page.getByRole('region', { name: 'Your programs' });
   await button('Start 4 programs').click();
   await expect(page.getByRole('dialog')).toContainText('node worker.mjs');
+  await meetsAA(page, 'the commands of a project');
   await button('Run').click();
   await expect(programs).toContainText(/It ended with exit code 1.*Cannot find module/s);
   await programs
@@ -39,7 +40,6 @@ test('a user agrees to the commands, reads the output, and tries a corrected han
     .getByText('Debug')
     .click();
   await expect(page.getByRole('switch', { name: 'Debug worker' })).toBeChecked();
-  await meetsAA(page, 'the programs of a project');
 
   await programs.getByRole('link', { name: 'worker' }).click();
   const output = page.getByRole('region', { name: 'Output' });

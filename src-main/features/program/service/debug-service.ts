@@ -122,11 +122,8 @@ export class DebugService implements Disposable {
   /** The message of a delivery as its stream has it; `null` if that no longer has it. */
   async #stored({ call: { stream, sequence, subject, size } }: CallDetail): Promise<RepeatedMessage | null> {
     if (stream === null || sequence === null) return null;
-    const answer = await this.#parts.lab.run.account
-      .pick('a message')
-      .request(`$JS.API.STREAM.MSG.GET.${stream}`, JSON.stringify({ seq: sequence }), { timeout: 2_000 })
-      .then((reply) => reply.json<{ message?: { subject: string; hdrs?: string; data?: string } }>())
-      .catch(() => null);
+    const { api } = this.#parts.lab.run.account;
+    const answer = await api.getMessage(stream, { seq: sequence }, { request: 'a message', stream }).catch(() => null);
     const { subject: own, hdrs = '', data = '' } = answer?.message ?? {};
     // A stream of that name in another account, or a new one, has another message there.
     return own === subject && Buffer.byteLength(data, 'base64') === size ? { headers: hdrs, payload: data } : null;

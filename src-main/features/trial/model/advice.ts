@@ -111,7 +111,7 @@ const OR_REPORT =
   'If the program hands the error to its caller instead, let the command of --drive fail then, or allow lost.';
 const TRY_LONGER =
   'It gives up too soon: an election can take 10 s. Let it pause between its tries, and try more often.';
-const OR_SET_ASIDE = 'Give a nak a delay, and store an input that it gives up as a dead letter.';
+const OR_SET_ASIDE = 'Or nak the input with a delay, and ack it only when its result or a dead letter is stored.';
 const OR_NAK = 'Or nak the input, and ack it only when its result is stored.';
 
 const ADVICE: Record<MistakeKind, [why: string, mend: string, code?: Lines]> = {
