@@ -87,6 +87,7 @@ const EXTENDED = [
   'broker/provision/*.server.test.ts',
   'src-main/features/{design,rollout,play,experiment,project,teaching,access,listener,lab-state,connection}/service/**/*.server.test.ts',
   'src-main/features/fault/service/recovery/*.server.test.ts',
+  'src-main/features/program/service/debug.server.test.ts',
   'src-main/features/member/service/{bad-days,interruptions,losses,older-servers,persistence,restored-streams}.server.test.ts',
   'src-main/features/cluster/service/server-versions.server.test.ts',
   'src-main/features/kv/service/kv-{bulk,import-kill}.server.test.ts',

@@ -31,8 +31,11 @@ export interface ConnectionEvents {
 export class Connection {
   /** Called once. `isBroken` is true if the connection was closed by anything other than the side that opened it. */
   onClosed: (isBroken: boolean) => void = () => undefined;
-  /** Called when the side that opened the connection has ended it. The server still gets the frames that it returns. */
-  onLeaving: () => Buffer | null = () => null;
+  /**
+   * Called when the side that opened the connection has ended it. If it returns `true`, the server's side stays open
+   * for `writeToServer`, until that is called with `isLast`.
+   */
+  onLeaving: () => boolean = () => false;
   readonly #targetPort: number;
   readonly #timeouts: DialTimeouts;
   readonly #dialer: Socket;
@@ -99,6 +102,15 @@ export class Connection {
   get dialed(): { from: number; to: number } | null {
     const { remotePort: from, localPort: to } = this.#dialer;
     return from === undefined || to === undefined ? null : { from, to };
+  }
+
+  /** Writes to the server in place of a dialer that has left. */
+  writeToServer(frames: Buffer, { isLast = false } = {}): void {
+    if (!this.#target?.writable) return;
+    this.#target.write(frames);
+    if (!isLast) return;
+    this.#flows?.down.close();
+    this.#target.resume().end();
   }
 
   /** Goes on reading from the server until so many bytes wait for the dialer. */
@@ -180,15 +192,12 @@ export class Connection {
   }
 
   #watch(socket: Socket): void {
-    /** Returns whether it has closed both sides. */
+    /** Returns whether the server's side stays open. */
     const ended = (): boolean => {
       const isLeaving = this.#firstEnded === null && socket === this.#dialer;
       this.#firstEnded ??= isLeaving ? 'dialer' : 'other';
-      const last = isLeaving && !isHeld(this.#mode, 'up') ? this.onLeaving() : null;
-      if (last === null) return false;
+      if (!isLeaving || isHeld(this.#mode, 'up') || !this.onLeaving()) return false;
       this.#flows?.up.close();
-      this.#flows?.down.close();
-      this.#target?.resume().end(last);
       this.#dialer.destroy();
       return true;
     };

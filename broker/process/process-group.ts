@@ -1,5 +1,6 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { startWatchdog } from './watchdog.ts';
 
 const GRACE_MS = 2_000;
@@ -59,7 +60,12 @@ export class ProcessGroup {
       on.end?.();
     };
     this.#child.once('error', ({ code, message }: NodeJS.ErrnoException) =>
-      end(code === 'ENOENT' ? `the error that there is no program ${file}` : `the error ${message}`, null),
+      end(
+        code === 'ENOENT'
+          ? `the error that there is no ${cwd === undefined || existsSync(cwd) ? `program ${file}` : `folder ${cwd}`}`
+          : `the error ${message}`,
+        null,
+      ),
     );
     this.#child.once('exit', (code, signal) => end(signal === null ? `exit code ${code}` : `signal ${signal}`, code));
   }

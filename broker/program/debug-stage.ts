@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { DEBUG_BUFFER_BYTES, DEBUG_LIMIT_MS, type DebugMode } from '#domain/program/debug.ts';
 import type { CallRecord } from '../call/record.ts';
 import { framesOf, replyOf } from '../call/share.ts';
@@ -9,6 +10,8 @@ const TICK_MS = 40;
 const SILENT_AFTER_MS = 100;
 /** Progress is reported three times in an `ack_wait`, and so often if that is unknown or long. */
 const [UNKNOWN_EVERY_MS, LONGEST_EVERY_MS] = [250, 1_000];
+/** Long enough for a frame to take effect at the leader of a consumer. */
+const STEP_MS = 60;
 const [PING, PONG] = [Buffer.from('PING\r\n'), Buffer.from('PONG\r\n')];
 
 /**
@@ -33,7 +36,7 @@ export class DebugStage {
   constructor(parts: TapParts) {
     this.#parts = parts;
     this.#isConnected = Date.now() - parts.client.connectedAt > 1_000;
-    parts.connection.onLeaving = () => (this.mode === null ? null : this.#release());
+    parts.connection.onLeaving = () => this.mode !== null && this.#release();
   }
 
   /** Whether it may drop frames. */
@@ -103,11 +106,28 @@ export class DebugStage {
     return held.length;
   }
 
-  /** The frames that give back what the connection holds. It unsubscribes first, or it would get them itself. */
-  #release(): Buffer | null {
-    const naks = this.#held().map((call) => answerTo(call, '-NAK'));
-    const unsubs = [...this.#parts.reader.subscriptions.all].map(({ sid }) => `UNSUB ${sid}\r\n`);
-    return naks.length === 0 ? null : Buffer.from([...unsubs, ...naks].join(''));
+  /** Gives back what the connection holds, and returns whether it holds anything. */
+  #release(): boolean {
+    if (this.#held().length === 0) return false;
+    clearInterval(this.#timer);
+    void this.#giveBack();
+    return true;
+  }
+
+  /**
+   * It unsubscribes first, or it would get the messages itself. The server offers the first nak to the dead pull all the
+   * same, and then queues that message anew. So that nak goes alone: behind the others, their acks could cover it.
+   */
+  async #giveBack(): Promise<void> {
+    const { connection, reader } = this.#parts;
+    const naks = (calls: CallRecord[]) => Buffer.from(calls.map((call) => answerTo(call, '-NAK')).join(''));
+    connection.writeToServer(Buffer.from([...reader.subscriptions.all].map(({ sid }) => `UNSUB ${sid}\r\n`).join('')));
+    await delay(STEP_MS);
+    const held = this.#held().toSorted((a, b) => Number(a.sequence) - Number(b.sequence));
+    const byConsumer = [...Map.groupBy(held, ({ consumer }) => consumer).values()];
+    connection.writeToServer(naks(byConsumer.flatMap((calls) => calls.slice(0, 1))));
+    await delay(STEP_MS);
+    connection.writeToServer(naks(byConsumer.flatMap((calls) => calls.slice(1))), { isLast: true });
   }
 
   #held(): CallRecord[] {

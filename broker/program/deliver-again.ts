@@ -72,6 +72,9 @@ function repeatOf(call: CallRecord, stored: RepeatedMessage | null): Repeat {
       'It came through an ordered consumer or a watch. The client would take a repeat for a gap, and replace its consumer.',
       'Start the reader at that sequence instead.',
     );
+  const open = consumer?.open.get(call.sequence ?? 0);
+  if (open?.outcome === 'waiting' && open.client.closedAt === null && !open.rare?.isRepeat)
+    throw refusal(`${open.client.program} still has it.`, 'Let it answer, or restart it.');
   const [frame] = framesOf(call);
   if (frame === undefined || (operation !== 'handle' && operation !== 'receive'))
     throw refusal('This call is no message that a program has received.', 'Choose a call "handle" or "receive".');

@@ -46,12 +46,13 @@ export class RepeatStage {
   /** Delivers at once if the connection has a subscription for the message. Returns the new call, or else `null`. */
   deliver(repeat: Repeat, consumer: Consumer | null): CallRecord | null {
     const { reader } = this.#parts;
-    const subscription = consumer
-      ? reader.inboxFor(consumer)
-      : [...reader.subscriptions.all].find(
+    // As from a server, each subscription that matches gets a core message.
+    const subscriptions = consumer
+      ? [reader.inboxFor(consumer) ?? []].flat()
+      : [...reader.subscriptions.all].filter(
           ({ isInbox, call }) => !isInbox && subjectMatches(repeat.subject, call.subject),
         );
-    return subscription === undefined ? null : this.#write(repeat, consumer, subscription);
+    return subscriptions.map((subscription) => this.#write(repeat, consumer, subscription))[0] ?? null;
   }
 
   /** Delivers with the next pull of the consumer. Returns the function that gives that up. */

@@ -193,6 +193,12 @@ function Lane({
         </th>
         <td className={cx(styles.nodes, nodes.length === 0 ? styles.down : 'mono')}>
           {[...new Set(nodes)].join(' ') || 'None'}
+          {nodes.length > new Set(nodes).size && (
+            <span className="text-3" title="connections">
+              {' '}
+              ×{nodes.length}
+            </span>
+          )}
         </td>
         {figures.map((figure, i) => (
           <td key={FIGURES[i]} className={cx(styles.figure, 'mono')}>

@@ -1,10 +1,10 @@
 // A worker on the consumer `work` of the stream with its name. HOW is consume, fetch or push. It prints the sequence and
-// the size of each message, works for 50 ms, and acks.
+// the size of each message, works for WORK_MS, and acks.
 import { createRequire } from 'node:module';
 import { setTimeout as delay } from 'node:timers/promises';
 
 const [name, servers, oldClient] = process.argv.slice(2);
-const { HOW } = process.env;
+const { HOW, WORK_MS = 50 } = process.env;
 const old = oldClient && createRequire(oldClient)('nats');
 const nc = await (old ?? (await import('@nats-io/transport-node'))).connect({ servers: servers.split(','), name });
 const js = old ? nc.jetstream() : (await import('@nats-io/jetstream')).jetstream(nc);
@@ -12,7 +12,7 @@ const js = old ? nc.jetstream() : (await import('@nats-io/jetstream')).jetstream
 async function handle(messages) {
   for await (const message of messages) {
     console.log(message.seq, message.data.length);
-    await delay(50);
+    await delay(Number(WORK_MS));
     message.ack();
   }
 }

@@ -31,6 +31,8 @@ function linesOf(all: readonly Debugged[], name: string | undefined): string[] {
   const limits = `for up to ${DEBUG_LIMIT_MS / 60_000} minutes and ${DEBUG_BUFFER_BYTES / 1024 ** 2} MB at a stop`;
   return [
     ...shown.map((own) => `${own.program} is in debug mode. ${describeDebugged(own)}`),
-    ...(name === undefined ? [] : [`That holds ${limits}. When it ends, what it held is delivered again at once.`]),
+    ...(name === undefined
+      ? []
+      : [`That holds ${limits}. When it ends, what it held is delivered again at once, as far as max_deliver allows.`]),
   ];
 }

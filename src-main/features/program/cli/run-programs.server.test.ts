@@ -21,7 +21,7 @@ async function shopWith(programs: string) {
   writeFileSync(join(shop, 'two.mjs'), TWO_NAMES);
   writeFileSync(join(shop, 'jetlab.yaml'), `${readFileSync(join(shop, 'jetlab.yaml'), 'utf8')}\n${programs}\n`);
   const list = async () => JSON.parse((await jetlab('programs', 'list', '--json')).out) as RunnerProgram[];
-  const pids = async () => (await list()).flatMap(({ processes }) => processes.map(({ pid }) => pid ?? 0));
+  const pids = async () => (await list()).flatMap(({ processes }) => processes.flatMap(({ pid }) => pid ?? []));
   return Object.assign(clone, { list, pids });
 }
 
@@ -38,7 +38,8 @@ test('up starts the programs with address and login, and their connections have 
 programs:
   two: { run: node two.mjs, instances: 2, user: web, env: { GREETING: 'hello \${NATS_USER}' } }
   broken: { run: node -e "throw new TypeError('no such thing')" }
-  later: { run: node two.mjs, instances: 0 }`);
+  later: { run: node two.mjs, instances: 0 }
+  lost: { run: node two.mjs, cwd: nowhere }`);
   const { jetlab, list, pids } = project;
 
   expect((await jetlab('up', '-d')).out).toContain('Started two × 2: node two.mjs\n');
@@ -59,6 +60,7 @@ programs:
     'running 3',
     'ended 1',
     'stopped 0',
+    'ended 1',
   ]);
 
   const before = await pids();

@@ -67,10 +67,13 @@ export async function startPrograms(
   wanted: Pick<InputOf<'runner.start'>, 'names' | 'what'>,
 ): Promise<boolean> {
   const started = await host.call('runner.start', { ...wanted, shell: shellVariables() });
+  if (started.length > 0) await delay(STARTS_MS);
+  const listed = Promise.withResolvers<RunnerProgram[]>();
+  const stop = host.watch('runner.list', null, listed.resolve);
+  const all = await listed.promise.finally(stop);
+  for (const { name } of all.filter(({ differs }) => differs === 'removed'))
+    out.remark(`${name} is no longer in jetlab.yaml, and still runs. \`jetlab programs stop ${name}\` ends it.`);
   if (started.length === 0) return false;
-  let all: RunnerProgram[] = [];
-  const stop = host.watch('runner.list', null, (list) => (all = list));
-  await delay(STARTS_MS).finally(stop);
   const programs = started.map((program) => all.find(({ name }) => name === program.name) ?? program);
   out.item({ programs }, (style) =>
     programs.flatMap((program) => {

@@ -82,16 +82,20 @@ export const RunnerProgram = z.object({
   /** `own`: the user runs it. `lent`: a trial runs it. */
   state: z.enum(['stopped', 'running', 'ended', 'own', 'lent']),
   processes: z.array(StartedProcess),
+  /** What has happened to its entry in the file since its processes were started. */
+  differs: z.enum(['changed', 'removed']).nullable(),
 });
 export type RunnerProgram = z.infer<typeof RunnerProgram>;
 
 /** "running", "2 running", "ended with exit code 1". */
-export function describeState({ state, processes }: RunnerProgram): string {
+export function describeState({ state, processes, differs }: RunnerProgram): string {
   const running = processes.filter(({ ended }) => ended === null).length;
   const how = processes.findLast(({ ended }) => ended !== null)?.ended?.how;
   if (state === 'own') return 'you run it';
   if (state === 'lent') return 'in a trial';
   if (state === 'ended') return `ended with ${how}`;
   if (state === 'stopped') return state;
-  return `${processes.length > 1 ? `${running} running` : 'running'}${how ? `, one ended with ${how}` : ''}`;
+  const since =
+    differs === null ? '' : differs === 'changed' ? ' an earlier command' : ', though no longer in the file';
+  return `${processes.length > 1 ? `${running} running` : 'running'}${since}${how ? `, one ended with ${how}` : ''}`;
 }

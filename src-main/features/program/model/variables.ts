@@ -30,9 +30,7 @@ export function environmentOf(
   );
   // Python holds its output back while that goes to a pipe.
   const base: Record<string, string> = { PYTHONUNBUFFERED: '1', ...Object.fromEntries(kept), ...ofLab };
-  const filled = Object.entries(own).map(([name, value]) => [
-    name,
-    value.replaceAll(/\$\{(\w+)\}/g, (_, other: string) => base[other] ?? shell[other] ?? ''),
-  ]);
-  return { ...base, ...Object.fromEntries(filled) };
+  for (const [name, value] of Object.entries(own))
+    base[name] = value.replaceAll(/\$\{(\w+)\}/g, (_, other: string) => base[other] ?? shell[other] ?? '');
+  return base;
 }

@@ -84,7 +84,7 @@ describe.skipIf(process.platform === 'win32').each([PRESENT_CLIENT, ...OTHER_CLI
 
 test.skipIf(process.platform === 'win32')('without the mode, a stopped worker gets its messages again', async () => {
   await using workers = await workersOn(lab, node(), 'push', 300);
-  const worker = await workers.start();
+  const worker = await workers.start([], 1_000);
   worker.once('handling', () => worker.kill('SIGSTOP'));
   await workers.publish(2);
   await until('a redelivery', async () => (await workers.info()).num_redelivered > 0);
@@ -93,6 +93,29 @@ test.skipIf(process.platform === 'win32')('without the mode, a stopped worker ge
   await until('a repeat', () => workers.handled.length > 2);
   expect(new Set(workers.sequences())).toEqual(new Set([1, 2]));
 });
+
+test.skipIf(process.platform === 'win32')(
+  'what a killed worker held comes again in its order, from any leader',
+  async () => {
+    await using workers = await workersOn(lab, node(), 'consume', LONG_MS, 3);
+    await workers.publish(3);
+    for (let round = 0; round < 5; round += 1) {
+      workers.handled.length = 0;
+      const worker = await workers.start([], LONG_MS);
+      await debug(workers.name);
+      await until(
+        'it holds all',
+        async () => (await workers.info()).delivered.consumer_seq >= 3 * (round + 1) && workers.handled.length > 0,
+      );
+      await expect(again(workers.name, 1)).rejects.toThrow(/still has it/);
+      worker.kill('SIGKILL');
+      await once(worker, 'exit');
+      await until('it has gone', async () => (await workers.connections()) === 0);
+
+      expect(workers.handled[0]?.seq).toBe(1);
+    }
+  },
+);
 
 test('a worker stands at a breakpoint of node --inspect, and the timeline has the mode', async () => {
   await using workers = await workersOn(lab, node(), 'consume', ACK_WAIT_MS);
@@ -129,7 +152,9 @@ test.skipIf(process.platform === 'win32')(
     await using workers = await workersOn(lab, node(), 'push', ACK_WAIT_MS);
     const worker = await workers.start();
     await debug(workers.name);
-    worker.once('handling', () => worker.kill('SIGSTOP'));
+    await workers.publish(1);
+    await workers.untilAcked(1);
+    worker.kill('SIGSTOP');
 
     await workers.publish(30, 900_000);
 
@@ -167,7 +192,8 @@ test('a request is repeated without its reply passing, and an ordered consumer i
   service.subscribe('price', { callback: (_, message) => void (asked.push(message.string()), message.respond('12')) });
   await service.flush();
   await caller.request('price', 'A-1');
-  caller.subscribe('>', { callback: (_, { subject }) => void heard.push(subject) });
+  for (const pattern of ['_INBOX.*', 'last'])
+    caller.subscribe(pattern, { callback: (_, { subject }) => void heard.push(subject) });
   await caller.flush();
   const newest = async (operation: string) =>
     (await lab.call('calls.list', { filter: { program: 'service' }, limit: 100 })).calls.findLast(

@@ -90,7 +90,10 @@ export class Runner implements AsyncDisposable {
     const gone = [...this.#started.values()].filter(
       (own) => own.running > 0 && !specs.some(({ name }) => name === own.spec.name),
     );
-    this.#list.set([...specs, ...gone.map(({ spec }) => spec)].map((spec) => this.#describe(spec)));
+    this.#list.set([
+      ...specs.map((spec) => this.#describe(spec)),
+      ...gone.map(({ spec }) => ({ ...this.#describe(spec), differs: 'removed' as const })),
+    ]);
   }
 
   /**
@@ -156,7 +159,6 @@ export class Runner implements AsyncDisposable {
     if (actor !== 'cli' && !this.#agreed.has(line) && !shown.includes(line))
       throw refuse('its command has changed', 'Start it again, and read the command.');
     if (this.#lent.has(spec.name)) throw refuse('a trial runs it', 'Wait for the end of `jetlab try`.');
-    if (!existsSync(spec.cwd)) throw refuse(`there is no folder ${spec.cwd}`, 'Correct its `cwd` in jetlab.yaml.');
     this.#agreed.add(line);
   }
 
@@ -223,7 +225,7 @@ export class Runner implements AsyncDisposable {
 
   #describe(spec: ProgramSpec): RunnerProgram {
     const { name, command } = spec;
-    const { processes = [], running = 0 } = this.#started.get(name) ?? {};
+    const { processes = [], running = 0, spec: ran = spec } = this.#started.get(name) ?? {};
     const state = running > 0 ? 'running' : processes.length > 0 ? 'ended' : this.#own.has(name) ? 'own' : 'stopped';
     const line = lineOf(spec);
     return {
@@ -233,6 +235,7 @@ export class Runner implements AsyncDisposable {
       isAgreed: this.#agreed.has(line),
       state: this.#lent.has(name) ? 'lent' : state,
       processes,
+      differs: running > 0 && lineOf(ran) !== line ? 'changed' : null,
     };
   }
 

@@ -11,11 +11,17 @@ export type How = 'consume' | 'fetch' | 'push';
 let streams = 0;
 
 /** A stream with a consumer, and workers of one client library that read it. Stream, subject and program have one name. */
-export async function workersOn(lab: TestCore, built: ReturnType<Driver['build']>, how: How, ackWaitMs: number) {
+export async function workersOn(
+  lab: TestCore,
+  built: ReturnType<Driver['build']>,
+  how: How,
+  ackWaitMs: number,
+  replicas = 1,
+) {
   const name = `W${++streams}`;
   const connection = await lab.connect();
   const manager = await jetstreamManager(connection);
-  await manager.streams.add({ name, subjects: [name] });
+  await manager.streams.add({ name, subjects: [name], num_replicas: replicas });
   const push = how === 'push' && { deliver_subject: `deliver.${name}`, deliver_group: 'work' };
   await manager.consumers.add(name, {
     durable_name: 'work',
@@ -28,17 +34,20 @@ export async function workersOn(lab: TestCore, built: ReturnType<Driver['build']
   /** What the handlers have printed: the sequence and the size of each message. */
   const handled: { seq: number; size: number }[] = [];
   const info = () => manager.consumers.info(name, 'work');
+  const connections = async () =>
+    (await lab.call('calls.summary', null)).programs.find((own) => own.name === name)?.nodes.length;
 
   return {
     name,
+    connections,
     handled,
     info,
     sequences: () => handled.map(({ seq }) => seq).toSorted((a, b) => a - b),
 
     /** Starts a worker, and waits until it reads. */
-    async start(nodeFlags: string[] = []): Promise<ChildProcess> {
+    async start(nodeFlags: string[] = [], workMs = 50): Promise<ChildProcess> {
       const child = spawn(built.program, [...nodeFlags, ...built.args(name, url)], {
-        env: { ...(built.env ?? process.env), HOW: how },
+        env: { ...(built.env ?? process.env), HOW: how, WORK_MS: String(workMs) },
       });
       children.push(child);
       createInterface(child.stdout).on('line', (line) => {
@@ -46,8 +55,6 @@ export async function workersOn(lab: TestCore, built: ReturnType<Driver['build']
         handled.push({ seq, size });
         child.emit('handling');
       });
-      const connections = async () =>
-        (await lab.call('calls.summary', null)).programs.find((own) => own.name === name)?.nodes.length;
       const alive = children.filter(({ signalCode }) => signalCode === null).length;
       await until('the worker has connected', async () => (await connections()) === alive);
       return child;
