@@ -183,12 +183,16 @@ export async function openLabTools(
         return {
           NATS_URL: reachableUrl(lab.status.snapshot.value),
           ...(webSocket && { NATS_WS_URL: webSocket }),
-          ...loginVariables(await access.helpFor(user)),
+          ...loginVariables(access.helpFor(user)),
         };
       },
     }),
   );
-  router.onAnswered(({ name, answer }) => name === 'lab.stop' && answer.ok && void runner.stopAll());
+  router.onAnswered(({ name, answer }) => {
+    if (answer.ok && name === 'lab.stop') void runner.stopAll();
+    // A program whose user is gone keeps what it has, and its row shows how it ends.
+    if (answer.ok && name.startsWith('access.')) runner.renewLogins().catch(() => undefined);
+  });
   const experiment = {
     subscribe: (deliver: (name: string | null) => void) =>
       summary.value.subscribe((value) => deliver(value.experiment)),

@@ -35,10 +35,17 @@ export function againCommand(command: Command, cli: () => Cli): void {
           during: [Math.floor(again.at), Date.now() + 1],
           limit: MAX_OUTPUT,
         });
-        cli().out.answer({ before, again, output }, (style) => [
+        const since = await lab.host.call('calls.list', {
+          filter: { program, since: again.at },
+          offset: 0,
+          limit: MAX_OUTPUT,
+        });
+        const calls = since.calls.filter(
+          (call) => call.id > again.id && /^(?:publish|request|kv|object)$/.test(call.kind),
+        );
+        cli().out.answer({ before, again, calls, output }, (style) => [
           visibleText(`Delivered ${before.target} again, to ${program} alone. What it does for it is real.`),
-          callLine(before, style),
-          callLine(again, style),
+          ...[before, again, ...calls].map((call) => callLine(call, style)),
           ...output.map((line) => outputLine(line, style)),
           style.faint(`Both are in: jetlab trace --call ${again.id}`),
         ]);

@@ -91,6 +91,9 @@ test('the shop passes its request, gets an order again, is tried by name, and en
   expect(trace.out).not.toContain('reset');
   expect(trace.out).toMatch(/charging +delivery \d(.*\n)+.*charging +delivered again(.*\n)+.*payments\.charge/);
 
+  await jetlab('access', 'mode', 'users');
+  await until('they have the new login', async () => (await jetlab('request', 'run')).code === 0, ASKED);
+
   const tried = await jetlab('try', 'charging', '--only', 'crash', '--allow', 'twice,out-of-order');
   expect(tried.out).toContain('charging passed 2 of 2');
   await until('it runs again', async () => (await list()).every(({ state }) => state === 'running'), ASKED);

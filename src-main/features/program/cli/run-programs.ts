@@ -73,6 +73,8 @@ export async function startPrograms(
   const all = await listed.promise.finally(stop);
   for (const { name } of all.filter(({ differs }) => differs === 'removed'))
     out.remark(`${name} is no longer in jetlab.yaml, and still runs. \`jetlab programs stop ${name}\` ends it.`);
+  for (const { name } of all.filter(({ state }) => state === 'own' && wanted.names === null))
+    out.remark(`You run ${name} yourself. \`jetlab programs start ${name}\` gives it back.`);
   if (started.length === 0) return false;
   const programs = started.map((program) => all.find(({ name }) => name === program.name) ?? program);
   out.item({ programs }, (style) =>

@@ -116,6 +116,18 @@ export class Runner implements AsyncDisposable {
     });
   }
 
+  /** Starts those programs anew whose login the lab has changed. */
+  renewLogins(): Promise<void> {
+    return this.#queue.run(async () => {
+      for (const program of this.#started.values()) {
+        const count = program.processes.length;
+        if (count === 0 || program.login === loginIn(await this.#variablesOf(program.spec))) continue;
+        await program.stop();
+        await this.#fill(program.spec, count);
+      }
+    });
+  }
+
   stopAll(): Promise<void> {
     return this.#queue.run(() => this.#stop(null, false));
   }
@@ -170,9 +182,10 @@ export class Runner implements AsyncDisposable {
         reason: `${MAX_INSTANCES} instances run already`,
         wayOut: 'Stop it first.',
       });
-    const env = environmentOf(this.#shell, await this.#variablesOf(spec), spec.env);
+    const variables = await this.#variablesOf(spec);
+    const env = environmentOf(this.#shell, variables, spec.env);
     const program = this.#started.get(name) ?? new StartedProgram(spec, this.#output, () => this.#changed());
-    this.#started.set(name, Object.assign(program, { spec }));
+    this.#started.set(name, Object.assign(program, { spec, login: loginIn(variables) }));
     return program.fill(count, env);
   }
 
@@ -257,4 +270,9 @@ export class Runner implements AsyncDisposable {
 function lineOf({ cwd, env, command }: ProgramSpec): string {
   const variables = Object.entries(env).map(([name, value]) => `${name}=${shellWord(value)} `);
   return `cd ${shellWord(cwd)} && ${variables.join('')}${command}`;
+}
+
+/** The addresses are left out, because they name whichever node runs. */
+function loginIn(variables: Record<string, string>): string {
+  return JSON.stringify(Object.entries(variables).filter(([name]) => !name.endsWith('_URL')));
 }

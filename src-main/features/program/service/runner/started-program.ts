@@ -16,6 +16,7 @@ interface Started {
 export class StartedProgram {
   /** What the processes were started from. */
   spec: ProgramSpec;
+  login = '';
   readonly #output: Output;
   readonly #onChange: () => void;
   /** By the number of the instance, from 1. */
