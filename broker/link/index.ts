@@ -6,6 +6,7 @@ export { parseJson, type ConnectInfo } from './connect-info.ts';
 export { FrameFilter, type FrameAction } from './frame-filter.ts';
 export { CHECKED_ORIGIN, type Admission } from './handshake/handshake.ts';
 export { Link, type ClientListeners } from './link.ts';
+export type { MakeStage, Sink, Stage } from './stage.ts';
 export { websocketReader } from './websocket-reader.ts';
 export { Buckets } from './stages-for.ts';
 export { FREE, type Direction, type FlowShape, type LinkMode, type LinkSpec, type LinkStats } from './link-mode.ts';

@@ -2,7 +2,15 @@ import type { CallLog } from '../call/call-log.ts';
 import { Pace } from '../call/pace.ts';
 import { CallReader } from '../call/read/call-reader.ts';
 import type { CallRecord, Client } from '../call/record.ts';
-import { FrameFilter, websocketReader, type Connection, type Frame, type FrameAction } from '../link/index.ts';
+import {
+  FrameFilter,
+  websocketReader,
+  type Connection,
+  type Frame,
+  type FrameAction,
+  type MakeStage,
+  type Sink,
+} from '../link/index.ts';
 import { DebugStage } from './debug-stage.ts';
 import type { Hearing } from './hearing.ts';
 import { isPublish } from './ledger-entries.ts';
@@ -11,6 +19,7 @@ import type { ProgramStats } from './program-stats.ts';
 import { RepeatStage } from './repeat-stage.ts';
 import { skippedAs } from './skipped.ts';
 import type { TapParts } from './tap-parts.ts';
+import { timedStage } from './timed-stage.ts';
 import { TripStage } from './trip-stage.ts';
 import type { SetTrip } from './trips.ts';
 
@@ -87,18 +96,12 @@ export class Tap {
   #tapTcp(): void {
     const isFiltering = () =>
       this.debugStage.isActive || this.repeatStage.isActive || this.readers.trips.some(({ left }) => left > 0);
-    this.#connection.setTaps({
-      up: (out) =>
-        (this.#up = new FrameFilter(out, {
-          isFiltering,
-          decide: (frame, canChange) => this.#take(frame, false, canChange),
-        })),
-      down: (out) =>
-        (this.#down = new FrameFilter(out, {
-          isFiltering,
-          decide: (frame, canChange) => this.#take(frame, true, canChange),
-        })),
-    });
+    const filter = (out: Sink, isFromServer: boolean) =>
+      new FrameFilter(out, { isFiltering, decide: (frame, canChange) => this.#take(frame, isFromServer, canChange) });
+    this.#setTaps(
+      (out) => (this.#up = filter(out, false)),
+      (out) => (this.#down = filter(out, true)),
+    );
   }
 
   #tapWebSocket(): void {
@@ -107,7 +110,12 @@ export class Tap {
         frame: (frame) => this.#take(frame, isFromServer, false),
         unreadable: this.#events.unreadable,
       });
-    this.#connection.setTaps({ up: read(false), down: read(true) });
+    this.#setTaps(read(false), read(true));
+  }
+
+  #setTaps(up: MakeStage, down: MakeStage): void {
+    const { clock } = this.#log;
+    this.#connection.setTaps({ up: (out) => timedStage(up(out), clock), down: (out) => timedStage(down(out), clock) });
   }
 
   #take(frame: Frame, isFromServer: boolean, canChange: boolean): FrameAction {
