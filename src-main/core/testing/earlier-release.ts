@@ -82,13 +82,12 @@ export async function describeStreams<T>(
   // A leaf node has a JetStream of its own, so it would list other streams.
   const client = await lab.connect(sites ? regionNodes(sites) : nodes.map(({ name }) => name));
   const manager = await jetstreamManager(client);
-  // Retries until the stream list is complete. Right after a start, the list leaves out streams whose leader does not
-  // respond yet, and contains duplicates of other streams.
-  const streams = await until('every stream answers', async () => {
-    const listed = new Map<string, StreamInfo>();
-    for await (const info of manager.streams.list()) listed.set(info.config.name, info);
-    if (listed.size < count) throw new Error(`only ${[...listed.keys()].join(', ')}`);
-    return [...listed.values()];
+  // Right after a start, a list leaves out what has no leader yet, has others twice, or has the view of a follower.
+  const streams = await until('every stream and consumer has a leader', async () => {
+    const listed = await withLeaders(manager.streams.list(), count, ({ config }) => config.name);
+    const consumersOf = ({ config, state }: StreamInfo) =>
+      withLeaders(manager.consumers.list(config.name), state.consumer_count, ({ name }) => name);
+    return Promise.all(listed.map(async (info) => ({ ...info, consumers: await consumersOf(info) })));
   });
   const found: Record<string, T> = {};
   for (const info of streams) {
@@ -98,12 +97,22 @@ export async function describeStreams<T>(
       const message = await manager.streams.getMessage(config.name, { seq });
       if (message !== null) hash.update(headOf(message)).update(message.data).update('\n');
     }
-    const consumers: ConsumerInfo[] = [];
-    for await (const info of manager.consumers.list(config.name)) consumers.push(info);
-    found[config.name] = describe({ ...info, sha256: hash.digest('hex'), consumers });
+    found[config.name] = describe({ ...info, sha256: hash.digest('hex') });
   }
   await client.close();
   return found;
+}
+
+/** @throws Error if fewer than `count` items have a leader */
+async function withLeaders<T extends StreamInfo | ConsumerInfo>(
+  list: AsyncIterable<T>,
+  count: number,
+  nameOf: (info: T) => string,
+): Promise<T[]> {
+  const led = new Map<string, T>();
+  for await (const info of list) if (info.cluster === undefined || info.cluster.leader) led.set(nameOf(info), info);
+  if (led.size < count) throw new Error(`only ${[...led.keys()].join(', ')}`);
+  return [...led.values()];
 }
 
 function headOf(message: StoredMsg): string {

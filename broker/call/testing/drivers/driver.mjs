@@ -34,7 +34,8 @@ const COMMANDS = {
   async fetch(answers) {
     const handled = [];
     for await (const message of await consumer.fetch({ max_messages: answers.length, expires: 1_000 })) {
-      const answer = answers[handled.length];
+      // After a reconnect the client pulls again, and so can get more messages than it has asked for.
+      const answer = answers[handled.length] ?? 'a';
       if (answer === 'p') message.working();
       if (answer === 'n') message.nak();
       else if (answer === 't') message.term();
