@@ -1,11 +1,14 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'electron-vite';
 import type { Plugin, Rolldown } from 'vite';
 import { inlineContractNames } from './scripts/inline-contract-names.ts';
 import { recordBuild, withImports } from './scripts/launch/build-record.ts';
 import { bundleHosts } from './scripts/launch/bundle-hosts.ts';
+
+const WITHOUT_DOM = 'decode-named-character-reference';
 
 /**
  * Keeps asset paths absolute. electron-vite makes them relative, for pages that are opened as files, but then a reload
@@ -176,6 +179,8 @@ export default defineConfig({
   },
   renderer: {
     root: 'src-renderer',
+    // The Markdown parser runs in a worker. The browser build of this package needs a `document`.
+    resolve: { alias: { [WITHOUT_DOM]: fileURLToPath(import.meta.resolve(WITHOUT_DOM)) } },
     plugins: [react(), inlineContractNames, pagesAtRoot, fontLicenses, record.end],
     build: {
       outDir: 'out/renderer',

@@ -174,7 +174,7 @@ test('the user says what the columns of a table have, and the next file of this 
   await expect(dialog).toContainText('Say which column has the subjects');
   await dialog.getByRole('button', { name: /What has/ }).click();
   await page.getByRole('option', { name: 'Subject', exact: true }).click();
-  await expect(dialog.getByRole('heading', { name: '2 subjects' })).toBeVisible();
+  await expect(dialog.getByText('2 subjects', { exact: true })).toBeVisible();
   await dialog.getByRole('button', { name: /Who has/ }).click();
   await page.getByRole('option', { name: 'Publisher', exact: true }).click();
   await expect(dialog.getByRole('button', { name: /Who has/ })).toContainText('Publisher');
@@ -183,7 +183,7 @@ test('the user says what the columns of a table have, and the next file of this 
 
   await open('Since,What,Who\n2033,OrderLost,shop\n');
 
-  await expect(dialog.getByRole('heading', { name: '1 subject' })).toBeVisible();
+  await expect(dialog.getByText('1 subject', { exact: true })).toBeVisible();
   await expect(dialog.getByRole('button', { name: /Who has/ })).toContainText('Publisher');
 });
 
@@ -205,7 +205,7 @@ test('imports a table, adds pasted subjects with a stream, and shows what an edi
 
   await open('topics.csv', 'Topic;Owner;Partitions\norders/{id}/paid;billing;3\n');
   const dialog = page.getByRole('dialog', { name: 'Import a design' });
-  await expect(dialog.getByRole('heading', { name: '1 subject' })).toBeVisible();
+  await expect(dialog.getByText('1 subject', { exact: true })).toBeVisible();
   const refusal = await page.getByRole('region', { name: 'Notifications' }).boundingBox();
   const button = await dialog.getByRole('button', { name: 'Use it' }).boundingBox();
   expect(refusal!.y + refusal!.height).toBeLessThan(button!.y);

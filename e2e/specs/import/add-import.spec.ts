@@ -64,3 +64,23 @@ test('a part that is chosen right before Use it counts, and one that fails can b
   await expect(page.getByRole('row', { name: /^mail\.sent/ }).first()).toBeVisible();
   expect(readFileSync(join(lab.workspace, 'designs', 'a.yaml'), 'utf8')).not.toContain('chat.all');
 });
+
+test('a page with a script shows what came and what is missing, and folds the rest away', async ({ app }) => {
+  const { page } = app;
+  await app.ready();
+  await app.open('Designer');
+  const script = 'nats stream add ORDERS --subjects "orders.>" --defaults\nnats stream add $NAME --subjects a';
+  const text = `# Orders &amp; more\n\n\`\`\`sh\n${script}\n\`\`\`\n`;
+  const chooser = page.waitForEvent('filechooser');
+
+  await page.getByRole('button', { name: 'Open file' }).click();
+  await (await chooser).setFiles({ name: 'README.md', mimeType: 'text/plain', buffer: Buffer.from(text) });
+
+  const dialog = page.getByRole('dialog', { name: 'Import a design' });
+  await expect(dialog.getByText('1 stream, 1 subject')).toBeVisible();
+  await expect(dialog.getByText(/^Left out, line 5: nats stream add \$NAME/)).toBeVisible();
+  await expect(dialog.getByText(/^Changed, line 4: allow_direct/)).toBeHidden();
+  await dialog.getByText('2 minor remarks').click();
+  await expect(dialog.getByText(/^Changed, line 4: allow_direct/)).toBeVisible();
+  await meetsAA(page, 'the account of an import');
+});

@@ -38,6 +38,13 @@ const reworded = (name: string, was: string, now: string): Correction => ({
   reason: REWORDED,
 });
 
+const shortAccount = (was: string, now: string): Correction => ({
+  file: 'src-main/features/design/cli/design.server.test.ts',
+  was,
+  now,
+  reason: 'An import prints what came and what is missing. Its minor remarks are behind --explain.',
+});
+
 /** Every difference between the release and the present build that its tests see. Any other is a break: mend it. */
 export const CORRECTED: readonly Correction[] = [
   {
@@ -59,6 +66,9 @@ export const CORRECTED: readonly Correction[] = [
   },
   reworded('remedies', 'went without a delivery to this consumer', 'went without a delivery to w'),
   reworded('remedies', 'w is paused for', 'Somebody paused SHORT/w until'),
+  shortAccount('Spreadsheet: 1 item taken.', 'Spreadsheet: 1 subject.'),
+  shortAccount('JetStream configurations: 2 items taken.', 'JetStream configurations: 1 stream, 1 subject.'),
+  shortAccount('/left out .*state/', '/--explain shows 1 minor remark/'),
 ];
 
 /** Races in the release's own tests, which fail on any build now and then. These changes touch no assertion. */

@@ -1,12 +1,12 @@
 import { useMemo, useState } from 'react';
 import { toErrorData } from '#domain/to-error-data.ts';
-import type { Design } from '#features/design/model/document.ts';
 import { columnKey, type ChosenColumns } from '#features/import/model/formats/table/column-uses.ts';
 import { isNothing, type ImportedDesign } from '#features/import/model/imported-design.ts';
 import { IMPORTS } from '#features/import/model/imports.ts';
 import { mergeImport } from '#features/import/model/merge/merge-import.ts';
 import { proposePlaceholders, withPlaceholders } from '#features/import/model/merge/placeholders.ts';
-import { accountOf, countAccount, describeEntry, hasGaps } from '#features/import/model/remarks/account.ts';
+import { describeRemark } from '#features/import/model/remarks/account.ts';
+import { countRest, shortAccount } from '#features/import/model/remarks/short-account.ts';
 import { newDesign } from '#renderer/features/design/document/design-files.ts';
 import { useDesign } from '#renderer/features/design/document/design-state.ts';
 import type { HostClient } from '#renderer/host/index.ts';
@@ -36,6 +36,7 @@ interface ImportDialogProps {
 }
 
 const ALL = '';
+const MAX_ON_ADDING = 6;
 
 /** Previews what Jetlab would import from a file or a text. Creates nothing until the user accepts it. */
 export function ImportDialog({ host, onClose, given: first }: ImportDialogProps) {
@@ -66,7 +67,7 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
     () => openDesign && imported && mergeImport(openDesign, imported, 'The design'),
     [openDesign, imported],
   );
-  const onAdding = merge?.remarks.map(describeEntry) ?? [];
+  const onAdding = merge?.remarks.map(describeRemark) ?? [];
   const isEmpty = isOutdated || imported === null || isNothing(imported);
   const title = name ?? design?.name ?? '';
   // The chosen part stays in the list if it cannot be imported, so that the user can go back.
@@ -174,14 +175,10 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
             <Account imported={imported} />
             {onAdding.length > 0 && (
               <Note kind="late" title={`If you add it to ${open}`}>
-                <Remarks remarks={onAdding} />
+                <Remarks shown={onAdding.slice(0, MAX_ON_ADDING)} folded={onAdding.slice(MAX_ON_ADDING)} />
               </Note>
             )}
-            <ImportedLines
-              title={`${sumsOf(design)} · ${imported.kind}`}
-              lines={imported.lines}
-              remarks={imported.remarks}
-            />
+            <ImportedLines title={imported.kind} lines={imported.lines} remarks={imported.remarks} />
             {proposals.length > 0 && <ProposedPlaceholders proposals={proposals} taken={taken} onChange={setTaken} />}
             <Field label="Name">{(ids) => <Input {...ids} value={title} onChange={setName} />}</Field>
           </>
@@ -191,22 +188,12 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
   );
 }
 
-/** Lists what the import assumed, left out and changed, most severe first. */
+/** Says what came and what is missing. Defaults and minor guesses are folded away. */
 function Account({ imported }: { imported: ImportedDesign }) {
-  const account = useMemo(() => accountOf(imported), [imported]);
-  const remarks = account.filter(({ kind }) => kind !== 'taken').map(describeEntry);
-  if (remarks.length === 0) return null;
+  const short = useMemo(() => shortAccount(imported), [imported]);
   return (
-    <Note kind={hasGaps(account) ? 'late' : 'plain'} title={countAccount(account)}>
-      <Remarks remarks={remarks} />
+    <Note kind={short.lines.length > 0 ? 'late' : 'plain'} title={short.came}>
+      <Remarks shown={short.lines} folded={[...short.more, ...short.minor]} summary={countRest(short)} />
     </Note>
   );
-}
-
-function sumsOf(design: Design): string {
-  const others = (['streams', 'consumers', 'mappings', 'roles'] as const).flatMap((list) => {
-    const items = design[list].length;
-    return items === 0 ? [] : [counted(items, list.slice(0, -1))];
-  });
-  return [counted(design.subjects.length, 'subject'), ...others].join(', ');
 }

@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { ReadLine } from '#features/import/model/imported-design.ts';
 import type { Remark } from '#features/import/model/remarks/remark.ts';
+import { formatWhy, sentenceOf } from '#features/import/model/remarks/sentence.ts';
 import { SubjectText } from '#renderer/features/design/parts/SubjectText.tsx';
 import { DataTable, type Column } from '#renderer/ui/DataTable.tsx';
 import { count } from '#renderer/ui/figures.ts';
@@ -13,9 +14,9 @@ const ROW = 28;
 const MAX_HEIGHT = 290;
 
 type Shown = 'all' | 'left out' | 'remarks';
-type Row = ReadLine & { key: string };
+type Row = Omit<ReadLine, 'why'> & { why: string; key: string };
 
-const IS: Record<Shown, (line: ReadLine) => boolean> = {
+const IS: Record<Shown, (line: Row) => boolean> = {
   all: () => true,
   'left out': (line) => line.is === 'left out',
   remarks: (line) => line.is !== 'left out' && line.why !== '',
@@ -88,7 +89,7 @@ function rowsOf(lines: readonly ReadLine[], remarks: readonly Remark[]): Row[] {
   return lines.map((line, at) => {
     // A line with several items has its remarks once, beside the first.
     const own = linesByPlace.get(placeOf(line))?.[0] === line ? byPlace.get(placeOf(line)) : undefined;
-    const texts = new Set([line.why, ...(own ?? []).map(({ text }) => text)]);
+    const texts = new Set([formatWhy(line.why), ...(own ?? []).map((one) => sentenceOf(one))]);
     return { ...line, why: [...texts].join(' ').trim(), key: String(at) };
   });
 }

@@ -1,27 +1,30 @@
 import { counted } from '#renderer/ui/figures.ts';
 
-const MAX_REMARKS = 6;
-/**
- * The maximum number of remarks about an import that the dialog lists, including the collapsed ones. Further remarks
- * appear only in the table that shows each line of the imported file.
- */
+/** The dialog lists at most so many folded remarks. The table of the file's lines has the others. */
 const MAX_FOLDED = 500;
 
-/** Lists the first remarks about an import, and the others in a collapsed section. */
-export function Remarks({ remarks }: { remarks: readonly string[] }) {
+interface Props {
+  shown: readonly string[];
+  folded: readonly string[];
+  /** What the folded remarks are called. */
+  summary?: string;
+}
+
+/** Lists remarks about an import, and further ones in a collapsed section. */
+export function Remarks({ shown, folded, summary = counted(folded.length, 'more remark') }: Props) {
   return (
     <>
-      {remarks.slice(0, MAX_REMARKS).map((remark) => (
+      {shown.map((remark) => (
         <p key={remark}>{remark}</p>
       ))}
-      {remarks.length > MAX_REMARKS && (
+      {folded.length > 0 && (
         <details>
-          <summary>{counted(remarks.length - MAX_REMARKS, 'more remark')}</summary>
-          {remarks.slice(MAX_REMARKS, MAX_FOLDED).map((remark) => (
+          <summary>{summary}</summary>
+          {folded.slice(0, MAX_FOLDED).map((remark) => (
             <p key={remark}>{remark}</p>
           ))}
-          {remarks.length > MAX_FOLDED && (
-            <p>The list ends here, without {counted(remarks.length - MAX_FOLDED, 'further remark')}.</p>
+          {folded.length > MAX_FOLDED && (
+            <p>The list ends here, without {counted(folded.length - MAX_FOLDED, 'further remark')}.</p>
           )}
         </details>
       )}

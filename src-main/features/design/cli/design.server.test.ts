@@ -104,9 +104,9 @@ test('imports files of other tools as designs, and refuses a file that is not on
   expect(table).toMatchObject({ code: 0, err: expect.stringContaining('left out the columns Partitions') as string });
   expect(table.out).toContain('name: topics\n');
   expect(table.out).toContain('- subject: orders.paid\n    owner: billing');
-  expect(spread).toMatchObject({ code: 0, err: 'Spreadsheet: 1 item taken.\n' });
+  expect(spread).toMatchObject({ code: 0, err: 'Spreadsheet: 1 subject.\n' });
   expect(spread.out).toContain('- subject: orders.paid\n    owner: billing');
-  expect(streams).toMatchObject({ code: 0, err: 'JetStream configurations: 2 items taken.\n' });
+  expect(streams).toMatchObject({ code: 0, err: 'JetStream configurations: 1 stream, 1 subject.\n' });
   expect(readFileSync(out, 'utf8')).toContain('- name: ORDERS');
   expect(prose).toMatchObject({ code: 1, out: '' });
   expect(prose.err).toContain('notes.txt. Jetlab finds nothing to import in it. It reads AsyncAPI');
@@ -217,7 +217,7 @@ test('a design is compared with the lab and applied', async () => {
   const info = join(lab.workspace, 'info.json');
   writeFileSync(info, (await lab.run('stream', 'info', 'ORDERS', '--json')).out);
   const imported = await lab.run('design', 'import', info, '--out', join(lab.workspace, 'imported.yaml'));
-  expect(imported).toMatchObject({ code: 0, err: expect.stringMatching(/left out .*state/) as string });
+  expect(imported).toMatchObject({ code: 0, err: expect.stringMatching(/--explain shows 1 minor remark/) as string });
   expect(await lab.run('design', 'diff', join(lab.workspace, 'imported.yaml'))).toMatchObject({ code: 0 });
 
   const other = join(lab.workspace, 'other.yaml');

@@ -2,7 +2,24 @@ import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import type { ImportedDesign } from '../model/imported-design.ts';
 import type { PlaceholderProposal } from '../model/merge/placeholders.ts';
-import { accountOf, countAccount, describeEntry } from '../model/remarks/account.ts';
+import { accountOf, countAccount, describeEntry, wordedLines } from '../model/remarks/account.ts';
+import { countRest, shortAccount } from '../model/remarks/short-account.ts';
+
+/** Formats the account of `jetlab design import`: what came, what is missing, and how to see the rest. */
+export function accountLines(imported: ImportedDesign, proposals: readonly PlaceholderProposal[]): string[] {
+  const short = shortAccount(imported);
+  const rest = countRest(short);
+  const last = [
+    ...proposals
+      .slice(0, 1)
+      .map(
+        ({ values, placeholder }) =>
+          `${values.slice(0, 2).join(' and ')} look like values of {${placeholder.name}}: add --placeholders.`,
+      ),
+    ...(rest === '' ? [] : [`--explain shows ${rest}.`]),
+  ];
+  return [`${imported.kind}: ${short.came}.`, ...short.lines, ...(last.length === 0 ? [] : [last.join(' ')])];
+}
 
 /** Formats the output of `jetlab design import --explain`. */
 export function importLines(
@@ -11,7 +28,7 @@ export function importLines(
   style: Style,
 ): string[] {
   const hasParts = lines.some((line) => line.part !== '');
-  const rows = lines.map(({ part, line, found, is, became, why }) => [
+  const rows = wordedLines(lines).map(({ part, line, found, is, became, why }) => [
     ...(hasParts ? [part] : []),
     line === null ? '' : String(line),
     found,

@@ -7,9 +7,11 @@ import { printDesign } from '#features/design/model/text/print.ts';
 import { importError } from '../model/errors.ts';
 import { isNothing, leftOutText } from '../model/imported-design.ts';
 import { IMPORTS } from '../model/imports.ts';
-import { accountOf, countAccount, describeEntry, firstOfEachKind, hasGaps, notesOf } from '../model/remarks/account.ts';
-import { assumed, leftOut } from '../model/remarks/remark.ts';
-import { importLines } from './format-import.ts';
+import { accountOf, hasGaps, notesOf, wordedLines } from '../model/remarks/account.ts';
+import { remark } from '../model/remarks/remark.ts';
+import { wordingOf } from '../model/remarks/sentence.ts';
+import { isShown } from '../model/remarks/short-account.ts';
+import { accountLines, importLines } from './format-import.ts';
 import { readGivenFiles } from './given-files.ts';
 
 interface ImportOptions {
@@ -21,13 +23,8 @@ interface ImportOptions {
   strict?: boolean;
 }
 
-/** The maximum number of remarks about individual input lines to print. `--explain` prints all of them. */
-const MAX_REMARKS = 20;
-
-const EARLIER_OUTPUT =
-  'Jetlab reads this file too, and then replaces it, so its items stay. For a fresh import, move it away.';
-
-const moreRemarks = (count: number): string => `These are ${MAX_REMARKS} of ${count} remarks. Show all with --explain.`;
+/** The maximum number of reasons in the refusal of a file from which nothing comes. */
+const MAX_REASONS = 20;
 
 /** Adds the command `jetlab design import`. */
 export function addImportCommand(design: Command, cli: () => Cli): void {
@@ -38,7 +35,7 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
     .option('--part <name>', 'take one account, sheet or file alone')
     .option('--columns <uses>', "what columns of a table have, such as 'Event=subject,Team=ignore'")
     .option('--placeholders', 'use the placeholders that Jetlab proposes for values such as order-4711')
-    .option('--explain', 'show what each line became, and write no design')
+    .option('--explain', 'show what each line became and all remarks, and write no design')
     .option('--strict', 'end with 10 if anything was assumed or left out; the design is still written')
     .action(async (file: string, options: ImportOptions) => {
       // Imported lazily, because these modules load the readers of all file formats.
@@ -62,35 +59,35 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
       const imported = withPlaceholders(read, used);
       const titles = new Set(imported.columns?.map(({ title }) => columnKey(title)));
       for (const title of Object.keys(columns).filter((chosen) => !titles.has(chosen)))
-        imported.remarks.push(leftOut(`--columns names “${title}”, but Jetlab has read no such column.`));
+        imported.remarks.push(remark('unread-column', null, { title }));
       const earlier = files.find(({ path }) => options.out && resolve(file, path) === resolve(options.out));
       if (earlier && !earlier.skipped && options.part === undefined && options.explain !== true)
-        imported.remarks.push({ ...assumed(EARLIER_OUTPUT), part: earlier.path });
+        imported.remarks.push({ ...remark('earlier-output', null), part: earlier.path });
       const account = accountOf(imported);
       if (options.strict === true && hasGaps(account)) process.exitCode = EXIT.fail;
       if (options.explain === true) {
         if (options.out !== undefined) cli().out.remark(`With --explain, Jetlab does not write ${options.out}.`);
-        const explained = { ...imported, design: undefined, remarks: undefined, notes: notesOf(imported) };
+        const explained = {
+          ...imported,
+          design: undefined,
+          remarks: undefined,
+          lines: wordedLines(imported.lines),
+          notes: notesOf(imported),
+        };
         cli().out.answer({ ...explained, account, proposals }, (style) => importLines(imported, unused, style));
         return;
       }
       const dropped = imported.lines.filter((line) => line.is === 'left out').map(leftOutText);
       const notes = [...notesOf(imported), ...dropped];
       if (isNothing(imported)) {
-        const reasons = [...new Set([...dropped, ...notesOf(imported)])];
-        const more = reasons.length > MAX_REMARKS ? [moreRemarks(reasons.length)] : [];
-        const reason = [...reasons.slice(0, MAX_REMARKS), ...more].join('\n');
+        const grave = imported.remarks.filter((one) => isShown(wordingOf(one).gravity));
+        const reasons = [...new Set([...dropped, ...notesOf(grave.length > 0 ? { remarks: grave } : imported)])];
+        const more = reasons.length > MAX_REASONS ? [`--explain shows all ${reasons.length} reasons.`] : [];
+        const reason = [...reasons.slice(0, MAX_REASONS), ...more].join('\n');
         throw importError('design-not-imported', { name: file, reason });
       }
       const planned = imported.design;
-      const remarks = account.filter(({ kind }) => kind !== 'taken');
-      cli().out.remark(`${imported.kind}: ${countAccount(account)}.`);
-      for (const entry of firstOfEachKind(remarks, MAX_REMARKS)) cli().out.remark(describeEntry(entry));
-      if (remarks.length > MAX_REMARKS) cli().out.remark(moreRemarks(remarks.length));
-      for (const { values, placeholder } of unused)
-        cli().out.remark(
-          `${values.slice(0, 2).join(' and ')} look like values of {${placeholder.name}}. Use --placeholders to replace them.`,
-        );
+      for (const line of accountLines(imported, unused)) cli().out.remark(line);
       putText(cli(), printDesign(planned), options.out, { subjects: planned.subjects.length, notes, account });
     });
 }

@@ -9,9 +9,8 @@ import {
 import { conflictingFields, doubtsOfRate, joinSubject } from '#features/design/model/edit/join-subject.ts';
 import { placeholderNames } from '#features/design/model/tokens.ts';
 import { designOf, type ImportedDesign, type ReadLine } from './imported-design.ts';
-import { droppedSlashes } from './remarks/dropped-slashes.ts';
 import { BARE_VARIABLE } from './remarks/open-variables.ts';
-import { assumed, changed, leftOut, type Remark } from './remarks/remark.ts';
+import { placed, reason, remark, type Reason, type Remark } from './remarks/remark.ts';
 import { unnamedLines } from './remarks/unnamed-lines.ts';
 import { assumedPlaceholders, doubtOfSubject, isPurpose } from './values/plain-names.ts';
 import { readName, withoutPlaceholders } from './values/read-name.ts';
@@ -22,10 +21,11 @@ const WITH_DEFAULT = /\$\{([\w.-]+):-?([^{}\s$?][^{}\s$]*)\}/g;
 /** Matches a name of several tokens at the start of a purpose, or after a sign or a word that continues a list. */
 const FURTHER_NAME =
   /(?:^|[,;|/&(>→↔←]|<-|\b(?:and|or|on|to|via)\s)[\s*`]*(?!e\.g\b|i\.e\b)([a-z][\w-]*(?:\.[\w*>{}-]+)+)/i;
-const MAX_NAMED = 5;
+const MAX_GROUPS = 20;
 
 /** Names that share one remark. The remark has the line of the first name. */
 interface Group {
+  code: 'untitled-subjects' | 'rewritten-names' | 'dropped-slashes';
   part: string;
   line: number | null;
   last: number | null;
@@ -43,8 +43,7 @@ export class Found {
   readonly remarks: Remark[] = [];
   readonly #subjects = new Map<string, PlannedSubject>();
   readonly #placeholders = new Map<string, Placeholder>();
-  readonly #guessed: Group[] = [];
-  readonly #rewritten: Group[] = [];
+  readonly #groups: Group[] = [];
   /** The sheet or file that is being read. */
   part = '';
 
@@ -57,48 +56,38 @@ export class Found {
    * Adds the subject for a topic or subject name from the file. If the name occurs again, the new facts are added to
    * the same subject.
    *
-   * @param why a remark for the user about this subject
+   * @param why what the subject lacks of its entry
    */
-  subject(name: string, line: number | null, facts: Partial<PlannedSubject> = {}, why = ''): void {
+  subject(name: string, line: number | null, facts: Partial<PlannedSubject> = {}, why: readonly Reason[] = []): void {
     const withDefaults = name.replaceAll(WITH_DEFAULT, (_, variable: string, value: string) => {
-      this.remarks.push(assumed(`${variable} has its default, ${value}.`, line));
+      this.remarks.push(remark('variable-default', line, { variable, value }));
       return value;
     });
     const { subject, placeholders, lost, doubts, hasEmptyToken } = readName(withDefaults);
-    if (HTTP_ROUTE.test(name)) return this.leftOut(name, line, 'It looks like an HTTP route.');
-    if (subject === '') return this.leftOut(name, line, 'It names no subject.');
-    if (subject === '>')
-      return this.leftOut(
-        name,
-        line,
-        lost === ''
-          ? 'It stands for every subject.'
-          : 'In NATS, no subject can begin with a wildcard for several tokens.',
-      );
-    if (/^\/?\$SYS\//.test(name)) return this.leftOut(name, line, 'The broker publishes it.');
-    if (/^__(?:consumer_offsets|transaction_state|share_group_state)$/.test(name))
-      return this.leftOut(name, line, 'Kafka keeps its own state in it.');
+    const refusal = whyNoSubject(name, subject, lost.length > 0);
+    if (refusal !== null) return this.leftOut(name, line, refusal);
     for (const [variable] of subject.matchAll(BARE_VARIABLE))
-      this.remarks.push(assumed(`${variable} looks like a variable. The design has it as written.`, line));
-    this.remarks.push(...doubts.map((doubt) => assumed(doubt, line)));
-    // A name that loses a part gets a separate remark.
-    if (withDefaults.trim() !== subject && lost === '' && !hasEmptyToken)
-      this.#add(this.#rewritten, `${name} as ${subject}`, line);
+      this.remarks.push(remark('looks-like-variable', line, { variable }));
+    this.remarks.push(...doubts.map((doubt) => placed(doubt, line)));
+    // A name that loses a part has a reason of its own.
+    if (hasEmptyToken) this.#add('dropped-slashes', `${name} as ${subject}`, line);
+    else if (withDefaults.trim() !== subject && lost.length === 0)
+      this.#add('rewritten-names', `${name} as ${subject}`, line);
     const known = this.#subjects.get(subject);
     this.#subjects.set(subject, known === undefined ? { ...facts, subject } : joinSubject(known, facts));
-    if (known) this.remarks.push(...doubtsOfRate(known, facts).map((doubt) => assumed(doubt, line)));
+    if (known)
+      this.remarks.push(...doubtsOfRate(known, facts).map((doubt) => remark('doubtful-rate', line, { doubt })));
     const used = new Set(placeholderNames(subject));
     for (const placeholder of placeholders) if (used.has(placeholder.name)) this.#addPlaceholder(placeholder, line);
-    const [again = '', dropped = ''] =
-      known === undefined || isOnlyServices(facts) ? [] : ['The same subject again.', lostFacts(known, facts)];
+    const again =
+      known === undefined || isOnlyServices(facts) ? [] : [reason('same-subject'), ...lostFacts(known, facts)];
     this.lines.push({
       part: this.part,
       line,
       found: name,
       is: 'subject',
       became: subject,
-      why: [why, lost, again, dropped].filter(Boolean).join(' '),
-      ...(why + dropped === '' && lost + again !== '' && { whyIs: 'changed' }),
+      why: [...why, ...lost, ...again],
     });
   }
 
@@ -106,20 +95,18 @@ export class Found {
     const known = this.#placeholders.get(placeholder.name);
     if (known === undefined) this.#placeholders.set(placeholder.name, placeholder);
     else if (JSON.stringify(known) !== JSON.stringify(placeholder))
-      this.remarks.push(leftOut(`{${known.name}} has the values of an earlier placeholder of that name.`, line));
+      this.remarks.push(remark('other-placeholder', line, { placeholder: `{${known.name}}` }));
   }
 
   /** Like `subject`, for a name from free text. A name that does not look like a subject is reported as assumed. */
-  written(name: string, line: number, facts: Partial<PlannedSubject> = {}, why = ''): void {
-    if (/^https?:\/\//i.test(name)) return this.leftOut(name, line, 'It is an address on the web.');
+  written(name: string, line: number, facts: Partial<PlannedSubject> = {}, why: readonly Reason[] = []): void {
+    if (/^https?:\/\//i.test(name)) return this.leftOut(name, line, reason('web-address'));
     this.subject(name, line, facts, why);
     const added = this.lines.at(-1);
     if (added?.is !== 'subject') return;
     this.remarks.push(...doubtOfSubject(name, added.became, line), ...assumedPlaceholders(name, line));
     if (/^[^/]+\.[^/]+\/./.test(withoutPlaceholders(name)))
-      this.remarks.push(
-        assumed(`Jetlab takes the / in ${name} as a separator of tokens. It can also list several names.`, line),
-      );
+      this.remarks.push(remark('slash-as-separator', line, { name }));
   }
 
   /**
@@ -127,56 +114,39 @@ export class Found {
    * says that it is one.
    */
   guessed(added = this.lines.at(-1)): void {
-    if (added?.is === 'subject') this.#add(this.#guessed, added.found, added.line);
+    if (added?.is === 'subject') this.#add('untitled-subjects', added.found, added.line);
   }
 
   /** Adds a name to the last group, or starts a new group after a gap of a few lines. */
-  #add(groups: Group[], name: string, line: number | null): void {
-    const group = groups.at(-1);
-    if (group?.part === this.part && ((line ?? 0) - (group.last ?? 0) <= 3 || groups.length >= 20)) {
+  #add(code: Group['code'], name: string, line: number | null): void {
+    const group = this.#groups.findLast((one) => one.code === code);
+    if (group?.part === this.part && ((line ?? 0) - (group.last ?? 0) <= 3 || this.#groups.length >= MAX_GROUPS)) {
       group.names.add(name);
       group.last = line;
-    } else groups.push({ part: this.part, line, last: line, names: new Set([name]) });
+    } else this.#groups.push({ code, part: this.part, line, last: line, names: new Set([name]) });
   }
 
   /** The remarks on the names that were guessed or rewritten, one for each group. */
   get nameRemarks(): Remark[] {
-    const listed = ({ names }: Group): string =>
-      [...names].slice(0, MAX_NAMED).join(', ') + (names.size > MAX_NAMED ? ` and ${names.size - MAX_NAMED} more` : '');
-    return [
-      ...this.#guessed.map((group) => ({
-        ...assumed(
-          `Jetlab does not know from a title or key that these are subjects. It takes them as such: ${listed(group)}.`,
-          group.line,
-        ),
-        part: group.part,
-      })),
-      ...this.#rewritten.map((group) => ({
-        ...changed(`The design has ${listed(group)}.`, group.line),
-        part: group.part,
-      })),
-      ...droppedSlashes(this.lines.filter(({ is }) => is === 'subject')),
-    ];
+    return this.#groups.map(({ code, part, line, names }) => ({ ...remark(code, line, { names: [...names] }), part }));
   }
 
   /** Like `written`, for a name in a list. The words after it become its purpose, unless they look like more names. */
-  listed(name: string, line: number, words: string, why = ''): void {
-    if (!isPurpose(words))
-      this.written(name, line, {}, `Left out: “${words}”, which may be another name. ${why}`.trim());
+  listed(name: string, line: number, words: string, why: readonly Reason[] = []): void {
+    if (!isPurpose(words)) this.written(name, line, {}, [reason('possible-name', { words }), ...why]);
     else this.written(name, line, words === '' ? {} : { purpose: words }, why);
     const further = this.lines.at(-1)?.is === 'subject' && isPurpose(words) ? FURTHER_NAME.exec(words)?.[1] : undefined;
-    if (further !== undefined)
-      this.remarks.push(assumed(`Jetlab takes ${further} as a part of the purpose of ${name}.`, line));
+    if (further !== undefined) this.remarks.push(remark('name-in-purpose', line, { further, name }));
   }
 
-  leftOut(name: string, line: number | null, why: string, count = 1): void {
+  leftOut(name: string, line: number | null, why: Reason | readonly Reason[], count = 1): void {
     this.lines.push({
       part: this.part,
       line,
       found: name,
       is: 'left out',
       became: '',
-      why,
+      why: [why].flat(),
       ...(count > 1 && { count }),
     });
   }
@@ -186,8 +156,7 @@ export class Found {
    * imported.
    */
   addUnnamedLines(text: string, taken: readonly number[] = []): void {
-    const remark = unnamedLines(text, this.lines, taken);
-    if (remark !== null) this.remarks.push(leftOut(remark));
+    this.remarks.push(...unnamedLines(text, this.lines, taken));
   }
 
   /**
@@ -234,7 +203,14 @@ function isOnlyServices(facts: Partial<PlannedSubject>): boolean {
  * Describes the properties that are dropped when a file mentions a subject again: those in `facts` that contradict the
  * values in `known`.
  */
-function lostFacts(known: PlannedSubject, facts: Partial<PlannedSubject>): string {
-  const lost = conflictingFields(known, facts).map((field) => `${field} ${String(facts[field])}`);
-  return lost.length === 0 ? '' : `Left out: ${lost.join(', ')}.`;
+function lostFacts(known: PlannedSubject, facts: Partial<PlannedSubject>): Reason[] {
+  return conflictingFields(known, facts).map((field) => reason('other-value', { field, value: String(facts[field]) }));
+}
+
+function whyNoSubject(name: string, subject: string, isCut: boolean): Reason | null {
+  if (HTTP_ROUTE.test(name)) return reason('http-route');
+  if (subject === '') return reason('no-subject');
+  if (subject === '>') return reason(isCut ? 'leading-wildcard' : 'every-subject');
+  if (/^\/?\$SYS\//.test(name)) return reason('of-broker');
+  return /^__(?:consumer_offsets|transaction_state|share_group_state)$/.test(name) ? reason('of-kafka') : null;
 }

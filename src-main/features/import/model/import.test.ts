@@ -5,13 +5,12 @@ import { parseDesign } from '#features/design/model/text/parse.ts';
 import { printDesign } from '#features/design/model/text/print.ts';
 import { importAsyncApi } from './formats/asyncapi/asyncapi.ts';
 import { subjectsIn } from './formats/list/subject-list.ts';
-import type { ImportedDesign } from './imported-design.ts';
 import { importDesign, isDesignText } from './index.ts';
 import { notesOf } from './remarks/account.ts';
 import { read } from './testing/read-import.ts';
 
 /** What was left out, with the reasons. */
-const leftOut = ({ lines }: ImportedDesign): string[] =>
+const leftOut = ({ lines }: ReturnType<typeof read>): string[] =>
   lines.flatMap((line) => (line.is === 'left out' ? [`${line.line} ${line.found}: ${line.why}`] : []));
 const subjectsOf = (design: Design): string[] => design.subjects.map((subject) => subject.subject);
 
@@ -35,9 +34,9 @@ components:
   );
 
   expect(remarks).toMatchObject([
-    { kind: 'changed', text: 'The slashes in addresses became dots.' },
-    { kind: 'assumed', text: expect.stringContaining('{streetId} can be anything here') },
-    { kind: 'changed', text: expect.stringContaining('without their ids') },
+    { code: 'address-slashes' },
+    { code: 'limited-parameter', about: { name: '{streetId}' } },
+    { code: 'without-ids-and-version' },
   ]);
   expect(design.subjects).toEqual([
     { subject: 'light.{streetId}.measured', purpose: 'How bright it is', subscribers: ['Lamps'], schema: 's' },

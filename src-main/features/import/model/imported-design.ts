@@ -3,7 +3,9 @@ import { consumerFilters, emptyDesign, streamSubjects, type Design } from '#feat
 import { leavesOut } from '#features/design/model/text/read-design.ts';
 import type { ReadColumn } from './formats/table/column-uses.ts';
 import type { KubernetesObject } from './merge/same-objects.ts';
-import type { Remark } from './remarks/remark.ts';
+import type { Remark, Reason } from './remarks/remark.ts';
+import { formatWhy, wordingOf } from './remarks/sentence.ts';
+import { GRAVITIES } from './remarks/wording.ts';
 import type { ImportSource } from './source/source.ts';
 
 export interface ImportedDesign {
@@ -33,14 +35,14 @@ export interface ImportedDesign {
 export function isNothing({ design, lines, remarks, account }: ImportedDesign): boolean {
   const isEmpty =
     account === undefined && !leavesOut(design) && !Object.values(design).some((part) => items(part).length > 0);
-  if (isEmpty && remarks.some(({ kind }) => kind === 'left out')) return true;
+  if (isEmpty && remarks.some((one) => GRAVITIES[wordingOf(one).gravity] === 'left out')) return true;
   return lines.length > 0 && lines.every((line) => line.is === 'left out') && design.subjects.length === 0;
 }
 
 /** A sentence about something that the import left out. */
 export function leftOutText({ part, line, found, why }: ReadLine): string {
   const location = [part === found ? '' : part, line === null ? '' : `line ${line}`].filter(Boolean).join(', ');
-  return `Jetlab left out ${found}${location === '' ? '' : ` (${location})`}. ${why}`;
+  return `Jetlab left out ${found}${location === '' ? '' : ` (${location})`}. ${formatWhy(why)}`;
 }
 
 /** An entry of the file, and the item that it became in the design. */
@@ -55,12 +57,9 @@ export interface ReadLine {
   /** The name of the resulting item in the design; empty if the entry was left out. */
   became: string;
   /** Why the entry was left out, or how it was changed; empty if neither happened. */
-  why: string;
-  /**
-   * How the report classifies `why` if the entry was imported: as an assumption, a change, or a detail that was left
-   * out. The default is `left out`.
-   */
-  whyIs?: Remark['kind'];
+  why: readonly Reason[];
+  /** Set if the tool of the file asks for the settings that this entry lacks. */
+  isPartial?: true;
   /** How many items were left out, if the entry is about several. */
   count?: number;
 }
@@ -75,11 +74,6 @@ export type ImportFormat = (source: ImportSource) => PartialImport | TextProblem
 export interface PartialImport extends Partial<ImportedDesign> {
   kind: string;
   design: Design;
-  /**
-   * Source lines that are already covered by a report entry on another line. For example, the entry for a command
-   * inside a shell function can be on the line that calls the function.
-   */
-  followed?: number[];
   /** Whether the text has the one account that the user has asked for. */
   hasPart?: boolean;
 }

@@ -9,58 +9,78 @@ import { importSubjectTree } from './formats/list/subject-tree.ts';
 import { importMosquitto } from './formats/mosquitto/mosquitto.ts';
 import { importNack } from './formats/nack/nack.ts';
 import { importNamedValues, onlyLeftOut } from './formats/named-values/named-values.ts';
-import { importPage } from './formats/page/page.ts';
-import { importProse } from './formats/page/prose.ts';
+import { importPage, importProse, isPage, missedOnPage } from './formats/page/page.ts';
 import { importPrintedInfo } from './formats/printed-info/printed-info.ts';
 import { importRabbitMq } from './formats/rabbitmq/rabbitmq.ts';
 import { importServerConf } from './formats/server-conf/server-conf.ts';
-import { importCommands, importCommandsInYaml, importScript, onlyUncalled } from './formats/shell/commands.ts';
-import { importSourceCode, onlyLeftOutInCode } from './formats/source-code/source-code.ts';
+import {
+  importScript,
+  importScriptsInYaml,
+  importScriptWithoutTables,
+  importSureScript,
+  isSurelyScript,
+  missingCommands,
+  namingCommands,
+} from './formats/shell/script.ts';
+import { CLIENT_CALL } from './formats/source-code/client-calls.ts';
+import { importSourceCode, isProgram, whyNothingInCode } from './formats/source-code/source-code.ts';
 import type { ChosenColumns, ReadColumn } from './formats/table/column-uses.ts';
 import { importTables, importTitledColumn, plainColumns } from './formats/table/tables.ts';
 import { importTerraform } from './formats/terraform/terraform.ts';
 import { missingPart, type ImportedDesign, type ImportFormat } from './imported-design.ts';
 import { IMPORTS } from './imports.ts';
+import { describeRemark } from './remarks/account.ts';
 import { checkImport } from './remarks/check-import.ts';
-import { unreadDefinitions } from './remarks/unaccounted.ts';
-import { isTemplate, KUSTOMIZE, RENDER } from './source/kubernetes.ts';
+import { assetsNamedIn, missingAssets } from './remarks/named-assets.ts';
+import { isTemplate, RENDER } from './source/kubernetes.ts';
 import { isMakefile, isMarkdown, otherKind, printedReport, terraformAsJson } from './source/other-kinds.ts';
 import { withoutRetracted } from './source/retracted.ts';
 import { ImportSource, type Surroundings } from './source/source.ts';
 
-/**
- * The importers. The first that recognizes the text reads it. To add one, create a file in this folder and list it
- * here.
- */
-const FORMATS: readonly ImportFormat[] = [
-  importPage,
-  importAsyncApiText,
-  importNack,
-  importKafka,
-  importRabbitMq,
-  importConfigs,
-  importProjectStreams,
-  importDesignText,
-  importTerraform,
-  importServerConf,
-  importMosquitto,
-  importPrintedInfo,
-  importCommandsInYaml,
-  importBullets,
-  importNamedValues,
-  importSourceCode,
-  importScript,
+/** The importers that can make something of almost any text. They are not tried on a program that calls a client. */
+const OF_PLAIN_TEXT = [
+  importScriptWithoutTables,
   importTables,
   importProse,
-  importCommands,
+  importScript,
   importSubjectTree,
   importSubjectList,
   importTitledColumn,
   importLooseList,
+].map(
+  (format): ImportFormat =>
+    (source) =>
+      CLIENT_CALL.test(source.text) && isProgram(source) ? null : format(source),
+);
+
+/**
+ * The importers. The first that recognizes the text reads it. Each has its folder in `formats`.
+ */
+const FORMATS: readonly ImportFormat[] = [
+  importPage,
+  importSureScript,
+  importAsyncApiText,
+  namingCommands(importNack),
+  namingCommands(importKafka),
+  importRabbitMq,
+  importConfigs,
+  importProjectStreams,
+  importDesignText,
+  importScriptsInYaml,
+  namingCommands(importTerraform),
+  importServerConf,
+  importMosquitto,
+  importPrintedInfo,
+  importBullets,
+  importNamedValues,
+  importSourceCode,
+  ...OF_PLAIN_TEXT,
 ];
 
 /** The maximum length of a text to import. The YAML parser needs several seconds for a text of this length. */
 const MAX_IMPORTED = 5_000_000;
+
+const MAX_MISSING = 10;
 
 const MAKEFILE = 'It is a Makefile, which Jetlab does not read. Import the commands that make -n TARGET prints.';
 
@@ -103,27 +123,34 @@ export function importDesign(
   for (const format of FORMATS) {
     const read = format(source);
     // A sentence of a page can begin like a configuration, as with the word `accounts`.
-    if (read === null || ('offset' in read && format === importServerConf && isMarkdown(source))) continue;
+    if (read === null || ('offset' in read && (isPage(source) || isSurelyScript(source)))) continue;
     if ('offset' in read) return fault(isMakefile(source) ? MAKEFILE : source.problemAt(read));
-    const { followed: _, hasPart = false, ...result } = read;
+    const { hasPart = false, ...result } = read;
     const { parts = [] } = read;
     if (only !== null && !hasPart) return fault(missingPart(only, parts));
-    const checked = checkImport(read, source, {
-      given: text,
-      isForeign: format !== importDesignText,
-      retracted: retracted.remarks,
-    });
+    // These two read files of any shape.
+    const named = format === importProjectStreams || format === importNamedValues ? assetsNamedIn(source) : [];
+    const checked = checkImport(
+      { ...read, remarks: [...(read.remarks ?? []), ...missingAssets(named, read)] },
+      source,
+      {
+        given: text,
+        isForeign: format !== importDesignText,
+        retracted: retracted.remarks,
+      },
+    );
     return { imported: { ...result, ...checked, parts }, fault: null };
   }
   if (isMakefile(source)) return fault(MAKEFILE);
-  const uncalled = onlyUncalled(source);
-  if (uncalled !== null) return fault(uncalled);
-  const [other, unread] = [otherKind(source), unreadDefinitions(source.text)];
-  if (other !== null) return fault(other === KUSTOMIZE ? other : (unread ?? other));
+  if (isTemplate(source) && /^apiVersion:/m.test(source.text)) return fault(RENDER);
+  const missing = isPage(source) ? missedOnPage(source) : isProgram(source) ? [] : missingCommands(source);
+  if (missing.length > 0) return fault(missing.slice(0, MAX_MISSING).map(describeRemark).join('\n'));
+  const other = otherKind(source) ?? whyNothingInCode(source);
+  if (other !== null) return fault(other);
   const [problem] = source.problems;
-  if (problem && !isMarkdown(source))
-    return fault([source.problemAt(problem), isTemplate(source) ? RENDER : (unread ?? [])].flat().join(' '));
-  const reason = unread ?? onlyLeftOut(source) ?? onlyLeftOutInCode(source);
+  if (problem && !isMarkdown(source) && !isSurelyScript(source))
+    return fault([source.problemAt(problem), isTemplate(source) ? RENDER : []].flat().join(' '));
+  const reason = onlyLeftOut(source);
   if (reason !== null) return fault(reason);
   const unclear = plainColumns(source);
   if (unclear.length > 0) return askForColumns(unclear);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { accountOf, hasGaps } from '#features/import/model/remarks/account.ts';
+import { hasGaps } from '#features/import/model/remarks/account.ts';
 import { read } from '#features/import/model/testing/read-import.ts';
 import { parseDesign } from './parse.ts';
 
@@ -27,7 +27,7 @@ test.each([
   ['a design', DESIGN],
   ['AsyncAPI', ASYNC_API],
 ])('the import of %s names a number that it rounds', (_, text) => {
-  const account = accountOf(read(text));
+  const account = read(text).account;
 
   expect(account.filter(({ kind, line }) => kind === 'assumed' && line === 4)).toMatchObject([
     { line: 4, text: `${ROUNDED}.` },

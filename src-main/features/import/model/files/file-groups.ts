@@ -3,8 +3,7 @@ import { archivedConsumers } from '../formats/backup/backup-archive.ts';
 import { crossFileVariableRemarks, type IncludedText } from '../formats/server-conf/includes.ts';
 import type { ChosenColumns } from '../formats/table/column-uses.ts';
 import { importDesign, type ImportResult } from '../index.ts';
-import { withMovedLines } from '../remarks/format-lines.ts';
-import { assumed, type Remark } from '../remarks/remark.ts';
+import { moved, type Place } from '../remarks/remark.ts';
 import type { Surroundings } from '../source/source.ts';
 import { importFile } from './file.ts';
 import type { GivenFile } from './given-file.ts';
@@ -68,8 +67,7 @@ export async function readGroup(
       text: archives.get(path) ?? fileText(path, bytes ?? new Uint8Array(), Text),
       from: 0,
     }));
-  const { imported, fault } = importDesign(texts.map((text) => text.text).join('\n'), name, null, {}, around);
-  const inItsFile = <T extends Pick<Remark, 'part' | 'line'>>(entry: T): T => {
+  const inItsFile = <T extends Place>(entry: T): T => {
     let { line } = entry;
     for (const { path, text, from } of texts) {
       const own = text.split('\n').length;
@@ -79,18 +77,18 @@ export async function readGroup(
     }
     return entry;
   };
-  const placeOf = (line: number): string => {
+  const nameLine = (line: number): string => {
     const own = inItsFile({ part: '', line });
     return `${own.line} of ${own.part}`;
   };
-  if (fault !== null)
-    return { imported: null, fault: fault.replaceAll(/(?<=\bline )\d+/gi, (line) => placeOf(Number(line))) };
-  const lines = imported.lines.map(inItsFile);
+  const whole = texts.map(({ text }) => text).join('\n');
+  const { imported, fault } = importDesign(whole, name, null, {}, { ...around, nameLine });
+  if (fault !== null) return { imported: null, fault };
   const remarks = [
-    ...imported.remarks
-      .map((remark) => withMovedLines(remark, placeOf))
-      .map((remark) => (remark.line === null ? remark : inItsFile(remark))),
-    ...crossFileVariableRemarks(pieces ?? []).map((text) => assumed(text)),
+    ...imported.remarks.map((one) =>
+      moved(one, ({ part, line }) => (line === null ? { part, line } : inItsFile({ part, line }))),
+    ),
+    ...crossFileVariableRemarks(pieces ?? []),
   ];
-  return { imported: { ...imported, lines, remarks }, fault: null };
+  return { imported: { ...imported, lines: imported.lines.map(inItsFile), remarks }, fault: null };
 }

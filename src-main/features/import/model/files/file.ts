@@ -3,7 +3,7 @@ import { catalogPage, faultOfPage, importCatalog } from '../formats/event-catalo
 import type { ChosenColumns } from '../formats/table/column-uses.ts';
 import { missingPart } from '../imported-design.ts';
 import { importDesign, type ImportResult } from '../index.ts';
-import { assumed, leftOut } from '../remarks/remark.ts';
+import { remark } from '../remarks/remark.ts';
 import { binaryKind, isZip, tooLarge } from '../source/other-kinds.ts';
 import type { Surroundings } from '../source/source.ts';
 import { MAX_BYTES, type GivenFile } from './given-file.ts';
@@ -24,7 +24,7 @@ export async function importFile(
   }
   const binary = binaryKind(bytes);
   if (binary !== null) return { imported: null, fault: binary };
-  const { text, remark } = savedText(path, bytes, Text);
+  const { text, remark: guess } = savedText(path, bytes, Text);
   const page = catalogPage(path, text);
   if (page !== null && only !== null) return { imported: null, fault: missingPart(only, []) };
   if (page !== null)
@@ -32,6 +32,9 @@ export async function importFile(
   const read = importDesign(text, name, only, columns, around);
   const ofPage = /\.mdx?$/.test(path) ? faultOfPage(path, text) : null;
   if (read.imported === null) return ofPage === null ? read : { imported: null, fault: ofPage };
-  const more = [...(remark === null ? [] : [assumed(remark)]), ...(ofPage === null ? [] : [leftOut(ofPage)])];
+  const more = [
+    ...(guess === null ? [] : [remark('encoding', null, { guess })]),
+    ...(ofPage === null ? [] : [remark('file-refused', null, { fault: ofPage })]),
+  ];
   return { ...read, imported: { ...read.imported, remarks: [...read.imported.remarks, ...more] } };
 }

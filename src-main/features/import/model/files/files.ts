@@ -2,17 +2,14 @@ import { savedText, type Decoder } from '#domain/text/file-text.ts';
 import { isDeclaredDesign } from '../formats/design/design-text.ts';
 import type { ChosenColumns } from '../formats/table/column-uses.ts';
 import { importDesign, isDesignText, type ImportResult } from '../index.ts';
+import { reason } from '../remarks/remark.ts';
+import { formatWhy, wordingOf } from '../remarks/sentence.ts';
+import { GRAVITIES } from '../remarks/wording.ts';
 import { binaryKind, isZip } from '../source/other-kinds.ts';
 import { ImportSource } from '../source/source.ts';
 import { importFile } from './file.ts';
 import { importFolder, leftOutLine } from './folder.ts';
 import { MAX_FILES, type GivenFile } from './given-file.ts';
-
-const SKIPPED = {
-  hidden: 'Jetlab reads no hidden files and folders. Import it by itself.',
-  packages: 'Jetlab does not search installed packages. Import their files by themselves.',
-  link: 'Jetlab follows no links in a folder. Import it by itself.',
-};
 
 /**
  * Imports a design from a file of any kind, or from all files of a folder, such as a Terraform module or a backup of
@@ -33,11 +30,16 @@ export async function importFiles(
   if (files.length > MAX_FILES)
     return { imported: null, fault: `The folder has more than ${MAX_FILES} files. Choose a folder in it.` };
   const readable = files.filter(({ skipped }) => skipped === undefined);
-  const skippedLines = files.flatMap(({ path, skipped }) => (skipped ? [leftOutLine(path, SKIPPED[skipped])] : []));
+  const skippedLines = files.flatMap(({ path, skipped }) =>
+    skipped ? [leftOutLine(path, reason(`skipped-${skipped}`))] : [],
+  );
   const [first] = readable;
   if (first === undefined) {
     const [line] = skippedLines;
-    return { imported: null, fault: line ? `${line.found} is left out. ${line.why}` : 'The folder is empty.' };
+    return {
+      imported: null,
+      fault: line ? `${line.found} is left out. ${formatWhy(line.why)}` : 'The folder is empty.',
+    };
   }
   const read = await (readable.length === 1
     ? importFile(first, name, only === first.path ? null : only, Text, columns)
@@ -60,5 +62,5 @@ export function opensAsDesign(files: readonly GivenFile[], Text: Decoder): boole
   if (isDeclaredDesign(new ImportSource(text, ''))) return true;
   const { imported } = importDesign(text, '');
   // The editor itself shows the errors of a design.
-  return imported === null || imported.remarks.every(({ kind }) => kind !== 'assumed');
+  return imported === null || imported.remarks.every((one) => GRAVITIES[wordingOf(one).gravity] !== 'assumed');
 }

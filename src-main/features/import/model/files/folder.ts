@@ -9,13 +9,13 @@ import { missingPart, type ImportedDesign, type ReadLine } from '../imported-des
 import type { ImportResult } from '../index.ts';
 import { mergeImport } from '../merge/merge-import.ts';
 import { replacingObjects } from '../merge/same-objects.ts';
-import { assumed, changed, type Remark } from '../remarks/remark.ts';
+import { moved, reason, remark, type Reason, type Remark } from '../remarks/remark.ts';
+import { formatWhy } from '../remarks/sentence.ts';
 import { groupsOf, OVERRIDE, readArchives, readGroup } from './file-groups.ts';
 import { FolderLinks } from './folder-links.ts';
 import type { GivenFile } from './given-file.ts';
 import { doubtsOfPath } from './path-doubts.ts';
 
-const NOTHING = 'Jetlab finds nothing for a design in it.';
 const MAX_REASONS = 10;
 
 /** Imports several files, and merges their designs in the order of their paths. */
@@ -32,7 +32,7 @@ export async function importFolder(
   const kinds = new Set<string>();
   const understood: ReadColumn[] = [];
   let design: Design = emptyDesign(name);
-  const leftOut = (path: string, why: string): void => void lines.push(leftOutLine(path, why));
+  const leftOut = (path: string, why: Reason): void => void lines.push(leftOutLine(path, why));
   const archives = readArchives(files, Text);
   const included = new Map<string, IncludedText[]>();
   const { pages, others: rest } = catalogIn(files, Text);
@@ -56,20 +56,20 @@ export async function importFolder(
       continue;
     }
     if (/\.tfvars(?:\.json)?$/.test(path)) {
-      leftOut(path, 'Jetlab does not read the values of variables, so the design lacks what depends on them.');
+      leftOut(path, reason('variables-file'));
       continue;
     }
     if (pages.length > 0 && only === null && path.includes('/versioned/')) {
-      leftOut(path, 'It belongs to an earlier version.');
+      leftOut(path, reason('earlier-version'));
       continue;
     }
     const owner = only === null ? schemas.get(path) : undefined;
     if (owner !== undefined) {
-      leftOut(path, `Jetlab does not read the schemaPath of a page, so the design has ${owner} without a payload.`);
+      leftOut(path, reason('schema-file', { owner }));
       continue;
     }
     if (OVERRIDE.test(path)) {
-      leftOut(path, 'Jetlab does not apply overrides, so the design has the values of the other files.');
+      leftOut(path, reason('override-file'));
       continue;
     }
     let read: ImportResult;
@@ -87,28 +87,25 @@ export async function importFolder(
   for (const [at, { path, place, read }] of results.entries()) {
     if (links.usedFiles.has(path)) {
       remarks.push({
-        ...changed('Jetlab reads this file only for the commands whose --config has its name.'),
+        ...remark('config-file', null),
         part: path,
       });
       continue;
     }
     if (read.imported === null) {
-      leftOut(place, read.isUnknown ? NOTHING : read.fault);
+      leftOut(place, read.isUnknown ? reason('nothing-in-file') : reason('file-refused', { fault: read.fault }));
       for (const inner of new Set(included.get(path)?.map((piece) => piece.path)))
-        if (inner !== path) remarks.push({ ...changed(`Jetlab reads this file as a part of ${path}.`), part: inner });
+        if (inner !== path) remarks.push({ ...remark('included-file', null, { file: path }), part: inner });
       continue;
     }
     if (read.imported.kind.startsWith('AsyncAPI')) {
       const title = read.imported.design.name;
       const first = titles.get(title);
       if (first === undefined) titles.set(title, path);
-      else remarks.push({ ...assumed(`${first} has the title ${title} too. Both are one service.`), part: path });
+      else remarks.push({ ...remark('same-title', null, { file: first, title }), part: path });
     }
     const other = results.slice(0, at).find((earlier) => isForOthers(earlier.read, read));
-    if (other !== undefined) {
-      const text = `It names other servers, logins or accounts than ${other.path}. The design has both in one account.`;
-      remarks.push({ ...assumed(text), part: path });
-    }
+    if (other !== undefined) remarks.push({ ...remark('other-connection', null, { file: other.path }), part: path });
     if (only === null) remarks.push(...doubtsOfPath(path, parts));
     parts.push(path);
     kinds.add(read.imported.kind);
@@ -122,14 +119,19 @@ export async function importFolder(
     ];
     // A part can also be a sheet or an account, which several files can have.
     const inFile = (part: string): string => (paths.has(part) ? part : [place, part].filter(Boolean).join(', '));
-    remarks.push(...said.map((remark) => ({ ...remark, part: inFile(remark.part) })));
+    remarks.push(...said.map((one) => moved(one, ({ part, line }) => ({ part: inFile(part), line }))));
     lines.push(...read.imported.lines.map((line) => ({ ...line, part: inFile(line.part) })));
     design = applyChange(design, merge).design;
   }
   if (kinds.size === 0 && only !== null)
-    return { imported: null, fault: lines[0] ? `${only} is left out. ${lines[0].why}` : missingPart(only, parts) };
+    return {
+      imported: null,
+      fault: lines[0] ? `${only} is left out. ${formatWhy(lines[0].why)}` : missingPart(only, parts),
+    };
   if (kinds.size === 0) {
-    const reasons = lines.filter(({ why }) => why !== NOTHING).map(({ found, why }) => `${found}: ${why}`);
+    const reasons = lines
+      .filter(({ why }) => why[0]?.code !== 'nothing-in-file')
+      .map(({ found, why }) => `${found}: ${formatWhy(why)}`);
     const summary = `Jetlab finds nothing for a design in the ${files.length} files.`;
     return { imported: null, fault: [summary, ...reasons.slice(0, MAX_REASONS)].join('\n') };
   }
@@ -167,6 +169,6 @@ function catalogIn(files: readonly GivenFile[], Text: Decoder): { pages: Catalog
 }
 
 /** The entry for a file that is left out whole. */
-export function leftOutLine(path: string, why: string): ReadLine {
-  return { part: path, line: null, found: path, is: 'left out', became: '', why };
+export function leftOutLine(path: string, why: Reason): ReadLine {
+  return { part: path, line: null, found: path, is: 'left out', became: '', why: [why] };
 }

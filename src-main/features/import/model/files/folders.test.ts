@@ -42,7 +42,7 @@ test('a resource with a syntax error is left out', async () => {
 test('a further line is that of its own file', async () => {
   const { account } = await readFolder({ 'a.tf': stream('a', 'name = "A"'), 'b.tf': stream('b', 'name = "B"') });
 
-  expect(account).toContain('Also at line 1 of b.tf.');
+  expect(account).toContain('(also line 1 of b.tf).');
 });
 
 test('a script reads the JSON files of its folder', async () => {
@@ -70,7 +70,9 @@ test('two services of a catalog with one name stay two', async () => {
 test('two names that become one subject are both named', async () => {
   const { account } = await readFolder({ 'a.txt': 'orders/new\norders/paid', 'b.txt': 'orders.new\norders.sent' });
 
-  expect(account).toContain('orders/new (a.txt, line 1) and orders.new (b.txt, line 1) are one subject orders.new');
+  expect(account).toContain(
+    'b.txt, line 1: orders/new (line 1 of a.txt), orders.new (line 1) are one subject orders.new',
+  );
 });
 
 test('a variable that a configuration uses is not called left out', async () => {

@@ -1,4 +1,4 @@
-import { assumed, type Remark } from '../remarks/remark.ts';
+import { remark, type Remark } from '../remarks/remark.ts';
 
 /** Reports what the path of a file says against merging it with the earlier files of its folder. */
 export function doubtsOfPath(path: string, earlier: readonly string[]): Remark[] {
@@ -12,8 +12,7 @@ const LAYERED = /^((?:.*\/)?)(?:docker-)?(compose|values|application)(?:[.-][\w.
 function assumedLayers(path: string, earlier: readonly string[]): Remark[] {
   const familyOf = (one: string): string | undefined => LAYERED.exec(one)?.slice(1).join('');
   const other = earlier.find((one) => familyOf(path) !== undefined && familyOf(one) === familyOf(path));
-  const text = `One of this file and ${other} can override the other. Jetlab does not apply that, and takes both.`;
-  return other === undefined ? [] : [{ ...assumed(text), part: path }];
+  return other === undefined ? [] : [{ ...remark('layered-files', null, { file: other }), part: path }];
 }
 
 /** Matches the name of a backup copy, a sample or a file that is switched off. */
@@ -22,8 +21,7 @@ const UNUSED_FOLDER = /(?:^|\/)_?(?:old|legacy|archived?|deprecated|disabled|obs
 
 /** Says so if the name of a file suggests that it is not in use. */
 function assumedInUse(path: string): Remark[] {
-  const text = 'By its name, this file may not be in use. Jetlab takes it like the others.';
-  return UNUSED_COPY.test(path) || UNUSED_FOLDER.test(path) ? [{ ...assumed(text), part: path }] : [];
+  return UNUSED_COPY.test(path) || UNUSED_FOLDER.test(path) ? [{ ...remark('unused-file', null), part: path }] : [];
 }
 
 /** Matches the usual name of an environment. */
@@ -35,6 +33,5 @@ function assumedEnvironments(path: string, earlier: readonly string[]): Remark[]
   const environmentOf = (one: string) => ENVIRONMENT.exec(one)?.[0].slice(0, 3).toLowerCase();
   const own = environmentOf(path);
   const other = own && earlier.find((one) => (environmentOf(one) ?? own) !== own);
-  const text = `By their names, this file and ${other} may be for different environments. The design has both in one cluster.`;
-  return other ? [{ ...assumed(text), part: path }] : [];
+  return other ? [{ ...remark('other-environment', null, { file: other }), part: path }] : [];
 }

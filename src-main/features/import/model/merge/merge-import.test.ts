@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { applyChange } from '#features/design/model/edit/change.ts';
 import { accountOf } from '#features/design/model/isolation/accounts.ts';
-import { read } from '../testing/read-import.ts';
+import { sentenceOf } from '../remarks/sentence.ts';
+import { importOf } from '../testing/read-import.ts';
 import { mergeImport } from './merge-import.ts';
 
 function merged(first: string, second: string) {
-  const { design } = read(first);
-  const merge = mergeImport(design, read(second), 'The design');
-  return { design: applyChange(design, merge).design, remarks: merge.remarks.map(({ text }) => text) };
+  const { design } = importOf(first);
+  const merge = mergeImport(design, importOf(second), 'The design');
+  return { design: applyChange(design, merge).design, remarks: merge.remarks.map((one) => sentenceOf(one)) };
 }
 
 const ACCOUNTS = 'accounts { A { users: [{ user: a }] }, B { exports: [{ stream: b.c }] } }';

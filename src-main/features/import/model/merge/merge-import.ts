@@ -1,7 +1,7 @@
 import type { Design } from '#features/design/model/document.ts';
 import { mergeDesign, type Merge } from '#features/design/model/edit/merge.ts';
 import { placesIn, type PartialImport, type ReadLine } from '../imported-design.ts';
-import { assumed, leftOut, type Remark } from '../remarks/remark.ts';
+import { remark, type Remark } from '../remarks/remark.ts';
 
 /**
  * Returns the change that adds an import to a design, with remarks on what it does not take and what it assumes.
@@ -18,21 +18,15 @@ export function mergeImport(design: Design, imported: PartialImport, holder: str
   const merge = mergeDesign(design, accounts ? { ...added, accounts } : added);
   const remarks = remarksOf(merge, holder, lines);
   if (account !== undefined && account !== design.name && accounts === undefined)
-    remarks.push(
-      leftOut(`The design lacks the name of the account ${account}. An export names its account after the design.`),
-    );
+    remarks.push(remark('account-name', null, { account }));
   return { ...merge, remarks };
 }
 
 function remarksOf({ conflicts, assumptions }: Merge, holder: string, lines: readonly ReadLine[]): Remark[] {
   const placeOf = placesIn(lines);
   const notTaken = conflicts.map(({ kind, name, fields }) => {
-    const effect = kind === 'schema' ? ' The subjects of both have that schema.' : '';
-    const differ = fields.length === 0 ? 'They differ.' : `They differ in ${fields.join(', ')}.`;
-    return {
-      ...leftOut(`${holder} has the ${kind} ${name} too, and its values stay. ${differ}${effect}`),
-      ...placeOf(kind, name),
-    };
+    const code = kind === 'schema' ? 'merge-schema' : fields.length === 0 ? 'merge-twin' : 'merge-conflict';
+    return { ...remark(code, null, { holder, kind, name, fields }), ...placeOf(kind, name) };
   });
-  return [...assumptions.map((text) => assumed(text)), ...notTaken];
+  return [...assumptions.map((assumption) => remark('merge-assumption', null, { assumption })), ...notTaken];
 }

@@ -2,7 +2,7 @@ import type { PlannedSubject } from '#features/design/model/document.ts';
 import { conflictingFields, joinSubject } from '#features/design/model/edit/join-subject.ts';
 import { differingFields } from '#features/design/model/edit/merge-items.ts';
 import type { ReadLine } from '../imported-design.ts';
-import { assumed, changed, leftOut, type Remark } from '../remarks/remark.ts';
+import { remark, type Remark } from '../remarks/remark.ts';
 
 /**
  * Merges the subjects that one name with placeholders stands for. Their rates add up, and their services are joined.
@@ -22,10 +22,10 @@ export function mergeSubjects(
   const remarks = group.flatMap((own) => {
     const { part = '', line = null } = places.get(own.subject) ?? {};
     const isSummed = own === group[0] && rates.length > 1;
-    const sum = isSummed ? [changed(`${subject} has the sum of ${rates.length} rates.`)] : [];
+    const sum = isSummed ? [remark('summed-rates', null, { subject, count: rates.length })] : [];
     const isAlone = group.length === 1 && own.subject !== subject;
-    const renamed = isAlone ? [changed(`The design has ${own.subject} as ${subject}.`)] : [];
-    return [...differences(own, planned), ...sum, ...renamed].map((remark) => ({ ...remark, part, line }));
+    const renamed = isAlone ? [remark('rewritten-names', null, { names: `${own.subject} as ${subject}` })] : [];
+    return [...differences(own, planned), ...sum, ...renamed].map((one) => ({ ...one, part, line }));
   });
   return { planned, remarks };
 }
@@ -34,13 +34,10 @@ function differences(own: PlannedSubject, merged: PlannedSubject): Remark[] {
   const { rate: sum, ...others } = merged;
   const lost = conflictingFields(own, others);
   const gained = differingFields(own, joinSubject(own, others));
+  const about = { merged: merged.subject, subject: own.subject };
   return [
-    lost.length > 0 ? leftOut(`${merged.subject} does not have the ${lost.join(', ')} of ${own.subject}.`) : [],
-    gained.length > 0
-      ? assumed(`As ${merged.subject}, ${own.subject} also has the ${gained.join(', ')} of others.`)
-      : [],
-    sum !== undefined && own.rate === undefined
-      ? assumed(`${own.subject} has no rate, so it counts as 0 in that of ${merged.subject}.`)
-      : [],
+    lost.length > 0 ? remark('lost-in-placeholder', null, { ...about, fields: lost }) : [],
+    gained.length > 0 ? remark('gained-in-placeholder', null, { ...about, fields: gained }) : [],
+    sum !== undefined && own.rate === undefined ? remark('rate-as-zero', null, about) : [],
   ].flat();
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { emptyDesign, type Design } from '#features/design/model/document.ts';
 import { accountOf, describeEntry } from '../remarks/account.ts';
-import { read } from '../testing/read-import.ts';
+import { importOf } from '../testing/read-import.ts';
 import { proposePlaceholders, withPlaceholders, type PlaceholderProposal } from './placeholders.ts';
 
 const applied = (design: Design, proposals: PlaceholderProposal[]) =>
@@ -39,7 +39,7 @@ test.each([
 });
 
 test('the account says what merged subjects lose and gain', () => {
-  const given = read('Subject,Messages per second,Retention,Owner\no.11.paid,0.1,1d,-\no.12.paid,0.2,30d,sales');
+  const given = importOf('Subject,Messages per second,Retention,Owner\no.11.paid,0.1,1d,-\no.12.paid,0.2,30d,sales');
 
   const imported = withPlaceholders(given, proposePlaceholders(given.design));
 
@@ -56,9 +56,12 @@ test('the account says what merged subjects lose and gain', () => {
 test.each([
   ['Subject,Rate\no.11.paid,5/s\no.12.paid,-', 'Assumed, line 3: o.12.paid has no rate'],
   ['Subject\no.11.paid\no.12.open', 'Changed, line 3: The design has o.12.open as o.{o}.open'],
-  ['Subject,Publishers\no.11.paid,"p1,p2"\no.12.paid,"p2,p1"', 'Changed, line 3: o.11.paid (line 2) and'],
+  [
+    'Subject,Publishers\no.11.paid,"p1,p2"\no.12.paid,"p2,p1"',
+    'Changed, line 3: o.11.paid (line 2), o.12.paid (line 3) are one',
+  ],
 ])('with placeholders, the gravest remarks on %j have %j', (text, remark) => {
-  const given = read(text);
+  const given = importOf(text);
 
   const account = accountOf(withPlaceholders(given, proposePlaceholders(given.design)));
 

@@ -1,4 +1,4 @@
-import { assumed, type Remark } from '../remarks/remark.ts';
+import { remark, type Remark } from '../remarks/remark.ts';
 
 /** A Kubernetes resource of a file. */
 export interface KubernetesObject {
@@ -14,7 +14,5 @@ export function replacingObjects(objects: readonly KubernetesObject[], earlier =
   const first = new Map(earlier.toReversed().map(({ id, creates }) => [id, creates]));
   return objects
     .filter(({ id, creates }) => (first.get(id) ?? creates) !== creates)
-    .map(({ id, line }) =>
-      assumed(`There is another ${id}. Kubernetes keeps one of them, and Jetlab takes both.`, line),
-    );
+    .map(({ id, line }) => remark('same-resource', line, { resource: id }));
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { gapsOf, read } from '../testing/read-import.ts';
-import { accountOf, countAccount, describeEntry } from './account.ts';
+import { countAccount, describeEntry } from './account.ts';
 
 const HOUR = 3_600e9;
 const COMPOSE = 'services:\n  init: { command: nats stream add A --subjects a }\n';
@@ -43,8 +43,11 @@ test.each([
     '| Subject | Consumer |\n|---|---|\n| a.b | billing/shipping |',
     'line 3: Jetlab reads billing/shipping as a service',
   ],
-  [`${COMPOSE}  other: { entrypoint: /setup.sh }`, 'line 3: Jetlab did not read /setup.sh.'],
-  [`${COMPOSE}configs:\n  nats:\n    content: |\n      accounts { APP {} }`, 'a configuration of nats-server.'],
+  [`${COMPOSE}  other: { entrypoint: /setup.sh }`, 'line 3: Jetlab takes no streams or subjects from entrypoint.'],
+  [
+    `${COMPOSE}configs:\n  nats:\n    content: |\n      accounts { APP {} }`,
+    'line 5: Jetlab takes no streams or subjects from content.',
+  ],
   ['const SubjectDone = "orders.%s.done"', 'Assumed, line 1: Jetlab takes orders.*.done'],
   ['{ "name": "A", "subjects": ["a"], "max_msgs": 1234567890123456789 }', 'Assumed, line 1: The number'],
   ['Subject,Rate\na.b,5', 'Assumed, line 2: Rate: Jetlab reads 5 and the like as messages per second.'],
@@ -54,11 +57,10 @@ test.each([
   [`${ASYNCAPI}    parameters: { id: {} }`, 'line 6: The parameter id is no placeholder in the subject'],
   [`${ASYNCAPI.replace('a.b', 'a.{id}')}    parameters: { id: { schema: { type: number } } }`, 'not number'],
   ['mappings { a: [{ destination: b, wieght: 50% }] }', 'mappings.*.wieght'],
-  ['nats stream add A --subjects "$JS.EVENT.>"', 'Assumed, line 1: Jetlab takes $JS.EVENT.> as it is written'],
-  ['Z=\n: "${Z:=b}"\nnats stream add A --subjects "a$Z"', '$Z'],
+  ['nats stream add A --subjects "$JS.EVENT.>"', 'Assumed, line 1: Jetlab takes $JS as it is written'],
   [
     'services:\n  a:\n    command: sh -c "for s in A B; do nats stream add $s; done"',
-    "line 3: Jetlab takes the script's value for $s",
+    'line 3: Jetlab takes $s as it is meant for the container',
   ],
   ['Subject,Size\na.b,5', 'as bytes'],
   [`${ASYNCAPI}components: { messages: { Paid: { name: Paid } } }`, 'components.messages.*.name'],
@@ -88,7 +90,7 @@ test('a wrong cell is one entry', () => {
 });
 
 test('slashes that become dots are a change', () => {
-  const account = accountOf(read(ASYNCAPI.replace('a.b', 'a/b')));
+  const account = read(ASYNCAPI.replace('a.b', 'a/b')).account;
 
   expect(account.map(describeEntry)).toContain('Changed, line 4: The slashes in addresses became dots.');
 });
@@ -119,11 +121,17 @@ test.each([
 });
 
 test.each([
-  ['O=(--replicas 3); O+=(--max-age 1h)\nnats stream add A "${O[@]}"', '${O[@]}'],
-  ['nats stream add A ${KIND:+--storage $KIND}', '${KIND:+--storage $KIND}'],
-  ['X=1; L=(A)\nfor s in "${L[@]}"; do nats stream add $s; done', 'what $s is'],
-])('of %j, %j is named whole', (script, named) => {
-  expect(gapsOf(script)).toContain(named);
+  ['O=(--replicas 3); O+=(--max-age 1h)\nnats stream add A "${O[@]}"', { num_replicas: 3, max_age: HOUR }],
+  ['X=1; L=(A)\nfor s in "${L[@]}"; do nats stream add $s; done', { name: 'A' }],
+  ['Z=\n: "${Z:=b}"\nnats stream add A --subjects "a$Z"', { subjects: ['ab'] }],
+])('%j gives %j, as in bash', (script, stream) => {
+  expect(read(script).design.streams).toMatchObject([stream]);
+});
+
+test('an option that depends on the environment is named by its variable', () => {
+  const { remarks } = read('nats stream add A ${KIND:+--storage $KIND}');
+
+  expect(remarks).toContainEqual(expect.objectContaining({ code: 'empty-default', about: { variable: 'KIND' } }));
 });
 
 test.each([
@@ -149,7 +157,11 @@ test.each(['environment: { AGE: 48h }', 'environment: [AGE=48h]', 'env: [{ name:
     const file = `services:\n  init:\n    ${setting}\n    command: nats stream add A --subjects a --max-age $\${AGE:-1h}`;
 
     expect(read(file).design.streams[0]).not.toHaveProperty('max_age');
-    expect(gapsOf(file)).toMatch(/^Left out, line 4: .*AGE.*\n.*does not fill in AGE .*$/);
+    expect(gapsOf(file)).toMatch(/^Left out, line 4: .*AGE.*$/);
+    // Only a shell fills in a variable of the container.
+    expect(read(`${file.replace('command: ', 'command: sh -c "')}"`).design.streams).toMatchObject([
+      { max_age: 48 * HOUR },
+    ]);
   },
 );
 
@@ -157,7 +169,7 @@ test('a topic that an access list repeats is one item, and is allowed once', () 
   const imported = read('user a\ntopic read a/b\ntopic readwrite a/b');
 
   expect(imported.design.roles[0]?.subscribe).toEqual({ allow: ['a.b'] });
-  expect(countAccount(accountOf(imported))).toMatch(/^2 items taken/);
+  expect(countAccount(imported.account)).toMatch(/^2 items taken/);
 });
 
 test.each([
@@ -170,7 +182,7 @@ test.each([
 test('a single $ in Compose is named at its own line', () => {
   const text = 'services:\n  a:\n    command:\n      - |\n        S=A\n        nats stream add $S --subjects a';
 
-  expect(gapsOf(text)).toContain("line 6: Jetlab takes the script's value for $S");
+  expect(gapsOf(text)).toContain('line 6: Jetlab takes $S as it is meant for the container');
 });
 
 test.each([

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { importFiles } from '../files/files.ts';
 import { importDesign } from '../index.ts';
-import { read } from '../testing/read-import.ts';
-import { accountOf, describeEntry, firstOfEachKind, type AccountEntry } from './account.ts';
+import { importOf, read } from '../testing/read-import.ts';
+import { accountOf, describeEntry, type AccountEntry } from './account.ts';
 
 /** A sample input for each importer. The tests change the values in ⟦brackets⟧, one at a time. */
 const INPUTS: Record<string, string> = {
@@ -114,7 +114,7 @@ function names(account: readonly AccountEntry[], input: string, at: number): boo
 }
 
 test.each(Object.entries(INPUTS))('%s: a changed or removed value changes the design, or is named', (_, input) => {
-  const original = read(fill(input));
+  const original = importOf(fill(input));
   const silent = [...input.matchAll(VALUE)].flatMap(({ 1: value = '', index }) => {
     const other = /^\d/.test(value) ? value.replace(/^\d/, (digit) => String((Number(digit) % 9) + 1)) : `${value}x`;
     return [other, ''].flatMap((by) => {
@@ -131,7 +131,7 @@ test.each(Object.entries(INPUTS))('%s: a changed or removed value changes the de
 });
 
 const remarksOf = (text: string): string[] =>
-  accountOf(read(text)).flatMap((entry) => (entry.kind === 'taken' ? [] : describeEntry(entry)));
+  read(text).account.flatMap((entry) => (entry.kind === 'taken' ? [] : describeEntry(entry)));
 
 describe('a script', () => {
   const add = 'nats stream add A --subjects a --replicas $R';
@@ -139,7 +139,7 @@ describe('a script', () => {
   test.each([
     ['nowhere', ''],
     ['in branches', 'if [ "$ENV" = prod ]; then\n  R=3\nelse\n  R=2\nfi'],
-    ['in one branch', 'R=2\nif true; then R=3; fi'],
+    ['in one branch', 'R=2\nif [ -f big ]; then R=3; fi'],
     ['in a case', 'case $ENV in\n  prod) R=3 ;;\n  *) R=2 ;;\nesac'],
     ['after a test', 'R=2\n[ -n "$PROD" ] && R=3'],
     ['by a command', 'R=$(cat replicas)'],
@@ -159,7 +159,13 @@ describe('a script', () => {
     expect(design.streams.map(({ name }) => name)).toEqual(['s0', 's1', 's2']);
   });
 
-  test.each(['for i in $(ls)', 'for i in $ALL', 'for i in *.json', 'for ((i=0; i<3; i++))', 'while read i'])(
+  test('counts in an arithmetic loop', () => {
+    const { design } = read('for ((i=0; i<3; i++)); do nats stream add "s$i" --subjects "a.$i"; done');
+
+    expect(design.streams.map(({ name }) => name)).toEqual(['s0', 's1', 's2']);
+  });
+
+  test.each(['for i in $(ls)', 'for i in $ALL', 'for i in *.json', 'while read i'])(
     'invents no stream in `%s`',
     (head) => {
       const script = `${head}; do\n  nats stream add "s$i" --subjects a\ndone`;
@@ -225,11 +231,3 @@ test.each(['12000', '1.2E+04', '12k', '~12000', 'about 12,000 msgs'])(
     expect(read(`Subject;Messages per day\na.b;${cell}`).design.subjects[0]?.rate).toBe(0.139);
   },
 );
-
-test('a shortened account shows what is left out, also after many assumptions', () => {
-  const entries = (['assumed', 'left out', 'changed'] as const).flatMap((kind) =>
-    Array.from({ length: 30 }, (_, line) => ({ kind, part: '', line, text: '' })),
-  );
-
-  expect(firstOfEachKind(entries, 20)).toEqual([...entries.slice(0, 15), ...entries.slice(30, 35)]);
-});

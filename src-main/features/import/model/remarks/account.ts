@@ -1,44 +1,85 @@
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { ImportedDesign, ReadLine } from '../imported-design.ts';
-import { rankOf } from './gravity.ts';
-import type { Remark } from './remark.ts';
+import { type Place, type Reason, type Remark, type RemarkCode } from './remark.ts';
+import { formatWhy, sentenceOf, wordingOf } from './sentence.ts';
 import { sharedNames } from './shared-names.ts';
-import { withFieldsJoined } from './unused-fields.ts';
+import { GRAVITIES, type Gravity } from './wording.ts';
 
-/** The kinds of entries in an import's report, in the order in which they are counted. */
+/** The kinds of entries, in the order in which they are counted. */
 const KINDS = ['assumed', 'left out', 'changed', 'taken'] as const;
+const ORDER = Object.keys(GRAVITIES) as Gravity[];
 
-/**
- * One entry of the report on what an import did with its input. "Account" means this report here, not a NATS account.
- */
-export type AccountEntry = Omit<Remark, 'kind' | 'isRepeat'> & { kind: (typeof KINDS)[number] };
+/** One entry of the report on what an import did with its input. "Account" means this report here, not a NATS account. */
+export interface AccountEntry extends Place {
+  kind: (typeof KINDS)[number];
+  /** That of its gravest reason. An item that is taken has none. */
+  code?: RemarkCode;
+  text: string;
+  /** How many streams or consumers it stands for, if it is about several. */
+  count?: number;
+}
 
-/** The report of an import: what was assumed, left out, changed and taken, the most serious first. */
-export function accountOf({ lines, remarks }: Pick<ImportedDesign, 'lines' | 'remarks'>): AccountEntry[] {
-  // List the remarks on imported items before the items that were left out entirely. A setting that is missing from an
-  // imported stream matters more to the user.
+/** An entry before it is worded: a remark, or an item with its reasons. */
+export type Finding = { gravity: Gravity; code: RemarkCode } & ({ remark: Remark } | { item: ReadLine });
+
+type Read = Pick<ImportedDesign, 'lines' | 'remarks'>;
+
+/** What an import has assumed, left out and changed, the gravest first. */
+export function findingsOf({ lines, remarks }: Read): Finding[] {
   const [dropped, kept] = [lines.filter(({ is }) => is === 'left out'), lines.filter(({ is }) => is !== 'left out')];
-  const others = remarks.filter((remark) => !remark.isRepeat);
-  const all = [...kept.flatMap(entriesOf), ...others, ...sharedNames(kept), ...counted(dropped).flatMap(entriesOf)];
-  const unique = new Map(all.map((entry) => [JSON.stringify(entry), entry]));
-  return [...unique.values()].toSorted((a, b) => rankOf(a) - rankOf(b));
+  const others = joined([...remarks.filter(({ isRepeat }) => !isRepeat), ...sharedNames(kept)]);
+  const all = [
+    ...kept.flatMap(findingOf),
+    ...others.map((remark): Finding => ({ gravity: wordingOf(remark).gravity, code: remark.code, remark })),
+    ...counted(dropped).flatMap(findingOf),
+  ];
+  const unique = new Map(all.map((finding) => [JSON.stringify(finding), finding]));
+  return [...unique.values()].toSorted((a, b) => ORDER.indexOf(a.gravity) - ORDER.indexOf(b.gravity));
 }
 
-/** Joins equal lines and counts them. A loop gives such lines if the names of its items cannot be worked out. */
-function counted(dropped: readonly ReadLine[]): ReadLine[] {
-  return [...Map.groupBy(dropped, (line) => JSON.stringify(line)).values()].flatMap(([first, ...more]) =>
-    first && more.length > 0 ? { ...first, count: (first.count ?? 1) * (more.length + 1) } : (first ?? []),
-  );
+/** The whole report of an import: its findings, and then what it has taken. */
+export function accountOf(read: Read): AccountEntry[] {
+  const taken = read.lines
+    .filter(({ is }) => is !== 'left out')
+    .map((item): AccountEntry => ({ kind: 'taken', ...placeOf(item), text: `${item.is} ${item.became}` }));
+  const all = [...findingsOf(read).map((finding) => entryOf(finding)), ...taken];
+  return [...new Map(all.map((entry) => [JSON.stringify(entry), entry])).values()];
 }
 
-function entriesOf({ part, line, found, is, became, why, count, whyIs = 'left out' }: ReadLine): AccountEntry[] {
-  const place = { part: part === found ? '' : part, line };
-  if (is === 'left out') return [{ kind: is, ...place, text: `${found}. ${why}`, ...(count && { count }) }];
-  const taken = { kind: 'taken', ...place, text: `${is} ${became}` } as const;
-  if (why === '') return [taken];
+/** Words a finding, with at most `maxNamed` names of a list. */
+export function entryOf(finding: Finding, maxNamed?: number): AccountEntry {
+  const { code, gravity } = finding;
+  const kind = GRAVITIES[gravity];
+  if ('remark' in finding) {
+    const { part, line, count } = finding.remark;
+    return { kind, code, part, line, text: sentenceOf(finding.remark, { maxNamed }), ...(count && { count }) };
+  }
+  const { found, is, became, why, count } = finding.item;
   // "Left out: stream A" would say that the stream is missing.
-  const about = whyIs === 'left out' ? `a detail of ${taken.text}` : taken.text;
-  return [taken, { kind: whyIs, ...place, text: `${about}: ${why.replace(/^Left out: /, '')}` }];
+  const about = `${kind === 'left out' ? 'a detail of ' : ''}${is} ${became}`;
+  const text = is === 'left out' ? `${found}. ${formatWhy(why)}` : `${about}: ${formatWhy(why, '')}`;
+  return { kind, code, ...placeOf(finding.item), text, ...(count && { count }) };
+}
+
+/** The entries of a file with their reasons worded, as `--explain --json` has them. */
+export function wordedLines(lines: readonly ReadLine[]) {
+  return lines.map((item) => {
+    const kind = GRAVITIES[findingOf(item)[0]?.gravity ?? 'left out'];
+    return { ...item, why: formatWhy(item.why), ...(kind !== 'left out' && { whyIs: kind }) };
+  });
+}
+
+/** The sentences of an import's remarks without duplicates, for the `notes` of `--json`. */
+export function notesOf({ remarks }: Pick<ImportedDesign, 'remarks'>): string[] {
+  // Notes have no places, so one of them can name all unused fields.
+  const fields = remarks.filter(({ code }) => code === 'unused-fields');
+  const names = [...new Set(fields.flatMap(({ places = [] }) => places.map(({ name = '' }) => name)))];
+  const notes = joined(remarks).map((remark) => {
+    if (remark.code === 'unused-fields')
+      return sentenceOf({ code: 'all-unused-fields', about: { names: names.join(', ') } });
+    return remark.isRepeat ? `Line ${remark.line}: ${formatWhy([remark])}` : sentenceOf(remark);
+  });
+  return [...new Set(notes)];
 }
 
 /** Whether the import had to assume something or leave something out. */
@@ -63,14 +104,45 @@ export function describeEntry({ kind, part, line, text }: AccountEntry): string 
   return `${[label, part, line === null ? '' : `line ${line}`].filter(Boolean).join(', ')}: ${text}`;
 }
 
-/** Returns the texts of an import's remarks without duplicates, for the `notes` field of the `--json` output. */
-export function notesOf({ remarks }: Pick<ImportedDesign, 'remarks'>): string[] {
-  return [...new Set(withFieldsJoined(remarks).map(({ text }) => text))];
+/** Words a remark with its kind and place. */
+export function describeRemark(remark: Remark): string {
+  return describeEntry(entryOf({ gravity: wordingOf(remark).gravity, code: remark.code, remark }));
 }
 
-/** The first entries of an account, in their order. Many assumptions do not hide what is left out, nor the reverse. */
-export function firstOfEachKind(entries: readonly AccountEntry[], max: number): AccountEntry[] {
-  const firsts = ['assumed', 'left out'].flatMap((gap) => entries.filter(({ kind }) => kind === gap).slice(0, max / 4));
-  const shown = new Set([...new Set([...firsts, ...entries])].slice(0, max));
-  return entries.filter((entry) => shown.has(entry));
+function findingOf(item: ReadLine): Finding[] {
+  const rankOf = (one: Reason): number => ORDER.indexOf(wordingOf(one).gravity);
+  // `--strict` and the label depend on what is lost, even if a graver reason is an assumption.
+  const lost = item.why.filter((one) => GRAVITIES[wordingOf(one).gravity] === 'left out');
+  const [first] = (lost.length > 0 ? lost : item.why).toSorted((a, b) => rankOf(a) - rankOf(b));
+  if (first === undefined) return [];
+  const isDropped = item.is === 'left out' && lost.length === 0;
+  return [{ gravity: isDropped ? 'left out' : wordingOf(first).gravity, code: first.code, item }];
+}
+
+function placeOf({ part, line, found }: ReadLine): Place {
+  return { part: part === found ? '' : part, line };
+}
+
+/** Joins the remarks that their catalogue says only once. The first gets the places of all. */
+function joined(remarks: readonly Remark[]): Remark[] {
+  const groups = Map.groupBy(remarks, (remark) => {
+    const { once } = wordingOf(remark);
+    return once === undefined
+      ? remark
+      : JSON.stringify([remark.code, once === true ? remark.about : remark.about[once]]);
+  });
+  return [...groups.values()].flatMap(([first, ...others]) => {
+    if (first === undefined || wordingOf(first).once !== true) return first ?? [];
+    const later = others.filter(({ part, line }) => line !== first.line || part !== first.part);
+    return later.length === 0
+      ? first
+      : { ...first, places: [first, ...later].map(({ part, line }) => ({ part, line })) };
+  });
+}
+
+/** Joins equal lines and counts them. A loop gives such lines if the names of its items cannot be worked out. */
+function counted(dropped: readonly ReadLine[]): ReadLine[] {
+  return [...Map.groupBy(dropped, (line) => JSON.stringify(line)).values()].flatMap(([first, ...more]) =>
+    first && more.length > 0 ? { ...first, count: (first.count ?? 1) * (more.length + 1) } : (first ?? []),
+  );
 }

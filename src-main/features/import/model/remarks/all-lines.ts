@@ -9,7 +9,7 @@ import type { ImportSource } from '../source/source.ts';
 export function allLines(design: Design, lines: readonly ReadLine[], source: ImportSource): ReadLine[] {
   const named = new Set(lines.map((line) => `${line.is} ${line.became}`));
   const add = (is: ReadLine['is'], became: string, word = became): ReadLine[] =>
-    named.has(`${is} ${became}`) ? [] : [{ part: '', line: source.lineWith(word), found: word, is, became, why: '' }];
+    named.has(`${is} ${became}`) ? [] : [{ part: '', line: source.lineWith(word), found: word, is, became, why: [] }];
   const all = [
     ...lines,
     ...design.streams.flatMap((stream) => add('stream', stream.name)),

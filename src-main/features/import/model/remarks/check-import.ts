@@ -5,11 +5,9 @@ import { roundedNumbers, unpaddedNumbers } from '#features/design/model/text/rou
 import { isPlainlyDesign } from '../formats/design/design-text.ts';
 import { fields, items, placesIn, type ImportedDesign, type ReadLine } from '../imported-design.ts';
 import type { PartialImport } from '../imported-design.ts';
-import { isMakefile } from '../source/other-kinds.ts';
 import { changedCharacters } from '../source/plain-characters.ts';
 import { repeatedJsonKeys } from '../source/repeated-keys.ts';
 import type { ImportSource } from '../source/source.ts';
-import { onceForEachUnit } from '../values/size-units.ts';
 import { withoutWrongValues } from '../values/wrong-values.ts';
 import { allLines } from './all-lines.ts';
 import {
@@ -21,12 +19,9 @@ import {
   unitsInComments,
 } from './likely-slips.ts';
 import { literalPlaceholders, openVariables, takenTags } from './open-variables.ts';
-import { assumed, changed, type Remark } from './remark.ts';
+import { remark, type Remark } from './remark.ts';
 import { withoutTwins } from './twins.ts';
-import { unaccounted } from './unaccounted.ts';
 import { yamlSlips } from './yaml-slips.ts';
-
-const AS_SCRIPT = 'This looks like a Makefile. Jetlab reads it as a script, and so takes every target as run.';
 
 interface Origin {
   /** The text before it was cleaned. */
@@ -53,15 +48,14 @@ export function checkImport(
   const unpadded = unpaddedNumbers(source.uncommented, design).filter(() => typeof source.documents[0] === 'object');
   const entries = allLines(design, lines, source);
   const reported = [
-    ...(read.kind === 'Commands' && isMakefile(source) ? [assumed(AS_SCRIPT)] : []),
-    ...(isForeign ? unaccounted(source.text, read) : []),
     ...wrong,
-    ...onceForEachUnit(remarks),
+    ...remarks,
     ...retracted,
     ...repeatedJsonKeys(source),
     ...twins,
-    ...roundedNumbers(source.uncommented, design).map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
-    ...unpadded.map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
+    ...[...roundedNumbers(source.uncommented, design), ...unpadded].map(({ offset, text }) =>
+      remark('inexact-number', source.lineAt(offset), { problem: text }),
+    ),
     ...(isForeign || !isPlainlyDesign(given)
       ? [...openVariables(design, source), ...takenTags(design, source), ...namesAsSubjects(design, source, lines)]
       : []),
@@ -83,13 +77,11 @@ export function checkImport(
 /** Reports the mistakes that the saved design would have when it is opened, unless a remark names them already. */
 export function mistakesIn(design: Design, reported: readonly Remark[], source: ImportSource): Remark[] {
   return readDesign(design)
-    .issues.filter(({ kind, text }) => kind !== 'newer' && !reported.some((remark) => remark.text.includes(text)))
+    .issues.filter(({ kind, text }) => kind !== 'newer' && !reported.some(({ about }) => about['mistake'] === text))
     .map(({ path: [list = '', at], text }) => {
       const { name, subject } = fields(items(fields(design)[list])[Number(at)]);
-      return assumed(
-        `The design has a mistake in its ${list}. ${text}.`,
-        source.lineWithPart(String(name ?? subject ?? list)),
-      );
+      const line = source.lineWithPart(String(name ?? subject ?? list));
+      return remark('design-mistake', line, { list, mistake: text });
     });
 }
 
@@ -98,32 +90,20 @@ export function mistakesIn(design: Design, reported: readonly Remark[], source: 
  * subject.
  */
 function namesAsSubjects({ streams }: Design, source: ImportSource, lines: readonly ReadLine[]): Remark[] {
-  // The subjects of a stream can be in the part that the import could not read.
-  const partlyRead = new Set(
-    lines
-      .filter(({ is }) => is === 'stream')
-      // The nats command asks for the subjects that it does not get.
-      .filter(
-        ({ found, why }) => found.startsWith('nats ') || /subject|mirror|source|its file|argument|the line/i.test(why),
-      )
-      .map(({ became }) => became),
-  );
-  const hasPrompts = /^\s*\? Subjects/m.test(source.text);
-  const lineOf = (name: string): number | null =>
-    lines.find(({ is, became }) => is === 'stream' && became === name)?.line ?? source.lineWith(name);
+  const entries = new Map(lines.filter(({ is }) => is === 'stream').map((entry) => [entry.became, entry]));
   return streams
     .filter((stream) => !stream.subjects?.length && streamSubjects(stream).includes(stream.name))
-    .map(({ name }) =>
-      partlyRead.has(name) || hasPrompts
-        ? assumed(
-            `Jetlab found no subjects of ${name} here. Without any, a stream has its name as its subject.`,
-            lineOf(name),
-          )
-        : changed(
-            `In the design, ${name} has no subjects, mirror or sources. So it has its name as its subject, as on a server.`,
-            lineOf(name),
-          ),
-    );
+    .map(({ name }) => {
+      const { line = source.lineWith(name), why = [], isPartial = false } = entries.get(name) ?? {};
+      // The subjects can be in the part that the import could not read.
+      return remark(
+        isPartial || why.some(({ about }) => /subject|mirror|source/i.test(JSON.stringify(about)))
+          ? 'subjects-unread'
+          : 'name-as-subject',
+        line,
+        { stream: name },
+      );
+    });
 }
 
 /** Reports the subjects that the server would refuse, or whose placeholders would not work as wildcards. */
@@ -133,7 +113,7 @@ export function refusedIn(design: Design, lines: readonly ReadLine[]): Remark[] 
   return lintDesign({ ...design, streams: [], consumers: [], roles: [], mappings: [] })
     .filter((violation) => rules.has(violation.rule))
     .map(({ text, target }) => ({
-      ...assumed(`${text} Jetlab takes it anyway.`),
+      ...remark('refused-subject', null, { violation: text }),
       ...(target.is === 'subject' && placeOf('subject', target.subject)),
     }));
 }

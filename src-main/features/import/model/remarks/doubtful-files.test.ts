@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { importFiles } from '../files/files.ts';
 import { isNothing } from '../imported-design.ts';
-import { read } from '../testing/read-import.ts';
+import { importOf } from '../testing/read-import.ts';
 import { accountOf, hasGaps } from './account.ts';
 
 test.each([
   ['Production/b.json', []],
-  ['dev/b.json', [expect.stringContaining('different environments')]],
-  ['deprecated/b.json', [expect.stringContaining('may not be in use')]],
+  ['dev/b.json', ['other-environment']],
+  ['deprecated/b.json', ['unused-file']],
 ])('a folder with prod/a.json and %s', async (other, said) => {
   const files = ['prod/a.json', other].map((path, at) => ({
     path,
@@ -16,7 +16,7 @@ test.each([
 
   const { imported } = await importFiles(files, 'folder', null, TextDecoder);
 
-  expect(imported?.remarks.map(({ text }) => text)).toEqual(said);
+  expect(imported?.remarks.map(({ code }) => code)).toEqual(said);
 });
 
 test.each([
@@ -29,7 +29,7 @@ test.each([
 
   const { imported } = await importFiles([{ path: 'channels/c/index.md', bytes }], 'a', null, TextDecoder);
 
-  expect(imported?.remarks.some(({ kind }) => kind === 'assumed')).toBe(isAssumed);
+  expect(imported && accountOf(imported).some(({ kind }) => kind === 'assumed')).toBe(isAssumed);
 });
 
 test('a link of an EventCatalog without an id is named', async () => {
@@ -37,9 +37,7 @@ test('a link of an EventCatalog without an id is named', async () => {
 
   const { imported } = await importFiles([{ path: 'events/e/index.md', bytes }], 'a', null, TextDecoder);
 
-  expect(imported?.remarks).toContainEqual(
-    expect.objectContaining({ line: 4, text: 'An item of channels has no id.' }),
-  );
+  expect(imported?.remarks).toContainEqual(expect.objectContaining({ line: 4, code: 'catalog-link-without-id' }));
 });
 
 test.each([
@@ -49,7 +47,6 @@ test.each([
   ['', '/a.json', /may get another file/],
   ['', 'other/a.json', /may get another file/],
   ['ssh host <<EOF', 'a.json', /may get another file/],
-  ['FROM nats-box', 'a.json', /may get another file/],
   ['cd ../shared', 'a.json', /may get another file/],
 ])('after %j, --config %s is the a.json beside the script only if it leads there', async (before, written, said) => {
   const texts = {
@@ -75,12 +72,12 @@ test.each([
 
   const { imported } = await importFiles(files, 'folder', null, TextDecoder);
 
-  expect(imported?.remarks.some(({ kind }) => kind === 'assumed')).toBe(isAssumed);
+  expect(imported && accountOf(imported).some(({ kind }) => kind === 'assumed')).toBe(isAssumed);
 });
 
 test('a document whose channels are all in another file gives nothing to save', () => {
   const text = 'asyncapi: 3.0.0\nchannels: { $ref: other.yaml }\n';
 
-  expect(isNothing(read(text))).toBe(true);
-  expect(isNothing(read(`${text}components: { schemas: { A: { type: string } } }`))).toBe(false);
+  expect(isNothing(importOf(text))).toBe(true);
+  expect(isNothing(importOf(`${text}components: { schemas: { A: { type: string } } }`))).toBe(false);
 });

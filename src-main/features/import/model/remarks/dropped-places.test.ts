@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
 import { importDesign } from '../index.ts';
 import { gapsOf, read } from '../testing/read-import.ts';
-import { accountOf } from './account.ts';
 
 const STREAM = '  streams: [{ name: A, subjects: [a] }]\n';
 
 test('each name outside the streams of a project is left out by its line', () => {
   const gaps = gapsOf(`app:\n  name: shop\n${STREAM}  readers:\n    - name: one\n\n    - name: two\n`);
-  expect(gaps).toContain('line 5: Jetlab left out these fields: readers.name (also line 7).');
+  expect(gaps).toContain('line 5: Jetlab left out these fields: readers.name (lines 5, 7).');
 });
 
 test('a consumer without a stream is left out by its own line', () => {
@@ -23,7 +22,7 @@ test('of several streams with one name, those that differ from the first are lef
 });
 
 test('one remark says which slashes are dropped', () => {
-  const account = accountOf(read('asyncapi: 2.6.0\ninfo: { title: a }\nchannels:\n  /a/b: {}\n  /a/c: {}\n'));
+  const account = read('asyncapi: 2.6.0\ninfo: { title: a }\nchannels:\n  /a/b: {}\n  /a/c: {}\n').account;
   expect(account.filter(({ text }) => text.includes('empty tokens'))).toMatchObject([
     { line: 4, text: expect.stringContaining('/a/b as a.b, /a/c as a.c') },
   ]);
@@ -63,7 +62,7 @@ test.for([
   'asyncapi: 2.6.0\nchannels: { "cmd/#": {} }\n',
   '{"rabbit_version":"3","exchanges":[{"name":"x","type":"topic"}],"queues":[{"name":"q"}],"bindings":[{"source":"x","destination":"q","destination_type":"queue","routing_key":"cmd.#"}]}',
 ])('the account says that > does not match the parent topic: %s', (text) => {
-  expect(JSON.stringify(accountOf(read(text)))).toMatch(/does not match (?:x\.)?cmd itself/);
+  expect(JSON.stringify(read(text).account)).toMatch(/does not match (?:x\.)?cmd itself/);
 });
 
 test('an escaped backslash does not continue a line', () => {

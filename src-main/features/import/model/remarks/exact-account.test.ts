@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { gapsOf, read } from '../testing/read-import.ts';
-import { accountOf, countAccount } from './account.ts';
+import { countAccount } from './account.ts';
 
 const compose = (...lines: string[]) => ['services:\n  init:\n    command: >', ...lines].join('\n      ');
 const add = (subject: string) => `nats stream add DLQ --subjects ${subject} --defaults`;
@@ -8,7 +8,7 @@ const add = (subject: string) => `nats stream add DLQ --subjects ${subject} --de
 test('a repeated ignored field is named with all its lines', () => {
   const topics = ['a', 'b', 'c'].map((name) => `meta:\n  name: ${name}\n  cluster: x\nspec: { partitions: 1 }`);
 
-  expect(gapsOf(topics.join('\n---\n'))).toMatch(/line 3: .*meta\.cluster \(also lines 8, 13\)/);
+  expect(gapsOf(topics.join('\n---\n'))).toMatch(/line 3: .*meta\.cluster \(lines 3, 8, 13\)/);
 });
 
 test('a dropped field does not read as a dropped stream', () => {
@@ -22,9 +22,7 @@ test.each([
   JSON.stringify({ ...config, consumers: [{ name: 'a' }, { name: 'b' }, { name: 'c' }] }),
   'streams:\n  - { name: A, subjects: [a], consumers: [a, b, c] }',
 ])('each lost consumer counts: %s', (text) => {
-  expect(countAccount(accountOf(read(text)).filter((entry) => entry.text.includes('consumers')))).toContain(
-    '3 left out',
-  );
+  expect(countAccount(read(text).account.filter((entry) => entry.text.includes('consumers')))).toContain('3 left out');
 });
 
 test.each([
@@ -61,14 +59,14 @@ test('each command of a folded text has its own line', () => {
   );
 
   expect(read(text).lines.map(({ line }) => line)).toEqual([5, 7, 8]);
-  expect(gapsOf(text)).toContain('nats pub q.a (line 6)');
+  expect(gapsOf(text)).toContain('line 6: Jetlab left out the other commands: nats pub q.a.');
   expect(gapsOf(text)).toContain('line 10: Jetlab does not follow nats stream edit');
 });
 
 test('each round of a loop counts, although the names are unknown', () => {
-  const text = `${add('a')}\nfor C in a:1 b:2 c:3; do nats consumer add DLQ "\${C%%:*}" --pull --defaults; done`;
+  const text = `${add('a')}\nfor C in a b c; do nats consumer add DLQ "$(name $C)" --pull --defaults; done`;
 
-  expect(countAccount(accountOf(read(text)))).toContain('3 left out');
+  expect(countAccount(read(text).account)).toContain('3 left out');
 });
 
 test('a retention that only one of two definitions of a topic has is assumed', () => {
@@ -83,7 +81,7 @@ test.each([
   'Subject,Owner\n$BASE.save,x\n',
 ])('a variable without braces is assumed, and no prefix of the server: %s', (text) => {
   expect(gapsOf(text)).toContain('Assumed, line 2: $BASE looks like a variable');
-  expect(JSON.stringify(accountOf(read(text)))).not.toContain('its clients use');
+  expect(JSON.stringify(read(text).account)).not.toContain('its clients use');
 });
 
 test('a variable without braces in the subject of a stream is assumed', () => {

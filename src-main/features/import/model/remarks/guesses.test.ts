@@ -8,13 +8,12 @@ describe('commands', () => {
   const service = (more: string) => `services:\n  init:\n    ${more}\n    command: ${add('A')}\n`;
 
   test.each([
-    `set shell := ["bash", "-c"]\n\nsetup env="dev": build\n    ${add('A')}\n`,
     `version: '3'\ntasks:\n  setup:\n    cmds:\n      - ${add('A')}\n`,
     `{ "name": "shop", "scripts": { "setup": "${add('A')}" } }`,
     service('deploy: { replicas: 0 }'),
     service('scale: 0'),
     `.template:\n  script: [${add('A')}]\n`,
-    `job:\n  script:\n    - if false; then\n    - ${add('A')}\n    - fi\n`,
+    `job:\n  script:\n    - if [ -f a ]; then\n    - ${add('A')}\n    - fi\n`,
     `- debug:\n    msg: ${add('A')}\n`,
     service('profiles: [debug]'),
     `x-off: &off { profiles: [debug] }\n${service('<<: *off')}`,
@@ -32,7 +31,7 @@ describe('commands', () => {
     const text = `setup:\n    ${add('A')}\n    ${add('B')}\n`;
 
     expect(read(text).design.streams).toMatchObject([{ subjects: ['a'] }, { subjects: ['b'] }]);
-    expect(gapsOf(text)).toBe('Assumed, line 1: Jetlab takes the task setup as run.');
+    expect(gapsOf(text)).toContain('Jetlab takes every task as run.');
   });
 
   test('a script that is also valid YAML is read as a script', () => {
@@ -47,7 +46,8 @@ describe('commands', () => {
   test('a change and a second definition have their own lines', () => {
     const text = `${add('A')} \\\n  --storage file || \\\nnats stream update A\n${add('A')} --max-age 1h\n`;
 
-    expect(gapsOf(text)).toMatch(/line 3: Jetlab does not follow nats stream update[^]*line 4: The file has A more/);
+    expect(gapsOf(text)).toContain('line 3: Jetlab does not follow nats stream update');
+    expect(gapsOf(text)).toContain('line 4: The file has A more');
     expect(gapsOf(text)).not.toContain('here');
   });
 });

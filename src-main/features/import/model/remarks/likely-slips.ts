@@ -1,7 +1,7 @@
 import { consumerFilters, streamSubjects, type Design } from '#features/design/model/document.ts';
 import { fields, text, withoutQueue } from '../imported-design.ts';
 import type { ImportSource } from '../source/source.ts';
-import { assumed, type Remark } from './remark.ts';
+import { remark, type Remark } from './remark.ts';
 
 /* The functions in this file name what is taken as it is written, although its author probably meant something else. */
 
@@ -28,7 +28,7 @@ export function listsAsSubjects({ streams, consumers, roles }: Design, source: I
     .filter((subject) => subject === '' || /[\s,]/.test(subject.replaceAll(/\{[^{}]*\}/g, '')))
     .map((subject) => {
       const line = source.lineWithPart(subject || '""') ?? source.lineWithPart(subject.trim().split(/\s/)[0] ?? '');
-      return assumed(`Jetlab takes “${subject}” as one subject.`, line);
+      return remark('one-subject', line, { subject });
     });
 }
 
@@ -38,12 +38,7 @@ export function impossibleOrigins({ streams }: Design, source: ImportSource): Re
   return origins
     .flatMap((origin) => text(fields(origin)['name']) ?? [])
     .filter((name) => /^[^${]*[./*>]/.test(name))
-    .map((name) =>
-      assumed(
-        `Jetlab takes “${name}” as a stream to copy from. No stream can have that name.`,
-        source.lineWithPart(name),
-      ),
-    );
+    .map((name) => remark('impossible-origin', source.lineWithPart(name), { name }));
 }
 
 /** Reports each number whose unit stands in the comment after or above it, or in one about all sizes. */
@@ -52,7 +47,7 @@ export function unitsInComments(source: ImportSource): Remark[] {
   if (!/#|\/\//.test(source.text)) return [];
   const matches = [BARE_SIZE, BARE_NUMBER].flatMap((pattern) => [...source.uncommented.matchAll(pattern)]);
   const numbers = new Map(matches.map((match) => [`${source.lineAt(match.index)} ${match[1]}`, match]));
-  return [...numbers.values()].flatMap(({ 1: number, 2: after = '', index }) => {
+  return [...numbers.values()].flatMap(({ 1: number = '', 2: after = '', index }) => {
     const line = source.lineAt(index);
     const field = source.textOf(line).split(/#|\/\//)[0] ?? '';
     const above = /^\s*(?:#|\/\/)(.*)/.exec(source.textOf(line - 1))?.[1] ?? '';
@@ -61,7 +56,7 @@ export function unitsInComments(source: ImportSource): Remark[] {
     // With another number, as in `1048576 # 1 MiB`, the comment only converts the value.
     if (unit === undefined || amount !== number || (/^m(?:s|illis)/i.test(unit) && /ms\b|millis/i.test(field)))
       return [];
-    return assumed(`Jetlab takes no unit from a comment, such as “${unit}” for ${number}.`, line);
+    return remark('unit-in-comment', line, { unit, number });
   });
 }
 
@@ -69,8 +64,7 @@ export function unitsInComments(source: ImportSource): Remark[] {
 export function monthsInComments(source: ImportSource): Remark[] {
   return Array.from(
     source.uncommented.matchAll(/\b(\d+m)\b.{0,300}? (?:#|\/\/).{0,80}?month/g),
-    ({ 1: duration, index }) =>
-      assumed(`The comment speaks of months, but ${duration} means minutes.`, source.lineAt(index)),
+    ({ 1: duration = '', index }) => remark('months-in-comment', source.lineAt(index), { duration }),
   );
 }
 
@@ -80,8 +74,8 @@ const OCTAL =
 
 /** Reports each value such as `0100`, which readers of YAML 1.1, as in Kubernetes, and flags in Go take as octal. */
 export function octalNumbers(source: ImportSource): Remark[] {
-  return Array.from(source.uncommented.matchAll(OCTAL), ({ 1: written, index }) =>
-    assumed(`Jetlab does not read ${written} as an octal number. The file's own tool may.`, source.lineAt(index)),
+  return Array.from(source.uncommented.matchAll(OCTAL), ({ 1: written = '', index }) =>
+    remark('octal-number', source.lineAt(index), { written }),
   );
 }
 
@@ -93,7 +87,5 @@ export function numbersWithCommas(source: ImportSource): Remark[] {
     (fields(value)[key] === null || Object.values(value).some((inner) => has(inner, key)));
   return [...source.uncommented.matchAll(/: (\d+),(\d\w*)(?=[, }])/g)]
     .filter(([, , rest = '']) => has(source.documents, rest))
-    .map(({ 1: first, 2: rest, index }) =>
-      assumed(`YAML reads ${first},${rest} between braces as ${first}.`, source.lineAt(index)),
-    );
+    .map(({ 1: first = '', 2: rest = '', index }) => remark('yaml-comma', source.lineAt(index), { first, rest }));
 }

@@ -1,7 +1,6 @@
 import { saysSubjects } from '../formats/table/column-titles.ts';
 import type { ReadLine } from '../imported-design.ts';
-import { assumed, type Remark } from './remark.ts';
-import { listRemark } from './unused-fields.ts';
+import { listRemark, type Remark } from './remark.ts';
 
 const TITLE = /^\s*(?:#|\/\/)|:[\s*]*$/;
 
@@ -27,8 +26,7 @@ export function assumedHeadings(entries: readonly ReadLine[]): Remark[] {
   const titles = words.filter(({ became }) => /^(?:names?|total)$/i.test(became));
   const doubtful = [words, capitalized, titles].find(({ length }) => length > 0 && length < subjects.length) ?? [];
   return listRemark(
-    'Jetlab takes these as subjects, and not as headings:',
+    'possible-headings',
     doubtful.map(({ found, line }) => [found, line]),
-    assumed,
   );
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { importDesign } from '../index.ts';
 import { gapsOf, read } from '../testing/read-import.ts';
-import { accountOf, describeEntry } from './account.ts';
+import { describeEntry } from './account.ts';
 
 const remarksOf = (text: string): string[] =>
-  accountOf(read(text)).flatMap((entry) => (entry.kind === 'taken' ? [] : describeEntry(entry)));
+  read(text).account.flatMap((entry) => (entry.kind === 'taken' ? [] : describeEntry(entry)));
 
 test('a user of Mosquitto gets no right that the list does not give', () => {
   const list = '# doors\nuser guard\ntopic read #\nuser guest\npattern write doors/%u/open';
@@ -36,7 +36,7 @@ test("a tool's own default is named, unless the file has the value", () => {
   const consumer = 'resource "jetstream_consumer" "w" {\n durable_name = "w"\n deliver_all = true\n}';
 
   expect(remarksOf('nats s add A --subjects a\nnats s add B --subjects b')).toEqual([
-    'Changed, line 1: allow_direct: true is implied here, as the default of the nats command. Also at line 2.',
+    'Changed, line 1: allow_direct: true is implied here, as the default of the nats command (also line 2).',
   ]);
   expect(remarksOf('nats s add A --subjects a --allow-direct')).toEqual([]);
   expect(remarksOf(consumer)).toContain(
@@ -54,15 +54,20 @@ test.each([
 });
 
 test.each([
-  ['a variable that grows', 'S=a; S+=,b\nnats stream add A --subjects $S', /line 2: .*\$S/],
-  ['a list that grows', 'O=(--subjects a)\nO+=(--replicas 3)\nnats stream add A "${O[@]}"', /line 3: .*O\[@\]/],
   ['options in a variable', 'nats stream add A --subjects a $MORE', /line 1: .*\$MORE/],
-  ['braces', 'nats s add B --subjects b\nnats stream add A --subjects=a.{x,y}', /line 2: .*\{x,y\}/],
   ['an if', 'if [ "$E" = dev ]; then\nnats stream add A --subjects a\nfi', /^Assumed, line 2: .*condition/],
   ['a test', '[ "$E" = dev ] && nats stream add A --subjects a', /^Assumed, line 1: .*condition/],
   ['two defaults', 'nats stream add A --subjects ${S:-a} --max-age ${AGE:-1h}', /^Assumed, line 1: AGE/],
 ])('names the line of a script with %s', (_, script, remark) => {
   expect(remarksOf(script)).toContainEqual(expect.stringMatching(remark));
+});
+
+test.each([
+  ['a variable that grows', 'S=a; S+=,b\nnats stream add A --subjects $S', { subjects: ['a', 'b'] }],
+  ['a list that grows', 'O=(--subjects a)\nO+=(--replicas 3)\nnats stream add A "${O[@]}"', { num_replicas: 3 }],
+  ['braces', 'nats stream add A --subjects=a.{x,y}', { subjects: ['a.x', 'a.y'] }],
+])('follows a script with %s', (_, script, stream) => {
+  expect(read(script).design.streams).toMatchObject([stream]);
 });
 
 test.each([

@@ -14,8 +14,8 @@ test('a folder names what a later file says otherwise of the same stream', async
   const files = [file('base.json', '1h'), file('dev.json', '1h'), file('prod.json', '30d')];
   const { imported } = await importFiles(files, 'shop', null, TextDecoder);
   expect(imported?.remarks).toMatchObject([
-    { kind: 'assumed' },
-    { kind: 'left out', part: 'prod.json', text: expect.stringMatching(/stream A .* max_age/) },
+    { code: 'other-environment' },
+    { code: 'merge-conflict', part: 'prod.json', about: { name: 'A', fields: ['max_age'] } },
   ]);
 });
 
@@ -42,11 +42,10 @@ test('an indented heredoc of Terraform loses the indentation that its lines shar
   expect(read(text).design.streams[0]?.description).toBe('One\n  two\n');
 });
 
-test.each([
-  ['echo $(nats stream add B --subjects b.a 2>&1)', /line 2: .*inside \$\(…\)/],
-  ['later() {\n  nats stream add B --subjects b.a\n}\n"$@"', /line 5: .*puts together/],
-])('a command that is not followed is named: %s', (script, said) => {
-  expect(gapsOf(`nats stream add A --subjects a.a\n${script}\n`)).toMatch(said);
+test('a command that is not followed is named', () => {
+  const script = 'nats stream add A --subjects a.a\nlater() {\n  nats stream add B --subjects b.a\n}\n"$@"\n';
+
+  expect(read(script).account).toContainEqual(expect.objectContaining({ code: 'unknown-command', line: 5 }));
 });
 
 test('each drawn tree has its own root, and other lines are named', () => {
@@ -70,7 +69,7 @@ Information for Consumer A > w
     streams: [{ discard: 'new', discard_new_per_subject: true }],
     consumers: [{ deliver_policy: 'last_per_subject' }],
   });
-  expect(gapsOf(text)).toMatch(/line 4: .*rounded[^]*metadata owner/);
+  expect(gapsOf(text)).toMatch(/metadata owner[^]*line 4: .*rounded/);
 });
 
 test.each([
@@ -161,7 +160,7 @@ test('accounts, and the retention, schedule and order of a subject come back fro
 test('a stream in a ConfigMap is refused by its entry', () => {
   const text = 'apiVersion: v1\nkind: ConfigMap\ndata:\n  orders.json: |\n    { "name": "A", "subjects": ["a"] }\n';
 
-  expect(() => read(text)).toThrow(/Line 4: orders.json has the configuration .* Import it by itself/);
+  expect(() => read(text)).toThrow(/line 4: orders.json has the configuration .* Import it by itself/);
 });
 
 test("a bucket of Terraform has the provider's history", () => {

@@ -1,7 +1,6 @@
 import type { Design } from '#features/design/model/document.ts';
-import { MAPPING_FUNCTION } from '../formats/shell/command-values.ts';
 import type { ImportSource } from '../source/source.ts';
-import { assumed, type Remark } from './remark.ts';
+import { remark, type Remark } from './remark.ts';
 
 /**
  * Matches what tools and people write for a value to fill in: `${A}`, `$(A)`, `{{ a }}`, `<a>`, `__A__`, `%A%`, `@A@`.
@@ -10,6 +9,19 @@ const VARIABLE = /\$\{[^{}]+\}|\$\([^()]+\)|\{\{[^{}]+\}\}|<[\w-]+>|(__|%|@)[A-Z
 
 /** Matches a variable without braces, as Kotlin, PHP and shells write it, but no prefix such as `$KV` or `$share`. */
 export const BARE_VARIABLE = /\$(?!(?:SYS|JSC?|KV|O|SRV|NRG|MQTT|share|aws)\b)[A-Za-z_]\w*/g;
+
+/** Matches a function in the destination of a transform, such as `{{wildcard(1)}}`. */
+export const MAPPING_FUNCTION = /\{\{\s*\w+\s*\([^)]*\)\s*\}\}/g;
+
+/** Says that a variable is taken as unset. The account shows no default that can be a secret. */
+export function variableDefault(variable: string, value: string, line: number): Remark {
+  const isSecret = /(?:PASS|PASSWORD|TOKEN|CREDS|SECRET|KEY)$/i.test(variable) || value.includes('@');
+  // The default of an inner variable can be one too.
+  const shown = value.replaceAll(/(\$\{\w+):?-[^{}]*\}/g, '$1}');
+  return isSecret
+    ? remark('secret-default', line, { variable })
+    : remark('variable-default', line, { variable, value: shown });
+}
 
 /** Matches a value that is only a variable as `envsubst` reads it. A name such as `$MQTT_msgs` is literal. */
 const WHOLE_VARIABLE = /^\$(?!(?:SYS|G)$)[A-Z][A-Z\d_]*$/;
@@ -45,10 +57,7 @@ export function openVariables(
     ...mappings.flatMap(({ to }) => to.flatMap(({ subject }) => subject.match(/^\$[A-Za-z_]\w*$/) ?? [])),
   ];
   return [...new Set(variables)].map((variable) =>
-    assumed(
-      `Jetlab cannot work out what ${variable} is. The design has it as written.`,
-      lineOfVariable(variable, [...texts, ...descriptions], source),
-    ),
+    remark('unknown-value', lineOfVariable(variable, [...texts, ...descriptions], source), { written: variable }),
   );
 }
 
@@ -68,9 +77,7 @@ export function literalPlaceholders(
   ]);
   return [...new Set(texts)]
     .filter((text) => PLACEHOLDER.test(text) && !/\s.*\s/.test(text))
-    .map((text) =>
-      assumed(`The design has ${text} as written. The server's only wildcards are * and >.`, source.lineWithPart(text)),
-    );
+    .map((text) => remark('literal-placeholder', source.lineWithPart(text), { text }));
 }
 
 /** The keys and texts in a value at any depth, without the functions of subject transforms. */
@@ -102,7 +109,5 @@ export function takenTags(design: Design, source: ImportSource): Remark[] {
   const numbers = new Set(taken.match(/(?<=(?<!"version"):)\d+/g));
   return tagged
     .filter(([, tag, value]) => tag !== undefined && (taken.includes(`"${value}"`) || numbers.has(value ?? '')))
-    .map(({ 1: tag, 2: value, index }) =>
-      assumed(`Jetlab cannot work out what ${tag} ${value} is. The design has ${value}.`, source.lineAt(index)),
-    );
+    .map(({ 1: tag = '', 2: value = '', index }) => remark('unknown-tag', source.lineAt(index), { tag, value }));
 }

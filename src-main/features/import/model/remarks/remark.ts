@@ -1,48 +1,92 @@
+import type { CATALOGUE } from './catalogue.ts';
+
+/*
+ * A remark is data: a code, its places and what it is about. `sentence.ts` words it when the import is done, and no
+ * code reads that sentence. The catalogue of each format is the `remarks.ts` in its folder.
+ */
+
+export type RemarkCode = keyof typeof CATALOGUE;
+
+export type Fact = string | number | readonly string[];
+
 /** What an import did with a part of its input, other than taking it as it is. */
-export interface Remark {
-  kind: 'assumed' | 'left out' | 'changed';
-  /** The sheet or file; empty if there is only one. */
-  part: string;
-  /** The line of the input. `null` if the remark concerns several lines or none; `text` then names the place. */
-  line: number | null;
-  text: string;
-  /** How many streams or consumers the remark stands for, if it is about several. */
-  count?: number;
-  /**
-   * Set if the import's account already says this in the entry for the same line. The remark then appears only in
-   * `notes`.
-   */
-  isRepeat?: boolean;
+export interface Reason {
+  code: RemarkCode;
+  about: Readonly<Record<string, Fact>>;
 }
 
-const remarkOf =
-  (kind: Remark['kind']) =>
-  (text: string, line: number | null = null): Remark => ({ kind, part: '', line, text });
+export interface Place {
+  /** The sheet or file; empty if there is only one. */
+  part: string;
+  /** Starts at 1; `null` if there is no one line. */
+  line: number | null;
+}
 
-/** Creates a remark that the design has something that the input does not state. */
-export const assumed = remarkOf('assumed');
-/** Creates a remark that a subject has a wildcard where the input has a value that is not known. */
-export const assumedWildcard = (subject: string, written: string, line: number): Remark =>
-  assumed(
-    `Jetlab takes ${subject} in place of ${written}. ${/[^.]\*|\*[^.]/.test(subject) ? 'A * inside a token is no wildcard' : 'The wildcard can match more or other subjects'}.`,
-    line,
-  );
-/** Creates a remark that a duration of a stream or consumer is written without a unit. */
-export const assumedNanoseconds = (field: string, of: string, line: number | null): Remark =>
-  assumed(`${field} of ${of} has no unit. Jetlab reads it as nanoseconds, as the server does.`, line);
-/** Why an ephemeral consumer is left out. */
-export const EPHEMERAL = 'It is ephemeral, so it exists only while its client does.';
-/** Creates a remark that the input has something that the design lacks. */
-export const leftOut = remarkOf('left out');
-/** Creates a remark that the design lacks a number of streams or consumers. */
-export const leftOutItems = (count: number, text: string, line: number | null = null): Remark => ({
-  ...leftOut(text, line),
-  ...(count > 1 && { count }),
-});
-/** Creates a remark that says a part of the input was imported in another form or under another name. */
-export const changed = remarkOf('changed');
+/** A reason at its place in the input. */
+export interface Remark extends Reason, Place {
+  /** All its places, if it has several or lists names. The remark itself stands at the first. */
+  places?: readonly (Place & { name?: string })[];
+  /** How many streams or consumers it stands for, if it is about several. */
+  count?: number;
+  /** Set if the entry of its line has this reason too. It is then only in the `notes` of `--json`. */
+  isRepeat?: true;
+}
 
-/** The remark for a consumer whose source names no ack policy, and implies none. */
-export function assumedAckPolicy(consumer: string, line: number | null): Remark {
-  return assumed(`${consumer} sets no ack policy that Jetlab can read. The design uses explicit.`, line);
+/** A name at a line, such as the path of a field. */
+export type NamedLine = readonly [name: string, line: number | null];
+
+type FieldsIn<Text> = Text extends `${string}{${infer Name}}${infer Rest}` ? Name | FieldsIn<Rest> : never;
+type FieldsOf<Code extends RemarkCode> = Exclude<FieldsIn<(typeof CATALOGUE)[Code]['text']>, 'places'>;
+/** The facts that the sentence of a code needs. */
+type About<Code extends RemarkCode> = [FieldsOf<Code>] extends [never] ? [] : [about: Record<FieldsOf<Code>, Fact>];
+
+/** Creates a reason, as for the `why` of an entry: `reason('unknown-value', { written: '$NAME' })`. */
+export function reason<Code extends RemarkCode>(code: Code, ...[about]: About<Code>): Reason {
+  return { code, about: about ?? {} };
+}
+
+/** Creates a remark about a line. */
+export function remark<Code extends RemarkCode>(
+  code: Code,
+  line: number | null | undefined,
+  ...about: About<Code>
+): Remark {
+  return placed(reason(code, ...about), line);
+}
+
+/** Puts a reason at a line. */
+export function placed({ code, about }: Reason, line: number | null = null): Remark {
+  return { code, about, part: '', line };
+}
+
+/** Creates one remark that lists names, at the first of their lines; none if there are no names. */
+export function listRemark<Code extends RemarkCode>(
+  code: Code,
+  names: readonly NamedLine[],
+  ...about: About<Code>
+): Remark[] {
+  const places = names.map(([name, line]) => ({ name, part: '', line }));
+  const first = places.reduce((least, { line }) => Math.min(least, line ?? Infinity), Infinity);
+  return places.length === 0 ? [] : [{ ...remark(code, first === Infinity ? null : first, ...about), places }];
+}
+
+/** Says how many streams or consumers a remark stands for. */
+export function counting(count: number, given: Remark): Remark {
+  return count > 1 ? { ...given, count } : given;
+}
+
+/** Moves all places of a remark, as from a code block to its page. */
+export function moved(given: Remark, move: (place: Place) => Place): Remark {
+  const places = given.places?.map((place) => ({ ...place, ...move(place) }));
+  return { ...given, ...move(given), ...(places && { places }) };
+}
+
+/** Says that a subject has a wildcard where the input has a value that is not known. */
+export function wildcardFor(subject: string, written: string, line: number | null): Remark {
+  return remark(/[^.]\*|\*[^.]/.test(subject) ? 'star-inside-token' : 'wildcard-for', line, { subject, written });
+}
+
+/** The reasons for what the reader of a tool's syntax could not take. */
+export function toolProblems(problems: readonly string[]): Reason[] {
+  return problems.map((problem) => reason('tool-problem', { problem }));
 }

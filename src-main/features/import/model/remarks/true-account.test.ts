@@ -27,7 +27,7 @@ describe('a script', () => {
   });
 
   test('has a missing stream first in its account, and what may not run after what is left out', () => {
-    const script = `if true; then\n${add('A', '--colour red')}fi\n${add('$NAME')}`;
+    const script = `if [ -f a ]; then\n${add('A', '--colour red')}fi\n${add('$NAME')}`;
 
     expect(gapsOf(script).split('\n')).toEqual([
       expect.stringContaining('nats stream add $NAME'),
@@ -45,9 +45,9 @@ describe('a script', () => {
 
   test.each([
     [add('A', '--user a') + add('B', '--user b'), 'line 2: nats stream add B logs in otherwise'],
-    [add('A', '--context eu') + add('B'), 'line 2: nats stream add B names no server or context'],
-    [add('A') + add('B', '--context eu'), 'line 2: nats stream add B names a server or context'],
-    [`services:\n  a:\n    environment: { R: 3 }\n    command: ${add('A', '--replicas $$R')}`, 'does not fill in R'],
+    [add('A', '--context eu') + add('B'), 'line 2: nats stream add B may reach other servers'],
+    [add('A') + add('B', '--context eu'), 'line 2: nats stream add B may reach other servers'],
+    [`services:\n  a:\n    environment: { R: 3 }\n    command: ${add('A', '--replicas $$R')}`, 'replicas is "$R"'],
     ['kafka-topics --create --topic a --config retention.ms=9223372036854775807', 'retention.ms 9223372036854775807'],
     ['nats kv add a --history 1234567890123456789', 'Its history is not valid'],
     ['kafka-topics --create --topic a --partitions 3', 'line 1: Jetlab left out these settings'],

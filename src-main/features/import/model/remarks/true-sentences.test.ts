@@ -154,8 +154,9 @@ test('a folder names the file and the line of a stream that an earlier file has 
 
   const { imported } = await importFiles(files, 'shop', null, TextDecoder);
 
-  expect(imported?.remarks).toContainEqual({
+  expect(imported && accountOf(imported)).toContainEqual({
     kind: 'left out',
+    code: 'merge-conflict',
     part: 'b.sh',
     line: 2,
     text: 'Another file has the stream A too, and its values stay. They differ in subjects.',

@@ -1,6 +1,6 @@
 import { consumerName, type Design } from '#features/design/model/document.ts';
 import { designOf, type ReadLine } from '../imported-design.ts';
-import { leftOut, type Remark } from './remark.ts';
+import { remark, type Remark } from './remark.ts';
 
 /**
  * Keeps only the first stream, consumer or role of each name. A script can create one in both branches of an `if`.
@@ -24,7 +24,7 @@ export function withoutTwins(
         if (JSON.stringify(item) === JSON.stringify(same[0])) continue;
         const { part = '', line } = own.at(own.length === same.length ? at : -1) ?? {};
         twins.push({
-          ...leftOut(`The file has ${name} more than once, and the design has the first one.`, line),
+          ...remark('twin', line, { name }),
           part,
         });
       }

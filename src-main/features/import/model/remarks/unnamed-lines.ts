@@ -1,14 +1,16 @@
+import { formatFew } from '#domain/text/count.ts';
 import { saysSubjects } from '../formats/table/column-titles.ts';
 import type { ReadLine } from '../imported-design.ts';
+import { remark, type Remark } from './remark.ts';
 
 const MAX_NAMED = 200;
 
 /**
- * Returns a remark about the lines of a text that added nothing to the design; `null` if there are none.
+ * Returns a remark about the lines of a text that added nothing to the design; none if there are none.
  *
  * @param taken further lines that count as used, such as the title row of an imported table
  */
-export function unnamedLines(text: string, lines: readonly ReadLine[], taken: readonly number[]): string | null {
+export function unnamedLines(text: string, lines: readonly ReadLine[], taken: readonly number[]): Remark[] {
   const known = new Set([...taken, ...lines.flatMap((line) => line.line ?? [])]);
   const ranges: [from: number, to: number][] = [];
   let open: [from: number, to: number] | null = null;
@@ -19,10 +21,8 @@ export function unnamedLines(text: string, lines: readonly ReadLine[], taken: re
     else if (open !== null) open[1] = at + 1;
     else ranges.push((open = [at + 1, at + 1]));
   }
-  if (ranges.length === 0) return null;
-  const named = ranges.slice(0, MAX_NAMED).map(([from, to]) => (from === to ? `${from}` : `${from}–${to}`));
-  const more = ranges.length > MAX_NAMED ? ` and ${ranges.length - MAX_NAMED} other places` : '';
-  return `Jetlab took nothing from these lines: ${named.join(', ')}${more}.`;
+  const named = ranges.map(([from, to]) => (from === to ? `${from}` : `${from}–${to}`));
+  return ranges.length === 0 ? [] : [remark('unread-lines', null, { ranges: formatFew(named, MAX_NAMED) })];
 }
 
 /** The numbers of the lines that do not match a pattern. */

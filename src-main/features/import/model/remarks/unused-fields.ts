@@ -1,13 +1,8 @@
-import { formatCountOf } from '#domain/text/count.ts';
 import { shapeOf, type Shape } from '../values/shape.ts';
-import { formatLines } from './format-lines.ts';
-import { leftOut, type Remark } from './remark.ts';
+import { listRemark, remark, type NamedLine, type Remark } from './remark.ts';
 
 /** Maps the path of each field that an import ignores to the first line that has it; `null` if that is not known. */
 export type FieldLines = Map<string, number | null>;
-
-/** One place of an ignored field. */
-export type FieldPlace = readonly [path: string, line: number | null];
 
 /** Returns the line of a key in a map of the parsed file. */
 export type LineOf = (holder: unknown, key: string) => number | null;
@@ -15,8 +10,6 @@ export type LineOf = (holder: unknown, key: string) => number | null;
 const MAX_NAMED = 25;
 /** The number of different fields that get a remark with their line. Further ones are only counted. */
 const MAX_PLACED = 1_000;
-const INTRODUCTION = 'Jetlab left out these fields: ';
-const OTHER_LINES = / \(also lines? [^)]*\)/g;
 
 /**
  * Returns remarks about the fields of a file that its importer ignores.
@@ -39,7 +32,7 @@ export function unusedFieldLines(
   used: readonly string[],
   lineOf: LineOf,
   found: FieldLines = new Map(),
-): FieldPlace[] {
+): NamedLine[] {
   const known = shapeOf(used);
   const others = [...found];
   for (const document of documents)
@@ -49,55 +42,23 @@ export function unusedFieldLines(
 
 /**
  * Returns remarks that name the ignored fields, up to a limit. Fields on adjacent lines share one remark, which has the
- * first of these lines. A field that occurs again is named once, with its other lines.
+ * first of these lines. A field that occurs again is named once, with all its lines.
  */
-export function fieldRemarks(fields: Iterable<FieldPlace>): Remark[] {
-  const all = Array.from(
-    Map.groupBy(fields, ([path]) => path),
-    ([path, places]): FieldPlace => {
-      const [first = null, ...later] = new Set(places.flatMap(([, line]) => line ?? []));
-      return [later.length === 0 ? path : `${path} (also ${formatLines(new Set(later))})`, first];
-    },
-  );
-  const runs: { line: number | null; paths: string[] }[] = [];
-  for (const [at, [path, line]] of all.slice(0, MAX_PLACED).entries()) {
-    const before = all[at - 1]?.[1];
-    const isFull = runs.at(-1)?.paths.length === MAX_NAMED;
-    if (isFull || (line !== before && (line ?? 0) - 1 !== before)) runs.push({ line, paths: [] });
-    runs.at(-1)?.paths.push(path);
+export function fieldRemarks(fields: Iterable<NamedLine>): Remark[] {
+  const all = [...Map.groupBy(fields, ([path]) => path).values()];
+  const firstLineOf = (places: readonly NamedLine[] = []) => places.find(([, line]) => line !== null)?.[1] ?? null;
+  const runs: NamedLine[][][] = [];
+  for (const [at, places] of all.slice(0, MAX_PLACED).entries()) {
+    const [line, before] = [firstLineOf(places), firstLineOf(all[at - 1])];
+    const isNext = at > 0 && (line === before || (line ?? 0) - 1 === before);
+    if (!isNext || runs.at(-1)?.length === MAX_NAMED) runs.push([]);
+    runs.at(-1)?.push(places);
   }
+  const more = all.length - MAX_PLACED;
   return [
-    ...runs.map(({ line, paths }) => leftOut(`${INTRODUCTION}${paths.join(', ')}.`, line)),
-    ...(all.length > MAX_PLACED ? [leftOut(`${INTRODUCTION}${formatCountOf(all.length - MAX_PLACED, 'other')}.`)] : []),
+    ...runs.flatMap((run) => listRemark('unused-fields', run.flat())),
+    ...(more > 0 ? [remark('more-unused-fields', null, { count: more })] : []),
   ];
-}
-
-/**
- * Returns one remark that lists names, at the first of its lines; none if there are no places. If there are
- * several lines, each name is followed by its own.
- */
-export function listRemark(introduction: string, places: readonly FieldPlace[], remarkOf = leftOut): Remark[] {
-  if (places.length === 0) return [];
-  const linesOf = (some: readonly FieldPlace[]) => new Set(some.flatMap(([, line]) => line ?? []));
-  const [first = null, ...later] = [...linesOf(places)].toSorted((a, b) => a - b);
-  const names = [...Map.groupBy(places, ([name]) => name)].map(([name, own]) =>
-    later.length === 0 || linesOf(own).size === 0 ? name : `${name} (${formatLines(linesOf(own))})`,
-  );
-  const more = names.length > MAX_NAMED ? ` and ${names.length - MAX_NAMED} more` : '';
-  return [remarkOf(`${introduction} ${names.slice(0, MAX_NAMED).join(', ')}${more}.`, first)];
-}
-
-/** Whether a remark was created by `fieldRemarks`. */
-export function isAboutFields({ text }: Pick<Remark, 'text'>): boolean {
-  return text.startsWith(INTRODUCTION);
-}
-
-/** Merges all remarks about ignored fields into one, at the position of the first. For output without line numbers. */
-export function withFieldsJoined(remarks: readonly Remark[]): Remark[] {
-  const about = remarks.filter(isAboutFields);
-  const names = new Set(about.map(({ text }) => text.slice(INTRODUCTION.length, -1).replaceAll(OTHER_LINES, '')));
-  const joined = leftOut(`${INTRODUCTION}${[...names].join(', ')}.`);
-  return remarks.flatMap((remark) => (remark === about[0] ? joined : isAboutFields(remark) ? [] : remark));
 }
 
 function collect(

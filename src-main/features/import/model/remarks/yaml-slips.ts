@@ -1,6 +1,6 @@
 import type { Design } from '#features/design/model/document.ts';
 import type { ImportSource } from '../source/source.ts';
-import { assumed, type Remark } from './remark.ts';
+import { remark, type Remark } from './remark.ts';
 
 /**
  * Matches a line whose value is only `>` or a tag such as `!orders.test`. Captures what stands before its key, or else
@@ -17,10 +17,10 @@ export function yamlSlips(design: Design, source: ImportSource): Remark[] {
   let taken: string | undefined;
   return lines.flatMap((line, at) => {
     const empty = emptyValue(lines, at);
-    if (empty !== undefined) return assumed(`YAML reads ${empty} as an empty text. Put it in quotes.`, at + 1);
+    if (empty !== undefined) return remark('yaml-empty', at + 1, { written: empty });
     const [, kept, cut] = CUT.exec(line) ?? [];
     if (cut === undefined || !(taken ??= JSON.stringify(design)).includes(JSON.stringify(kept))) return [];
-    return assumed(`YAML reads ${cut} and the rest of the line as a comment.`, at + 1);
+    return remark('yaml-comment', at + 1, { written: cut });
   });
 }
 

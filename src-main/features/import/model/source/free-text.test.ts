@@ -27,7 +27,7 @@ test.each(['a.b†', 'a.b?', 'a.b (old)', '<kbd>a.b</kbd>', '`a.c` or ab.d', 'a.
 );
 
 test('an empty cell under a filled one is named', () => {
-  expect(gapsOf(table('a.b | mail | 1d', 'a.c | mail | '))).toContain('not the one above: Retention (line 4)');
+  expect(gapsOf(table('a.b | mail | 1d', 'a.c | mail | '))).toMatch(/line 4: .*not the one above: Retention/);
   expect(gapsOf(table('a.b | mail | 1d', 'a.c | mail | -'))).toBe('');
 });
 

@@ -1,5 +1,5 @@
 import { fields } from '../imported-design.ts';
-import { leftOut, type Remark } from '../remarks/remark.ts';
+import { remark, type Remark } from '../remarks/remark.ts';
 import type { ImportSource } from './source.ts';
 
 /** Reports the documents after the first as left out, for an importer that reads only the first. */
@@ -7,7 +7,7 @@ export function furtherDocuments({ documents, lineOf }: ImportSource): Remark[] 
   return documents.slice(1).flatMap((document, at) => {
     if (document === null || document === undefined) return [];
     const line = lineOf(document, Object.keys(fields(document))[0] ?? 0);
-    return leftOut(`Jetlab reads only the first document of the file. Import document ${at + 2} by itself.`, line);
+    return remark('further-document', line, { number: at + 2 });
   });
 }
 
@@ -16,6 +16,6 @@ export function plainDocuments({ documents }: ImportSource): Remark[] {
   const isPlain = (document: unknown): boolean => [document].flat().some((one) => typeof one === 'string');
   if (documents.every((document) => document === null || isPlain(document))) return [];
   return documents.flatMap((document, at) =>
-    isPlain(document) ? leftOut(`Jetlab takes no names from document ${at + 1} of the file. Import it by itself.`) : [],
+    isPlain(document) ? remark('plain-document', null, { number: at + 1 }) : [],
   );
 }

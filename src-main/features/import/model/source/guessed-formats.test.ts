@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
 import { importDesign } from '../index.ts';
+import { accountOf } from '../remarks/account.ts';
 
 test.each([
-  ['const SubjectPaid = "orders.paid"', [expect.stringContaining('does not parse the program')]],
-  ['nats:\n  subjects: [orders.paid]', [expect.stringContaining('has no schema of this file')]],
+  ['const SubjectPaid = "orders.paid"', ['not-parsed']],
+  ['nats:\n  subjects: [orders.paid]', ['by-keys']],
   ['topics: [orders.paid]', []],
 ])('the import of %j says whether it has to guess what the file means', (text, expected) => {
-  const remarks = importDesign(text, 'file').imported?.remarks;
+  const { imported } = importDesign(text, 'file');
+  const account = imported && accountOf(imported);
 
-  expect(remarks?.filter(({ kind }) => kind === 'assumed').map((remark) => remark.text)).toEqual(expected);
+  expect(account?.filter(({ kind }) => kind === 'assumed').map(({ code }) => code)).toEqual(expected);
 });

@@ -180,7 +180,10 @@ test.each([
 
   expect(imported?.design.streams).toMatchObject([{ name: 'ORDERS' }]);
   expect(notesOf(imported ?? { remarks: [] }).join(' ')).toContain('The backup counts 2 consumers of ORDERS');
-  expect(imported?.lines.at(-1)).toMatchObject({ is: 'left out', why: expect.stringContaining('at most 5 MB') });
+  expect(imported?.lines.at(-1)).toMatchObject({
+    is: 'left out',
+    why: [{ about: { fault: expect.stringContaining('at most 5 MB') } }],
+  });
 });
 
 test('takes the consumers of a backup from its archive, unless that is damaged', async () => {

@@ -1,6 +1,7 @@
 import { fields, items, text, type Fields } from '../imported-design.ts';
 import { replacingObjects, type KubernetesObject } from '../merge/same-objects.ts';
-import { assumed, leftOut, type Remark } from '../remarks/remark.ts';
+import { reason, remark, type Reason, type Remark } from '../remarks/remark.ts';
+import { sentenceOf } from '../remarks/sentence.ts';
 import { unusedFields } from '../remarks/unused-fields.ts';
 import { conform } from '../values/conform.ts';
 import { ImportSource } from './source.ts';
@@ -31,12 +32,7 @@ const VALUE = /\{\{-?\s*([^{}]*?)\s*-?\}\}/g;
 const MARK = /value-(\d+)-of-the-chart/;
 
 /** The remedy to show for a template that was not rendered. */
-export const RENDER =
-  'This is a template. Render it first, for example with helm template, to get the values of the chart.';
-
-/** Why a Kustomization is left out. */
-export const KUSTOMIZE =
-  'Jetlab does not apply the patches and names of kustomize. Import what kustomize build prints.';
+export const RENDER = sentenceOf(reason('template'));
 
 /**
  * Returns the lines of a Helm template that consist only of control actions, such as `{{ if … }}`. They decide which
@@ -51,7 +47,7 @@ function controlLines(source: ImportSource): { line: number; action: string }[] 
 /** Reports the `{{ else }}` branches of a Helm template, which the import leaves out. */
 function elseRemarks(source: ImportSource): Remark[] {
   return withoutElse(source.text).branches.map(({ action, offset }) =>
-    leftOut(`Jetlab takes the first branch, and leaves out what follows ${action}.`, source.lineAt(offset)),
+    remark('template-else', source.lineAt(offset), { action }),
   );
 }
 
@@ -145,21 +141,19 @@ function objectOf({ kind, namespace, name, spec, line }: Resource): KubernetesOb
 
 /** Says that a text is a Helm template, and which branches are left out. Empty for any other text. */
 export function templateRemarks(source: ImportSource): Remark[] {
-  return isTemplate(source) ? [leftOut(RENDER), ...elseRemarks(source)] : [];
+  return isTemplate(source) ? [remark('template', null), ...elseRemarks(source)] : [];
 }
 
 /** Reports the control actions of a Helm template, which the import ignores. */
 export function assumedControl(source: ImportSource): Remark[] {
   if (!isTemplate(source)) return [];
-  return controlLines(source).map(({ line, action }) =>
-    assumed(`Jetlab reads the file as if ${action} were not there.`, line),
-  );
+  return controlLines(source).map(({ line, action }) => remark('template-control', line, { action }));
 }
 
 /** Names the fields of a resource's `spec` whose values come from the chart; empty if there are none. */
-export function describeOpen({ open }: Resource): string {
+export function openFields({ open }: Resource): Reason[] {
   const names = [...open.keys()].filter((field) => field !== 'metadata.name');
-  return names.length === 0 ? '' : `Only the chart has the values of ${names.join(', ')}.`;
+  return names.length === 0 ? [] : [reason('chart-values', { fields: names })];
 }
 
 function resourceOf(value: unknown, source: ImportSource, expressions: readonly string[]): Resource {

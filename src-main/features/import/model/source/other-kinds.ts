@@ -1,9 +1,9 @@
 import { includesIn } from '../formats/server-conf/includes.ts';
-import { unusedConfigs } from '../formats/shell/unused-configs.ts';
 import { csvRows } from '../formats/table/table-text.ts';
 import { hasTransposed, TRANSPOSED } from '../formats/table/transposed-table.ts';
 import { fields, type Fields } from '../imported-design.ts';
-import { KUSTOMIZE } from './kubernetes.ts';
+import { reason } from '../remarks/remark.ts';
+import { sentenceOf } from '../remarks/sentence.ts';
 import type { ImportSource } from './source.ts';
 
 const SERVER_CONF =
@@ -32,7 +32,7 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
     (_, { kind, apiVersion, patches, patchesStrategicMerge, resources }) =>
       kind === 'Kustomization' ||
       (apiVersion === undefined && Array.isArray(resources) && (patches ?? patchesStrategicMerge) !== undefined),
-    KUSTOMIZE,
+    sentenceOf(reason('kustomization')),
   ],
   [
     ({ text }, { kind }) =>
@@ -42,10 +42,6 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
   [
     (_, { apiVersion, kind }) => typeof apiVersion === 'string' && typeof kind === 'string',
     'It has Kubernetes resources, but Jetlab finds none of NACK, and no topics.',
-  ],
-  [
-    ({ text }) => /\b(?:kubectl|oc) /.test(text) && /^\s*kind: *KafkaTopic\b/m.test(text),
-    'It has Kubernetes resources inside a script. Save them as a YAML file, and import that.',
   ],
   [
     ({ text }) => /^\s*(?:resource|module|variable|provider)\s+"/m.test(text),
@@ -97,8 +93,6 @@ export function terraformAsJson(source: ImportSource): string | null {
 
 /** Explains why a text that no importer accepts has nothing to import; `null` if Jetlab does not recognize its kind. */
 export function otherKind(source: ImportSource): string | null {
-  const held = unusedConfigs(source, [], []).map(({ line, text }) => `Line ${line}: ${text}`);
-  if (held.length > 0) return held.join(' ');
   const first = fields(source.documents[0]);
   const sentence = KINDS.find(([is]) => is(source, first))?.[1] ?? null;
   const unread = sentence === SERVER_CONF ? includesIn(source.text).join(', ') : '';

@@ -1,17 +1,13 @@
-import { leftOut, type Remark } from '../remarks/remark.ts';
+import { remark, type Remark } from '../remarks/remark.ts';
 import type { ImportSource } from './source.ts';
 
 /** Matches a string, with its colon if it is a key, or a brace. */
 const TOKEN = /("(?:[^"\\]|\\.)*")(\s*:)?|[{}]/g;
 
-/** Creates a remark that a key is set again, so that its earlier value is lost. */
-export const repeatedKey = (key: string, line: number): Remark =>
-  leftOut(`${key} is set more than once. The design has only its last value.`, line);
-
 /** Reports the keys that an object of a JSON text has twice. In YAML, such a key is a syntax error. */
 export function repeatedJsonKeys(source: ImportSource): Remark[] {
   if (!/^\s*[{[]/.test(source.text) || source.documents.length === 0) return [];
-  return keysAgainIn(source.text).map(({ key, offset }) => repeatedKey(key, source.lineAt(offset)));
+  return keysAgainIn(source.text).map(({ key, offset }) => remark('repeated-key', source.lineAt(offset), { key }));
 }
 
 /**

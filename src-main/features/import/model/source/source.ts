@@ -19,6 +19,8 @@ export interface Surroundings {
   setVariables: ReadonlySet<string>;
   /** The only file of the name that a script gives. `isAtPath` if the path leads there from the script's folder. */
   configFile(path: string): { text: string; isAtPath: boolean } | null;
+  /** Names a line for a refusal, if the text is several files in a row: `3 of main.tf`. */
+  nameLine?(line: number): string;
 }
 
 const ALONE: Surroundings = { setVariables: new Set(), configFile: () => null };
@@ -118,7 +120,7 @@ export class ImportSource {
 
   problemAt({ offset, text }: TextProblem): string {
     const { line, column } = this.#lines.at(Math.min(offset, this.text.length));
-    return `Line ${line}, column ${column}: ${text}.`;
+    return `Line ${this.around.nameLine?.(line) ?? line}, column ${column}: ${text}.`;
   }
 
   #documents(): TextDocuments {

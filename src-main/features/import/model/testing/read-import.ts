@@ -1,24 +1,47 @@
-import { BY_KEYS } from '../formats/named-values/named-values.ts';
-import { NOT_PARSED } from '../formats/source-code/source-code.ts';
 import type { ImportedDesign } from '../imported-design.ts';
 import { importDesign } from '../index.ts';
-import { accountOf, describeEntry, hasGaps, notesOf } from '../remarks/account.ts';
+import { accountOf, describeEntry, hasGaps, notesOf, wordedLines } from '../remarks/account.ts';
+import type { RemarkCode } from '../remarks/remark.ts';
+import { sentenceOf, wordingOf } from '../remarks/sentence.ts';
+import { GRAVITIES } from '../remarks/wording.ts';
+
+/** The remarks that every file of a kind gets. They must not stand in for one about a line. */
+const OF_EVERY_FILE = new Set<RemarkCode>(['not-parsed', 'by-keys']);
 
 /**
- * Imports a text, and throws if the import fails. `notes` in the result holds the texts of the import's remarks. The
- * remarks that every file of a kind gets are removed, so that they cannot stand in for one about a line.
+ * Words the remarks and the reasons of an import, so that a test can read them as a user does. `account` is the report
+ * here. Code that takes an import needs `importOf`.
  */
-export function read(text: string, name = 'file'): ImportedDesign & { notes: string[] } {
+export function worded(imported: ImportedDesign) {
+  return {
+    ...imported,
+    remarks: imported.remarks.map((one) => ({
+      ...one,
+      kind: GRAVITIES[wordingOf(one).gravity],
+      text: sentenceOf(one),
+    })),
+    lines: wordedLines(imported.lines),
+    notes: notesOf(imported),
+    account: accountOf(imported),
+  };
+}
+
+/** Imports a text, and throws if the import fails. */
+export function importOf(text: string, name = 'file'): ImportedDesign {
   const { imported, fault } = importDesign(text, name);
   if (imported === null) throw new Error(`${fault}\n${text}`);
-  const remarks = imported.remarks.filter((remark) => remark.text !== NOT_PARSED && remark.text !== BY_KEYS);
-  return { ...imported, remarks, notes: notesOf({ remarks }) };
+  return { ...imported, remarks: imported.remarks.filter(({ code }) => !OF_EVERY_FILE.has(code)) };
+}
+
+/** Imports a text as `worded` gives it. */
+export function read(text: string, name = 'file'): ReturnType<typeof worded> {
+  return worded(importOf(text, name));
 }
 
 /** What the import of a text assumed or left out, one entry in each line. */
 export function gapsOf(text: string): string {
-  return accountOf(read(text))
-    .filter((entry) => hasGaps([entry]))
+  return read(text)
+    .account.filter((entry) => hasGaps([entry]))
     .map(describeEntry)
     .join('\n');
 }

@@ -45,9 +45,12 @@ describe('the nats command', () => {
     [stream('--subjects "${USER_EVENTS:-users}.>"'), 'USER_EVENTS has its default, users.'],
     [`D=3\n${stream('--replicas ${R:-$D}')}`, 'R has its default, $D.'],
     [stream('--subjects "${PREFIX:-}a"'), 'PREFIX has its default, which is empty.'],
-    [`R=3\n${stream('--replicas ${R:-1}')}`, 'value of R if it can work that out'],
   ])('the account of %j has %j', (text, said) => {
     expect(gapsOf(text)).toContain(said);
+  });
+
+  test('a variable that the script sets does not take its default', () => {
+    expect(read(`R=3\n${stream('--replicas ${R:-1}')}`).design.streams).toMatchObject([{ num_replicas: 3 }]);
   });
 
   test('a stream has the line of its own command, also in a chain and after its name was printed', () => {
@@ -98,7 +101,7 @@ test('the source of a bucket of NACK needs a name', () => {
   const text =
     'apiVersion: jetstream.nats.io/v1beta2\nkind: KeyValue\nspec: { bucket: k, sources: [{ optStartSeq: 1 }] }';
 
-  expect(gapsOf(text)).toContain('each origin must have a name');
+  expect(gapsOf(text)).toContain('sources of k is [{"optStartSeq":1}], but must be origins that each have a name');
 });
 
 describe('answers of a server', () => {

@@ -33,7 +33,7 @@ test.each([
   'subjects:\n  retired: [a.d]',
   'nats:\n  ignore:\n    subjects: [a.d]',
 ])('a key that can turn the meaning of its names is named: %j', (text) => {
-  expect(gapsOf(text)).toMatch(/^Assumed/);
+  expect(gapsOf(text)).toMatch(/^Assumed/m);
 });
 
 test.each([
@@ -76,7 +76,7 @@ test.each([
   ['не file', 'Stream,Subjects,Storage\nA,a.>,не file\n'],
   ['the design lacks C', 'Stream,Subjects,Replicas\nA,"mirror of B, C",3\nB,b.>,3\n'],
   ['a.c', 'kafka-topics --create --topic a.b a.c\n'],
-  ['“NATS” as the name', '## NATS stream\n\n- Subjects: `a.>`\n'],
+  ['NATS stream. Jetlab finds no name', '## NATS stream\n\n- Subjects: `a.>`\n'],
   ['“OLD” as the name', '## Stream `OLD`, now `NEW`\n\n- Subjects: `a.>`\n'],
 ])('the account names %s in %j', (words, text) => {
   expect(gapsOf(text)).toContain(words);

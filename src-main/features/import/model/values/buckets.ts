@@ -3,7 +3,7 @@ import type { PlannedStream } from '#features/design/model/document.ts';
 import { KvBucketDraft, kvStreamConfig } from '#features/kv/model/kv-config.ts';
 import { MAX_HISTORY } from '#features/kv/model/kv-kind.ts';
 import { newObjectBucketDraft, objectStreamConfig } from '#features/object/model/object-bucket.ts';
-import { assumed, type Remark } from '../remarks/remark.ts';
+import { reason, type Reason } from '../remarks/remark.ts';
 import { plainName } from './field-names.ts';
 
 export interface BucketOptions {
@@ -21,11 +21,14 @@ export interface BucketOptions {
 }
 
 /** Describes the first option that is invalid for a key-value bucket; `null` if all are valid for `kvStream`. */
-export function faultOfKv(bucket: string, options: BucketOptions): string | null {
-  if ((options.history ?? 1) > MAX_HISTORY) return `Its history is not valid. Clients refuse more than ${MAX_HISTORY}.`;
-  if ((options.history ?? 1) < 0) return 'Its history is not valid. A bucket has no unlimited history.';
+export function faultOfKv(bucket: string, options: BucketOptions): Reason | null {
+  const { history = 1 } = options;
+  if (history > MAX_HISTORY) return reason('long-history', { max: MAX_HISTORY });
+  if (history < 0) return reason('unlimited-history');
   const [issue] = KvBucketDraft.safeParse({ bucket, ...options }).error?.issues ?? [];
-  return issue === undefined ? null : `Its ${issue.path.join('.')} is not valid. ${issue.message.replace(/\.?$/, '.')}`;
+  return issue
+    ? reason('invalid-bucket', { option: issue.path.join('.'), problem: issue.message.replace(/\.$/, '') })
+    : null;
 }
 
 /** The stream of a key-value bucket. */
@@ -47,14 +50,6 @@ export function objectStream(bucket: string, options: BucketOptions): PlannedStr
     max_bytes: options.maxBytes ?? -1,
     compression: options.compression === true ? 's2' : 'none',
   });
-}
-
-/** What is left out if the history of a bucket cannot be read. Unlike other limits, it cannot stay unset. */
-export const UNKNOWN_HISTORY = 'the history of the bucket, so the design keeps only the newest value of each key';
-
-/** The remark for a bucket that lacks a setting of its source. */
-export function assumedBucketDefaults(stream: string, line: number | null): Remark {
-  return assumed(`In place of what is left out, a new ${stream} gets the defaults of a bucket.`, line);
 }
 
 /** The fields of its stream that each option of a bucket sets, by the `plainName` of the option in any tool. */

@@ -1,6 +1,6 @@
-import { assumed, type Remark } from '../remarks/remark.ts';
+import { remark, type Remark } from '../remarks/remark.ts';
 import { YEARS } from './amounts.ts';
-import { fieldNamed, knownField, plainName, type Kind } from './field-names.ts';
+import { fieldNamed, knownField, plainName, withKeyUnit, type Kind } from './field-names.ts';
 import { amountOf, innerDurations } from './field-values.ts';
 import { likelihoodOfNanos } from './nanoseconds.ts';
 import { assumedSize } from './size-units.ts';
@@ -32,21 +32,22 @@ export function assumedMeanings(
     const own = Object.values(readWritten(kind, { [key]: value }, 'program').config);
     if (field === null || own.length === 0) return [];
     const text = typeof value === 'string' ? value : '';
-    const isUncertain = UNCERTAIN.test(plainName(key)) && isTaken(kind, values, key);
-    const ofKey = isUncertain ? [assumed(`Jetlab reads “${key}” as ${field}.`, lineOfKeys ?? lineOf(key))] : [];
+    const isUncertain =
+      UNCERTAIN.test(plainName(knownField(kind, key)?.keyUnit ? key.replace(/ ?[([].*| in .*|[ _.-]\w+$/, '') : key)) &&
+      isTaken(kind, values, key);
+    const unit = knownField(kind, key)?.unit;
     const doubts = [
-      knownField(kind, key)?.unit === 'nanos' && YEARS.test(text) && `Jetlab reads “${text}” with years of 365 days.`,
-      /^(?:retention|keep)/i.test(key) && /^(?:none|never)$/i.test(text) && `Jetlab reads “${text}” as no limit.`,
-      knownField(kind, key)?.unit === 'count' && /\d ?m$/.test(text) && `Jetlab reads “${text}” as millions.`,
-      field.endsWith('subjects') &&
-        /(?:^|\s)[^\s.,;]+\s|[^,;\s]\s+[^\s.]+$/.test(text.trim()) &&
-        `Jetlab reads “${text}” as a list of subjects.`,
-      NO_NAMES[field]?.test(text) === true && `Jetlab takes “${text}” under ${key} as a name.`,
-      field === 'filter_subjects' &&
-        /^(?:all|any|none|everything)$/i.test(text) &&
-        `Jetlab takes “${text}” under ${key} as a subject. Remove it for no filter.`,
+      unit === 'nanos' && YEARS.test(text) && 'years-of-365-days',
+      /^(?:retention|keep)/i.test(key) && /^(?:none|never)$/i.test(text) && 'as-no-limit',
+      unit === 'count' && /\d ?m$/.test(text) && 'as-millions',
+      field.endsWith('subjects') && /(?:^|\s)[^\s.,;]+\s|[^,;\s]\s+[^\s.]+$/.test(text.trim()) && 'as-subject-list',
+      NO_NAMES[field]?.test(text) === true && 'word-as-name',
+      field === 'filter_subjects' && /^(?:all|any|none|everything)$/i.test(text) && 'word-as-filter',
+    ] as const;
+    return [
+      ...(isUncertain ? [remark('ambiguous-key', lineOfKeys ?? lineOf(key), { key, field })] : []),
+      ...doubts.flatMap((code) => (code === false ? [] : remark(code, lineOf(key), { text, key }))),
     ];
-    return [...ofKey, ...doubts.flatMap((doubt) => (doubt === false ? [] : assumed(doubt, lineOf(key))))];
   });
 }
 
@@ -80,7 +81,7 @@ export function doubtfulDurations(
 /** The durations of a field that are numbers, also those inside a list or an object. */
 function numbersIn(kind: Kind, key: string, value: unknown): number[] {
   const field = knownField(kind, key);
-  if (field === undefined || value == null) return [];
+  if (field === undefined || field.keyUnit !== undefined || value == null) return [];
   const durations = field.unit === 'nanos' ? [value] : innerDurations(field, value);
   return durations.filter((one) => typeof one === 'number').filter((one) => one > 0);
 }
@@ -93,8 +94,9 @@ export function assumedSizes(
 ): Remark[] {
   return Object.entries(values).flatMap(([key, value]) => {
     const field = knownField(kind, key);
-    if (field?.unit !== 'bytes' || typeof value !== 'string') return [];
+    const written = field?.unit === 'bytes' ? withKeyUnit(field, value) : null;
+    if (field === undefined || typeof written !== 'string') return [];
     const amount = amountOf(field, key, value, 'program');
-    return 'value' in amount ? assumedSize(value, amount.value, lineOf(key)) : [];
+    return 'value' in amount ? assumedSize(written, amount.value, lineOf(key)) : [];
   });
 }

@@ -1,4 +1,4 @@
-import { leftOut, type Remark } from '../remarks/remark.ts';
+import { remark, type Remark } from '../remarks/remark.ts';
 import type { ImportSource } from '../source/source.ts';
 import { respelledIn, respelledRemarks, type Respelled } from './respelled-numbers.ts';
 import { shapeOf, type Shape } from './shape.ts';
@@ -39,7 +39,7 @@ export function conform(source: ImportSource, used: readonly string[], options: 
     const refuse = (found: string): false => {
       const [place, expected] = isItem ? [`An item of ${path}`, itemOf(shape)] : [path, wholeOf(shape)];
       const line = lineOf(holder, key);
-      remarks.push(leftOut(`${place} is ${found}, but Jetlab reads only ${expected} there.`, line));
+      remarks.push(remark('wrong-type', line, { path: place, found, expected }));
       return false;
     };
     if (value === null) return refuse('empty');
@@ -81,9 +81,7 @@ export function conform(source: ImportSource, used: readonly string[], options: 
   }
   remarks.push(...respelledRemarks(numbers));
   const more = remarks.splice(MAX_REMARKS);
-  return more.length === 0
-    ? remarks
-    : [...remarks, leftOut(`${more.length} more values have a wrong type or are read in another spelling.`)];
+  return more.length === 0 ? remarks : [...remarks, remark('more-wrong-types', null, { count: more.length })];
 }
 
 function itemOf({ scalar, inner }: Shape): string {

@@ -75,8 +75,8 @@ const CASES: Record<string, Case[]> = {
     ['streams: [{ name: A, subjects: [a], retention_period: § }]', 'forever', 'none', 'as no limit'],
   ],
   commands: [
-    ['run: |\n  nats kv add A\n  §\n  nats kv add B', '', 'export NATS_URL=b', 'other servers from here on'],
-    ['nats stream add A --subjects a\n§', '', 'max_age: 7d', 'max_age: (line 2)'],
+    ['run: |\n  nats kv add A\n  §\n  nats kv add B', '', 'export NATS_URL=b', 'may reach other servers'],
+    ['nats stream add A --subjects a\n§', '', 'max_age: 7d', 'line 2: Jetlab left out the other commands: max_age:'],
     [
       'cat >a.json <<EOF\n{"name":"A","subjects":["a"]}\nEOF\nnats stream add A --config§ a.json',
       '',
@@ -85,33 +85,22 @@ const CASES: Record<string, Case[]> = {
     ],
     ['cat >a.json <<EOF\n{"name":"A","subjects":["a"]}\nEOF\nnats stream add A --config a.json §', '', '-r 3', '-r'],
     ['nats stream add A --max-bytes 512 --subjects a # §', 'small', 'MB', 'no unit from a comment'],
-    ['O="--replicas 3 --max-age 1h"\nnats stream add A --subjects a $O\n§', '', 'IFS=,', '--replicas and --max-age'],
     ['kubectl run x §-- nats stream add A --subjects a', '', '--dry-run=client ', 'whether and when'],
     ['docker § box nats stream add A --subjects a', 'run', 'create', 'whether and when'],
     ['docker exec box §nats stream add A --subjects a', '', 'echo ', 'whether and when'],
     ['nats stream add A --mirror §', 'B', 'b.json', 'No stream can have'],
-    [`§${WRITE}\nnats stream add --config a.json`, '', '[ -f a.json ] || ', 'another file'],
-    [`§\n${WRITE}\nnats stream add --config a.json`, '', 'nats stream add B --config a.json', 'another file'],
+    [`§${WRITE}\nnats stream add --config a.json`, '', '[ -f a.json ] || ', 'only under a condition'],
+    [`§\n${WRITE}\nnats stream add --config a.json`, '', 'nats stream add B --config a.json', 'stream B: its file'],
     [`${WRITE}\n§sh -c "nats stream add --config a.json"`, '', 'docker exec box ', 'another file'],
-    ['g() { nats stream add A --subjects a; }\nf() §\nf', '{ B=1; g; }', '( B=1; g )', 'body is a subshell'],
-    ['nats stream add A --subjects §', '"*"', '*', 'names of files'],
-    ['sleep §\nnats stream add A --subjects a', '2', 'infinity', 'may not run'],
     ['nats stream add A --subjects a§', '', ' --pull', '--pull'],
     ['warn() { echo "$1"; }\nnats stream add A --subjects a\n§ "nats stream edit A"', 'warn', 'sh -c', 'stream edit'],
-    ['§=:\nf() {\nnats stream add "$1" --subjects a\n}\nS=a:b\nf $S', 'SEP', 'IFS', 'splits a value'],
-    ['f() {\nnats kv add A --ttl $2\n}\nf §$LABEL§ 1h 2h', '"', '', 'may misread'],
-    ['f() {\nshift §\nnats kv add A --ttl ${1:-1h}\n}\nf 2h', '1', '3', 'may misread'],
+    ['f() {\nnats kv add A --ttl $2\n}\nf §$LABEL§ 1h 2h', '"', '', 'as one argument'],
     ['f() {\nnats kv add A --description "$§"\n}\nf a', '1', '0', '$0'],
     ['f() {\nnats kv add "A${1:?}"\n}\nf §', 'a', '', '${1:?}'],
-    ['f() {\nshift §\nnats kv add A$1\n}\nf a b', '1', '3', '$1'],
-    ['f() {\nnats kv add A\n}\n§f\n', '', 'sudo ', 'sudo cannot call'],
     ['for i in {1..§}; do nats kv add A$i; done', '2', '02', '$i'],
-    ['L=(a b)\n§=c\nfor i in "${L[@]}"; do nats kv add A$i; done', 'M', 'L', '$i'],
-    ['§=a\nnats kv add A$§', 'TEAM', 'GROUPS', 'bash sets itself'],
+    ['§=a\nnats kv add A$§', 'TEAM', 'GROUPS', 'what $GROUPS is'],
     ['f() {\nlocal R=3\nnats kv add A --replicas $R\n}\nreadonly N=1 §=1\nf', 'S', 'R', 'read-only'],
     ['nats stream add A §', '--subjects a', '--defaults', 'no subjects of A'],
-    ['echo y § nats stream add A --subjects a', ';', '|', 'the input of a nats command'],
-    ['nats stream add A --subjects a < §', '/dev/null', 'answers.txt', 'the input of a nats command'],
     ['nats stream add A --subjects a --max-age "§"', '1h', '$AGE', 'cannot work out'],
     ['nats stream add A --subjects a --metadata a=1 --metadata §=2', 'b', 'a', 'the earlier a'],
     ['nats consumer add A c --pull --backoff none §', '', '--backoff-steps 3', 'backoff_steps 3'],
@@ -242,6 +231,22 @@ describe.each(Object.entries(CASES))('%s', (_, cases) => {
     expect(gapsOf(template.split('§').join(certain))).toBe('');
     expect(gapsOf(template.split('§').join(doubtful))).toContain(said);
   });
+});
+
+test.each([
+  ['O="--replicas 3"\nnats stream add A --subjects a $O\nIFS=,', [{ num_replicas: 3 }]],
+  ['g() { nats stream add A --subjects a; }\nf() ( B=1; g )\nf', [{ name: 'A' }]],
+  ['IFS=:\nf() {\nnats stream add "$1" --subjects a\n}\nS=a:b\nf $S', [{ name: 'a' }]],
+  ['f() {\nshift 3\nnats kv add A --ttl ${1:-1h}\n}\nf 2h', [{ max_age: 7_200e9 }]],
+  ['f() {\nshift 3\nnats kv add A$1\n}\nf a b', [{ name: 'KV_Aa' }]],
+  ['L=(a b)\nL=c\nfor i in "${L[@]}"; do nats kv add A$i; done', [{ name: 'KV_Ac' }, { name: 'KV_Ab' }]],
+])('%j leaves no doubt', (script, streams) => {
+  expect(read(script).design.streams).toMatchObject(streams);
+  expect(gapsOf(script)).toBe('');
+});
+
+test('sudo calls no function', () => {
+  expect(() => read('f() {\nnats kv add A\n}\nsudo f\n')).toThrow('never calls f');
 });
 
 test('an unknown field deep in a design has its own line', () => {

@@ -1,6 +1,7 @@
 import type { FieldUnit } from '#domain/config/config-field.ts';
 import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
 import { streamFields } from '#features/config/model/stream/fields/all.ts';
+import { isBare } from './amounts.ts';
 
 export type Kind = 'stream' | 'consumer';
 
@@ -10,6 +11,8 @@ export interface KnownField {
   unit: FieldUnit;
   choices?: readonly { value: string }[];
   unlimited?: number;
+  /** The unit that the key or title names, such as `days` for `max_age_days`. */
+  keyUnit?: string;
 }
 
 /**
@@ -135,5 +138,37 @@ export function fieldNamed(kind: Kind, name: string): string | null {
 
 /** Looks up a field by its wire name, its label or an alias. Its name begins with `!` for an opposite alias. */
 export function knownField(kind: Kind, name: string): KnownField | undefined {
-  return FIELDS[kind].get(plainName(name));
+  return FIELDS[kind].get(plainName(name)) ?? fieldWithUnit(kind, name);
+}
+
+/**
+ * Matches a key or title with a unit of time (second group) or of size (third group): `Max age (days)`, `ack_wait_ms`,
+ * `maxAgeSeconds`.
+ */
+const WITH_UNIT =
+  /^(.+?)(?: ?[([]|[ _-]in[ _-]|[ _.-])(?:(ns|nanos|(?:nano|milli)seconds|millis|ms|s|secs?|seconds|mins?|minutes|h|hours|d|days|weeks)|(bytes|[kmgt]i?b))[)\]]?:?$/i;
+
+function fieldWithUnit(kind: Kind, name: string): KnownField | undefined {
+  const [, base = '', time, size] = WITH_UNIT.exec(name.replaceAll(/(?<=[a-z])(?=[A-Z])(?!B\b)/g, '_')) ?? [];
+  // With a unit of time, a retention is an age and not a policy.
+  const field = FIELDS[kind].get(plainName(/^retention$/i.test(base) ? 'max_age' : base));
+  const ofTime = time
+    ?.toLowerCase()
+    .replace(/^nano.*/, 'ns')
+    .replace(/^milli.*/, 'ms');
+  // In `backoff_min`, it is the least delay.
+  const keyUnit =
+    field?.unit === 'bytes'
+      ? size?.replace(/bytes/i, 'B')
+      : field?.unit === 'nanos' || (field?.unit === 'nanos-list' && ofTime !== 'min')
+        ? ofTime
+        : undefined;
+  return field && keyUnit !== undefined ? { ...field, keyUnit } : undefined;
+}
+
+/** Adds the unit of a key to a value that is only a number, or a list of numbers. */
+export function withKeyUnit({ keyUnit }: KnownField, value: unknown): unknown {
+  const one = (item: unknown): unknown =>
+    keyUnit !== undefined && isBare(String(item)) ? `${String(item)} ${keyUnit}` : item;
+  return Array.isArray(value) ? value.map(one) : one(value);
 }

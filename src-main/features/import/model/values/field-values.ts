@@ -7,7 +7,7 @@ import { formatChoice } from '#features/config/model/format-choice.ts';
 import { streamFields } from '#features/config/model/stream/fields/all.ts';
 import { readNumber } from '#features/design/model/table/read-number.ts';
 import { listsAmounts, readAmount, type Amount, type AmountPlace } from './amounts.ts';
-import { plainName, type Kind, type KnownField } from './field-names.ts';
+import { plainName, withKeyUnit, type Kind, type KnownField } from './field-names.ts';
 import { likelihoodOfNanos } from './nanoseconds.ts';
 
 /** Whose conventions a value follows. See `readWritten`. */
@@ -46,7 +46,8 @@ const AMOUNTS: Partial<Record<FieldUnit, AmountPlace['kind']>> = {
 };
 
 /** Like `wireOf`, but also reports whether a text amount is ambiguous. `key` is the value's key or column title. */
-export function amountOf(field: KnownField, key: string, value: unknown, reader: Reader): Amount<unknown> {
+export function amountOf(field: KnownField, key: string, given: unknown, reader: Reader): Amount<unknown> {
+  const value = withKeyUnit(field, given);
   const kind = AMOUNTS[field.unit];
   if (reader === 'server' && /^(?:nanos|nanos-list|object)$/.test(field.unit) && typeof value !== 'string')
     return { value };

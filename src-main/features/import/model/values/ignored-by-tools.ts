@@ -1,4 +1,5 @@
 import { fields, items, type Fields } from '../imported-design.ts';
+import { reason, type Reason } from '../remarks/remark.ts';
 
 /** A setting that a tool accepts, but does not pass on to the server in some configurations. */
 interface Rule {
@@ -59,14 +60,14 @@ const RULES = {
  *
  * @param problems an output: gets a description of each removed setting
  */
-export function withoutIgnored(tool: keyof typeof RULES, given: Fields, problems: string[]): Fields {
+export function withoutIgnored(tool: keyof typeof RULES, given: Fields, problems: Reason[]): Fields {
   const config = { ...given };
   for (const { field, where, applies } of RULES[tool]) {
     const [outer = '', inner] = field.split('.');
     const { [inner ?? '']: part, ...others } = fields(config[outer]);
     const value = inner === undefined ? config[outer] : part;
     if (!value || value === -1 || (Array.isArray(value) && value.length === 0) || !applies(given)) continue;
-    problems.push(`${field}, which ${tool} ignores ${where}`);
+    problems.push(reason('ignored-by-tool', { field, tool, where }));
     if (inner === undefined || Object.keys(others).length === 0) delete config[outer];
     else config[outer] = others;
   }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { importDesign } from '../index.ts';
-import { gapsOf, read } from '../testing/read-import.ts';
+import { gapsOf, read, worded } from '../testing/read-import.ts';
 
 const column = (title: string, cell: string): string => `Subject,${title}\na.b,${cell}\n`;
 
@@ -30,7 +30,7 @@ test('a chosen column needs no remark, and a negation in it is not read the wron
   const { imported } = importDesign(column('Source,Non-critical', 'shop,yes'), 'x', null, chosen);
 
   expect(imported?.design.subjects).toEqual([{ subject: 'a.b', publishers: ['shop'] }]);
-  expect(imported?.remarks.filter(({ kind }) => kind === 'assumed')).toEqual([]);
+  expect(imported && worded(imported).remarks.filter(({ kind }) => kind === 'assumed')).toEqual([]);
 });
 
 test.each([
@@ -50,7 +50,7 @@ test.each([
   ['mail: { subject: Daily.Report }', 'as such: Daily.Report.'],
   ['channels: [conda-forge]', 'as such: conda-forge.'],
   ['const x = nc.publish(subject, "hello.world");', 'as such: hello.world.'],
-  ['version: 1\nname: x\nstreams:\n  - { name: A, consumers: [{ name: b }] }', 'consumers of A is no field'],
+  ['version: 1\nname: x\nstreams:\n  - { name: A, consumers: [{ name: b }] }', 'A has the field consumers'],
   ['streams:\n  - { name: A, subjects: [a], retention: 7d }', 'retention of A cannot be applied'],
 ])('%j is not taken in silence', (text, said) => {
   expect(gapsOf(text)).toContain(said);

@@ -1,4 +1,4 @@
-import { assumed, type Remark } from '../remarks/remark.ts';
+import { remark, type Remark } from '../remarks/remark.ts';
 
 /** A raised digit is the mark of a footnote. A sign at the end belongs to a sentence, or to a line break. */
 const NAME = /^[\p{L}\p{Nd}_][\p{L}\p{Nd}_.-]*(?<![.-])$/u;
@@ -54,7 +54,7 @@ export function doubtOfName(name: string, of: string, line: number): Remark[] {
     KIND_OR_COUNT.test(name) ||
     SUMMARY.test(name) ||
     (of === 'stream' && /^(?:[Cc]ore|[Jj]et[Ss]tream|[Mm]emory|[Ff]ile|default|new|NATS|KV|[xynXYN])$/.test(name));
-  return isPlainName(name) && !isWord ? [] : [assumed(`Jetlab takes “${name}” as the name of one ${of}.`, line)];
+  return isPlainName(name) && !isWord ? [] : [remark('odd-name', line, { name, of })];
 }
 
 /** Returns a remark if a subject from free text has other characters than subjects usually have. */
@@ -66,13 +66,13 @@ export function doubtOfSubject(written: string, subject: string, line: number | 
     ![TAG, MARKED, FILE, ANSWER, SUMMARY, /^v?[\d.]+$/].some((other) => other.test(written))
   )
     return [];
-  return [assumed(`Jetlab takes “${written}” as the subject ${subject}. It does not look like one.`, line)];
+  return [remark('odd-subject', line, { written, subject })];
 }
 
 /** Returns a remark for each `${NAME}` of a name. It has one value, but its placeholder stands for all. */
 export function assumedPlaceholders(written: string, line: number | null): Remark[] {
   return (written.match(/\$\{[^{}:]+\}/g) ?? []).map((variable) =>
-    assumed(`Jetlab cannot work out what ${variable} is. The subject has a placeholder for it.`, line),
+    remark('unknown-as-placeholder', line, { written: variable }),
   );
 }
 
@@ -98,5 +98,5 @@ export const BEFORE_DESCRIPTION = /\s(?:#+|\/\/+|[-–—]+)\s/;
 /** Returns a remark if Kafka does not allow a name for a topic. A `${NAME}` in it has a remark of its own. */
 export function doubtOfTopic(topic: string, line: number | null): Remark[] {
   if (/^[\w.-]*$/.test(topic) || topic.includes('${')) return [];
-  return [assumed(`Jetlab takes “${topic}” as one topic. Kafka would refuse that name.`, line)];
+  return [remark('odd-topic', line, { topic })];
 }

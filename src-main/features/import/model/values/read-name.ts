@@ -1,13 +1,14 @@
 import type { Placeholder } from '#features/design/model/document.ts';
+import { reason, type Reason } from '../remarks/remark.ts';
 
 /** The subject for a name from another system, with the possible values of its placeholders. */
 export interface ReadName {
   subject: string;
   placeholders: Placeholder[];
-  /** Sentences about the part of the name that a subject cannot express; empty if there is none. */
-  lost: string;
-  /** Sentences about the parts of the name that can mean something else. */
-  doubts: string[];
+  /** What a subject cannot express of the name. */
+  lost: Reason[];
+  /** The parts of the name that can mean something else. */
+  doubts: Reason[];
   /** Whether the name has a slash at its start or its end, or two in a row. The subject has no token for that. */
   hasEmptyToken: boolean;
 }
@@ -43,22 +44,20 @@ export function readName(name: string): ReadName {
   return {
     subject,
     doubts: [
-      ...(isShortened ? [`Jetlab takes ${name} as ${subject}, without a part of it.`] : []),
+      ...(isShortened ? [reason('shortened-name', { name, subject })] : []),
       ...(name.match(PLACEHOLDER) ?? []).flatMap((written) => doubtOfPlaceholder(written, subject)),
     ],
     placeholders,
     hasEmptyToken: /^\/|\/\/|\/$/.test(plain),
     lost: [
-      isCut && 'NATS has a wildcard for several tokens only at the end, so the subject covers more.',
+      isCut && reason('inner-wildcard'),
       rest > 0 &&
         levels[rest] === '#' &&
         !isCut &&
-        `Unlike #, > does not match ${tokens.slice(0, rest).join('.')} itself.`,
-      hasSlashes && /[^/]\.[^/]/.test(plain) && 'In NATS a dot separates tokens too.',
-      levels.some((level) => /\S\s+\S/.test(withoutPlaceholders(level))) && 'A subject cannot have spaces.',
-    ]
-      .filter(Boolean)
-      .join(' '),
+        reason('without-parent', { parent: tokens.slice(0, rest).join('.') }),
+      hasSlashes && /[^/]\.[^/]/.test(plain) && reason('dot-as-separator'),
+      levels.some((level) => /\S\s+\S/.test(withoutPlaceholders(level))) && reason('without-spaces'),
+    ].filter((one) => one !== false),
   };
 }
 
@@ -101,16 +100,20 @@ function innerOf(written: string): string {
 }
 
 /** Only a name in brackets has one meaning. `{a/b}` can be two values or two tokens, and `{1-9}` a range or a text. */
-function doubtOfPlaceholder(written: string, subject: string): string[] {
+function doubtOfPlaceholder(written: string, subject: string): Reason[] {
   const inner = innerOf(written).trim();
   const read = placeholderOf(inner);
   if (read === null || !subject.includes(`{${read.name}}`)) return [];
   // `assumedPlaceholders` reports a plain variable.
   if (/^\$[^:]*$/.test(written)) return [];
   if (/^[\p{L}_][\p{L}\p{N}_-]*$/u.test(inner) && !/^\[(?:\w-\w)+\]$/.test(written)) return [];
-  const values = read.values ? ` that is ${read.values.join(' or ')}` : '';
-  const range = read.type === 'integer' ? ` from ${read.min} to ${read.max}` : '';
-  return [`Jetlab takes ${written} as one placeholder${values}${range}.`];
+  if (read.values) return [reason('choice-placeholder', { written, values: read.values.join(' or ') })];
+  const { min, max } = read;
+  return [
+    min === undefined || max === undefined
+      ? reason('odd-placeholder', { written })
+      : reason('range-placeholder', { written, min, max }),
+  ];
 }
 
 /**

@@ -1,4 +1,4 @@
-import { assumed, changed, type Remark } from '../remarks/remark.ts';
+import { remark, type Remark } from '../remarks/remark.ts';
 import type { ImportSource } from '../source/source.ts';
 
 /** A number whose spelling in the design differs from its spelling in the imported file. */
@@ -8,7 +8,6 @@ export interface Respelled {
   line: number | null;
 }
 
-const MAX_NAMED = 10;
 /** Matches a number that can have more digits than a design holds. `roundedNumbers` reports it. */
 const LONG = /^-?[1-9]\d{15,}$/;
 /** Matches a number that is valid in JSON. Other spellings, such as `007` or `0x10`, may be meant as strings. */
@@ -34,13 +33,8 @@ export function respelledRemarks(numbers: readonly Respelled[]): Remark[] {
   const odd = numbers.filter(({ written }) => !OF_JSON.test(written));
   const plain = numbers.filter(({ written }) => OF_JSON.test(written));
   const all = [...new Set(plain.map(({ written, value }) => `${written} as ${value}`))];
-  const more = all.length > MAX_NAMED ? ` and ${all.length - MAX_NAMED} more` : '';
   return [
-    ...odd.map(({ written, value, line }) =>
-      assumed(`YAML reads ${written} as the number ${value}. Put it in quotes to keep it as it is written.`, line),
-    ),
-    ...(all.length === 0
-      ? []
-      : [changed(`Jetlab reads these as numbers: ${all.slice(0, MAX_NAMED).join(', ')}${more}.`, plain[0]?.line)]),
+    ...odd.map(({ written, value, line }) => remark('yaml-number', line, { written, value })),
+    ...(all.length === 0 ? [] : [remark('respelled-numbers', plain[0]?.line, { numbers: all })]),
   ];
 }

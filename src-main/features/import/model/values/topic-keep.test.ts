@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { keepOfTopic } from './topic-keep.ts';
 
 test('a compacted topic that also deletes is not kept forever', () => {
-  expect(keepOfTopic({ 'cleanup.policy': 'compact,delete' })).toEqual({
-    facts: {},
-    why: expect.stringContaining('Left out: cleanup.policy'),
+  expect(keepOfTopic({ 'cleanup.policy': 'compact,delete' })).toMatchObject({
+    why: [{ code: 'topic-setting', about: { setting: 'cleanup.policy' } }, { code: 'broker-retention' }],
   });
+  expect(keepOfTopic({ 'cleanup.policy': 'compact,delete' }).facts).toEqual({});
 });

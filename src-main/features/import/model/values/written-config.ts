@@ -1,12 +1,13 @@
 import { formatChoice } from '#features/config/model/format-choice.ts';
+import { reason, type Reason } from '../remarks/remark.ts';
 import { knownField, plainName, type Kind, type KnownField } from './field-names.ts';
 import { amountOf, UNITS, type Reader } from './field-values.ts';
 
 export interface WrittenConfig {
   /** The configuration in wire format. */
   config: Record<string, unknown>;
-  /** The values that could not be read, as sentences without a full stop: `max_age: "soon" is not a duration`. */
-  problems: string[];
+  /** The values that could not be read. */
+  problems: Reason[];
   /** The fields that no version of nats-server knows. */
   unknown: string[];
 }
@@ -20,7 +21,7 @@ export interface WrittenConfig {
  */
 export function readWritten(kind: Kind, values: Record<string, unknown>, reader: Reader): WrittenConfig {
   const config: Record<string, unknown> = {};
-  const problems: string[] = [];
+  const problems: Reason[] = [];
   const unknown: string[] = [];
   /** The key that has set each field. */
   const setBy = new Map<string, string>();
@@ -32,18 +33,30 @@ export function readWritten(kind: Kind, values: Record<string, unknown>, reader:
     } else if (isSwitchForName(field, key, value)) {
       // Accept `durable: true` without a remark, because every consumer of a design is durable.
       if (field.name !== 'durable_name' || !/^(?:true|yes)$/i.test(String(value)))
-        problems.push(`${key} is ${String(value)}, which is no name`);
+        problems.push(reason('switch-for-name', { key, value: String(value) }));
     } else if (value !== null && value !== undefined && value !== '') {
       const amount = amountOf(field, key, value, reader);
       const read = 'value' in amount ? amount.value : amount.guess;
       const name = field.name.replace('!', '');
       if (read === undefined)
-        problems.push(`${key} is ${JSON.stringify(value)}, which Jetlab cannot read as ${expectedOf(field)}`);
+        problems.push(reason('unreadable-value', { key, value: JSON.stringify(value), expected: expectedOf(field) }));
       else if ('doubts' in amount)
-        problems.push(`${key} is ${JSON.stringify(value)}, ${amount.doubts.map(({ reason }) => reason).join(' and ')}`);
+        problems.push(
+          reason('ambiguous-value', {
+            key,
+            value: JSON.stringify(value),
+            doubts: amount.doubts.map((one) => one.reason).join(' and '),
+          }),
+        );
       else {
         if (field.unit === 'choice' && hasMoreThan(String(value), field, read as string))
-          problems.push(`what “${String(value)}” says beyond ${key} ${read as string}`);
+          problems.push(
+            reason(/\d/.test(String(value)) ? 'beyond-choice' : 'words-beyond-choice', {
+              value: String(value),
+              key,
+              choice: read as string,
+            }),
+          );
         const wire = field.name.startsWith('!') ? read === false : read;
         // Two keys can mean the same field, as `filter_subject` and `filter_subjects` do. If one of them has an empty
         // list, use the value of the other.
@@ -54,7 +67,7 @@ export function readWritten(kind: Kind, values: Record<string, unknown>, reader:
           // If a field is set under both its wire name and an alias, the wire name takes precedence.
           const loser = key === name ? (setBy.get(name) ?? key) : key;
           if (key === name) config[name] = wire;
-          problems.push(`${loser} is ${JSON.stringify(values[loser])}, but ${name} is already set`);
+          problems.push(reason('already-set', { key: loser, value: JSON.stringify(values[loser]), field: name }));
         }
       }
     }

@@ -1,7 +1,7 @@
 import { partIn, UNITS, type Owner } from '#features/codegen/model/config/field-units.ts';
 import { consumerName, type Design } from '#features/design/model/document.ts';
 import { fields, type ReadLine } from '../imported-design.ts';
-import { assumed, leftOut, type Remark } from '../remarks/remark.ts';
+import { remark, type Remark } from '../remarks/remark.ts';
 import { expectedInstead } from './field-values.ts';
 
 /**
@@ -18,14 +18,10 @@ export function withoutWrongValues(design: Design, lines: readonly ReadLine[]): 
     const right = Object.entries(config).filter(([field, value]) => {
       const misfit = misfitOf(kind, field, value);
       const unknown = misfit === undefined ? unknownIn(kind, field, value) : [];
-      if (unknown.length > 0) {
-        const text = `Jetlab does not know ${unknown.join(', ')} of ${name}, and a server may refuse or ignore it. The design keeps it.`;
-        wrong.push(assumed(text, line));
-      }
+      if (unknown.length > 0) wrong.push(remark('unknown-inner-fields', line, { paths: unknown, name }));
       if (misfit === undefined) return true;
-      const lost = misfit.value === value ? '' : ` The design has no ${field}.`;
-      const text = `${misfit.path} of ${name} is ${JSON.stringify(misfit.value ?? null)}, but must be ${misfit.expected}.${lost}`;
-      wrong.push(leftOut(text, line));
+      const about = { ...misfit, name, field, value: JSON.stringify(misfit.value ?? null) };
+      wrong.push(remark(misfit.value === value ? 'wrong-value' : 'wrong-inner-value', line, about));
       return false;
     });
     return Object.fromEntries(right) as T;

@@ -1,14 +1,10 @@
 import { PlannedSubject, subscriberName, subscriberQueue } from '#features/design/model/document.ts';
 import { CHANNEL_EXTENSIONS } from '#features/design/model/export/asyncapi.ts';
 import { fields, items, text, type Fields } from '../../imported-design.ts';
+import type { Reason } from '../../remarks/remark.ts';
 import { queueOf } from './asyncapi-bindings.ts';
 import { keyIn, resolve } from './asyncapi-references.ts';
-
-/**
- * The remark for a send operation that names a queue group, which the import leaves out. The report puts the subject's
- * name before this text.
- */
-export const QUEUE_OF_SENDER = 'has a queue group in an operation that sends, and only a subscriber can have one.';
+import type { ASYNCAPI_REMARKS } from './remarks.ts';
 
 /** Counts the messages of a channel. */
 export function messagesOf(channel: Fields, root: Fields): number {
@@ -28,8 +24,8 @@ export function foreignMessages(operation: Fields, channel: Fields, root: Fields
     .flatMap((one) => text(fields(one)['$ref']) ?? []);
 }
 
-/** Reports a detail of a subject that the import cannot keep. The report puts the subject's name before `sentence`. */
-export type OnLoss = (sentence: string) => void;
+/** Reports a detail that the import cannot keep. It adds the subject or schema to the facts, as `owner`. */
+export type OnLoss = (code: keyof typeof ASYNCAPI_REMARKS, about?: Reason['about']) => void;
 
 /**
  * Adds the description, the `x-` properties and the first message of a channel to its subject. What an earlier channel
@@ -38,17 +34,17 @@ export type OnLoss = (sentence: string) => void;
 export function addFacts(planned: PlannedSubject, channel: Fields, root: Fields, onLoss: OnLoss): void {
   const purpose = text(channel['description']) ?? text(channel['summary']) ?? text(channel['title']);
   if (purpose !== undefined && purpose !== (planned.purpose ?? purpose))
-    onLoss('has several descriptions, and the design has only one.');
+    onLoss('only-one-kept', { of: 'descriptions' });
   if (purpose !== undefined) planned.purpose ??= purpose;
   for (const field of ['summary', 'title'])
-    if ((text(channel[field]) ?? purpose) !== purpose) onLoss(`has a ${field} beside the text that the design has.`);
+    if ((text(channel[field]) ?? purpose) !== purpose) onLoss('second-purpose', { field });
   for (const [extension, fact] of Object.entries(CHANNEL_EXTENSIONS)) {
     const given = channel[extension];
     if (given === undefined) continue;
     const value = PlannedSubject.shape[fact].safeParse(fact === 'owner' ? text(given) : given).data;
-    if (value === undefined) onLoss(`has ${extension} ${JSON.stringify(given)}, which a design does not take.`);
+    if (value === undefined) onLoss('wrong-extension', { extension, value: JSON.stringify(given) });
     else if ((planned[fact] ?? value) === value) Object.assign(planned, { [fact]: value });
-    else onLoss(`has ${extension} ${value} here, but the design has ${planned[fact]} from an earlier channel.`);
+    else onLoss('other-extension', { extension, value, kept: String(planned[fact]) });
   }
   const [message] = Object.values(fields(channel['messages']));
   if (message !== undefined) addMessage(planned, resolve(root, message), root, onLoss);
@@ -61,7 +57,7 @@ export function addFacts(planned: PlannedSubject, channel: Fields, root: Fields,
 function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss: OnLoss): void {
   const message = Array.isArray(given['oneOf']) ? resolve(root, given['oneOf'][0]) : given;
   if (message !== given && ['payload', 'examples', 'x-example'].some((field) => field in given))
-    onLoss('has a message with a payload or examples beside oneOf.');
+    onLoss('beside-one-of');
   const earlier = planned.schema;
   const payload = jsonSchemaOf(message, root, onLoss);
   const ref = text(fields(payload)['$ref']);
@@ -69,19 +65,18 @@ function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss
     planned.schema = keyIn(ref.slice(ref.lastIndexOf('/') + 1));
   else if (typeof payload === 'boolean') planned.schema = payload;
   else if (payload === fields(payload)) planned.schema = fields(payload);
-  else if (payload !== undefined && payload !== null) onLoss('has a payload that is no JSON Schema.');
+  else if (payload !== undefined && payload !== null) onLoss('wrong-payload');
   if (earlier !== undefined && JSON.stringify(earlier) !== JSON.stringify(planned.schema)) {
     planned.schema = earlier;
-    const kept = typeof earlier === 'string' ? earlier : 'one of them';
-    return onLoss(`has several payloads, and the design has only ${kept}.`);
+    return onLoss('several-payloads', { kept: typeof earlier === 'string' ? earlier : 'one of them' });
   }
   const [example, ...others] = items(message['examples']);
-  if (others.length > 0) onLoss('has several examples, and the design has only one.');
+  if (others.length > 0) onLoss('only-one-kept', { of: 'examples' });
   const shown = message['x-example'] ?? fields(resolve(root, example))['payload'];
   if (shown === undefined) return;
   const rivals = [planned.example, fields(resolve(root, example))['payload']];
   if (rivals.some((rival) => rival !== undefined && JSON.stringify(rival) !== JSON.stringify(shown)))
-    onLoss('has several examples, and the design has only one.');
+    onLoss('only-one-kept', { of: 'examples' });
   if (planned.example === undefined) planned.example = shown;
 }
 
@@ -92,18 +87,18 @@ export function jsonSchemaOf(message: Fields, root: Fields, onLoss: OnLoss): unk
   const wrapped = text(fields(payload)['schemaFormat']);
   const format = wrapped ?? text(resolve(root, payload)['schemaFormat']) ?? text(message['schemaFormat']);
   if (format !== undefined && !/asyncapi|openapi|application\/schema\+/.test(format)) {
-    onLoss(`has a payload of the format ${format}, and a design takes only JSON Schema.`);
+    onLoss('payload-format', { format });
     return undefined;
   }
   if (resolve(root, payload)['type'] === 'record') {
-    onLoss('has a payload that looks like Avro, and a design takes only JSON Schema.');
+    onLoss('avro-payload');
     return undefined;
   }
   const { schema, schemaFormat: _, ...others } = fields(payload);
-  const beside = Object.keys(others).join(', ');
+  const beside = Object.keys(others);
   // The format is optional, and JSON Schema has no keyword `schema`.
-  if (wrapped === undefined) return schema !== undefined && beside === '' ? schema : payload;
-  if (beside !== '') onLoss(`has ${beside} beside schemaFormat, where Jetlab reads only schema.`);
+  if (wrapped === undefined) return schema !== undefined && beside.length === 0 ? schema : payload;
+  if (beside.length > 0) onLoss('beside-format', { beside });
   return schema;
 }
 
@@ -122,7 +117,7 @@ export function addOperations2(
     if (channel[verb] === undefined) continue;
     const operation = resolve(root, channel[verb]);
     addService(planned, list === 'publishers', service, queueOf(operation, root) ?? queueOf(channel, root));
-    if (list === 'publishers' && queueOf(operation, root) !== undefined) onLoss(QUEUE_OF_SENDER);
+    if (list === 'publishers' && queueOf(operation, root) !== undefined) onLoss('queue-of-sender');
     const message = resolve(root, operation['message']);
     if (Object.keys(message).length > 0) addMessage(planned, message, root, onLoss);
   }

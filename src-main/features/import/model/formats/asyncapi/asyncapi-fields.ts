@@ -2,7 +2,7 @@ import { isSameValue } from '#features/config/model/config-diff.ts';
 import { PLACEHOLDER_TYPES } from '#features/design/model/document.ts';
 import { CHANNEL_EXTENSIONS, OWN_PARTS, REPLY } from '#features/design/model/export/asyncapi.ts';
 import { fields, type Fields } from '../../imported-design.ts';
-import { changed, type Remark } from '../../remarks/remark.ts';
+import { remark, type Remark } from '../../remarks/remark.ts';
 import { unusedFields, type LineOf } from '../../remarks/unused-fields.ts';
 import { resolve } from './asyncapi-references.ts';
 
@@ -106,9 +106,8 @@ export function ignoredFields(root: Fields, isVersion2: boolean, lineOf: LineOf)
       : []),
   ];
   const hasIds = !areIdsDerived || (!isOwn && (!isVersion2 || messages.length > 0));
-  const ofVersion = implied.includes('info/version') ? ', and no info.version' : '';
-  const text = `The design has channels, messages and operations without their ids${ofVersion}.`;
-  const ids = hasIds ? [changed(text, lineOf(root, 'operations') ?? lineOf(root, 'channels'))] : [];
+  const code = implied.includes('info/version') ? 'without-ids-and-version' : 'without-ids';
+  const ids = hasIds ? [remark(code, lineOf(root, 'operations') ?? lineOf(root, 'channels'))] : [];
   return [...unusedFields([root], [...usedFields(isVersion2), ...implied], lineOf), ...ids];
 }
 

@@ -2,7 +2,7 @@ import { isServerField, type Design } from '#features/design/model/document.ts';
 import { IN_ASYNCAPI, OWN_PARTS } from '#features/design/model/export/asyncapi.ts';
 import { readDesign } from '#features/design/model/text/read-design.ts';
 import { fields, items, type Fields } from '../../imported-design.ts';
-import { assumed, assumedNanoseconds, leftOut, type Remark } from '../../remarks/remark.ts';
+import { remark, type Remark } from '../../remarks/remark.ts';
 import type { LineOf } from '../../remarks/unused-fields.ts';
 import { bareDurations, doubtfulDurations } from '../../values/config-doubts.ts';
 import { fieldNamed, type Kind } from '../../values/field-names.ts';
@@ -13,13 +13,13 @@ export function readOwnParts(root: Fields, lineOf: LineOf): { design: Design; re
   const own = fields(root[OWN_PARTS]);
   const { design, issues } = readDesign(own);
   const remarks = [
-    ...(own === (root[OWN_PARTS] ?? own) ? [] : [leftOut(`${OWN_PARTS} must be a map.`, lineOf(root, OWN_PARTS))]),
+    ...(own === (root[OWN_PARTS] ?? own) ? [] : [remark('own-parts-no-map', lineOf(root, OWN_PARTS))]),
     ...issues.map(({ kind, path, text }) =>
-      (kind === 'newer' ? assumed : leftOut)(`${OWN_PARTS}: ${text}.`, lineAt(own, path, lineOf)),
+      remark(kind === 'newer' ? 'own-parts-newer' : 'own-parts-mistake', lineAt(own, path, lineOf), { mistake: text }),
     ),
     ...Object.keys(own)
       .filter((key) => IN_ASYNCAPI.has(key) && key !== 'version')
-      .map((key) => leftOut(`The fields of AsyncAPI go before ${OWN_PARTS}.${key}.`, lineOf(own, key))),
+      .map((key) => remark('own-parts-overruled', lineOf(own, key), { key })),
     ...(['stream', 'consumer'] as const).flatMap((kind) =>
       items(own[`${kind}s`]).flatMap((item) => doubtsOfItem(kind, fields(item), lineOf)),
     ),
@@ -38,9 +38,9 @@ function doubtsOfItem(kind: Kind, item: Fields, lineOf: LineOf): Remark[] {
   return [item, ...Object.values(fields(item['environments'])).map(fields)].flatMap((config) =>
     Object.entries(config).flatMap(([key, value]) => {
       if (!isServerField(key) || key === 'stream' || key === 'filter_subject') return [];
-      if (fieldNamed(kind, key) !== key)
-        return assumed(`${key} of ${name} is no field of a ${kind} that Jetlab knows.`, lineOf(config, key));
-      return mayBeOtherUnit(kind, { [key]: value }) ? assumedNanoseconds(key, name, lineOf(config, key)) : [];
+      const line = lineOf(config, key);
+      if (fieldNamed(kind, key) !== key) return remark('design-unknown-field', line, { key, name, kind });
+      return mayBeOtherUnit(kind, { [key]: value }) ? remark('nanoseconds', line, { field: key, name }) : [];
     }),
   );
 }
@@ -57,5 +57,5 @@ const UNITS = { 'x-rate': 'messages per second', 'x-size': 'bytes' };
 export function assumedUnits(channel: Fields, root: Fields, lineOf: LineOf): Remark[] {
   return Object.entries(OWN_PARTS in root ? {} : UNITS)
     .filter(([key]) => typeof channel[key] === 'number')
-    .map(([key, unit]) => assumed(`Jetlab reads ${key} as ${unit}, as in its own export.`, lineOf(channel, key)));
+    .map(([key, unit]) => remark('extension-unit', lineOf(channel, key), { key, unit }));
 }

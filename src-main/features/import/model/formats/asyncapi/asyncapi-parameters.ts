@@ -1,7 +1,7 @@
 import { PLACEHOLDER_TYPES, type Placeholder } from '#features/design/model/document.ts';
-import { OWN_PARTS, parameterOf } from '#features/design/model/export/asyncapi.ts';
+import { parameterOf } from '#features/design/model/export/asyncapi.ts';
 import { fields, text, type Fields } from '../../imported-design.ts';
-import { assumed, leftOut, type Remark } from '../../remarks/remark.ts';
+import { remark, type Remark } from '../../remarks/remark.ts';
 import type { LineOf } from '../../remarks/unused-fields.ts';
 
 /**
@@ -17,27 +17,21 @@ export function addParameter(
   line: number | null,
 ): Remark[] {
   const { name } = own;
+  const about = { name: `{${name}}` };
   const remarks: Remark[] = [];
   const earlier = parameters.get(name) ?? own;
   const values = earlier.values && own.values && [...new Set([...earlier.values, ...own.values])];
   if (earlier.type !== own.type)
-    remarks.push(
-      leftOut(
-        `{${name}} has the type ${own.type} here. The design has ${earlier.type}, from an earlier channel.`,
-        line,
-      ),
-    );
+    remarks.push(remark('parameter-type', line, { ...about, type: own.type, kept: earlier.type }));
   else if (values?.length !== earlier.values?.length || values?.length !== own.values?.length)
-    remarks.push(assumed(`{${name}} has other values in an earlier channel. The design allows all of them.`, line));
+    remarks.push(remark('parameter-values', line, about));
   for (const field of ['description', 'examples', 'distinct'] as const)
     if (own[field] !== undefined && String(own[field]) !== String(earlier[field]))
-      remarks.push(leftOut(`The design lacks the ${field} of {${name}} here. It follows an earlier channel.`, line));
+      remarks.push(remark('parameter-field', line, { field, ...about }));
   parameters.set(name, { ...earlier, ...(values && { values }) });
   const known = placeholders.get(name);
   if (known !== undefined && earlier === own && JSON.stringify(parameterOf(known)) !== JSON.stringify(parameterOf(own)))
-    remarks.push(
-      leftOut(`{${name}} differs between this channel and ${OWN_PARTS}. The design has only one form of it.`, line),
-    );
+    remarks.push(remark('parameter-differs', line, about));
   if (known === undefined) placeholders.set(name, own);
   else if (known.type === 'enum' && values !== undefined) placeholders.set(name, { ...known, values });
   return remarks;
@@ -77,12 +71,9 @@ export function placeholderOf(name: string, parameter: Fields): Placeholder {
 export function lostType({ name, type }: Placeholder, parameter: Fields, line: number | null): Remark[] {
   const schema = fields(parameter['schema']);
   const given = text(parameter['x-type']) ?? text(schema['format']) ?? text(schema['type']) ?? type;
-  const format = text(schema['format']) ?? type;
-  if (type !== 'string' && format !== type)
-    return [leftOut(`The design lacks the format ${format} of {${name}}.`, line)];
-  return type === 'string' && given !== type
-    ? [leftOut(`{${name}} is any text in the design, not ${given}.`, line)]
-    : [];
+  const [format, about] = [text(schema['format']) ?? type, { name: `{${name}}` }];
+  if (type !== 'string' && format !== type) return [remark('parameter-format', line, { format, ...about })];
+  return type === 'string' && given !== type ? [remark('parameter-as-text', line, { ...about, given })] : [];
 }
 
 /**
@@ -94,7 +85,7 @@ export function lostLists(name: string, parameter: Fields, lineOf: LineOf): Rema
   return ['enum', 'examples']
     .filter((list) => strings(parameter[list]) && strings(schema[list]))
     .filter((list) => JSON.stringify(parameter[list]) !== JSON.stringify(schema[list]))
-    .map((list) => leftOut(`The design has the ${list} of {${name}}, and not schema.${list}.`, lineOf(schema, list)));
+    .map((list) => remark('parameter-list', lineOf(schema, list), { list, name: `{${name}}` }));
 }
 
 function strings(value: unknown): string[] | undefined {

@@ -1,7 +1,7 @@
 import { OWN_PARTS } from '#features/design/model/export/asyncapi.ts';
 import { fields, text, type Fields } from '../../imported-design.ts';
-import { leftOut, type Remark } from '../../remarks/remark.ts';
-import { listRemark, type FieldPlace, type LineOf } from '../../remarks/unused-fields.ts';
+import { listRemark, remark, type NamedLine, type Remark } from '../../remarks/remark.ts';
+import { type LineOf } from '../../remarks/unused-fields.ts';
 
 /** Follows `$ref` references inside the document, at most ten in a row, because they can form a cycle. */
 export function resolve(root: Fields, value: unknown): Fields {
@@ -33,8 +33,8 @@ function targetOf(root: Fields, ref: string): unknown {
 
 /** Reports the references in `value` whose targets the file lacks, with their lines. */
 export function missingTargets(root: Fields, value: unknown, lineOf: LineOf): Remark[] {
-  const places = openReferences(root, value).map((one): FieldPlace => [String(one['$ref']), lineOf(one, '$ref')]);
-  return listRemark('The file does not have what these references point to:', places);
+  const places = openReferences(root, value).map((one): NamedLine => [String(one['$ref']), lineOf(one, '$ref')]);
+  return listRemark('missing-targets', places);
 }
 
 /**
@@ -61,13 +61,11 @@ export function unfollowedReferences(root: Fields, lineOf: LineOf): Remark[] {
     if (isSchema) return [];
     if (typeof ref !== 'string' || !ref.startsWith('#'))
       return Object.entries(value).flatMap(([name, inner]) => remarksIn(inner, name));
-    const lost = Object.keys(others).map((name) =>
-      leftOut(`${name} beside a $ref has no effect.`, lineOf(value, name)),
-    );
+    const lost = Object.keys(others).map((name) => remark('beside-reference', lineOf(value, name), { name }));
     const isReported = ref.startsWith('#/components/') && targetOf(root, ref) === undefined;
     const isLost = !ref.startsWith('#/') || targetOf(root, ref) === undefined || '$ref' in resolve(root, value);
     const isOwn = isLost && !isReported && key !== 'channel' && key !== 'payload';
-    return isOwn ? [...lost, leftOut(`Jetlab cannot follow the reference ${ref}.`, lineOf(value, '$ref'))] : lost;
+    return isOwn ? [...lost, remark('broken-reference', lineOf(value, '$ref'), { ref })] : lost;
   };
   return remarksIn(root, '');
 }
@@ -77,7 +75,7 @@ export function unfollowedReferences(root: Fields, lineOf: LineOf): Remark[] {
  * schemas, so such a reference leads nowhere in it.
  */
 export function lostTargets(root: Fields, schemas: readonly unknown[], lineOf: LineOf): Remark[] {
-  const placesIn = (value: unknown, schema: Fields): FieldPlace[] => {
+  const placesIn = (value: unknown, schema: Fields): NamedLine[] => {
     if (typeof value !== 'object' || value === null) return [];
     const ref = text(fields(value)['$ref']) ?? '';
     const isReported = ref.startsWith('#/components/') && targetOf(root, ref) === undefined;
@@ -85,14 +83,12 @@ export function lostTargets(root: Fields, schemas: readonly unknown[], lineOf: L
     return isLost ? [[ref, lineOf(value, '$ref')]] : Object.values(value).flatMap((inner) => placesIn(inner, schema));
   };
   const places = schemas.flatMap((schema) => placesIn(schema, fields(schema)));
-  return listRemark('The design lacks what these references of its schemas point to:', places);
+  return listRemark('lost-targets', places);
 }
 
-/**
- * Returns the components that nothing refers to, such as `['messages', 'Paid']`. Schemas are not listed, because all of
- * them are imported, even unused ones.
- */
-export function unusedComponents(root: Fields): [part: string, name: string][] {
+/** Reports the components that nothing refers to, except schemas. All schemas are imported, even unused ones. */
+export function unusedComponents(root: Fields, lineOf: LineOf): Remark[] {
+  const components = fields(root['components']);
   const used = new Set<string>();
   // `inlineBindings` has replaced the reference to one protocol of a binding with its target.
   const bound = new Set<unknown>();
@@ -106,10 +102,10 @@ export function unusedComponents(root: Fields): [part: string, name: string][] {
   };
   walk(root, false);
   return ['channels', 'operations', 'messages', 'parameters', 'channelBindings', 'operationBindings'].flatMap((part) =>
-    Object.entries(fields(fields(root['components'])[part]))
+    Object.entries(fields(components[part]))
       .filter(([name]) => !used.has(`${part} ${name}`))
       .filter(([, own]) => !part.endsWith('Bindings') || !Object.values(fields(own)).some((one) => bound.has(one)))
-      .map(([name]): [string, string] => [part, name]),
+      .map(([name]) => remark('unused-component', lineOf(components[part], name), { part, name })),
   );
 }
 
@@ -146,12 +142,9 @@ export function misplacedReferences(holder: unknown, lineOf: LineOf): Remark[] {
     if (wanted === undefined) return key === 'components' ? misplacedReferences(value, lineOf) : [];
     const owners: unknown[] = /s$|Of$/.test(key) ? Object.values(value ?? {}) : [value];
     return owners.flatMap((owner) => {
-      const [ref, part = wanted] = /^#\/components\/(\w+)\/[^/]+$/.exec(text(fields(owner)['$ref']) ?? '') ?? [];
+      const [ref = '', part = wanted] = /^#\/components\/(\w+)\/[^/]+$/.exec(text(fields(owner)['$ref']) ?? '') ?? [];
       if (part === wanted) return misplacedReferences(owner, lineOf);
-      return leftOut(
-        `${ref} is not one of the ${wanted}, so the design can lack what it says here.`,
-        lineOf(owner, '$ref'),
-      );
+      return remark('misplaced-reference', lineOf(owner, '$ref'), { ref, wanted });
     });
   });
 }

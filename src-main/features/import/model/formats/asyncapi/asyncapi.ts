@@ -2,8 +2,7 @@ import type { Placeholder, PlannedSubject } from '#features/design/model/documen
 import { placeholdersByName } from '#features/design/model/placeholder.ts';
 import { placeholderNames } from '#features/design/model/tokens.ts';
 import { fields, text, type ImportedDesign, type ImportFormat, type ReadLine } from '../../imported-design.ts';
-import { droppedSlashes } from '../../remarks/dropped-slashes.ts';
-import { assumed, changed, leftOut } from '../../remarks/remark.ts';
+import { placed, reason, remark, type NamedLine, type Reason, type Remark } from '../../remarks/remark.ts';
 import type { LineOf } from '../../remarks/unused-fields.ts';
 import { furtherDocuments } from '../../source/further-documents.ts';
 import { conform } from '../../values/conform.ts';
@@ -41,6 +40,10 @@ export const importAsyncApiText: ImportFormat = (source) => {
   return { ...read, remarks: [...furtherDocuments(source), ...misfits, ...read.remarks] };
 };
 
+function lossesOf(owner: string, line: number | null, remarks: Remark[]): OnLoss {
+  return (code, about) => remarks.push(placed({ code, about: { ...about, owner } }, line));
+}
+
 function isLocalReference(value: unknown): boolean {
   return text(fields(value)['$ref'])?.startsWith('#') === true;
 }
@@ -60,17 +63,12 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
   const lineOf = (channel: string): number | null => lineIn(root['channels'], channel);
   const lines: ReadLine[] = [];
   const { design, remarks } = readOwnParts(root, lineIn);
-  design.name = text(fields(root['info'])['title']) ?? 'imported';
-  const description = text(fields(root['info'])['description']);
+  const [title, description] = ['title', 'description'].map((key) => text(fields(root['info'])[key]));
+  design.name = title ?? 'imported';
   if (description !== undefined) design.description = description;
   const version = text(root['asyncapi']) ?? '';
   if (!/^[23]\./.test(version))
-    remarks.push(
-      assumed(
-        `Jetlab does not know AsyncAPI version ${version || '(none)'} and reads the file as 3.0.`,
-        lineIn(root, 'asyncapi'),
-      ),
-    );
+    remarks.push(remark('asyncapi-version', lineIn(root, 'asyncapi'), { version: version || '(none)' }));
   const isVersion2 = version.startsWith('2');
   const placeholders = placeholdersByName(design.placeholders);
   const subjects = new Map<string, PlannedSubject>();
@@ -78,92 +76,78 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
   const parameters = new Map<string, Placeholder>();
   const proposed: string[] = [];
   let hasSlashes = false;
-  const spellings: Pick<ReadLine, 'part' | 'line' | 'found' | 'became'>[] = [];
+  const trimmed: NamedLine[] = [];
   const byChannel = new Map<string, ReadChannel>();
   for (const [id, raw] of Object.entries(fields(root['channels']))) {
     const channel = resolve(root, raw);
-    const leaveOut = (why: string): void =>
-      void lines.push({ part: '', line: lineOf(id), found: id, is: 'left out', became: '', why });
+    const line = lineOf(id);
+    const entry = { part: '', line, found: id };
+    const leaveOut = (why: Reason): void => void lines.push({ ...entry, is: 'left out', became: '', why: [why] });
     byChannel.set(id, { channel, planned: [] });
     const ref = text(channel['$ref']);
     if (ref?.startsWith('#') === false && Object.keys(channel).length === 1) {
-      leaveOut(`The channel is in another file, ${ref}.`);
+      leaveOut(reason('channel-elsewhere', { ref }));
       continue;
     }
     const addresses = addressesOf(channel, root);
     if (addresses === null && channel['address'] === null) {
-      leaveOut('Its address is unknown, or only known at run time.');
+      leaveOut(reason('unknown-address'));
       continue;
     }
     if (addresses === null && !isVersion2) proposed.push(id);
     const named = (addresses ?? [id]).filter((address) => !isOnlyDescribed(address));
     if (named.length === 0) {
-      leaveOut('Its address looks like a description.');
+      leaveOut(reason('described-address'));
       continue;
     }
     const read = named.map(readName).filter((readName) => readName.subject !== '');
     if (read.length === 0) {
-      leaveOut('Its address names no subject.');
+      leaveOut(reason('no-subject'));
       continue;
     }
-    remarks.push(...named.flatMap((found) => assumedPlaceholders(found, lineOf(id))));
-    remarks.push(...read.flatMap(({ doubts }) => doubts.map((doubt) => assumed(doubt, lineOf(id)))));
+    remarks.push(...named.flatMap((found) => assumedPlaceholders(found, line)));
+    remarks.push(...read.flatMap(({ doubts }) => doubts.map((doubt) => placed(doubt, line))));
     remarks.push(...assumedUnits(channel, root, lineIn));
     for (const { subject } of read.filter((one) => /[,;|?]|^(?:tbd|todo)$/i.test(one.subject)))
-      remarks.push(assumed(`Jetlab takes “${subject}” as one subject.`, lineOf(id)));
-    spellings.push(...named.map((found) => ({ part: '', line: lineOf(id), found, became: subjectOf(found) })));
-    for (const name of named)
+      remarks.push(remark('one-subject', line, { subject }));
+    for (const name of named) {
+      const names = `${name} as ${subjectOf(name)}`;
+      if (readName(name).hasEmptyToken) trimmed.push([names, line]);
       if (subjectOf(name) !== name.split('/').filter(Boolean).join('.'))
-        remarks.push(changed(`The design has ${name} as ${subjectOf(name)}.`, lineOf(id)));
+        remarks.push(remark('rewritten-names', line, { names }));
+    }
     if (!hasSlashes && named.some((name) => name.includes('/'))) {
       hasSlashes = true;
-      remarks.push(changed('The slashes in addresses became dots.', lineOf(id)));
+      remarks.push(remark('address-slashes', line));
     }
     if (isVersion2 && text(channel['address']) !== undefined && !named.includes(String(channel['address'])))
-      remarks.push(leftOut(`The design lacks the address of ${id}.`, lineIn(channel, 'address')));
+      remarks.push(remark('lost-address', lineIn(channel, 'address'), { id }));
     const address = isVersion2 ? id : text(channel['address']);
     // Report a binding that names other subjects than the address. Ignore the `:function` suffix that the FastStream
     // framework adds to addresses.
     if (address !== undefined && !named.some((name) => `${address}:`.startsWith(`${name}:`)))
-      remarks.push(assumed(`The design has ${named.join(', ')} from a binding in place of ${address}.`, lineOf(id)));
+      remarks.push(remark('binding-for-address', line, { named, address }));
     else if (address !== undefined && !named.includes(address))
-      remarks.push(changed(`The design has ${address} as ${named.join(', ')}, as its binding does.`, lineOf(id)));
+      remarks.push(remark('address-as-bound', line, { address, named }));
     else if (address === undefined && addresses !== null)
-      remarks.push(assumed(`${id} has no address. The design has ${named.join(', ')} from a binding.`, lineOf(id)));
-    for (const other of [...destinationsOf(channel, root), ...routingKeysOf(channel, root)].filter(
-      (name) => !named.includes(name),
-    ))
-      remarks.push(leftOut(`Another binding of ${id} names ${other}.`, lineOf(id)));
+      remarks.push(remark('binding-as-address', line, { id, named }));
+    for (const other of [...destinationsOf(channel, root), ...routingKeysOf(channel, root)])
+      if (!named.includes(other)) remarks.push(remark('other-binding', line, { id, other }));
     const planned = read.map(({ subject, lost }) => {
       const planned = subjects.get(subject) ?? { subject };
       const isKnown = subjects.has(subject);
       subjects.set(subject, planned);
-      const onLoss: OnLoss = (sentence) => remarks.push(leftOut(`${subject} ${sentence}`, lineOf(id)));
+      const onLoss = lossesOf(subject, line, remarks);
       addFacts(planned, channel, root, onLoss);
       if (isVersion2) addOperations2(planned, channel, design.name, root, onLoss);
       const count = messagesOf(channel, root);
-      const first =
-        count > 1 ? `It has ${count} messages, and the design has the payload of at most one, the first.` : '';
-      const why = [lost, first, isKnown ? 'The same subject again.' : ''].filter(Boolean).join(' ');
-      lines.push({
-        part: '',
-        line: lineOf(id),
-        found: id,
-        is: 'subject',
-        became: subject,
-        why,
-        whyIs: count > 1 ? 'left out' : 'changed',
-      });
+      const why = [...lost, ...(count > 1 ? [reason('several-messages', { count })] : [])];
+      lines.push({ ...entry, is: 'subject', became: subject, why: isKnown ? [...why, reason('same-subject')] : why });
       return planned;
     });
     const names = planned.flatMap((item) => placeholderNames(item.subject));
     for (const name of Object.keys(fields(channel['parameters'])).filter((name) => !names.includes(name)))
-      remarks.push(
-        leftOut(
-          `The parameter ${name} is no placeholder in the subject that the design has for ${id}.`,
-          lineIn(channel['parameters'], name),
-        ),
-      );
+      remarks.push(remark('unused-parameter', lineIn(channel['parameters'], name), { name, id }));
     for (const name of names) {
       const parameter = resolve(root, fields(channel['parameters'])[name]);
       const inline = read.flatMap((one) => one.placeholders).find((one) => one.name === name && one.type !== 'string');
@@ -171,43 +155,30 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
       // is.
       if (!inline && placeholders.has(name) && Object.keys(parameter).length === 0) {
         if ((parameters.get(name)?.type ?? 'string') !== 'string')
-          remarks.push(
-            assumed(`{${name}} can be anything here. The design limits it as an earlier channel does.`, lineOf(id)),
-          );
+          remarks.push(remark('limited-parameter', line, { name: `{${name}}` }));
         continue;
       }
       const own = inline && Object.keys(parameter).length === 0 ? inline : placeholderOf(name, parameter);
       remarks.push(
         ...lostType(own, parameter, lineIn(channel['parameters'], name)),
         ...lostLists(name, parameter, lineIn),
-        ...addParameter(own, parameters, placeholders, lineOf(id)),
+        ...addParameter(own, parameters, placeholders, line),
       );
     }
     byChannel.set(id, { channel, planned });
   }
-  if (proposed.length > 0) {
-    const which = proposed.join(', ');
-    remarks.push(
-      assumed(
-        `Jetlab found no address of these channels, so it proposes their names as subjects: ${which}.`,
-        lineOf(proposed[0] ?? ''),
-      ),
-    );
-  }
+  if (proposed[0] !== undefined) remarks.push(remark('id-as-address', lineOf(proposed[0]), { ids: proposed }));
   remarks.push(...addOperations3(root, byChannel, design.name, lineIn));
   design.subjects = [...subjects.values()];
-  if (
-    text(fields(root['info'])['title']) === undefined &&
-    design.subjects.some((one) => one.publishers ?? one.subscribers)
-  )
-    remarks.push(assumed(`The file has no info.title, so Jetlab calls its application ${design.name}.`));
+  if (title === undefined && design.subjects.some((one) => one.publishers ?? one.subscribers))
+    remarks.push(remark('untitled-application', null, { name: design.name }));
   design.placeholders = [...placeholders.values()];
   const schemas = fields(fields(root['components'])['schemas']);
   design.schemas = Object.entries(schemas).flatMap(([name, payload]) => {
-    const onLoss: OnLoss = (sentence) => remarks.push(leftOut(`The schema ${name} ${sentence}`, lineIn(schemas, name)));
+    const onLoss = lossesOf(`The schema ${name}`, lineIn(schemas, name), remarks);
     const schema = jsonSchemaOf({ payload }, root, onLoss);
     const isSchema = typeof schema === 'boolean' || schema === fields(schema);
-    if (!isSchema && schema !== undefined && name !== '$ref') onLoss('is no JSON Schema.');
+    if (!isSchema && schema !== undefined && name !== '$ref') onLoss('no-json-schema');
     return isSchema ? { name, schema } : [];
   });
   // Check only the imported channels, because the skipped ones are already reported.
@@ -219,16 +190,11 @@ export function importAsyncApi(document: unknown, lineIn: LineOf = () => null): 
     root['components'],
   ];
   const payloads = [...design.subjects, ...design.schemas].map(({ schema }) => schema);
-  remarks.push(...missingTargets(root, referring, lineIn), ...lostTargets(root, payloads, lineIn));
-  for (const [part, name] of unusedComponents(root))
-    remarks.push(
-      leftOut(
-        `Nothing refers to components.${part}.${name}, as far as Jetlab reads the file.`,
-        lineIn(fields(root['components'])[part], name),
-      ),
-    );
   remarks.push(
-    ...droppedSlashes(spellings),
+    ...missingTargets(root, referring, lineIn),
+    ...lostTargets(root, payloads, lineIn),
+    ...unusedComponents(root, lineIn),
+    ...trimmed.slice(0, 1).map(([, line]) => remark('dropped-slashes', line, { names: [...new Map(trimmed).keys()] })),
     ...unfollowedReferences(root, lineIn),
     ...misplacedReferences(root, lineIn),
     ...ignoredFields(root, isVersion2, lineIn),

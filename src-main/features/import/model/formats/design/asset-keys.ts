@@ -1,4 +1,5 @@
 import { ENVIRONMENT } from '../../files/path-doubts.ts';
+import { remark, type Remark } from '../../remarks/remark.ts';
 import { isGroup } from '../named-values/keys-above.ts';
 
 /**
@@ -7,11 +8,9 @@ import { isGroup } from '../named-values/keys-above.ts';
  *
  * @param path the keys from the outermost to that of the list
  */
-export function doubtOfKeys(kind: 'stream' | 'consumer', path: readonly string[]): string | null {
+export function doubtOfKeys(kind: 'stream' | 'consumer', path: readonly string[], line: number | null): Remark[] {
   const others = path.map((key) => key.replace(OF_ASSETS, '')).filter((key) => key !== '' && !isGroup(key));
-  return others.length === 0
-    ? null
-    : `Jetlab takes what is under ${path.join('.')} as ${kind}s in use. The design does not have that key.`;
+  return others.length === 0 ? [] : [remark('project-other-key', line, { path: path.join('.'), kind })];
 }
 
 const OF_ASSETS = /[._-]?(?:(?:jet)?streams?|(?:durable[_-]?)?consumers?|durables?)$/i;

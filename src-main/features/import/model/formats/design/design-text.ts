@@ -7,7 +7,7 @@ import {
 } from '#features/design/model/document.ts';
 import { parseDesign, type DesignProblem } from '#features/design/model/text/parse.ts';
 import { fields, items, type Fields, type ImportFormat } from '../../imported-design.ts';
-import { assumed, assumedAckPolicy, assumedNanoseconds, leftOut, type Remark } from '../../remarks/remark.ts';
+import { placed, remark, type Remark } from '../../remarks/remark.ts';
 import type { ImportSource } from '../../source/source.ts';
 import { assumedMeanings, assumedSizes, bareDurations } from '../../values/config-doubts.ts';
 import { fieldNamed } from '../../values/field-names.ts';
@@ -58,11 +58,6 @@ export const importDesignText: ImportFormat = (source) => {
   };
 };
 
-const HINTS = new Map([
-  ['consumers', ' A design lists consumers at its top level.'],
-  ['<<', ' A design does not merge fields. Write them out.'],
-]);
-
 /** Reports the fields of streams and consumers that a design keeps as written, but that no known server accepts. */
 function invalidFields({ streams, consumers }: Design, source: ImportSource): Remark[] {
   const all = [
@@ -78,17 +73,9 @@ function invalidFields({ streams, consumers }: Design, source: ImportSource): Re
         return source.lineOf(holder, key) ?? source.lineWith(name);
       };
       const misfit = misfitOf(kind, key, value);
-      if (misfit !== undefined)
-        return leftOut(
-          `${misfit.path} of ${name} cannot be applied as it is written. The server takes ${misfit.expected}.`,
-          line(),
-        );
-      if (fieldNamed(kind, key) !== null) return [];
-      const hint = HINTS.get(key) ?? '';
-      return assumed(
-        `${key} of ${name} is no field of a ${kind} that Jetlab knows, and a server may refuse it. The design keeps it as it is.${hint}`,
-        line(),
-      );
+      if (misfit) return remark('design-misfit', line(), { path: misfit.path, name, expected: misfit.expected });
+      const code = key === 'consumers' ? 'design-consumers' : key === '<<' ? 'design-merge' : 'design-unknown-field';
+      return fieldNamed(kind, key) === null ? remark(code, line(), { key, name, kind }) : [];
     }),
   );
 }
@@ -114,9 +101,10 @@ function writtenItems(source: ImportSource, list: string): Fields[] {
 
 /** The default of a design is `explicit`, but a project's own format can mean the server's `none`. */
 function missingAckPolicies(source: ImportSource): Remark[] {
-  return writtenItems(source, 'consumers')
-    .filter((own) => own['ack_policy'] === undefined)
-    .map((own) => assumedAckPolicy(String(own['durable_name'] ?? own['name'] ?? 'A consumer'), source.lineOfMap(own)));
+  return writtenItems(source, 'consumers').flatMap((own) => {
+    const consumer = String(own['durable_name'] ?? own['name'] ?? 'A consumer');
+    return own['ack_policy'] === undefined ? remark('default-ack-policy', source.lineOfMap(own), { consumer }) : [];
+  });
 }
 
 function respelledPayloads(source: ImportSource): Remark[] {
@@ -129,8 +117,8 @@ function respelledPayloads(source: ImportSource): Remark[] {
 function remarkOfProblem({ kind, line, path, text }: DesignProblem): Remark {
   // A misspelt `allow` or `deny` allows more than it should.
   const permission = kind === 'newer' && /^roles\.\d+\.((?:publish|subscribe)\..*)/.exec(path)?.[1];
-  if (permission) return leftOut(`${permission} has no effect. The fields here are allow and deny.`, line);
-  return (kind === 'newer' ? assumed : leftOut)(`${text}.`, line);
+  if (permission) return remark('design-permission', line, { permission });
+  return remark(kind === 'newer' ? 'design-newer' : 'design-problem', line, { mistake: text });
 }
 
 /** Whether a text says that it is a design. Any other one may be in a project's own format. */
@@ -148,17 +136,13 @@ function configRemarks(kind: 'stream' | 'consumer', source: ImportSource): Remar
         const line = source.lineOf(config, key);
         const field = fieldNamed(kind, key) ?? key;
         // The server has both `filter_subject` and `filter_subjects`.
-        if (field !== key && key !== 'filter_subject')
-          return leftOut(`${key} of ${name} has no effect. A design calls it ${field}.`, line);
-        const unknown = unknownIn(kind, key, config[key]).map((path) =>
-          assumed(`Jetlab does not know ${path} of ${name}, and a server may refuse it. The design keeps it.`, line),
-        );
+        if (field !== key && key !== 'filter_subject') return remark('design-alias', line, { key, name, field });
+        const paths = unknownIn(kind, key, config[key]);
+        const unknown = paths.length > 0 ? [remark('unknown-inner-fields', line, { paths, name })] : [];
         if (bareDurations(kind, { [key]: config[key] }).length > 0)
-          return [...unknown, assumedNanoseconds(key, name, line)];
-        return [
-          ...unknown,
-          ...(isDeclared ? [] : doubtsOfAmount(kind, key, source.writtenOf(config, key) ?? '', line)),
-        ];
+          return [...unknown, remark('nanoseconds', line, { field: key, name })];
+        if (isDeclared) return unknown;
+        return [...unknown, ...doubtsOfAmount(kind, key, source.writtenOf(config, key) ?? '', line)];
       }),
     );
   });
@@ -169,7 +153,9 @@ function doubtsOfAmount(kind: 'stream' | 'consumer', key: string, written: strin
   if (!/^\d+\D/.test(written)) return [];
   const { problems } = readWritten(kind, { [key]: written }, 'program');
   return [
-    ...problems.map((problem) => assumed(`${problem}. Jetlab reads it by the rules of a design.`, line)),
+    ...problems.map(({ about }) =>
+      placed({ code: 'doubts' in about ? 'design-amount' : 'design-odd-amount', about }, line),
+    ),
     ...assumedMeanings(kind, { [key]: written }, () => line),
     // A design does not accept a bare unit such as `G`.
     ...(/b$/i.test(written) ? assumedSizes(kind, { [key]: written }, () => line) : []),

@@ -19,7 +19,7 @@ const withLink = (link: string) =>
 test.each(['version: 1.0.0', 'version: 1.x', 'version: 1', 'to: [{ id: C, version: 1.0.0 }]'])(
   'the page for a link with %s is assumed',
   (link) => {
-    expect(withLink(link)).toMatchObject([{ kind: 'assumed', part: 'services/S/index.md', line: 4 }]);
+    expect(withLink(link)).toMatchObject([{ code: 'catalog-version', part: 'services/S/index.md', line: 4 }]);
   },
 );
 
@@ -30,5 +30,5 @@ test.each(['2.1.0', '^2.1.0', '2.x', 'latest'])('a link to version %s needs no r
 test('the values that a parameter gets from another channel are assumed', () => {
   const pages = { 'channels/A': 'address: a.{t}\nparameters: { t: { enum: [x] } }', 'channels/B': 'address: b.{t}' };
 
-  expect(remarksOf(pages)).toMatchObject([{ kind: 'assumed', part: 'channels/B/index.md' }]);
+  expect(remarksOf(pages)).toMatchObject([{ code: 'catalog-borrowed-values', part: 'channels/B/index.md' }]);
 });

@@ -3,7 +3,7 @@ import type { Placeholder, PlannedSubject } from '#features/design/model/documen
 import { Found } from '../../found.ts';
 import { fields, items, text, type Fields, type PartialImport } from '../../imported-design.ts';
 import { refusedIn } from '../../remarks/check-import.ts';
-import { assumed, changed, leftOut, type Remark } from '../../remarks/remark.ts';
+import { reason, remark, type Remark } from '../../remarks/remark.ts';
 import { fieldRemarks, unusedFieldLines, type LineOf } from '../../remarks/unused-fields.ts';
 import { ImportSource } from '../../source/source.ts';
 import { conform } from '../../values/conform.ts';
@@ -59,22 +59,12 @@ function pageIn(path: string, page: string): (CatalogPage & { problem: string | 
   if (is === null) return null;
   const wrong = conform(source, USED[is]);
   const unlinked = listsWithoutId(own).map(([holder, list]) =>
-    leftOut(`An item of ${list} has no id.`, source.lineOf(holder, list)),
+    remark('catalog-link-without-id', source.lineOf(holder, list), { list }),
   );
-  const misfits = [...wrong, ...unlinked].map((remark) => ({ ...remark, part: path }));
-  return {
-    path,
-    is,
-    fields: own,
-    misfits,
-    lineOf: source.lineOf,
-    hasText:
-      page
-        .slice(whole.length)
-        .replaceAll(/<\w+ ?\/>/g, '')
-        .trim() !== '',
-    problem: source.problems.map((one) => source.problemAt(one))[0],
-  };
+  const misfits = [...wrong, ...unlinked].map((one) => inPage(path, one));
+  const hasText = /\S/.test(page.slice(whole.length).replaceAll(/<\w+ ?\/>/g, ''));
+  const [problem] = source.problems.map((one) => source.problemAt(one));
+  return { path, is, fields: own, misfits, lineOf: source.lineOf, hasText, problem };
 }
 
 /** Guesses the kind of a page from its fields, if its folder is unknown. */
@@ -162,27 +152,24 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
     const service = twins.length === 0 ? titleOf(page) : id;
     if (twins.length > 0) {
       const ids = [id, ...twins.map((other) => String(other.fields['id']))].join(' and ');
-      const remark = changed(`The services ${ids} have one name, ${titleOf(page)}. The design has their ids.`);
-      found.remarks.push({ ...remark, part: page.path });
+      found.remarks.push(inPage(page.path, remark('catalog-same-name', null, { ids, name: titleOf(page) })));
     }
     found.part = page.path;
     if (SIDES.every(([list]) => items(page.fields[list]).length === 0))
-      found.leftOut(`service ${id}`, null, 'Jetlab finds no list of what it sends or receives.');
+      found.leftOut(`service ${id}`, null, reason('catalog-idle-service'));
     for (const [list, side, way] of SIDES)
       for (const link of items(page.fields[list])) {
         const [message] = idsIn(link);
         if (message === undefined) {
-          found.leftOut(`an item of ${list}`, page.lineOf(page.fields, list), 'Jetlab found no id of it.');
+          found.leftOut(`an item of ${list}`, page.lineOf(page.fields, list), reason('catalog-no-id'));
           continue;
         }
         const named = idsIn(fields(link)[way]);
         const subjects = subjectsOf(message, named);
         for (const subject of subjects) add(page, subject, { [side]: [service] });
         const isByOthers = named.length + idsIn(messages.get(message)?.fields['channels']).length === 0;
-        if (isByOthers && subjects[0] !== message) {
-          const said = `${id} names no channel for ${message}. Jetlab takes what others name: ${subjects.join(', ')}.`;
-          found.remarks.push({ ...assumed(said), part: page.path });
-        }
+        if (isByOthers && subjects[0] !== message)
+          found.remarks.push(inPage(page.path, remark('catalog-borrowed-channel', null, { id, message, subjects })));
       }
   }
   for (const [id, page] of channels) {
@@ -190,7 +177,7 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
     if (!used.has(id)) add(page, addressOf(id), facts);
     else if (Object.keys(facts).length > 0) {
       const lost = ['summary', 'owners'].filter((field) => field in page.fields).join(' and ');
-      found.remarks.push({ ...leftOut(`The design has the channel ${id} without its ${lost}.`), part: page.path });
+      found.remarks.push(inPage(page.path, remark('catalog-channel-facts', null, { id, lost })));
     }
   }
   const read = found.imported('EventCatalog', name);
@@ -207,22 +194,21 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
     ...ignoredFields(pages),
   ];
   const withText = pages.filter(({ hasText }) => hasText).map(({ path }) => path);
-  if (withText.length > 0) remarks.push(leftOut(`Jetlab reads only the front matter of ${formatFew(withText, 3)}.`));
-  if (ofIds.size > 0)
-    remarks.push(
-      assumed(`No channel gives an address for these, so their ids are subjects: ${[...ofIds].join(', ')}.`),
-    );
+  if (withText.length > 0) remarks.push(remark('catalog-page-text', null, { pages: formatFew(withText, 3) }));
+  if (ofIds.size > 0) remarks.push(remark('catalog-id-as-subject', null, { ids: [...ofIds] }));
   for (const { path, is, fields: own } of pages)
     if (is !== 'services' && items(own['owners']).length > 1)
-      remarks.push({ ...leftOut('It has several owners, and the design has the first one.'), part: path });
+      remarks.push(inPage(path, remark('catalog-owners', null)));
   return { ...read, design: { ...read.design, placeholders }, remarks };
 }
+
+const inPage = (part: string, given: Remark): Remark => ({ ...given, part });
 
 /** Reports each field that the import ignores, at each page that has it. */
 function ignoredFields(pages: readonly CatalogPage[]): Remark[] {
   return pages.flatMap(({ path, is, fields: own, lineOf }) => {
     const all = unusedFieldLines([own], USED[is], lineOf).map(([field, line]) => [`${is}.${field}`, line] as const);
-    return fieldRemarks(all).map((remark) => ({ ...remark, part: path }));
+    return fieldRemarks(all).map((one) => inPage(path, one));
   });
 }
 
@@ -230,7 +216,7 @@ function doubtsOfAddress({ path, fields: own, lineOf }: CatalogPage): Remark[] {
   const [address, line] = [text(own['address']), lineOf(own, 'address')];
   if (address === undefined) return [];
   const doubts = [...doubtOfSubject(address, subjectOf(address), line), ...assumedPlaceholders(address, line)];
-  return doubts.map((remark) => ({ ...remark, part: path }));
+  return doubts.map((one) => inPage(path, one));
 }
 
 type PagesById = ReadonlyMap<string, CatalogPage>;
@@ -240,8 +226,7 @@ function otherVersions(page: CatalogPage, messages: PagesById, channels: PagesBy
   return versionLinks(page.fields).flatMap(({ link, id, version, isChannel }) => {
     const read = text((isChannel ? channels : messages).get(id)?.fields['version']);
     if (read === undefined || includesVersion(version, read)) return [];
-    const said = `It names version ${version} of ${id}. Jetlab takes version ${read}.`;
-    return { ...assumed(said, page.lineOf(link, 'version')), part: page.path };
+    return inPage(page.path, remark('catalog-version', page.lineOf(link, 'version'), { version, id, read }));
   });
 }
 
@@ -256,12 +241,10 @@ function titleOf(page: CatalogPage): string {
 function sharedIds(pages: readonly CatalogPage[]): Remark[] {
   const byId = Map.groupBy(pages, ({ is, fields: own }) => `${is in KINDS ? 'messages' : is} ${String(own['id'])}`);
   return [...byId.values()].flatMap((same) => {
-    const last = same.at(-1);
+    const last = same.at(-1)?.path ?? '';
     return same.slice(0, -1).map(({ path, is, fields: own }) => {
-      const text = `${last?.path} has the id ${String(own['id'])} too.`;
-      const remark =
-        is === 'services' ? assumed(`${text} Jetlab takes both.`) : leftOut(`${text} The design has that one.`);
-      return { ...remark, part: path };
+      const code = is === 'services' ? 'catalog-same-service' : 'catalog-same-id';
+      return inPage(path, remark(code, null, { last, id: String(own['id']) }));
     });
   });
 }
@@ -276,11 +259,8 @@ function factsOf({ fields: { summary, owners } }: CatalogPage): Partial<PlannedS
 /** Adds the values of a placeholder such as `{env}` from the parameters of the channels. */
 function withValues(placeholder: Placeholder, channels: readonly CatalogPage[]): Placeholder {
   const parameters = channels.map((channel) => fields(fields(channel.fields['parameters'])[placeholder.name]));
-  const {
-    enum: values,
-    description,
-    examples,
-  } = parameters.find((parameter) => Object.keys(parameter).length > 0) ?? {};
+  const first = parameters.find((parameter) => Object.keys(parameter).length > 0);
+  const { enum: values, description, examples } = first ?? {};
   return {
     ...placeholder,
     ...(Array.isArray(values) ? { type: 'enum' as const, values: values.map(String) } : {}),
@@ -298,8 +278,7 @@ function lostParameters(placeholders: readonly Placeholder[], channels: readonly
     Object.keys(fields(channel.fields['parameters'])).flatMap((name) => {
       const kept = placeholders.find((placeholder) => placeholder.name === name);
       if (kept !== undefined && JSON.stringify(withValues(kept, [channel])) === JSON.stringify(kept)) return [];
-      const why = kept === undefined ? 'is in no subject' : 'is in the design as another channel describes it';
-      return { ...leftOut(`The parameter ${name} ${why}.`), part: channel.path };
+      return inPage(channel.path, remark(kept ? 'catalog-other-values' : 'catalog-parameter', null, { name }));
     }),
   );
 }
@@ -310,6 +289,6 @@ function borrowedParameters(placeholders: readonly Placeholder[], channels: read
     placeholders
       .filter(({ name, values }) => values && text(address)?.includes(`{${name}}`))
       .filter(({ name }) => !('enum' in fields(fields(parameters)[name])))
-      .map(({ name }) => ({ ...assumed(`{${name}} has the values that another channel gives it.`), part: path })),
+      .map(({ name }) => inPage(path, remark('catalog-borrowed-values', null, { placeholder: `{${name}}` }))),
   );
 }

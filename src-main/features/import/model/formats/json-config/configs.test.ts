@@ -41,7 +41,7 @@ test.each([
   ['no durableName', nack('Consumer', 'streamName: A')],
   ['A more than once', '[{"name":"A","subjects":["a"]},{"name":"A","subjects":["b"]}]'],
   ['ttl is "1h"', 'streams:\n  A: { subjects: [a.b], max_age: 7d, ttl: 1h }'],
-  ['line 3: consumers', `${PROJECT}consumers:\n  - { stream: A, name: billing }`],
+  ['line 4: billing sets no ack policy', `${PROJECT}consumers:\n  - { stream: A, name: billing }`],
   ['events', `${PROJECT}events: [c.d]`],
   ['permissions.publsh', 'authorization { users: [{ user: a, permissions: { publsh: [a.b] } }] }'],
   ['allow_responses.ttl', 'authorization { users: [{ user: a, permissions: { allow_responses: { ttl: "1m" } } }] }'],
@@ -61,6 +61,6 @@ test('names a duration that looks like milliseconds', () => {
   const consumer = (wait: number) =>
     JSON.stringify({ stream_name: 'A', config: { durable_name: 'c', ack_policy: 'explicit', ack_wait: wait } });
 
-  expect(gapsOf(consumer(1_800_000))).toContain('ack_wait 1800000 has no unit');
+  expect(gapsOf(consumer(1_800_000))).toContain('ack_wait of A/c has no unit');
   expect(gapsOf(consumer(500_000_000)) + gapsOf(consumer(30e9))).toBe('');
 });

@@ -2,13 +2,13 @@ import { fnv1a } from '#domain/subject/transform/partition.ts';
 import { withoutServerFields } from '#features/design/model/compare/live.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '#features/design/model/document.ts';
 import { designOf, fields, text, type Fields, type ImportFormat, type ReadLine } from '../../imported-design.ts';
-import { assumed, assumedAckPolicy, changed, leftOut, leftOutItems, type Remark } from '../../remarks/remark.ts';
+import { counting, reason, remark, type Remark } from '../../remarks/remark.ts';
 import { assumedMeanings, assumedSizes, doubtfulDurations, isTaken } from '../../values/config-doubts.ts';
 import { fieldNamed } from '../../values/field-names.ts';
 import { readWritten } from '../../values/written-config.ts';
 import { assetOf, besideConfigs, itemsIn } from './config-items.ts';
 import { withTexts } from './config-texts.ts';
-import { missingItems } from './missing-items.ts';
+import { lackingConsumers, missingItems } from './missing-items.ts';
 
 /**
  * Imports one JSON configuration of a stream or consumer, or a list of them: as `nats stream add --config` reads them,
@@ -28,17 +28,10 @@ export const importConfigs: ImportFormat = (source) => {
   const accounts = [...new Set(assets.map(({ account }) => account))].filter(Boolean);
   const found = assets.filter(({ account }) => source.only === null || account === source.only);
   const remarks: Remark[] = [...missingNodes(source.documents), ...missingItems(source)];
-  if (accounts.length > 1 && source.only === null)
-    remarks.push(
-      assumed(
-        `The design has the streams of the accounts ${accounts.join(', ')} in one account. Take one alone to keep them apart.`,
-      ),
-    );
+  if (accounts.length > 1 && source.only === null) remarks.push(remark('jsz-joined-accounts', null, { accounts }));
   const alone = source.only ?? (accounts.length === 1 ? accounts[0] : undefined);
   if (alone !== undefined && alone !== '$G')
-    remarks.push(
-      changed(`The design has the streams of the account ${alone} without its name.`, source.lineWith(alone)),
-    );
+    remarks.push(remark('jsz-account-name', source.lineWith(alone), { account: alone }));
   /** Maps each stream name to the first account that has a stream of that name. */
   const owners = new Map<string, string>();
   const known = new Map<string, string>();
@@ -49,8 +42,7 @@ export const importConfigs: ImportFormat = (source) => {
   const isKnown = (name: string, config: Fields, line: number | null): boolean => {
     const [earlier, own] = [known.get(name), JSON.stringify(config)];
     if (earlier === undefined) known.set(name, own);
-    else if (earlier !== own)
-      remarks.push(leftOut(`The file has ${name} more than once, and the design has the first one.`, line));
+    else if (earlier !== own) remarks.push(remark('twin', line, { name }));
     return earlier !== undefined;
   };
   const others = new Set(source.documents.flatMap(besideConfigs));
@@ -71,91 +63,63 @@ export const importConfigs: ImportFormat = (source) => {
     if (kind === 'stream' && unknown.includes('consumers')) {
       const inside = config['consumers'];
       const count = Array.isArray(inside) ? inside.length : Object.keys(fields(inside)).length;
-      const said = `consumers of ${text(config['name']) ?? 'the stream'}. They are inside its configuration.`;
-      remarks.push(leftOutItems(count, said, source.lineOf(asset.config, 'consumers')));
+      const stream = text(config['name']) ?? 'the stream';
+      remarks.push(counting(count, remark('consumers-in-json', source.lineOf(asset.config, 'consumers'), { stream })));
       delete config['consumers'];
     }
     if (asset.stream && config['stream_name'] === asset.stream) delete config['stream_name'];
-    const kept = unknown.filter((key) => key in config).join(', ');
-    const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
+    const kept = unknown.filter((key) => key in config);
     const line = source.lineOfMap(asset.config);
     const ofStream = asset.stream ?? text(config['name']) ?? '';
     const owner = owners.get(ofStream) ?? asset.account;
     owners.set(ofStream, owner);
     if (owner !== asset.account) {
       const what = asset.stream === null ? ofStream : `${ofStream}/${consumerName({ ...config, stream: ofStream })}`;
-      const reason = `The design has the stream ${ofStream} of ${owner || 'another account'}.`;
-      lines.push({ part: asset.account, line, found: what, is: 'left out', became: '', why: reason });
+      const why = [reason('jsz-other-account', { stream: ofStream, account: owner || 'another account' })];
+      lines.push({ part: asset.account, line, found: what, is: 'left out', became: '', why });
       continue;
     }
-    for (const { key, nanos } of asset.isOfServer ? [] : doubtfulDurations(kind, written))
-      if (isTaken(kind, written, key))
-        remarks.push(
-          assumed(
-            `${key} ${nanos} has no unit. The design has it in nanoseconds, as the server would: ${nanos / 1e6} ms.`,
-            line,
-          ),
-        );
     const put = (is: 'stream' | 'consumer', became: string): void => {
       const lineOf = (key: string): number | null => source.lineOf(asset.config, key);
       remarks.push(...assumedSizes(is, asset.config, lineOf), ...renamedFields(is, written, lineOf));
+      for (const { key } of asset.isOfServer ? [] : doubtfulDurations(kind, written))
+        if (isTaken(kind, written, key)) remarks.push(remark('nanoseconds', line, { field: key, name: became }));
       if (!asset.isOfServer) remarks.push(...assumedMeanings(is, written, lineOf));
-      const doubt = `Jetlab does not know ${kept}. The design keeps it as it is.`;
-      if (kept !== '') remarks.push(assumed(`${is} ${became}: ${doubt}`, line));
-      lines.push({ part: '', line, found: became, is, became, why });
+      if (kept.length > 0) remarks.push(remark('unknown-inner-fields', line, { paths: kept, name: became }));
+      lines.push({ part: '', line, found: became, is, became, why: problems });
     };
     if (asset.stream !== null) {
       const stream = asset.stream || (onlyStream ?? streamNameOf(source.name));
       if (asset.stream === '' && !(isBackup && onlyStream))
-        remarks.push(assumed(`Jetlab finds no name for the stream of the consumer, and calls it ${stream}.`, line));
+        remarks.push(remark('json-streamless-consumer', line, { stream }));
       const consumer = { ...config, stream };
-      if (isKnown(`${stream}/${consumerName(consumer)}`, config, line)) continue;
+      const name = consumerName(consumer);
+      if (isKnown(`${stream}/${name}`, config, line)) continue;
       const hasNoAcks = !Object.entries(written).some(
         ([key, value]) => fieldNamed(kind, key) === 'ack_policy' && value !== null,
       );
-      if (!hasNoAcks && config['ack_policy'] === undefined)
-        remarks.push(assumedAckPolicy(consumerName(consumer), line));
-      if (hasNoAcks)
-        remarks.push(
-          assumed(
-            `${consumerName(consumer)} sets no ack_policy. The server then uses none, and so does the design.`,
-            line,
-          ),
-        );
-      const hasOtherName = text(config['name']) !== undefined && config['name'] !== consumerName(consumer);
-      consumers.push({
-        ...(hasNoAcks && { ack_policy: 'none' }),
-        ...consumer,
-        ...(hasOtherName && { name: consumerName(consumer) }),
-      });
-      if (hasOtherName)
-        remarks.push(leftOut(`The name ${String(config['name'])} differs from the durable_name, which counts.`, line));
-      put('consumer', `${stream}/${consumerName(consumer)}`);
+      if (hasNoAcks || config['ack_policy'] === undefined)
+        remarks.push(remark(hasNoAcks ? 'json-without-acks' : 'default-ack-policy', line, { consumer: name }));
+      const hasOtherName = text(config['name']) !== undefined && config['name'] !== name;
+      consumers.push({ ...(hasNoAcks && { ack_policy: 'none' }), ...consumer, ...(hasOtherName && { name }) });
+      if (hasOtherName) remarks.push(remark('json-other-name', line, { name: String(config['name']) }));
+      put('consumer', `${stream}/${name}`);
     } else {
       const name = text(config['name']) ?? streamNameOf(source.name);
-      if (config['name'] === undefined)
-        remarks.push(
-          assumed(`Jetlab found no name in the configuration, so it calls the stream ${name}, after the file.`, line),
-        );
+      if (config['name'] === undefined) remarks.push(remark('json-nameless-stream', line, { name }));
       if (isKnown(name, config, line)) continue;
       if (
         !/^\s*[{[]/.test(source.text) &&
         Object.keys(config).every((key) => /^(?:name|subjects|description)$/.test(key))
       )
-        remarks.push(assumed(`Jetlab takes ${name} as a stream, because it has subjects.`, line));
+        remarks.push(remark('json-as-stream', line, { name }));
       streams.push({ ...config, name });
       put('stream', name);
     }
   }
   remarks.push(...source.documents.flatMap((item) => packedConsumers(fields(item), consumers.length)));
   const design = designOf({ name: source.name, streams, consumers });
-  if (others.size > 0)
-    remarks.push(
-      leftOut(
-        `Jetlab took the configurations, and left out what is beside them: ${[...others].join(', ')}.`,
-        source.lineWith(beside),
-      ),
-    );
+  if (others.size > 0) remarks.push(remark('json-state', source.lineWith(beside), { keys: [...others] }));
   return {
     kind: 'JetStream configurations',
     design,
@@ -173,9 +137,9 @@ function renamedFields(kind: 'stream' | 'consumer', config: Fields, lineOf: (key
     const field = fieldNamed(kind, key)?.replace('!', '') ?? key;
     const isOwn = field === key || key === 'filter_subject' || (kind === 'consumer' && key === 'stream');
     if (isOwn || field in config || !isTaken(kind, config, key)) return [];
-    const ignored = key.toLowerCase() === field ? '' : ` The server and the nats command do not know ${key}.`;
-    const [became] = Object.keys(readWritten(kind, { [key]: config[key] }, 'program').config);
-    return changed(`${key} became ${became}.${ignored}`, lineOf(key));
+    const [became = field] = Object.keys(readWritten(kind, { [key]: config[key] }, 'program').config);
+    const code = key.toLowerCase() === field ? 'json-key-case' : 'json-key-alias';
+    return remark(code, lineOf(key), { key, field: became });
   });
 }
 
@@ -198,12 +162,7 @@ function missingNodes(documents: readonly unknown[]): Remark[] {
   const nodes = new Set(pages.map((page) => page['server_id'])).size;
   const sizes = pages.map((page) => Number(fields(page['meta_cluster'])['cluster_size']));
   if (sizes.every((size) => size > 0 && size <= nodes)) return [];
-  const [which, there] = nodes === 1 ? ['one node', 'that node'] : [`${nodes} nodes`, 'these nodes'];
-  return [
-    leftOut(
-      `This is /jsz of ${which} of a cluster. Streams and consumers without a replica on ${there} are missing. Create the design from the cluster to get all of them.`,
-    ),
-  ];
+  return [remark('jsz-of-some-nodes', null, { nodes: nodes === 1 ? 'one node' : `${nodes} nodes` })];
 }
 
 /** Returns a remark if a backup's `backup.json` counts consumers that could not be read from its archive. */
@@ -212,10 +171,8 @@ function packedConsumers({ type, created, config, state }: Fields, read: number)
   // A file from `jetlab stream backup` has no `type`. Recognize it by the missing `created`, which the output of
   // `stream info` has.
   const isBackup = text(type)?.endsWith('.stream_snapshot_response') ?? created === undefined;
-  if (!isBackup || !(count > 0)) return [];
-  const [had, them] = count === 1 ? ['1 consumer', 'it'] : [`${count} consumers`, 'them'];
-  const said = `The backup counts ${had} of ${text(fields(config)['name']) ?? 'the stream'} that the design lacks. Only its archive has ${them}, perhaps with more, and Jetlab could not read it. Import the whole folder of the backup. If its archive is larger than 5 MB, restore the backup in the lab and create the design from the cluster.`;
-  return [leftOutItems(count, said)];
+  const stream = text(fields(config)['name']) ?? 'the stream';
+  return isBackup ? lackingConsumers('consumers-in-archive', stream, count, null) : [];
 }
 
 /** Turns any text into a stream name that the server accepts. */

@@ -1,6 +1,6 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import { fields, items, text, type Fields } from '../../imported-design.ts';
-import { leftOut, leftOutItems, type Remark } from '../../remarks/remark.ts';
+import { counting, remark, type Remark } from '../../remarks/remark.ts';
 import type { ImportSource } from '../../source/source.ts';
 
 /** Reports the streams and consumers that a server's response counts or names without including their configuration. */
@@ -14,33 +14,20 @@ export function missingItems(source: ImportSource): Remark[] {
 }
 
 /** A list of the JetStream API comes in pages, and has only the names of what is offline. */
-function ofList(answer: Fields, answers: readonly Fields[], source: ImportSource): Remark[] {
+function ofList(answer: Fields, answers: readonly Fields[], { lineOf }: ImportSource): Remark[] {
   if (!text(answer['type'])?.endsWith('_list_response')) return [];
   const countOf = ({ streams, consumers, missing }: Fields): number =>
     [streams, consumers, missing].flatMap(items).length;
   const pages = answers.filter(({ type, total }) => type === answer['type'] && total === answer['total']);
   const count = pages.reduce((sum, page) => sum + countOf(page), 0);
-  const offline = [...new Set([...items(answer['missing']), ...Object.keys(fields(answer['offline']))])];
-  return [
-    ...(pages[0] === answer && Number(answer['total']) > count
-      ? [
-          leftOutItems(
-            Number(answer['total']) - count,
-            `The list has ${String(answer['total'])} entries, and the file has ${count} of them.`,
-            source.lineOf(answer, 'total'),
-          ),
-        ]
-      : []),
-    ...(offline.length === 0
-      ? []
-      : [
-          leftOutItems(
-            offline.length,
-            `The list has no configuration of ${offline.join(', ')}.`,
-            source.lineOf(answer, 'missing') ?? source.lineOf(answer, 'offline'),
-          ),
-        ]),
-  ];
+  const names = [...new Set([...items(answer['missing']).map(String), ...Object.keys(fields(answer['offline']))])];
+  const total = Number(answer['total']);
+  const remarks: Remark[] = [];
+  if (pages[0] === answer && total > count)
+    remarks.push(counting(total - count, remark('partial-list-response', lineOf(answer, 'total'), { total, count })));
+  const line = lineOf(answer, 'missing') ?? lineOf(answer, 'offline');
+  if (names.length > 0) remarks.push(counting(names.length, remark('offline-in-response', line, { names })));
+  return remarks;
 }
 
 /** A list of streams only counts their consumers. Other answers in the same file can have them. */
@@ -53,8 +40,7 @@ function ofListedStreams(answer: Fields, answers: readonly Fields[], source: Imp
       const { name } = fields(config);
       const count =
         Number(fields(state)['consumer_count']) - consumers.filter((one) => one['stream_name'] === name).length;
-      const said = `${String(name)} counts ${formatCountOf(count || 0, 'consumer')} that the file lacks.`;
-      return count > 0 ? leftOutItems(count, said, source.lineOf(state, 'consumer_count')) : [];
+      return lackingConsumers('counted-consumers', String(name), count, source.lineOf(state, 'consumer_count'));
     });
 }
 
@@ -67,10 +53,21 @@ function ofJsz(answer: Fields, source: ImportSource): Remark[] {
   if (streams.some((stream) => 'consumer_detail' in stream))
     return streams
       .filter((stream) => !('config' in stream))
-      .map((stream) => leftOut(`The file has no config of ${String(stream['name'])}.`, source.lineOf(stream, 'name')));
+      .map((stream) => remark('jsz-without-config', source.lineOf(stream, 'name'), { stream: String(stream['name']) }));
   return streams.flatMap((stream) => {
     const count = Number(fields(stream['state'])['consumer_count']);
-    const said = `${String(stream['name'])} has ${formatCountOf(count || 0, 'consumer')}, which the file lacks. Ask /jsz with consumers=true&config=true.`;
-    return count > 0 ? leftOutItems(count, said, source.lineOf(stream, 'name')) : [];
+    return lackingConsumers('jsz-without-consumers', String(stream['name']), count, source.lineOf(stream, 'name'));
   });
+}
+
+/** Reports the consumers that a stream only counts, if there are any. */
+export function lackingConsumers(
+  code: 'counted-consumers' | 'jsz-without-consumers' | 'consumers-in-archive',
+  stream: string,
+  count: number,
+  line: number | null,
+): Remark[] {
+  return count > 0
+    ? [counting(count, remark(code, line, { stream, consumers: formatCountOf(count, 'consumer') }))]
+    : [];
 }

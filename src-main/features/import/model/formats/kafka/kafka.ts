@@ -1,12 +1,12 @@
 import type { PlannedSubject } from '#features/design/model/document.ts';
 import { Found } from '../../found.ts';
 import { fields, items, text, type Fields, type ImportFormat, type PartialImport } from '../../imported-design.ts';
-import { assumed, leftOut, type Remark } from '../../remarks/remark.ts';
+import { placed, reason, remark, type Reason, type Remark } from '../../remarks/remark.ts';
 import { unusedFields } from '../../remarks/unused-fields.ts';
 import { furtherDocuments } from '../../source/further-documents.ts';
 import {
   assumedControl,
-  describeOpen,
+  openFields,
   resourceFields,
   resourcesIn,
   titleOf,
@@ -34,18 +34,16 @@ function importResources(source: ImportSource): PartialImport | null {
     const expression = ['topicName', 'name', 'metadata.name'].map((item) => open.get(item)).find(Boolean);
     const isOpen = open.has('topicName') || open.has('name');
     const topic = text(spec['topicName']) ?? text(spec['name']) ?? (isOpen ? '' : name);
-    if (!kind.endsWith('Topic')) found.leftOut(titleOf(resource), line, 'It is no topic.');
+    if (!kind.endsWith('Topic')) found.leftOut(titleOf(resource), line, reason('kafka-other-resource'));
     else if (topic !== '') {
       const { facts, why } = keepOfTopic(fields(spec['config'] ?? spec['configs']));
       addTopic(found, topic, line, facts, why);
-      const ofChart = describeOpen(resource);
-      if (ofChart !== '') found.remarks.push(leftOut(ofChart, line));
-      found.remarks.push(...doubtsOfResource(resource));
+      found.remarks.push(...openFields(resource).map((one) => placed(one, line)), ...doubtsOfResource(resource));
       for (const [field, first] of OTHER_NAMES)
         if (spec[first] && spec[field] && JSON.stringify(spec[first]) !== JSON.stringify(spec[field]))
-          found.remarks.push(leftOut(`Jetlab reads ${first}, and not ${field} beside it.`, resource.lineOf(field)));
-    } else if (expression === undefined) found.leftOut(titleOf(resource), line, 'Jetlab found no name of it.');
-    else found.leftOut(titleOf(resource), line, `Only the chart has its name: ${expression}.`);
+          found.remarks.push(remark('kafka-second-field', resource.lineOf(field), { first, field }));
+    } else if (expression === undefined) found.leftOut(titleOf(resource), line, reason('kafka-nameless-topic'));
+    else found.leftOut(titleOf(resource), line, reason('kafka-name-in-chart', { expression }));
   }
   found.remarks.push(...inFile.unread, ...(found.subjects.length > 0 ? assumedControl(source) : []));
   return { ...found.imported('Kafka topics', source.name), objects: inFile.objects };
@@ -75,7 +73,7 @@ function importJulie(source: ImportSource): PartialImport | null {
     const line = source.lineOf(topic, 'name') ?? source.lineOfMap(topic);
     const kept = keepOfTopic(fields(topic['config']));
     if (isPart(topic['name'])) addTopic(found, parts.join('.'), line, { ...facts, ...kept.facts }, kept.why);
-    else found.leftOut('topic', line, 'Jetlab found no name of it.');
+    else found.leftOut('topic', line, reason('kafka-nameless-topic'));
   };
   for (const project of items(root['projects']).map(fields))
     for (const topic of items(project['topics']).map(fields))
@@ -86,7 +84,7 @@ function importJulie(source: ImportSource): PartialImport | null {
   for (const topic of items(root['special_topics']).map(fields)) add(topic, [], {});
   found.remarks.push(...furtherDocuments(source), ...doubtsOfDescriptor(root, source));
   if (items(root['projects']).some((project) => WITH_RIGHTS.some((key) => key in fields(project))))
-    found.remarks.push(leftOut('Jetlab took the declared topics, and not those that only have access rights.'));
+    found.remarks.push(remark('julie-access-rights', null));
   addUnused(found, source, used);
   return found.imported('JulieOps descriptor', source.name);
 }
@@ -101,7 +99,7 @@ function importTopicctl(source: ImportSource): PartialImport | null {
     const [name, line] = [text(fields(document['meta'])['name']), source.lineOf(document['meta'], 'name')];
     if (name === undefined) continue;
     if (isTopic(document)) addTopic(found, name, line);
-    else found.leftOut(name, line, 'Jetlab finds no partitions, and does not take it as a topic.');
+    else found.leftOut(name, line, reason('topicctl-no-partitions'));
   }
   addUnused(found, source, ['meta/name']);
   return found.imported('Kafka topics', source.name);
@@ -143,8 +141,8 @@ function doubtsOfDescriptor(root: Fields, { lineOf }: ImportSource): Remark[] {
   const late = keys.slice(keys.indexOf('projects')).filter((key) => key !== 'context' && text(root[key]) !== undefined);
   const empty = items(root['projects']).filter((project) => items(fields(project)['topics']).length === 0);
   return [
-    ...late.map((key) => assumed(`Jetlab takes ${key} as a part of the name of each topic.`, lineOf(root, key))),
-    ...empty.map((project) => leftOut('Jetlab takes nothing from a project without topics.', lineOf(project, 'name'))),
+    ...late.map((key) => remark('julie-late-key', lineOf(root, key), { key })),
+    ...empty.map((project) => remark('julie-empty-project', lineOf(project, 'name'))),
   ];
 }
 
@@ -153,7 +151,7 @@ function addTopic(
   name: string,
   line: number | null,
   facts: Partial<PlannedSubject> = {},
-  why = '',
+  why: readonly Reason[] = [],
 ): void {
   found.subject(name, line, facts, why);
   found.remarks.push(...assumedPlaceholders(name, line), ...doubtOfTopic(name, line));
@@ -166,8 +164,8 @@ const OTHER_NAMES = Object.entries({ name: 'topicName', configs: 'config' });
 /** Reports a topic of another broker, and the fields of other operators in a topic of Strimzi. */
 function doubtsOfResource(resource: Resource): Remark[] {
   const { apiVersion, spec, line, lineOf } = resource;
-  if (!GROUPS.test(apiVersion)) return [assumed(`Jetlab reads ${titleOf(resource)} like a topic of Kafka.`, line)];
+  if (!GROUPS.test(apiVersion)) return [remark('kafka-other-broker', line, { resource: titleOf(resource) })];
   return OTHER_NAMES.filter(([field, own]) => apiVersion.includes('strimzi') && field in spec && !(own in spec)).map(
-    ([field, own]) => assumed(`Jetlab reads ${field} as ${own}. Strimzi does not know it.`, lineOf(field)),
+    ([field, own]) => remark('not-of-strimzi', lineOf(field), { field, own }),
   );
 }

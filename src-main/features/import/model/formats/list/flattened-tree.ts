@@ -1,5 +1,5 @@
 import type { ReadLine } from '../../imported-design.ts';
-import { assumed, type Remark } from '../../remarks/remark.ts';
+import { remark, type Remark } from '../../remarks/remark.ts';
 import type { ImportSource } from '../../source/source.ts';
 
 /** Reports the first name of a list that is indented below another one, and does not begin with it. */
@@ -22,6 +22,5 @@ export function flattenedTree(entries: readonly ReadLine[], source: ImportSource
         !entry.found.startsWith(above.found)
       );
     });
-  const text = 'Jetlab takes each name alone, and does not join an indented one to the name above it.';
-  return nested === undefined ? [] : [assumed(text, nested.line)];
+  return nested === undefined ? [] : [remark('flattened-tree', nested.line)];
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { accountOf, hasGaps } from '../../remarks/account.ts';
+import { hasGaps } from '../../remarks/account.ts';
 import { gapsOf, read } from '../../testing/read-import.ts';
 
 const subjectsOf = (text: string): string[] => read(text, 'subjects').design.subjects.map(({ subject }) => subject);
@@ -24,7 +24,7 @@ test.each([
   '# Subjects\n\n- orders\n  - created\n  - paid',
 ])('%j is a tree without a gap', (text) => {
   expect(subjectsOf(text)).toEqual(BOTH);
-  expect(hasGaps(accountOf(read(text, 'subjects')))).toBe(false);
+  expect(hasGaps(read(text, 'subjects').account)).toBe(false);
 });
 
 test.each([

@@ -1,6 +1,5 @@
 import type { ReadLine } from '../../imported-design.ts';
-import { assumed, type Remark } from '../../remarks/remark.ts';
-import { listRemark, type FieldPlace } from '../../remarks/unused-fields.ts';
+import { listRemark, type NamedLine, type Remark } from '../../remarks/remark.ts';
 import type { ImportSource } from '../../source/source.ts';
 
 /**
@@ -27,16 +26,12 @@ export function withoutSeparator(words: string): string {
 
 /** Reports what the lines of a list or a tree leave open: where a name ends, and what a check box means. */
 export function doubtsOfItems(entries: readonly ReadLine[], source: ImportSource): Remark[] {
-  const report = (sentence: string, is: (name: string, text: string) => boolean): Remark[] => {
-    const places = entries
+  const namesWhere = (is: (name: string, text: string) => boolean): NamedLine[] =>
+    entries
       .filter((entry) => entry.is === 'subject' && is(entry.found, source.textOf(entry.line ?? 0)))
-      .map(({ found, line }): FieldPlace => [found, line]);
-    return listRemark(sentence, places, assumed);
-  };
-  return [
-    ...report('Jetlab ends these names at a blank, although the next word can be a part of them:', mayGoOn),
-    ...report('Jetlab takes these as subjects, although they are not ticked:', (_, text) => /^\W*\[ \]/.test(text)),
-  ];
+      .map(({ found, line }) => [found, line]);
+  const unticked = namesWhere((_, text) => /^\W*\[ \]/.test(text));
+  return [...listRemark('listed-until-blank', namesWhere(mayGoOn)), ...listRemark('listed-unticked', unticked)];
 }
 
 /** Whether a single blank and a word follow a name. After a subject with dots, several words are its purpose. */

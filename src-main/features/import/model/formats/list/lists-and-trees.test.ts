@@ -73,9 +73,7 @@ test('the further lines of an ignored field are those of the page', () => {
   );
   const page = ['# Users', '', '```', 'authorization { users = [', ...users, '] }', '```'].join('\n');
 
-  expect(gapsOf(page)).toContain(
-    'line 5: Jetlab left out these fields: authorization.users.password (also lines 6 to 7)',
-  );
+  expect(gapsOf(page)).toContain('line 5: Jetlab left out these fields: authorization.users.password (lines 5-7)');
 });
 
 test('a table can begin with a title that has a dot', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { importDesign } from '../../index.ts';
-import { accountOf, hasGaps } from '../../remarks/account.ts';
+import { hasGaps } from '../../remarks/account.ts';
 import { gapsOf, read } from '../../testing/read-import.ts';
 
 const NAMES = ['orders.created', 'orders.*.paid', 'users.new_user'];
@@ -46,7 +46,7 @@ test.each(['', '- ', '* ', '1. ', '  - '])('a heading or comment between items w
       const isHeadingTaken = line.startsWith('##') && subjects.length === 3;
 
       expect(subjects, text).toEqual(expect.arrayContaining(['orders.new', 'orders.paid']));
-      expect(isHeadingTaken || hasGaps(accountOf(imported)), text).toBe(true);
+      expect(isHeadingTaken || hasGaps(imported.account), text).toBe(true);
     }
 });
 

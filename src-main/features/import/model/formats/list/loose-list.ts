@@ -1,11 +1,11 @@
 import { Found } from '../../found.ts';
 import type { ImportFormat } from '../../imported-design.ts';
 import { underSubjects } from '../../remarks/name-places.ts';
-import { assumed } from '../../remarks/remark.ts';
-import { unreadDefinitions } from '../../remarks/unaccounted.ts';
+import { reason, remark } from '../../remarks/remark.ts';
 import { isMakefile, otherKind } from '../../source/other-kinds.ts';
 import type { ImportSource } from '../../source/source.ts';
 import { isFileOrHost } from '../../values/read-name.ts';
+import { DEFINITION } from '../shell/definition.ts';
 import { plainColumns } from '../table/tables.ts';
 import { BEFORE_ITEM } from './list-line.ts';
 
@@ -43,8 +43,8 @@ export const importLooseList: ImportFormat = (source) => {
   const found = new Found();
   const isSaid = underSubjects(source.text, source.name);
   for (const { name, line, others } of items) {
-    found.written(name, line, {}, others && `Left out: “${others}”.`);
-    if (isSaid(line)) found.remarks.push(assumed(`Jetlab picks ${name} from the words of its line.`, line));
+    found.written(name, line, {}, others === '' ? [] : [reason('listed-words', { words: others })]);
+    if (isSaid(line)) found.remarks.push(remark('listed-among-words', line, { name }));
     else found.guessed();
   }
   found.addUnnamedLines(source.text);
@@ -65,8 +65,9 @@ function likelySubjects(prose: string, fileName: string): Item[] {
 
 /** Whether Jetlab can say why it does not read a text. That helps more than some of its names. */
 function hasOtherKind(source: ImportSource): boolean {
-  const reason = otherKind(source) ?? unreadDefinitions(source.text);
-  return reason !== null || isMakefile(source) || plainColumns(source).length > 0;
+  return (
+    otherKind(source) !== null || DEFINITION.test(source.text) || isMakefile(source) || plainColumns(source).length > 0
+  );
 }
 
 /**

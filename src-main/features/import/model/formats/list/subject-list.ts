@@ -1,7 +1,7 @@
 import { Found } from '../../found.ts';
 import { fields, type ImportFormat } from '../../imported-design.ts';
 import { assumedHeadings, underSubjects } from '../../remarks/name-places.ts';
-import { assumed } from '../../remarks/remark.ts';
+import { reason, remark } from '../../remarks/remark.ts';
 import { linesOtherThan } from '../../remarks/unnamed-lines.ts';
 import { furtherDocuments } from '../../source/further-documents.ts';
 import { ImportSource } from '../../source/source.ts';
@@ -32,7 +32,7 @@ interface ListedName {
   line: number;
   name: string;
   /** The rest of the line, without the name. */
-  remark: string;
+  rest: string;
   /** The other cells of the line that are neither a name of several tokens nor a remark. */
   beside?: string[];
 }
@@ -82,7 +82,7 @@ function readList(source: ImportSource, document: unknown): ReturnType<ImportFor
   if (typeof document === 'object' && !isList && !isTitled && !isDescribed(document, source.name)) return null;
   if (!isList && (ASSIGNS_LIST.test(source.text) || source.text.includes('</table>'))) return null;
   const names: ListedName[] = isList
-    ? document.map((name, at) => ({ name: withoutMarks(name), line: source.lineOf(document, at) ?? 1, remark: '' }))
+    ? document.map((name, at) => ({ name: withoutMarks(name), line: source.lineOf(document, at) ?? 1, rest: '' }))
     : namesIn(source.text);
   const loose = names.length > 0 && names.every(({ name }) => WITH_LABEL.test(name)) ? importLooseList(source) : null;
   if (loose !== null) return loose;
@@ -95,18 +95,17 @@ function readList(source: ImportSource, document: unknown): ReturnType<ImportFor
   const found = new Found();
   const areKeys = entries.length > 0 && !isTitled;
   for (const listed of names) {
-    const { name, line, remark, beside = [] } = listed;
-    for (const word of beside) found.leftOut(word, line, 'The other names of its line have several tokens.');
-    if (isSetting(listed)) found.leftOut(name, line, 'It looks like a setting with its value.');
-    else if (isDetail(listed, source)) found.leftOut(name, line, 'It seems to describe the name above it.');
-    else if (!hasTokens(listed) && !PLAIN.test(name)) found.leftOut(name, line, 'It does not look like a name.');
-    else found.listed(name, line, remark);
+    const { name, line, rest, beside = [] } = listed;
+    for (const word of beside) found.leftOut(word, line, reason('listed-single-token'));
+    if (isSetting(listed)) found.leftOut(name, line, reason('listed-setting'));
+    else if (isDetail(listed, source)) found.leftOut(name, line, reason('listed-description'));
+    else if (!hasTokens(listed) && !PLAIN.test(name)) found.leftOut(name, line, reason('listed-no-name'));
+    else found.listed(name, line, rest);
     if (!areKeys && !isSaid(line)) found.guessed();
   }
   found.remarks.push(...assumedHeadings(found.lines));
   if (!isList) found.remarks.push(...flattenedTree(found.lines, source), ...doubtsOfItems(found.lines, source));
-  if (areKeys)
-    found.remarks.push(assumed('Jetlab takes the keys of the file as subjects, and their values as purposes.'));
+  if (areKeys) found.remarks.push(remark('listed-keys', null));
   if (isList) found.remarks.push(...furtherDocuments(source));
   // The comments of YAML can be the headings of Markdown.
   found.addUnnamedLines(source.text, isList ? linesOtherThan(/^\s*#/, source.text) : []);
@@ -123,7 +122,7 @@ function isDetail({ line }: ListedName, source: ImportSource): boolean {
 /** Whether lines are a list of subjects, although some have a single token or are no names at all. */
 function isMixedList(names: readonly ListedName[], isSaid: (line: number) => boolean, isData: boolean): boolean {
   // Kafka topic names often have no separator.
-  if (!isData && names.length > 1 && names.every(({ name, remark }) => remark === '' && PLAIN.test(name))) return true;
+  if (!isData && names.length > 1 && names.every(({ name, rest }) => rest === '' && PLAIN.test(name))) return true;
   const valid = names.filter(({ name }) => !/\s/.test(name) && isPlainSubject(subjectOf(name)));
   // Count a misspelt name such as `a..b` too, so that the account names it.
   const misspelt = names.filter((listed) => /^[\w.*>-]+$/.test(listed.name) && !isPlainSubject(subjectOf(listed.name)));
@@ -133,7 +132,7 @@ function isMixedList(names: readonly ListedName[], isSaid: (line: number) => boo
   return (
     valid.length + misspelt.length + headings.length === names.length &&
     valid.filter(hasTokens).length * 2 > names.length &&
-    !names.some(({ remark }) => /[{}=]/.test(remark))
+    !names.some(({ rest }) => /[{}=]/.test(rest))
   );
 }
 
@@ -174,20 +173,20 @@ function namesOfLine(text: string, line: number): { long: ListedName[]; short: L
     const [first = ''] = FIRST_NAME.exec(cell) ?? [];
     const words = cell.slice(first.length).match(/\S+/g) ?? [];
     const name = first.replace(/["'`]*:?$/, '');
-    return SEVERAL_TOKENS.test(subjectOf(name)) ? { name, line, remark: words.join(' ') } : [];
+    return SEVERAL_TOKENS.test(subjectOf(name)) ? { name, line, rest: words.join(' ') } : [];
   });
   const [only] = long;
   if (only === undefined)
-    return { long, short: cellsOf(names).map((name) => ({ name, line, remark: description.trim() })) };
+    return { long, short: cellsOf(names).map((name) => ({ name, line, rest: description.trim() })) };
   const others = cells.filter((cell) => !long.some(({ name }) => cell.startsWith(name)));
   // A single word after a comma is more likely another name than a purpose.
-  const areNames = only.remark === '' && !text.includes('\t') && others.every((cell) => PLAIN.test(cell));
+  const areNames = only.rest === '' && !text.includes('\t') && others.every((cell) => PLAIN.test(cell));
   if (long.length > 1 || areNames) only.beside = others;
   // Keep the punctuation of the words after the name.
-  else if (names.trimStart().startsWith(only.name)) only.remark = wordsAfter(names, only.name);
-  else only.remark = withoutSeparator([only.remark, ...others].join(' '));
+  else if (names.trimStart().startsWith(only.name)) only.rest = wordsAfter(names, only.name);
+  else only.rest = withoutSeparator([only.rest, ...others].join(' '));
   const last = long.at(-1) ?? only;
-  last.remark = [last.remark, description.trim()].filter(Boolean).join(' - ');
+  last.rest = [last.rest, description.trim()].filter(Boolean).join(' - ');
   return { long, short: long };
 }
 

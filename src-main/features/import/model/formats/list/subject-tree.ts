@@ -1,7 +1,7 @@
 import { Found } from '../../found.ts';
 import type { ImportFormat } from '../../imported-design.ts';
 import { assumedHeadings, underSubjects } from '../../remarks/name-places.ts';
-import { assumed, type Remark } from '../../remarks/remark.ts';
+import { reason, remark, type Remark } from '../../remarks/remark.ts';
 import { saysSubjects } from '../table/column-titles.ts';
 import { BEFORE_ITEM, doubtsOfItems, withoutMarks, withoutSeparator } from './list-line.ts';
 
@@ -15,7 +15,8 @@ interface TreeLine {
   /** The column of the name in its line, in characters. */
   column: number;
   name: string;
-  remark: string;
+  /** The rest of the line, after the name. */
+  words: string;
   /** Whether other names are nested below it, so that it is no subject itself. */
   isBranch?: boolean;
   /** A name above it that can also be a heading, or a subject of its own. */
@@ -48,34 +49,25 @@ export const importSubjectTree: ImportFormat = (source) => {
   if ('offset' in read) return read;
   const found = new Found();
   const isSaid = underSubjects(source.text, source.name);
-  for (const { line, name, remark, isBranch } of read) {
+  for (const { line, name, words, isBranch } of read) {
     // In a tree where each line continues the name in the line above, a single word is a setting or a heading and not a
     // subject, so leave it out.
-    if (isBranch) found.leftOut(`${name} ${remark}`, line, 'Jetlab takes only the ends of the branches as subjects.');
-    else if (isContinued && !isDrawn && !/[/.]/.test(name))
-      found.leftOut(name, line, 'The other names have several tokens.');
-    else found.listed(name, line, remark);
+    if (isBranch) found.leftOut(`${name} ${words}`, line, reason('tree-branch'));
+    else if (isContinued && !isDrawn && !/[/.]/.test(name)) found.leftOut(name, line, reason('tree-single-token'));
+    else found.listed(name, line, words);
     if (!isSaid(line)) found.guessed();
   }
   if (found.subjects.length === 0) return null;
   found.remarks.push(...assumedHeadings(found.lines), ...doubtsOfItems(found.lines, source));
   for (const [parent, [first]] of Map.groupBy(read, ({ doubtfulParent }) => doubtfulParent))
-    if (parent !== undefined)
-      found.remarks.push(
-        assumed(
-          `Jetlab takes ${parent} only as the beginning of the names below it, as in ${first?.name}.`,
-          first?.line,
-        ),
-      );
+    if (parent !== undefined && first)
+      found.remarks.push(remark('tree-parent', first.line, { parent, name: first.name }));
   const uneven = read.find(({ isUneven }) => isUneven);
-  if (uneven)
-    found.remarks.push(assumed('The indentation above is uneven, so a name there can lack a token.', uneven.line));
+  if (uneven) found.remarks.push(remark('tree-uneven', uneven.line));
   found.remarks.push(...skippedBranches(lines));
   const tabbed = lines.findIndex((line) => /^ *\t\s*\S/.test(line));
   if (!isContinued && tabbed >= 0 && lines.some((line) => /^\t* +\S/.test(line)))
-    found.remarks.push(
-      assumed('The tree is indented with tabs and with spaces, so a name can be at another level.', tabbed + 1),
-    );
+    found.remarks.push(remark('tree-tabs-and-spaces', tabbed + 1));
   const own = isDrawn ? drawnLines(lines) : null;
   found.addUnnamedLines(
     source.text,
@@ -92,8 +84,7 @@ function skippedBranches(lines: readonly string[]): Remark[] {
     const column = DRAWN.exec(text)?.[0].length ?? text.search(/[^\s│┃|]/);
     const isBranch =
       column > 0 && lineOf(text, at + 1) === null && (lineOf(lines[at + 1] ?? '', 0)?.column ?? 0) > column;
-    const doubt = 'Jetlab finds no name in this line, so the names below it can be in the wrong branch.';
-    return isBranch ? assumed(doubt, at + 1) : [];
+    return isBranch ? remark('tree-nameless-branch', at + 1) : [];
   });
 }
 
@@ -109,13 +100,13 @@ function lineOf(text: string, line: number): TreeLine | null {
   // A placeholder in brackets can have blanks.
   const name = /^(?:\[[^\]]*\]|<[^>]*>|\{[^}]*\}|[^\s[<{])+/.exec(rest)?.[0] ?? '';
   if (name === '' || /^(?:#\s|\/\/)/.test(rest) || /^[.…]+$/.test(name)) return null;
-  const remark = withoutSeparator(rest.slice(name.length)).replace(/^\(\s*([^()]*)\)$/, '$1');
+  const words = withoutSeparator(rest.slice(name.length)).replace(/^\(\s*([^()]*)\)$/, '$1');
   // The numbers of a list can differ in their width.
   const column = /\w/.test(start) ? text.search(/\S/) + 2 : start.length;
-  return { line, column, name: name.replace(/:$/, ''), remark };
+  return { line, column, name: name.replace(/:$/, ''), words };
 }
 
-/** Nests the lines by the columns of their names. Returns the leaves, and the branches that have a remark. */
+/** Nests the lines by the columns of their names. Returns the leaves, and the branches that have words after them. */
 function nested(lines: readonly TreeLine[]): TreeLine[] {
   const open: (TreeLine & { isDoubtfulPrefix: boolean })[] = [];
   return lines.flatMap((line, at) => {
@@ -137,7 +128,7 @@ function nested(lines: readonly TreeLine[]): TreeLine[] {
     open.push({ ...whole, isDoubtfulPrefix: WHOLE_OR_HEADING.test(line.name) });
     const next = lines[at + 1];
     const isBranch = next !== undefined && next.column > line.column;
-    return isBranch && line.remark === '' ? [] : [{ ...whole, isBranch }];
+    return isBranch && line.words === '' ? [] : [{ ...whole, isBranch }];
   });
 }
 
@@ -172,7 +163,7 @@ function indentedTree(lines: readonly string[]): TreeLine[] | null {
     if (
       line === null ||
       /[;()="',]|:\S/.test(line.name) ||
-      (line.remark !== '' && !/\s[-–—#=>:(]|\t|^\S+: \w+ \w/.test(text.replace(/^\s*- /, '')))
+      (line.words !== '' && !/\s[-–—#=>:(]|\t|^\S+: \w+ \w/.test(text.replace(/^\s*- /, '')))
     )
       return null;
     read.push(line);

@@ -1,7 +1,7 @@
 import type { PlannedRole } from '#domain/access/roles.ts';
 import { Found } from '../../found.ts';
 import type { ImportFormat } from '../../imported-design.ts';
-import { assumed, changed } from '../../remarks/remark.ts';
+import { remark } from '../../remarks/remark.ts';
 import { doubtOfSubject } from '../../values/plain-names.ts';
 import { gainsWildcard, subjectOf } from '../../values/read-name.ts';
 
@@ -31,29 +31,23 @@ export const importMosquitto: ImportFormat = (source) => {
     const name = kind === 'pattern' ? freeName('everyone') : user;
     // The full wildcard and `$SYS` topics go only into the role's permissions. They do not become planned subjects.
     if (subject === '>' || subject.startsWith('$SYS.'))
-      found.lines.push({ part: '', line: at + 1, found: rule, is: 'role', became: name, why: '' });
+      found.lines.push({ part: '', line: at + 1, found: rule, is: 'role', became: name, why: [] });
     else found.subject(topic, at + 1);
-    if (subject === '>' && rule !== '#')
-      found.remarks.push(assumed(`${name} has >, which matches more than ${rule}.`, at + 1));
-    if (subject.startsWith('$SYS.'))
-      found.remarks.push(assumed(`${name} has ${subject} for ${rule}. In NATS, $SYS has other subjects.`, at + 1));
+    const about = { name, subject, rule };
+    if (subject === '>' && rule !== '#') found.remarks.push(remark('acl-wider', at + 1, about));
+    if (subject.startsWith('$SYS.')) found.remarks.push(remark('acl-system', at + 1, about));
     if (/[\s"]/.test(rule)) found.remarks.push(...doubtOfSubject(rule, subject, at + 1));
-    if (kind === 'pattern')
-      found.remarks.push(
-        assumed(`The role ${name} has ${subject}. Mosquitto applies ${rule} to each user instead.`, at + 1),
-      );
-    else if (topic !== rule)
-      found.remarks.push(assumed(`${name} has ${subject}, but Mosquitto fills in ${rule} only in a pattern.`, at + 1));
-    if (gainsWildcard(rule, '/', /^[+#]$/))
-      found.remarks.push(assumed(`${name} has ${subject}, but ${rule} has no such wildcard for Mosquitto.`, at + 1));
+    if (kind === 'pattern') found.remarks.push(remark('acl-pattern', at + 1, about));
+    else if (topic !== rule) found.remarks.push(remark('acl-no-pattern', at + 1, about));
+    if (gainsWildcard(rule, '/', /^[+#]$/)) found.remarks.push(remark('acl-wildcard', at + 1, about));
     // In MQTT, `a/#` matches `a` too.
-    const subjects = rule.endsWith('/#') && subject !== '>' ? [subject, subject.slice(0, -'.>'.length)] : [subject];
-    if (subjects.length > 1) found.remarks.push(changed(`For ${rule}, ${name} has ${subjects.join(' and ')}.`, at + 1));
+    const parent = rule.endsWith('/#') && subject !== '>' ? [subject.slice(0, -'.>'.length)] : [];
+    if (parent.length > 0) found.remarks.push(remark('acl-parent', at + 1, { ...about, parent }));
     const role = roles.get(name) ?? { name };
     const side = access === 'deny' ? 'deny' : 'allow';
     for (const list of LISTS) {
       if (access === (list === 'publish' ? 'read' : 'write')) continue;
-      role[list] = { ...role[list], [side]: [...new Set([...(role[list]?.[side] ?? []), ...subjects])] };
+      role[list] = { ...role[list], [side]: [...new Set([...(role[list]?.[side] ?? []), subject, ...parent])] };
     }
     roles.set(name, role);
   }

@@ -4,25 +4,17 @@ import { FOR_CONTROLLER, readNack } from '#features/codegen/model/config/read-na
 import { consumerName, type PlannedConsumer, type PlannedStream } from '#features/design/model/document.ts';
 import { kvBucketOf, kvStreamName, kvSubjectPrefix } from '#features/kv/model/kv-key.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from '../../imported-design.ts';
-import { assumed, leftOut, type Remark } from '../../remarks/remark.ts';
-import { fieldRemarks, type FieldPlace } from '../../remarks/unused-fields.ts';
+import { placed, reason, remark, type NamedLine, type Reason, type Remark } from '../../remarks/remark.ts';
+import { fieldRemarks } from '../../remarks/unused-fields.ts';
 import {
   assumedControl,
-  describeOpen,
-  KUSTOMIZE,
+  openFields,
   resourceFields,
   resourcesIn,
   titleOf,
   type Resource,
 } from '../../source/kubernetes.ts';
-import {
-  assumedBucketDefaults,
-  faultOfKv,
-  kvStream,
-  objectStream,
-  UNKNOWN_HISTORY,
-  withoutOptions,
-} from '../../values/buckets.ts';
+import { faultOfKv, kvStream, objectStream, withoutOptions } from '../../values/buckets.ts';
 import { withoutIgnored } from '../../values/ignored-by-tools.ts';
 
 /**
@@ -37,38 +29,32 @@ export const importNack: ImportFormat = (source) => {
   const streams: PlannedStream[] = [];
   const consumers: PlannedConsumer[] = [];
   for (const resource of resources) {
-    const what = titleOf(resource);
-    const put = (is: ReadLine['is'], became: string, why: string): void =>
-      void lines.push({ part: '', line: resource.line, found: what, is, became, why });
-    const missing = missingIn(resource) ?? ofOtherAccount(resource, resources);
+    const put = (is: ReadLine['is'], became: string, why: Reason[]): void =>
+      void lines.push({ part: '', line: resource.line, found: titleOf(resource), is, became, why });
+    const why = openFields(resource);
     try {
-      const read = missing === null ? assetOf(resource, remarks) : missing;
-      if (typeof read === 'string') put('left out', '', read);
-      else {
-        remarks.push(...refusedDurations(resource));
-        const why = describeOpen(resource);
-        if ('consumer' in read) {
-          consumers.push(read.consumer);
-          put('consumer', `${read.consumer.stream}/${consumerName(read.consumer)}`, why);
-        } else {
-          streams.push(read.stream);
-          put('stream', read.stream.name, why);
-        }
+      const read = missingIn(resource) ?? ofOtherAccount(resource, resources) ?? assetOf(resource, remarks, why);
+      if ('code' in read) {
+        put('left out', '', [read]);
+        continue;
+      }
+      remarks.push(...refusedDurations(resource));
+      if ('consumer' in read) {
+        consumers.push(read.consumer);
+        put('consumer', `${read.consumer.stream}/${consumerName(read.consumer)}`, why);
+      } else {
+        streams.push(read.stream);
+        put('stream', read.stream.name, why);
       }
     } catch (error) {
       if (!isJetlabError(error, 'invalid-config')) throw error;
-      put('left out', '', `${error.message} The design lacks the whole resource.`);
+      put('left out', '', [reason('nack-invalid', { problem: error.message })]);
     }
   }
   remarks.push(...inFile.unread, ...ofController(resources));
   if (streams.length + consumers.length > 0) remarks.push(...assumedControl(source));
-  return {
-    kind: 'NACK resources',
-    design: designOf({ name: source.name, streams, consumers }),
-    remarks,
-    lines,
-    objects: inFile.objects,
-  };
+  const design = designOf({ name: source.name, streams, consumers });
+  return { kind: 'NACK resources', design, remarks, lines, objects: inFile.objects };
 };
 
 /** The fields that this importer reads. */
@@ -76,7 +62,7 @@ const USED = resourceFields(['*/**']);
 
 /** Reports the fields of the specs that only tell NACK's controller how to connect. */
 function ofController(resources: readonly Resource[]): Remark[] {
-  const lines: FieldPlace[] = [];
+  const lines: NamedLine[] = [];
   for (const { apiVersion, spec, lineOf } of resources)
     for (const field of Object.keys(spec).filter((name) => FOR_CONTROLLER.includes(name)))
       if (apiVersion.startsWith('jetstream.nats.io/')) lines.push([`spec.${field}`, lineOf(field)]);
@@ -93,8 +79,7 @@ function refusedDurations({ spec, lineOf }: Resource): Remark[] {
   return Object.entries(spec).flatMap(([field, value]) => {
     const durations = DURATIONS.test(field) ? [value].flat() : [fields(value)['inactiveThreshold']];
     const odd = durations.find((one) => typeof one === 'string' && !GO_DURATION.test(one));
-    const text = `Jetlab takes ${field} ${String(odd)}. NACK refuses it, because it knows only units such as h, m and s.`;
-    return odd === undefined ? [] : assumed(text, lineOf(field));
+    return odd === undefined ? [] : remark('nack-duration', lineOf(field), { field, value: String(odd) });
   });
 }
 
@@ -110,27 +95,21 @@ const IDENTIFYING = new Map([
 ]);
 
 /** Why the resource cannot be imported from the template alone; `null` if it can. */
-function missingIn({ open, spec }: Resource): string | null {
+function missingIn({ open, spec }: Resource): Reason | null {
   const hasOwnName = Boolean(spec['name'] ?? spec['bucket'] ?? spec['durableName']);
   const field = [...NEEDED, ...(hasOwnName ? [] : ['metadata.name'])].find((item) => open.has(item));
-  return field === undefined
-    ? null
-    : `Only the chart has its ${field}: ${open.get(field)?.replace(/^\.$/, '{{ . }}') ?? ''}.`;
+  return field === undefined ? null : reason('nack-in-chart', { field });
 }
 
-/**
- * If a consumer refers to a stream that is defined in another account, returns a sentence that says so; otherwise
- * `null`.
- */
-function ofOtherAccount({ kind, spec }: Resource, resources: readonly Resource[]): string | null {
+/** Why a consumer of a stream in another account is left out; `null` for any other resource. */
+function ofOtherAccount({ kind, spec }: Resource, resources: readonly Resource[]): Reason | null {
   if (kind !== 'Consumer' || !spec['account']) return null;
   const stream = resources.find(
     (one) => one.kind === 'Stream' && (one.spec['name'] ?? one.name) === spec['streamName'],
   );
   const owner = text(stream?.spec['account']);
-  return !owner || owner === spec['account']
-    ? null
-    : `The design has the stream ${String(spec['streamName'])} of ${owner}.`;
+  if (!owner || owner === spec['account']) return null;
+  return reason('nack-other-account', { stream: String(spec['streamName']), owner });
 }
 
 /** The fields whose values must be strings. If such a value has no quotes, YAML reads `007` as 7 and `1.10` as 1.1. */
@@ -153,90 +132,76 @@ function hasNonText(value: unknown): boolean {
   return typeof value === 'number' || typeof value === 'boolean';
 }
 
+type Asset = { stream: PlannedStream } | { consumer: PlannedConsumer };
+
 /**
- * Converts a resource to a stream or consumer, or returns a sentence that says why it is left out.
+ * Converts a resource to a stream or consumer, or returns why it is left out.
  *
+ * @param why an output: gets what a bucket lacks
  * @throws JetlabError `invalid-config`
  */
-function assetOf(
-  resource: Resource,
-  remarks: Remark[],
-): { stream: PlannedStream } | { consumer: PlannedConsumer } | string {
-  const { apiVersion, kind, spec } = resource;
+function assetOf(resource: Resource, remarks: Remark[], why: Reason[]): Asset | Reason {
+  const { apiVersion, kind, spec, open, line } = resource;
   const name = resource.name || (text(spec['name'] ?? spec['durableName']) ?? '');
-  if (kind === 'Kustomization') return KUSTOMIZE;
-  if (!apiVersion.startsWith('jetstream.nats.io/')) return 'It is not a resource of NACK.';
+  if (kind === 'Kustomization') return reason('kustomization');
+  if (!apiVersion.startsWith('jetstream.nats.io/')) return reason('nack-foreign');
   const single = TEXTS.find((field) => !SEVERAL.test(field) && typeof (spec[field] ?? '') === 'object');
-  if (single !== undefined) return `Its ${single} must be one text, also for Kubernetes.`;
+  if (single !== undefined)
+    return reason('nack-wrong-type', { field: single, expected: 'one text, also for Kubernetes' });
   const nested = Object.keys(spec).find(
     (field) => DURATIONS.test(field) && [spec[field]].flat(Infinity).some((one) => one === fields(one)),
   );
-  if (nested !== undefined) return `Its ${nested} must be a duration, and not a map.`;
+  if (nested !== undefined) return reason('nack-wrong-type', { field: nested, expected: 'a duration, and not a map' });
   const unquoted = TEXTS.find((field) => hasNonText(spec[field]));
-  if (unquoted !== undefined) return `Its ${unquoted} must be text, also for Kubernetes. Put the value in quotes.`;
+  if (unquoted !== undefined) return reason('nack-unquoted', { field: unquoted });
   const identifying = IDENTIFYING.get(kind) ?? [];
-  if (identifying.length > 0 && !identifying.some((field) => field in spec || resource.open.has(field)))
-    return `It has no ${identifying[0]}, so it looks like a patch of another resource. ${KUSTOMIZE}`;
-  if (kind === 'KeyValue' || kind === 'ObjectStore') {
-    const stream = bucketOf(resource, remarks);
-    return typeof stream === 'string' ? stream : { stream };
-  }
+  if (identifying.length > 0 && !identifying.some((field) => field in spec || open.has(field)))
+    return reason('nack-patch', { field: identifying.slice(0, 1) });
+  if (kind === 'KeyValue' || kind === 'ObjectStore') return bucketOf(resource, remarks, why);
   const read = readNack({ apiVersion, kind, spec }, reportNested(resource, remarks));
-  if (read === null) return 'Jetlab does not read this kind.';
+  if (read === null) return reason('nack-other-kind');
   if (read.kind === 'stream') {
     const own = text(spec['name']) ?? name;
-    if (read.stream !== null) remarks.push(leftOut('A Stream has no streamName.', resource.lineOf('streamName')));
+    if (read.stream !== null) remarks.push(remark('nack-stream-name', resource.lineOf('streamName')));
     if (text(spec['name']) === undefined)
-      remarks.push(assumed(`${name} has no spec.name, so the stream gets the name of the resource.`, resource.line));
-    if (spec['storage'] === undefined && !resource.open.has('storage'))
-      remarks.push(assumed(`${name} sets no storage. NACK then uses memory, and so does the design.`, resource.line));
+      remarks.push(remark('name-of-resource', line, { name, field: 'spec.name', kind: 'stream' }));
+    if (spec['storage'] === undefined && !open.has('storage'))
+      remarks.push(remark('nack-default', line, { name, field: 'storage', value: 'memory' }));
     // Leave out `max_age` if `maxAge` is empty, which in NACK means no limit.
     const { max_age: age, ...config } = read.config;
     if (isUnreadable('storage', resource, remarks)) delete config['storage'];
     return { stream: { ...config, ...(Boolean(spec['maxAge']) && { max_age: age as number }), name: own } };
   }
-  if (!read.stream) return 'Its streamName is empty.';
-  const ignored: string[] = [];
+  if (!read.stream) return reason('nack-no-stream');
+  const ignored: Reason[] = [];
   const given: Fields = { ack_policy: 'none', ...read.config };
   if (isUnreadable('ackPolicy', resource, remarks)) delete given['ack_policy'];
-  const isOpen = resource.open.has('deliverPolicy') || resource.open.has('priorityPolicy');
+  const isOpen = open.has('deliverPolicy') || open.has('priorityPolicy');
   const config: Fields = isOpen ? given : withoutIgnored('NACK', given, ignored);
-  remarks.push(...ignored.map((problem) => leftOut(`${name} sets ${problem}.`, resource.line)));
+  remarks.push(...ignored.map(({ about }) => placed({ code: 'nack-ignored', about: { ...about, name } }, line)));
   if (spec['deliverPolicy'] && config['deliver_policy'] === undefined)
-    remarks.push(
-      leftOut(`NACK has no deliverPolicy ${String(spec['deliverPolicy'])}, which ${name} sets.`, resource.line),
-    );
-  if (text(spec['durableName']) === undefined)
-    remarks.push(leftOut(`${name} sets no durableName, so the consumer has no name.`, resource.line));
-  if (spec['ackPolicy'] === undefined && !resource.open.has('ackPolicy'))
-    remarks.push(assumed(`${name} sets no ackPolicy. NACK then uses none, and so does the design.`, resource.line));
-  if (spec['ackWait'] === '') delete config['ack_wait'];
-  if (spec['ackWait'] === undefined) {
-    delete config['ack_wait'];
-    if (config['ack_policy'] !== 'none' && !resource.open.has('ackWait'))
-      remarks.push(
-        assumed(
-          `${name} sets no ackWait. NACK then uses 1 ns, but the design has the 30 s of the server.`,
-          resource.line,
-        ),
-      );
-  }
+    remarks.push(remark('nack-deliver-policy', line, { policy: String(spec['deliverPolicy']), name }));
+  if (text(spec['durableName']) === undefined) remarks.push(remark('nack-no-durable', line, { name }));
+  if (spec['ackPolicy'] === undefined && !open.has('ackPolicy'))
+    remarks.push(remark('nack-default', line, { name, field: 'ackPolicy', value: 'none' }));
+  if (spec['ackWait'] === '' || spec['ackWait'] === undefined) delete config['ack_wait'];
+  if (spec['ackWait'] === undefined && config['ack_policy'] !== 'none' && !open.has('ackWait'))
+    remarks.push(remark('nack-ack-wait', line, { name }));
   return { consumer: { ...config, stream: read.stream } };
 }
 
 /** Whether a field is empty or comes from the chart, so that NACK's default does not apply. Reports an empty one. */
 function isUnreadable(field: string, resource: Resource, remarks: Remark[]): boolean {
   const isEmpty = resource.spec[field] === '';
-  if (isEmpty) remarks.push(leftOut(`${field} of ${titleOf(resource)} is empty.`, resource.lineOf(field)));
+  if (isEmpty) remarks.push(remark('nack-empty', resource.lineOf(field), { field, title: titleOf(resource) }));
   return isEmpty || resource.open.has(field);
 }
 
 /** Returns a function that adds a remark for an unknown field inside a known one. */
 function reportNested(resource: Resource, remarks: Remark[]): (path: readonly string[]) => void {
-  return (path) => {
-    const text = `Jetlab does not know the field ${path.join('.')} of ${titleOf(resource)}.`;
-    remarks.push(leftOut(text, resource.lineOf(path[0] ?? '')));
-  };
+  const { lineOf } = resource;
+  const of = titleOf(resource);
+  return (path) => remarks.push(remark('nack-inner-field', lineOf(path[0] ?? ''), { path: path.join('.'), of }));
 }
 
 const OF_BUCKETS = [
@@ -256,17 +221,22 @@ const OF_BUCKETS = [
 const OF_STREAMS = ['mirror', 'sources', 'placement', 'republish'];
 
 /**
- * The stream of a bucket, or a sentence that says why it is left out.
+ * The stream of a bucket, or why it is left out.
  *
  * @throws JetlabError `invalid-config` for an unknown field
  */
-function bucketOf(resource: Resource, remarks: Remark[]): PlannedStream | string {
-  const { apiVersion, kind, name, spec: given, line } = resource;
+function bucketOf(resource: Resource, remarks: Remark[], why: Reason[]): Asset | Reason {
+  const { apiVersion, kind, spec: given, line } = resource;
+  const name = resource.name || (text(given['bucket']) ?? '');
   const spec: Fields = {};
   for (const [field, value] of Object.entries(given)) {
-    const problem = problemOfBucket(kind, field, value);
-    if (problem === null) spec[field] = value;
-    else remarks.push(leftOut(`${field} of ${name} is ${JSON.stringify(value)}, but ${problem}.`, line));
+    const about = { field, name, kind, value: JSON.stringify(value) };
+    const expected = expectedOfBucket(field, value);
+    const ofOtherKind = kind === 'KeyValue' ? ['metadata'] : ['history', 'maxValueSize', 'limitMarkerTtl'];
+    if (value === null || value === '') spec[field] = value;
+    else if (ofOtherKind.includes(field)) remarks.push(remark('nack-other-bucket', line, about));
+    else if (expected === null) spec[field] = value;
+    else remarks.push(remark('wrong-value', line, { ...about, path: field, expected }));
   }
   const number = (field: string): number | undefined => (typeof spec[field] === 'number' ? spec[field] : undefined);
   const duration = (field: string): number | undefined => {
@@ -291,36 +261,31 @@ function bucketOf(resource: Resource, remarks: Remark[]): PlannedStream | string
   const fault = kind === 'KeyValue' ? faultOfKv(bucket, options) : null;
   if (fault !== null) return fault;
   const unread = OF_BUCKETS.filter((field) => resource.open.has(field) || (field in given && !(field in spec)));
-  if (unread.length > 0) remarks.push(assumedBucketDefaults(bucket, line));
+  if (unread.length > 0) remarks.push(remark('bucket-defaults', line, { stream: bucket }));
   const hasHistory = 'history' in given || resource.open.has('history');
-  if (kind === 'KeyValue' && hasHistory && options.history === undefined)
-    remarks.push(leftOut(`Jetlab left out ${UNKNOWN_HISTORY}.`, line));
+  if (kind === 'KeyValue' && hasHistory && options.history === undefined) why.push(reason('unknown-history'));
   if (text(spec['bucket']) === undefined)
-    remarks.push(assumed(`${name} names no bucket, so it gets its own name.`, line));
+    remarks.push(remark('name-of-resource', line, { name, field: 'spec.bucket', kind: 'bucket' }));
   const unused = Object.keys(others).filter((field) => ![...OF_STREAMS, ...FOR_CONTROLLER].includes(field));
-  if (unused.length > 0) remarks.push(leftOut(`A bucket has no ${unused.join(', ')}.`, line));
+  if (unused.length > 0) remarks.push(remark('nack-bucket-fields', line, { unused }));
   if (kind === 'KeyValue' && items(spec['sources']).some((origin) => 'subjectTransforms' in fields(origin)))
-    remarks.push(leftOut(`The sources of ${bucket} map all keys, without their subjectTransforms.`, line));
+    remarks.push(remark('nack-transforms', line, { bucket }));
   const metadata = spec['metadata'] === undefined ? {} : { metadata: spec['metadata'] as Record<string, string> };
-  return kind === 'KeyValue'
-    ? copyingKv(bucket, { ...withoutOptions(kvStream(bucket, options), unread), ...shared })
-    : { ...withoutOptions(objectStream(bucket, options), unread), ...shared, ...metadata };
+  if (kind === 'KeyValue')
+    return { stream: copyingKv(bucket, { ...withoutOptions(kvStream(bucket, options), unread), ...shared }) };
+  return { stream: { ...withoutOptions(objectStream(bucket, options), unread), ...shared, ...metadata } };
 }
 
-/** Why a bucket cannot take this value; `null` if it can. */
-function problemOfBucket(kind: string, field: string, value: unknown): string | null {
-  if (value === null || value === '') return null;
-  const ofOtherKind = kind === 'KeyValue' ? ['metadata'] : ['history', 'maxValueSize', 'limitMarkerTtl'];
-  if (ofOtherKind.includes(field)) return `Jetlab does not read it for the kind ${kind}`;
-  if (/^(?:history|maxValueSize|maxBytes|replicas)$/.test(field) && !Number.isInteger(value))
-    return 'must be a whole number';
+/** What a field of a bucket must be instead of this value; `null` if the bucket can take it. */
+function expectedOfBucket(field: string, value: unknown): string | null {
+  if (/^(?:history|maxValueSize|maxBytes|replicas)$/.test(field) && !Number.isInteger(value)) return 'a whole number';
   if (/^(?:mirror|sources)$/.test(field) && ![value].flat().every((origin) => text(fields(origin)['name'])))
-    return 'each origin must have a name';
+    return 'origins that each have a name';
   if (field === 'limitMarkerTtl' && typeof value !== 'string' && !(typeof value === 'number' && value % 1e9 === 0))
-    return 'must be a duration, or whole seconds in nanoseconds';
-  if (field === 'ttl' && typeof value !== 'string' && value !== 0) return 'must have a unit';
-  if (field === 'storage' && value !== 'file' && value !== 'memory') return 'must be file or memory';
-  return field === 'compression' && typeof value !== 'boolean' ? 'must be true or false' : null;
+    return 'a duration, or whole seconds in nanoseconds';
+  if (field === 'ttl' && typeof value !== 'string' && value !== 0) return 'a duration with a unit';
+  if (field === 'storage' && value !== 'file' && value !== 'memory') return 'file or memory';
+  return field === 'compression' && typeof value !== 'boolean' ? 'true or false' : null;
 }
 
 /**

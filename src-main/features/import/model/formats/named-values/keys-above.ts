@@ -1,4 +1,4 @@
-import type { FieldPlace } from '../../remarks/unused-fields.ts';
+import type { NamedLine } from '../../remarks/remark.ts';
 import type { ImportSource } from '../../source/source.ts';
 
 /** Matches a key that only groups settings, also as a part of a key with dots. */
@@ -13,8 +13,8 @@ const WITH_USE = /^(?:pub|sub(?!j)|produc|consum|in|out|filter|reply|send|receiv
  *
  * @param holdsNames tells whether the value of a key was read as names
  */
-export function keysAbove(value: unknown, holdsNames: (key: string) => boolean, source: ImportSource): FieldPlace[] {
-  const places: FieldPlace[] = [];
+export function keysAbove(value: unknown, holdsNames: (key: string) => boolean, source: ImportSource): NamedLine[] {
+  const places: NamedLine[] = [];
   const visit = (holder: unknown, parent: string): boolean => {
     if (holder === null || typeof holder !== 'object') return false;
     const entries = Object.entries(holder);

@@ -2,9 +2,9 @@ import { formatFew } from '#domain/text/count.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { Found } from '../../found.ts';
 import { fields, type Fields, type ImportFormat, type ReadLine } from '../../imported-design.ts';
-import { assumed, changed, type Remark } from '../../remarks/remark.ts';
+import { listRemark, reason, remark, type NamedLine, type Reason, type Remark } from '../../remarks/remark.ts';
+import { formatWhy } from '../../remarks/sentence.ts';
 import { linesOtherThan } from '../../remarks/unnamed-lines.ts';
-import { listRemark, type FieldPlace } from '../../remarks/unused-fields.ts';
 import { plainDocuments } from '../../source/further-documents.ts';
 import type { ImportSource } from '../../source/source.ts';
 import { assumedPlaceholders, doubtOfSubject, isNegated } from '../../values/plain-names.ts';
@@ -28,7 +28,6 @@ const SEVERAL_TOKENS = /^(?![\d.]+$)[^\s.:]+(?:\.[^\s.]+)+$/;
 /** Matches one name of a list. Kafka's images put its partitions, replicas and cleanup policy after it. */
 const LISTED = /^(?:[\w./*>+#-]+(?:(?::\d+)+(?::compact|:delete)?)?)?$/;
 const PREFIX = /(?<!data)base|prefix/i;
-const IS_PREFIX = 'It looks like the beginning of other names.';
 /** Matches the keys under which a map of topics has the settings for all of them. */
 const OF_ALL = /^(?:defaults?|common|configs?|settings|options|properties)$/i;
 const TOKEN = /^[^\s.:/"'`]+$/;
@@ -45,10 +44,6 @@ const SERVICES = /ers?$/i;
  */
 const OPTION = /^(?:description|title|summary|type|name|value|default|\$ref)$/i;
 
-/** The remark that each import of nested settings has. */
-export const BY_KEYS =
-  'Jetlab has no schema of this file. It picks names by their keys, so it can miss a subject or take a wrong one.';
-
 /**
  * Imports topic names from any YAML or JSON file: from keys such as `state_topic`, from a list or a tree under
  * `subjects` or `topics`, or from a tree whose keys are the tokens.
@@ -56,7 +51,7 @@ export const BY_KEYS =
 export const importNamedValues: ImportFormat = (source) => {
   const found = findNames(source);
   if (found.subjects.length > 0) {
-    const others: FieldPlace[] = [];
+    const others: NamedLine[] = [];
     const taken = new Set([
       // A tree has the last two tokens of a name as a key and an item of its list.
       ...found.lines.flatMap((line) => [line.found, line.found.split('.').slice(-2).join('\n')]),
@@ -64,26 +59,26 @@ export const importNamedValues: ImportFormat = (source) => {
     ]);
     const byName = Map.groupBy(found.lines, (line) => line.found);
     for (const document of source.documents) addOthers(document, others, { taken, byName }, false, source);
-    found.remarks.push(...listRemark('Jetlab took only the names of topics, and left out', others));
+    found.remarks.push(...listRemark('only-names', others));
     const above = source.documents.flatMap((document) => keysAbove(document, holdsNames, source));
-    found.remarks.push(...listRemark('Jetlab takes no stream, consumer, service or direction from the keys', above));
+    found.remarks.push(...listRemark('keys-above', above));
     // The comments of YAML can be the headings of Markdown.
     found.addUnnamedLines(source.text, linesOtherThan(/^ *#{2,6} \S/, source.text));
     found.remarks.push(...plainDocuments(source));
-    if (!source.documents.every(isFlat)) found.remarks.push(assumed(BY_KEYS));
+    if (!source.documents.every(isFlat)) found.remarks.push(remark('by-keys', null));
     return found.imported('Names of topics in YAML or JSON', source.name);
   }
   const [only] = source.documents;
   const tree = source.documents.length === 1 ? branchesIn(only, []) : null;
   if (tree === null || tree.length === 0) return null;
-  const doubtful: FieldPlace[] = [];
-  for (const { path, holder, key, remark } of tree) {
-    found.subject(path.join('.'), source.lineOf(holder, key), remark === '' ? {} : { purpose: remark });
+  const doubtful: NamedLine[] = [];
+  for (const { path, holder, key, purpose } of tree) {
+    found.subject(path.join('.'), source.lineOf(holder, key), purpose === '' ? {} : { purpose });
     if (!saysSubjects(source.name)) found.guessed();
-    else if (/^\p{Lu}/u.test(path[0] ?? '') || /^[\w-]+(?:, [\w-]+)+$/.test(remark))
+    else if (/^\p{Lu}/u.test(path[0] ?? '') || /^[\w-]+(?:, [\w-]+)+$/.test(purpose))
       doubtful.push([path.join('.'), source.lineOf(holder, key)]);
   }
-  found.remarks.push(...listRemark('Jetlab takes each key as a token and a value as a purpose, in', doubtful, assumed));
+  found.remarks.push(...listRemark('keys-as-tokens', doubtful));
   return found.imported('Tree of subjects', source.name);
 };
 
@@ -92,13 +87,13 @@ export function namesBesideCommands(source: ImportSource, { subjects }: Design):
   const taken = new Set(subjects.map(({ subject }) => subject));
   const places = findNames(source)
     .lines.filter(({ is, became }) => is === 'subject' && !taken.has(became))
-    .map(({ found, line }): FieldPlace => [found, line]);
-  return listRemark('Jetlab took only the commands, and left out the names', places);
+    .map(({ found, line }): NamedLine => [found, line]);
+  return listRemark('names-beside-commands', places);
 }
 
 /** Says why each name of a file is left out, for a file of which nothing is taken; `null` if it has no names. */
 export function onlyLeftOut(source: ImportSource): string | null {
-  const reasons = findNames(source).lines.map(({ found, line, why }) => `Line ${line}: ${found}. ${why}`);
+  const reasons = findNames(source).lines.map(({ found, line, why }) => `Line ${line}: ${found}. ${formatWhy(why)}`);
   return reasons.length === 0
     ? null
     : ['Jetlab can take none of its names.', ...reasons.slice(0, MAX_REASONS)].join(' ');
@@ -133,7 +128,7 @@ const OF_SETTINGS =
  */
 function addOthers(
   value: unknown,
-  to: FieldPlace[],
+  to: NamedLine[],
   read: { taken: ReadonlySet<string>; byName: ReadonlyMap<string, readonly ReadLine[]> },
   isBelowNames: boolean,
   source: ImportSource,
@@ -203,8 +198,7 @@ function walk(value: unknown, source: ImportSource, found: Found, base: string, 
   for (const [key, inner] of Object.entries(holder)) {
     const ofVariable = topicsOfVariable(holder, key);
     if (ofVariable !== null) takeChecked(holder, key, false, ofVariable);
-    else if (NAMED.test(key) && isNegated(key))
-      found.leftOut(key, source.lineOf(holder, key), 'It seems to list what is not used.');
+    else if (NAMED.test(key) && isNegated(key)) found.leftOut(key, source.lineOf(holder, key), reason('negated-key'));
     else if (NAMED.test(key) || SHORT.test(key)) takeChecked(holder, key, saysSo([...path, key]));
     else if (typeof inner === 'string' && DESTINATION.test([...path, key].join('.'))) takeChecked(holder, key, true);
     else walk(inner, source, found, own, [...path, key]);
@@ -219,44 +213,41 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
     if (/[,:]/.test(value) && value.split(/, ?/).every((item) => LISTED.test(item))) {
       for (const item of value.split(/, ?/).filter(Boolean)) {
         const [name = '', ...more] = item.split(':');
-        found.subject(name, line, {}, more.length === 0 ? '' : `Left out: :${more.join(':')} after the name.`);
+        found.subject(name, line, {}, more.length === 0 ? [] : [reason('after-topic', { rest: more.join(':') })]);
       }
       return;
     }
     const name = value.replace(/^~|~$/g, base || '~');
-    if (PREFIX.test(key)) return found.leftOut(name, line, IS_PREFIX);
+    if (PREFIX.test(key)) return found.leftOut(name, line, reason('start-of-names'));
     const variable = /\$\{[^{}:]+\}|\$\{[^{}]*\$\{/.exec(name)?.[0];
     if (variable === name || variable?.endsWith('${') || /(?:^|[:-]) *![A-Za-z]/.test(source.textOf(line)))
-      return found.leftOut(name, line, 'Its value is set elsewhere.');
-    if (/\{\{|\{%/.test(name)) found.leftOut(name, line, 'A template makes the name.');
+      return found.leftOut(name, line, reason('set-elsewhere'));
+    if (/\{\{|\{%/.test(name)) found.leftOut(name, line, reason('templated-name'));
     else if (/^[a-z][\w+.-]*:\/\//i.test(name) || /\s.*\s|\w\.\S+ \S+\.\w/.test(name))
-      found.leftOut(name, line, 'It does not look like a name.');
+      found.leftOut(name, line, reason('value-no-name'));
     else {
       found.subject(name, line, factsOf(holder));
       // Report this as an assumption, because the key can also mean the subject of a mail, or a chat or release
       // channel.
       if (/^(?:.*channel|(?:.*mail.*)?subject)$/i.test(key) && !/^[^\s#]+[./]\S+$/.test(name))
-        found.remarks.push(assumed(`Jetlab takes “${name}” as a subject, because its key is ${key}.`, line));
+        found.remarks.push(remark('subject-by-key', line, { name, key }));
     }
   } else if (typeof value === 'number' || typeof value === 'boolean') {
     const written = `${Array.isArray(holder) ? '' : `${key}: `}${source.writtenOf(holder, key)}`;
     const kind = typeof value === 'number' ? 'a number' : 'true or false';
-    found.leftOut(written, line, `It is ${kind}. Put it in quotes if it is a name.`);
+    found.leftOut(written, line, reason('unquoted-name', { kind }));
   } else if (Array.isArray(value)) {
     for (const [at, item] of value.entries()) {
       if (typeof item !== 'object' || Array.isArray(item))
         take(item, value as unknown as Fields, String(at), source, found, base);
       else {
         const named = ['topic', 'subject', 'name', 'pattern'].find((field) => typeof fields(item)[field] === 'string');
+        const leaveOut = (why: Reason): void =>
+          found.leftOut(`item ${at + 1} of ${key}`, source.lineOf(value, at), why);
         if (/^(?:User|Group|ServiceAccount)$/.test(String(fields(item)['kind'])))
-          found.leftOut(`item ${at + 1} of ${key}`, source.lineOf(value, at), 'It is an account of Kubernetes.');
-        else if (named !== undefined) take(fields(item)[named], fields(item), named, source, found, base);
-        else
-          found.leftOut(
-            `item ${at + 1} of ${key}`,
-            source.lineOf(value, at),
-            'Jetlab finds no name, topic or subject in it.',
-          );
+          leaveOut(reason('kubernetes-account'));
+        else if (named === undefined) leaveOut(reason('item-without-name'));
+        else take(fields(item)[named], fields(item), named, source, found, base);
       }
     }
   } else if (value !== null && typeof value === 'object') {
@@ -271,7 +262,7 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
     for (const [inner, name, text, above] of dotted) {
       const at = source.lineOf(inner, name);
       if (/^base$|prefix$/i.test(String(name))) {
-        found.leftOut(text, at, IS_PREFIX);
+        found.leftOut(text, at, reason('start-of-names'));
         continue;
       }
       found.subject(text, at);
@@ -279,7 +270,7 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
       const label = Array.isArray(inner) ? above : String(name);
       const isTop = inner === value || sides.some(([, side]) => side === inner && Array.isArray(side));
       if (!NAMED.test(label) && (isTop ? OF_SETTINGS.exec(label)?.[0] === label : OF_SETTINGS.test(label)))
-        found.remarks.push(assumed(`Jetlab takes ${text} as a subject, although its key is ${label}.`, at));
+        found.remarks.push(remark('setting-as-subject', at, { text, label }));
       else if (!isTop && label !== 'name' && !NAMED.test(label) && (!SIDE.test(label) || SERVICES.test(label)))
         found.guessed();
     }
@@ -288,13 +279,9 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
       const read = new Set(dotted.map(([, , text]) => text));
       for (const [name, inner] of sides)
         if (!namesIn({ inner }).some(([, , text]) => read.has(text)))
-          found.leftOut(name, source.lineOf(value, name), 'Other entries have a name of several tokens as a value.');
+          found.leftOut(name, source.lineOf(value, name), reason('beside-names'));
         else if (SEVERAL_TOKENS.test(subjectOf(name)) && !read.has(name))
-          found.leftOut(
-            name,
-            source.lineOf(value, name),
-            'It can be a label or a name. Jetlab took the names below it.',
-          );
+          found.leftOut(name, source.lineOf(value, name), reason('label-or-name'));
       return;
     }
     // No value looks like a subject, so take the keys as names: `topics: { orders: { partitions: 3 } }`, or a tree of
@@ -309,14 +296,13 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
         const own: unknown = typeof inner === 'string' ? inner : (fields(inner)['name'] ?? fields(inner)['topic']);
         const isScalar = inner !== null && typeof inner !== 'object';
         if (isScalar ? typeof inner !== 'string' : OF_ALL.test(name) && own === undefined) {
-          found.leftOut(name, at, 'It can be a setting or a name.');
+          found.leftOut(name, at, reason('setting-or-name'));
           continue;
         }
         if (typeof own === 'string' && /^(?:[\w-]+|\$\{[\w.-]+:-?[\w.-]+\})$/.test(own)) {
           found.subject(own, at);
-          found.remarks.push(assumed(`Jetlab takes ${own} as the name, and not its key ${name}.`, at));
-        } else if (typeof own === 'string' && own.includes('${'))
-          found.leftOut(name, at, 'Its value is set elsewhere.');
+          found.remarks.push(remark('value-as-name', at, { own, name }));
+        } else if (typeof own === 'string' && own.includes('${')) found.leftOut(name, at, reason('set-elsewhere'));
         else found.subject(name, at, factsOf(typeof inner === 'string' ? { purpose: inner } : fields(inner)));
       }
   }
@@ -333,23 +319,18 @@ function droppedKeys(entries: readonly [string, unknown][], line: number | null)
   const isDoubtful = ([key, inner]: [string, unknown]): boolean =>
     typeof inner === 'object' ? Array.isArray(inner) && !SIDE.test(key) : /^(?:exclude|ignore|deny|skip)$/i.test(key);
   const doubtful = entries.filter(isDoubtful).map(([key]) => key);
-  return doubtful.length > 0
-    ? [assumed(`Jetlab takes the names below ${formatFew(doubtful)} as subjects, whatever such a key means.`, line)]
-    : [changed(`The design has the names without their keys: ${formatFew(entries.map(([key]) => key))}.`, line)];
+  if (doubtful.length > 0) return [remark('grouping-keys', line, { keys: doubtful })];
+  return [remark('without-keys', line, { keys: formatFew(entries.map(([key]) => key)) })];
 }
 
 /** Imports the leaves of a tree below a key such as `topics`. Its keys can be tokens, or can only group the names. */
 function takeTree(tree: readonly Branch[], source: ImportSource, found: Found): void {
-  for (const { path, holder, key, remark } of tree)
-    found.subject(path.join('.'), source.lineOf(holder, key), factsOf({ purpose: remark || null }));
+  for (const { path, holder, key, purpose } of tree)
+    found.subject(path.join('.'), source.lineOf(holder, key), factsOf({ purpose: purpose || null }));
   const joined = tree.find(({ path }) => path.length > 1);
-  if (joined !== undefined)
-    found.remarks.push(
-      assumed(
-        `Jetlab takes the keys above a name as its first tokens, as in ${joined.path.join('.')}.`,
-        source.lineOf(joined.holder, joined.key),
-      ),
-    );
+  if (joined === undefined) return;
+  const { holder, key, path } = joined;
+  found.remarks.push(remark('keys-as-prefix', source.lineOf(holder, key), { name: path.join('.') }));
 }
 
 function factsOf(holder: Fields): { purpose?: string } {
@@ -371,7 +352,7 @@ interface Branch {
   path: string[];
   holder: unknown;
   key: string | number;
-  remark: string;
+  purpose: string;
 }
 
 /** The leaves of a tree whose keys are tokens; `null` if it has anything else, such as options. */
@@ -384,16 +365,11 @@ function branchesIn(value: unknown, path: readonly string[]): Branch[] | null {
     if (typeof token !== 'string' || !TOKEN.test(token) || OPTION.test(token)) return null;
     const whole = [...path, token];
     // A leaf is empty, or has a description of several words.
-    const isRemark = typeof inner === 'string' && /\s/.test(inner);
+    const isDescribed = typeof inner === 'string' && /\s/.test(inner);
     const isEnd =
-      isItem || inner === null || isRemark || (typeof inner === 'object' && Object.keys(inner).length === 0);
-    if (isEnd)
-      branches.push({
-        path: whole,
-        holder: value,
-        key: isItem ? Number(key) : key,
-        remark: isRemark && !isItem ? String(inner) : '',
-      });
+      isItem || inner === null || isDescribed || (typeof inner === 'object' && Object.keys(inner).length === 0);
+    const purpose = isDescribed && !isItem ? String(inner) : '';
+    if (isEnd) branches.push({ path: whole, holder: value, key: isItem ? Number(key) : key, purpose });
     else {
       const below = branchesIn(inner, whole);
       if (below === null) return null;

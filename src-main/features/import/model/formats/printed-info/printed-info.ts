@@ -2,7 +2,7 @@ import type { PlannedConsumer, PlannedStream } from '#features/design/model/docu
 import { withoutUnstated } from '#features/design/model/edit/without-defaults.ts';
 import { Found } from '../../found.ts';
 import type { Fields, ImportFormat } from '../../imported-design.ts';
-import { assumed, leftOut } from '../../remarks/remark.ts';
+import { reason, remark, type Reason } from '../../remarks/remark.ts';
 import { fieldNamed } from '../../values/field-names.ts';
 import { readWritten } from '../../values/written-config.ts';
 
@@ -36,7 +36,7 @@ export const importPrintedInfo: ImportFormat = (source) => {
     const [, is, stream = '', name = ''] = HEAD.exec(lines[start] ?? '') ?? [];
     const kind = is === 'Stream' ? 'stream' : 'consumer';
     const given: Fields = {};
-    const left: string[] = [];
+    const left: Reason[] = [];
     let section = '';
     const below = lines.slice(start + 1, heads[i + 1]);
     const end = below.findIndex((text) => OTHER_HEAD.test(text));
@@ -46,30 +46,31 @@ export const importPrintedInfo: ImportFormat = (source) => {
       ...rows.flatMap((text, at) => (/^\s/.test(text) || SECTION.test(text) || ROW.test(text) ? start + at + 2 : [])),
     );
     if (kind === 'consumer' && !rows.some((text) => text.includes('Durable Name:')))
-      found.remarks.push(assumed(`Jetlab takes ${name} as durable. The output does not say whether it is.`, start + 1));
+      found.remarks.push(remark('printed-as-durable', start + 1, { name }));
     for (const [at, text] of rows.entries()) {
       section = SECTION.exec(text)?.[1] ?? section;
       if (section === 'Metadata') {
         // Skip the metadata that the server adds, whose keys begin with `_nats`.
         const key = /^\s*(?!_nats)(\S+):\s+\S/.exec(text)?.[1];
-        if (key !== undefined) left.push(`the metadata ${key}`);
+        if (key !== undefined) left.push(reason('printed-metadata', { key }));
         continue;
       }
       const [, label = '', value = ''] = ROW.exec(text) ?? [];
       if (PRESENT.test(section)) {
         if (OF_COPY.test(section) && text.trim() !== '' && !SECTION.test(text) && !PROGRESS.test(label))
-          left.push(label === '' ? `the line “${text.trim()}”` : `${label} ${value} under ${section}`);
+          left.push(
+            label === ''
+              ? reason('printed-line', { text: text.trim() })
+              : reason('printed-in-section', { label, value, section }),
+          );
         continue;
       }
       if (label === '') {
         // A value can go on in lines without a label, as the sources of a stream do.
-        if (/^\s+\S/.test(text) && !SECTION.test(text)) left.push(`the line “${text.trim()}”`);
+        if (/^\s+\S/.test(text) && !SECTION.test(text)) left.push(reason('printed-line', { text: text.trim() }));
         continue;
       }
-      if (ROUNDED.test(value))
-        found.remarks.push(
-          assumed(`${label} is exactly ${value}. The nats command prints it rounded.`, start + at + 2),
-        );
+      if (ROUNDED.test(value)) found.remarks.push(remark('printed-rounded', start + at + 2, { label, value }));
       // Old versions of `nats` print storage and retention in one line: `Retention: File - Limits`.
       const [, storage, retention] = /^(File|Memory) - (\w+)$/.exec(value) ?? [];
       const [, startSeq] = /^From Sequence ([\d,]+)$/.exec(value) ?? [];
@@ -79,17 +80,16 @@ export const importPrintedInfo: ImportFormat = (source) => {
       else if (label === 'Deliver Policy' && startSeq)
         Object.assign(given, { deliver_policy: 'by_start_sequence', opt_start_seq: startSeq.replaceAll(',', '') });
       else if (REDUNDANT.test(label) && [name || stream, 'true'].includes(value)) continue;
-      else if (REDUNDANT.test(label)) left.push(`${label} ${value}`);
-      else if (label in given) left.push(`a second ${label}, ${value}`);
+      else if (REDUNDANT.test(label)) left.push(reason('other-value', { field: label, value }));
+      else if (label in given) left.push(reason('printed-twice', { label, value }));
       // A subject can have a comma. The command prints a blank after those between subjects.
       else if (/^(?:Subjects|Filter Subjects?)$/.test(label)) given[label] = value.split(/,(?: +|$)/).filter(Boolean);
       else if (fieldNamed(kind, label) !== null && !DESCRIBED.has(fieldNamed(kind, label) ?? '')) given[label] = value;
-      else left.push(`${label} ${value}`);
+      else left.push(reason('other-value', { field: label, value }));
     }
     const { config, problems } = readWritten(kind, given, 'program');
     const own = withoutUnstated(kind, config, []);
-    const remarks = [...left, ...problems];
-    const why = remarks.length === 0 ? '' : `Left out: ${remarks.join(', ')}.`;
+    const why = [...left, ...problems];
     if (kind === 'stream') streams.push({ ...own, name: stream });
     else consumers.push({ ...own, stream, durable_name: name });
     const became = kind === 'stream' ? stream : `${stream}/${name}`;
@@ -97,6 +97,6 @@ export const importPrintedInfo: ImportFormat = (source) => {
   }
   found.addUnnamedLines(source.text, read);
   if (lines.some((text) => PRESENT.test(SECTION.exec(text)?.[1] ?? '')))
-    found.remarks.push(leftOut('The design does not have the state of the streams and consumers.'));
+    found.remarks.push(remark('printed-state', null));
   return found.withConfigs('Output of the nats command', source.name, streams, consumers);
 };

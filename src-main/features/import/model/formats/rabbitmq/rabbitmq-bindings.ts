@@ -1,5 +1,5 @@
 import type { Found } from '../../found.ts';
-import { assumed, changed, leftOut } from '../../remarks/remark.ts';
+import { reason, remark, type Remark } from '../../remarks/remark.ts';
 import { gainsWildcard } from '../../values/read-name.ts';
 
 /** A RabbitMQ binding. `exchange`, `key` and `destination` are empty strings if the file does not give them. */
@@ -47,52 +47,34 @@ export function addBindings(found: Found, bindings: readonly Binding[], exchange
   for (const binding of bindings) {
     const { vhost, exchange, key, destination, isToExchange, line } = binding;
     const types = typesIn(vhost, byName.get(exchange) ?? []);
-    const type = types[0] ?? BUILT_IN.get(exchange);
-    if (types.length > 1)
-      found.remarks.push(
-        assumed(
-          `Jetlab cannot tell which exchange ${exchange} the binding means. It takes the ${type} exchange.`,
-          line,
-        ),
-      );
+    const type = types[0] ?? BUILT_IN.get(exchange) ?? 'topic';
+    if (types.length > 1) found.remarks.push(remark('rabbit-which-exchange', line, { exchange, type }));
     const usesKey = key !== '' && type !== 'fanout' && type !== 'headers';
     // Prefix the subject with the exchange if the key alone is ambiguous: it is a lone wildcard, or several exchanges
     // use it.
     const needsExchange = exchange !== '' && (/^[#*]$/.test(key) || (exchangesOfKey.get(key)?.size ?? 0) > 1);
     const subject = !usesKey ? exchange : needsExchange ? `${exchange}.${key}` : key;
     if (subject === '') {
-      found.leftOut(`binding ${destination}`.trim(), line, 'It has neither an exchange nor a key.');
+      found.leftOut(`binding ${destination}`.trim(), line, reason('rabbit-empty-binding'));
       continue;
     }
-    const why = !usesKey && key !== '' ? `A ${type} exchange does not use the key ${key}.` : '';
+    const why = !usesKey && key !== '' ? [reason('rabbit-unused-key', { type, key })] : [];
     found.subject(subject, line, isToExchange || destination === '' ? {} : { subscribers: [destination] }, why);
     const entry = found.lines.at(-1);
     if (entry?.is === 'left out') {
-      if (exchange !== '') entry.why += ` The binding belongs to the exchange ${exchange}.`;
+      if (exchange !== '') entry.why = [...entry.why, reason('rabbit-of-exchange', { exchange })];
       continue;
     }
-    if (!usesKey)
-      found.remarks.push(
-        changed(`The binding uses no key, so its subject has the name of the exchange ${exchange}.`, line),
-      );
-    else if (needsExchange)
-      found.remarks.push(changed(`The key ${key} has the name of its exchange ${exchange} before it.`, line));
+    if (!usesKey) found.remarks.push(remark('rabbit-no-key', line, { exchange }));
+    else if (needsExchange) found.remarks.push(remark('rabbit-prefixed-key', line, { key, exchange }));
     else if (exchange !== '' && !dropped.has(exchange)) dropped.set(exchange, line);
-    if (key === '#' && (type ?? 'topic') === 'topic') catchAlls.push(binding);
-    const doubt = type === 'fanout' || type === 'headers' ? null : doubtOfKey(key, type);
-    if (doubt !== null) found.remarks.push(assumed(doubt, line));
-    if (isToExchange)
-      found.remarks.push(leftOut(`The design does not pass ${subject} on to the exchange ${destination}.`, line));
+    if (key === '#' && type === 'topic') catchAlls.push(binding);
+    if (type !== 'fanout' && type !== 'headers') found.remarks.push(...doubtsOfKey(key, type, line));
+    if (isToExchange) found.remarks.push(remark('rabbit-to-exchange', line, { subject, destination }));
   }
   for (const { exchange, destination, line } of catchAlls)
-    if (dropped.has(exchange))
-      found.remarks.push(
-        leftOut(`With #, ${destination} gets all keys of ${exchange}. In the design it gets only ${exchange}.>.`, line),
-      );
-  for (const [exchange, line] of dropped)
-    found.remarks.push(
-      leftOut(`Jetlab left out the name of the exchange ${exchange}, and took its keys as subjects.`, line),
-    );
+    if (dropped.has(exchange)) found.remarks.push(remark('rabbit-catch-all', line, { destination, exchange }));
+  for (const [exchange, line] of dropped) found.remarks.push(remark('rabbit-exchange-name', line, { exchange }));
 }
 
 /**
@@ -105,12 +87,10 @@ function typesIn(vhost: string | undefined, named: readonly Exchange[]): string[
   return [...new Set(possible.flatMap(({ type }) => type ?? []))];
 }
 
-/** Explains why a binding's key may match differently than the subject made from it; `null` if both match alike. */
-function doubtOfKey(key: string, type = 'topic'): string | null {
-  if (type !== 'topic' && type !== 'direct')
-    return `Jetlab does not know exchanges of the type ${type}. It takes ${key === '' ? 'each queue as a subscriber' : `${key} as a routing key`}.`;
-  const plain = key.split(/[./]/).find((token) => (type === 'direct' ? /^[*#+>]$/ : /^[+>]$/).test(token));
-  if (plain === undefined && !gainsWildcard(key, '.', /^[*#]$/)) return null;
-  const place = plain === undefined ? `in ${key}` : `for ${plain} in ${key}`;
-  return `The design has a wildcard ${place}. A ${type} exchange does not.`;
+/** Reports why a binding's key may match differently than the subject made from it. */
+function doubtsOfKey(key: string, type: string, line: number | null): Remark[] {
+  if (type !== 'topic' && type !== 'direct') return [remark('rabbit-type', line, { type })];
+  const token = key.split(/[./]/).find((one) => (type === 'direct' ? /^[*#+>]$/ : /^[+>]$/).test(one));
+  if (token !== undefined) return [remark('rabbit-plain-token', line, { token, key, type })];
+  return gainsWildcard(key, '.', /^[*#]$/) ? [remark('rabbit-wildcard', line, { key, type })] : [];
 }

@@ -1,11 +1,11 @@
 import { Found } from '../../found.ts';
 import { fields, items, text, type Fields, type ImportFormat } from '../../imported-design.ts';
-import { assumed, leftOut, type Remark } from '../../remarks/remark.ts';
+import { placed, reason, remark, type Remark } from '../../remarks/remark.ts';
 import { unusedFields } from '../../remarks/unused-fields.ts';
 import { furtherDocuments } from '../../source/further-documents.ts';
 import {
   assumedControl,
-  describeOpen,
+  openFields,
   resourceFields,
   resourcesIn,
   templateRemarks,
@@ -60,7 +60,7 @@ export const importRabbitMq: ImportFormat = (source) => {
     const named = kind === 'exchange' ? [...to, ...(bySource.get(name) ?? [])] : to;
     if (named.some((binding) => mayBeSameHost(binding.vhost, vhost))) return;
     const place = named.length > 0 ? ` in ${vhost}` : '';
-    found.leftOut(`${kind} ${name}${place}`.trim(), lineOf(item, 'name'), 'Jetlab finds no binding of it.');
+    found.leftOut(`${kind} ${name}${place}`.trim(), lineOf(item, 'name'), reason('rabbit-unbound'));
   };
   for (const queue of queues) {
     const name = text(queue['name']) ?? '';
@@ -68,18 +68,9 @@ export const importRabbitMq: ImportFormat = (source) => {
     if (bindings.length === 0) found.subject(name, lineOf(queue, 'name'), { subscribers: [name] });
     else leaveOutIfUnbound('queue', queue);
   }
-  if (bindings.length === 0 && queues[0])
-    found.remarks.push(
-      assumed(
-        'Jetlab has read no bindings, so it takes the name of each queue as its subject.',
-        lineOf(queues[0], 'name'),
-      ),
-    );
+  if (bindings.length === 0 && queues[0]) found.remarks.push(remark('rabbit-no-bindings', lineOf(queues[0], 'name')));
   for (const exchange of exchanges) leaveOutIfUnbound('exchange', exchange);
-  if (hosts.size > 1)
-    found.remarks.push(
-      assumed(`The virtual hosts ${[...hosts].join(', ')} are one design now, but RabbitMQ keeps them apart.`),
-    );
+  if (hosts.size > 1) found.remarks.push(remark('rabbit-hosts', null, { hosts: [...hosts] }));
   return found.imported('RabbitMQ definitions', source.name);
 };
 
@@ -125,19 +116,14 @@ function topologyIn(source: ImportSource): Topology | null {
         });
     const others = resources
       .filter(({ kind }) => !KINDS.test(kind))
-      .map((resource) => leftOut(`${titleOf(resource)} is no exchange, queue or binding.`, resource.line));
-    const ofChart = resources.flatMap((resource) => {
-      const open = describeOpen(resource);
-      return open === '' ? [] : leftOut(isKeyOpen(resource) ? `${titleOf(resource)}. ${open}` : open, resource.line);
-    });
+      .map((resource) => remark('rabbit-other-kind', resource.line, { title: titleOf(resource) }));
+    const ofChart = resources.flatMap((resource) =>
+      isKeyOpen(resource)
+        ? remark('rabbit-key-in-chart', resource.line, { title: titleOf(resource), fields: [...resource.open.keys()] })
+        : openFields(resource).map((why) => placed(why, resource.line)),
+    );
     const remarks = [...misfits, ...others, ...ofChart, ...unread, ...assumedControl(source)];
-    return {
-      exchanges: of('Exchange'),
-      queues: of('Queue'),
-      bindings: of('Binding'),
-      lines,
-      remarks,
-    };
+    return { exchanges: of('Exchange'), queues: of('Queue'), bindings: of('Binding'), lines, remarks };
   }
   const [root] = source.documents;
   const listOf = (key: string): Fields[] =>

@@ -2,7 +2,7 @@ import type { PermissionList, PlannedMapping, PlannedRole } from '#domain/access
 import { confNumber } from '#domain/server-config/conf-number.ts';
 import type { PlannedAccount } from '#features/design/model/document.ts';
 import { fields, items, text, type Fields } from '../../imported-design.ts';
-import { leftOut, type Remark } from '../../remarks/remark.ts';
+import { remark, type Remark } from '../../remarks/remark.ts';
 import type { LineOf } from '../../remarks/unused-fields.ts';
 import type { ConfMap, ConfValue } from './conf-reader.ts';
 
@@ -117,18 +117,13 @@ export function unusedPermissions(authorization: Fields, lineOf: LineOf): Remark
   if (key === undefined) return [];
   const user = singleUser(authorization);
   if (user === undefined && usersOf(authorization).some((listed) => permissionsOf(listed) === undefined)) return [];
-  const name = text(user) ?? 'user';
-  const reason =
-    user === undefined
-      ? `No listed user inherits ${key}. The design has only the subjects that they allow, and no role for them.`
-      : `The server ignores ${key} beside a single user, so ${name} may do everything, also in the design. To restrict ${name}, put it into a list of users.`;
-  return [leftOut(reason, lineOf(authorization, key))];
+  const code = user === undefined ? 'conf-not-inherited' : 'conf-single-user';
+  return [remark(code, lineOf(authorization, key), { key, name: text(user) ?? 'user' })];
 }
 
 /** Returns a remark for each user who logs in with an NKey, because a role of a design has a password. */
 export function lostNKeys(authorization: Fields, lineOf: LineOf): Remark[] {
-  const reason = 'A design has no NKey logins. This user is a role, which an export gives a password.';
-  return usersOf(authorization).flatMap((user) => ('nkey' in user ? leftOut(reason, lineOf(user, 'nkey')) : []));
+  return usersOf(authorization).flatMap((user) => ('nkey' in user ? remark('conf-nkey', lineOf(user, 'nkey')) : []));
 }
 
 function subjectIn(shared: unknown): string {

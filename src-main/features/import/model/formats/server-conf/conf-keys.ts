@@ -1,5 +1,5 @@
 import { confNumber } from '#domain/server-config/conf-number.ts';
-import { assumed, leftOut, type Remark } from '../../remarks/remark.ts';
+import { remark, type Remark } from '../../remarks/remark.ts';
 import type { LineOf } from '../../remarks/unused-fields.ts';
 
 /** The options that have several names. If a map has more than one of the names, the first listed here is used. */
@@ -46,9 +46,7 @@ export function normalizeOptions(root: unknown, variables: ReadonlySet<string>, 
     if (!hasNames && map !== root) renameAliases(map, variables);
     for (const names of SYNONYMS) {
       const [first, second] = hasNames ? [] : names.filter((name) => name in map && !variables.has(name));
-      if (second === undefined) continue;
-      const text = `${first} and ${second} are one option, and the server takes either. The design has ${first}.`;
-      remarks.push(assumed(text, lineOf(map, second)));
+      if (first && second) remarks.push(remark('conf-synonyms', lineOf(map, second), { first, second }));
     }
     if (!hasNames) remarks.push(...oddValues(map, lineOf));
     for (const [key, inner] of Object.entries(map))
@@ -73,29 +71,19 @@ function oddValues(map: Record<string, unknown>, lineOf: LineOf): Remark[] {
   for (const [key, value] of Object.entries({ weight, max })) {
     const written = typeof value === 'string' ? value : JSON.stringify(value);
     if (value !== undefined && confNumber(value) === undefined)
-      remarks.push(
-        assumed(
-          `Jetlab cannot read the ${key} ${written} as a whole number, so the design has the default.`,
-          lineOf(map, key),
-        ),
-      );
+      remarks.push(remark('conf-no-number', lineOf(map, key), { key, written }));
   }
   if ((confNumber(weight) ?? 0) > 100)
-    remarks.push(
-      assumed(`Jetlab takes the weight ${String(weight)}, although the most is 100.`, lineOf(map, 'weight')),
-    );
+    remarks.push(remark('conf-weight', lineOf(map, 'weight'), { weight: String(weight) }));
   for (const [key, list] of Object.entries(map))
     if (OF_PERMISSIONS.test(key) && Array.isArray(list) && list.some((item) => typeof item === 'object'))
-      remarks.push(leftOut(`The list of ${key} has an item that is no subject.`, lineOf(map, key)));
+      remarks.push(remark('conf-odd-item', lineOf(map, key), { key }));
   for (const [key, first] of Object.entries(EXCLUDED_BY))
-    if (key in map && first in map)
-      remarks.push(leftOut(`Jetlab reads ${first}, and not ${key} beside it.`, lineOf(map, key)));
+    if (key in map && first in map) remarks.push(remark('conf-excluded', lineOf(map, key), { first, key }));
   if (Array.isArray(users) && users.some((user) => !LOGINS.some((key) => hasKey(user, key))))
-    remarks.push(assumed('An item of users has no login. The design calls it user.', lineOf(map, 'users')));
+    remarks.push(remark('conf-no-login', lineOf(map, 'users')));
   if (password !== undefined && !['user', 'username', 'nkey'].some((key) => key in map))
-    remarks.push(
-      assumed('A password has no user. In a list of users, the design calls it user.', lineOf(map, 'password')),
-    );
+    remarks.push(remark('conf-no-user', lineOf(map, 'password')));
   return remarks;
 }
 

@@ -4,7 +4,7 @@ import type { ImportSource } from '../../source/source.ts';
 import { plainConf, readConf, type ConfMap } from './conf-reader.ts';
 
 /** Matches the nats-server.conf options from which a design can be imported. A file must have at least one of them. */
-export const PLANNED =
+const PLANNED =
   /^(?:[^#\n]*?["']?\b(?:accounts|authorization|mappings|maps)|Accounts|ACCOUNTS|Authorization|AUTHORIZATION|Mappings|MAPPINGS)["']?\s*[:=]?\s*\{/m;
 
 const PLANNED_KEYS = ['accounts', 'authorization', 'mappings', 'maps'];
@@ -61,10 +61,4 @@ export function besideOptions(value: unknown, options: unknown, lineOf: LineOf, 
       ? besideOptions(inner, options, lineOf, `${path}${key}.`)
       : [[`${path}${key}`, lineOf(value, key)]],
   );
-}
-
-/** Whether a YAML document has a configuration of the server as text, as a ConfigMap does. */
-export function hasConfText(document: unknown): boolean {
-  if (typeof document !== 'object' || document === null) return false;
-  return Object.values(document).some((item) => (typeof item === 'string' ? PLANNED.test(item) : hasConfText(item)));
 }

@@ -2,6 +2,7 @@ import { isJetlabError } from '#domain/errors.ts';
 import { parseConf, type ConfNode } from '#domain/server-config/parse-conf.ts';
 import { fileText, type Decoder } from '#domain/text/file-text.ts';
 import type { GivenFile } from '../../files/given-file.ts';
+import { remark, type Remark } from '../../remarks/remark.ts';
 import { includedName } from './conf-reader.ts';
 
 /** A part of a server configuration, from the file itself or from one that it includes. */
@@ -127,7 +128,7 @@ export function resolved(from: string, name: string): string {
  * Returns a remark for each included file that uses a variable from outside itself and its own includes. The server
  * would not resolve it, because it parses each included file separately.
  */
-export function crossFileVariableRemarks(parts: readonly IncludedText[]): string[] {
+export function crossFileVariableRemarks(parts: readonly IncludedText[]): Remark[] {
   const own = Map.groupBy(parts, ({ path }) => path);
   const setIn = (texts: readonly IncludedText[], name: string): boolean =>
     texts.some(({ text }) => new RegExp(`^\\s*["']?${name}["']?\\s*[:=]`, 'm').test(text));
@@ -138,10 +139,6 @@ export function crossFileVariableRemarks(parts: readonly IncludedText[]): string
     const isOwn = (part: IncludedText): boolean => part.path === path;
     const inside = parts.slice(parts.findIndex(isOwn), parts.findLastIndex(isOwn) + 1);
     const lent = [...used].filter((name) => !setIn(inside, name) && setIn(parts, name));
-    return lent.length === 0
-      ? []
-      : [
-          `${path} uses ${lent.map((name) => `$${name}`).join(', ')} from another file. nats-server 2.15 does not find it there and does not start: set it in ${path} itself.`,
-        ];
+    return lent.length === 0 ? [] : remark('conf-lent-variable', null, { path, names: lent.map((name) => `$${name}`) });
   });
 }

@@ -1,5 +1,6 @@
 import type { PlannedRole } from '#domain/access/roles.ts';
-import type { Design, PlannedAccount } from '#features/design/model/document.ts';
+import { formatFew } from '#domain/text/count.ts';
+import type { PlannedAccount } from '#features/design/model/document.ts';
 import { accountName } from '#features/design/model/isolation/accounts.ts';
 import {
   designOf,
@@ -10,15 +11,13 @@ import {
   type ImportFormat,
   type ReadLine,
 } from '../../imported-design.ts';
-import { assumed, changed, leftOut, type Remark } from '../../remarks/remark.ts';
+import { reason, remark, type Remark } from '../../remarks/remark.ts';
 import { unusedFields } from '../../remarks/unused-fields.ts';
-import { repeatedKey } from '../../source/repeated-keys.ts';
 import type { ImportSource } from '../../source/source.ts';
 import { conform } from '../../values/conform.ts';
-import { importCommands } from '../shell/commands.ts';
 import { lostNKeys, readPart, unusedPermissions, USED, type Part } from './conf-account.ts';
 import { normalizeOptions } from './conf-keys.ts';
-import { besideOptions, entryOfConfigMap, hasConfText, optionsIn, PLANNED } from './conf-options.ts';
+import { besideOptions, entryOfConfigMap, optionsIn } from './conf-options.ts';
 import { removeOpenSubjects } from './conf-variables.ts';
 
 /**
@@ -27,33 +26,15 @@ import { removeOpenSubjects } from './conf-variables.ts';
  */
 const OWN_EXPORT = /^# The account of (.+): include it in nats-server\.conf\./;
 
-/** Matches a shell script: its first line, or a command with a here-document. */
-const SCRIPT = /^#!.*sh\b|^[ \t]*(?:sudo )?(?:cat|tee)\b.*<<-? *['"]?\w+/m;
-
 const TEMPLATE = /\{\{-?\s*[^{}]*\}\}|<%|\{%/;
-const SYSTEM = 'It is the account of the servers themselves.';
 
 /**
  * The name that the design gives the global account. The server's own name, `$G`, cannot be used in a configuration.
  */
 const WITHOUT_ACCOUNT = 'DEFAULT';
 
-const MAX_NAMED = 3;
-
-/** Imports the commands of a script or a YAML file that also contains a configuration, which Jetlab does not read. */
-function importWritingScript(source: ImportSource): ReturnType<ImportFormat> {
-  const offset = source.text.search(PLANNED);
-  const text = 'The file contains a configuration of nats-server. Import that by itself';
-  const read = importCommands(source);
-  if (read === null || 'offset' in read) return { offset, text };
-  return { ...read, remarks: [leftOut(`${text}.`, source.lineAt(offset)), ...(read.remarks ?? [])] };
-}
-
 /** Imports the users, permissions and mappings of a nats-server.conf. The system account is left out. */
 export const importServerConf: ImportFormat = (source) => {
-  if (PLANNED.test(source.text) && SCRIPT.test(source.text)) return importWritingScript(source);
-  const embedding = source.documents.some(hasConfText) ? importWritingScript(source) : null;
-  if (embedding !== null && !('offset' in embedding)) return embedding;
   const statements = source.uncommented.trim().split(/\n\s*/);
   if (statements.every((line) => /^include\s+\S+\.conf\b/.test(line)))
     return { offset: 0, text: 'The file only includes others. Import a folder that has them all' };
@@ -70,37 +51,21 @@ export const importServerConf: ImportFormat = (source) => {
     return offset === undefined ? source.lineOf(holder, key) : source.lineAt(offset);
   };
   const twice = normalizeOptions(root, read.used, lineOf);
-  const misfits = conform(source, USED, {
-    documents: [root],
-    lineOf,
-    isOpen: (value) => read.open.has(value),
-  });
+  const misfits = conform(source, USED, { documents: [root], lineOf, isOpen: (value) => read.open.has(value) });
   const open = removeOpenSubjects([root['accounts'], root['authorization'], root['mappings']], read.open, lineOf);
   const system = text(root['system_account'] ?? root['system']) ?? '$SYS';
   const all = Object.entries(fields(root['accounts'])).filter(([account]) => account !== system);
   const taken = all.filter(([account]) => source.only === null || account === source.only);
-  const remarks = read.includes.map(({ file, offset }) =>
-    leftOut(
-      `Jetlab did not read the included file ${file}. Import a folder that has both files.`,
-      source.lineAt(offset),
-    ),
-  );
-  remarks.push(
+  const remarks = [
+    ...read.includes.map(({ file, offset }) => remark('conf-include', source.lineAt(offset), { file })),
     ...twice,
     ...misfits,
     ...open,
-    ...read.unquoted.map((offset) =>
-      assumed(
-        'Jetlab takes a name with $ and dots as it is written. Without quotes, the server reads it as a variable.',
-        source.lineAt(offset),
-      ),
-    ),
+    ...read.unquoted.map((offset) => remark('conf-unquoted', source.lineAt(offset))),
     ...read.repeated.map(({ key, offset }) =>
-      read.used.has(key)
-        ? assumed(`${key} is set more than once. Each use gets the value that stands before it.`, source.lineAt(offset))
-        : repeatedKey(key, source.lineAt(offset)),
+      remark(read.used.has(key) ? 'conf-reassigned' : 'repeated-key', source.lineAt(offset), { key }),
     ),
-  );
+  ];
   const owners = [source.only === null && root['authorization'], ...taken.map(([, account]) => account)];
   remarks.push(...owners.flatMap((owner) => unusedPermissions(fields(owner), lineOf)));
   remarks.push(...owners.flatMap((owner) => lostNKeys(fields(owner), lineOf)));
@@ -116,22 +81,22 @@ export const importServerConf: ImportFormat = (source) => {
     let name = WITHOUT_ACCOUNT;
     while (Object.hasOwn(fields(root['accounts']), name)) name += '_';
     parts[0].account = name;
-    remarks.push(changed(`Users and mappings outside of the accounts are in the account ${name} of the design.`));
+    remarks.push(remark('conf-global-account', null, { name }));
   }
   const names = new Set(parts.map((part) => part.account));
   const sharing = parts.filter((part) => part.shared.length > 0).map((part) => part.account);
-  if (!areApart && sharing.length > 0)
-    remarks.push(leftOut(`Jetlab took only the subjects in the exports and imports of ${sharing.join(', ')}.`));
+  if (!areApart && sharing.length > 0) remarks.push(remark('conf-sharing', null, { sharing }));
   if (areApart) remarks.push(...parts.flatMap((part) => lostImports(part, names)));
   const { roles, lines } = rolesOf(parts, source);
   if (areApart) {
-    const usages = usagesOf(parts);
-    for (const [subject, { accounts, isShared }] of usages) {
-      const why = accounts.length > 1 && !isShared ? 'These accounts do not share it.' : '';
+    const same: string[] = [];
+    for (const [subject, { accounts, isShared }] of usagesOf(parts)) {
+      const why = accounts.length > 1 && !isShared ? [reason('conf-not-shared')] : [];
       const [part, line] = [accounts.join(', '), source.lineWith(subject)];
-      lines.push({ part, line, found: subject, is: 'subject', became: subject, why, whyIs: 'changed' });
+      lines.push({ part, line, found: subject, is: 'subject', became: subject, why });
+      if (why.length > 0) same.push(subject);
     }
-    remarks.push(...sameNames(usages).map((note) => changed(note)));
+    if (same.length > 0) remarks.push(remark('conf-same-subjects', null, { subjects: formatFew(same, 3) }));
   }
   const [only] = taken.length === 1 ? taken : [];
   const design = designOf(
@@ -146,47 +111,29 @@ export const importServerConf: ImportFormat = (source) => {
     everyPart.flatMap((part) => [...part.usual, ...part.shared]),
   );
   if (all.length + design.roles.length + design.subjects.length === 0) return null;
-  for (const [account] of Object.entries(fields(root['accounts'])).filter(([name]) => name === system))
-    lines.push({
-      part: '',
-      line: lineOf(root['accounts'], account),
-      found: account,
-      is: 'left out',
-      became: '',
-      why: SYSTEM,
-    });
+  if (Object.hasOwn(fields(root['accounts']), system)) {
+    const line = lineOf(root['accounts'], system);
+    lines.push({ part: '', line, found: system, is: 'left out', became: '', why: [reason('conf-system')] });
+  }
   const beside = source.documents.flatMap((document) =>
     hasInside(document, root) ? besideOptions(document, root, lineOf) : [],
   );
   remarks.push(...otherDocuments(source, root));
   const entry = entryOfConfigMap(source);
-  if (entry !== null)
-    remarks.push(leftOut(`Jetlab left out all of the file but the entry ${entry.key}.`, source.lineAt(entry.offset)));
+  if (entry !== null) remarks.push(remark('conf-entry', source.lineAt(entry.offset), { key: entry.key }));
   const variables = [...read.used].flatMap((name) =>
     ['', 'authorization/', 'accounts/*/'].map((map) => `${map}${name}/**`),
   );
   const unchosen = all.filter((one) => !taken.includes(one)).map(([account]) => `accounts/${account}/**`);
   remarks.push(...unusedFields([root], [...USED, ...variables, ...unchosen], lineOf, new Map(beside)));
-  if (!areApart && only !== undefined)
-    remarks.push(...lostAccountName(only[0], design, lineOf(root['accounts'], only[0])));
+  // A design with one account lists none. On a server, an account under another name does not have its streams.
+  if (!areApart && only !== undefined && accountName(design) !== only[0])
+    remarks.push(remark('conf-account-name', lineOf(root['accounts'], only[0]), { account: only[0] }));
   const choices = all.length > 1 ? all.map(([account]) => account) : [];
   const named = !areApart && only?.[0] === design.name ? { account: design.name } : {};
-  return {
-    kind: 'nats-server configuration',
-    design,
-    remarks,
-    lines,
-    parts: choices,
-    hasPart: taken.length > 0,
-    ...named,
-  };
+  const hasPart = taken.length > 0;
+  return { kind: 'nats-server configuration', design, remarks, lines, parts: choices, hasPart, ...named };
 };
-
-/** A design with one account lists none. On a server, an account under another name does not have its streams. */
-function lostAccountName(account: string, design: Design, line: number | null): Remark[] {
-  const said = `The design does not list its only account, ${account}, and an export names it otherwise. To keep the name, add it under accounts.`;
-  return accountName(design) === account ? [] : [leftOut(said, line)];
-}
 
 /** Converts each user to a role with a unique name, and lists what became of each user and mapping. */
 function rolesOf(parts: readonly Part[], source: ImportSource): { roles: PlannedRole[]; lines: ReadLine[] } {
@@ -200,26 +147,15 @@ function rolesOf(parts: readonly Part[], source: ImportSource): { roles: Planned
       let name = first;
       for (let n = 2; roles.has(name); n += 1) name = `${first}-${n}`;
       roles.set(name, { ...user, name, ...(areApart ? { account } : {}) });
-      const why = name === user.name ? '' : 'An earlier user has the same name.';
-      lines.push({
-        part,
-        line: userLines[at] ?? source.lineWith(user.name),
-        found: user.name,
-        is: 'role',
-        became: name,
-        why,
-        whyIs: 'changed',
-      });
+      const why = name === user.name ? [] : [reason('conf-same-user')];
+      const line = userLines[at] ?? source.lineWith(user.name);
+      lines.push({ part, line, found: user.name, is: 'role', became: name, why });
     }
-    for (const [at, { subject, to }] of mappings.entries())
-      lines.push({
-        part,
-        line: mappingLines[at] ?? source.lineWith(subject),
-        found: subject,
-        is: 'mapping',
-        became: subject,
-        why: to.length > 0 && to.every((target) => target.subject) ? '' : 'Jetlab finds no subject of a destination.',
-      });
+    for (const [at, { subject, to }] of mappings.entries()) {
+      const why = to.length > 0 && to.every((target) => target.subject) ? [] : [reason('conf-no-destination')];
+      const line = mappingLines[at] ?? source.lineWith(subject);
+      lines.push({ part, line, found: subject, is: 'mapping', became: subject, why });
+    }
   }
   return { roles: [...roles.values()], lines };
 }
@@ -231,7 +167,7 @@ function otherDocuments(source: ImportSource, options: Fields): Remark[] {
   return others.flatMap((other) =>
     Object.keys(other)
       .slice(0, 1)
-      .map((key) => leftOut('Jetlab took nothing from the document that begins here.', source.lineOf(other, key))),
+      .map((key) => remark('conf-other-document', source.lineOf(other, key))),
   );
 }
 
@@ -251,29 +187,13 @@ function usagesOf(parts: readonly Part[]): SubjectUsages {
   return usages;
 }
 
-/** Remarks about subjects that several accounts use independently. */
-function sameNames(usages: SubjectUsages): string[] {
-  const same = [...usages].flatMap(([subject, usage]) =>
-    usage.accounts.length > 1 && !usage.isShared ? [subject] : [],
-  );
-  if (same.length === 0) return [];
-  const more = same.length > MAX_NAMED ? ` and ${same.length - MAX_NAMED} more` : '';
-  return [
-    `Several accounts use the same subjects, each for itself: ${same.slice(0, MAX_NAMED).join(', ')}${more}. The design has each of them once. If they mean different things, take one account alone.`,
-  ];
-}
-
 /**
  * Returns the account for the design. Leaves out its imports from accounts that are not in `names`, such as the system
  * account.
  */
 function plannedAccount({ account, exports, imports }: Part, names: ReadonlySet<string>): PlannedAccount {
   const known = imports.filter(({ stream, service }) => names.has((stream ?? service)?.account ?? ''));
-  return {
-    name: account,
-    ...(exports.length > 0 ? { exports } : {}),
-    ...(known.length > 0 ? { imports: known } : {}),
-  };
+  return { name: account, ...(exports.length > 0 && { exports }), ...(known.length > 0 && { imports: known }) };
 }
 
 /** Remarks about the imports that `plannedAccount` leaves out. */
@@ -281,11 +201,7 @@ function lostImports({ account, imports, importLines }: Part, names: ReadonlySet
   return imports.flatMap(({ stream, service }, at) => {
     const from = stream ?? service;
     if (from === undefined || names.has(from.account)) return [];
-    return leftOut(
-      from.account === ''
-        ? `An import of ${account} names no account.`
-        : `${account} imports ${from.subject} from ${from.account}, which is not in the design.`,
-      importLines[at] ?? null,
-    );
+    const code = from.account === '' ? 'conf-import-no-account' : 'conf-lost-import';
+    return remark(code, importLines[at], { ...from, owner: account });
   });
 }

@@ -50,7 +50,7 @@ test('/jsz of some nodes of a cluster says that streams can be missing', () => {
   const page = (id: string) => ({ server_id: id, meta_cluster: { cluster_size: 2 }, account_details: [account('A')] });
   const answers = ['n1', 'n2'].map((id) => ({ server: { id }, data: page(id) }));
 
-  expect(gapsOf(JSON.stringify(page('n1')))).toContain('without a replica on that node are missing');
+  expect(gapsOf(JSON.stringify(page('n1')))).toContain('without a replica there are missing');
   expect(gapsOf(JSON.stringify(answers))).not.toContain('without a replica');
   expect(gapsOf(JSZ)).not.toContain('without a replica');
 });
@@ -68,7 +68,9 @@ test('the name of the only account is named as left out where the design has ano
 
   const { imported } = await importFiles(files, 'nats', null, TextDecoder);
 
-  expect(imported?.remarks.map(({ text }) => text).join(' ')).toContain('the name of the account APP');
+  expect(imported?.remarks).toContainEqual(
+    expect.objectContaining({ code: 'account-name', about: { account: 'APP' } }),
+  );
   expect(gapsOf(`# Plan\n\n| subject |\n|---|\n| x.y |\n\n\`\`\`conf\n${conf}\n\`\`\`\n`)).toContain(
     'the name of the account APP',
   );

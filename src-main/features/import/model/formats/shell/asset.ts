@@ -1,4 +1,5 @@
 import type { Fields } from '../../imported-design.ts';
+import type { Reason } from '../../remarks/remark.ts';
 
 /** The stream or consumer of one command. */
 export interface Asset {
@@ -6,13 +7,11 @@ export interface Asset {
   /** For a consumer, the name of its stream. */
   stream?: string;
   config: Fields;
-  problems: string[];
+  problems: Reason[];
   /** The fields for which the `nats` command supplies a default, because the command line does not set them. */
   defaults?: string[];
-  /** A sentence about the options whose 0 sets no value. */
-  zeros?: string | null;
-  /** The durations of a `--config` file that are taken as nanoseconds, and may be meant otherwise. */
-  doubtfulDurations?: string[];
+  /** What is assumed or changed for it. */
+  remarks?: Reason[];
   /** Why the command creates nothing. */
-  refusal?: string;
+  refusal?: Reason;
 }

@@ -1,4 +1,4 @@
-import { assumed, type Remark } from '../../remarks/remark.ts';
+import { remark, type Remark } from '../../remarks/remark.ts';
 import type { NatsCommand } from './nats-command.ts';
 
 /**
@@ -26,11 +26,8 @@ export function commaFilters({ is, options }: NatsCommand, line: number): Remark
   if (is !== 'consumer' && is !== 'stream') return [];
   return options.flatMap((word, at) => {
     const [, option = '', value = options[at + 1] ?? ''] = /^(--\w+)(?:=([^]*))?$/.exec(word) ?? [];
-    const [one, each] = LISTS.get(option) ?? [];
+    const [one, each = ''] = LISTS.get(option) ?? [];
     if (one === undefined || !value.includes(',') || value.startsWith('{') || !isLiteral(option)) return [];
-    return assumed(
-      `Jetlab takes ${option} ${value} as a list. The nats command makes one literal ${one} of it, with the comma. Repeat ${option} for each ${each}.`,
-      line,
-    );
+    return remark('comma-list', line, { option, value, one, each });
   });
 }

@@ -56,7 +56,7 @@ test('names each command that changes or deletes a configuration, with its line'
     { line: 2, text: expect.stringContaining('does not follow nats stream edit') as string },
     { line: 3, text: expect.stringContaining('does not follow nats stream edit') as string },
     { line: 4, text: expect.stringContaining('does not follow nats consumer rm') as string },
-    { text: 'Jetlab left out the other commands: nats kv del (line 5).' },
+    { line: 5, text: 'Jetlab left out the other commands: nats kv del.' },
   ]);
 });
 

@@ -47,5 +47,5 @@ test.each([
 
   const { imported } = await importFiles(files, 'x', null, TextDecoder);
 
-  expect(SWITCH.test(JSON.stringify(imported?.remarks))).toBe(differ);
+  expect(imported?.remarks.some(({ code }) => code === 'other-connection')).toBe(differ);
 });

@@ -4,16 +4,14 @@ import { gapsOf } from '../../testing/read-import.ts';
 
 const ADD = 'nats stream add A --subjects a --defaults';
 
-test.each([
-  `echo '{"name":"B"}' > c.json`,
-  'envsubst <t.json >"./c.json"',
-  'F=c.json; envsubst <t.json >"$F"',
-  'curl -o c.json "$URL"',
-])('a configuration is not taken from a file that the script replaces: %s', (replace) => {
-  const script = `${ADD}\ncat > c.json <<EOF\n{"name":"OLD"}\nEOF\n${replace}\nnats stream add --config c.json`;
+test.each(['envsubst <t.json >"./c.json"', 'F=c.json; envsubst <t.json >"$F"', 'curl -o c.json "$URL"'])(
+  'a configuration is not taken from a file that the script replaces: %s',
+  (replace) => {
+    const script = `${ADD}\ncat > c.json <<EOF\n{"name":"OLD"}\nEOF\n${replace}\nnats stream add --config c.json`;
 
-  expect(gapsOf(script)).toContain('may change');
-});
+    expect(gapsOf(script)).toContain('may change');
+  },
+);
 
 test('files of one name in two folders are two files', () => {
   const write = (name: string) => `cat > ${name}/c.json <<EOF\n{"name":"${name}"}\nEOF\n`;

@@ -1,5 +1,3 @@
-import { fileNameOf } from './script-command.ts';
-
 /** What a `nats` command creates. */
 export interface NatsCommand {
   is: 'stream' | 'consumer' | 'kv' | 'object';
@@ -46,15 +44,9 @@ export function natsChangeIn(words: readonly string[]): string | null {
   return command === undefined ? null : `nats ${command.is} ${command.verb}`;
 }
 
-/** The asset that a command such as `nats stream info A` asks about; `undefined` for any other command. */
-export function assetAskedBy(words: readonly string[]): string | undefined {
-  const command = candidatesIn(words).find(({ verb }) => /^(?:info|state|status)$/.test(verb));
-  return command && assetNamedBy(command);
-}
-
-/** The kind of asset and the first arguments of a command, which usually are its names: `consumer A c`. */
-export function assetNamedBy({ is, options }: NatsCommand): string {
-  return [is, ...options.filter((word) => !word.startsWith('-')).slice(0, is === 'consumer' ? 2 : 1)].join(' ');
+/** Whether a command asks about one stream, consumer or bucket, as `nats stream info A` does. */
+export function asksAboutAsset(words: readonly string[]): boolean {
+  return candidatesIn(words).some(({ verb }) => /^(?:info|state|status)$/.test(verb));
 }
 
 /** Matches the name of a read-only `nats` command. */
@@ -71,23 +63,10 @@ export function onlyLooks(words: readonly string[]): boolean {
   return ONLY_LOOKS.test(commandName(words)) || (inner !== 'nats' && ONLY_LOOKS.test(inner));
 }
 
-/**
- * Returns the name of a command, such as `nats pub`. Empty for control statements, and for harmless commands such as
- * `echo` and `sleep`.
- */
-export function commandName(words: readonly string[]): string {
-  const [first = '', ...rest] = words;
-  // Ignore a `trap` that only runs `rm` on a variable: it just removes temporary files.
-  if (first === 'trap' && /^rm(?: -\w+)* "?\$\{?\w+\}?"?$/.test(rest[0] ?? '')) return '';
-  if (first === 'command' && /^-[vV]$/.test(rest[0] ?? '')) return '';
-  if (
-    !/^[\w./][\w./-]*$/.test(first) ||
-    /^(?:fi|done|case|esac|return|exit|set|shift|true|:|EOF|then|else|echo|printf|sleep|wait|cd|mkdir|grep|test|date|which|type|hash|false|head|tail)$/.test(
-      first,
-    )
-  )
-    return '';
-  if (fileNameOf(first) !== 'nats') return fileNameOf(first);
+/** Returns the name of a command, such as `nats pub`. */
+export function commandName([first = '', ...rest]: readonly string[]): string {
+  const name = first.replace(/.*[/]/, '');
+  if (name !== 'nats') return name;
   const own = withoutGlobalOptions(rest);
   const [verb, next] = own.filter((word) => /^[a-z][\w-]*$/.test(word));
   if (!/^(?:pub|publish|req|request|sub|subscribe|reply)$/.test(verb ?? ''))
@@ -97,12 +76,11 @@ export function commandName(words: readonly string[]): string {
   return `nats ${verb} ${subject.startsWith('-') ? '' : subject}`.trim();
 }
 
-/** The servers and the login of a `nats` command. Each is `undefined` if the command's options do not set it. */
+/** The servers and the login of a `nats` command, as far as the script names them. */
 export interface Connection {
-  servers: string | undefined;
-  login: string | undefined;
-  /** Where the command runs: the namespace or context of `kubectl`, the container of `exec`, or the host of `ssh`. */
-  place: string;
+  /** With the place where the command runs, such as the container of `exec` or the host of `ssh`. */
+  servers: string;
+  login: string;
 }
 
 /** The endings of the `NATS_` variables that choose the login, as alternatives for a pattern. */
@@ -114,40 +92,12 @@ const LOGIN = new RegExp(
 );
 
 /** Reads the options of a `nats` command that choose its servers and its account. */
-export function connectionOf({ before }: NatsCommand, words: readonly string[]): Connection {
-  const own = words.slice(before.length).join(' ');
-  return {
-    servers: (
-      own.match(/(?<=(?:^| )(?:--context|--server|-s)[ =])\S+/g) ??
-      before.join(' ').match(/(?<=NATS_(?:URL|CONTEXT)=)\S+/g)
-    )?.join(),
-    place:
-      before
-        .join(' ')
-        .match(/(?<=(?: -n| --namespace| --context| --network|\bssh| exec(?: -\w+)*)[ =])[^\s-]\S*/g)
-        ?.join() ?? '',
-    login: words.join(' ').match(LOGIN)?.join(),
-  };
-}
-
-/**
- * Describes why a command may reach another cluster or account than the first command; `null` if both connect in the
- * same way.
- */
-export function doubtOfConnection(own: Connection, first: Connection): string | null {
-  if (own.place !== first.place)
-    return 'runs in another place than the first command. The design has both in one cluster.';
-  if (own.servers === first.servers)
-    return own.login === first.login
-      ? null
-      : 'logs in otherwise than the first command, perhaps to another account. The design has both in one account.';
-  const how =
-    own.servers === undefined
-      ? 'names no server or context, but an earlier command does'
-      : first.servers === undefined
-        ? 'names a server or context, but an earlier command does not'
-        : 'names another server or context than an earlier command';
-  return `${how}. The design has both in one cluster.`;
+export function connectionOf(before: readonly string[], own: readonly string[]): Connection {
+  const [around, options] = [before.join(' '), own.join(' ')];
+  const servers =
+    options.match(/(?<=(?:^| )(?:--context|--server|-s)[ =])\S+/g) ?? around.match(/(?<=NATS_(?:URL|CONTEXT)=)\S+/g);
+  const place = around.match(/(?<=(?: -n| --namespace| --context| --network|\bssh| exec(?: -\w+)*)[ =])[^\s-]\S*/g);
+  return { servers: [servers, place].flat().join(), login: `${around} ${options}`.match(LOGIN)?.join() ?? '' };
 }
 
 type Candidate = NatsCommand & { verb: string };

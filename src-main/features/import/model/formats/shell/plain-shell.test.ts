@@ -92,9 +92,12 @@ test.skipIf(process.platform !== 'linux')(
   },
 );
 
-test.each(['shopt -s expand_aliases', 'B=${A/1/2}', 'echo $(a $(b) | c)'])('%j is named as assumed', (line) => {
-  expect(gapsOf(`A=1\n${line}\nnats stream add S --subjects s`)).toMatch(/^Assumed, line 2: .*may misread/m);
-});
+test.each(['shopt -s expand_aliases', 'alias n=nats', 'coproc cat', 'select a in b; do :; done'])(
+  '%j is named by its line',
+  (line) => {
+    expect(gapsOf(`A=1\n${line}\nnats stream add S --subjects s`)).toMatch(/^Assumed, line 2: Jetlab does not follow/m);
+  },
+);
 
 test.each([
   'S=ORDERS\nS_DLQ=DEAD\nnats stream add "$S"_DLQ',

@@ -1,240 +1,304 @@
 import { fields, items, type Fields } from '../../imported-design.ts';
-import { assumed, leftOut, type Remark } from '../../remarks/remark.ts';
+import { remark, type Remark } from '../../remarks/remark.ts';
 import type { ImportSource } from '../../source/source.ts';
-import { topicCommandIn } from '../kafka/kafka-command.ts';
-import { connectionEnvironment, otherEnvironments } from './connection-variables.ts';
-import {
-  containerVariables,
-  hostVariables,
-  interpolate,
-  isComposeFile,
-  unescapedDollars,
-} from './container-variables.ts';
-import { linesOfFolded } from './folded-lines.ts';
-import { natsCommandIn } from './nats-command.ts';
-import { fileNameOf, type Command } from './script-command.ts';
-import { commandsIn } from './shell-commands.ts';
-import { doubtOfOperator, doubtOfShellArguments } from './shell-doubts.ts';
-import { variablesIn } from './shell-variables.ts';
-import { commandsOf, quotedCommandsOf } from './shell-words.ts';
+import { topicChangeIn } from '../kafka/kafka-command.ts';
+import { DEFINITION } from './definition.ts';
+import { byCompose, byKubernetes, withOpenVariables } from './filled-in.ts';
+import { natsChangeIn } from './nats-command.ts';
+import { addsSomething, fileNameOf, TOOLS } from './tools.ts';
+import { Script } from './walk/script.ts';
+import type { Command } from './walk/shell.ts';
+import { known, textOf, unknown, type Value } from './walk/value.ts';
+import { walkScripts, type Runnable, type Walked } from './walk/walk.ts';
 
-/** Matches a text that may have commands that Jetlab imports. */
-export const TOOLS = /\b(?:nats|kafka-topics(?:\.sh)?|rpk|topic\W{1,20}create|PartitionCount)\b/;
+/** The keys that say what a container runs, in the order in which they are joined. */
+export const ARGUMENT_KEYS = ['entrypoint', 'command', 'args'];
+/** Matches the keys whose text, or list of texts, is known to be run: those of containers, CI systems and script files. */
+export const SCRIPT_KEYS =
+  /(?:^|[._-]|(?<=[a-z]))(?:commands?|args|argv|entrypoint|run|(?:run)?cmds?|scripts?|shell|(?:ba)?sh|exec|inline)$/i;
+/** Matches the keys whose values are never run: titles, labels and variables. */
+export const NOT_RUN =
+  /^(?:image|name|desc|description|summary|title|displayName|labels|matchLabels|selector|annotations|env|environment|vars)$/;
+/** Matches the keys with which Compose, Ansible and CI systems run a step only sometimes. */
+const CONDITIONS = /^(?:if|when|unless|profiles|rules|only|except|condition|preconditions|skip)$/;
+/** Matches the keys below which the commands run only on an event, on demand, or where a job refers to them. */
+const ON_EVENT =
+  /^(?:\.[\w-]+|preStop|pre_stop|healthcheck|(?:liveness|readiness|startup)Probe|handlers|rescue|after_failure)$/;
+const IMPLIED_TOOLS = ['nats', 'rpk'];
 
-/** Whether a text names such a tool, other than as a host, or as a part of an address or a path. */
+/** What holds for a value of the file because of the maps around it. */
+interface Around {
+  key: string;
+  variables: ReadonlyMap<string, Value>;
+  isConditional: boolean;
+  doubts: readonly Omit<Remark, 'line'>[];
+}
+
+/** Walks the scripts in the texts of a YAML or JSON file, such as those of a service, a job or a ConfigMap. */
+export function walkYaml(source: ImportSource): Walked {
+  return new YamlScripts(source).walked;
+}
+
+class YamlScripts {
+  readonly walked: Walked = { commands: [], documents: [], remarks: [] };
+  readonly #source: ImportSource;
+  readonly #isCompose: boolean;
+  /** The JSON files that the file holds as texts. */
+  readonly #files = new Map<string, Value>();
+
+  constructor(source: ImportSource) {
+    this.#source = source;
+    const roots = source.documents.map(fields);
+    // The files of GitLab CI and Travis have a list under `services`.
+    this.#isCompose = roots.some(({ services }) => Object.keys(fields(services)).length > 0);
+    for (const [name, text] of roots.flatMap(({ data }) => Object.entries(fields(data))))
+      if (typeof text === 'string' && name.endsWith('.json')) this.#files.set(name, known(text));
+    for (const root of source.documents)
+      this.#visit(root, {
+        key: '',
+        variables: new Map(),
+        isConditional: false,
+        doubts: doubtsOfDocument(fields(root)),
+      });
+  }
+
+  #visit(holder: unknown, outer: Around): void {
+    if (holder === null || typeof holder !== 'object') return;
+    if (Array.isArray(holder)) return this.#visitList(holder, outer);
+    const map = fields(holder);
+    const around = {
+      ...outer,
+      variables: this.#variablesOf(map, outer),
+      isConditional: outer.isConditional || Object.entries(map).some(mayPrevent),
+    };
+    const isContainer = this.#runContainer(map, around);
+    for (const [key, value] of Object.entries(map)) {
+      const line = this.#source.lineOf(map, key) ?? 1;
+      // Compose runs an extension such as `x-init` only where a service refers to it.
+      if (
+        NOT_RUN.test(key) ||
+        (isContainer && ARGUMENT_KEYS.includes(key)) ||
+        (this.#isCompose && key.startsWith('x-'))
+      )
+        continue;
+      if (key === 'include' ? outer.key === '' : key === 'extends' && 'file' in fields(value))
+        this.walked.remarks.push(remark('unread-includes', line, { key }));
+      const inner = { ...around, key, isConditional: around.isConditional || ON_EVENT.test(key) };
+      if (typeof value === 'string') this.#runTexts([{ text: value, line }], inner);
+      else this.#visit(value, inner);
+    }
+  }
+
+  /** A list is the arguments of one command, or else its texts are the lines of a script. */
+  #visitList(list: readonly unknown[], around: Around): void {
+    const texts = this.#textsIn(list);
+    if (texts.length === list.length && addsSomething(texts.map(({ text }) => text)))
+      return this.#runArguments(
+        texts.map((one) => this.#argumentOf(one, around)),
+        around,
+      );
+    this.#runTexts(texts, around);
+    for (const item of list) this.#visit(item, around);
+  }
+
+  /** Runs the command that `entrypoint`, `command` and `args` make up. Returns `false` if they are no arguments. */
+  #runContainer(map: Fields, around: Around): boolean {
+    const parts = ARGUMENT_KEYS.filter((key) => map[key] != null).map((key) => {
+      const [value, line] = [map[key], this.#source.lineOf(map, key) ?? 1];
+      if (Array.isArray(value)) return this.#argumentsIn(value, around);
+      return typeof value === 'string' && (this.#isCompose || key === 'args')
+        ? splitWords(this.#filled(value, line, around), this.#firstLine(line))
+        : null;
+    });
+    const args = parts.flatMap((part) => part ?? []);
+    const texts = args.map(({ value }) => textOf(value));
+    // Some files have a list of commands under `command`.
+    if (args.length === 0 || parts.includes(null) || /\s/.test(texts[0] ?? '')) return false;
+    const matters = (words: readonly string[]): boolean => addsSomething(words) || changes(words);
+    const tool = matters(texts) ? undefined : IMPLIED_TOOLS.find((name) => matters([name, ...texts]));
+    if (tool !== undefined) args.unshift({ value: known(tool), line: args[0]?.line ?? 1 });
+    if (tool !== undefined || TOOLS.test(fileNameOf(texts[0] ?? '')) || texts.some(namesTool))
+      this.#runArguments(args, around);
+    return true;
+  }
+
+  #runArguments(args: readonly Argument[], around: Around): void {
+    const isScript = args.some(({ value }) => /\s/.test(textOf(value)) && TOOLS.test(textOf(value)));
+    const words = args.map(({ value }) => (isScript || this.#isCompose ? value : withOpenVariables(value)));
+    this.#add({ words, lines: args.map(({ line }) => line) }, around);
+  }
+
+  #runTexts(texts: readonly WrittenText[], around: Around): void {
+    const [first] = texts;
+    const isScript = around.key === '' || SCRIPT_KEYS.test(around.key) || first?.text.startsWith('#!') === true;
+    // Any other text can mention a tool without running it.
+    if (
+      first === undefined ||
+      !texts.some(({ text }) =>
+        isScript ? namesTool(text) : TOOLS.test(text) && (DEFINITION.test(text) || changes(text.split(/\s+/))),
+      )
+    )
+      return;
+    const firstLine = this.#firstLine(first.line);
+    const text = texts.reduce<Value>((before, one) => {
+      const gap = this.#firstLine(one.line) - firstLine - (textOf(before).split('\n').length - 1);
+      return [
+        ...before,
+        ...known('\n'.repeat(before.length === 0 ? 0 : Math.max(1, gap))),
+        ...this.#filled(one.text.trimEnd(), one.line, around),
+      ];
+    }, []);
+    const doubt = isScript
+      ? this.#isCompose && around.key === 'command'
+        ? remark('compose-no-shell', null, { key: around.key })
+        : null
+      : remark('text-as-script', null, { key: around.key });
+    this.#add({ text, firstLine }, { ...around, doubts: [...around.doubts, ...(doubt ? [doubt] : [])] });
+  }
+
+  #add(runnable: Runnable, { variables, isConditional, doubts }: Around): void {
+    const { commands, documents, remarks } = walkScripts([runnable], variables, this.#files);
+    const starts = 'words' in runnable ? runnable.lines : [runnable.firstLine];
+    const keepsLines = starts.some((line) => /[:-] +\|[-+\d]*\s*$/.test(this.#source.textOf(line - 1)));
+    for (const command of commands) {
+      const line = keepsLines ? command.line : this.#lineOf(command);
+      const all = [...command.doubts, ...doubts].map((doubt) => ({ ...doubt, line }));
+      this.walked.commands.push({
+        ...command,
+        line,
+        doubts: all,
+        isConditional: isConditional || command.isConditional,
+      });
+    }
+    this.walked.documents.push(...documents);
+    this.walked.remarks.push(...remarks);
+  }
+
+  /** YAML can fold the lines of a text into one. A command is then where most of its first words follow each other. */
+  #lineOf({ words, line }: Command): number {
+    const tokensOf = (text: string): string[] => text.match(/\w+/g) ?? [];
+    const below = Array.from({ length: MAX_FOLDED }, (_, step) => this.#source.textOf(line + step));
+    const indents = below.map((text) => text.search(/\S/));
+    const end = indents.findIndex((indent) => indent >= 0 && indent < (indents[0] ?? 0));
+    const written = below
+      .slice(0, end < 0 ? undefined : end)
+      .flatMap((text, step) => tokensOf(text).map((token) => ({ token, line: line + step })));
+    const own = tokensOf(words.map(textOf).join(' '));
+    const lengths = written.map((_, from) =>
+      [...own, ''].findIndex((token, at) => token !== written[from + at]?.token),
+    );
+    const longest = lengths.reduce((most, length) => Math.max(most, length), 1);
+    return written[lengths.indexOf(longest)]?.line ?? line;
+  }
+
+  #variablesOf(
+    { env, environment, env_file: files, envFrom }: Fields,
+    { variables }: Around,
+  ): ReadonlyMap<string, Value> {
+    const own = new Map(variables);
+    // A file of variables can hold the login.
+    if (files ?? envFrom) own.set('NATS_CREDS', unknown(JSON.stringify(files ?? envFrom)));
+    for (const list of [env, environment]) {
+      const line = this.#source.lineOfMap(list) ?? 1;
+      const entries = Array.isArray(list)
+        ? list.map((item) => this.#entryOf(item))
+        : Object.keys(fields(list)).map((name) => [name, this.#source.writtenOf(fields(list), name)] as const);
+      for (const [name, text, origin] of entries)
+        own.set(
+          name,
+          text === null
+            ? unknown(name.startsWith('NATS_') && origin ? origin : `$${name}`)
+            : withOpenVariables(this.#filled(text, line, { variables: own })),
+        );
+    }
+    return own;
+  }
+
+  #entryOf(item: unknown): readonly [name: string, text: string | null, origin?: string] {
+    const [, name = '', text = null] =
+      /^(\w+)(?:=(.*))?/s.exec(typeof item === 'string' ? item : String(fields(item)['name'])) ?? [];
+    return typeof item === 'string'
+      ? [name, text]
+      : [name, this.#source.writtenOf(fields(item), 'value'), JSON.stringify(fields(item)['valueFrom'])];
+  }
+
+  #textsIn(list: readonly unknown[]): WrittenText[] {
+    return list.flatMap((_, at) => {
+      const text = this.#source.writtenOf(list, at);
+      return text === null ? [] : { text, line: this.#source.lineOf(list, at) ?? 1 };
+    });
+  }
+
+  /** A list or a map in the place of an argument is open. */
+  #argumentsIn(list: readonly unknown[], around: Around): Argument[] {
+    return list.map((_, at) => {
+      const [text, line] = [this.#source.writtenOf(list, at), this.#source.lineOf(list, at) ?? 1];
+      return text === null
+        ? { value: unknown(this.#source.textOf(line).replaceAll(/^[ -]+|[\s,"]/g, '')), line }
+        : this.#argumentOf({ text, line }, around);
+    });
+  }
+
+  #argumentOf({ text, line }: WrittenText, around: Around): Argument {
+    return { value: this.#filled(text, line, around), line: this.#firstLine(line) };
+  }
+
+  #filled(text: string, line: number, { variables }: Pick<Around, 'variables'>): Value {
+    return this.#isCompose ? byCompose(text, this.#firstLine(line)) : byKubernetes(text, variables);
+  }
+
+  /** The text of a block begins below its `|` or `>`. */
+  #firstLine(line: number): number {
+    return line + Number(/[:-] +[|>][-+\d]*\s*$/.test(this.#source.textOf(line)));
+  }
+}
+
+const MAX_FOLDED = 100;
+
+interface WrittenText {
+  text: string;
+  line: number;
+}
+
+interface Argument {
+  value: Value;
+  line: number;
+}
+
+/** Whether a text names a tool, other than as a host, or as a part of an address or a path. */
 export function namesTool(text: string): boolean {
   return TOOLS.test(text.replaceAll(/\w{1,10}:\/\/[^\s",]*|\bnats[-./:_]\w+|-(?:host|server|url)\W{1,3}nats\b/g, ''));
 }
 
-const IMPLIED_TOOLS = ['nats', 'rpk'];
+const changes = (words: readonly string[]): boolean => (natsChangeIn(words) ?? topicChangeIn(words)) !== null;
 
-/** The keys that say what a container runs, in the order in which they are joined. */
-export const ARGUMENT_KEYS = ['entrypoint', 'command', 'args'];
-
-/**
- * Matches the keys whose text, or list of texts, is known to be run: those of containers, CI systems and script files.
- */
-export const SCRIPT_KEYS =
-  /(?:^|[._-]|(?<=[a-z]))(?:commands?|args|argv|entrypoint|run|(?:run)?cmds?|scripts?|shell|(?:ba)?sh|exec|inline)$/i;
-/** Matches an item of a list of commands that ends a block of earlier items, or the whole script. */
-const ENDS_BLOCK = /^\s*(?:fi|done|esac|exit)\b|\bexit 0/;
-
-/** Matches the keys whose text is for people, such as the title of a step. */
-const TITLES = /^(?:image|name|desc|description|summary|title|displayName)$/;
-/** Matches the keys whose values nothing runs, unless a command refers to them. */
-const DATA = /^(?:labels|annotations|env|environment|vars)$/;
-/** Matches the keys of Kubernetes labels, one of which is often `run`. */
-export const LABELS = /^(?:labels|matchLabels|selector)$/;
-/** Matches the keys with which Compose, Ansible and CI systems run a step only sometimes. */
-const CONDITIONS = /^(?:if|when|unless|profiles|rules|only|except|condition|preconditions|skip)$/;
-/** Matches the keys below which the commands run only on an event, or where a job refers to them. */
-const ON_EVENT =
-  /^(?:\.[\w-]+|preStop|pre_stop|healthcheck|(?:liveness|readiness|startup)Probe|handlers|rescue|after_failure)$/;
-
-/**
- * Finds the commands in the strings of a YAML or JSON file, such as those of a service, a job, or a ConfigMap with a
- * script. Adds to `remarks` what it had to assume.
- */
-export function scriptsIn(source: ImportSource, remarks: Remark[]): Command[] {
-  const lines = source.text.split('\n');
-  const commands: Command[] = [];
-  const environments = new Map<Command, string[]>();
-  const isCompose = isComposeFile(source);
-  const ofContainers = containerVariables(source);
-  // Remove the default from `${NAME:-default}` if a container sets the variable, because the default then does not
-  // apply. The import then reports the variable as unknown.
-  const asRun = (script: string): string =>
-    (isCompose ? interpolate(script) : script).replaceAll(/\$\{(\w+):?-[^{}]*\}/g, (whole, name: string) =>
-      ofContainers.has(name) ? `\${${name}}` : whole,
-    );
-  const addWithoutShell = (command: Command): void => {
-    if (isCompose) remarks.push(...unescapedDollars(command.words.join(' '), command.line, source));
-    commands.push(isCompose ? { ...command, words: command.words.map(interpolate) } : command);
-  };
-  const walk = (value: unknown, isUnderCondition: boolean, outerKey = ''): void => {
-    if (value === null || typeof value !== 'object') return;
-    const start = commands.length;
-    const words = wordsIn(value, source);
-    const hasBlocks = words.some((item) => !TOOLS.test(item) && ENDS_BLOCK.test(item));
-    const isConditional =
-      hasBlocks || isUnderCondition || Object.entries(value).some(([key, inner]) => mayPrevent(key, inner));
-    const isCommand = addsSomething(words);
-    const split = splitCommandIn(fields(value), source);
-    remarks.push(...doubtsOfContainer(fields(value), source));
-    if (split !== null)
-      addWithoutShell({ words: split.words, line: source.lineOf(value, split.key) ?? 1, isConditional });
-    if (isCommand) addWithoutShell({ words, line: source.lineOf(value, 0) ?? 1, isConditional });
-    else
-      for (const [key, inner] of Object.entries(value)) {
-        // Compose runs an extension such as `x-init` only where a service refers to it.
-        if (isCompose && key.startsWith('x-')) continue;
-        if (split !== null && ARGUMENT_KEYS.includes(key)) continue;
-        if (key === 'include' ? outerKey === '' : key === 'extends' && 'file' in fields(inner))
-          remarks.push(leftOut(`Jetlab did not read the files of ${key}.`, source.lineOf(value, key)));
-        if (ARGUMENT_KEYS.includes(key)) {
-          const line = source.lineOf(value, key) ?? 1;
-          const own = commandIn(inner, source);
-          if (isCompose && typeof inner === 'string' && TOOLS.test(inner) && commandsOf(inner).length > 1)
-            remarks.push(
-              assumed(`Jetlab takes ${key} as a script. Compose does not give it to a shell by itself.`, line),
-            );
-          // The image's entrypoint, or another field, supplies the name of the tool.
-          const tool = IMPLIED_TOOLS.find((name) => !addsSomething(own) && addsSomething([name, ...own]));
-          if (tool !== undefined) {
-            const doubts = typeof inner === 'string' ? [doubtOfOperator(quotedCommandsOf(inner)[0] ?? [])] : [];
-            addWithoutShell({ words: [tool, ...own], line, isConditional, doubts });
-            continue;
-          }
-          const script = own.find((word) => /^\S+\.sh$/.test(word) && !TOOLS.test(fileNameOf(word)));
-          if (script !== undefined && !source.text.includes(`${fileNameOf(script)}: |`))
-            remarks.push(leftOut(`Jetlab did not read ${script}. Import that file too.`, line));
-        }
-        if (typeof inner !== 'string')
-          walk(inner, isConditional || DATA.test(key) || ON_EVENT.test(key), Array.isArray(value) ? outerKey : key);
-        else if (!TITLES.test(key) && TOOLS.test(inner)) {
-          const at = source.lineOf(value, Array.isArray(value) ? Number(key) : key) ?? 1;
-          const isBlock = /[|>][-+\d]*\s*$/.test(lines[at - 1] ?? '');
-          if (isCompose) remarks.push(...unescapedDollars(inner, at, source));
-          const before = at - (isBlock ? 0 : 1);
-          const own = Array.isArray(value) ? outerKey : key;
-          const isScript = own === '' || (SCRIPT_KEYS.test(own) && !LABELS.test(outerKey)) || inner.startsWith('#!');
-          const doubt = isScript ? undefined : `Jetlab takes the text of ${own} as run.`;
-          const isForShell =
-            key === 'command' && /-\w*c$/.test(commandIn(fields(value)['entrypoint'], source).join(' '));
-          const script = isCompose && isForShell ? withoutOuterQuotes(inner) : inner;
-          const found = commandsIn(asRun(script));
-          // A label or an annotation can mention a tool without running it.
-          if (!isScript && !found.some(runsTool)) continue;
-          // A single word in a list of arguments is no command of its own.
-          const isArgument = inner.startsWith('-') || (Number(key) > 0 && ARGUMENT_KEYS.includes(own));
-          if (isArgument && !/\S\s+\S/.test(inner)) continue;
-          // Compose fills in a variable with a single `$` whatever quotes are around it.
-          const filled = isCompose ? hostVariables(inner) : [];
-          const isFolded = !/\|[-+\d]*\s*$/.test(lines[at - 1] ?? '');
-          const unfolded = isFolded ? linesOfFolded(found, script, lines, before + 1) : new Map<Command, number>();
-          for (const one of found) {
-            const { line, outerLine = line, ownLine, ...command } = one;
-            commands.push({
-              ...command,
-              literals: (command.literals ?? []).filter(
-                (word) => !variablesIn(word).some((name) => filled.includes(name)),
-              ),
-              doubts: [...(command.doubts ?? []), doubt],
-              line: unfolded.get(one) ?? before + line,
-              outerLine: before + outerLine,
-              ownLine: ownLine && before + ownLine,
-              isConditional: isConditional || command.isConditional === true,
-            });
-          }
-        }
-      }
-    const environment = commands.length > start ? connectionEnvironment(fields(value)) : [];
-    for (const command of commands.slice(start))
-      environments.set(command, [...(environments.get(command) ?? []), ...environment]);
-  };
-  for (const document of source.documents) {
-    const from = commands.length;
-    walk(document, false);
-    const doubt = doubtOfDocument(fields(document));
-    for (const command of commands.slice(from)) command.doubts = [...(command.doubts ?? []), doubt];
-  }
-  const adding = commands.filter(({ words }) => natsCommandIn(words) !== null);
-  remarks.push(
-    ...otherEnvironments(adding.map((one) => ({ line: one.line, environment: environments.get(one) ?? [] }))),
-  );
-  return commands;
-}
-
-/** Compose splits a command into words, so a script for the entrypoint `sh -c` is often in quotes as a whole. */
-function withoutOuterQuotes(command: string): string {
-  const [, before, double, single] = /^(\s*)(?:"((?:[^"\\]|\\[^])*)"|'([^']*)')\s*$/.exec(command) ?? [];
-  return before === undefined ? command : before + (double?.replaceAll(/\\(["$\\])/g, '$1') ?? single);
-}
-
-/** Whether a command calls a tool with arguments, directly or through a program such as `docker exec`. */
-function runsTool({ words }: Command): boolean {
-  const at = words.findIndex((word) => TOOLS.test(word));
-  const isCalled = at === 0 || /^(?:docker|podman|kubectl|oc|sudo|ssh|env|timeout)/.test(words[0] ?? '');
-  return addsSomething(words) || (isCalled && at >= 0 && words.length > 1);
-}
-
-/** Whether a command adds a stream, a consumer, a bucket or a topic. */
-export function addsSomething(words: readonly string[]): boolean {
-  return (natsCommandIn(words) ?? topicCommandIn(words)) !== null;
+/** Splits a text into words as Compose does, without expanding anything; `null` if it has several commands. */
+function splitWords(text: Value, firstLine: number): Argument[] | null {
+  const script = new Script(text, firstLine);
+  const [first, second] = script.tree.commands;
+  if (first?.command.type !== 'Command' || second !== undefined || script.remarks.length > 0) return null;
+  const { name, args, prefix } = first.command;
+  if (name === undefined || prefix.length > 0) return null;
+  return [name, ...args].map((word) => ({
+    value: script.restore(word.type === 'Word' ? word.value : word.text),
+    line: script.lineAt(word.pos),
+  }));
 }
 
 /** Whether a field can keep the service, job or step that has it from running. */
-function mayPrevent(key: string, value: unknown): boolean {
-  if (key === 'deploy') return Object.entries(fields(value)).some(([inner, one]) => mayPrevent(inner, one));
+function mayPrevent([key, value]: [string, unknown]): boolean {
+  if (key === 'deploy') return Object.entries(fields(value)).some(mayPrevent);
   if (/^(?:replicas|scale|parallelism|completions)$/.test(key)) return value !== null && !(Number(value) > 0);
   if (/^(?:suspend|disabled?)$/.test(key)) return value !== false;
   if (key === 'tags') return [value].flat().includes('never');
   return key === 'enabled' ? value !== true : CONDITIONS.test(key);
 }
 
-/** Says why the commands of a whole document run only on demand; `undefined` if nothing says so. */
-function doubtOfDocument({ version, tasks, scripts, metadata }: Fields): string | undefined {
+/** Says so if the commands of a whole document run only on demand. */
+function doubtsOfDocument({ version, tasks, scripts, metadata }: Fields): Remark[] {
   const hook = fields(fields(metadata)['annotations'])['helm.sh/hook'];
-  if (typeof hook === 'string' && !hook.includes('install'))
-    return `Helm runs the command only for ${hook}. Jetlab takes it as run.`;
-  const hasTasks = Object.keys(fields(tasks ?? scripts)).length > 0 || (Array.isArray(tasks) && version !== undefined);
-  return hasTasks ? 'The command belongs to a task. Jetlab takes every task as run.' : undefined;
-}
-
-/**
- * Returns a container's command if the command is split across `entrypoint`, `command` and `args`; otherwise
- * `null`.
- */
-function splitCommandIn(container: Fields, source: ImportSource): { words: string[]; key: string } | null {
-  const keys = ARGUMENT_KEYS.filter((key) => key in container);
-  const [first = [], ...later] = keys.map((key) => commandIn(container[key], source));
-  const words = [...first, ...later.flat()];
-  const isWholeLater = later.some((part) => natsCommandIn(['nats', ...part]) !== null || topicCommandIn(part) !== null);
-  return words.length > first.length && !isWholeLater && addsSomething(words) ? { words, key: keys[0] ?? '' } : null;
-}
-
-/** Reports a container whose `entrypoint`, `command` and `args` together may not run its commands. */
-function doubtsOfContainer(container: Fields, source: ImportSource): Remark[] {
-  const keys = ARGUMENT_KEYS.filter((key) => key in container);
-  const words = keys.flatMap((key) => commandIn(container[key], source));
-  if (!namesTool(words.join(' '))) return [];
-  const doubt = doubtOfShellArguments(words) ?? (keys.length > 1 ? doubtOfProgram(words) : undefined);
-  return doubt === undefined ? [] : [assumed(doubt, source.lineOf(container, keys.at(-1) ?? ''))];
-}
-
-/** Says that a container gives a command as arguments to a program that is not known to run it. */
-function doubtOfProgram([program = '']: readonly string[]): string | undefined {
-  if (TOOLS.test(program) || /^(?:(?:ba|da|a|z)?sh|env|tini|dumb-init|)$/.test(fileNameOf(program))) return undefined;
-  return `The container gives this to ${program} as arguments. Jetlab takes it as run.`;
-}
-
-/** The words of the first command in a text, or the words in a list. */
-function commandIn(value: unknown, source: ImportSource): string[] {
-  return typeof value === 'string' ? (commandsOf(value)[0] ?? []) : wordsIn(value, source);
-}
-
-/** The items of a list as the file spells them; empty if it is no list, or has lists or maps. */
-function wordsIn(list: unknown, source: ImportSource): string[] {
-  const words = items(list).map((_, at) => source.writtenOf(items(list), at));
-  return words.every((word) => word !== null) ? words : [];
+  if (typeof hook === 'string' && !hook.includes('install')) return [remark('helm-hook', null, { hook })];
+  const hasTasks =
+    Object.keys(fields(tasks ?? scripts)).length > 0 || (items(tasks).length > 0 && version !== undefined);
+  return hasTasks ? [remark('tasks', null)] : [];
 }

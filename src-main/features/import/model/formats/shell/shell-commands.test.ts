@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import { commandsIn } from './shell-commands.ts';
+import { commandsIn } from '../../testing/commands-in.ts';
 
 /** Lines to insert between `A=1` and `nats $A`. Each may change the variable, or keep the command from running. */
 const BETWEEN = [
@@ -97,12 +97,9 @@ test.skipIf(process.platform !== 'linux').each(BETWEEN)('claims no command that 
   const { stdout } = spawnSync('bash', ['--norc', '-c', script], { cwd: folder.path, env, encoding: 'utf8' });
   const run = stdout.split('\n');
 
-  // Check only the commands that `commandsIn` is sure about. The others are conditional or have an unresolved variable,
-  // and the import warns the user about them.
   const certain = commandsIn(script)
-    .filter(({ words, isConditional }) => words.includes('nats') && !isConditional)
-    .map(({ words }) => words.slice(words.indexOf('nats')).join(' '))
-    .filter((command) => !command.includes('$'));
+    .filter(({ words, isCertain }) => words.includes('nats') && isCertain)
+    .map(({ words }) => words.slice(words.indexOf('nats')).join(' '));
 
   expect(certain.filter((command) => !run.includes(command))).toEqual([]);
 });
@@ -117,7 +114,7 @@ test.each([
   'cat > config.json <<END\n{}\nEND',
   'exec >log 2>&1',
 ])('keeps the variable and the command certain after %j', (line) => {
-  expect(commandsIn(`A=1\n${line}\nnats "$A"\n`).at(-1)).toMatchObject({ words: ['nats', '1'], isConditional: false });
+  expect(commandsIn(`A=1\n${line}\nnats "$A"\n`).at(-1)).toMatchObject({ words: ['nats', '1'], isCertain: true });
 });
 
 test.each([
@@ -126,7 +123,7 @@ test.each([
   'nats stream info A || nats last',
   'yes | nats last || true',
 ])('takes the last nats command of %j as certain', (line) => {
-  expect(commandsIn(line).find(({ words }) => words.includes('last'))).toMatchObject({ isConditional: false });
+  expect(commandsIn(line).find(({ words }) => words.includes('last'))).toMatchObject({ isCertain: true });
 });
 
 test('a comment does not end a continued instruction of a Dockerfile', () => {

@@ -5,8 +5,8 @@ const [A, B] = ['nats stream add A --subjects a', 'nats stream add B --subjects 
 const service = (fields: string): string => `services:\n  init: {${fields}}\n`;
 
 test.each([
-  ['may not run', `nats stream info A || ${B} --source A`, `nats stream info B || ${B}`],
-  ['another place', `docker exec -it a ${A}\ndocker exec b ${B}`, `docker exec -it a ${A}\ndocker exec a ${B}`],
+  ['may not run', `nats stream info A && ${B} --source A`, `nats stream info B || ${B}`],
+  ['other servers', `docker exec -it a ${A}\ndocker exec b ${B}`, `docker exec -it a ${A}\ndocker exec a ${B}`],
   [
     'other brokers',
     'rpk topic create a --brokers x\nrpk topic create b --brokers y',

@@ -66,32 +66,28 @@ test('follows a call that has a variable in front of it', () => {
 });
 
 test.each([
-  'out=$(mk B 2>&1)',
-  'x=`mk B`',
-  'all() { mk B; }\necho "$(all)"',
-  'mk "$@"',
-  'L=(B C)\nL[1]=D\nfor s in "${L[@]}"; do mk $s; done',
-  'L=(B C)\nfor s in $L; do mk $s; done',
-])('adds nothing that it cannot work out, and names the line: %s', (lines) => {
-  expect(read(MAKE + lines).design.streams).toMatchObject([{ name: 'A' }]);
-  expect(gapsOf(MAKE + lines)).toMatch(/Left out, line [4-6]: .*(?:subshell|cannot work out)/);
+  ['out=$(mk B 2>&1)', 'B'],
+  ['x=`mk B`', 'B'],
+  ['all() { mk B; }\necho "$(all)"', 'B'],
+  ['L=(B C)\nL[1]=D\nfor s in "${L[@]}"; do mk $s; done', 'B D'],
+  ['L=(B C)\nfor s in $L; do mk $s; done', 'B'],
+  ['old() { AGE=2h; }\nold | cat\nmk B', 'B'],
+])('%j adds %s, as in bash', (lines, names) => {
+  expect(read(MAKE + lines).design.streams).toMatchObject(
+    ['A', ...names.split(' ')].map((name) => ({ name, max_age: HOUR })),
+  );
 });
 
-test.each(['AGE=2h mk A\nmk B', 'old() { AGE=2h; }\nold | cat\nmk B'])(
-  'takes no value that may differ after %s',
-  (lines) => {
-    expect(read(MAKE + lines).design.streams[1]).not.toHaveProperty('max_age');
-  },
-);
+test('the arguments of the script are unknown', () => {
+  expect(gapsOf(`${MAKE}mk "$@"`)).toContain('cannot work out what $1 is');
+});
 
-test.each([
-  ['#!/bin/bash', 3600e9],
-  ['#!/bin/sh', undefined],
-])('a variable in front of a call holds for that call, with %s', (shell, after) => {
-  const script = `${shell}\n${MAKE}AGE=2h mk B\nmk C`;
-
-  expect(read(script).design.streams.map((stream) => stream.max_age)).toEqual([3600e9, 7200e9, after]);
-  expect(gapsOf(script)).not.toContain('$(');
+test('a variable in front of a call holds for that call', () => {
+  expect(read(`${MAKE}AGE=2h mk B\nmk C`).design.streams.map((stream) => stream.max_age)).toEqual([
+    HOUR,
+    2 * HOUR,
+    HOUR,
+  ]);
 });
 
 test.each(['<<JSON', "<< 'JSON'", '<<-"JSON"'])('a brace in the here-document %s does not end a function', (start) => {

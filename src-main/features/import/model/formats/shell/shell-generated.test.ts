@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { importDesign } from '../../index.ts';
 import { accountOf, hasGaps } from '../../remarks/account.ts';
+import { commandsIn } from '../../testing/commands-in.ts';
 import { gapsOf, read } from '../../testing/read-import.ts';
-import { commandsIn } from './shell-commands.ts';
 
 /** Stands for a command that adds a stream. Each occurrence gets a different stream name. */
 const ADD = '<add>';
@@ -109,20 +109,13 @@ test.skipIf(process.platform !== 'linux')('a command has the arguments that bash
     .trimEnd()
     .split('\n');
 
-  expect(
-    lines.map((line) =>
-      commandsIn(line)
-        .find(({ isComplex }) => !isComplex)
-        ?.words.join(' '),
-    ),
-  ).toEqual(runs);
+  expect(lines.map((line) => commandsIn(line).at(-1)?.words.join(' '))).toEqual(runs);
 });
 
-test.each(['/dev/stdin <<EOF\n{"name":"B"}\nEOF', `<(echo '{"name":"B"}')`])('--config %j adds no stream', (rest) => {
+test.each(['/dev/stdin <<EOF\n{"name":"B"}\nEOF', `<(echo '{"name":"B"}')`])('--config %j is read', (rest) => {
   const script = `nats stream add A --subjects a\nnats stream add --config ${rest}`;
 
-  expect(read(script).design.streams).toMatchObject([{ name: 'A' }]);
-  expect(gapsOf(script)).toMatch(/^Left out, line 2: .*standard input or the output of a command/);
+  expect(read(script).design.streams).toMatchObject([{ name: 'A' }, { name: 'B' }]);
 });
 
 test('a value that a condition may change on the same line is left out', () => {
@@ -133,7 +126,7 @@ test('a value that a condition may change on the same line is left out', () => {
 });
 
 test('a copy of an unknown value does not get a later one', () => {
-  expect(gapsOf('B=$A; A=a\nnats stream add S --subjects "s.$B"')).toContain('$B');
+  expect(gapsOf('B=$A; A=a\nnats stream add S --subjects "s.$B"')).toContain('$A');
 });
 
 test.each(['exit', 'exit 1', 'stop() { exit 2; }; stop'])('a command after %j is left out', (exit) => {

@@ -24,12 +24,20 @@ test('a stream whose command is assigned to a variable is taken, and not named a
 });
 
 test('a script with nothing but an uncalled function says so', () => {
-  expect(importDesign(`#!/bin/sh\nsetup() {\n  ${A}}\n`, 'file').fault).toContain('never calls setup (line 2)');
+  expect(importDesign(`#!/bin/sh\nsetup() {\n  ${A}}\n`, 'file').fault).toContain(
+    'line 2: The script never calls setup',
+  );
 });
 
 test.each([
   ['N=A\ndocker exec -i box sh <<EOF\nN=B\nnats stream add $N\nEOF', ['A']],
   ["N=A\ndocker exec -i box sh <<'EOF'\nN=B\nnats stream add $N\nEOF\nnats stream add $N", ['B', 'A']],
+  ['N=A\nfor i in 1; do\n  N=B\ndone | tee log\nnats stream add $N', ['A']],
+  ['N=A\n{\n  N=B\n} &\nnats stream add $N', ['A']],
+  ['f() { for s in P; do :; done; }\nfor s in A B; do f; nats stream add $s; done', ['P']],
+  ['add_b() { nats stream add B; }\nfor x in b; do "add_$x"; done', ['B']],
+  ['IFS=,\nALL=A,B\nfor s in $ALL; do nats stream add $s; done', ['A', 'B']],
+  ['f() { while [ $# -gt 0 ]; do nats stream add $1; shift; done; }\nf A B', ['A', 'B']],
   ['N=A\nX=$(\n  N=B\n)\nnats stream add $N', ['A']],
   [`add() { nats stream add B; }\nunset -f add\nadd\n${A}`, ['A']],
 ])('%j adds %j, as in bash', (text, names) => {
@@ -38,23 +46,17 @@ test.each([
 
 test.each([
   ["N=A\ndocker exec box sh -c 'nats stream add X$N'", "line 2: Jetlab takes the script's value for $N"],
-  ["N=A\nssh box <<'EOF'\nnats stream add X$N\nEOF", "line 3: Jetlab takes the script's value for $N"],
-  ['N=A\nfor i in 1; do\n  N=B\ndone | tee log\nnats stream add $N', 'cannot work out what $N is'],
-  ['N=A\n{\n  N=B\n} &\nnats stream add $N', 'cannot work out what $N is'],
-  [
-    'f() { for s in P; do :; done; }\nfor s in A B; do f; nats stream add $s; done',
-    'line 2: A command or a function before this',
-  ],
+  ["N=A\nssh box <<'EOF'\nnats stream add X$N\nEOF", "line 2: Jetlab takes the script's value for $N"],
   ['if test -f x; then\n  add() { nats stream add B; }\nfi\nadd', 'nats stream add B may not run'],
-  [`add() { nats stream add $1; }\nadd A\nls | xargs bash -c 'add $1' _`, 'line 3: Jetlab does not follow add'],
-  [`${A}nats --password secret pub -s box a.b ready`, 'commands: nats pub a.b (line 2).'],
-  [`${A}fill() {\n  nats kv put $1 a 1\n  nats kv put $1 b 2\n}\nfill K`, 'nats kv put (lines 3-4)'],
+  [
+    `add() { nats stream add $1; }\nadd A\nls | xargs bash -c 'add $1' _`,
+    'line 3: nats stream add $1. Jetlab cannot work out',
+  ],
+  [`${A}nats --password secret pub -s box a.b ready`, 'line 2: Jetlab left out the other commands: nats pub a.b.'],
+  [
+    `${A}fill() {\n  nats kv put $1 a 1\n  nats kv put $1 b 2\n}\nfill K`,
+    'line 6: Jetlab left out the other commands: nats kv put.',
+  ],
 ])('the account of %j has %j', (text, entry) => {
   expect(gapsOf(text)).toContain(entry);
-});
-
-test('a function that a loop calls is not named as uncalled', () => {
-  const gaps = gapsOf(`add_b() { nats stream add B; }\nfor x in b; do "add_$x"; done\n${A}`);
-  expect(gaps).toContain('line 1: Jetlab does not follow stream add B');
-  expect(gaps).not.toContain('never calls');
 });

@@ -57,7 +57,6 @@ test('topics and settings can stand anywhere in a command', () => {
 });
 
 test.each([
-  ['IFS=,\nALL=A,B\nfor s in $ALL; do nats stream add $s; done', 'what $s is'],
   ['nats stream add A --source "$FROM"', 'cannot work out $FROM'],
   ['nats stream add A --replicas ${1:-3}', 'Argument 1'],
   ['nats stream add A\nnats consumer add A --pull', 'Jetlab finds no name of the consumer'],
@@ -66,7 +65,7 @@ test.each([
   [`${written({ replicas: 3 })}nats stream add A --config c.json`, 'replicas in its file'],
   [
     `if a; then\n${written({ max_msgs: 1 })}else\n${written({})}fi\nnats stream add A --config c.json`,
-    'several places',
+    'a condition may change',
   ],
   ['nats kv add K $MORE', '$MORE'],
   ['nats kv add a.b', 'name of a bucket'],
@@ -91,11 +90,11 @@ test('in a Compose file, $$ is the $ of the shell', () => {
   ]);
 });
 
-test('a script that writes a configuration of the server is still a script', () => {
-  const script = 'cat > n.conf <<EOF\naccounts: {\n  APP: { jetstream: true }\n}\nEOF\nnats stream add A\n';
+test('a configuration of the server that a script writes is read too', () => {
+  const script = 'cat > n.conf <<EOF\naccounts: {\n  APP: { users: [{ user: shop }] }\n}\nEOF\nnats stream add A\n';
 
   expect(streamsOf(script)).toMatchObject([{ name: 'A' }]);
-  expect(gapsOf(script)).toContain('line 2: The file contains a configuration');
+  expect(read(script).lines).toContainEqual(expect.objectContaining({ is: 'role', became: 'shop', line: 3 }));
 });
 
 test.each([
@@ -118,10 +117,9 @@ test.each([
 });
 
 test.each([
-  ['X=1\ndeclare -n Y=X\nY=3\nnats stream add A --replicas $X', 'a reference'],
-  ['f() { while [ $# -gt 0 ]; do nats stream add $1; shift; done; }\nf A B', 'later turns'],
-  ['$r = 1\n$r, $x = 3, 4\nnats stream add A --replicas $r', 'changed in line 2'],
-  ['R = 3\nnats stream add A --replicas $R', 'a blank stands before'],
+  ['X=1\ndeclare -n Y=X\nY=3\nnats stream add A --replicas $X', 'declare -n'],
+  ['$r = 1\n$r, $x = 3, 4\nnats stream add A --replicas $r', 'commands of line 2'],
+  ['R = 3\nnats stream add A --replicas $R', 'other commands: R'],
   ['nats consumer add A c --filter > --max-deliver=3', 'redirection'],
 ])('what the reader does not follow is named: %s', (script, words) => {
   expect(

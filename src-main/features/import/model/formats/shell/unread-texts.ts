@@ -1,9 +1,9 @@
 import { fields, items, type Fields } from '../../imported-design.ts';
-import type { Remark } from '../../remarks/remark.ts';
-import { listRemark, type FieldPlace } from '../../remarks/unused-fields.ts';
+import { listRemark, remark, type NamedLine, type Remark } from '../../remarks/remark.ts';
 import type { ImportSource } from '../../source/source.ts';
 import { natsChangeIn, onlyLooks } from './nats-command.ts';
-import { addsSomething, ARGUMENT_KEYS, LABELS, namesTool, SCRIPT_KEYS, TOOLS } from './scripts-in-yaml.ts';
+import { ARGUMENT_KEYS, namesTool, SCRIPT_KEYS } from './scripts-in-yaml.ts';
+import { addsSomething, fileNameOf } from './tools.ts';
 
 /** Matches a command of another tool or a script that may set up a broker. */
 const MAY_SET_UP = /(?<![a-z])(?:topics?|streams?|subjects?|rabbitmq\w*|terraform|apply)(?![a-z])|\.sh\b/i;
@@ -29,7 +29,7 @@ export function unreadTexts(
   const embedded = source.text.match(/(?<=\s)[\w.-]+(?=: *\|)/g) ?? [];
   const isUnread = (holder: Fields, key: string, text: string): boolean => {
     const parts = ARGUMENT_KEYS.includes(key) ? ARGUMENT_KEYS.map((own) => holder[own]) : [holder[key]];
-    if (!Array.isArray(holder[key]) && TOOLS.test(text)) return false;
+    if (!Array.isArray(holder[key]) && namesTool(text)) return false;
     // An imported command can be split across `entrypoint`, `command` and `args`.
     if (callsTool(parts.flat().filter((part) => typeof part === 'string'))) return false;
     if (SCRIPT_KEYS.test(key)) return MAY_SET_UP.test(text) && !embedded.some((name) => text.includes(`/${name}`));
@@ -39,9 +39,9 @@ export function unreadTexts(
       !words.some((word) => word.endsWith(key))
     );
   };
-  const placesIn = (holder: unknown): FieldPlace[] =>
-    Object.entries(typeof holder === 'object' ? (holder ?? {}) : {}).flatMap(([key, value]): FieldPlace[] => {
-      if (LABELS.test(key)) return [];
+  const placesIn = (holder: unknown): NamedLine[] =>
+    Object.entries(typeof holder === 'object' ? (holder ?? {}) : {}).flatMap(([key, value]): NamedLine[] => {
+      if (/^(?:labels|matchLabels|selector)$/.test(key)) return [];
       const line = source.lineOf(holder, Array.isArray(holder) ? Number(key) : key);
       const text = [value]
         .flat()
@@ -54,7 +54,28 @@ export function unreadTexts(
           : VARIABLE.exec(Array.isArray(holder) ? text : `${key}=${text}`)?.[1];
       return name === undefined || known.has(line) ? placesIn(value) : [[name, line]];
     });
-  return listRemark('Jetlab takes no streams or subjects from', source.documents.flatMap(placesIn));
+  return listRemark('unread-texts', source.documents.flatMap(placesIn));
+}
+
+/** Matches a field that only the configuration of a stream or consumer has, in JSON or YAML. */
+export const CONFIG_FIELD =
+  /(?:^|[{,])\s*"?(?:subjects|mirror|sources|filter_subjects?|durable_name|ack_policy)"?\s*:/m;
+
+/**
+ * Reports the configurations of streams and consumers that a YAML file holds as text, such as the entries of a
+ * ConfigMap, and that none of its commands uses.
+ *
+ * @param words the words of the file's commands
+ */
+export function unusedConfigs(source: ImportSource, words: readonly string[]): Remark[] {
+  const used = new Set(words.map((word) => fileNameOf(word.replace(/^--\w+=/, ''))));
+  const remarksIn = (holder: unknown): Remark[] =>
+    Object.entries(typeof holder === 'object' ? (holder ?? {}) : {}).flatMap(([name, value]) => {
+      if (typeof value !== 'string') return remarksIn(value);
+      const isUnused = CONFIG_FIELD.test(value) && !/\bnats\s/.test(value) && !used.has(name);
+      return isUnused ? remark('unused-config', source.lineOf(holder, name), { name }) : [];
+    });
+  return source.documents.flatMap(remarksIn);
 }
 
 /** Whether the import has read a list of arguments or of commands. A tool's name can also be any program's argument. */

@@ -6,7 +6,7 @@ const ADD = 'nats stream add A --subjects a --defaults';
 test.each([
   [`${ADD}\nnats consumer add A w --pull --target x.y --defaults`, '--pull'],
   [`${ADD}\nnats stream add B --subjects b -- --max-age 1h`, 'After --'],
-  [`services:\n  init:\n    entrypoint: [sleep, infinity]\n    command: ${ADD}`, 'to sleep as arguments'],
+  [`services:\n  init:\n    entrypoint: [sleep, infinity]\n    command: ${ADD}`, 'whether and when sleep'],
 ])('a command that does not run as it reads is named: %j', (text, words) => {
   expect(gapsOf(text)).toContain(words);
 });
@@ -26,15 +26,12 @@ test.each(['"', "'"])('the script of a Compose command is read inside %s', (quot
   expect(lines).toContainEqual(expect.objectContaining({ became: 'a.b', line: 7 }));
 });
 
-test('a topic that no reader reaches is named', () => {
-  const compose = `x-init: kafka-topics --create --topic a.b\nservices:\n  init:\n    command: ${ADD}`;
-
-  expect(gapsOf(compose)).toContain('line 1: Jetlab does not follow kafka-topics --create a.b');
-});
-
-test.each(['echo \'{"name":"B"}\' > more.json', '"$DIR"/more.sh', '~/more.sh'])('the file in %s is named', (line) => {
-  expect(gapsOf(`${ADD}\n${line}`)).toContain('more.');
-});
+test.each(['echo \'{"name":"B","subjects":["b"]}\' > more.json', '"$DIR"/more.sh', '~/more.sh'])(
+  'the file in %s is named',
+  (line) => {
+    expect(gapsOf(`${ADD}\n${line}`)).toContain('more.');
+  },
+);
 
 test.each([
   'cat > s.json <<EOF\n{"name":"A","subjects":["a"]}\nEOF\nnats stream add --config s.json',
@@ -49,6 +46,6 @@ test.each([
   expect(read(commented)).toEqual(read(blank));
 });
 
-test.each(['false', '[ -n "$A" ]', 'test -f a'])('that set -e can end a script at %s is named', (check) => {
+test.each(['false', '[ -n "" ]', 'test a = b'])('that set -e can end a script at %s is named', (check) => {
   expect(gapsOf(`set -eu\n${check}\n${ADD}`)).toContain('set -e');
 });

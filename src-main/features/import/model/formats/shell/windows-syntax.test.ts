@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
-import { gapsOf } from '../../testing/read-import.ts';
-import { commandsIn } from './shell-commands.ts';
-import { withShQuotes } from './windows-syntax.ts';
+import { commandsIn } from '../../testing/commands-in.ts';
+import { gapsOf, read } from '../../testing/read-import.ts';
 
-const argumentsOf = (script: string) => commandsIn(withShQuotes(script)).at(-1)?.words.slice(1);
+const argumentsOf = (script: string) => commandsIn(script).at(-1)?.words.slice(1);
 
 // The expected values are what PowerShell 7.6 passes to a program.
 test.each([
@@ -40,7 +39,7 @@ test.each([
 });
 
 test('a block for Windows leaves the sh block of the same page alone', () => {
-  const sh = "```sh\nnats stream add $A --subjects 'a.>'\n```\n";
+  const page = "```sh\nnats stream add A --subjects 'a.>'\n```\n```bat\nnats stream add B --subjects b.^>\n```";
 
-  expect(withShQuotes(`${sh}\`\`\`bat\nnats stream add B --subjects b.^>\n\`\`\``)).toContain(sh);
+  expect(read(page).design.streams).toMatchObject([{ subjects: ['a.>'] }, { subjects: ['b.>'] }]);
 });

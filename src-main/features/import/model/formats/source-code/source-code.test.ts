@@ -75,7 +75,7 @@ test.each([
   ['const SubjectPaid = "orders.paid" /* after\npayment */', 'a comment'],
   ['enum Subject {\n  PAID("orders.paid", "after payment");\n}', 'the text "after payment"'],
 ])('what %j says besides its subject is named', (text, detail) => {
-  expect(gapsOf(`${text}\n`)).toContain(`a detail of subject orders.paid: ${detail}`);
+  expect(gapsOf(`${text}\n`)).toContain(`a detail of subject orders.paid: The line also has ${detail}`);
 });
 
 test.each([

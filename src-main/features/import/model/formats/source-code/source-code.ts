@@ -1,9 +1,11 @@
-import { formatFew } from '#domain/text/count.ts';
 import { Found } from '../../found.ts';
 import type { ImportFormat } from '../../imported-design.ts';
-import { assumed, assumedWildcard, leftOut } from '../../remarks/remark.ts';
+import { placed, reason, remark, wildcardFor } from '../../remarks/remark.ts';
+import { formatWhy, sentenceOf } from '../../remarks/sentence.ts';
+import { isMarkdown } from '../../source/other-kinds.ts';
 import type { ImportSource } from '../../source/source.ts';
 import { isFileOrHost, subjectOf } from '../../values/read-name.ts';
+import { CLIENT_CALL, createdByProgram } from './client-calls.ts';
 import { commentsOf, phrasesIn, withoutBlockComments } from './source-comments.ts';
 import {
   ABOUT,
@@ -63,11 +65,6 @@ const LOADS = /^\s*(?:import|from|package|using|use|require|#include|namespace)\
 const GO_IMPORTS = /^import \([^()]*\)/gm;
 /** Matches a line that is only a comment, such as a constant that is no longer used. */
 const COMMENT = /^\s*(?:\/[/*]|\*\s|#\s|--\s)/;
-const MAX_NAMED = 20;
-
-/** The remark that each import of source code has. */
-export const NOT_PARSED =
-  'Jetlab does not parse the program. It picks texts by the words beside them, so it can miss a subject or take a wrong one.';
 
 /**
  * Imports subjects from source code: the strings in constants, enums and calls whose names refer to subjects, such as
@@ -78,16 +75,19 @@ export const importSourceCode: ImportFormat = (source) => {
   const found = namesIn(source);
   if (found.subjects.length === 0) return null;
   found.addUnnamedLines(source.text);
-  found.remarks.push(assumed(NOT_PARSED));
+  found.remarks.push(remark('not-parsed', null), ...createdByProgram(withoutBlockComments(source.text)));
   return found.imported('Names in source code', source.name);
 };
 
-/** Says why a program gives no subject, if it has a name that was left out; otherwise `null`. */
-export function onlyLeftOutInCode(source: ImportSource): string | null {
-  const [first] = isProgram(source) ? namesIn(source).lines : [];
+/** Says why a program gives no subject; `null` for any other text, and for one without names or calls. */
+export function whyNothingInCode(source: ImportSource): string | null {
+  if (!isProgram(source)) return null;
+  const [calls] = createdByProgram(withoutBlockComments(source.text));
+  const [first] = namesIn(source).lines;
+  if (calls !== undefined) return sentenceOf(calls);
   return first === undefined
     ? null
-    : `Jetlab can take none of its names. Line ${first.line}: ${first.found}. ${first.why}`;
+    : `Jetlab can take none of its names. Line ${first.line}: ${first.found}. ${formatWhy(first.why)}`;
 }
 
 function namesIn(source: ImportSource): Found {
@@ -98,10 +98,11 @@ function namesIn(source: ImportSource): Found {
   return found;
 }
 
-function isProgram(source: ImportSource): boolean {
+/** Whether a text is source code. */
+export function isProgram(source: ImportSource): boolean {
   const { text } = source;
   if (SHELL.test(text) || OTHER.test(withoutBlockComments(text))) return false;
-  if (ONLY_CODE.test(text)) return true;
+  if (ONLY_CODE.test(text) || (CLIENT_CALL.test(text) && !isMarkdown(source))) return true;
   if (!/;\s*$/m.test(text) && typeof source.documents[0] === 'object') return false;
   return PYTHON.test(text) || (!/^#{1,6}\s/m.test(text) && (CODE.test(text) || CONSTANT.test(text)));
 }
@@ -148,7 +149,7 @@ function readLine(codeLine: CodeLine, constants: Constants, found: Found): void 
   const { number, written, words, isInside, isAbout } = codeLine;
   const [above, line, below] = codeLine.joined;
   const { code: statement, purpose, dropped } = commentsOf(codeLine.code, written);
-  const details = formatFew([...dropped, ...unreadParts(statement, codeLine)], MAX_NAMED);
+  const parts = [...dropped, ...unreadParts(statement, codeLine)];
   const known = found.lines.length;
   const passed: string[] = [];
   let end = 0;
@@ -174,20 +175,24 @@ function readLine(codeLine: CodeLine, constants: Constants, found: Found): void 
       found.leftOut(name, number, why);
       continue;
     }
-    found.written(name, number, purpose === '' ? {} : { purpose }, details && `Left out: ${details}.`);
+    found.written(
+      name,
+      number,
+      purpose === '' ? {} : { purpose },
+      parts.length === 0 ? [] : [reason('rest-of-line', { parts })],
+    );
     if (found.lines.at(-1)?.is !== 'subject') continue;
     if (isGuessed(candidate) || (bare !== name && !isInside && !ABOUT.test(label))) found.guessed();
-    found.remarks.push(...doubtsOf(candidate, constants).map((doubt) => assumed(doubt, number)));
+    found.remarks.push(...doubtsOf(candidate, constants).map((doubt) => placed(doubt, number)));
     if (name !== text || (name.includes('*') && !written.includes(name)))
-      found.remarks.push(assumedWildcard(subjectOf(name), 'a name that the program fills in', number));
+      found.remarks.push(wildcardFor(subjectOf(name), 'a name that the program fills in', number));
   }
   const own = found.lines.slice(known);
   if (own.length === 0) return;
   // The details are named with a subject. A line without one still counts as read.
-  if (details !== '' && own.every(({ is }) => is === 'left out'))
-    found.remarks.push(leftOut(`The line also has ${details}.`, number));
-  if (isAbout || /subscribe/i.test(words))
-    for (const text of passed) found.leftOut(text, number, 'It does not look like a subject.');
+  if (parts.length > 0 && own.every(({ is }) => is === 'left out'))
+    found.remarks.push(remark('rest-of-line', number, { parts }));
+  if (isAbout || /subscribe/i.test(words)) for (const text of passed) found.leftOut(text, number, reason('other-text'));
 }
 
 /** The parts of a statement that may be subjects, but that Jetlab does not read. */

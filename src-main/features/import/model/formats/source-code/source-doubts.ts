@@ -1,3 +1,4 @@
+import { reason, type Reason } from '../../remarks/remark.ts';
 import { isInExpression } from './in-expression.ts';
 
 /** Matches identifiers of constants, types and functions that contain a word such as subject, topic or channel. */
@@ -79,14 +80,12 @@ export function constantsOf(code: string): Constants {
  *
  * @param text the string as it is written
  */
-export function whyLeftOut({ name, words, label, before, after }: Candidate, text: string): string | null {
-  if (JOINS_BEFORE.test(before) || (JOINS_AFTER.test(after) && !/[./]$/.test(text)))
-    return 'It looks like a part of a name that the program puts together.';
-  if (PREFIX.test(constantIn(before))) return 'It looks like the beginning of other names.';
+export function whyLeftOut({ name, words, label, before, after }: Candidate, text: string): Reason | null {
+  if (JOINS_BEFORE.test(before) || (JOINS_AFTER.test(after) && !/[./]$/.test(text))) return reason('part-of-name');
+  if (PREFIX.test(constantIn(before))) return reason('start-of-names');
   if ([PREFIX, /suffix/i].some((part) => part.test(words.replace(/(?:\/\/|\s#).*/, ''))))
-    return 'Its line has a prefix, a suffix or a base, so it may be only a part of a name.';
-  if (OTHER_MEANING.test(label) && /^[A-Z][^./]*$/.test(name))
-    return 'It looks like a title or a setting, and not like a subject.';
+    return reason('beside-prefix');
+  if (OTHER_MEANING.test(label) && /^[A-Z][^./]*$/.test(name)) return reason('title-or-setting');
   return null;
 }
 
@@ -97,22 +96,23 @@ export function isGuessed({ name, head, label, isInside, isAbout }: Candidate): 
 }
 
 /** What Jetlab assumes when it takes a string as a subject. */
-export function doubtsOf(candidate: Candidate, { all, continued, reassigned }: Constants): string[] {
+export function doubtsOf(candidate: Candidate, { all, continued, reassigned }: Constants): Reason[] {
   const { name, words, head, tail, label, before, after, isAbout } = candidate;
   const [constant, other] = [constantIn(before), otherMeaning(candidate)];
-  const reason = USES.test(words) ? 'its line publishes or subscribes' : 'of the name of the file';
   const filledIn = [...name.matchAll(/\$?\{(?:\w+\.)*(\w+)\}/g)].filter(
     ([, variable = '']) => all.has(variable) || /^[A-Z][A-Z\d_]+$|[Pp]refix|[Bb]ase/.test(variable),
   );
   return [
-    !isAbout && !FIRST_ARGUMENT.test(label) && `Jetlab takes ${name} as a subject, because ${reason}.`,
+    !isAbout &&
+      !FIRST_ARGUMENT.test(label) &&
+      reason(USES.test(words) ? 'subject-by-call' : 'subject-by-file', { name }),
     isInExpression(head, after)
-      ? `${name} is in an expression that Jetlab does not work out. It takes the text as the subject.`
-      : AFTER_KEY.test(tail) && `Jetlab takes the key ${name} as a subject.`,
-    !/^\s/.test(head) && reassigned.has(constant) && `${constant} is set more than once. Jetlab takes each value.`,
-    continued.has(constant) && `The program adds to ${constant}, so ${name} may be only a part of a name.`,
-    other !== null && `Jetlab takes ${name} as a subject, although its line has “${other}”.`,
-    ...filledIn.map(([written]) => `${written} looks like a constant. The design has a placeholder for it.`),
+      ? reason('in-expression', { name })
+      : AFTER_KEY.test(tail) && reason('key-as-subject', { name }),
+    !/^\s/.test(head) && reassigned.has(constant) && reason('reassigned', { constant }),
+    continued.has(constant) && reason('continued-constant', { constant, name }),
+    other !== null && reason('other-meaning', { name, word: other }),
+    ...filledIn.map(([written]) => reason('constant-as-placeholder', { written })),
   ].filter((doubt) => doubt !== false);
 }
 

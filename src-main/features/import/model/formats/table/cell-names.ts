@@ -1,6 +1,6 @@
 import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import type { Found } from '../../found.ts';
-import { assumed, leftOut } from '../../remarks/remark.ts';
+import { reason, remark } from '../../remarks/remark.ts';
 import { isNothing } from './column-uses.ts';
 import { plainCell } from './table-text.ts';
 
@@ -21,7 +21,7 @@ export function namesIn(cell: string, line: number, found: Found): string[] {
     ({ 1: before = '', 2: inner, 3: after = '', 4: alone = '', index }, i) => {
       const name = unescapeMarkdown(before + (inner ?? alone) + after);
       if (i === 0 || !isInRemark(cell.slice(0, index))) return name;
-      found.leftOut(name, line, 'It stands in a remark on the names before it.');
+      found.leftOut(name, line, reason('name-in-cell-remark'));
       return [];
     },
   );
@@ -30,23 +30,19 @@ export function namesIn(cell: string, line: number, found: Found): string[] {
     .map((name) => name.trim())
     .filter((item) => !isNothing(item) || item === '*');
   // In `orders.created, updated`, the second name can be short for `orders.updated`.
-  const short = names[0]?.includes('.') ? names.filter((name) => /^[\w-]+$/.test(name)) : [];
-  if (short.length > 0)
-    found.remarks.push(
-      assumed(`Jetlab takes ${short.join(', ')} as written, and not as another ending of ${names[0]}.`, line),
-    );
+  const [first = ''] = names;
+  const short = first.includes('.') ? names.filter((name) => /^[\w-]+$/.test(name)) : [];
+  if (short.length > 0) found.remarks.push(remark('short-names-in-cell', line, { names: short, first }));
   return names;
 }
 
 /** Reports the text outside a cell's inline code as left out. */
 function leaveOutBeside(cell: string, line: number, found: Found): void {
   const beside = plainCell(cell.replaceAll(CODE, ',').replaceAll(/<br\s*\/?>/g, ' '));
-  for (const name of beside.match(DOTTED) ?? [])
-    found.leftOut(name, line, 'The other names of its cell are written as code.');
+  for (const name of beside.match(DOTTED) ?? []) found.leftOut(name, line, reason('name-beside-code'));
   // Any other sign can have a meaning, as in a range.
   if (/^[\s,;/&]*\.?$/.test(beside.replaceAll(DOTTED, '').replaceAll(/\b(?:and|or)\b/g, ''))) return;
-  const text = `Jetlab took only the names from “${plainCell(cell)}”.`;
-  found.remarks.push(leftOut(text, line));
+  found.remarks.push(remark('words-beside-code', line, { text: plainCell(cell) }));
 }
 
 /** Whether a name that follows this text is in parentheses, or after a word such as “was” or “except”. */

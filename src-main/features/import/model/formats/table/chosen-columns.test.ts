@@ -27,11 +27,11 @@ test.each([
 test('choosing a column does not settle the length of its month', () => {
   const { imported } = importDesign('Subject,Orders per month\na.b,9', 'file', null, { 'orders per month': 'rate' });
 
-  expect(imported?.remarks).toMatchObject([{ kind: 'assumed', text: expect.stringContaining('month of 30 days') }]);
+  expect(imported?.remarks).toMatchObject([{ about: { meaning: expect.stringContaining('month of 30 days') } }]);
 });
 
 test('the account says why a chosen column is not read', () => {
   const { imported } = importDesign('Subject,A,B\na.b,x,y', 'file', null, { a: 'owner', b: 'owner' });
 
-  expect(imported?.remarks[0]?.text).toContain('“B” as owner, because an earlier column');
+  expect(imported?.remarks[0]).toMatchObject({ code: 'column-chosen-twice', about: { title: 'B', use: 'owner' } });
 });

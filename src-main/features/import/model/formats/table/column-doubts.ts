@@ -1,8 +1,6 @@
-import type { PlannedSubject } from '#features/design/model/document.ts';
 import { SUBJECT_TITLES } from '#features/design/model/export/markdown.ts';
-import { TABLE_COLUMNS, type ColumnId } from '#features/design/model/table/columns.ts';
-import { assumed, leftOut, type Remark } from '../../remarks/remark.ts';
-import { YEARS } from '../../values/amounts.ts';
+import { TABLE_COLUMNS } from '#features/design/model/table/columns.ts';
+import { remark, type Remark } from '../../remarks/remark.ts';
 import { fieldNamed } from '../../values/field-names.ts';
 import { columnTitle, isRoughUnit, saysSubjects, unitOfTitle } from './column-titles.ts';
 import { columnKey, READER, type ChosenColumns, type ColumnUse } from './column-uses.ts';
@@ -38,28 +36,24 @@ export function doubtsOfColumns(table: TextTable, uses: readonly ColumnUse[], ch
   return uses.flatMap((use, at) => {
     const title = table.heads[at] ?? '';
     const wanted = Object.hasOwn(chosen, columnKey(title)) ? chosen[columnKey(title)] : undefined;
-    if (wanted !== undefined && wanted !== use) {
-      const why = uses.includes(wanted)
-        ? 'an earlier column has that meaning'
-        : 'this kind of table has no such column';
-      return leftOut(`Jetlab does not read “${title}” as ${wanted}, because ${why}.`, table.line);
-    }
+    const refusal = uses.some((one) => one === wanted) ? 'column-chosen-twice' : 'column-of-other-table';
+    if (wanted !== undefined && wanted !== use) return remark(refusal, table.line, { title, use: wanted });
     // A person can have added columns to a table of Jetlab.
     if (isOwn && OWN_COLUMNS.has(title)) return [];
     // Choosing a column does not say which way its answers go.
     if (use === 'durability' && columnTitle(title)?.id !== use && readsAnswers(table, at))
-      return assumed(`Under “${title}”, Jetlab reads yes as loss-critical and no as loss-tolerant.`, table.line);
+      return remark('column-of-answers', table.line, { title });
     const isShared = use === 'setting' && uses.includes('consumer') && SHARED.has(fieldNamed('stream', title));
-    const reading = isShared ? 'a setting of the consumer, and not of its stream or its clients' : READINGS[use];
+    const reading = READINGS[use];
     const unit = use === 'rate' || use === 'keep' ? unitOfTitle(use, title) : '';
     const isSettled = Object.hasOwn(chosen, columnKey(title)) && !isRoughUnit(use, unit);
-    if (reading === undefined || isSettled || isCertain(title, use, table.heads)) return [];
-    if (title === 'Bytes' && isOfDesigner(table)) return [];
+    if (isSettled || isCertain(title, use, table.heads)) return [];
+    if (isShared) return remark('column-of-consumer', table.line, { title });
+    if (reading === undefined || (title === 'Bytes' && isOfDesigner(table))) return [];
     const units: Record<string, string> = { s: 'second', min: 'minute', month: 'month of 30 days' };
     const how =
       unit === '' ? '' : use === 'rate' ? ` per ${units[unit] ?? unit}` : `, in ${unit.replace(/^min$/, 'minutes')}`;
-    const text = `Column “${title || at + 1}” is read as ${reading}${how}.`;
-    return assumed(text, table.line);
+    return remark('column-meaning', table.line, { title: title || at + 1, meaning: reading + how });
   });
 }
 
@@ -78,26 +72,4 @@ function isCertain(title: string, use: ColumnUse, heads: readonly string[]): boo
   if (use === 'subject') return saysSubjects(title);
   if (use === 'publishes' || use === 'subscribes') return SIDE.test(columnKey(title));
   return columnTitle(title)?.isCertain === true;
-}
-
-const ROUGH = /^(?:[~≈<>]|about|approx|circa|ca\b|up to|max)|\+$/i;
-/** For each column, matches the cells that Jetlab can convert only approximately. */
-const INEXACT: Partial<Record<ColumnId, RegExp>> = {
-  rate: new RegExp(String.raw`${ROUGH.source}|month|\d ?m(?:/|$)|(?:/|per |every \d* ?)m$`, 'i'),
-  size: ROUGH,
-  keep: YEARS,
-  durability:
-    /^(?!(?:yes|no|y|n|true|false|[✓✔✅✗❌]|(?:loss-)?(?:critical|tolerant)|at[- ](?:least|most)[- ]once)$)/iu,
-  kind: /^(?!(?:event|command|request|state)$)/i,
-};
-
-/** Describes the value that Jetlab has read from a cell, if the conversion is inexact; otherwise `null`. */
-export function readingOfCell(id: ColumnId, cell: string, patch: Partial<PlannedSubject>): string | null {
-  if (INEXACT[id]?.test(cell) !== true) return null;
-  const units: Partial<Record<ColumnId, string>> = {
-    rate: ' messages per second',
-    size: ' bytes',
-    keep: ', with years of 365 days',
-  };
-  return `Jetlab reads “${cell}” as ${String(patch[id])}${units[id] ?? ''}.`;
 }

@@ -1,9 +1,10 @@
 import { natsError } from '#domain/nats-errors.ts';
 import { SUBJECT_KINDS } from '#features/design/model/document.ts';
 import { columnNamed, TABLE_COLUMNS } from '#features/design/model/table/columns.ts';
+import { fieldNamed } from '../../values/field-names.ts';
 import { isFileOrHost, subjectOf } from '../../values/read-name.ts';
 import { columnTitle, saysSubjects } from './column-titles.ts';
-import { hasSettingsOf, settingNamed } from './setting-titles.ts';
+import { hasSettingsOf } from './setting-titles.ts';
 import { plainCell, TOTAL, type TextTable } from './table-text.ts';
 import { isTransposed } from './transposed-table.ts';
 
@@ -158,7 +159,7 @@ function guessForm(table: TextTable, chosen: ChosenColumns): TableForm | null {
     put(consumer, 'consumer');
     return {
       is: 'consumers',
-      uses: filled((title) => (settingNamed('consumer', title) === null ? 'ignore' : 'setting')),
+      uses: filled((title) => (fieldNamed('consumer', title) === null ? 'ignore' : 'setting')),
     };
   }
   if (subject < 0) return null;
@@ -167,7 +168,7 @@ function guessForm(table: TextTable, chosen: ChosenColumns): TableForm | null {
   const areStreams = areNames(names) || (stream === 0 && /^[XYN]+$/.test(names.join('')));
   if (areStreams && (stream < subject || isOf('stream')) && new Set(names).size === names.length) {
     put(stream, 'stream');
-    return { is: 'streams', uses: filled((title) => (settingNamed('stream', title) === null ? 'ignore' : 'setting')) };
+    return { is: 'streams', uses: filled((title) => (fieldNamed('stream', title) === null ? 'ignore' : 'setting')) };
   }
   if (areStreams) put(stream, 'stream');
   const known = new Set<ColumnUse>(uses.filter((use) => use !== null));

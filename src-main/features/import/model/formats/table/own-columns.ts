@@ -1,8 +1,10 @@
 import { isJetlabError } from '#domain/errors.ts';
 import { parseBytes } from '#domain/text/bytes.ts';
-import { TABLE_COLUMNS, type ColumnId, type ReadCell } from '#features/design/model/table/columns.ts';
+import type { PlannedSubject } from '#features/design/model/document.ts';
+import { TABLE_COLUMNS, type ColumnId } from '#features/design/model/table/columns.ts';
 import { readNumber } from '#features/design/model/table/read-number.ts';
 import { lacksPeriod, perSecond, secondsOf } from '#features/design/model/table/read-rate.ts';
+import { reason, type Reason } from '../../remarks/remark.ts';
 import { isBare, listsAmounts, readAmount, type Amount, type AmountPlace } from '../../values/amounts.ts';
 import { unitOfTitle } from './column-titles.ts';
 
@@ -18,8 +20,10 @@ export interface OwnColumn {
    * @param isOwn whether Jetlab wrote the table, in which `6m` is minutes
    * @param isNumber whether a spreadsheet has saved the cell as a number
    */
-  read: (cell: string, isOwn: boolean, isNumber?: boolean) => Amount<ReadCell>;
+  read: (cell: string, isOwn: boolean, isNumber?: boolean) => Amount<CellValue>;
 }
+
+type CellValue = { patch: Partial<PlannedSubject> } | { wrong: Reason };
 
 /** Matches a title whose rate counts thousands or bytes: `Rate (k/s)`, `Throughput (MB/s)`. */
 const SCALED = /\b(?:k|[kmg]i?b(?:its?|ps)?|bytes?|thousands?|millions?|x? ?1,?000s?)\b/;
@@ -52,25 +56,23 @@ export function ownColumn(title: string, numbers: readonly string[], id: string)
   const of = unitOfTitle(column.id, title);
   const seconds = of === '' ? Number.NaN : secondsOf(of);
   const kind = AMOUNTS[column.id];
-  const parse = (cell: string): ReadCell => {
-    if (kind && listsAmounts(cell, kind))
-      return { wrong: `“${cell.replaceAll('\n', ', ')}” looks like several values.` };
+  const parse = (cell: string): CellValue => {
+    const about = { title, text: cell.replaceAll('\n', ', ') };
+    if (kind && listsAmounts(cell, kind)) return { wrong: reason('several-in-cell', about) };
     if (column.id === 'durability' && [YES, NO, CRITICAL, TOLERANT].some((words) => words.test(cell))) {
       const isAnswer = YES.test(cell) || NO.test(cell);
       const isTurned = isAnswer && MAY_BE_LOST.test(whole);
-      if (!isTurned && NEGATED.test(whole)) return { wrong: `“${cell}” can mean loss-critical or loss-tolerant here.` };
+      if (!isTurned && NEGATED.test(whole)) return { wrong: reason('negated-cell', about) };
       const isCritical = isAnswer ? YES.test(cell) !== isTurned : CRITICAL.test(cell);
       return { patch: { durability: isCritical ? 'loss-critical' : 'loss-tolerant' } };
     }
-    if (column.id === 'rate' && SCALED.test(whole) && lacksPeriod(cell))
-      return { wrong: `“${cell}” is not a plain number of messages.` };
+    if (column.id === 'rate' && SCALED.test(whole) && lacksPeriod(cell)) return { wrong: reason('scaled-cell', about) };
     const given = isBare(cell) && of !== '' && column.id !== 'rate' ? `${readNumber(cell)} ${of}` : cell;
     const answer = column.read(withoutUnit(column.id, given));
-    if ('wrong' in answer && of !== '') return { wrong: `Jetlab cannot read “${cell}” as a ${kind}.` };
-    if ('patch' in answer && /^[0.]+[a-z]*$/.test(answer.patch.keep ?? ''))
-      return { wrong: `“${cell}” can mean not at all or without end.` };
-    if (!('patch' in answer) || answer.patch.rate === undefined || !lacksPeriod(cell) || Number.isNaN(seconds))
-      return answer;
+    if ('wrong' in answer && kind && of !== '') return { wrong: reason('unreadable-cell', { ...about, kind }) };
+    if ('wrong' in answer) return { wrong: reason('invalid-cell', { title, problem: answer.wrong }) };
+    if (/^[0.]+[a-z]*$/.test(answer.patch.keep ?? '')) return { wrong: reason('zero-keep-cell', about) };
+    if (answer.patch.rate === undefined || !lacksPeriod(cell) || Number.isNaN(seconds)) return answer;
     return { patch: { rate: perSecond(answer.patch.rate, seconds) } };
   };
   if (kind === undefined) return { id: column.id, unit: of, read: (cell) => ({ value: parse(cell) }) };

@@ -1,7 +1,7 @@
 import type { Design } from '#features/design/model/document.ts';
 import { storedIn } from '#features/design/model/export/markdown.ts';
 import { Coverage } from '#features/design/model/match/coverage.ts';
-import { changed, leftOut, type Remark } from '../../remarks/remark.ts';
+import { remark, type Remark } from '../../remarks/remark.ts';
 import { isOwnTable } from './table-cells.ts';
 import { plainCell, type TextTable } from './table-text.ts';
 
@@ -33,14 +33,11 @@ export function storedOtherwise(tables: readonly TextTable[], design: Design): R
     const other = table.rows.find(
       ({ cells }) => plainCell(cells[at] ?? '') !== storedIn(coverage, plainCell(cells[0] ?? '')),
     );
-    const text = 'Jetlab left out the column Stored in, which differs from the streams of the design.';
-    return other === undefined ? [] : { ...leftOut(text, other.line), part: table.part };
+    return other === undefined ? [] : { ...remark('stored-in-column', other.line), part: table.part };
   });
 }
 
 /** Reports that a page of Jetlab's Markdown export is not the whole design. */
 export function summaryRemark(tables: readonly TextTable[]): Remark[] {
-  const text =
-    'This page is a summary by Jetlab. It has no accounts or schemas, and only the settings in its columns. Import the design itself for the rest.';
-  return tables.some(isOwnTable) ? [changed(text)] : [];
+  return tables.some(isOwnTable) ? [remark('summary-tables', null)] : [];
 }

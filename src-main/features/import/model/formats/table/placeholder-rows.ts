@@ -2,7 +2,7 @@ import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import { PLACEHOLDER_TYPES, type Placeholder } from '#features/design/model/document.ts';
 import { readNumber } from '#features/design/model/table/read-number.ts';
 import type { Found } from '../../found.ts';
-import { assumed, leftOut } from '../../remarks/remark.ts';
+import { remark } from '../../remarks/remark.ts';
 import { isNoName, isPlainName } from '../../values/plain-names.ts';
 import { plainCell, type TableRow } from './table-text.ts';
 
@@ -10,18 +10,18 @@ import { plainCell, type TableRow } from './table-text.ts';
 export function readPlaceholder({ cells, line }: TableRow, { remarks }: Found): Placeholder[] {
   const [name = '', written = '', listed = '', count = ''] = cells.map((cell) => (cell === '-' ? '' : plainCell(cell)));
   if (name === '') {
-    if (cells.some(Boolean)) remarks.push(leftOut('The row names no placeholder.', line));
+    if (cells.some(Boolean)) remarks.push(remark('row-without-name', line, { item: 'placeholder' }));
     return [];
   }
   const [, word = '', form = ''] = /^(\w+)(?: `(.*)`)?$/.exec(cells[1] ?? '') ?? [];
   const type = PLACEHOLDER_TYPES.find((type) => type === word.toLowerCase()) ?? 'string';
-  if (type !== word.toLowerCase()) remarks.push(assumed(`Jetlab reads the type “${written}” as string.`, line));
+  if (type !== word.toLowerCase()) remarks.push(remark('type-cell-as-string', line, { written }));
   const values = listed === '' ? [] : listed.split(listed.includes(', ') ? ', ' : ',');
   for (const value of values.filter((one) => !isPlainName(one) || (values.length === 1 && isNoName(one))))
-    remarks.push(assumed(`Jetlab takes “${value}” as one value of ${name}.`, line));
+    remarks.push(remark('cell-as-one-value', line, { value, name }));
   const [distinct, range] = [readNumber(count), rangeOf(form)];
-  if (count !== '' && !Number.isInteger(distinct)) remarks.push(leftOut(`“${count}” is no whole number.`, line));
-  if (form !== '' && type === 'integer' && !range) remarks.push(leftOut(`“${form}” is no range such as 1..5.`, line));
+  if (count !== '' && !Number.isInteger(distinct)) remarks.push(remark('cell-no-integer', line, { text: count }));
+  if (form !== '' && type === 'integer' && !range) remarks.push(remark('cell-no-range', line, { text: form }));
   return [
     {
       name: name.replaceAll(/[{}]/g, ''),

@@ -2,7 +2,7 @@ import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import type { Design } from '#features/design/model/document.ts';
 import type { Found } from '../../found.ts';
 import type { ReadLine } from '../../imported-design.ts';
-import { assumed, leftOut } from '../../remarks/remark.ts';
+import { remark } from '../../remarks/remark.ts';
 import { columnKey } from './column-uses.ts';
 import { readPlaceholder } from './placeholder-rows.ts';
 import { isRoleTable, readRole, roleColumns } from './role-rows.ts';
@@ -33,28 +33,17 @@ export function readReference({ heads, rows, isOnPage }: TextTable, into: Refere
   if (!isPlaceholders && !isMappings && !(isOnPage ? role >= 0 && publish >= 0 : isRoleTable(heads))) return false;
   const used = isPlaceholders ? [0, 1, 2, 3] : isMappings ? [from, to] : [role, publish, subscribe];
   const others = heads.filter((head, at) => !used.includes(at) && head !== '');
-  if (others.length > 0) found.remarks.push(leftOut(`Jetlab left out the columns ${others.join(', ')}.`));
-  const remark = (of: typeof assumed, text: string, line: number | null): void =>
-    void found.remarks.push(of(text, line));
+  if (others.length > 0) found.remarks.push(remark('unused-columns', null, { titles: others }));
   // Report the reading as an assumption unless each destination ends with a weight, as in Jetlab's own export.
   if (isMappings && !rows.every(({ cells }) => (cells[to] ?? '').endsWith('%')))
-    remark(
-      assumed,
-      `Columns “${heads[from]}” and “${heads[to]}” are read as mappings of subjects.`,
-      rows[0]?.line ?? null,
-    );
-  if (!isPlaceholders && !isMappings && subscribe < 0)
-    remark(
-      assumed,
-      'The table has no column Subscribe, so its roles may subscribe to every subject.',
-      rows[0]?.line ?? null,
-    );
+    found.remarks.push(remark('columns-as-mappings', rows[0]?.line, { from: heads[from] ?? '', to: heads[to] ?? '' }));
+  if (!isPlaceholders && !isMappings && subscribe < 0) found.remarks.push(remark('no-subscribe-column', rows[0]?.line));
   for (const { cells, line } of rows) {
     const cell = (at: number): string => plainCell(cells[at] ?? '');
     const put = (is: ReadLine['is'], name: string): void =>
-      void found.lines.push({ part: found.part, line, found: name, is, became: name, why: '' });
+      void found.lines.push({ part: found.part, line, found: name, is, became: name, why: [] });
     for (const extra of cells.filter((text, at) => text !== '' && !heads[at]))
-      remark(leftOut, `“${extra}” is in no column.`, line);
+      found.remarks.push(remark('cell-without-column', line, { text: extra }));
     if (isPlaceholders) {
       into.placeholders.push(...readPlaceholder({ cells, line }, found));
     } else if (isMappings) {
@@ -68,7 +57,7 @@ export function readReference({ heads, rows, isOnPage }: TextTable, into: Refere
         })),
       });
       if (/[^\s,;]/.test((cells[to] ?? '').replaceAll(DESTINATION, '')))
-        remark(leftOut, `Jetlab took only destinations, and weights right after them, from “${cell(to)}”.`, line);
+        found.remarks.push(remark('beside-destinations', line, { text: cell(to) }));
       put('mapping', subject);
     } else {
       const read = readRole({ cells, line }, heads, { role, publish, subscribe }, found);

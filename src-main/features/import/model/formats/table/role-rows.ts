@@ -2,7 +2,7 @@ import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { REPLIES, UNRESTRICTED } from '#features/design/model/export/unrestricted.ts';
 import type { Found } from '../../found.ts';
-import { assumed } from '../../remarks/remark.ts';
+import { reason, remark, type Remark } from '../../remarks/remark.ts';
 import { doubtOfName, isNoName } from '../../values/plain-names.ts';
 import { saysSubjects } from './column-titles.ts';
 import { columnKey } from './column-uses.ts';
@@ -28,10 +28,10 @@ export function readRole(
   const role: Role = { name: plainCell(cells[columns.role] ?? '') };
   if (cells.every((cell) => cell === '')) return null;
   if (role.name === '') {
-    found.leftOut(cells.map(plainCell).filter(Boolean).join(' '), line, 'The row names no role.');
+    found.leftOut(cells.map(plainCell).filter(Boolean).join(' '), line, reason('row-without-name', { item: 'role' }));
     return null;
   }
-  const assumptions: string[] = [];
+  const assumptions: Remark[] = [];
   for (const side of SIDES) {
     const [title, cell = ''] = [heads[columns[side]], cells[columns[side]]];
     if (title === undefined || cell === UNRESTRICTED) continue;
@@ -40,20 +40,19 @@ export function readRole(
     if (mayReply) role.allow_responses = true;
     if (mayReply && cell === REPLIES) continue;
     if (unknown !== '' && !mayReply) {
-      const why = `${title} has “${unknown}”. Jetlab reads only subjects in backticks here, with “not” before a denied one.`;
-      found.leftOut(`role ${role.name}`, line, why);
+      found.leftOut(`role ${role.name}`, line, reason('words-in-permissions', { title, words: unknown }));
       return null;
     }
     const { allow, deny, implied } = permissionsIn(cell);
     if (allow.length + deny.length === 0)
-      assumptions.push(`${title} of ${role.name} has no subject, so the role allows every subject there.`);
+      assumptions.push(remark('empty-permission-cell', line, { title, role: role.name }));
     else role[side] = { ...(allow.length > 0 && { allow }), ...(deny.length > 0 && { deny }) };
     for (const word of [...allow, ...deny].filter((one) => one === '-' || isNoName(one)))
-      assumptions.push(`Jetlab takes “${word}” under ${title} as a subject.`);
+      assumptions.push(remark('word-as-permission', line, { word, title }));
     for (const subject of implied)
-      assumptions.push(`${title} of ${role.name} denies ${subject}, like the subject before it.`);
+      assumptions.push(remark('implied-denial', line, { title, role: role.name, subject }));
   }
-  found.remarks.push(...assumptions.map((text) => assumed(text, line)));
+  found.remarks.push(...assumptions);
   if (/[\s,;/]/.test(role.name)) found.remarks.push(...doubtOfName(role.name, 'role', line));
   return role;
 }

@@ -1,13 +1,12 @@
 import type { PlannedSubject } from '#features/design/model/document.ts';
-import { assumed, changed, type Remark } from '../../remarks/remark.ts';
-import { isBare } from '../../values/amounts.ts';
+import type { ColumnId } from '#features/design/model/table/columns.ts';
+import { reason, remark, type Reason, type Remark } from '../../remarks/remark.ts';
+import { isBare, YEARS } from '../../values/amounts.ts';
 import { isNoName } from '../../values/plain-names.ts';
 import { assumedSize } from '../../values/size-units.ts';
-import { lostCompaction } from '../../values/topic-keep.ts';
-import { readingOfCell } from './column-doubts.ts';
 import { isNothing, type ColumnUse } from './column-uses.ts';
 import { hasNumbers, ownColumn, servicesIn, type OwnColumn } from './own-columns.ts';
-import { doubtsOfServices, isOfDesigner, isOwnTable } from './table-cells.ts';
+import { doubtsOfServices, isOfDesigner, isOwnTable, withoutColumn } from './table-cells.ts';
 import { freeText, plainCell, type TableRow, type TextTable } from './table-text.ts';
 
 /** Matches a retention in months: `6 months`, `P6M`, or a number followed by a column title such as `Keep (months)`. */
@@ -23,8 +22,8 @@ const HAS_ROW = /\n[\w-]+(?:\.[\w*>{}-]+)+[,;\t]/;
 /** What a row of a table says about its subjects. */
 export interface RowFacts {
   facts: Partial<PlannedSubject>;
-  /** A sentence for each cell that was left out. */
-  wrong: string[];
+  /** A reason for each cell that was left out. */
+  wrong: Reason[];
 }
 
 interface Cell {
@@ -40,11 +39,11 @@ export class RowReader {
   readonly #table: TextTable;
   readonly #columns: (OwnColumn | null)[];
   readonly #isOwn: boolean;
-  readonly #report: (remark: Remark) => void;
+  readonly #remarks: Remark[];
   /** The ambiguities that are already reported. Each kind is reported only once per column. */
   readonly #doubted = new Set<string>();
 
-  constructor(table: TextTable, uses: readonly ColumnUse[], report: (remark: Remark) => void) {
+  constructor(table: TextTable, uses: readonly ColumnUse[], remarks: Remark[]) {
     const { heads, rows } = table;
     const numbers = uses.flatMap((use, i) =>
       hasNumbers(use) ? rows.flatMap((row) => (isNumberIn(row, i) ? [] : plainCell(row.cells[i] ?? ''))) : [],
@@ -54,15 +53,14 @@ export class RowReader {
       /^(?:subject|stream|ignore)$/.test(use) ? null : ownColumn(heads[i] ?? '', numbers, use),
     );
     this.#isOwn = isOwnTable(table);
-    this.#report = report;
+    this.#remarks = remarks;
   }
 
   /** Reads one row, and reports what it assumes of its cells. */
   read(given: TableRow): RowFacts {
     const { cells, line } = given;
     const { heads } = this.#table;
-    const wrong = cells.slice(heads.length).flatMap((cell) => (cell === '' ? [] : `“${cell}” is in no column.`));
-    const row: RowFacts = { facts: {}, wrong };
+    const row: RowFacts = { facts: {}, wrong: withoutColumn(cells, heads) };
     for (const [i, column] of this.#columns.entries()) {
       if (column === null) continue;
       const text = column.id === 'purpose' ? freeText(cells[i] ?? '', this.#table) : plainCell(cells[i] ?? '');
@@ -75,28 +73,24 @@ export class RowReader {
 
   #addCell(cell: Cell, row: RowFacts): void {
     const { text, title, column, line } = cell;
-    if (column.id === 'keep' && /^none$/i.test(text))
-      row.wrong.push(`${title}: left out ${text}, which can mean no limit or no storage.`);
-    if (text === '*') row.wrong.push(`${title}: left out *.`);
-    if (/^(?:tbd|na|\?)$/i.test(text))
-      this.#report(changed(`The design has no value for “${text}” under ${title}.`, line));
+    if (column.id === 'keep' && /^none$/i.test(text)) row.wrong.push(reason('zero-keep-cell', { title, text }));
+    if (text === '*') row.wrong.push(reason('unread-cell', { title, text }));
+    if (/^(?:tbd|na|\?)$/i.test(text)) this.#remarks.push(remark('cell-without-value', line, { title, text }));
     if (isNothing(text)) return;
     if (column.id === 'publishers' || column.id === 'subscribers') return this.#addServices(cell, row);
     if (column.id === 'owner' && !this.#isOwn && (isNoName(text) || /[^\p{L}\p{Nd} @_.-]| (?:and|or) /u.test(text)))
-      this.#report(assumed(`Jetlab takes “${text}” as the name of one owner.`, line));
-    if (column.id === 'purpose' && HAS_ROW.test(text))
-      this.#report(assumed(`${title}: Jetlab takes all lines between the quotes as one text, and not as rows.`, line));
-    if (column.id === 'order' && isNoName(text))
-      this.#report(assumed(`Jetlab takes “${text}” as an ordering key.`, line));
+      this.#remarks.push(remark('cell-as-owner', line, { text }));
+    if (column.id === 'purpose' && HAS_ROW.test(text)) this.#remarks.push(remark('rows-in-cell', line, { title }));
+    if (column.id === 'order' && isNoName(text)) this.#remarks.push(remark('cell-as-order', line, { text }));
     this.#addValue(cell, row);
   }
 
   #addServices(cell: Cell, row: RowFacts): void {
     const { names, others } = servicesIn(cell.text);
-    if (others.length > 0) row.wrong.push(`${cell.title}: left out ${others.join(', ')}.`);
+    if (others.length > 0) row.wrong.push(reason('beside-services', { title: cell.title, notes: others }));
     if (names === '') return;
     const queues = cell.column.id === 'publishers' ? 'never' : this.#isOwn ? 'always' : 'maybe';
-    for (const doubt of doubtsOfServices(cell.text, names, queues, cell.line)) this.#report(doubt);
+    this.#remarks.push(...doubtsOfServices(cell.text, names, queues, cell.line));
     this.#addValue({ ...cell, text: names }, row);
   }
 
@@ -105,15 +99,15 @@ export class RowReader {
     const hasOwnUnits = this.#isOwn || isOfDesigner(this.#table);
     const amount = column.read(text, hasOwnUnits, cell.isNumber);
     const [read, doubts] = 'value' in amount ? [amount.value, []] : [amount.guess, amount.doubts];
-    if ('wrong' in read) wrong.push(`${title}: ${read.wrong}`);
+    if ('wrong' in read) wrong.push(read.wrong);
     else if (column.id === 'keep' && doubts.length > 0)
-      wrong.push(`${title}: left out ${text}, ${doubts.map(({ reason }) => reason).join(' and ')}.`);
+      wrong.push(reason('ambiguous-cell', { title, text, doubts: doubts.map((one) => one.reason).join(' and ') }));
     else {
       for (const { of, reading } of doubts) {
-        if (!this.#doubted.has(`${title} ${of}`)) this.#report(assumed(`${title}: Jetlab reads ${reading}.`, line));
+        if (!this.#doubted.has(`${title} ${of}`)) this.#remarks.push(remark('column-unit', line, { title, reading }));
         this.#doubted.add(`${title} ${of}`);
       }
-      for (const remark of assumedOfValue(cell, read.patch, hasOwnUnits)) this.#report(remark);
+      this.#remarks.push(...assumedOfValue(cell, read.patch, hasOwnUnits));
       // A table can have both a description column and a remarks column. Join them into the purpose.
       if (facts.purpose !== undefined && read.patch.purpose !== undefined) facts.purpose += `; ${read.patch.purpose}`;
       else Object.assign(facts, read.patch);
@@ -125,20 +119,31 @@ function isNumberIn({ cells, numbers = [] }: TableRow, column: number): boolean 
   return numbers.includes(cells[column] ?? '');
 }
 
+const ROUGH = /^(?:[~≈<>]|about|approx|circa|ca\b|up to|max)|\+$/i;
+/** For each column, matches the cells that Jetlab can convert only approximately. */
+const INEXACT: Partial<Record<ColumnId, RegExp>> = {
+  rate: new RegExp(String.raw`${ROUGH.source}|month|\d ?m(?:/|$)|(?:/|per |every \d* ?)m$`, 'i'),
+  size: ROUGH,
+  keep: YEARS,
+  durability:
+    /^(?!(?:yes|no|y|n|true|false|[✓✔✅✗❌]|(?:loss-)?(?:critical|tolerant)|at[- ](?:least|most)[- ]once)$)/iu,
+  kind: /^(?!(?:event|command|request|state)$)/i,
+};
+const UNITS: Partial<Record<ColumnId, string>> = { rate: ' messages per second', size: ' bytes' };
+
 function assumedOfValue(
   { text, title, column, line }: Cell,
-  value: Partial<PlannedSubject>,
+  read: Partial<PlannedSubject>,
   hasOwnUnits: boolean,
 ): Remark[] {
-  const withUnit = (unit: string): string => (isBare(text) ? `${text} ${unit}` : text);
-  const isKeep = column.id === 'keep';
-  const inexact = readingOfCell(column.id, isKeep ? withUnit(column.unit) : text, value);
+  const { id, unit } = column;
+  const whole = isBare(text) ? `${text} ${id === 'size' ? unit.toUpperCase() : unit}` : text;
+  const about = { title, text: id === 'keep' ? whole : text, value: String(read[id]) + (UNITS[id] ?? '') };
+  const isInexact = INEXACT[id]?.test(about.text) === true && !(id === 'keep' && hasOwnUnits && read.keep === text);
   return [
-    isKeep && MONTHS.test(`${text} ${title}`)
-      ? assumed(`${text} became ${value.keep}, with months of 30 days.`, line)
-      : [],
-    inexact === null || (isKeep && hasOwnUnits && value.keep === text) ? [] : assumed(`${title}: ${inexact}`, line),
-    column.id === 'size' && !hasOwnUnits ? assumedSize(withUnit(column.unit.toUpperCase()), value.size, line) : [],
+    id === 'keep' && MONTHS.test(`${text} ${title}`) ? remark('cell-in-months', line, { ...about, text }) : [],
+    isInexact ? remark(id === 'keep' ? 'cell-in-years' : 'rough-cell', line, about) : [],
+    id === 'size' && !hasOwnUnits ? assumedSize(whole, read.size, line) : [],
   ].flat();
 }
 
@@ -147,12 +152,12 @@ function addCleanupPolicy(title: string, policy: string, { facts, wrong }: RowFa
   const [compacts, deletes] = [/compact/i.test(policy), /delete/i.test(policy)];
   if (isNothing(policy)) return;
   if (policy.replaceAll(/compact(?:ed|ion)?|delete|and|[^\p{L}\p{N}]/giu, '') !== '' || !(compacts || deletes))
-    wrong.push(`${title}: left out ${policy}.`);
-  else if (compacts && deletes && facts.keep?.match(/^\d/)) wrong.push(lostCompaction(facts.keep));
+    wrong.push(reason('unread-cell', { title, text: policy }));
+  else if (compacts && deletes && facts.keep?.match(/^\d/)) wrong.push(reason('lost-compaction', { age: facts.keep }));
   else if (compacts) {
-    if ((facts.keep ?? 'forever') !== 'forever')
-      wrong.push(`Left out: the retention ${facts.keep} of a compacted topic.`);
-    if (deletes && facts.keep === undefined) wrong.push(`${title}: left out delete, for lack of a retention.`);
+    if (facts.keep !== undefined && facts.keep !== 'forever')
+      wrong.push(reason('compacted-row-retention', { keep: facts.keep }));
+    if (deletes && facts.keep === undefined) wrong.push(reason('cleanup-without-retention', { title }));
     facts.keep = 'last';
   }
 }

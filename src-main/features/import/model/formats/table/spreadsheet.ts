@@ -7,8 +7,10 @@ import { allLines } from '../../remarks/all-lines.ts';
 import { mistakesIn, refusedIn } from '../../remarks/check-import.ts';
 import { impossibleOrigins, listsAsSubjects } from '../../remarks/likely-slips.ts';
 import { literalPlaceholders, openVariables } from '../../remarks/open-variables.ts';
-import { assumed, leftOut, type Remark } from '../../remarks/remark.ts';
+import { listRemark, remark, type NamedLine, type Remark } from '../../remarks/remark.ts';
+import { sentenceOf, wordingOf } from '../../remarks/sentence.ts';
 import { withoutTwins } from '../../remarks/twins.ts';
+import { GRAVITIES } from '../../remarks/wording.ts';
 import { ImportSource } from '../../source/source.ts';
 import { isNegated } from '../../values/plain-names.ts';
 import { withoutWrongValues } from '../../values/wrong-values.ts';
@@ -66,11 +68,13 @@ export async function importSpreadsheet(
       columns,
     );
     const [unclear = []] = rows.map(columnsOfRows).filter((item) => item.length > 0);
-    const emptied = ofSheets.flat().flatMap(({ kind, text }) => (kind === 'left out' ? text : []));
+    const emptied = ofSheets.flat().filter((one) => GRAVITIES[wordingOf(one).gravity] === 'left out');
     if (read === null && emptied.length > 0)
       return {
         imported: null,
-        fault: ['Jetlab finds no subjects in the cells that it reads.', ...emptied].join(' '),
+        fault: ['Jetlab finds no subjects in the cells that it reads.', ...emptied.map((one) => sentenceOf(one))].join(
+          ' ',
+        ),
         ...(unclear.length > 0 && { columns: unclear }),
       };
     if (read === null && rows.some(hasTransposed)) return fault(TRANSPOSED);
@@ -79,17 +83,12 @@ export async function importSpreadsheet(
         ? askForColumns(unclear)
         : fault('It is a spreadsheet, but no sheet has a column Subject or Topic.');
     const said = sheets.flatMap(({ sheet }, at) => {
-      const isFilled = rows[at]?.some(({ cells }) => cells.some(Boolean)) === true;
       if (only !== null && sheet !== only) return [];
       const isRead = tables.some(({ part }) => part === sheet);
-      const own = isRead
-        ? (ofSheets[at] ?? [])
-        : isFilled
-          ? [leftOut('Jetlab finds no column of subjects in this sheet.')]
-          : [];
-      if (isRead && only === null && isNegated(sheet))
-        own.push(assumed('By its name, this sheet may not be in use. Jetlab reads it like the others.'));
-      return own.map((remark) => ({ ...remark, part: sheet }));
+      const own = isRead ? (ofSheets[at] ?? []) : [];
+      if (!isRead && rows[at]?.some(({ cells }) => cells.some(Boolean))) own.push(remark('other-sheet', null));
+      if (isRead && only === null && isNegated(sheet)) own.push(remark('unused-sheet', null));
+      return own.map((one) => ({ ...one, part: sheet }));
     });
     const { lines = [], remarks = [] } = read;
     const { design: checked, wrong } = withoutWrongValues(read.design, lines);
@@ -107,9 +106,8 @@ export async function importSpreadsheet(
     );
     all.push(...literalPlaceholders(design, cells), ...openVariables(design, cells), ...listsAsSubjects(design, cells));
     all.push(...impossibleOrigins(design, cells), ...mistakesIn(design, all, cells));
-    if (Object.keys(files).some((path) => path.startsWith('xl/comments')))
-      all.push(leftOut('The file has comments on cells, which Jetlab does not read.'));
-    if (hasTextBox(files)) all.push(leftOut('The file has text boxes, which Jetlab does not read.'));
+    if (Object.keys(files).some((path) => path.startsWith('xl/comments'))) all.push(remark('cell-comments', null));
+    if (hasTextBox(files)) all.push(remark('text-boxes', null));
     const entries = allLines(design, lines, cells).toSorted(
       (a, b) => withTables.indexOf(a.part) - withTables.indexOf(b.part),
     );
@@ -119,21 +117,12 @@ export async function importSpreadsheet(
   }
 }
 
-const MAX_NAMED = 12;
-
 /**
  * Empties the cells that are struck through or have no saved value. Returns remarks wherever the sheet displays
  * something other than what Jetlab reads.
  */
 function applyMarks(rows: readonly TableRow[], marks: SheetMarks | undefined): Remark[] {
   if (marks === undefined) return [];
-  const remarks = marks.isHidden ? [assumed('The sheet is hidden. Jetlab reads it like the others.')] : [];
-  if (marks.hasStrikeRule)
-    remarks.push(assumed('Conditional formatting can strike cells through. Jetlab reads them like the others.'));
-  const add = (remarkOf: typeof assumed, sentence: string, places: readonly (string | number)[]): void => {
-    const more = places.length > MAX_NAMED ? ` and ${places.length - MAX_NAMED} more` : '';
-    if (places.length > 0) remarks.push(remarkOf(`${sentence}: ${places.slice(0, MAX_NAMED).join(', ')}${more}.`));
-  };
   const isFilled = (cell: string): boolean => Boolean(rows[placeOf(cell).row - 1]?.cells[placeOf(cell).column - 1]);
   const struck = marks.struck.filter(isFilled);
   for (const { row, column } of [...struck, ...marks.raised, ...marks.unsaved].map(placeOf)) {
@@ -143,21 +132,21 @@ function applyMarks(rows: readonly TableRow[], marks: SheetMarks | undefined): R
     (own.emptied ??= []).push(column - 1);
   }
   const hidden = marks.hiddenRows.filter((row) => rows[row - 1]?.cells.some(Boolean));
-  add(assumed, 'Jetlab reads hidden rows like the others', hidden);
   const columns = (rows[0]?.cells ?? []).flatMap((_, at) => {
     const isHidden = marks.hiddenColumns.some(({ min, max }) => min <= at + 1 && at + 1 <= max);
     return (isHidden && rows.find(({ cells }) => cells[at])?.cells[at]) || [];
   });
-  add(assumed, 'Jetlab reads hidden columns like the others', columns);
-  add(
-    assumed,
-    'Jetlab reads the saved values, without the unit, the text, the scale or the leading zeros of their format',
-    marks.formatted,
-  );
-  add(leftOut, 'Jetlab takes nothing from cells with text that is struck through', struck);
-  add(leftOut, 'Jetlab takes nothing from cells with superscript or subscript', marks.raised);
-  add(leftOut, 'These cells have an error, or a formula without a saved result', marks.unsaved);
-  return remarks;
+  const named = (names: readonly string[]): NamedLine[] => names.map((name) => [name, null]);
+  return [
+    ...(marks.isHidden ? [remark('hidden-sheet', null)] : []),
+    ...(marks.hasStrikeRule ? [remark('strike-rule', null)] : []),
+    ...listRemark('hidden-rows', named(hidden.map(String))),
+    ...listRemark('hidden-columns', named(columns)),
+    ...listRemark('formatted-cells', named(marks.formatted)),
+    ...listRemark('struck-cells', named(struck)),
+    ...listRemark('raised-cells', named(marks.raised)),
+    ...listRemark('unsaved-cells', named(marks.unsaved)),
+  ];
 }
 
 /** A cell that is saved as a number. */
@@ -187,7 +176,7 @@ function takenDates(
     data.flatMap((row, at) =>
       [...new Set(row.filter((cell) => cell instanceof Date).map(textOf))]
         .filter((date) => taken.includes(date))
-        .map((date) => ({ ...assumed(`A cell has a date, which the design has as ${date}.`, at + 1), part: sheet })),
+        .map((date) => ({ ...remark('date-cell', at + 1, { date }), part: sheet })),
     ),
   );
 }

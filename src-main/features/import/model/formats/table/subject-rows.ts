@@ -5,8 +5,7 @@ import { toPattern } from '#features/design/model/tokens.ts';
 import type { Found } from '../../found.ts';
 import type { ReadLine } from '../../imported-design.ts';
 import { assumedHeadings } from '../../remarks/name-places.ts';
-import { assumed, assumedWildcard, leftOut, type Remark } from '../../remarks/remark.ts';
-import { RepeatedRemarks } from '../../remarks/repeated-remarks.ts';
+import { placed, reason, remark, wildcardFor, type Reason, type Remark } from '../../remarks/remark.ts';
 import { doubtOfName } from '../../values/plain-names.ts';
 import { subjectOf } from '../../values/read-name.ts';
 import { keepByKey } from '../../values/topic-keep.ts';
@@ -33,12 +32,11 @@ export interface StoredSubject {
 /** Reads a table in which each row is a subject, with its properties in the other columns. */
 export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found: Found): StoredSubject[] {
   const { heads, rows } = table;
-  const { part } = found;
+  const { part, remarks } = found;
   const earlier = found.lines.length;
-  const repeated = new RepeatedRemarks(found.remarks);
-  const reader = new RowReader(table, uses, repeated.add);
+  const reader = new RowReader(table, uses, remarks);
   const prefix = table.prefix || prefixIn(heads[uses.indexOf('subject')] ?? '');
-  if (prefix !== '') repeated.add(assumed(`Jetlab puts ${prefix} before each name of the table.`, table.line));
+  if (prefix !== '') remarks.push(remark('table-prefix', table.line, { prefix }));
   const patterns = new Set(prefix === '' ? [] : found.subjects.map((subject) => toPattern(subject.subject)));
   const stored: StoredSubject[] = [];
   const last = rows.findLast(({ cells }) => cells.some((cell) => cell !== ''))?.line;
@@ -55,47 +53,37 @@ export function readSubjects(table: TextTable, uses: readonly ColumnUse[], found
     // Do not read the other cells of a row that is left out, because remarks would say how they were taken.
     const isTaken = names.some((name) => whyNoSubject(name, line === last) === null);
     const { facts, wrong }: RowFacts = isTaken ? reader.read(row) : { facts: {}, wrong: [] };
-    if (names.length > 1 && mayDivide(facts, names.length)) found.remarks.push(assumed(EACH_GETS_ALL, line));
-    for (const item of wrong)
-      if (found.remarks.length < MAX_NOTES) found.remarks.push({ ...leftOut(`Line ${line}: ${item}`), isRepeat: true });
+    if (names.length > 1 && mayDivide(facts, names.length)) remarks.push(remark('row-of-several-subjects', line));
+    for (const item of wrong) if (remarks.length < MAX_NOTES) remarks.push({ ...placed(item, line), isRepeat: true });
     const stream = plainCell(cells[uses.indexOf('stream')] ?? '');
-    if (!isNothing(stream) && isTaken) for (const doubt of doubtOfName(stream, 'stream', line)) repeated.add(doubt);
+    if (!isNothing(stream) && isTaken) remarks.push(...doubtOfName(stream, 'stream', line));
     for (const name of names) {
       const whole = prefix + name;
       const subject = subjectOf(whole);
       const why = whyNoSubject(name, line === last);
       if (why !== null) found.leftOut(name, line, why);
-      else if (patterns.has(toPattern(subject)))
-        found.leftOut(whole, line, 'Another subject is the same for the server.');
+      else if (patterns.has(toPattern(subject))) found.leftOut(whole, line, reason('row-of-same-pattern'));
       else {
-        const kept = isByKey(heads, cells) ? keepByKey(facts, subject) : { facts, why: '' };
-        found.written(whole, line, kept.facts, [...wrong, kept.why].join(' ').trim());
-        if (kept.facts.keep === 'last' && isCompacted(cells)) repeated.add(assumed(KEY_IN_SUBJECT, line));
+        const kept = isByKey(heads, cells) ? keepByKey(facts, subject) : { facts, why: [] };
+        found.written(whole, line, kept.facts, [...wrong, ...kept.why]);
+        if (kept.facts.keep === 'last' && isCompacted(cells)) remarks.push(remark('compacted-row', line));
         if (hasUsualNames && heads.length > 1 && /^\p{Lu}\p{L}+$|^(?:subject|topic|string)$/u.test(whole))
-          repeated.add(
-            assumed(`Jetlab takes “${whole}” as a subject, and not as a title or a sum of other rows.`, line),
-          );
+          remarks.push(remark('label-as-subject', line, { name: whole }));
         // On a page, Topic and Subject are also everyday words, as in a table of contents.
         else if (table.isOnPage && /^\p{Lu}[\p{L}-]+$/u.test(whole) && !cells.includes(`\`${whole}\``))
-          repeated.add(assumed(`Jetlab takes the word “${whole}” as a subject.`, line));
+          remarks.push(remark('cell-word-as-subject', line, { name: whole }));
         // The name can have been left out, or have had a variable filled in.
         const added = found.lines.at(-1);
         if (!isNothing(stream) && added?.is === 'subject')
           stored.push({ stream, subject: added.became, pattern: toPattern(added.became), part, line });
-        else if (!isNothing(stream))
-          repeated.add(leftOut(`The design does not have ${whole} in the stream ${stream}.`, line));
+        else if (!isNothing(stream)) remarks.push(remark('row-not-in-stream', line, { subject: whole, stream }));
       }
     }
     if (names.length === 0) leaveOutRow(row, found);
   }
-  if (heads.length === 1) found.remarks.push(...assumedHeadings(found.lines.slice(earlier)));
-  if (stored.length > 0 && uses.includes('keep') && found.subjects.some(({ keep }) => keep) && !isOwnTable(table)) {
-    const title = heads[uses.indexOf('keep')] ?? '';
-    repeated.add(
-      assumed(`Each row is a subject, so ${title} became its keep. The streams have no max_age.`, table.line),
-    );
-  }
-  repeated.finish();
+  if (heads.length === 1) remarks.push(...assumedHeadings(found.lines.slice(earlier)));
+  if (stored.length > 0 && uses.includes('keep') && found.subjects.some(({ keep }) => keep) && !isOwnTable(table))
+    remarks.push(remark('column-as-keep', table.line, { title: heads[uses.indexOf('keep')] ?? '' }));
   return stored;
 }
 
@@ -113,18 +101,18 @@ export function addNamedStreams(stored: readonly StoredSubject[], streams: Plann
       streams.push({ name, subjects });
       for (const { subject, pattern, ...place } of own.filter((one) => one.subject !== one.pattern))
         found.remarks.push({
-          ...assumedWildcard(pattern, `${subject} for the stream ${name}`, place.line),
+          ...wildcardFor(pattern, `${subject} for the stream ${name}`, place.line),
           part: place.part,
         });
       for (const wider of subjects.filter((subject) => !patterns.has(subject)))
-        found.remarks.push({ ...assumed(`Subjects of ${name} overlap, so it has the wider ${wider}.`, line), part });
+        found.remarks.push({ ...remark('overlapping-rows', line, { stream: name, wider }), part });
       found.remarks.push(...capturedToo(name, subjects, unstored));
-      found.lines.push({ part, line, found: name, is: 'stream', became: name, why: '' });
+      found.lines.push({ part, line, found: name, is: 'stream', became: name, why: [] });
       continue;
     }
     for (const { pattern, part, line } of own)
       if (!known.subjects?.some((subject) => isSubset(pattern, subject)))
-        found.remarks.push({ ...leftOut(`${name} has the subjects of its own row, and not ${pattern}.`, line), part });
+        found.remarks.push({ ...remark('stream-has-own-row', line, { stream: name, pattern }), part });
   }
 }
 
@@ -140,18 +128,14 @@ const isByKey = (heads: readonly string[], cells: readonly string[]): boolean =>
 
 const isCompacted = (cells: readonly string[]): boolean => cells.some((cell) => /compact/i.test(cell));
 
-const KEY_IN_SUBJECT = 'Jetlab takes the subject as the key of the compaction, so only its last message stays.';
-
-function whyNoSubject(name: string, isLastRow: boolean): string | null {
-  if (isLastRow && TOTAL.test(name)) return 'It looks like the sum of the rows above.';
-  if (/^(?:#\s*\w|\/\/)/.test(name)) return 'It looks commented out.';
-  return isSentence(name) ? 'It looks like a description, and not like a name.' : null;
+function whyNoSubject(name: string, isLastRow: boolean): Reason | null {
+  if (isLastRow && TOTAL.test(name)) return reason('sum-row');
+  if (/^(?:#\s*\w|\/\/)/.test(name)) return reason('commented-row');
+  return isSentence(name) ? reason('description-row') : null;
 }
 
 const isSentence = (name: string): boolean =>
   /\s/.test(name.replaceAll(/[{<[][^{}<>[\]]*[}>\]]/g, '')) && !/[./]/.test(name.slice(0, -1));
-
-const EACH_GETS_ALL = 'The row has several subjects. Jetlab gives each the whole rate, size and services of the row.';
 
 /** Whether the values of a row may be meant as a sum for its subjects, or one for each. */
 function mayDivide({ rate, size, publishers, subscribers }: Partial<PlannedSubject>, subjects: number): boolean {
@@ -163,8 +147,5 @@ function capturedToo(stream: string, subjects: readonly string[], unstored: read
   const wildcards = subjects.filter(hasWildcard);
   return unstored
     .filter(({ became }) => wildcards.some((wildcard) => isSubset(toPattern(became), wildcard)))
-    .map(({ became, part, line }) => ({
-      ...assumed(`${stream} also stores ${became}, whose row names no stream.`, line),
-      part,
-    }));
+    .map(({ became, part, line }) => ({ ...remark('row-stored-too', line, { stream, subject: became }), part }));
 }

@@ -1,5 +1,5 @@
 import { TABLE_COLUMNS } from '#features/design/model/table/columns.ts';
-import { assumed, leftOut, type Remark } from '../../remarks/remark.ts';
+import { listRemark, reason, remark, type NamedLine, type Reason, type Remark } from '../../remarks/remark.ts';
 import { doubtOfName } from '../../values/plain-names.ts';
 import { isNothing, type ColumnUse } from './column-uses.ts';
 import { plainCell, TOTAL, type TextTable } from './table-text.ts';
@@ -8,7 +8,6 @@ import { plainCell, TOTAL, type TextTable } from './table-text.ts';
 const DITTO = /^(?:["“”„〃↑^]+|''|-"-|ditto|idem|same|(?:same )?(?:as|see) above)\.?$/i;
 /** Matches what may separate two services, or be a part of one name. */
 const JOINED = /\s(\/|&|\+|and)\s/;
-const MAX_LINES = 12;
 
 /** Titles that only Jetlab's own tables have in this order: those of the Designer and of the Markdown export. */
 const OWN_TITLES = /^Subject,Declared,|^Subject,Purpose,Kind,Durability,Retention,Stored in,/;
@@ -28,6 +27,11 @@ export function isOfDesigner({ heads }: TextTable): boolean {
   return heads.includes('Msg/s') && heads.every((head) => TABLE_COLUMNS.some(({ title }) => title === head));
 }
 
+/** A reason for each filled cell after the last title. */
+export function withoutColumn(cells: readonly string[], heads: readonly string[]): Reason[] {
+  return cells.slice(heads.length).flatMap((text) => (text === '' ? [] : reason('cell-without-column', { text })));
+}
+
 const UNDECIDED = /^(?:tbd|\?)$/i;
 
 /** Whether a column decides where messages go, so that a missing value changes what the design does. */
@@ -43,29 +47,23 @@ export function withoutDittos(table: TextTable, uses: readonly ColumnUse[]): { t
   const remarks: Remark[] = [];
   const rows = table.rows.map((row) => ({ ...row, cells: [...row.cells] }));
   const items = rows.filter(({ cells }) => cells.some(Boolean) && !cells.some((cell) => TOTAL.test(plainCell(cell))));
-  const places: string[] = [];
+  const empty: NamedLine[] = [];
   for (const [at, use] of uses.entries()) {
     if (use === 'ignore') continue;
     const title = table.heads[at] ?? '';
-    const empty: number[] = [];
     let above = '';
     for (const { cells, line, emptied = [] } of items) {
       const cell = plainCell(cells[at] ?? '');
       if (cell.split(/[,;\n]/).some((part) => UNDECIDED.test(part.trim())) && isOfRouting(use, title))
-        remarks.push(assumed(`${title}: Jetlab takes what “${cell}” leaves open as nothing.`, line));
+        remarks.push(remark('undecided-cell', line, { title, text: cell }));
       if (DITTO.test(cell)) {
-        remarks.push(leftOut(`${title}: Jetlab does not read ${cell} as the value above. Write the value.`, line));
+        remarks.push(remark('ditto-cell', line, { title, text: cell }));
         cells[at] = '';
       } else if (cell !== '') above = cell;
-      else if (!isNothing(above) && use !== 'subject' && !emptied.includes(at)) empty.push(line);
+      else if (!isNothing(above) && use !== 'subject' && !emptied.includes(at)) empty.push([title, line]);
     }
-    if (empty.length === 0) continue;
-    const more = empty.length > MAX_LINES ? ` and ${empty.length - MAX_LINES} more` : '';
-    const lines = `${empty.length > 1 ? 'lines' : 'line'} ${empty.slice(0, MAX_LINES).join(', ')}${more}`;
-    places.push(`${title} (${lines})`);
   }
-  if (places.length > 0 && !isOwnTable(table))
-    remarks.push(assumed(`An empty cell means no value, and not the one above: ${places.join(', ')}.`));
+  if (!isOwnTable(table)) remarks.push(...listRemark('empty-cells', empty));
   return { table: { ...table, rows }, remarks };
 }
 
@@ -81,15 +79,13 @@ export function doubtsOfServices(
   queues: 'never' | 'maybe' | 'always',
   line: number,
 ): Remark[] {
-  if (/^[xyn]$/i.test(cell))
-    return [assumed(`Jetlab takes “${cell}” as the name of a service, and not as a mark.`, line)];
+  if (/^[xyn]$/i.test(cell)) return [remark('mark-as-service', line, { text: cell })];
   const [, joint] = JOINED.exec(cell.replaceAll(/\([^()]*\)/g, '')) ?? [];
   const ofNames = names.split(', ').flatMap((name) => {
     const [service = '', queue] = name.split('/');
     if (queue === undefined || queues === 'never') return doubtOfName(name, 'service', line);
-    if (queues === 'maybe' && cell.includes(name))
-      return assumed(`Jetlab reads ${name} as a service and its queue group.`, line);
+    if (queues === 'maybe' && cell.includes(name)) return remark('service-with-queue', line, { name });
     return [...doubtOfName(service, 'service', line), ...doubtOfName(queue, 'queue group', line)];
   });
-  return joint === undefined ? ofNames : [assumed(`Jetlab reads “${joint}” in ${cell} as a comma.`, line), ...ofNames];
+  return joint === undefined ? ofNames : [remark('joined-services', line, { joint, text: cell }), ...ofNames];
 }

@@ -1,9 +1,6 @@
-import { assumed, type Remark } from '../../remarks/remark.ts';
+import { remark, type Remark } from '../../remarks/remark.ts';
 import type { ColumnUse } from './column-uses.ts';
 import type { TableRow, TextTable } from './table-text.ts';
-
-const BELOW = 'Jetlab reads this row and the next ones by the titles above, and not as a further table.';
-const BESIDE = 'Jetlab reads the columns on both sides of the empty one as one table.';
 
 /** Reports the signs that a table is really several, below or beside each other. */
 export function doubtsOfLayout({ heads, line, rows }: TextTable, uses: readonly ColumnUse[]): Remark[] {
@@ -12,7 +9,7 @@ export function doubtsOfLayout({ heads, line, rows }: TextTable, uses: readonly 
     (head, at) => first < at && at < last && head === '' && rows.every(({ cells }) => !cells[at]),
   );
   const titles = rows.filter((_, at) => mayBeTitles(rows, at));
-  return [...(hasGap ? [assumed(BESIDE, line)] : []), ...titles.map((row) => assumed(BELOW, row.line))];
+  return [...(hasGap ? [remark('table-beside', line)] : []), ...titles.map((row) => remark('table-below', row.line))];
 }
 
 /**

@@ -92,7 +92,7 @@ test('names what stands around the rows, and reads a second table and a row of u
   expect(lines.filter(({ why }) => why !== '').map(({ line, found, why }) => [line, found, why])).toEqual([
     [1, 'Our topics', 'It stands above the table.'],
     [5, 'Orders', 'It looks like a heading of the rows below.'],
-    [7, '5 | 7', 'Jetlab finds no subject in this row.'],
+    [7, '5 | 7', 'The row names no subject.'],
     [8, 'Total', 'It looks like the sum of the rows above.'],
     [11, 'c.d', '“late” is in no column.'],
   ]);

@@ -1,12 +1,11 @@
 import { unescapeMarkdown } from '#domain/text/markdown.ts';
 import { Found } from '../../found.ts';
 import { designOf, type ImportFormat, type PartialImport } from '../../imported-design.ts';
-import { leftOut } from '../../remarks/remark.ts';
+import { reason, remark } from '../../remarks/remark.ts';
 import { unnamedLines } from '../../remarks/unnamed-lines.ts';
 import { isMarkdown } from '../../source/other-kinds.ts';
 import type { ImportSource } from '../../source/source.ts';
 import { BEFORE_DESCRIPTION } from '../../values/plain-names.ts';
-import { onceForEachUnit } from '../../values/size-units.ts';
 import { flattenedTree } from '../list/flattened-tree.ts';
 import { doubtsOfColumns } from './column-doubts.ts';
 import { formOf, type ChosenColumns, type ColumnUse, type ReadColumn, type TableForm } from './column-uses.ts';
@@ -50,24 +49,18 @@ function readTables(source: ImportSource, takesTitled: boolean): ReturnType<Impo
   const [, before = '', description] = INTRODUCTION.exec(source.text) ?? [];
   if (description !== undefined)
     read.design.description = unescapeMarkdown(description.trimEnd().replaceAll(/\n{4,}/g, '\n\n'));
-  const remark = unnamedLines(source.text, read.lines ?? [], taken);
-  const remarks = [...(read.remarks ?? []), ...(remark === null ? [] : [leftOut(remark)])];
+  const remarks = [...(read.remarks ?? []), ...unnamedLines(source.text, read.lines ?? [], taken)];
   // Jetlab's export escapes code and lists, so a person has added any that its introduction has.
   if (
     MAY_NAME_SUBJECTS.test(description ?? '') &&
     (!tables.every(isOwnTable) || /(?<!\\)`|^[-*+] /m.test(description ?? ''))
   )
-    remarks.push(
-      leftOut(
-        'Jetlab takes the introduction as a description, and no subjects or settings from it.',
-        before.split('\n').length,
-      ),
-    );
+    remarks.push(remark('table-introduction', before.split('\n').length));
   return { ...read, remarks };
 }
 
 /** Matches the introduction of a Markdown page: the text between its title and the next heading. */
-const INTRODUCTION = /^(# [^\n]*\n\n)((?![#|`\-*])[^]{1,1000}?)\n\n#/;
+const INTRODUCTION = /^(# [^\n]*\n\n)((?![#|`\-*])(?:(?!\n\|)[^]){1,1000}?)\n\n#/;
 /** Matches inline code, an item of a list, a name of several tokens or a number. */
 const MAY_NAME_SUBJECTS = /`|^\s*[-*+] |\w[./][\w*>{#+]|\d/m;
 
@@ -125,7 +118,8 @@ export function importRows(
     found.part = table.part;
     const known = found.remarks.length;
     for (const { cells, line } of table.above ?? [])
-      if (cells.some((cell) => cell !== '')) found.leftOut(shown(cells), line, 'It stands above the table.');
+      if (cells.some((cell) => cell !== ''))
+        found.leftOut(cells.filter(Boolean).join(' | '), line, reason('above-table'));
     const isReference = readReference(table, reference, found);
     const form = isReference ? null : formOf(table, chosen);
     if (form !== null) {
@@ -133,7 +127,7 @@ export function importRows(
       found.remarks.push(...doubtsOfColumns(table, form.uses, chosen));
       stored.push(readTable(table, form, reference, found));
     } else if (!isReference) others.push(table);
-    for (const remark of found.remarks.slice(known)) remark.part = table.part;
+    for (const added of found.remarks.slice(known)) added.part = table.part;
     // A table of placeholders adds no entry to `found.lines`, and is not enough for a design.
     hasTable ||= form !== null || found.lines.length > 0;
   }
@@ -141,11 +135,7 @@ export function importRows(
   addNamedStreams(stored.flat(), reference.streams, found);
   for (const { part, heads, line } of others) {
     found.part = part;
-    found.leftOut(
-      heads.join(' | '),
-      line,
-      'Jetlab recognizes no column of subjects in it, nor one stream or consumer in each row.',
-    );
+    found.leftOut(heads.join(' | '), line, reason('other-table'));
   }
   const read = found.imported(kind, name);
   const known = new Set(reference.placeholders.map((placeholder) => placeholder.name));
@@ -158,7 +148,7 @@ export function importRows(
   const design = { ...read.design, ...reference, subjects, placeholders };
   return {
     ...read,
-    remarks: [...onceForEachUnit(read.remarks), ...storedOtherwise(tables, design), ...summaryRemark(tables)],
+    remarks: [...read.remarks, ...storedOtherwise(tables, design), ...summaryRemark(tables)],
     columns,
     design,
   };
@@ -173,16 +163,11 @@ function readTable(given: TextTable, form: TableForm, reference: Reference, foun
     const isRead = at === storedColumn(table) || (form.is === 'subjects' && CLEANUP.test(head));
     return form.uses[at] === 'ignore' && !isRead && (head !== '' || isFilled) ? [head || `number ${at + 1}`] : [];
   });
-  if (others.length > 0) found.remarks.push(leftOut(`Jetlab left out the columns ${others.join(', ')}.`, table.line));
+  if (others.length > 0) found.remarks.push(remark('unused-columns', table.line, { titles: others }));
   if (form.is === 'subjects') return readSubjects(table, form.uses, found);
   if (form.is === 'services') readServices(table, form.uses, found);
   else readAssets(table, form, reference, found);
   return [];
-}
-
-/** The cells of a row as one text. */
-function shown(cells: readonly string[]): string {
-  return cells.filter((cell) => cell !== '').join(' | ');
 }
 
 function columnsOf({ heads, rows }: Pick<TextTable, 'heads' | 'rows'>, uses: readonly ColumnUse[]): ReadColumn[] {

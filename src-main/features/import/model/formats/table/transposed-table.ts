@@ -1,5 +1,5 @@
+import { fieldNamed } from '../../values/field-names.ts';
 import { columnTitle, saysSubjects } from './column-titles.ts';
-import { settingNamed } from './setting-titles.ts';
 import { plainCell, type TableRow } from './table-text.ts';
 
 export const TRANSPOSED =
@@ -10,7 +10,7 @@ export function isTransposed(cells: readonly string[], below: readonly TableRow[
   const at = cells.findIndex(Boolean);
   if (!/\w[./]\S/.test(cells[at + 1] ?? '') || !saysSubjects(plainCell(cells[at] ?? ''))) return false;
   const others = below.slice(0, 50).flatMap((row) => plainCell(row.cells[at] ?? '') || []);
-  const titles = others.filter((cell) => (columnTitle(cell) ?? settingNamed('stream', cell)) !== null);
+  const titles = others.filter((cell) => (columnTitle(cell) ?? fieldNamed('stream', cell)) !== null);
   return titles.length > 0 && titles.length * 2 >= others.length;
 }
 

@@ -1,4 +1,5 @@
 import { readTerraform, type ToolConfig } from '#features/codegen/model/config/read-tool.ts';
+import { reason, toolProblems, type Reason } from '../../remarks/remark.ts';
 import { withoutIgnored } from '../../values/ignored-by-tools.ts';
 import { openIn, type HclObject, type HclValue } from './hcl-values.ts';
 import type { HclBlock } from './hcl.ts';
@@ -23,24 +24,24 @@ export function configOf(
   block: HclBlock,
   own: HclObject,
   onWildcard: OnWildcard,
-): ToolConfig {
+): Omit<ToolConfig, 'problems'> & { problems: Reason[] } {
   const { count: _count, for_each: _each, provider: _provider, depends_on: _after, ...given } = block.attributes(own);
   const inner = block.blocks.filter(({ type }) => !OF_TERRAFORM.has(type));
   const known: Record<string, unknown> = {};
-  const open = new Map<string, string>();
+  const open = new Map<string, Reason>();
   for (const [field, value] of Object.entries({ ...given, ...valuesOf(inner, own) })) {
     const expressions = openIn(value);
     if (NAMES.has(field)) known[field] = String(value);
     else if (expressions.length === 0) known[field] = value;
-    else if (!SUBJECTS.has(field)) open.set(field, `${field} (${expressions.join(', ')})`);
+    else if (!SUBJECTS.has(field)) open.set(field, reason('terraform-open-field', { field, expressions }));
     else {
-      open.set(field, `the value of ${expressions.join(' and ')} in ${field}`);
+      open.set(field, reason('terraform-open-subject', { expressions: expressions.join(' and '), field }));
       if (field === 'filter_subject' || Array.isArray(value)) known[field] = withoutOpen(value, onWildcard);
     }
   }
   const read = readTerraform(kind, known, [...open.keys()]);
-  const unused = block.blocks.flatMap(({ type }) => (OF_TERRAFORM.has(type) ? `the block ${type}` : []));
-  const problems = [...read.problems, ...open.values(), ...unused];
+  const problems = [...toolProblems(read.problems), ...open.values()];
+  for (const { type } of block.blocks) if (OF_TERRAFORM.has(type)) problems.push(reason('terraform-block', { type }));
   const isCertain = ![...open.keys()].some((field) => DECIDING.has(field));
   return { ...read, config: isCertain ? withoutIgnored('the provider', read.config, problems) : read.config, problems };
 }

@@ -2,11 +2,10 @@ import type { PlannedConsumer, PlannedStream } from '#features/design/model/docu
 import { leftToServer, withoutUnstated } from '#features/design/model/edit/without-defaults.ts';
 import { Found } from '../../found.ts';
 import { fields, text } from '../../imported-design.ts';
-import { assumed, assumedWildcard, changed, leftOut } from '../../remarks/remark.ts';
-import type { FieldPlace } from '../../remarks/unused-fields.ts';
-import { assumedBucketDefaults, faultOfKv, kvStream, withoutOptions } from '../../values/buckets.ts';
+import { reason, remark, toolProblems, wildcardFor, type NamedLine, type Reason } from '../../remarks/remark.ts';
+import { faultOfKv, kvStream, withoutOptions } from '../../values/buckets.ts';
 import { doubtOfTopic } from '../../values/plain-names.ts';
-import { ToolDefaults } from '../../values/tool-defaults.ts';
+import { toolDefaults } from '../../values/tool-defaults.ts';
 import { keepOfTopic, otherSettings } from '../../values/topic-keep.ts';
 import type { Binding, Exchange } from '../rabbitmq/rabbitmq-bindings.ts';
 import { fitsText, Open, openIn, plainText, type HclObject, type HclValue } from './hcl-values.ts';
@@ -43,6 +42,7 @@ const OF_BINDINGS = new Set([...NAMES_OF_BINDINGS, 'destination_type', 'count', 
  * be a mistake, and the further instances are not imported.
  */
 const MAX_COPIES = 1_000;
+const PROVIDER = 'the Terraform provider';
 
 /** Whether Jetlab reads resources of this type. */
 export function isOfDesigns(type: string): boolean {
@@ -55,9 +55,8 @@ export class ResourceReader {
   readonly streams: PlannedStream[] = [];
   readonly consumers: PlannedConsumer[] = [];
   readonly bindings: Binding[] = [];
-  readonly toolDefaults = new ToolDefaults('the Terraform provider');
   /** The attributes and blocks that a design has no place for, at the lines of their resources. */
-  readonly unused: FieldPlace[] = [];
+  readonly unused: NamedLine[] = [];
   readonly #resources: readonly HclBlock[];
 
   /** @param resources all resources of the module, because one can refer to another */
@@ -69,18 +68,16 @@ export class ResourceReader {
   read(block: HclBlock, line: number): void {
     const { found } = this;
     const [type = '', label = ''] = block.labels;
-    const leaveOut = (why: string): void => found.leftOut(`${type} ${label}`, line, why);
-    if (type === 'rabbitmq_exchange') return leaveOut('Jetlab reads only its name and type, for its bindings.');
-    if (!isOfDesigns(type)) return leaveOut('Jetlab does not read this type.');
-    if (block.isBroken) return leaveOut('Jetlab cannot read all of it.');
+    const leaveOut = (why: Reason): void => found.leftOut(`${type} ${label}`, line, why);
+    if (type === 'rabbitmq_exchange') return leaveOut(reason('terraform-exchange'));
+    if (!isOfDesigns(type)) return leaveOut(reason('terraform-other-type'));
+    if (block.isBroken) return leaveOut(reason('terraform-broken'));
 
     const { provider, for_each: each, count } = block.attributes();
-    if (provider !== undefined)
-      found.remarks.push(leftOut(`${label} names its own provider. A design has one account and one domain.`, line));
+    if (provider !== undefined) found.remarks.push(remark('terraform-provider', line, { label }));
     const copies = copiesOf(block, MAX_COPIES + 1);
-    if (copies.length > MAX_COPIES)
-      found.remarks.push(leftOut(`${label} has more than ${MAX_COPIES} instances. Jetlab left out the rest.`, line));
-    if (copies.length === 0) return leaveOut('Its count or for_each gives no copy.');
+    if (copies.length > MAX_COPIES) found.remarks.push(remark('terraform-too-many', line, { label, max: MAX_COPIES }));
+    if (copies.length === 0) return leaveOut(reason('terraform-no-copy'));
 
     const first = found.lines.length;
     for (const own of copies.slice(0, MAX_COPIES))
@@ -88,7 +85,7 @@ export class ResourceReader {
     const isNumberOpen =
       each instanceof Open || typeof each === 'string' || (count !== undefined && !/^\d+$/.test(String(count)));
     if (isNumberOpen && found.lines[first]?.is !== 'left out')
-      found.remarks.push(assumed(`Jetlab cannot work out how many of ${label} there are. The design has one.`, line));
+      found.remarks.push(remark('terraform-open-count', line, { label }));
   }
 
   /** The RabbitMQ exchanges. As in the provider, `vhost` defaults to `/`. */
@@ -108,8 +105,8 @@ export class ResourceReader {
     const { type, values } = instance;
     const nameField = NAME_FIELDS[type];
     const open = nameField === undefined ? [] : openIn(values[nameField]);
-    if (open.length > 0)
-      this.#leaveOut(instance, `Jetlab cannot work out its ${nameField}, which depends on ${open.join(' and ')}.`);
+    if (nameField !== undefined && open.length > 0)
+      this.#leaveOut(instance, reason('terraform-open-name', { field: nameField, open: open.join(' and ') }));
     else if (type === 'jetstream_stream') this.#stream(instance);
     else if (type === 'jetstream_consumer') this.#consumer(instance);
     else if (type === 'jetstream_kv_bucket') this.#bucket(instance);
@@ -127,23 +124,22 @@ export class ResourceReader {
     const { values, label, line } = instance;
     const { stream, isKnown } = streamOf(values['stream_id'], this.#resources);
     if (!isKnown && (streamResource(stream, this.#resources) !== undefined || !/^[\w-]+$/.test(stream)))
-      return this.#leaveOut(instance, 'Jetlab cannot work out the name of its stream.');
+      return this.#leaveOut(instance, reason('terraform-open-stream'));
     const { name, config, problems } = this.#config('consumer', 'durable_name', instance);
-    if (!isKnown)
-      this.found.remarks.push(assumed(`Jetlab cannot work out the stream of ${label}, and calls it ${stream}.`, line));
+    if (!isKnown) this.found.remarks.push(remark('terraform-guessed-stream', line, { label, stream }));
     this.consumers.push({ ...config, stream, durable_name: name });
     this.#take(instance, 'consumer', `${stream}/${name}`, problems);
   }
 
   #bucket(instance: Instance): void {
-    const { values, label, block } = instance;
+    const { values, label, block, line } = instance;
     // Accept a string of digits too, because Terraform converts such a string to a number.
     const number = (field: string): number | undefined =>
       /^-?\d+$/.test(String(values[field])) ? Number(values[field]) : undefined;
     const bucket = plainText(values['name']) ?? label;
     // A bucket cannot be without a history, and any guess would delete revisions.
     if (values['history'] != null && number('history') === undefined)
-      return this.#leaveOut(instance, 'Jetlab cannot work out its history.');
+      return this.#leaveOut(instance, reason('terraform-open-history'));
     const options = {
       description: plainText(values['description']) ?? undefined,
       history: number('history') ?? DEFAULT_HISTORY,
@@ -156,8 +152,8 @@ export class ResourceReader {
     const fault = faultOfKv(bucket, options);
     if (fault !== null) return this.#leaveOut(instance, fault);
     if (values['name'] == null)
-      this.found.remarks.push(assumed(`${label} has no name, so the bucket gets that of the resource.`, instance.line));
-    if (number('history') === undefined) this.toolDefaults.add(options, ['history'], instance.line);
+      this.found.remarks.push(remark('name-of-resource', line, { name: label, field: 'name', kind: 'bucket' }));
+    if (number('history') === undefined) this.found.remarks.push(...toolDefaults(PROVIDER, options, ['history'], line));
     const lost = Object.entries(values).filter(([key, value]) =>
       NUMBERS_OF_BUCKETS.has(key)
         ? value !== null && number(key) === undefined
@@ -169,8 +165,8 @@ export class ResourceReader {
     const unread = lost.map(([key]) => key);
     const stream = withoutOptions(kvStream(bucket, options), unread);
     this.streams.push(stream);
-    if (unread.length > 0) this.found.remarks.push(assumedBucketDefaults(stream.name, instance.line));
-    this.#take(instance, 'stream', stream.name, [...unread, ...block.blocks.map(({ type }) => type)]);
+    if (unread.length > 0) this.found.remarks.push(remark('bucket-defaults', line, { stream: stream.name }));
+    this.#take(instance, 'stream', stream.name, toolProblems([...unread, ...block.blocks.map(({ type }) => type)]));
   }
 
   #topic(instance: Instance): void {
@@ -179,14 +175,10 @@ export class ResourceReader {
     const config = values['config'] instanceof Open ? {} : fields(values['config']);
     const { facts, why } = keepOfTopic(config);
     if (fitsText(name)) this.found.subject(String(name), line, facts, why);
-    else this.#leaveOut(instance, 'Jetlab finds no name of it.');
-    if (!/kafka|redpanda/.test(type))
-      this.found.remarks.push(assumed(`Jetlab reads ${type} ${label} like a topic of Kafka.`, line));
+    else this.#leaveOut(instance, reason('terraform-no-topic'));
+    if (!/kafka|redpanda/.test(type)) this.found.remarks.push(remark('terraform-like-kafka', line, { type, label }));
     else if (typeof name === 'string') this.found.remarks.push(...doubtOfTopic(name, line));
-    for (const open of openIn(name))
-      this.found.remarks.push(
-        assumed(`Jetlab cannot work out what ${open} is. The subject has a placeholder for it.`, line),
-      );
+    for (const written of openIn(name)) this.found.remarks.push(remark('unknown-as-placeholder', line, { written }));
     if (values['config'] != null && values['config'] !== config) this.unused.push([`config of ${type} ${label}`, line]);
     const attributes = Object.keys(values).filter((key) =>
       NAMES_OF_TOPICS.includes(key) ? (values[key] ?? name) !== name : !OF_TOPICS.has(key),
@@ -199,12 +191,11 @@ export class ResourceReader {
     const { block, values, type, label, line } = instance;
     const open = NAMES_OF_BINDINGS.filter((name) => openIn(values[name]).length > 0);
     if (open.includes('routing_key'))
-      return this.#leaveOut(instance, 'Jetlab cannot work out what its routing_key is.');
+      return this.#leaveOut(instance, reason('unknown-topic', { written: 'its routing_key' }));
     const [exchange = '', key = '', destination = ''] = NAMES_OF_BINDINGS.map((name) => plainText(values[name]) ?? '');
     const isToExchange = values['destination_type'] === 'exchange';
     this.bindings.push({ vhost: text(values['vhost']), exchange, key, destination, isToExchange, line });
-    for (const name of open)
-      this.found.remarks.push(leftOut(`Jetlab cannot work out what the ${name} of ${label} is.`, line));
+    for (const name of open) this.found.remarks.push(remark('terraform-open-binding', line, { name, label }));
     for (const name of [...Object.keys(values), ...block.blocks.map((inner) => inner.type)])
       if (!OF_BINDINGS.has(name)) this.unused.push([`${name} of ${type}`, line]);
   }
@@ -212,23 +203,22 @@ export class ResourceReader {
   /** Reads a stream or a consumer. If it has no name, it gets the label of its resource. */
   #config(kind: 'stream' | 'consumer', nameField: string, { block, own, values, label, line }: Instance) {
     const read = configOf(kind, block, own, (subject, written) =>
-      this.found.remarks.push(assumedWildcard(subject, written, line)),
+      this.found.remarks.push(wildcardFor(subject, written, line)),
     );
     const config = withoutUnstated(kind, read.config, read.defaults);
-    const ofZeros = leftToServer(read.config, config, read.defaults);
-    if (ofZeros !== null) this.found.remarks.push(changed(ofZeros, line));
-    this.toolDefaults.add(config, read.defaults, line);
+    const zeros = leftToServer(read.config, config, read.defaults);
+    if (zeros !== null) this.found.remarks.push(remark('zero-setting', line, { zeros }));
+    this.found.remarks.push(...toolDefaults(PROVIDER, config, read.defaults, line));
     const name = plainText(values[nameField]);
-    const problems = name === null ? [...read.problems, `a ${nameField}, which is not in the file`] : read.problems;
-    return { name: name ?? label, config, problems };
+    if (name === null) read.problems.push(reason('terraform-no-name', { field: nameField }));
+    return { name: name ?? label, config, problems: read.problems };
   }
 
-  #take({ type, label, line }: Instance, is: 'stream' | 'consumer', became: string, problems: readonly string[]): void {
-    const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
+  #take({ type, label, line }: Instance, is: 'stream' | 'consumer', became: string, why: readonly Reason[]): void {
     this.found.lines.push({ part: '', line, found: `${type} ${label}`, is, became, why });
   }
 
-  #leaveOut({ type, label, line }: Instance, why: string): void {
+  #leaveOut({ type, label, line }: Instance, why: Reason): void {
     this.found.leftOut(`${type} ${label}`, line, why);
   }
 }

@@ -1,17 +1,11 @@
 import type { ImportFormat } from '../../imported-design.ts';
-import { assumed } from '../../remarks/remark.ts';
-import { listRemark } from '../../remarks/unused-fields.ts';
+import { listRemark, reason, remark } from '../../remarks/remark.ts';
 import { addBindings } from '../rabbitmq/rabbitmq-bindings.ts';
-import { importCommands } from '../shell/commands.ts';
 import { ESCAPED_OPENING, type HclValue } from './hcl-values.ts';
 import { readHcl, type HclBlock } from './hcl.ts';
 import { isOfDesigns, ResourceReader } from './terraform-resources.ts';
 
 const RESOURCE = /^\s*(?:resource|module|variable|locals|provider|data)\b[^\n={]*\{/m;
-const MODULE =
-  'Jetlab does not follow the call of a module. If its files are in the folder, the design has once what needs none of its arguments.';
-const UNREADABLE =
-  'Jetlab cannot read this line or the one before. It leaves out a block that has it, and what follows can be missing.';
 
 /**
  * Imports from Terraform: streams, consumers and buckets of the JetStream provider, and topics and bindings of the
@@ -29,15 +23,15 @@ export const importTerraform: ImportFormat = (source) => {
   const resources = blocks.filter((block) => block.type === 'resource' && block.labels.length === 2);
   const reader = new ResourceReader(resources);
   const { found, streams, consumers, unused } = reader;
-  if (errorAt !== null) found.remarks.push(assumed(UNREADABLE, source.lineAt(errorAt)));
+  if (errorAt !== null) found.remarks.push(remark('terraform-syntax', source.lineAt(errorAt)));
   for (const block of resources) reader.read(block, source.lineAt(block.offset));
   const modules = blocks.filter(({ type }) => type === 'module');
-  for (const { labels, offset } of modules) found.leftOut(`module ${labels.join(' ')}`, source.lineAt(offset), MODULE);
+  for (const { labels, offset } of modules)
+    found.leftOut(`module ${labels.join(' ')}`, source.lineAt(offset), reason('terraform-module'));
   addBindings(found, reader.bindings, reader.exchanges());
   if (streams.length + consumers.length + found.subjects.length === 0) {
-    const commands = importCommands(source);
     const hasOwn = modules.length > 0 || resources.some(({ labels }) => isOfDesigns(labels[0] ?? ''));
-    if (commands !== null || !hasOwn) return commands;
+    if (!hasOwn) return null;
   }
   for (const { type, labels, offset } of blocks)
     if (!/^(?:resource|module|variable|locals|terraform)$/.test(type))
@@ -45,11 +39,11 @@ export const importTerraform: ImportFormat = (source) => {
   // Report each default that the import used, because the user of Terraform can override any variable.
   for (const [{ labels, offset }, value] of defaults) {
     const isSecret = blocks.find((block) => block.offset === offset)?.attributes()['sensitive'] === true;
-    const shown = typeof value === 'object' || isSecret ? '' : `, ${JSON.stringify(value)}`;
-    found.remarks.push(assumed(`var.${labels[0]} has its default${shown}.`, source.lineAt(offset)));
+    const code = typeof value === 'object' || isSecret ? 'terraform-default' : 'variable-default';
+    const shown = code === 'variable-default' ? JSON.stringify(value) : '';
+    found.remarks.push(remark(code, source.lineAt(offset), { variable: `var.${labels[0]}`, value: shown }));
   }
-  found.remarks.push(...reader.toolDefaults.remarks());
-  found.remarks.push(...listRemark('Jetlab left out', unused));
+  found.remarks.push(...listRemark('terraform-unused', unused));
   const imported = found.withConfigs('Terraform', source.name, streams, consumers);
   return source.text.includes('$${')
     ? (JSON.parse(JSON.stringify(imported).replaceAll(ESCAPED_OPENING, '${')) as typeof imported)
