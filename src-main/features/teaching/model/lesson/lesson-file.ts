@@ -72,6 +72,9 @@ export const NumberAsked = z.strictObject({
   within: z.number().min(0),
 });
 
+/** One line that says what the step waits for: "Waiting for {{victim}} to die". */
+const waits = line(80).optional();
+
 export const LessonStep = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('explain'), ...common, text }),
   z.strictObject({
@@ -86,10 +89,11 @@ export const LessonStep = z.discriminatedUnion('kind', [
     ...common,
     text,
     until: Condition,
+    waits,
     forMe: actions.min(1),
   }),
-  z.strictObject({ kind: z.literal('observe'), ...common, text, until: Condition.optional() }),
-  z.strictObject({ kind: z.literal('check'), ...common, until: Condition }),
+  z.strictObject({ kind: z.literal('observe'), ...common, text, until: Condition.optional(), waits }),
+  z.strictObject({ kind: z.literal('check'), ...common, until: Condition, waits }),
   z.strictObject({
     kind: z.literal('results'),
     ...common,

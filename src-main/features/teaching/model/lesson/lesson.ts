@@ -144,6 +144,8 @@ export const LessonStepView = z.object({
    * true, or any one.
    */
   awaited: z.object({ mode: z.enum(['all', 'any']), parts: z.array(LessonAwaited) }),
+  /** The author's line about what the step waits for; empty if the file has none. */
+  waits: LessonText,
   /** Who fulfilled the condition of the step; `null` until it is true. */
   doneBy: z.enum(['you', 'jetlab']).nullable(),
   /** The actions of "do it for me" as text, with their progress. */

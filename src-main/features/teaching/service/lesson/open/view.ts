@@ -65,6 +65,7 @@ function stepView(state: LessonState, facts: Facts): LessonStepView {
     point: step?.point ?? null,
     prediction: step === null ? null : predictionOf(step, state),
     awaited: { mode: judged?.mode ?? 'all', parts: parts ?? [] },
+    waits: text(step !== null && 'waits' in step ? step.waits : undefined),
     doneBy,
     forMe: step?.kind === 'do' ? forMeOf(step.forMe, state.forMe) : null,
     figures: (step?.figures ?? []).map((figure) => {

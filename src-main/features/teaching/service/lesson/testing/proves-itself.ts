@@ -8,7 +8,7 @@ import { TRUTHS, type Bound } from './truths.ts';
 
 /**
  * Runs a whole lesson, and checks that Jetlab can do every step, that every value is measured and in its expected
- * range, that a wrong prediction is reported as wrong, and that the lab is unchanged afterwards.
+ * range, that each prediction is judged as its file says, and that the lab is unchanged afterwards.
  *
  * @param times limits for durations, on a machine that is not busy
  */
@@ -36,11 +36,13 @@ export async function provesItself(lab: TestCore, file: LessonFile, times: Recor
     ).toBe(true);
   }
   for (const row of driven.rows) expect(row.measured.value, row.label).not.toBeNull();
-  const predicted = driven.rows.flatMap(({ prediction }) => (prediction ? [prediction.isRight] : []));
-  expect(predicted, 'every prediction is judged, the first one wrong').toEqual(
-    predicted.map((right) => right === true),
-  );
-  if (predicted.length > 0) expect(predicted).toContain(false);
+  const predictions = driven.rows.flatMap(({ prediction }) => prediction ?? []);
+  const choices = file.steps.flatMap((step) => (step.kind === 'predict' ? (step.choices ?? []) : []));
+  for (const { text, isRight } of predictions) {
+    // Two questions of a lesson can offer the same words, and only one of them as the right choice.
+    const verdicts = choices.filter((choice) => choice.text === text).map(({ right }) => right);
+    expect(verdicts.length > 0 ? verdicts : [true, false], `the verdict on “${text}”`).toContain(isRight);
+  }
 
   // Polls, because a node may still be starting when the lesson has ended.
   await expect.poll(() => stateOf(lab), { timeout: 90_000 }).toEqual(before);
