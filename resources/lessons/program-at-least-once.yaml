@@ -3,7 +3,7 @@ jetlab: lesson
 version: 1
 id: program-at-least-once
 title: At least once, seen from your program
-summary: Four small programs, one lost publish and one crash. Two of them lose an order
+summary: Four small programs, one lost publish and one crash. Which of them lose an order
 chapter: { number: 3, title: Consumers and delivery }
 order: 80
 goal: |
@@ -28,13 +28,11 @@ steps:
     title: A publish is lost
     question: Two programs publish orders. One logs an error and goes on, the other sends the order again. Each loses one publish. Who notices?
     choices:
-      - {
-          id: both,
-          text: 'Both: no ack comes',
-          right: true,
-          because: 'Both get a time-out. Only one of them acts on it.',
-        }
       - { id: server, text: 'The stream: it asks for the missing order' }
+      - id: both
+        text: 'Both: no ack comes'
+        right: true
+        because: Both get a time-out. Only one of them acts on it.
   - kind: do
     id: lose
     title: Lose one publish of each
@@ -45,6 +43,7 @@ steps:
       all:
         - { see: program.lost, program: ignores-refusals, atLeast: 1 }
         - { see: program.sentAgain, program: careful-publisher, atLeast: 1 }
+    waits: Waiting for a lost publish of each program
     forMe:
       - { do: situation, situation: publish-lost, program: ignores-refusals }
       - { do: situation, situation: publish-lost, program: careful-publisher }
@@ -69,6 +68,7 @@ steps:
         - { see: program.acked, program: ack-before-work, atLeast: 1 }
         - { see: consumer.inFlight, stream: LAB_ORDERS, consumer: billing, is: 0 }
         - { see: program.running, program: ack-before-work, is: false }
+    waits: Waiting for the crash of ack-before-work
     forMe:
       - { do: program.kill, program: ignores-refusals }
       - { do: program.kill, program: careful-publisher }
@@ -78,20 +78,35 @@ steps:
       - { do: pause, for: 3500ms }
       - { do: program.kill, program: ack-before-work }
     measure: [{ name: ack-first, label: 'Invoices: ack, then work', see: stream.messages, stream: LAB_INVOICES }]
+  - kind: explain
+    id: gap
+    title: Where the invoice went missing
+    text: |
+      This is the trace of the order. The worker acked it, and then published an invoice that no stream has stored.
+
+      For the server the order is done, so it never comes again. The gap is in the invoices, and nothing reports it.
+    point: live.trace
   - kind: do
     id: work-first
     title: Work, then ack
     text: |
       Let Jetlab do the same to `careful-worker`. It acks an order only when the invoice is stored.
-    point: stage
+    point: cluster.programs
     until:
       all:
         - { see: program.acked, program: careful-worker, atLeast: 1 }
         - { see: stream.messages, stream: LAB_INVOICES, atLeast: 1 }
+    waits: Waiting for the crash of careful-worker, and its ack
     forMe:
       - { do: program.start, program: careful-worker }
       - { do: situation, situation: crash, program: careful-worker, publish: lab.orders.new }
     measure: [{ name: work-first, label: 'Invoices: work, then ack', see: stream.messages, stream: LAB_INVOICES }]
+  - kind: explain
+    id: again
+    title: The order came again
+    text: |
+      The first delivery has no ack. When `ack_wait` was over, the server delivered the order again, and the restarted worker finished it.
+    point: live.trace
   - kind: results
     id: results
     title: What you measured

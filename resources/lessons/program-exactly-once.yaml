@@ -3,18 +3,17 @@ jetlab: lesson
 version: 1
 id: program-exactly-once
 title: Exactly once, and what it costs
-summary: One lost ack makes a duplicate, unless the program has prepared for it
+summary: An ack is lost on each side. What is stored twice, and who can prevent it
 chapter: { number: 3, title: Consumers and delivery }
 order: 90
 goal: |
-  A program that never loses a message will send or get one twice. You lose one ack on each side, and see what it takes that the second
-  copy does no harm.
+  You lose one ack of a publisher and one of a worker, and follow the message in its trace. Which programs cope, and what does it cost them?
 minutes: 8
 nodes: 3
 requires: [program-at-least-once]
 sees:
   - { icon: storage, text: a retry with and without a message id }
-  - { icon: message, text: a worker that gets the same order again }
+  - { icon: message, text: the trace of an order whose ack is lost }
 changes: { streams: [LAB_ORDERS, LAB_INVOICES] }
 setUp:
   - { do: stream.create, stream: LAB_ORDERS, subjects: [lab.orders.>], replicas: 1 }
@@ -39,6 +38,7 @@ steps:
       all:
         - { see: program.sentAgain, program: retry-without-id, atLeast: 1 }
         - { see: program.sentAgain, program: careful-publisher, atLeast: 1 }
+    waits: Waiting for a retry of each publisher
     forMe:
       - { do: situation, situation: ack-lost, program: retry-without-id }
       - { do: situation, situation: ack-lost, program: careful-publisher }
@@ -69,6 +69,7 @@ steps:
       all:
         - { see: program.acked, program: works-twice, atLeast: 2 }
         - { see: program.running, program: works-twice, is: false }
+    waits: Waiting for works-twice to finish its order
     forMe:
       - { do: program.kill, program: retry-without-id }
       - { do: program.kill, program: careful-publisher }
@@ -88,22 +89,35 @@ steps:
         }
       - { do: program.kill, program: works-twice }
     measure: [{ name: new-ids, label: Invoices with new ids, see: stream.messages, stream: LAB_INVOICES }]
+  - kind: explain
+    id: two-invoices
+    title: One order, two invoices
+    text: |
+      This is the trace of the order. It was delivered twice, and under each delivery stands an invoice with a sequence of its own.
+    point: live.trace
   - kind: do
     id: once
     title: An id that follows from the order
     text: |
       Let Jetlab do the same to `careful-worker`. Its invoice has the id `invoice-` and the sequence of the order.
-    point: stage
+    point: cluster.programs
     until:
       all:
         - { see: program.acked, program: careful-worker, atLeast: 2 }
         - { see: stream.messages, stream: LAB_INVOICES, atLeast: 1 }
+    waits: Waiting for careful-worker to finish its order
     forMe:
       - { do: stream.purge, stream: LAB_INVOICES }
       - { do: wait, until: { see: stream.messages, stream: LAB_INVOICES, is: 0 } }
       - { do: program.start, program: careful-worker }
       - { do: situation, situation: redelivery, program: careful-worker, publish: lab.orders.new }
     measure: [{ name: same-id, label: Invoices with the order's id, see: stream.messages, stream: LAB_INVOICES }]
+  - kind: explain
+    id: one-invoice
+    title: The second invoice is a duplicate
+    text: |
+      This order was delivered twice too, and the worker did its work twice. The stream knew the id of the second invoice, and did not store it.
+    point: live.trace
   - kind: results
     id: results
     title: What you measured

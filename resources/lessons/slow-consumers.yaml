@@ -14,24 +14,28 @@ nodes: 3
 requires: [acks]
 sees:
   - { icon: clock, text: where the jobs wait }
+  - { icon: people, text: the flow from a fast publisher to a slow worker }
   - { icon: fault, text: what a full stream tells its publisher }
-changes: { streams: [LAB_SLOW, LAB_FULL] }
+changes: { streams: [LAB_SLOW, LAB_FULL, LAB_ORDERS, LAB_INVOICES] }
 setUp:
   - { do: stream.create, stream: LAB_SLOW, subjects: [lab.slow], replicas: 1 }
   - { do: consumer.create, stream: LAB_SLOW, consumer: worker, max_ack_pending: 5 }
   - { do: stream.create, stream: LAB_FULL, subjects: [lab.full], replicas: 1, max_msgs: 20, discard: new }
+  - { do: stream.create, stream: LAB_ORDERS, subjects: [lab.orders.>], replicas: 1 }
+  - { do: stream.create, stream: LAB_INVOICES, subjects: [lab.invoices.>], replicas: 1 }
+  - { do: consumer.create, stream: LAB_ORDERS, consumer: billing }
 steps:
   - kind: predict
     id: guess-publisher
     title: Does the publisher notice
     question: The consumer allows 5 jobs without an ack, and the worker holds 5. You publish 100 more. What does the publisher see?
     choices:
+      - id: slower
+        text: Acks come more slowly
       - id: nothing
         text: 'Nothing: each publish is acked'
         right: true
         because: 'An ack says that the stream has the message. It says nothing about consumers.'
-      - id: slower
-        text: Acks come more slowly
       - id: refused
         text: Publishes are refused until the worker is done
         because: 'A stream refuses only what is against its own limits.'
@@ -46,6 +50,7 @@ steps:
         - { see: published.acked, subject: lab.slow, atLeast: 105 }
         - { see: consumer.inFlight, stream: LAB_SLOW, consumer: worker, is: 5 }
         - { see: consumer.pending, stream: LAB_SLOW, consumer: worker, atLeast: 100 }
+    waits: Waiting for five held jobs and 100 more
     forMe:
       - { do: publish, subject: lab.slow, count: 5 }
       - { do: pull, stream: LAB_SLOW, consumer: worker, count: 5, answer: none }
@@ -57,6 +62,23 @@ steps:
       - { name: acked, label: Publishes acked meanwhile, see: published.acked, subject: lab.slow }
       - { name: held, label: Held by the worker, see: consumer.inFlight, stream: LAB_SLOW, consumer: worker }
       - { name: waiting, label: Waiting in the stream, see: consumer.pending, stream: LAB_SLOW, consumer: worker }
+  - kind: do
+    id: flow
+    title: The same with two programs
+    enter: []
+    text: |
+      Let Jetlab start two programs. `careful-publisher` sends about ten orders a second, and `slow-worker` needs 400 ms for each.
+
+      Follow the lines from left to right, and compare their rates. The difference piles up in one place.
+    point: designer.running
+    until: { see: consumer.pending, stream: LAB_ORDERS, consumer: billing, atLeast: 40 }
+    waits: Waiting for 40 orders to pile up
+    forMe:
+      - { do: program.start, program: slow-worker }
+      - { do: program.start, program: careful-publisher }
+    figures:
+      - { label: Orders that wait, see: consumer.pending, stream: LAB_ORDERS, consumer: billing }
+      - { label: Invoices, see: stream.messages, stream: LAB_INVOICES }
   - kind: predict
     id: guess-full
     enter: []
@@ -66,13 +88,14 @@ steps:
   - kind: do
     id: fill
     title: Fill a stream
-    text: Publish 30 messages to `lab.full`, waiting for acks.
+    text: Publish 20 messages to `lab.full`, waiting for acks. Then publish 10 more.
     point: publish
     until:
       {
         all:
           [{ see: published.acked, subject: lab.full, is: 20 }, { see: published.refused, subject: lab.full, is: 10 }],
       }
+    waits: Waiting for 30 publishes to lab.full
     forMe:
       - { do: publish, subject: lab.full, count: 20 }
       - { do: publish, subject: lab.full, count: 10, refused: true }

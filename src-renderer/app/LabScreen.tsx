@@ -38,13 +38,13 @@ function useCounts(): (number | undefined)[] {
   const host = useHost();
   const subscribe = useCallback(
     (notify: () => void) => {
-      const stops = lists.map(({ items }) => host.watch(items, null as never, notify));
+      const stops = lists.flatMap(({ items }) => (items ? [host.watch(items, null as never, notify)] : []));
       return () => stops.forEach((stop) => stop());
     },
     [host],
   );
   const read = () =>
-    lists.map(({ items }) => (host.peek(items, null as never) as unknown[] | undefined)?.length).join(' ');
+    lists.map(({ items }) => items && (host.peek(items, null as never) as unknown[] | undefined)?.length).join(' ');
   const counts = useSyncExternalStore(subscribe, read);
   return counts.split(' ').map((count) => (count === '' ? undefined : Number(count)));
 }

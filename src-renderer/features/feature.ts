@@ -37,8 +37,8 @@ export interface LabList {
   title: string;
   /** The position of this list among the tabs of the Learn screen. */
   order: number;
-  /** The topic with the items of the list, used to count them. */
-  items: PlainTopic;
+  /** The topic with the items of the list, if its link shows their number. */
+  items?: PlainTopic;
   screen: ComponentType<LabListProps>;
   /** Alternatives to `name`: other path segments after `/lab/` that show this list. */
   also?: readonly string[];

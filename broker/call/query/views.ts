@@ -64,7 +64,7 @@ export class Views {
   }
 }
 
-function matcherOf({ program, subject, search, kind, errors, since, all, ids, untilId }: CallFilter) {
+function matcherOf({ program, subject, search, kind, outcome, errors, since, all, ids, untilId }: CallFilter) {
   const text = search?.toLowerCase();
   return (call: CallRecord): boolean =>
     (ids === undefined ? all === true || !call.isFolded : ids.includes(call.id)) &&
@@ -72,6 +72,7 @@ function matcherOf({ program, subject, search, kind, errors, since, all, ids, un
     call.at >= (since ?? 0) &&
     (program === undefined || call.client.label === program || call.client.program === program) &&
     (kind === undefined || kindOf(call.operation) === kind) &&
+    (outcome === undefined || call.outcome === outcome) &&
     (errors !== true || isProblem(levelOf(call))) &&
     (subject === undefined || subjectMatches(subjectOf(call), subject)) &&
     (text === undefined || hasText(call, text));

@@ -2,6 +2,7 @@ import type { WindowFeature } from '#renderer/features/feature.ts';
 import { lectureOffers, LecturesScreen } from './lecture/index.ts';
 import {
   backStep,
+  CoursesScreen,
   doForMe,
   foldPanel,
   LessonDock,
@@ -23,6 +24,7 @@ import {
 /** Lessons for one person, lectures for a class. */
 export const teaching: WindowFeature = {
   labLists: [
+    { name: 'courses', title: 'Courses', order: 0, screen: CoursesScreen, also: ['lease'] },
     { name: 'lessons', title: 'Lessons', order: 1, items: 'lesson.list', screen: LessonsScreen },
     { name: 'lectures', title: 'Lectures', order: 2, items: 'lecture.list', screen: LecturesScreen },
   ],

@@ -11,7 +11,7 @@ type PointLocation =
   | { on: 'window' }
   /**
    * The route of one screen. The placeholders `:stream`, `:consumer`, `:bucket` and `:key` are replaced by the lesson's
-   * first stream, consumer, bucket and key.
+   * first stream, consumer, bucket and key, and `:sequence` by the last sequence of that stream.
    */
   | { on: 'path'; path: string }
   /** The publish drawer, which can be open on any screen. */
@@ -74,6 +74,7 @@ const PLAIN = {
 
   'designer.canvas': { words: 'the canvas of the lesson’s design', at: on('/designer/lab-drawing/system') },
   'designer.play': { words: 'the button Play of the lesson’s design', at: on('/designer/lab-drawing/system') },
+  'designer.running': { words: 'the flow of the running programs', at: on('/designer/~running') },
 
   'streams.new': { words: 'the button New stream', at: on('/streams') },
   'streams.list': { words: 'the list of streams', at: on('/streams') },
@@ -98,6 +99,7 @@ const PLAIN = {
   'publish.send': { words: 'the button Publish in the drawer', at: DRAWER },
   'live.listen': { words: 'the subjects to listen to', at: on('/live') },
   'live.list': { words: 'the list of messages as they pass', at: on('/live') },
+  'live.trace': { words: 'the trace of the newest message', at: on('/live/traces/stream/:stream/:sequence') },
 
   'kv.new': { words: 'the button New bucket', at: on('/kv') },
   'kv.list': { words: 'the list of buckets', at: on('/kv') },
@@ -106,6 +108,8 @@ const PLAIN = {
   'objects.new': { words: 'the button New bucket of objects', at: on('/objects') },
   'monitor.connections': { words: 'the connections of the nodes', at: on('/monitor/connections') },
   'monitor.logs': { words: 'the logs of the nodes', at: on('/monitor/logs') },
+  'lease.plain': { words: 'the holders of the lock on a time axis', at: on('/lab/lease/plain') },
+  'lease.fenced': { words: 'the holders of the lock and both keys on a time axis', at: on('/lab/lease/fenced') },
   'lab.experiments': { words: 'the tab Experiments of the Learn screen', at: on('/lab/experiments') },
 } as const satisfies Record<string, Point>;
 

@@ -17,6 +17,7 @@ import { createDesign } from '#renderer/features/design/document/design-files.ts
 import { shapeElement } from '#renderer/features/design/parts/shape-element.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { callsPath } from '#renderer/state/paths.ts';
+import { pointMark } from '#renderer/state/points.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { useView } from '#renderer/state/view.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -97,7 +98,7 @@ function Running() {
 
   return (
     <div className="fill-row">
-      <div className={styles.view}>
+      <div className={styles.view} {...pointMark('designer.running')}>
         <ScreenBar
           title="Designer"
           actions={

@@ -2,6 +2,7 @@ import { useState, type FormEvent } from 'react';
 import { toErrorData } from '#domain/to-error-data.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
 import type { PlaygroundState } from '#features/consumer/model/playground.ts';
+import { usePrefilled } from '#renderer/state/prefill.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { counted } from '#renderer/ui/figures.ts';
 import { Input } from '#renderer/ui/Input.tsx';
@@ -20,6 +21,7 @@ export function PullForm({ state, onPull }: PullFormProps) {
   const [seconds, setSeconds] = useState('5');
   const [group, setGroup] = useState<string | null>(groups[0] ?? null);
   const [error, setError] = useState<string | null>(null);
+  usePrefilled('pull', (wanted) => setCount(String(wanted)));
   const wanted = Number(count);
   const expires = Number(seconds);
   const isValid = Number.isInteger(wanted) && wanted >= 1 && wanted <= 100 && expires >= 0.1 && expires <= 60;

@@ -3,6 +3,7 @@ import { consumerFields, type ConsumerConfig } from '#features/config/model/cons
 import { ChosenFields, createDraft, WizardBar, ProblemList } from '#renderer/features/config/index.ts';
 import { useHost, useTopic, useWork } from '#renderer/host/index.ts';
 import { consumerPath, streamPath } from '#renderer/state/paths.ts';
+import { usePrefilled } from '#renderer/state/prefill.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { toast } from '#renderer/ui/toasts.ts';
@@ -31,6 +32,10 @@ export function ConsumerWizard({ stream }: { stream: string }) {
   const name = config.durable_name ?? config.name ?? '';
   const deadLetters = useDeadLetterPlan(stream, config);
   const checkContext = useCheckContext(stream, config, { keepsDead: deadLetters.makes !== null });
+  usePrefilled('consumer', (config) => {
+    if (!draft.hasBegun) draft.begin({ config });
+    setChoosing(false);
+  });
 
   const copy = (from: string) =>
     doing(async () => {

@@ -2,6 +2,7 @@ import { useId, useState, type FormEvent } from 'react';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { LiveSource } from '#features/message/model/live.ts';
 import { useTopic } from '#renderer/host/index.ts';
+import { usePrefilled } from '#renderer/state/prefill.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Checkbox } from '#renderer/ui/Checkbox.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
@@ -39,6 +40,10 @@ export function SourceForm({ onAdd, onCancel }: SourceFormProps) {
   const [error, setError] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [isAnswering, setAnswering] = useState(false);
+  usePrefilled('listen', (source) => {
+    setDraft({ ...EMPTY_SOURCE, ...source, members: String(source.members) });
+    setAnswering(source.answers !== '');
+  });
   const listId = useId();
   const errorId = useId();
   const change = (part: Partial<SourceDraft>) => {

@@ -47,6 +47,10 @@ export function markSaved(draft: PublishDraft): void {
 
 export const publishDrawer = {
   open,
+  /** Puts a message into the drawer, unless that would discard what the user has typed and not published. */
+  fill(draft: PublishDraft, count: number): void {
+    if (!usePublish.getState().isEdited) usePublish.setState({ draft, count: String(count), rate: '' });
+  },
   /** Closes the drawer, so that it no longer covers part of the screen. */
   close: (): void => usePublish.getState().close(),
 };

@@ -2,6 +2,7 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { useEffect, useId, useMemo, useRef, type KeyboardEvent } from 'react';
 import type { Trace } from '#domain/trace/trace.ts';
 import { axisOf } from '#features/trace/model/axis.ts';
+import { pointMark } from '#renderer/state/points.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { length } from '#renderer/ui/times.ts';
 import { useSize } from '#renderer/ui/use-size.ts';
@@ -68,6 +69,7 @@ export function Waterfall({ trace, isFolding, selected, onSelect }: WaterfallPro
       aria-activedescendant={items.some(({ index }) => index === place) ? `${rowId}${place}` : undefined}
       tabIndex={0}
       onKeyDown={onKeyDown}
+      {...pointMark('live.trace')}
     >
       <div role="row" aria-rowindex={1} className={cx(styles.row, styles.head)}>
         <span role="columnheader">Span</span>

@@ -10,6 +10,7 @@ import {
 } from '#renderer/features/config/index.ts';
 import { useCall, useTopic } from '#renderer/host/index.ts';
 import { NEW_STREAM_FOR_TOPOLOGY, streamPath } from '#renderer/state/paths.ts';
+import { usePrefilled } from '#renderer/state/prefill.ts';
 import { navigate, usePath } from '#renderer/state/route.ts';
 import { useAccountLimits } from '#renderer/state/use-account-limits.ts';
 import { useServerCount } from '#renderer/state/world.ts';
@@ -43,6 +44,10 @@ export function StreamWizard() {
   const [isChoosing, setChoosing] = useState(!draft.hasBegun);
   const config = draft.config as StreamConfig;
   const returnsToTopology = usePath() === NEW_STREAM_FOR_TOPOLOGY;
+  usePrefilled('stream', (config) => {
+    if (!draft.hasBegun) draft.begin({ config });
+    setChoosing(false);
+  });
 
   const copy = async (name: string) => {
     const found = await read.call({ name });

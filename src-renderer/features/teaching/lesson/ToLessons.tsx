@@ -1,12 +1,12 @@
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
-import { LESSONS, pathOfLesson } from './lesson-path.ts';
+import { LEARN, pathOfLesson } from './lesson-path.ts';
 
-/** The button that leads to the list of lessons. It is shown in the empty topology view. */
+/** The button that leads to the courses. It is shown in the empty topology view. */
 export function ToLessons() {
   return (
-    <Button variant="quiet" size="sm" onPress={() => navigate(LESSONS)}>
+    <Button variant="quiet" size="sm" onPress={() => navigate(LEARN)}>
       Lessons
     </Button>
   );

@@ -81,11 +81,15 @@ export function pathOfPoint(point: PointName, places: LessonRun['places']): stri
   if (at.on !== 'path') return null;
   const path: string[] = [];
   for (const part of at.path.split('/')) {
-    const name = part.startsWith(':') ? places[part.slice(1) as 'stream' | 'consumer' | 'bucket' | 'key'] : part;
+    const name = part.startsWith(':')
+      ? places[part.slice(1) as 'stream' | 'consumer' | 'bucket' | 'key' | 'sequence']
+      : part;
     // Until the lesson has created the stream or consumer, show the list in which it will appear.
     if (name == null) break;
     path.push(encodeURIComponent(name));
   }
+  // The keys of a bucket are shown beside the value of one of them.
+  if (point === 'kv.keys' && places.bucket !== null && places.key) path.push(encodeURIComponent(places.key));
   return path.join('/');
 }
 

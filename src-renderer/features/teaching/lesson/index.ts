@@ -8,5 +8,6 @@ export { BlockText } from './panel/BlockText.tsx';
 export { LessonDock } from './panel/LessonDock.tsx';
 export { ToFailoverLesson, ToLessons } from './ToLessons.tsx';
 
-/* The list of lessons on the Learn screen. Its code is loaded when it is first shown. */
+/* The lists of the Learn screen. Their code is loaded when they are first shown. */
 export const LessonsScreen = lazyPart(async () => (await import('./list/LessonsScreen.tsx')).LessonsScreen);
+export const CoursesScreen = lazyPart(async () => (await import('./courses/CoursesScreen.tsx')).CoursesScreen);

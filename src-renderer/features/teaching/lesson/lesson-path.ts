@@ -1,8 +1,9 @@
-/**
- * The path of the list of lessons. `pathOfLesson` gives the path of that list with one lesson open in the inspector.
- */
-export const LESSONS = '/lab';
+/** The path of the courses, with which Learn opens. */
+export const LEARN = '/lab';
+/** The path of the list of all lessons. */
+export const LESSONS = '/lab/lessons';
 
+/** The path of the list of all lessons, with one of them open in the inspector. */
 export function pathOfLesson(id: string): string {
-  return `/lab/lessons/${encodeURIComponent(id)}`;
+  return `${LESSONS}/${encodeURIComponent(id)}`;
 }

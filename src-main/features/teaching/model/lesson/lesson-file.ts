@@ -43,6 +43,8 @@ const common = {
   text: text.optional(),
   /** The element of Jetlab's window that the step points at, such as `streams.list`. */
   point: z.enum(POINT_NAMES).optional(),
+  /** Opens the screen of this element instead, for example behind the publish drawer. */
+  screen: z.enum(POINT_NAMES).optional(),
   /** Notes for the person who presents the lesson. */
   notes: text.optional(),
   measure: z.array(Measure).max(12).default([]),

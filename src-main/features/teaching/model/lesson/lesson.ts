@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { ErrorValue } from '#domain/error-value.ts';
 import { NodeName } from '#domain/lab/node.ts';
 import { FileProblem } from '#domain/yaml/file-problem.ts';
+import { LessonForms } from './forms.ts';
 import { SeesIcon } from './lesson-file.ts';
 import { NodeStops } from './node-stops.ts';
 import { POINT_NAMES } from './points.ts';
@@ -138,6 +139,9 @@ export const LessonStepView = z.object({
   /** Notes for the presenter. */
   notes: LessonText,
   point: z.enum(POINT_NAMES).nullable(),
+  /** The element whose screen the step opens. */
+  screen: z.enum(POINT_NAMES),
+  forms: LessonForms,
   prediction: LessonPrediction.nullable(),
   /**
    * The conditions of a `do`, `observe` or `check` step; empty for other steps. `mode` says whether all of them must be
@@ -202,6 +206,8 @@ export const LessonRun = z.object({
     consumer: z.string().nullable(),
     bucket: z.string().nullable(),
     key: z.string().nullable().optional(),
+    /** The last sequence of `stream`. */
+    sequence: z.number().nullable().optional(),
     leader: NodeName.nullable(),
     follower: NodeName.nullable(),
     named: NodeName.nullable(),

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 /**
- * The programs that lessons can run. The first six are named after their files in `docs/examples/programs`. The last
+ * The programs that lessons can run. The first seven are named after their files in `docs/examples/programs`. The last
  * two are instances of a program that holds a lease (`service/sample/lease-holder.ts`).
  */
 export const SampleName = z.enum([
@@ -11,6 +11,7 @@ export const SampleName = z.enum([
   'careful-worker',
   'ack-before-work',
   'works-twice',
+  'slow-worker',
   'holder-a',
   'holder-b',
 ]);

@@ -9,6 +9,7 @@ const PROGRAMS: Record<SampleName, () => Promise<unknown>> = {
   'careful-worker': () => import('../../../../../docs/examples/programs/careful-worker.ts'),
   'ack-before-work': () => import('../../../../../docs/examples/programs/ack-before-work.ts'),
   'works-twice': () => import('../../../../../docs/examples/programs/works-twice.ts'),
+  'slow-worker': () => import('../../../../../docs/examples/programs/slow-worker.ts'),
   'holder-a': async () => (await import('./lease-holder.ts')).holdLease('holder-a', freeze),
   'holder-b': async () => (await import('./lease-holder.ts')).holdLease('holder-b'),
 };

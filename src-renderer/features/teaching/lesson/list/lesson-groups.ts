@@ -1,3 +1,4 @@
+import { COURSES } from '#features/teaching/model/lesson/courses.ts';
 import type { LessonSummary } from '#features/teaching/model/lesson/lesson.ts';
 
 export interface LessonGroup {
@@ -46,13 +47,13 @@ export function suggested(lessons: readonly LessonSummary[]): LessonSummary | nu
 }
 
 /**
- * Returns the lesson that follows this one in the course. There is none after the course's last lesson, or after one of
- * the user's own.
+ * Returns the lesson that follows this one in its course, or in the list if it is part of none. There is none after the
+ * last lesson of a course, or after one of the user's own.
  */
 export function lessonAfter(id: string, lessons: readonly LessonSummary[]): LessonSummary | undefined {
-  const course = lessons.filter(({ from, problems }) => from !== 'workspace' && problems.length === 0);
-  const at = course.findIndex((lesson) => lesson.id === id);
-  return at === -1 ? undefined : course[at + 1];
+  const builtIn = lessons.filter(({ from, problems }) => from !== 'workspace' && problems.length === 0);
+  const ids = COURSES.find((course) => course.lessons.includes(id))?.lessons ?? builtIn.map((lesson) => lesson.id);
+  return ids.includes(id) ? builtIn.find((lesson) => lesson.id === ids[ids.indexOf(id) + 1]) : undefined;
 }
 
 /**

@@ -1,14 +1,17 @@
 import { useState } from 'react';
 import type { ErrorData } from '#domain/errors.ts';
-import type { LessonRun } from '#features/teaching/model/lesson/lesson.ts';
+import { LessonSummary, type LessonRun } from '#features/teaching/model/lesson/lesson.ts';
+import { runAction } from '#renderer/actions/run-action.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';
+import { useToolsNow } from '#renderer/actions/use-action.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Facts } from '#renderer/ui/Facts.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
-import { pathOfLesson } from '../lesson-path.ts';
+import { onLesson, startLesson } from '../lesson-actions.ts';
+import { LEARN } from '../lesson-path.ts';
 import { lessonAfter } from '../list/lesson-groups.ts';
 import styles from './StepBody.module.css';
 import { WorkList } from './WorkList.tsx';
@@ -41,6 +44,7 @@ export function LabWork({ run }: { run: LessonRun }) {
 
 function EndButtons({ run }: { run: LessonRun }) {
   const host = useHost();
+  const tools = useToolsNow();
   const lessons = useTopic('lesson.list', null) ?? [];
   const [isBusy, setBusy] = useState(false);
   const close = async () => {
@@ -49,10 +53,12 @@ function EndButtons({ run }: { run: LessonRun }) {
     setBusy(false);
   };
   const next = lessonAfter(run.id, lessons);
+  // `runAction` has already shown a refusal to the user.
+  const begin = (lesson: LessonSummary) => runAction(startLesson, onLesson(lesson), tools()).catch(() => {});
   if (run.at === 'failed' || next === undefined) {
     return (
       <p className="row wrap gap-8">
-        <Button variant="primary" busy={isBusy} onPress={() => void close()}>
+        <Button variant="primary" busy={isBusy} onPress={() => void close().then(() => run.isDone && navigate(LEARN))}>
           {run.at === 'failed' ? 'Restore the lab again' : 'Close the lesson'}
         </Button>
       </p>
@@ -60,7 +66,7 @@ function EndButtons({ run }: { run: LessonRun }) {
   }
   return (
     <p className="row wrap gap-8">
-      <Button variant="primary" busy={isBusy} onPress={() => void close().then(() => navigate(pathOfLesson(next.id)))}>
+      <Button variant="primary" busy={isBusy} onPress={() => void close().then(() => begin(next))}>
         Next: {next.title}
       </Button>
       <Button onPress={() => void close()}>Close the lesson</Button>

@@ -15,6 +15,7 @@ import { useRootMark } from '../../use-root-mark.ts';
 import { resolvedPoint, stepSentence, pointsLeadingTo } from '../format.ts';
 import { foldPanel } from '../lesson-actions.ts';
 import { heldPlaces, useLessonView } from '../lesson-view.ts';
+import { useStepScreen } from '../point/use-step-screen.ts';
 import { LabWork } from './LabWork.tsx';
 import { LeaveButton } from './LeaveButton.tsx';
 import styles from './LessonPanel.module.css';
@@ -38,6 +39,7 @@ export function LessonPanel({ run }: { run: LessonRun }) {
   useLessonNews(run, panel);
   useClassroom(!isFolded);
   useOwnGroup(run);
+  useStepScreen(run);
   const asked = pointed(run);
   const point = asked === null ? null : resolvedPoint(asked, places);
   return (

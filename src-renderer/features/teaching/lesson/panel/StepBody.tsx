@@ -1,16 +1,18 @@
+import type { ErrorData } from '#domain/errors.ts';
 import { type PointName } from '#features/cluster/model/points.ts';
 import type { LessonRun } from '#features/teaching/model/lesson/lesson.ts';
 import { pointOf, roleIn } from '#features/teaching/model/lesson/points.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
+import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { KIND_LABELS } from '../format.ts';
 import { showPoint } from '../lesson-actions.ts';
-import { Awaited } from './Awaited.tsx';
 import { BlockText } from './BlockText.tsx';
 import { PredictionForm } from './PredictionForm.tsx';
 import { Results, StepFigures } from './Results.tsx';
 import styles from './StepBody.module.css';
+import { WorkList } from './WorkList.tsx';
 
 interface StepBodyProps {
   run: LessonRun;
@@ -37,8 +39,9 @@ export function StepBody({ run, places, ringed }: StepBodyProps) {
         <PointLine point={step.point} places={places} ringed={ringed} />
       )}
       {step.prediction && <PredictionForm step={step.id} prediction={step.prediction} />}
-      <Awaited step={step} />
       <StepFigures figures={step.figures} />
+      {(step.forMe?.state === 'running' || step.forMe?.state === 'failed') && <WorkList actions={step.forMe.actions} />}
+      {step.forMe?.failure && <ErrorNote error={step.forMe.failure as ErrorData} />}
       <Results rows={step.rows} />
     </div>
   );

@@ -23,6 +23,7 @@ export function pointTargetsOf(file: LessonFile, step: LessonStep | null, facts:
     consumer: consumerOf(stream, named, facts),
     bucket,
     key: named.find((item) => item.key !== undefined)?.key ?? null,
+    sequence: facts.streams.find(({ name }) => name === stream)?.last_seq || null,
     leader: facts.groups.find(({ id }) => id === `stream/${led}`)?.leader ?? null,
     follower: stream === null ? null : nodeMeant(`follower of ${stream}`, facts),
     named: node === undefined ? null : nodeMeant(node, facts),

@@ -2,10 +2,12 @@ import type { LessonAction } from '../../../model/lesson/action.ts';
 import type { Facts } from '../../../model/lesson/facts.ts';
 import { describeAction } from '../../../model/lesson/format-action.ts';
 import { unitOf, formatValue } from '../../../model/lesson/format-value.ts';
+import { formsOf } from '../../../model/lesson/forms.ts';
 import { judge } from '../../../model/lesson/judge.ts';
 import type { LessonStep } from '../../../model/lesson/lesson-file.ts';
 import type { LessonPrediction, LessonRun, LessonStepView, LessonWork } from '../../../model/lesson/lesson.ts';
 import { readFact } from '../../../model/lesson/read-facts.ts';
+import { screenOf } from '../../../model/lesson/step-screen.ts';
 import { enterable } from '../steps.ts';
 import { blocksOf } from '../text-blocks.ts';
 import { measuresOf, stepOf, type LessonState, type Work } from './lesson-state.ts';
@@ -63,6 +65,8 @@ function stepView(state: LessonState, facts: Facts): LessonStepView {
     text: step === null ? text(cleanupText(state)) : text(step.text),
     notes: text(step?.notes),
     point: step?.point ?? null,
+    screen: screenOf(state.file, state.index),
+    forms: formsOf(step?.kind === 'do' ? step.forMe : [], state.values),
     prediction: step === null ? null : predictionOf(step, state),
     awaited: { mode: judged?.mode ?? 'all', parts: parts ?? [] },
     waits: text(step !== null && 'waits' in step ? step.waits : undefined),

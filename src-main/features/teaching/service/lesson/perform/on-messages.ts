@@ -1,13 +1,13 @@
 import { JetlabError } from '#domain/errors.ts';
-import { EMPTY_DRAFT, NO_OPTIONS } from '#features/message/model/empty-draft.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { teachingError } from '../../../model/errors.ts';
 import type { ActionOf } from '../../../model/lesson/action.ts';
+import { draftOf, nanos } from '../../../model/lesson/forms.ts';
 import { nodeMeant } from '../../../model/lesson/read-facts.ts';
 import type { Value } from '../../../model/lesson/reading.ts';
 import type { LessonContext, Performers } from './context.ts';
 import { mapSubjects } from './map-subjects.ts';
-import { nanos, notOwned, owned } from './on-streams.ts';
+import { notOwned, owned } from './on-streams.ts';
 
 const LOAD_MS = 15_000;
 const PROPAGATION_TIMEOUT_MS = 5_000;
@@ -15,17 +15,10 @@ const PROPAGATION_TIMEOUT_MS = 5_000;
 /** Actions that publish, subscribe, and write keys. */
 export const onMessages = {
   publish: async (action, { host, waiter }) => {
-    const { subject, how, count, timeout } = action;
+    const { subject, count } = action;
     for (let n = 1; n <= count; n += 1) {
       waiter.throwIfLeft();
-      const draft = {
-        ...EMPTY_DRAFT,
-        subject,
-        how,
-        body: action.body.replaceAll('{{n}}', String(n)),
-        timeoutMs: timeout,
-        options: { ...NO_OPTIONS, messageId: action.id ?? '' },
-      };
+      const draft = draftOf(action, n);
       // Retry a publish that is refused because no stream listens yet: a server learns of a new stream shortly after
       // its creation, possibly later than Jetlab's list of streams does.
       const isEarly = (sent: PublishResult): boolean =>

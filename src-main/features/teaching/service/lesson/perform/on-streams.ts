@@ -1,10 +1,9 @@
 import { isJetlabError, type JetlabError } from '#domain/errors.ts';
 import type { Host } from '#features/contracts.ts';
 import { teachingError } from '../../../model/errors.ts';
+import { consumerConfigOf, streamConfigOf } from '../../../model/lesson/forms.ts';
 import type { LessonContext, Performers } from './context.ts';
 
-/** Converts milliseconds to the nanoseconds of a configuration. */
-export const nanos = (ms: number): number => ms * 1_000_000;
 const LEADER_MS = 20_000;
 const PAUSE_MS = 60 * 60_000;
 
@@ -16,20 +15,7 @@ export const onStreams = {
   'stream.create': async (action, context) => {
     const name = owned(action.stream, context);
     if (await hasStream(name, context.host)) return;
-    const { max_age, duplicate_window } = action;
-    await context.host.call('stream.create', {
-      name,
-      subjects: action.subjects,
-      num_replicas: action.replicas,
-      ...(action.region !== undefined && { placement: { cluster: action.region, tags: [] } }),
-      storage: action.storage,
-      retention: action.retention,
-      discard: action.discard,
-      max_msgs: action.max_msgs,
-      max_msgs_per_subject: action.max_msgs_per_subject,
-      ...(max_age === undefined ? {} : { max_age: nanos(max_age) }),
-      ...(duplicate_window === undefined ? {} : { duplicate_window: nanos(duplicate_window) }),
-    });
+    await context.host.call('stream.create', streamConfigOf(action));
     await context.waiter.until(
       `The election of a leader for ${name}`,
       () => leaderOf(name, context) !== null,
@@ -59,34 +45,13 @@ export const onStreams = {
     if (snapshot !== null) await host.call('snapshot.forget', { id: snapshot });
   },
   'consumer.create': async (action, context) => {
-    const { consumer, sequence } = action;
+    const { consumer } = action;
     const stream = owned(action.stream, context);
     const there = context
       .facts()
       .consumers.some((candidate) => candidate.stream === stream && candidate.name === consumer);
     if (there) return;
-    const time = action.time === undefined ? undefined : context.facts().values.get(action.time);
-    const policy = {
-      all: 'all',
-      new: 'new',
-      last: 'last',
-      'from-sequence': 'by_start_sequence',
-      'from-time': 'by_start_time',
-    } as const;
-    await context.host.call('consumer.create', {
-      stream,
-      config: {
-        name: consumer,
-        ...(action.durable ? { durable_name: consumer } : { inactive_threshold: nanos(action.inactive_threshold) }),
-        filter_subject: action.filter,
-        ack_policy: action.ack,
-        ...(action.ack === 'none' ? {} : { ack_wait: nanos(action.ack_wait), max_deliver: action.max_deliver }),
-        max_ack_pending: action.max_ack_pending,
-        deliver_policy: policy[action.deliver],
-        ...(action.deliver === 'from-sequence' ? { opt_start_seq: sequence ?? 1 } : {}),
-        ...(typeof time === 'number' ? { opt_start_time: new Date(time).toISOString() } : {}),
-      },
-    });
+    await context.host.call('consumer.create', { stream, config: consumerConfigOf(action, context.facts().values) });
   },
   'consumer.remove': async ({ stream, consumer }, context) => {
     await context.ackOps.close();
