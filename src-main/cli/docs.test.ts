@@ -11,6 +11,8 @@ const ROOT = join(import.meta.dirname, '../..');
 /** Marks where the generated part of a documentation page begins. The test generates everything after this line. */
 const BEGIN =
   '<!-- The rest is written from the program: npx vitest run --project unit --update=true src-main/cli/docs -->';
+/** About seven minutes of reading. Tables for look-up belong under `docs/reference/`, which has no limit. */
+const MOST_WORDS = 1_800;
 
 const pages = globSync(
   '{README.md,CONTRIBUTING.md,SECURITY.md,docs/{,reference/}*.md,{broker,src-main,src-renderer,resources}/**/README.md}',
@@ -20,22 +22,26 @@ const pages = globSync(
 ).map((path) => ({ path: path.replaceAll('\\', '/'), text: readFileSync(join(ROOT, path), 'utf8') }));
 
 /**
- * To update these pages after a command or lint rule has changed, run
+ * To update these pages after a command, lint rule or health check has changed, run
  * `npx vitest run --project unit --update=true src-main/cli/docs`.
  */
 test.each([
   {
-    page: 'docs/command-line.md',
+    page: 'docs/reference/commands.md',
     has: 'every command, argument and option of the help',
     text: async () => reference(await wholeProgram()),
   },
-  { page: 'docs/design.md', has: 'every lint rule', text: lintRules },
-  { page: 'docs/health.md', has: 'every check', text: healthChecks },
+  { page: 'docs/reference/lint-rules.md', has: 'every lint rule', text: lintRules },
+  { page: 'docs/reference/health-checks.md', has: 'every check', text: healthChecks },
 ])('$page has $has', async ({ page, text }) => {
   const path = join(ROOT, page);
   const [byHand = ''] = readFileSync(path, 'utf8').split(BEGIN);
 
   await expect(`${byHand}${BEGIN}\n\n${await text()}`).toMatchFileSnapshot(path);
+});
+
+test.each(pages.filter(({ path }) => posix.dirname(path) === 'docs'))('$path is short enough to read', ({ text }) => {
+  expect(text.trim().split(/\s+/).length).toBeLessThanOrEqual(MOST_WORDS);
 });
 
 test('the help of jetlab shows each command as its module completes it', async () => {
@@ -45,8 +51,8 @@ test('the help of jetlab shows each command as its module completes it', async (
   expect(shown).toEqual(whole.commands.map((command) => new Help().subcommandTerm(command)));
 });
 
-test('the command-line page contains the help text of `jetlab open`', () => {
-  expect(readFileSync(join(ROOT, 'docs/command-line.md'), 'utf8')).toContain(OPEN_USAGE);
+test('the reference of commands contains the help text of `jetlab open`', () => {
+  expect(readFileSync(join(ROOT, 'docs/reference/commands.md'), 'utf8')).toContain(OPEN_USAGE);
 });
 
 test.each(pages.flatMap(({ path, text }) => commandsIn(text).map((line) => ({ path, line }))))(

@@ -35,7 +35,13 @@ export function describeStranded(groups: readonly PlannedGroup[]): string[] {
     );
 }
 
-/** Warns of each stream that has no majority after a removal, because other members are down too. */
+/**
+ * Warns of each stream that has no majority after a removal, because other members are down too.
+ *
+ * Such a stream can stay without a leader even when the other member is back with all messages. On 2.15.1 this happens
+ * to a member that joined an idle stream and was then killed: its Raft log ends with its own addition, uncommitted, so
+ * it never stands for election.
+ */
 export function describeWithoutMajority(survey: Survey, groups: readonly PlannedGroup[]): string[] {
   return groups.flatMap((group) => {
     const absent = group.kind === 'stream' ? missingForMajority(group, survey) : [];
