@@ -40,7 +40,7 @@ const builtSqlite: Plugin = {
 
 /**
  * Rewrites imports of Node's own modules to `getBuiltinModule`, because an `import` evaluates every export, even lazy
- * ones such as `http.WebSocket`. docs/developing.md says how much time this and `loadedAlways` save.
+ * ones such as `http.WebSocket`. scripts/README.md says how much time this and `loadedAlways` save.
  */
 const lazyBuiltins: Plugin = {
   name: 'jetlab:lazy-builtins',

@@ -13,7 +13,7 @@ const CONTRACTS = [
   'src-main/platform/protocol/**',
 ];
 /** Packages without I/O that a model may use. */
-const PURE_PACKAGES = 'npm:{re2js,fflate,read-excel-file,@dagrejs/dagre}';
+const PURE_PACKAGES = 'npm:{re2js,fflate,read-excel-file,@dagrejs/dagre,unbash,mdast,mdast-util-from-markdown}';
 const NODE = ['node:*', 'npm:@nats-io/*', 'broker/**'];
 const HOST = [...PURE, ...CONTRACTS, ...NODE, 'src-main/platform/**'];
 const SERVICES = ['src-main/features/*/service/**', 'src-main/features/*.ts', 'src-main/core/**'];

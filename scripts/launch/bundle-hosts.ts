@@ -7,7 +7,7 @@ const HOSTS = ['desktop', 'web'];
 /**
  * Bundles the built entries of the desktop and web hosts a second time, without the other entries. The main build is
  * split into hundreds of small chunks, so that each CLI command loads only what it needs. A host needs most of them,
- * and starts sooner from a few large files. docs/developing.md says how much time this saves.
+ * and starts sooner from a few large files. scripts/README.md says how much time this saves.
  *
  * `sideEffects` in package.json names the built chunks, or this build would drop those that export nothing.
  */

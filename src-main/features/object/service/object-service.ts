@@ -35,6 +35,9 @@ const SWEEP_TRIES = 3;
  * Serves the object stores of a target. Buckets, object lists and byte ranges are read from the leader or from
  * replicas. Uploads and other long jobs run as transfers, which the user can pause and cancel. A removed object is
  * deleted at once for all clients, but its chunks are freed only later.
+ *
+ * Jetlab implements the protocol (ADR-20) itself. The official client `@nats-io/obj` reports no progress, cannot
+ * continue after an election, reads only whole objects, and stores names beyond ASCII where other clients do not look.
  */
 export class ObjectService {
   readonly served: Served<typeof objectPart>;

@@ -1,7 +1,7 @@
 import { useId } from 'react';
-import { LessonSummary } from '#features/teaching/model/lesson/lesson.ts';
+import type { LessonSummary } from '#features/teaching/model/lesson/lesson.ts';
 import { ActionButton, useAvailability } from '#renderer/actions/index.ts';
-import { useTopic } from '#renderer/host/use-topic.ts';
+import { useTopic } from '#renderer/host/index.ts';
 import { isLoadActive } from '#renderer/state/load.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { useTopic } from '#renderer/host/use-topic.ts';
+import { useTopic } from '#renderer/host/index.ts';
 import { partsOf, usePath } from '#renderer/state/route.ts';
 import { ScreenBar } from '#renderer/ui/ScreenBar.tsx';
 import { LeaseScreen } from '../lease/LeaseScreen.tsx';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ErrorData } from '#domain/errors.ts';
-import { LessonSummary, type LessonRun } from '#features/teaching/model/lesson/lesson.ts';
+import type { LessonRun, LessonSummary } from '#features/teaching/model/lesson/lesson.ts';
 import { runAction } from '#renderer/actions/run-action.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';
 import { useToolsNow } from '#renderer/actions/use-action.ts';

@@ -1,4 +1,4 @@
-import { LessonStepView, type LessonRun } from '#features/teaching/model/lesson/lesson.ts';
+import type { LessonRun, LessonStepView } from '#features/teaching/model/lesson/lesson.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { shownKeys } from '#renderer/actions/keys.ts';
 import { cx } from '#renderer/ui/cx.ts';
