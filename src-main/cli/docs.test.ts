@@ -15,7 +15,7 @@ const BEGIN =
 const MOST_WORDS = 1_800;
 
 const pages = globSync(
-  '{README.md,CONTRIBUTING.md,SECURITY.md,docs/{,reference/}*.md,{broker,src-main,src-renderer,resources}/**/README.md}',
+  '{README.md,CONTRIBUTING.md,SECURITY.md,docs/{,reference/}*.md,{broker,src-main,src-renderer,resources,scripts}/**/README.md}',
   {
     cwd: ROOT,
   },

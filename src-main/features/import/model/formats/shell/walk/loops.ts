@@ -3,7 +3,7 @@ import { remark } from '../../../remarks/remark.ts';
 import { not, statusOfNumber } from './conditions.ts';
 import { expandNumber, expandWords } from './expand.ts';
 import { copyOf, isUnchanged, type Status } from './scope.ts';
-import { Shell } from './shell.ts';
+import type { Shell } from './shell.ts';
 import { isOpen, unknown } from './value.ts';
 
 /** Matches a pattern for the names of files. A `*` after a dot is taken as a token of a subject. */

@@ -1,7 +1,7 @@
 import { forEachChild, type Command as CommandNode, type SyntaxNode } from 'unbash';
 import { remark, type Remark } from '../../../remarks/remark.ts';
 import { definitionIn } from '../definition.ts';
-import { Script } from './script.ts';
+import type { Script } from './script.ts';
 import { textOf } from './value.ts';
 
 /** Names the commands that would add something, and that the walk has not come to. */
