@@ -35,8 +35,22 @@ export class LessonPage {
     return this.#page.getByRole('heading', { level: 3, name: title });
   }
 
-  get seen(): Locator {
-    return this.#page.getByRole('region', { name: 'Seen so far' });
+  /** The line that says what the step waits for, or who has done it. */
+  get state(): Locator {
+    return this.#page.getByRole('region', { name: 'State of the step' });
+  }
+
+  get doForMe(): Locator {
+    return this.#page.getByRole('button', { name: 'Do this step of the lesson for me' });
+  }
+
+  /** Opens the list of all lessons from any screen. */
+  async openList(): Promise<void> {
+    await this.#page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: 'Learn' }).click();
+    await this.#page
+      .getByRole('navigation', { name: 'Learn' })
+      .getByRole('link', { name: /^Lessons/ })
+      .click();
   }
 
   /** The row with this label in the list of measurements and predictions. */

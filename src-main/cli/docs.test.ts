@@ -40,7 +40,10 @@ test.each([
   await expect(`${byHand}${BEGIN}\n\n${await text()}`).toMatchFileSnapshot(path);
 });
 
-test.each(pages.filter(({ path }) => posix.dirname(path) === 'docs'))('$path is short enough to read', ({ text }) => {
+// The reference and the measured figures are tables to look things up in.
+const toRead = pages.filter(({ path }) => posix.dirname(path) === 'docs' && path !== 'docs/measured.md');
+
+test.each(toRead)('$path is short enough to read', ({ text }) => {
   expect(text.trim().split(/\s+/).length).toBeLessThanOrEqual(MOST_WORDS);
 });
 

@@ -13,11 +13,10 @@ test('a learner draws, plays and breaks a system by hand, as the lesson says', a
     await expect(lesson.step(title)).toBeVisible();
   };
   await app.ready();
-  await app.open('Learn');
+  await lesson.openList();
   await lesson.row(TITLE).click();
   await lesson.begin.click();
   await expect(lesson.step('Draw a publisher')).toBeVisible();
-  await page.getByText('Go there', { exact: true }).click();
 
   await button('New service').click();
   await canvas.name('checkout');

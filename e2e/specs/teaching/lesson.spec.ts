@@ -47,7 +47,7 @@ test('a user leaves and finishes a lesson with a wrong prediction, and the lab i
   test.slow();
   const { lesson, page } = app;
   await app.ready();
-  await app.open('Learn');
+  await lesson.openList();
 
   // Jetlab refuses a file with an error, names the line and the reason, and imports nothing.
   await lesson.import('counts.yaml', LESSON.replace('stream: LAB_COUNT, atLeast', 'stream: ORDERS, atLeast'));
@@ -76,19 +76,20 @@ test('a user leaves and finishes a lesson with a wrong prediction, and the lab i
   // The learner leaves in the middle. Jetlab restores the lab at once, and the list offers to continue.
   await lesson.next.click();
   await expect(lesson.step('Publish once')).toBeFocused();
+  await app.open('Streams');
+  await expect(app.streams.row('LAB_COUNT')).toBeVisible();
   await lesson.leave();
   await expect(app.streams.row('LAB_COUNT')).toHaveCount(0);
-  await app.open('Learn');
+  await lesson.openList();
   await expect(lesson.row(TITLE)).toContainText('Step 2 of');
   await lesson.row(TITLE).focus();
   await page.keyboard.press('Enter');
   await expect(lesson.step('Publish once')).toBeVisible({ timeout: 30_000 });
-  await expect(lesson.seen).toContainText('0 messages');
+  await expect(lesson.state).toContainText('0 messages');
 
-  // The user publishes in the normal drawer. The lesson sees the message in the cluster.
-  await lesson.panel(TITLE).getByRole('button', { name: 'Go to what the lesson points at' }).click();
+  // The step has opened the normal drawer and filled it in. The lesson sees the message in the cluster.
   const drawer = page.getByRole('complementary', { name: 'Publish' });
-  await drawer.getByRole('combobox', { name: /^Subject/ }).fill('lab.count.a');
+  await expect(drawer.getByRole('combobox', { name: /^Subject/ })).toHaveValue('lab.count.a');
   await drawer.getByRole('button', { name: /^Publish and wait for ack/ }).click();
   await expect(lesson.panel(TITLE)).toContainText('Done by you.');
   await page.keyboard.press('Alt+PageDown');
@@ -102,6 +103,7 @@ test('a user leaves and finishes a lesson with a wrong prediction, and the lab i
   await lesson.next.click();
   await expect(lesson.step('The lesson is done')).toBeVisible({ timeout: 30_000 });
   await page.getByRole('button', { name: 'Close the lesson' }).click();
+  await lesson.openList();
   await expect(lesson.row(TITLE)).toContainText('Done');
   await app.open('Streams');
   await expect(app.streams.row('LAB_COUNT')).toHaveCount(0);

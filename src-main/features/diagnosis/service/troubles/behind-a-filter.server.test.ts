@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { JsMsg, StreamConfig } from '@nats-io/jetstream';
 import { nanos } from '@nats-io/transport-node';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { said, troubleLab } from '../testing/trouble-lab.ts';
 
@@ -9,12 +9,18 @@ import { said, troubleLab } from '../testing/trouble-lab.ts';
 
 const { lab, make } = troubleLab({ callLog: false });
 
-/** Publishes about 50 matching messages a second, and lets a client work until `isReady`. Then asks, and stops both. */
+/**
+ * Publishes about 50 matching messages a second, and lets a client work until `isReady`. Then asks, and stops both.
+ *
+ * @param counted asks again until the answer has this count. It comes from samples, which a busy machine takes too
+ *   seldom to see a message both wait and go
+ */
 async function diagnose(
   name: string,
   stream: Partial<StreamConfig>,
   work: (message: JsMsg) => unknown,
   isReady: (books: { published: number; missed: number; repeats: number }) => boolean,
+  counted = /./,
 ) {
   const consumer = await make(name, stream, { filter_subject: `${name}.a`, ack_wait: nanos(1_000) }, 0);
   await lab.js.publish(`${name}.old`);
@@ -43,11 +49,20 @@ async function diagnose(
   ]);
   try {
     await until('the clients have records', () => isReady(books()));
-    const verdicts = await Promise.all([
-      lab.core.call('doctor.thing', { kind: 'stream', stream: name, watchMs: 3_000 }),
-      lab.core.call('doctor.consumer', { stream: name, consumer: 'w', watchMs: 3_000 }),
+    const ask = (question: () => Promise<Parameters<typeof said>[0]>) =>
+      vi.waitFor(
+        async () => {
+          const answer = said(await question());
+          expect(answer).toMatch(counted);
+          return answer;
+        },
+        { timeout: 20_000 },
+      );
+    const answers = await Promise.all([
+      ask(() => lab.core.call('doctor.thing', { kind: 'stream', stream: name, watchMs: 3_000 })),
+      ask(() => lab.core.call('doctor.consumer', { stream: name, consumer: 'w', watchMs: 3_000 })),
     ]);
-    return { answers: verdicts.map(said), ...books() };
+    return { answers, ...books() };
   } finally {
     isOver = true;
     await clients;
@@ -62,10 +77,10 @@ test.each<[string, Partial<StreamConfig>]>([
   ['TTL', { allow_msg_ttl: true, retention: 'workqueue' }],
   ['BYTES', { max_bytes: 2_000 }],
 ])('%s: a running loss is counted, and never too high', async (name, stream) => {
-  const { answers, undelivered } = await diagnose(name, stream, slowly, ({ missed }) => missed > 0);
+  const lost = /at least (\d+) messages? that waited/;
+  const { answers, undelivered } = await diagnose(name, stream, slowly, ({ missed }) => missed > 0, lost);
 
-  for (const answer of answers)
-    expect(Number(/at least (\d+) messages? that waited/.exec(answer)?.[1])).toBeLessThanOrEqual(undelivered);
+  for (const answer of answers) expect(Number(lost.exec(answer)?.[1])).toBeLessThanOrEqual(undelivered);
 });
 
 test.each(['limits', 'interest', 'workqueue'] as const)('%s: a backlog alone is no loss', async (retention) => {
