@@ -7,14 +7,14 @@ summary: 'Four answers and no answer: when is a message redelivered'
 chapter: { number: 3, title: Consumers and delivery }
 order: 20
 goal: |
-  With explicit acks the server expects an answer to each delivery. You try every answer, and no answer, and measure when the
-  message is redelivered.
+  With explicit acks the server expects an answer to each delivery. You try every answer, and no answer. When is the message
+  redelivered?
 minutes: 10
 nodes: 1
 requires: [durable-ephemeral]
 sees:
   - { icon: clock, text: how soon the server redelivers a message without an answer }
-  - { icon: message, text: 'which answers redeliver it at once, and which never' }
+  - { icon: message, text: what each answer does to the message }
 changes:
   streams: [LAB_WORK]
 setUp:
@@ -26,13 +26,13 @@ steps:
     id: answers
     title: Five ways to answer
     text: |
-      The consumer `worker` has an **ack wait** of 3 s.
+      The consumer `worker` has an **ack wait** of 3 s. A client has five ways to answer a delivery:
 
-      - **ack**: done
-      - **nak**: redeliver it, at once or after a delay
-      - **in progress**: still working on it; the ack wait starts again
-      - **term**: never redeliver it, although it is not done
-      - no answer: after the ack wait the server redelivers it
+      - **ack**: the work is done
+      - **nak**: the work has failed
+      - **in progress**: the work still goes on
+      - **term**: the client gives the message up
+      - no answer
     point: consumers.byHand
 
   - kind: predict
@@ -56,6 +56,7 @@ steps:
             { see: delivery.again, stream: LAB_WORK, consumer: worker, atLeast: 1000 },
           ],
       }
+    waits: Waiting for the first message to come again
     forMe:
       - { do: pull, stream: LAB_WORK, consumer: worker, count: 1, answer: none }
       - { do: wait, until: { see: consumer.inFlight, stream: LAB_WORK, consumer: worker, atLeast: 1 } }
@@ -79,13 +80,13 @@ steps:
     title: Nak
     question: Now you answer nak, without a delay. When is the message redelivered?
     choices:
-      - { id: wait, text: After the ack wait of 3 s }
       - {
           id: at-once,
           text: At once,
           right: true,
-          because: 'After a nak without a delay the server redelivers the message to the next client that asks. Ack wait and backoff do not apply.',
+          because: 'After a nak without a delay the server redelivers the message to the next client that asks. Ack wait and backoff do not apply. A nak can also name a delay.',
         }
+      - { id: wait, text: After the ack wait of 3 s }
       - { id: never, text: Never, because: 'That is term.' }
 
   - kind: do
@@ -98,6 +99,7 @@ steps:
       all:
         - { see: delivery.answered, stream: LAB_WORK, consumer: worker, answer: nak, atLeast: 1 }
         - { see: delivery.afterNak, stream: LAB_WORK, consumer: worker, atLeast: 0 }
+    waits: Waiting for a nak, and for the next delivery
     forMe:
       - { do: pull, stream: LAB_WORK, consumer: worker, count: 1, answer: nak }
       - { do: pull, stream: LAB_WORK, consumer: worker, count: 1, answer: none }
@@ -118,6 +120,7 @@ steps:
         - { see: delivery.answered, stream: LAB_WORK, consumer: worker, answer: progress, atLeast: 2 }
         - { see: delivery.age, stream: LAB_WORK, consumer: worker, atLeast: 4000 }
         - { see: consumer.inFlight, stream: LAB_WORK, consumer: worker, atLeast: 1 }
+    waits: Waiting for 2 answers “in progress”, and for a message held for 4 s
     forMe:
       - { do: answer, stream: LAB_WORK, consumer: worker, answer: nak }
       - { do: pull, stream: LAB_WORK, consumer: worker, count: 1, answer: none }
@@ -141,6 +144,7 @@ steps:
       all:
         - { see: consumer.termed, stream: LAB_WORK, consumer: worker, atLeast: 1 }
         - { see: consumer.inFlight, stream: LAB_WORK, consumer: worker, is: 0 }
+    waits: Waiting for a term, with no message left in flight
     forMe:
       - { do: answer, stream: LAB_WORK, consumer: worker, answer: term }
     figures:
@@ -155,7 +159,7 @@ steps:
     id: results
     title: What you measured
     text: |
-      Without an answer the message was redelivered after {{silent}}, after a nak in {{nak}}, after a term never. With **in
+      Without an answer the message was redelivered after the ack wait ({{silent}}), after a nak in {{nak}}, after a term never. With **in
       progress** one client held it for {{held}}, longer than the ack wait. Four messages took {{deliveries}} in all.
 
       The stream still holds {{kept}}: with limits retention a term only moves the consumer forward. A worker that needs longer

@@ -27,14 +27,14 @@ steps:
     title: The reader comes late
     question: 5 messages go to core NATS and 5 to a stream. Then a reader comes. How many does it get in all?
     choices:
+      - { id: none, text: None }
       - {
           id: five,
-          text: 'Five: those of the stream',
+          text: Five,
           right: true,
           because: 'Core NATS delivers to those who listen now. A stream is a log that can be read later.',
         }
-      - { id: ten, text: All ten }
-      - { id: none, text: None }
+      - { id: ten, text: Ten }
   - kind: do
     id: late
     title: Publish, then read
@@ -46,6 +46,7 @@ steps:
         - { see: listeners, subject: lab.now, atLeast: 1 }
         - { see: consumer.delivered, stream: LAB_LOG, consumer: reader, atLeast: 5 }
         - { see: stream.messages, stream: LAB_LOG, atLeast: 5 }
+    waits: Waiting for 5 messages on lab.log.a, a listener on lab.now, and a pull of 5
     forMe:
       - { do: publish, subject: lab.now, count: 5, how: core }
       - { do: publish, subject: lab.log.a, count: 5 }
@@ -85,6 +86,7 @@ steps:
     text: Publish to `lab.log.b`. Pull it by the consumer `reader` without an answer, wait two seconds, pull again and ack.
     point: consumers.byHand
     until: { see: delivery.attempt, stream: LAB_LOG, consumer: reader, atLeast: 2 }
+    waits: Waiting for a pull without an answer, and for another one 2 s later
     forMe:
       - { do: publish, subject: lab.log.b }
       - { do: pull, stream: LAB_LOG, consumer: reader, answer: none }
@@ -144,6 +146,7 @@ steps:
             { see: heard, subject: 'lab.shop.*.paid', atLeast: 2 },
           ],
       }
+    waits: Waiting for a listener on lab.shop.*.paid, and then for the 3 messages
     forMe:
       - { do: listen, subject: 'lab.shop.*.paid' }
       - { do: publish, subject: lab.shop.eu.paid, how: core }

@@ -7,8 +7,8 @@ summary: What is lost when all nodes are killed at once
 chapter: { number: 4, title: Failover }
 order: 90
 goal: |
-  An ack says "stored by two of three". You kill all three processes at the same time, count what is missing, and learn what this
-  test proves and what it does not.
+  An ack says "stored by two of three". You kill all three processes at the same time, and start them again. Which acked
+  messages are missing, and what does this test prove?
 minutes: 8
 nodes: 3
 requires: [kill-versus-stop]
@@ -38,6 +38,7 @@ steps:
     text: Start a publish load on `LAB_CRASH`, 100 messages per second.
     point: cluster.startLoad
     until: { all: [{ see: load.running, is: true }, { see: load.acked, atLeast: 200 }] }
+    waits: Waiting for a publish load with 200 acks
     forMe: [{ do: load.start, stream: LAB_CRASH, subjects: [lab.crash.a], rate: 100 }]
     figures: [{ label: Acked, see: load.acked }]
   - kind: predict
@@ -49,13 +50,13 @@ steps:
       - id: unsynced
         text: 'Those that were not synced: up to two minutes of messages'
         because: SIGKILL ends the process. The data that it had written stays in the page cache of the operating system, and the new process reads it from there.
-      - id: nothing
-        text: None of them
-        right: true
-        because: 'A killed process loses only its own memory. The data that it has written is in the page cache of the operating system.'
       - id: one
         text: 'Those that one of the nodes had not received yet'
         because: An ack means that two of three nodes had written the message.
+      - id: nothing
+        text: 'None: all of them are in the files'
+        right: true
+        because: 'A killed process loses only its own memory. The data that it has written is in the page cache of the operating system.'
     notes: People who know about sync_interval often predict a loss here. The lesson corrects this.
   - kind: do
     id: kill-all
@@ -65,6 +66,7 @@ steps:
       usually not synced yet.
     point: stage
     until: { see: nodes.ready, is: 0 }
+    waits: Waiting for all three nodes to be down
     forMe: [{ do: node.kill, node: n1 }, { do: node.kill, node: n2 }, { do: node.kill, node: n3 }]
     measure:
       - { name: kill-at, label: Beginning of the kills, see: clock, at: begin }
@@ -80,6 +82,7 @@ steps:
         - { see: quorum, group: LAB_CRASH, is: true }
         - { see: load.perSecond, atLeast: 50 }
         - { see: load.gapNow, is: 0 }
+    waits: Waiting for three ready nodes, and for acks
     forMe: [{ do: nodes.start }]
     figures: [{ label: Without an ack for, see: load.gapNow }]
     measure: [{ name: gap, label: Longest time without an ack, see: load.gap, since: kill-at }]
@@ -89,6 +92,7 @@ steps:
     text: Stop the publish load. Jetlab also compares the messages that were acked before the kill.
     point: cluster.load
     until: { see: load.missing, stream: LAB_CRASH, is: 0 }
+    waits: Waiting for the load to stop, and for the comparison
     forMe: [{ do: load.stop }]
     measure:
       - { name: acked, label: Acked, see: load.acked }

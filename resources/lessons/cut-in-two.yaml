@@ -3,18 +3,18 @@ jetlab: lesson
 version: 1
 id: cut-in-two
 title: Cut in two
-summary: Who can still write, and why the node of your client matters
+summary: 'One node is cut off from the others: who can still write'
 chapter: { number: 4, title: Failover }
 order: 40
 goal: |
-  You cut one node off from the two others, twice. First your client is connected to the majority, then to the minority. Both
-  times the cluster keeps working, but your publishes do not.
+  You cut one node off from the two others, twice. First your client is connected to one of the two, then to the node that is
+  cut off. What happens to its publishes?
 minutes: 10
 nodes: 3
 requires: [kill-versus-stop]
 sees:
   - { icon: link, text: the routes of a node cut while it keeps running }
-  - { icon: leader, text: a new leader on the side of the majority }
+  - { icon: leader, text: who leads during the cut }
   - { icon: people, text: what a client sees on either side }
   - { icon: check, text: whether any acked message is missing }
 changes:
@@ -43,6 +43,7 @@ steps:
         - { see: load.running, is: true }
         - { see: load.acked, atLeast: 100 }
         - { see: load.node, differsFrom: leader }
+    waits: Waiting for a load that is connected to a follower, with 100 acks
     forMe:
       - { do: load.start, stream: LAB_SPLIT, subjects: [lab.split.a], rate: 100, node: follower of LAB_SPLIT }
     figures: [{ label: Client on, see: load.node }, { label: Acked, see: load.acked }]
@@ -53,7 +54,7 @@ steps:
     question: The leader is cut from both others. Your client is on another node. What happens to its publishes?
     choices:
       - id: both
-        text: 'They continue at once: both sides accept messages'
+        text: They continue at once, on both sides
         because: 'If both sides accepted writes, their data would conflict. Only the side with a quorum accepts them.'
       - id: election
         text: They wait for an election and then continue
@@ -73,6 +74,7 @@ steps:
         - { see: leader, group: LAB_SPLIT, differsFrom: leader }
         - { see: load.perSecond, atLeast: 50 }
         - { see: load.gapNow, is: 0 }
+    waits: Waiting for {{leader}} to be cut off, and for the effect on the load
     forMe: [{ do: isolate, node: value leader }]
     figures:
       - { label: Leader, see: leader, group: LAB_SPLIT }
@@ -100,6 +102,7 @@ steps:
         - { see: replicas.whole, stream: LAB_SPLIT, is: 3 }
         - { see: load.perSecond, atLeast: 50 }
         - { see: load.gapNow, is: 0 }
+    waits: Waiting for the cut to end, and for three complete replicas
     forMe: [{ do: faults.clear }]
   - kind: predict
     id: guess-inside
@@ -108,16 +111,16 @@ steps:
     measure: [{ name: inside-node, label: Node of the client, see: load.node, at: begin }]
     question: Now the node that your client is connected to is cut off. How long do its publishes wait?
     choices:
+      - id: none
+        text: 'Not at all: the client finds a node that works'
+        because: A client changes its node only when its connection ends. This connection still works.
       - id: seconds
         text: '4 to 9 s, as before: the cluster elects'
         because: The cluster works again, but your client is connected to a node that cannot reach the leader.
       - id: whole
-        text: Until the cut is over
+        text: 'Until the cut is over: the client stays on its node'
         right: true
         because: The client stays connected to a node that has no quorum. Nothing tells it to use another node.
-      - id: none
-        text: 'Not at all: clients find a working node'
-        because: A client changes its node only when its connection ends. This connection still works.
     notes: This is the most important point of the lesson. Ask the class which nodes their applications connect to.
   - kind: do
     id: cut-client
@@ -128,6 +131,7 @@ steps:
       all:
         - { see: faults.set, atLeast: 1 }
         - { see: load.gapNow, atLeast: 10000 }
+    waits: Waiting for {{inside-node}} to be cut off for 10 s
     forMe: [{ do: isolate, node: value inside-node }]
     figures:
       - { label: Without an ack for, see: load.gapNow }
@@ -146,6 +150,7 @@ steps:
         - { see: faults.set, is: 0 }
         - { see: load.perSecond, atLeast: 50 }
         - { see: load.gapNow, is: 0 }
+    waits: Waiting for the cut to end, and for acks
     forMe: [{ do: faults.clear }]
     measure:
       [
@@ -162,6 +167,7 @@ steps:
     text: Stop the publish load. Each acked message should be in the stream.
     point: cluster.load
     until: { see: load.missing, stream: LAB_SPLIT, is: 0 }
+    waits: Waiting for the load to stop, and for the comparison
     forMe: [{ do: load.stop }]
     measure:
       - { name: acked, label: Acked, see: load.acked }

@@ -7,15 +7,14 @@ summary: What happens to a message that always fails
 chapter: { number: 3, title: Consumers and delivery }
 order: 30
 goal: |
-  A consumer may deliver a message three times. You let it fail three times. Then you look for it in the stream, in the consumer,
-  and in the advisories of the server.
+  A consumer may deliver a message three times. You let it fail three times. Where is the message then, and who learns of it?
 minutes: 8
 nodes: 1
 requires: [acks]
 sees:
   - { icon: message, text: three deliveries of one message }
-  - { icon: loss, text: a job that no worker gets any more }
-  - { icon: check, text: 'the advisory, which the server sends once' }
+  - { icon: loss, text: what becomes of a job that always fails }
+  - { icon: check, text: what the server reports }
 changes:
   streams: [LAB_TASKS]
 setUp:
@@ -35,17 +34,17 @@ steps:
     title: After the third attempt
     question: All three attempts fail. Where is the message then?
     choices:
-      - { id: gone, text: Removed from the stream }
-      - {
-          id: stays,
-          text: 'In the stream, but no worker gets it any more',
-          right: true,
-          because: 'The consumer skips it from now on. In a work queue it stays until you or a limit removes it.',
-        }
+      - { id: gone, text: 'Nowhere: it is removed from the stream' }
       - {
           id: dlq,
-          text: In a dead letter queue,
+          text: In the dead letter queue of the consumer,
           because: 'NATS has no dead letter queue. The server sends one advisory to those who listen at that moment.',
+        }
+      - {
+          id: stays,
+          text: 'Still in the stream, but no worker gets it',
+          right: true,
+          because: 'The consumer skips it from now on. In a work queue it stays until you or a limit removes it.',
         }
 
   - kind: do
@@ -56,6 +55,7 @@ steps:
       up.
     point: consumers.byHand
     until: { see: consumer.gaveUp, stream: LAB_TASKS, consumer: worker, atLeast: 1 }
+    waits: Waiting for 3 naks, and for one more pull
     forMe:
       - { do: pull, stream: LAB_TASKS, consumer: worker, count: 1, answer: nak }
       - { do: pull, stream: LAB_TASKS, consumer: worker, count: 1, answer: nak }
@@ -79,6 +79,7 @@ steps:
         - { see: consumer.pending, stream: LAB_TASKS, consumer: worker, is: 0 }
         - { see: consumer.inFlight, stream: LAB_TASKS, consumer: worker, is: 0 }
         - { see: stream.messages, stream: LAB_TASKS, is: 1 }
+    waits: Waiting for the counts of the consumer and the stream
     measure:
       - { name: pending, label: Not yet delivered, see: consumer.pending, stream: LAB_TASKS, consumer: worker }
       - { name: in-flight, label: In flight, see: consumer.inFlight, stream: LAB_TASKS, consumer: worker }

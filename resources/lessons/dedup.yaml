@@ -7,14 +7,14 @@ summary: One message id, within the duplicate window and after it
 chapter: { number: 2, title: Streams }
 order: 30
 goal: |
-  A publisher that got no ack sends the message again. With a message id the stream detects the second copy, for a limited time.
-  You test within that time and after it.
+  A publisher that got no ack sends the message again, with the same message id. You do this at once, and again later. What
+  does the stream store, and what does the publisher get?
 minutes: 8
 nodes: 3
 requires: [stream-remembers]
 sees:
-  - { icon: check, text: an ack that says duplicate }
-  - { icon: clock, text: the same id stored again after the window }
+  - { icon: check, text: the answer to a second publish with the same id }
+  - { icon: clock, text: 'the same id once more, after the window' }
 changes:
   streams: [LAB_PAYMENTS]
 setUp:
@@ -35,6 +35,7 @@ steps:
       Publish a message to `lab.payments.a` with the message id `pay-1`. The id is one of the **JetStream options**.
     point: publish
     until: { see: published.acked, subject: 'lab.payments.>', atLeast: 1 }
+    waits: Waiting for an acked message on lab.payments.a
     forMe: [{ do: publish, subject: lab.payments.a, id: pay-1, body: '10 euro' }]
     measure: [{ name: first, label: Sequence of the first one, see: published.sequence, subject: 'lab.payments.>' }]
 
@@ -43,16 +44,16 @@ steps:
     title: The same id at once
     question: You publish the same id again within 8 s, to lab.payments.b and with another body. What does the publisher get?
     choices:
-      - { id: error, text: An error }
       - {
           id: ack,
-          text: 'An ack that says duplicate, with the first sequence',
+          text: An ack with the sequence of the first message,
           right: true,
-          because: 'For the publisher this is a success, because the message is stored. The stream compares only the id, not the subject or the payload.',
+          because: 'The ack says duplicate. For the publisher this is a success, because the message is stored. The stream compares only the id, not the subject or the payload.',
         }
+      - { id: error, text: An error that names the first message }
       - {
           id: stored,
-          text: 'It is stored: subject and body differ',
+          text: 'An ack with a new sequence, since subject and body differ',
           because: 'Only the id counts, for all subjects of the stream.',
         }
 
@@ -63,6 +64,7 @@ steps:
       Publish `pay-2` to `lab.payments.a`, and within 8 s the same id to `lab.payments.b`.
     point: publish
     until: { see: published.duplicates, subject: 'lab.payments.>', atLeast: 1 }
+    waits: Waiting for the id pay-2 twice within 8 s
     forMe:
       - { do: publish, subject: lab.payments.a, id: pay-2, body: '20 euro' }
       - { do: publish, subject: lab.payments.b, id: pay-2, body: '99 euro' }
@@ -84,6 +86,7 @@ steps:
       Wait until the window of 8 s is over, and publish `pay-2` again.
     point: publish
     until: { see: stream.messages, stream: LAB_PAYMENTS, atLeast: 3 }
+    waits: Waiting for the id pay-2 again, more than 8 s after the first time
     forMe:
       - { do: pause, for: 9s }
       - { do: publish, subject: lab.payments.a, id: pay-2, body: '20 euro' }

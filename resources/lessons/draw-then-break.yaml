@@ -3,18 +3,17 @@ jetlab: lesson
 version: 1
 id: draw-then-break
 title: Draw it, then break it
-summary: From an empty canvas to a lost order, and the consumer that prevents the loss
+summary: 'From an empty canvas to a shop that runs: what becomes of its orders when parts fail'
 chapter: { number: 3, title: Consumers and delivery }
 order: 5
 goal: |
-  You draw a small shop and play it on the real cluster. Then you stop its reader and kill a node, and the balance tells you what
-  became of every order.
+  You draw a small shop and play it on the real cluster. Then you stop its reader and kill a node. What becomes of each order?
 minutes: 10
 nodes: 3
 sees:
-  - { icon: loss, text: orders that a stream stores and a reader still loses }
-  - { icon: storage, text: orders that wait for a stopped reader }
-  - { icon: leader, text: a new leader that has the waiting orders }
+  - { icon: loss, text: a balance that counts every order }
+  - { icon: storage, text: 'a stopped reader, with two ways to read' }
+  - { icon: leader, text: the orders after the leader of their stream is killed }
 changes: { design: lab-drawing, cluster: one node is killed and started again }
 setUp:
   - { do: design.create }
@@ -23,12 +22,13 @@ steps:
     id: publisher
     title: Draw a publisher
     text: |
-      Open the design `lab-drawing` in the Designer, in the view **System**.
+      You draw the design `lab-drawing` in the view **System**.
 
       - Add a **Service**, and name it `checkout`.
       - Drag from its circle into the column **Subjects**. Name the new subject `orders.paid`.
     point: designer.canvas
     until: { see: design.line, from: service checkout, to: subject orders.paid, is: true }
+    waits: Waiting for a line from checkout to orders.paid
     forMe:
       - do: design.draw
         gestures:
@@ -44,6 +44,7 @@ steps:
       This line is a subscription over core NATS.
     point: designer.canvas
     until: { see: design.line, from: subject orders.paid, to: service shipping, is: true }
+    waits: Waiting for a line from orders.paid to shipping
     forMe:
       - do: design.draw
         gestures:
@@ -62,6 +63,7 @@ steps:
       all:
         - { see: design.critical, subject: orders.paid, is: true }
         - { see: design.line, from: subject orders.paid, to: stream ORDERS, is: true }
+    waits: Waiting for orders.paid to be loss-critical, with a line to ORDERS
     forMe:
       - do: design.draw
         gestures:
@@ -88,17 +90,18 @@ steps:
       The balance below the canvas counts every order: sent = handled + waiting + lost.
     point: designer.play
     until: { see: balance.handled, service: shipping, through: core, atLeast: 5 }
+    waits: Waiting for the design to play, and for shipping to handle 5 orders
     forMe: [{ do: play.start }]
   - kind: predict
     id: guess-stop
     title: The reader stops
     question: ORDERS stores every order. What becomes of the orders for shipping while shipping is stopped?
     choices:
+      - { id: wait, text: They wait in ORDERS until shipping is back }
       - id: lost
         text: Shipping never gets them
         right: true
         because: A core subscription gets only what is published while it exists. It does not read the stream.
-      - { id: wait, text: They wait in ORDERS until shipping is back }
   - kind: do
     id: stop
     title: Stop the reader
@@ -109,6 +112,7 @@ steps:
       all:
         - { see: service.running, service: shipping, is: false }
         - { see: balance.lost, service: shipping, through: core, atLeast: 10 }
+    waits: Waiting for shipping to stop, and for 10 more orders
     forMe: [{ do: service.stop, service: shipping }]
     measure:
       - { name: core-lost, label: 'Stopped, core NATS: lost', see: balance.lost, service: shipping, through: core }
@@ -129,6 +133,7 @@ steps:
         - { see: service.running, service: shipping, is: true }
         - { see: balance.handled, service: shipping, through: consumer, atLeast: 5 }
         - { see: balance.waiting, service: shipping, through: consumer, atMost: 2 }
+    waits: Waiting for shipping to run with a consumer, and to catch up
     forMe:
       - do: design.draw
         gestures: [{ kind: read-through-consumer, subject: orders.paid, service: shipping }]
@@ -143,6 +148,7 @@ steps:
       all:
         - { see: service.running, service: shipping, is: false }
         - { see: balance.waiting, service: shipping, through: consumer, atLeast: 10 }
+    waits: Waiting for shipping to stop, and for 10 more orders
     forMe: [{ do: service.stop, service: shipping }]
     measure:
       - {
@@ -173,6 +179,7 @@ steps:
       all:
         - { see: node.state, node: value old-leader, is: down }
         - { see: play.leader, of: ORDERS, differsFrom: old-leader }
+    waits: Waiting for {{old-leader}} to die, and for a new leader
     forMe: [{ do: node.kill, node: value old-leader }]
     measure: [{ name: old-leader, label: Leader before, see: play.leader, of: ORDERS, at: begin }]
   - kind: do
@@ -185,6 +192,7 @@ steps:
       all:
         - { see: service.running, service: shipping, is: true }
         - { see: balance.waiting, service: shipping, through: consumer, atMost: 2 }
+    waits: Waiting for shipping to run, and to catch up
     forMe: [{ do: service.start, service: shipping }]
     measure:
       - {

@@ -24,7 +24,7 @@ setUp:
 steps:
   - kind: predict
     id: guess-delivered
-    title: Delivered once
+    title: Count the deliveries
     question: An invoice is published twice with the id bill-7. The worker fails once before its ack. How often does the consumer deliver it?
     number: { unit: times, min: 0, max: 10, near: delivered, within: 0 }
   - kind: do
@@ -38,6 +38,7 @@ steps:
       all:
         - { see: published.acked, subject: lab.bill, atLeast: 2 }
         - { see: delivery.attempt, stream: LAB_BILL, consumer: sender, atLeast: 2 }
+    waits: Waiting for 2 publishes of bill-7, a pull without an answer, and another pull
     forMe:
       - { do: publish, subject: lab.bill, id: bill-7 }
       - { do: publish, subject: lab.bill, id: bill-7 }
@@ -49,7 +50,7 @@ steps:
   - kind: predict
     id: guess-done
     enter: []
-    title: Done once
+    title: Count the invoices
     question: Before it sends an invoice, the worker creates the key bill-7 in LAB_SENT. If the key exists, it sends nothing. How many invoices are sent?
     choices:
       - {
@@ -58,7 +59,7 @@ steps:
           right: true,
           because: 'The second write is refused, so the worker knows that the work is done.',
         }
-      - { id: two, text: 'Two: there were two deliveries' }
+      - { id: two, text: Two }
   - kind: do
     id: effect
     title: Write before you send
@@ -69,6 +70,7 @@ steps:
       all:
         - { see: key.revisions, bucket: LAB_SENT, key: bill-7, atLeast: 1 }
         - { see: bucket.conflicts, bucket: LAB_SENT, atLeast: 1 }
+    waits: Waiting for two attempts to create the key bill-7
     forMe:
       - { do: key.put, bucket: LAB_SENT, key: bill-7, value: sent, only: absent }
       - { do: key.put, bucket: LAB_SENT, key: bill-7, value: sent, only: absent, refused: true }

@@ -3,12 +3,12 @@ jetlab: lesson
 version: 1
 id: group-or-consumer
 title: A queue group or a consumer
-summary: Both share work among workers. Only one waits for them
+summary: Both share work among workers. What happens while the workers are away
 chapter: { number: 3, title: Consumers and delivery }
 order: 50
 goal: |
-  A queue group and a consumer both give each message to one of several workers. You send the workers away for a moment, publish ten jobs,
-  and compare.
+  A queue group and a consumer both give each message to one of several workers. You send the workers away for a moment, and
+  publish ten jobs. How many do they get when they are back?
 minutes: 6
 nodes: 3
 requires: [queue-groups, durable-ephemeral]
@@ -35,6 +35,7 @@ steps:
       all:
         - { see: published, subject: lab.jobs, atLeast: 10 }
         - { see: queue.members, subject: lab.jobs, group: jobs, is: 3 }
+    waits: Waiting for 10 messages on lab.jobs, and then for 3 members of the group jobs
     forMe:
       - { do: publish, subject: lab.jobs, count: 10, how: core }
       - { do: listen, subject: lab.jobs, members: 3, queue: jobs }
@@ -52,7 +53,7 @@ steps:
           right: true,
           because: 'The consumer remembers what is delivered and acked. It needs no worker for that.',
         }
-      - { id: none, text: 'None: they were not there either' }
+      - { id: none, text: None }
   - kind: do
     id: stream
     title: Publish, then pull
@@ -62,6 +63,7 @@ steps:
       all:
         - { see: published.acked, subject: lab.work, atLeast: 10 }
         - { see: consumer.ackFloor, stream: LAB_WORK, consumer: workers, atLeast: 10 }
+    waits: Waiting for 10 messages on lab.work, and for a pull with acks
     forMe:
       - { do: publish, subject: lab.work, count: 10 }
       - { do: pull, stream: LAB_WORK, consumer: workers, count: 10 }

@@ -12,7 +12,7 @@ minutes: 8
 nodes: 3
 requires: [quorum]
 sees:
-  - { icon: leader, text: a new leader elected from the two that remain }
+  - { icon: leader, text: who leads after the leader has ended }
   - { icon: clock, text: 'how long publishers wait, and why' }
   - { icon: check, text: whether any acked message is missing }
 changes:
@@ -56,13 +56,14 @@ steps:
     id: kill
     title: Kill the leader
     text: |
-      Kill {{first-leader}} with **Kill −9**. Watch the gap grow until another node leads.
+      Kill {{first-leader}} with **Kill −9**. Watch the time without an ack.
     point: node.leader.kill
     until:
       all:
         - { see: leader, group: LAB_FAILOVER, differsFrom: first-leader }
         - { see: load.gap, atLeast: 250 }
         - { see: load.gapNow, atMost: 0 }
+    waits: Waiting for {{first-leader}} to die, and for the next ack
     forMe: [{ do: node.kill, node: value first-leader }]
     figures:
       - { label: Without an ack so far, see: load.gapNow }
@@ -78,6 +79,7 @@ steps:
       Start {{first-leader}}. It fetches what it missed from the leader and votes again.
     point: node.down.start
     until: { all: [{ see: nodes.ready, is: 3 }, { see: replicas.whole, stream: LAB_FAILOVER, is: 3 }] }
+    waits: Waiting for {{first-leader}} to be ready, and to catch up
     forMe: [{ do: nodes.start }]
     figures:
       - { label: Nodes ready, see: nodes.ready }
@@ -117,6 +119,7 @@ steps:
         - { see: node.ended, node: value second-leader, is: stopped }
         - { see: load.gapNow, atMost: 0 }
         - { see: load.perSecond, atLeast: 50 }
+    waits: Waiting for {{second-leader}} to stop gracefully, and for the next ack
     forMe: [{ do: node.stop, node: value second-leader }]
     figures:
       - { label: Without an ack so far, see: load.gapNow }
@@ -129,6 +132,7 @@ steps:
       Stop the load. Each acked message must be in the stream. Jetlab compares both.
     point: cluster.load
     until: { see: load.missing, stream: LAB_FAILOVER, is: 0 }
+    waits: Waiting for the load to stop, and for the comparison
     forMe: [{ do: load.stop }]
     measure:
       - { name: acked, label: Acked publishes, see: load.acked }

@@ -7,15 +7,15 @@ summary: Move every replica off a node while clients work, and only then stop it
 chapter: { number: 4, title: Failover }
 order: 64
 goal: |
-  A node needs a new disk. You give the cluster a spare node, evacuate the old one under load, and measure what publishers notice.
-  Even a stream with one replica keeps its messages.
+  A node needs a new disk. You give the cluster a spare node, and evacuate the old one under load. What do publishers notice,
+  and what becomes of a stream with one replica?
 minutes: 8
 nodes: 3
 requires: [gone-for-good]
 sees:
   - { icon: storage, text: replicas that move while clients publish }
   - { icon: clock, text: the longest time without an ack }
-  - { icon: check, text: a stream of one replica that loses nothing }
+  - { icon: check, text: what a stream with one replica holds afterwards }
 changes:
   streams: [LAB_ORDERS, LAB_SINGLE]
   cluster: a node is added; another one is evacuated, with your replicas, and restarted
@@ -45,6 +45,7 @@ steps:
     text: In the menu **Cluster**, choose **Add a node**.
     point: cluster.menu
     until: { see: change.done, change: add, is: true }
+    waits: Waiting for a new node to join
     forMe: [{ do: node.add, upTo: 4 }]
     measure:
       - { name: spare, label: The spare, see: node, node: newest node }
@@ -54,16 +55,16 @@ steps:
     title: How long do publishers wait
     question: The node is evacuated under load. What is the longest time without an ack?
     choices:
-      - id: moment
-        text: A moment at most
-        right: true
-        because: The new replica catches up beside the old ones. Only the change of the leader interrupts, and that is a hand-over.
-      - id: election
-        text: '4 to 9 s: an election'
-        because: That is the wait for a leader that has died. This one hands over.
       - id: copy
         text: Until all messages are copied
         because: The stream takes messages during the copy.
+      - id: election
+        text: 4 to 9 s
+        because: That is the wait for a leader that has died. This one hands over.
+      - id: moment
+        text: Less than a second
+        right: true
+        because: The new replica catches up beside the old ones. Only the change of the leader interrupts, and that is a hand-over.
   - kind: predict
     id: guess-single
     title: And the stream with one replica
@@ -82,6 +83,7 @@ steps:
         - { see: leader, group: LAB_SINGLE, isNot: '' }
         - { see: stream.messages, stream: LAB_SINGLE, atLeast: 1 }
         - { see: load.gapNow, atMost: 0 }
+    waits: Waiting for the evacuation of {{old}} to finish
     forMe: [{ do: node.evacuate, node: value old }]
     figures:
       - { label: Replicas left on it, see: node.replicas, node: value old }
@@ -100,6 +102,7 @@ steps:
         - { see: nodes.restarted, atLeast: 1 }
         - { see: nodes.ready, is: 4 }
         - { see: load.gapNow, atMost: 0 }
+    waits: Waiting for {{old}} to stop, and to be ready again
     forMe: [{ do: node.restart, node: value old }]
     figures:
       - { label: Complete replicas, see: replicas.whole, stream: LAB_ORDERS }
@@ -119,6 +122,7 @@ steps:
         - { see: change.done, change: move, is: true }
         - { see: member, group: LAB_ORDERS, node: value old, is: true }
         - { see: replicas.whole, stream: LAB_ORDERS, is: 3 }
+    waits: Waiting for a replica of LAB_ORDERS to move to {{old}}
     forMe: [{ do: replica.move, stream: LAB_ORDERS, from: value spare, to: value old }]
     measure:
       [{ name: moved-back, label: The old node has LAB_ORDERS again, see: member, group: LAB_ORDERS, node: value old }]
@@ -129,6 +133,7 @@ steps:
     text: Stop the publish load. Each acked message should be in `LAB_ORDERS`.
     point: cluster.load
     until: { see: load.missing, stream: LAB_ORDERS, is: 0 }
+    waits: Waiting for the load to stop, and for the comparison
     forMe: [{ do: load.stop }]
     measure:
       - { name: acked, label: Acked, see: load.acked }

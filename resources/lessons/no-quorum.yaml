@@ -7,16 +7,15 @@ summary: 'Two of three nodes are down: what still works'
 chapter: { number: 4, title: Failover }
 order: 30
 goal: |
-  Two of three nodes are down. JetStream accepts no messages, but the remaining node still runs. You find out what it can still
-  do.
+  You kill two of three nodes. The third one still runs. What can it still do?
 minutes: 7
 nodes: 3
 requires: [quorum]
 sees:
-  - { icon: fault, text: a publish without an ack }
-  - { icon: message, text: core messages that still pass }
-  - { icon: storage, text: stored messages that wait on the remaining node }
-  - { icon: clock, text: the stream working again when one node is back }
+  - { icon: fault, text: a publish to a stream while one node is left }
+  - { icon: message, text: a core message on the same node }
+  - { icon: storage, text: what becomes of the stored messages }
+  - { icon: clock, text: what changes when a node is back }
 changes:
   streams: [LAB_ALONE]
   cluster: two nodes are killed and started again
@@ -52,25 +51,25 @@ steps:
       - id: acked
         text: 'An ack: the remaining node stores it'
         because: It may have written the message to its log. But it acks only messages that a second node has too.
+      - id: stored-later
+        text: An ack, and the other nodes get the message later
+        because: With three replicas, an ack means that two of them have the message.
       - id: refused
         text: 'No ack: an error, or a timeout'
         right: true
         because: 'At first the node still believes that it leads, and no answer comes. Later there is no leader, and the server says at once that no stream responds.'
-      - id: stored-later
-        text: An ack, and the other nodes get the message later
-        because: With three replicas, an ack means that two of them have the message.
   - kind: predict
     id: guess-core
     title: A message without a stream
     question: On the same node, one client listens to a subject and another one publishes to it, without JetStream. Does the message arrive?
     choices:
+      - id: 'yes'
+        text: 'Yes: the one node is enough'
+        right: true
+        because: A quorum is about what is stored. Core NATS stores nothing.
       - id: 'no'
         text: 'No: the cluster has no quorum'
         because: Core NATS has no quorum. Delivering a message to current listeners needs no agreement between nodes.
-      - id: 'yes'
-        text: 'Yes'
-        right: true
-        because: A quorum is about what is stored. Core NATS stores nothing.
     notes: This shows the difference between core NATS and JetStream better than a diagram.
   - kind: do
     id: kill
@@ -78,6 +77,7 @@ steps:
     text: Kill two of the three nodes. You choose which one keeps running.
     point: stage
     until: { all: [{ see: nodes.ready, is: 1 }, { see: quorum, group: LAB_ALONE, is: false }] }
+    waits: Waiting for two of the three nodes to be down
     forMe:
       - { do: node.kill, node: follower of LAB_ALONE }
       - { do: node.kill, node: other follower of LAB_ALONE }
@@ -95,6 +95,7 @@ steps:
       any:
         - { see: published.refused, subject: lab.alone.now, atLeast: 1 }
         - { see: published.unknown, subject: lab.alone.now, atLeast: 1 }
+    waits: Waiting for a JetStream publish to lab.alone.now
     forMe: [{ do: publish, subject: lab.alone.now, refused: true, timeout: 2s }]
     measure:
       - { name: acks, label: Publishes acked without a quorum, see: published.acked, subject: lab.alone.now }
@@ -102,10 +103,11 @@ steps:
     id: core
     title: Publish without a stream
     text: |
-      Listen to `lab.core` on the Live screen, and publish a message to it with **Core**, which asks for no ack. No stream stores
+      Listen to `lab.core`, and publish a message to it with **Core**, which asks for no ack. No stream stores
       `lab.core`.
     point: live.listen
     until: { see: heard, subject: lab.core, atLeast: 1 }
+    waits: Waiting for a listener on lab.core, and then for a publish to it
     forMe: [{ do: listen, subject: lab.core }, { do: publish, subject: lab.core, how: core }]
     measure: [{ name: heard, label: Core messages that arrived without a quorum, see: heard, subject: lab.core }]
   - kind: observe
@@ -119,6 +121,7 @@ steps:
       answer **10008** "JetStream system temporarily unavailable" 9 to 18 s after the kill.
     point: streams.list
     until: { see: stream.messages, stream: LAB_ALONE, atLeast: 20 }
+    waits: Waiting for the figures of the remaining replica
     figures: [{ label: Messages on the remaining replica, see: stream.messages, stream: LAB_ALONE }]
     measure: [{ name: kept, label: Messages on the remaining replica, see: stream.messages, stream: LAB_ALONE }]
   - kind: do
@@ -127,6 +130,7 @@ steps:
     text: Start one of the two, or both. With a second node there is a quorum. The nodes elect a leader, and the stream works again.
     point: node.down.start
     until: { all: [{ see: quorum, group: LAB_ALONE, is: true }, { see: nodes.ready, atLeast: 2 }] }
+    waits: Waiting for a second node, and for a quorum
     forMe: [{ do: nodes.start }]
   - kind: do
     id: again
@@ -134,6 +138,7 @@ steps:
     text: Publish to `lab.alone.after`. If you get an error, the election is not over yet. Then publish again.
     point: publish
     until: { see: published.acked, subject: lab.alone.after, atLeast: 1 }
+    waits: Waiting for an acked message on lab.alone.after
     forMe:
       - { do: nodes.start }
       - { do: wait, until: { see: replicas.whole, stream: LAB_ALONE, is: 3 } }

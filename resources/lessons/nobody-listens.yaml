@@ -3,17 +3,16 @@ jetlab: lesson
 version: 1
 id: nobody-listens
 title: Nobody listens
-summary: Publish with and without a listener, and see a message vanish
+summary: Publish with and without a listener, and count what arrives
 chapter: { number: 1, title: Subjects and core NATS }
 order: 10
 goal: |
-  Core NATS delivers a message to the clients that listen at that moment. Nothing is kept. You publish with and without a listener and
-  count what arrives.
+  You publish with core NATS: first without a listener, then with one, then with two. Which messages arrive?
 minutes: 6
 nodes: 1
 sees:
-  - { icon: loss, text: a message that nobody hears is gone }
-  - { icon: people, text: two listeners get a copy each }
+  - { icon: loss, text: what becomes of a message that nobody listens to }
+  - { icon: people, text: what two listeners on one subject get }
   - { icon: check, text: what the publisher learns in both cases }
 changes: {}
 steps:
@@ -22,7 +21,7 @@ steps:
     title: A message has a subject, not an address
     text: |
       A publisher names a **subject**, such as `lab.news`. It does not know who listens. Subscribers name the subjects that
-      they want. The servers bring both together at the moment of publishing.
+      they want. The servers bring both together.
     point: rail.live
 
   - kind: predict
@@ -30,16 +29,16 @@ steps:
     title: What happens to a message without a listener
     question: You publish 5 messages to lab.news while nobody listens. A listener comes a second later. What does it get?
     choices:
-      - { id: last, text: The last message }
       - {
           id: none,
-          text: Nothing,
+          text: No message,
           right: true,
-          because: 'Core NATS keeps no message. A listener gets what passes while it is there.',
+          because: 'Core NATS keeps no message. It delivers to those who listen at the moment of publishing.',
         }
+      - { id: last, text: The last message }
       - {
           id: all,
-          text: 'All 5: the servers keep them for a while',
+          text: All 5 messages,
           because: 'Servers buffer only for clients that are connected and slow. Keeping messages is what a stream is for.',
         }
 
@@ -47,9 +46,10 @@ steps:
     id: alone
     title: Publish while nobody listens
     text: |
-      Publish 5 messages to `lab.news`: the kind **Core**, which waits for no ack, and **Repeat** 5.
+      Publish 5 messages to `lab.news` with **Core**, which waits for no ack.
     point: publish
     until: { see: published, subject: lab.news, atLeast: 5 }
+    waits: Waiting for 5 messages on lab.news
     forMe: [{ do: publish, subject: lab.news, count: 5, how: core }]
     measure: [{ name: alone, label: Published while nobody listened, see: published, subject: lab.news }]
 
@@ -57,9 +57,10 @@ steps:
     id: listen
     title: Now listen
     text: |
-      Listen to `lab.news` on the Live screen. Do the 5 messages arrive?
+      Listen to `lab.news`. Do the 5 messages arrive?
     point: live.listen
     until: { see: listeners, subject: lab.news, atLeast: 1 }
+    waits: Waiting for a listener on lab.news
     forMe: [{ do: listen, subject: lab.news }]
     measure: [{ name: late, label: 'First messages that the listener heard', see: heard, subject: lab.news }]
     enter: []
@@ -71,6 +72,7 @@ steps:
       Publish 5 more messages to `lab.news`. Now somebody listens.
     point: publish
     until: { all: [{ see: published, subject: lab.news, atLeast: 5 }, { see: heard, subject: lab.news, atLeast: 5 }] }
+    waits: Waiting for 5 more messages on lab.news
     forMe: [{ do: publish, subject: lab.news, count: 5, how: core }]
     measure: [{ name: heard, label: Heard by the listener, see: heard, subject: lab.news }]
 
@@ -96,6 +98,7 @@ steps:
             { see: heard, subject: lab.news, atLeast: 10 },
           ],
       }
+    waits: Waiting for a second listener, and then for 5 messages on lab.news
     forMe:
       - { do: silence }
       - { do: listen, subject: lab.news, members: 2 }

@@ -3,16 +3,17 @@ jetlab: lesson
 version: 1
 id: one-beside-three
 title: One replica beside three
-summary: 'The same dead node for two streams: how long each of them takes no messages'
+summary: 'The same dead node for two streams: what it means for each of them'
 chapter: { number: 4, title: Failover }
 order: 55
 goal: |
-  `LAB_ONE` has one replica, `LAB_THREE` three. You kill the node that has `LAB_ONE`, and measure for both how long nobody can publish.
+  `LAB_ONE` has one replica, `LAB_THREE` three. You kill the node that has `LAB_ONE`, and publish to both. Which of them
+  accepts messages, and when?
 minutes: 7
 nodes: 3
 requires: [one-two-three]
 sees:
-  - { icon: clock, text: two outages with the same cause side by side }
+  - { icon: clock, text: 'the same fault for two streams, side by side' }
   - { icon: storage, text: what each stream holds afterwards }
 changes:
   streams: [LAB_ONE, LAB_THREE]
@@ -28,13 +29,13 @@ steps:
     title: Which one goes on
     question: The node of LAB_ONE dies. It has a replica of LAB_THREE, too. Which stream accepts messages while the node is dead?
     choices:
+      - { id: both, text: Both }
       - {
           id: three,
           text: Only LAB_THREE,
           right: true,
           because: 'Two of its three replicas are left. LAB_ONE has no other replica.',
         }
-      - { id: both, text: 'Both: another node takes over LAB_ONE' }
       - { id: neither, text: Neither }
     measure: [{ name: node, label: The node of LAB_ONE, see: leader, group: LAB_ONE, at: begin }]
   - kind: do
@@ -48,6 +49,7 @@ steps:
         all:
           [{ see: node.state, node: value node, is: down }, { see: published.acked, subject: lab.three, atLeast: 1 }],
       }
+    waits: Waiting for {{node}} to die, and for your publishes to lab.three
     forMe:
       - { do: node.kill, node: value node }
       - { do: wait, until: { see: leader, group: LAB_THREE, differsFrom: node } }
@@ -70,6 +72,7 @@ steps:
         - { see: published.acked, subject: lab.one, atLeast: 1 }
         - { see: stream.messages, stream: LAB_ONE, atLeast: 11 }
         - { see: stream.messages, stream: LAB_THREE, atLeast: 11 }
+    waits: Waiting for {{node}} to be ready, and for an acked message on lab.one
     forMe:
       - { do: publish, subject: lab.one, refused: true, timeout: 2s }
       - { do: nodes.start }

@@ -43,8 +43,7 @@ steps:
     id: three
     title: Three streams
     text: |
-      `LAB_R1`, `LAB_R2` and `LAB_R3` hold ten messages each, on one, two and three nodes. {{r2-node}} leads `LAB_R2`. A stream
-      accepts a publish when more than half of its replicas have it: one of one, **two of two**, two of three.
+      `LAB_R1`, `LAB_R2` and `LAB_R3` hold ten messages each, on one, two and three nodes. {{r2-node}} leads `LAB_R2`.
     point: cluster.raft
     measure: [{ name: r2-node, label: Leader of LAB_R2, see: leader, group: LAB_R2, at: begin }]
   - kind: predict
@@ -52,13 +51,13 @@ steps:
     title: Is R2 safer than R1
     question: The leader of LAB_R2 is killed. Does LAB_R2 still accept publishes, with its other replica?
     choices:
-      - id: 'yes'
-        text: 'Yes: it has a second replica for that'
-        because: More than half of two is two. One of two is not a quorum.
       - id: 'no'
         text: 'No: both replicas are needed'
         right: true
         because: 'R2 keeps a second copy of the data but tolerates no failure. It stops when either of its two nodes stops.'
+      - id: 'yes'
+        text: 'Yes: it has a second replica for that'
+        because: More than half of two is two. One of two is not a quorum.
       - id: later
         text: 'Yes, after an election of 4 to 9 s'
         because: An election takes more than half of the votes too.
@@ -72,6 +71,7 @@ steps:
         - { see: node.ended, node: value r2-node, is: killed }
         - { see: quorum, group: LAB_R2, is: false }
         - { see: quorum, group: LAB_R3, is: true }
+    waits: Waiting for {{r2-node}} to be killed
     forMe: [{ do: node.kill, node: value r2-node }]
   - kind: do
     id: publish-r2
@@ -84,6 +84,7 @@ steps:
       all:
         - { see: published, subject: lab.r2.now, atLeast: 1 }
         - { see: published.acked, subject: lab.r3.now, atLeast: 1 }
+    waits: Waiting for a publish to lab.r2.now, and for an acked one to lab.r3.now
     forMe:
       - { do: wait, until: { see: leader, group: LAB_R3, differsFrom: r2-node } }
       - { do: pause, for: 2s }
@@ -102,6 +103,7 @@ steps:
         - { see: nodes.ready, is: 3 }
         - { see: replicas.whole, stream: LAB_R2, is: 2 }
         - { see: replicas.whole, stream: LAB_R3, is: 3 }
+    waits: Waiting for {{r2-node}} to be ready, and to catch up
     forMe: [{ do: nodes.start }]
   - kind: predict
     id: guess-r1
@@ -120,6 +122,7 @@ steps:
         - { see: node.ended, node: value r1-node, is: killed }
         - { see: published, subject: lab.r1.now, atLeast: 1 }
         - { see: published.acked, subject: lab.r3.now, atLeast: 1 }
+    waits: Waiting for the kill, a publish to lab.r1.now, and an acked one to lab.r3.now
     forMe:
       - { do: node.kill, node: value r1-node }
       - { do: wait, until: { see: leader, group: LAB_R3, differsFrom: r1-node } }
@@ -138,6 +141,7 @@ steps:
         - { see: nodes.ready, is: 3 }
         - { see: leader, group: LAB_R1, sameAs: r1-node }
         - { see: stream.messages, stream: LAB_R1, atLeast: 10 }
+    waits: Waiting for {{r1-node}} to be ready, and to lead LAB_R1
     forMe: [{ do: nodes.start }]
     figures:
       - { label: LAB_R1, see: stream.messages, stream: LAB_R1 }
@@ -151,6 +155,8 @@ steps:
     text: |
       With one node down R2 acked {{r2-acks}}, R1 on its dead node {{r1-acks}}, R3 {{r3-acks}}. `LAB_R1` came back with its node:
       {{r1-kept}}. If the disk had been lost too, R1 would have lost all messages, R2 and R3 none.
+
+      A stream accepts a publish when more than half of its replicas have it: one of one, **two of two**, two of three.
 
       - **R1**: no second copy. It works while its one node works.
       - **R2**: a second copy, but no fault tolerance. Both nodes must work.

@@ -3,18 +3,17 @@ jetlab: lesson
 version: 1
 id: queue-groups
 title: A queue group shares
-summary: Three workers share the messages of one subject
+summary: 'Three workers in one queue group, and a listener outside it: who gets what'
 chapter: { number: 1, title: Subjects and core NATS }
 order: 20
 goal: |
-  Subscribers that name the same queue group share the messages of a subject: each message goes to one of them. Subscribers
-  outside the group still get every message.
+  Three subscribers name the same queue group, and a fourth names none. You publish to their subject. Who gets which messages?
 minutes: 6
 nodes: 1
 requires: [nobody-listens]
 sees:
-  - { icon: people, text: how 60 messages are spread over three workers }
-  - { icon: message, text: a listener outside the group that hears all of them }
+  - { icon: people, text: how many of 60 messages each worker gets }
+  - { icon: message, text: what a listener outside the group hears }
 changes: {}
 steps:
   - kind: explain
@@ -41,6 +40,7 @@ steps:
         - { see: queue.members, subject: lab.jobs, group: jobs, is: 3 }
         - { see: published, subject: lab.jobs, atLeast: 60 }
         - { see: queue.received, subject: lab.jobs, group: jobs, atLeast: 60 }
+    waits: Waiting for 3 members of the group jobs, and then for 60 messages on lab.jobs
     forMe:
       - { do: listen, subject: lab.jobs, members: 3, queue: jobs }
       - { do: publish, subject: lab.jobs, count: 60, how: core }
@@ -66,17 +66,13 @@ steps:
     title: A listener outside the group
     question: An auditor also listens to lab.jobs, without a queue group. You publish 60 more messages. How many does the auditor get?
     choices:
-      - { id: share, text: 'A quarter: about 15' }
+      - { id: none, text: None, because: 'A queue group shares among its members. It takes nothing from others.' }
+      - { id: share, text: About 15 }
       - {
           id: all,
           text: All 60,
           right: true,
           because: 'The group counts as one subscriber. A subscriber outside it gets a copy of every message.',
-        }
-      - {
-          id: none,
-          text: 'Nothing: the group takes them',
-          because: 'A queue group shares among its members. It takes nothing from others.',
         }
 
   - kind: do
@@ -90,6 +86,7 @@ steps:
         - { see: listeners, subject: lab.jobs, atLeast: 1 }
         - { see: published, subject: lab.jobs, atLeast: 60 }
         - { see: heard, subject: lab.jobs, atLeast: 60 }
+    waits: Waiting for a listener without a group, and then for 60 messages on lab.jobs
     forMe:
       - { do: listen, subject: lab.jobs }
       - { do: publish, subject: lab.jobs, count: 60, how: core }

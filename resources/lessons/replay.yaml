@@ -7,8 +7,8 @@ summary: Start at the first message, a sequence, a time or the end
 chapter: { number: 3, title: Consumers and delivery }
 order: 40
 goal: |
-  Any client can read stored messages again, as often as it wants, from any position. You create four consumers that start at four
-  positions of the same stream.
+  You create four consumers on one stream, each with another deliver policy. Where does each of them start, and how many
+  messages wait for it?
 minutes: 8
 nodes: 1
 requires: [durable-ephemeral]
@@ -38,6 +38,7 @@ steps:
       Jetlab has saved the moment {{moment}}. Publish 5 more messages to `lab.history`.
     point: publish
     until: { see: stream.messages, stream: LAB_HISTORY, atLeast: 15 }
+    waits: Waiting for 5 more messages on lab.history
     forMe: [{ do: publish, subject: lab.history, count: 5, body: 'after {{n}}' }]
     figures: [{ label: Messages, see: stream.messages, stream: LAB_HISTORY }]
 
@@ -52,7 +53,7 @@ steps:
     title: New only
     question: Another consumer has the deliver policy new. How many of the 15 messages wait for it?
     choices:
-      - { id: all, text: 'All 15: it has read none of them' }
+      - { id: all, text: All 15 }
       - { id: one, text: The last one, because: 'That is deliver policy last.' }
       - {
           id: none,
@@ -74,6 +75,7 @@ steps:
         - { see: consumer.there, stream: LAB_HISTORY, consumer: eighth, is: true }
         - { see: consumer.there, stream: LAB_HISTORY, consumer: later, is: true }
         - { see: consumer.there, stream: LAB_HISTORY, consumer: fresh, is: true }
+    waits: Waiting for the consumers first, eighth, later and fresh
     forMe:
       - { do: consumer.create, stream: LAB_HISTORY, consumer: first }
       - { do: consumer.create, stream: LAB_HISTORY, consumer: eighth, deliver: from-sequence, sequence: 8 }
@@ -95,6 +97,7 @@ steps:
       all:
         - { see: delivery.sequence, stream: LAB_HISTORY, consumer: eighth, is: 8 }
         - { see: delivery.sequence, stream: LAB_HISTORY, consumer: later, is: 11 }
+    waits: Waiting for the first message of eighth, and the first of later
     forMe:
       - { do: pull, stream: LAB_HISTORY, consumer: eighth, count: 1 }
       - { do: pull, stream: LAB_HISTORY, consumer: later, count: 1 }

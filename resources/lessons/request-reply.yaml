@@ -35,9 +35,10 @@ steps:
   - kind: do
     id: alone
     title: Ask nobody
-    text: Send a **request** to `lab.time` with the publish drawer.
+    text: Send a **request** to `lab.time`.
     point: publish
     until: { see: published.refused, subject: lab.time, atLeast: 1 }
+    waits: Waiting for a request to lab.time
     forMe: [{ do: publish, subject: lab.time, how: request, refused: true }]
     measure: [{ name: refused, label: Requests refused at once, see: published.refused, subject: lab.time }]
   - kind: predict
@@ -50,13 +51,14 @@ steps:
     id: three
     title: Ask three services
     text: |
-      On the Live screen, listen to `lab.time` three times, with `noon` as the answer to requests. Then send one request.
+      Listen to `lab.time` three times, with `noon` as the answer to requests. Then send one request.
     point: live.listen
     until:
       {
         all:
           [{ see: published.answered, subject: lab.time, atLeast: 1 }, { see: heard, subject: lab.time, atLeast: 3 }],
       }
+    waits: Waiting for 3 listeners on lab.time that answer, and then for a request
     forMe:
       [{ do: listen, subject: lab.time, members: 3, answers: noon }, { do: publish, subject: lab.time, how: request }]
     measure:
@@ -74,6 +76,7 @@ steps:
         - { see: queue.members, subject: lab.time, group: clocks, is: 3 }
         - { see: published.answered, subject: lab.time, atLeast: 1 }
         - { see: queue.received, subject: lab.time, group: clocks, atLeast: 1 }
+    waits: Waiting for 3 members of the group clocks that answer, and then for a request
     forMe:
       - { do: silence }
       - { do: listen, subject: lab.time, members: 3, queue: clocks, answers: noon }

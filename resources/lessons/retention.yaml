@@ -7,14 +7,14 @@ summary: The same messages in three streams, and which still holds them
 chapter: { number: 2, title: Streams }
 order: 20
 goal: |
-  Retention decides what removes a message: a limit, the last consumer that wanted it, or the first ack. You publish the same
-  messages to three streams and count what they keep.
+  Retention decides what removes a message. You publish the same messages to three streams, each with another retention. What
+  does each of them keep?
 minutes: 9
 nodes: 1
 requires: [stream-remembers]
 sees:
   - { icon: storage, text: three streams that keep different things }
-  - { icon: loss, text: messages that are acked but not stored }
+  - { icon: loss, text: what an ack means in each of them }
 changes:
   streams: [LAB_LIMITS, LAB_INTEREST, LAB_JOBS]
 setUp:
@@ -27,8 +27,8 @@ steps:
     title: Three streams
     text: |
       - `LAB_LIMITS` has retention **limits**, the default, and keeps at most 5 messages.
-      - `LAB_INTEREST` has retention **interest**: a message is removed when every consumer has acked it.
-      - `LAB_JOBS` is a **work queue**: the first ack removes a message.
+      - `LAB_INTEREST` has retention **interest**.
+      - `LAB_JOBS` has retention **work queue**.
 
       None of them has a consumer yet.
     point: streams.list
@@ -39,12 +39,16 @@ steps:
     question: You publish 8 messages to lab.limits, one after the other. The stream may hold 5. What happens?
     choices:
       - {
+          id: refused,
+          text: 'The first 5 are acked, and the last 3 are refused',
+          because: 'That is discard new. You have to configure it.',
+        }
+      - {
           id: old,
           text: 'All 8 are acked, and the oldest 3 are removed',
           right: true,
           because: 'The default is discard old: the stream makes room.',
         }
-      - { id: refused, text: 'The last 3 are refused', because: 'That is discard new. You have to configure it.' }
 
   - kind: do
     id: publish
@@ -57,6 +61,7 @@ steps:
         - { see: stream.last, stream: LAB_LIMITS, atLeast: 8 }
         - { see: stream.last, stream: LAB_INTEREST, atLeast: 8 }
         - { see: stream.last, stream: LAB_JOBS, atLeast: 8 }
+    waits: Waiting for 8 messages each on lab.limits, lab.interest and lab.jobs
     forMe:
       - { do: publish, subject: lab.limits, count: 8 }
       - { do: publish, subject: lab.interest, count: 8 }
@@ -100,6 +105,7 @@ steps:
       all:
         - { see: consumer.ackFloor, stream: LAB_JOBS, consumer: worker, atLeast: 6 }
         - { see: stream.messages, stream: LAB_JOBS, atMost: 2 }
+    waits: Waiting for the consumer worker, and for 6 acks
     forMe:
       - { do: consumer.create, stream: LAB_JOBS, consumer: worker }
       - { do: pull, stream: LAB_JOBS, consumer: worker, count: 6 }
@@ -119,6 +125,7 @@ steps:
       all:
         - { see: consumer.ackFloor, stream: LAB_INTEREST, consumer: audit, atLeast: 1 }
         - { see: stream.messages, stream: LAB_INTEREST, is: 3 }
+    waits: Waiting for the consumer audit, 4 messages on lab.interest, and one ack
     forMe:
       - { do: consumer.create, stream: LAB_INTEREST, consumer: audit }
       - { do: publish, subject: lab.interest, count: 4 }
@@ -131,7 +138,8 @@ steps:
     id: results
     title: What you measured
     text: |
-      The work queue held {{after}} after six acks, and `LAB_INTEREST` held {{wanted}} of 4 once it had a consumer.
+      The work queue held {{after}} after six acks: the first ack removes a message. `LAB_INTEREST` held {{wanted}} of 4 once it
+      had a consumer: it removes a message when every consumer has acked it.
 
       Retention does not decide who can read. It decides what an ack removes. You cannot change a stream to or from work queue
       retention later.

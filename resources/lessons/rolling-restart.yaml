@@ -3,16 +3,17 @@ jetlab: lesson
 version: 1
 id: rolling-restart
 title: Restart without loss
-summary: Restart all three nodes under load without losing a message
+summary: 'Restart all three nodes under load: what do publishers notice'
 chapter: { number: 4, title: Failover }
 order: 70
 goal: |
-  An update restarts every node. You restart all three, one after the other, under load, and count what was lost.
+  An update restarts every node. You restart all three, one after the other, under load. How long do publishes wait, and how
+  many messages are lost?
 minutes: 6
 nodes: 3
 requires: [kill-versus-stop]
 sees:
-  - { icon: leader, text: leadership handed over before a node stops }
+  - { icon: leader, text: who leads while each node restarts }
   - { icon: clock, text: how long publishes wait during the restarts }
   - { icon: check, text: whether any acked message is missing }
 changes:
@@ -34,6 +35,7 @@ steps:
     text: Start a publish load on `LAB_ROLL`, 100 messages per second.
     point: cluster.startLoad
     until: { all: [{ see: load.running, is: true }, { see: load.acked, atLeast: 100 }] }
+    waits: Waiting for a publish load with 100 acks
     forMe: [{ do: load.start, stream: LAB_ROLL, subjects: [lab.roll.a], rate: 100 }]
     figures: [{ label: Acked, see: load.acked }]
   - kind: predict
@@ -42,15 +44,15 @@ steps:
     question: All three nodes are restarted, one after the other. What is the longest time without an ack?
     enter: [{ do: load.start, stream: LAB_ROLL, subjects: [lab.roll.a], rate: 100 }]
     choices:
-      - id: election
-        text: '4 to 9 s at each leader: an election'
-        because: This happens when a leader is killed. A leader that stops hands over first, so usually there is no such wait.
       - id: short
-        text: Between 0 s and one election of up to 9 s
+        text: '0 to 9 s: at most one election'
         right: true
         because: >-
           A leader that stops hands over in milliseconds, and its clients connect to another node within about a second. With
           three restarts in a row an election can still happen. In three test runs the longest waits were 0, 4.5 and 8.2 s.
+      - id: election
+        text: '4 to 9 s at each leader: always an election'
+        because: This happens when a leader is killed. A leader that stops hands over first, so usually there is no such wait.
       - id: all
         text: As long as the whole restart takes
         because: At every moment two nodes are up and accept publishes.
@@ -73,6 +75,7 @@ steps:
         - { see: replicas.whole, stream: LAB_ROLL, is: 3 }
         - { see: load.perSecond, atLeast: 50 }
         - { see: load.gapNow, is: 0 }
+    waits: Waiting for all three nodes to restart, and to catch up
     forMe: [{ do: rolling-restart }]
     figures:
       - { label: Restarted, see: nodes.restarted }
@@ -90,6 +93,7 @@ steps:
     text: Stop the publish load. Each acked message should be in the stream.
     point: cluster.load
     until: { see: load.missing, stream: LAB_ROLL, is: 0 }
+    waits: Waiting for the load to stop, and for the comparison
     forMe: [{ do: load.stop }]
     measure:
       - { name: acked, label: Acked, see: load.acked }

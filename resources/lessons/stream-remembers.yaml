@@ -3,19 +3,19 @@ jetlab: lesson
 version: 1
 id: stream-remembers
 title: A stream remembers
-summary: A consumer that comes late reads everything from the start
+summary: 'Publish first, read later: what does a consumer get, and what stays'
 chapter: { number: 2, title: Streams }
 order: 10
 goal: |
-  A stream is a subscriber that stores messages. You create a stream and publish to it. Then you create a consumer, which reads
-  from the first message although it comes later.
+  A stream is a subscriber that stores messages. You create a stream and publish to it. Only then do you create a consumer.
+  What does it get, and what does the stream hold afterwards?
 minutes: 8
 nodes: 3
 requires: [nobody-listens]
 sees:
   - { icon: storage, text: 'stored messages, each with a sequence' }
-  - { icon: message, text: a consumer that begins at the first one }
-  - { icon: check, text: that reading removes nothing }
+  - { icon: message, text: where a late consumer begins }
+  - { icon: check, text: what the stream holds after the acks }
 changes:
   streams: [LAB_ORDERS]
 steps:
@@ -28,6 +28,7 @@ steps:
     point: streams.new
     until:
       { all: [{ see: stream.there, stream: LAB_ORDERS, is: true }, { see: leader, group: LAB_ORDERS, isNot: none }] }
+    waits: Waiting for the stream LAB_ORDERS
     forMe: [{ do: stream.create, stream: LAB_ORDERS, subjects: ['lab.orders.>'], replicas: 3 }]
     measure:
       - { name: storage, label: Kind of storage, see: stream.storage, stream: LAB_ORDERS }
@@ -37,10 +38,11 @@ steps:
     id: publish
     title: Publish while nobody listens
     text: |
-      Publish 10 messages to `lab.orders.eu`, with the kind **JetStream** and **Repeat** 10. Each ack contains the sequence of the
+      Publish 10 messages to `lab.orders.eu`, with **JetStream**. Each ack contains the sequence of the
       message.
     point: publish
     until: { see: stream.messages, stream: LAB_ORDERS, atLeast: 10 }
+    waits: Waiting for 10 messages on lab.orders.eu
     forMe: [{ do: publish, subject: lab.orders.eu, count: 10 }]
     figures: [{ label: Messages in LAB_ORDERS, see: stream.messages, stream: LAB_ORDERS }]
     measure: [{ name: stored, label: Messages stored, see: stream.messages, stream: LAB_ORDERS }]
@@ -58,6 +60,7 @@ steps:
       Create the durable pull consumer `reader` on `LAB_ORDERS`, with explicit acks.
     point: consumers.new
     until: { see: consumer.there, stream: LAB_ORDERS, consumer: reader, is: true }
+    waits: Waiting for the consumer reader
     forMe: [{ do: consumer.create, stream: LAB_ORDERS, consumer: reader }]
     measure:
       [
@@ -80,6 +83,7 @@ steps:
       Pull 6 messages from `reader` and ack each. The **ack floor** moves: every message up to it is acked.
     point: consumers.byHand
     until: { see: consumer.ackFloor, stream: LAB_ORDERS, consumer: reader, atLeast: 6 }
+    waits: Waiting for 6 acked messages of reader
     forMe: [{ do: pull, stream: LAB_ORDERS, consumer: reader, count: 6 }]
     figures:
       - { label: Ack floor, see: consumer.ackFloor, stream: LAB_ORDERS, consumer: reader }
@@ -90,14 +94,14 @@ steps:
 
   - kind: predict
     id: guess-left
-    title: What the acks removed
+    title: The stream after six acks
     question: Six messages were read and acked. How many does the stream hold now?
     choices:
       - { id: none, text: 'None: the consumer has taken them over' }
       - { id: four, text: '4: acked messages go', because: 'That is work queue retention. The default is limits.' }
       - {
           id: ten,
-          text: '10: reading removes nothing',
+          text: '10: the messages stay after the ack',
           right: true,
           because: 'With limits retention a message stays until a limit removes it. An ack only moves the consumer.',
         }
@@ -116,6 +120,7 @@ steps:
             { see: delivery.sequence, stream: LAB_ORDERS, consumer: reader, atLeast: 10 },
           ],
       }
+    waits: Waiting for all 10 messages to be acked
     forMe: [{ do: pull, stream: LAB_ORDERS, consumer: reader, count: 4 }]
     measure:
       [{ name: last, label: Sequence delivered last, see: delivery.sequence, stream: LAB_ORDERS, consumer: reader }]

@@ -3,12 +3,11 @@ jetlab: lesson
 version: 1
 id: subject-mapping
 title: A subject with another name
-summary: 'The servers deliver a message on another subject: for a new name, and to try a new version'
+summary: 'Map a subject to another one: for a new name, and to try a new version'
 chapter: { number: 1, title: Subjects and core NATS }
 order: 50
 goal: |
-  With a mapping, the servers deliver a message on another subject than the publisher named. You give a subject a new name, and then send a
-  tenth of the messages to a new version.
+  You map a subject to a new name, and then a tenth of its messages to a new version. Who hears the messages, and how many?
 minutes: 7
 nodes: 3
 requires: [wildcards]
@@ -22,14 +21,14 @@ steps:
     title: The old name
     question: lab.pay is mapped to lab.pay-v2. Somebody publishes to lab.pay. Who hears it?
     choices:
+      - id: old
+        text: Only those who listen to lab.pay
       - id: new
         text: Only those who listen to lab.pay-v2
         right: true
         because: 'A mapping replaces the subject before the message is delivered. It makes no copy.'
-      - id: old
-        text: Only those who listen to lab.pay
       - id: both
-        text: Both
+        text: Those who listen to either subject
         because: 'To keep the old subject as well, it must be one of the targets of the mapping.'
   - kind: do
     id: map
@@ -40,6 +39,7 @@ steps:
     point: rail.designer
     until:
       { all: [{ see: published, subject: lab.pay, atLeast: 10 }, { see: heard, subject: lab.pay-v2, atLeast: 10 }] }
+    waits: Waiting for both listeners and the mapping, and then for 10 messages on lab.pay
     forMe:
       - { do: listen, subject: lab.pay }
       - { do: listen, subject: lab.pay-v2 }
@@ -65,6 +65,7 @@ steps:
         - { see: published, subject: lab.pay, atLeast: 200 }
         - { see: heard, subject: lab.pay-v2, atLeast: 140 }
         - { see: heard, subject: lab.pay-v3, atLeast: 1 }
+    waits: Waiting for both listeners and the weights, and then for 200 messages on lab.pay
     forMe:
       - { do: silence }
       - { do: listen, subject: lab.pay-v2 }

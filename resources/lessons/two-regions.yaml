@@ -15,8 +15,8 @@ lab: regions
 requires: [no-quorum]
 sees:
   - { icon: link, text: two regions that cannot reach each other }
-  - { icon: leader, text: a meta group without a majority }
-  - { icon: check, text: publishers that notice nothing }
+  - { icon: leader, text: who decides about streams during the cut }
+  - { icon: check, text: what publishers notice }
 changes:
   streams: [LAB_EAST]
   cluster: west is cut off from east
@@ -30,7 +30,7 @@ steps:
     title: One JetStream for both
     text: |
       East and west have three nodes each, joined by gateways. All six decide together about streams and consumers: they are the
-      **meta group**, and its majority is four. `LAB_EAST` has its three replicas in east, and a client in east publishes to it.
+      **meta group**. `LAB_EAST` has its three replicas in east, and a client in east publishes to it.
     point: stage
     figures: [{ label: Acks per second, see: load.perSecond }]
   - kind: predict
@@ -38,22 +38,23 @@ steps:
     title: Who can create a stream?
     question: West and east cannot reach each other any more. Where can you still create a stream?
     choices:
-      - id: nowhere
-        text: In neither region
-        right: true
-        because: Three of six nodes are no majority. Two equal halves stop each other.
-      - id: leader
-        text: In the region of the meta leader
-        because: A leader needs a majority. It steps down when it does not hear from three others.
       - id: both
         text: In both, each for itself
         because: Then both could create a stream with the same name. Raft exists to prevent that.
+      - id: leader
+        text: In the region of the meta leader
+        because: A leader needs a majority. It steps down when it does not hear from three others.
+      - id: nowhere
+        text: In neither region
+        right: true
+        because: The majority of six nodes is four, and each region has three. Two equal halves stop each other.
   - kind: do
     id: cut
     title: Cut west off
     text: Select the line between the regions and press **Cut west off**. Then wait until the meta group has lost its majority.
     point: stage
     until: { all: [{ see: site.joined, site: west, is: false }, { see: quorum, group: meta, is: false }] }
+    waits: Waiting for west to be cut off, and for the meta group to notice
     forMe: [{ do: site.cut, site: west }]
     measure: [{ name: apart, label: Majority of the meta group, see: quorum, group: meta }]
   - kind: observe
@@ -62,6 +63,7 @@ steps:
     text: |
       `LAB_EAST` needs two of its own three replicas, and all of them are in east. Its publisher waits for no node in west.
     until: { see: load.acked, atLeast: 300 }
+    waits: Waiting for 300 acks in all
     figures: [{ label: Acks per second, see: load.perSecond }]
     measure: [{ name: gap, label: 'Longest time without an ack (0: none over 250 ms)', see: load.gap }]
   - kind: do
@@ -70,6 +72,7 @@ steps:
     text: Press **End cut**. As soon as the nodes have a majority again, they elect a meta leader.
     point: stage
     until: { all: [{ see: site.joined, site: west, is: true }, { see: quorum, group: meta, is: true }] }
+    waits: Waiting for the cut to end, and for a majority of the meta group
     forMe: [{ do: faults.clear }]
     measure: [{ name: again, label: Majority after the cut, see: quorum, group: meta }]
   - kind: results

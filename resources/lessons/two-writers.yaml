@@ -3,18 +3,18 @@ jetlab: lesson
 version: 1
 id: two-writers
 title: Two writers, one key
-summary: Write a key only if nobody has changed it since you read it
+summary: 'Two writers read the same key, and both write it: which value stays'
 chapter: { number: 5, title: State }
 order: 10
 goal: |
-  Two writers read the same key and both write it. You see how the revision decides who wins, that a bucket is a stream, and that
-  a deleted key keeps its history.
+  Two writers read the same key, and both write it with the revision that they have read. Then you delete the key. Which value
+  is stored, and what is left after the delete?
 minutes: 7
 nodes: 3
 sees:
   - { icon: key, text: a value with its revision }
-  - { icon: people, text: the second of two writers refused }
-  - { icon: storage, text: old revisions that stay after a delete }
+  - { icon: people, text: what becomes of the second of two writes }
+  - { icon: storage, text: the history of a key after a delete }
 changes:
   buckets: [LAB_stock]
 setUp:
@@ -56,6 +56,7 @@ steps:
             { see: key.revision, bucket: LAB_stock, key: apples, differsFrom: first },
           ],
       }
+    waits: Waiting for the value 7 in apples
     forMe: [{ do: key.put, bucket: LAB_stock, key: apples, value: '7', only: { revision: first } }]
     figures:
       - { label: Value, see: key.value, bucket: LAB_stock, key: apples }
@@ -84,18 +85,20 @@ steps:
     point: kv.value
     enter: [{ do: key.put, bucket: LAB_stock, key: apples, value: '7' }]
     until: { see: bucket.conflicts, bucket: LAB_stock, atLeast: 1 }
+    waits: Waiting for a write of 9 that names revision {{first}}
     forMe: [{ do: key.put, bucket: LAB_stock, key: apples, value: '9', only: { revision: first }, refused: true }]
     measure:
       - { name: conflicts, label: Writes refused, see: bucket.conflicts, bucket: LAB_stock }
       - { name: after-b, label: Value after writer B, see: key.value, bucket: LAB_stock, key: apples }
   - kind: do
     id: again
-    title: B reads again
+    title: One more write
     text: |
       B reads again: {{after-b}} apples. It sells one of them: write **6** to `apples`, only if it is still at the revision that
       the key has now.
     point: kv.value
     until: { see: key.value, bucket: LAB_stock, key: apples, is: '6' }
+    waits: Waiting for the value 6 in apples
     forMe: [{ do: key.put, bucket: LAB_stock, key: apples, value: '6', only: { revision: second } }]
     measure: [{ name: last, label: Value in the end, see: key.value, bucket: LAB_stock, key: apples }]
   - kind: predict
@@ -103,16 +106,16 @@ steps:
     title: Delete the key
     question: The key is deleted. How many of its revisions does the bucket hold then?
     choices:
-      - id: none
-        text: 'None: it is deleted'
-        because: A delete is one more message, a marker. Readers see no value; the history stays until its limit, or until a purge.
       - id: more
-        text: One more than before
+        text: 'One more than before: a marker is added'
         right: true
         because: The delete is a message with KV-Operation DEL. The old values stay up to the history of the bucket.
       - id: one
-        text: 'One: the marker alone'
+        text: 'One: a marker replaces all the others'
         because: That is a purge. It replaces the history of the key with one marker.
+      - id: none
+        text: 'None: it is deleted'
+        because: A delete is one more message, a marker. Readers see no value; the history stays until its limit, or until a purge.
     measure:
       [
         {
@@ -130,6 +133,7 @@ steps:
     text: Delete `apples`, and look at its history.
     point: kv.keys
     until: { see: key.revisions, bucket: LAB_stock, key: apples, differsFrom: before-delete }
+    waits: Waiting for apples to be deleted
     forMe: [{ do: key.delete, bucket: LAB_stock, key: apples }]
     figures: [{ label: Revisions, see: key.revisions, bucket: LAB_stock, key: apples }]
     measure:

@@ -50,14 +50,14 @@ steps:
       - { label: Not yet delivered, see: consumer.pending, stream: LAB_SHOP, consumer: billing }
       - { label: Without an ack, see: consumer.inFlight, stream: LAB_SHOP, consumer: billing }
     choices:
+      - { id: held, text: A message without an ack holds up the others }
+      - { id: filter, text: Its filter matches no message }
       - {
           id: paused,
           text: Somebody paused it,
           right: true,
           because: 'A paused consumer keeps its place and delivers nothing until the pause ends.',
         }
-      - { id: held, text: A message without an ack holds up the others }
-      - { id: filter, text: Its filter matches no message }
       - { id: empty, text: The stream is empty, because: 'The stream has five messages.' }
 
   - kind: do
@@ -67,6 +67,7 @@ steps:
       Resume `billing`. All five messages then wait for its workers.
     point: consumer.actions
     until: { see: consumer.paused, stream: LAB_SHOP, consumer: billing, is: false }
+    waits: Waiting for billing to be resumed
     forMe:
       - { do: consumer.resume, stream: LAB_SHOP, consumer: billing }
     figures:
@@ -83,7 +84,6 @@ steps:
       - { label: Not yet delivered, see: consumer.pending, stream: LAB_SHOP, consumer: mail }
       - { label: Without an ack, see: consumer.inFlight, stream: LAB_SHOP, consumer: mail }
     choices:
-      - { id: paused, text: Somebody paused it }
       - {
           id: held,
           text: A message without an ack holds up the others,
@@ -91,6 +91,7 @@ steps:
           because: 'max_ack_pending is 1, and a worker has one message that it never acked.',
         }
       - { id: filter, text: Its filter matches no message }
+      - { id: paused, text: Somebody paused it }
       - { id: empty, text: The stream is empty, because: 'The stream has five messages.' }
 
   - kind: do
@@ -101,6 +102,7 @@ steps:
       until the second one comes.
     point: consumer.actions
     until: { see: consumer.delivered, stream: LAB_SHOP, consumer: mail, atLeast: 2 }
+    waits: Waiting for mail to deliver its second message
     forMe:
       - { do: answer, stream: LAB_SHOP, consumer: mail, answer: ack }
       - { do: pull, stream: LAB_SHOP, consumer: mail, count: 1, answer: ack }
@@ -125,7 +127,6 @@ steps:
       - { label: Not yet delivered, see: consumer.pending, stream: LAB_SHOP, consumer: shipping }
       - { label: Without an ack, see: consumer.inFlight, stream: LAB_SHOP, consumer: shipping }
     choices:
-      - { id: paused, text: Somebody paused it }
       - { id: held, text: A message without an ack holds up the others }
       - {
           id: filter,
@@ -133,6 +134,7 @@ steps:
           right: true,
           because: 'The filter says payed, the subject paid. The server accepts any filter, also one that never matches.',
         }
+      - { id: paused, text: Somebody paused it }
       - { id: empty, text: The stream is empty, because: 'The stream has five messages.' }
 
   - kind: do
@@ -145,6 +147,7 @@ steps:
       any:
         - { see: consumer.pending, stream: LAB_SHOP, consumer: shipping, atLeast: 1 }
         - { see: consumer.deliveries, stream: LAB_SHOP, consumer: shipping, atLeast: 1 }
+    waits: Waiting for a filter of shipping that matches a message
     forMe:
       - { do: consumer.remove, stream: LAB_SHOP, consumer: shipping }
       - { do: wait, until: { see: consumer.there, stream: LAB_SHOP, consumer: shipping, is: false } }

@@ -3,30 +3,28 @@ jetlab: lesson
 version: 1
 id: wildcards
 title: Subjects and wildcards
-summary: What * and > match, and what lab.ord* does not
+summary: Which subjects do *, > and lab.ord* match
 chapter: { number: 1, title: Subjects and core NATS }
 order: 30
 goal: |
-  Subjects are tokens separated by dots. `*` stands for exactly one token, `>` for one or more at the end. You publish to three
-  subjects and count what each pattern hears.
+  Subjects are tokens separated by dots. You listen with three patterns, and publish to several subjects. Which messages does
+  each pattern hear?
 minutes: 6
 nodes: 1
 requires: [nobody-listens]
 sees:
   - { icon: message, text: three messages and three patterns }
-  - { icon: check, text: 'a star inside a token, where it is a normal character' }
+  - { icon: check, text: what a star at the end of a word matches }
 changes: {}
 steps:
   - kind: explain
     id: tokens
     title: Tokens
     text: |
-      `lab.orders.eu` has three tokens. A pattern may use:
+      `lab.orders.eu` has three **tokens**, separated by dots. A listener may use two wildcards:
 
-      - `*` instead of **one whole token**: `lab.*.eu`
-      - `>` as the last token, for **one or more**: `lab.orders.>`
-
-      The servers compare whole tokens, never parts of a token.
+      - `*`, as in `lab.*.eu`
+      - `>`, only at the end, as in `lab.orders.>`
     point: live.listen
 
   - kind: predict
@@ -47,7 +45,11 @@ steps:
           right: true,
           because: '`>` stands for one or more tokens. lab.orders itself has none after it.',
         }
-      - { id: three, text: 'All 3', because: 'lab.orders has no token where the pattern has `>`.' }
+      - {
+          id: three,
+          text: '3: all that begin with lab.orders',
+          because: 'lab.orders has no token where the pattern has `>`.',
+        }
 
   - kind: do
     id: publish
@@ -64,6 +66,7 @@ steps:
         - { see: published, subject: lab.orders.eu, atLeast: 1 }
         - { see: published, subject: lab.orders.eu.berlin, atLeast: 1 }
         - { see: heard, subject: 'lab.orders.>', atLeast: 2 }
+    waits: Waiting for both listeners, and then for a message on each of the 3 subjects
     forMe:
       - { do: listen, subject: 'lab.orders.*' }
       - { do: listen, subject: 'lab.orders.>' }
@@ -84,17 +87,17 @@ steps:
     question: You listen to lab.ord* and publish to lab.orders. Is it heard?
     choices:
       - {
-          id: yes,
-          text: 'Yes: it matches what begins with ord',
-          because: 'NATS matches whole tokens, never the beginning of a token. Here the star is a normal character.',
-        }
-      - {
           id: no,
           text: 'No: lab.ord* is a subject like any other',
           right: true,
           because: 'A star is a wildcard only where it is a whole token. Inside a token it is a normal character.',
         }
       - { id: error, text: 'No: the server refuses such a subscription' }
+      - {
+          id: yes,
+          text: 'Yes: it matches what begins with ord',
+          because: 'NATS matches whole tokens, never the beginning of a token. Here the star is a normal character.',
+        }
 
   - kind: do
     id: prefix
@@ -107,6 +110,7 @@ steps:
         - { see: listeners, subject: 'lab.ord*', atLeast: 1 }
         - { see: published, subject: lab.orders, atLeast: 1 }
         - { see: heard, subject: 'lab.ord*', atLeast: 1 }
+    waits: Waiting for the listener, and then for a message on lab.orders and on lab.ord*
     forMe:
       - { do: silence }
       - { do: listen, subject: 'lab.ord*' }
@@ -118,7 +122,8 @@ steps:
     id: results
     title: What you measured
     text: |
-      Of three messages `lab.orders.*` heard {{star}} and `lab.orders.>` heard {{full}}.
+      Of three messages `lab.orders.*` heard {{star}} and `lab.orders.>` heard {{full}}. `*` stands for **exactly one**
+      token, `>` for **one or more**. The servers compare whole tokens, never parts of a token.
 
       `lab.ord*` heard {{prefix}} of 2: the one that was published to exactly this subject. Design your subjects so that related
       messages begin with the same tokens.

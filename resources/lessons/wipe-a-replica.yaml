@@ -3,19 +3,19 @@ jetlab: lesson
 version: 1
 id: wipe-a-replica
 title: A disk is lost
-summary: 'A replica is wiped: what comes back, and from where'
+summary: 'A replica is wiped: what does it hold when its node is back'
 chapter: { number: 4, title: Failover }
 order: 60
 goal: |
-  A node loses all its stored data, as when its disk is replaced. You start it with an empty disk and see where the messages come
-  from.
+  A node loses all its stored data, as when its disk is replaced. You start it with an empty disk. What does its replica hold
+  then?
 minutes: 6
 nodes: 3
 requires: [quorum]
 sees:
   - { icon: storage, text: the storage of a node emptied }
-  - { icon: message, text: publishes that continue without the node }
-  - { icon: clock, text: how long the replica takes to catch up }
+  - { icon: message, text: what happens to publishes without the node }
+  - { icon: clock, text: the replica after its node has started }
 changes:
   streams: [LAB_WIPE]
   cluster: a node is stopped, loses its stored data, and is started
@@ -69,6 +69,7 @@ steps:
     text: Stop {{victim}}. You can wipe the storage of a stopped node only.
     point: node.named.stop
     until: { see: node.state, node: value victim, is: down }
+    waits: Waiting for {{victim}} to stop
     forMe: [{ do: node.stop, node: value victim }]
   - kind: do
     id: wipe
@@ -76,6 +77,7 @@ steps:
     text: Wipe the storage of {{victim}}. The dialog shows what the other nodes keep.
     point: node.named.wipe
     until: { see: node.wiped, node: value victim, is: true }
+    waits: Waiting for the storage of {{victim}} to be wiped
     forMe: [{ do: node.wipe, node: value victim }]
     notes: The dialog of Wipe storage lists each stream and the nodes that keep it. Read it aloud before you confirm.
   - kind: do
@@ -84,6 +86,7 @@ steps:
     text: Publish at least one message to `lab.wipe.b`. Two of three nodes are up, so the stream acks it.
     point: publish
     until: { see: published.acked, subject: lab.wipe.b, atLeast: 1 }
+    waits: Waiting for an acked message on lab.wipe.b
     forMe: [{ do: publish, subject: lab.wipe.b, count: 20 }]
     measure: [{ name: meanwhile, label: Acked while the node was down, see: published.acked, subject: lab.wipe.b }]
   - kind: do
@@ -96,6 +99,7 @@ steps:
         - { see: node.state, node: value victim, is: ready }
         - { see: replicas.whole, stream: LAB_WIPE, is: 3 }
         - { see: replica.behind, stream: LAB_WIPE, node: value victim, is: 0 }
+    waits: Waiting for {{victim}} to be ready, and for the state of its replica
     forMe: [{ do: node.start, node: value victim }]
     figures:
       - { label: Behind the leader, see: replica.behind, stream: LAB_WIPE, node: value victim }
@@ -122,6 +126,7 @@ steps:
       all:
         - { see: leader, group: LAB_WIPE, sameAs: victim }
         - { see: stream.messages, stream: LAB_WIPE, atLeast: 301 }
+    waits: Waiting for {{victim}} to lead LAB_WIPE
     forMe: [{ do: leader.stepDown, group: LAB_WIPE, to: value victim }]
     measure: [{ name: after, label: Messages in the refilled replica, see: stream.messages, stream: LAB_WIPE }]
   - kind: results
