@@ -75,7 +75,7 @@ test('a user leaves and finishes a lesson with a wrong prediction, and the lab i
 
   // The learner leaves in the middle. Jetlab restores the lab at once, and the list offers to continue.
   await lesson.next.click();
-  await expect(lesson.step('Publish once')).toBeFocused();
+  await expect(page.getByRole('combobox', { name: /^Subject/ })).toBeFocused();
   await app.open('Streams');
   await expect(app.streams.row('LAB_COUNT')).toBeVisible();
   await lesson.leave();
