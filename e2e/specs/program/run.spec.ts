@@ -40,6 +40,7 @@ test('a user agrees to the commands, reads the output, and tries a corrected han
     .getByText('Debug')
     .click();
   await expect(page.getByRole('switch', { name: 'Debug worker' })).toBeChecked();
+  await meetsAA(page, 'the programs of a project below the nodes');
 
   await programs.getByRole('link', { name: 'worker' }).click();
   const output = page.getByRole('region', { name: 'Output' });

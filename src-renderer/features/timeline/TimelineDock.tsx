@@ -56,7 +56,7 @@ function OpenTimeline({ tools }: { tools: ReactNode }) {
   return (
     <section
       className={styles.timeline}
-      style={{ height: `calc(var(--h-timeline) + ${programs.length * PROGRAM_LANE_HEIGHT}px)` }}
+      style={{ gridTemplateRows: `calc(var(--h-timeline) - 1px + ${programs.length * PROGRAM_LANE_HEIGHT}px)` }}
       aria-label="Timeline"
     >
       <LaneLabels programs={programs} />

@@ -44,12 +44,13 @@ function Connect({ lab }: { lab: LabSnapshot }) {
     <Step title="Connect your program">
       <p>These nodes are real NATS servers on your machine. Jetlab calls them the lab.</p>
       <LabAddress lab={lab} />
-      <div className="line">
+      <div className={styles.sample}>
         <Select
           label="Language of the sample"
           options={snippets.map((snippet) => ({ id: snippet.language, label: snippet.language }))}
           value={language}
           onChange={setLanguage}
+          className={styles.language}
         />
         <Button icon="plug" onPress={() => navigate('/connections')}>
           Show a sample

@@ -27,7 +27,7 @@ export function NothingChosen({ cluster, onClose }: { cluster: Cluster; onClose:
     setHidden(true);
   };
   return (
-    <div className={styles.besideOnly}>
+    <div className={styles.slim}>
       <Inspector
         label="Inspector"
         head={

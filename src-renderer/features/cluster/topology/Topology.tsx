@@ -30,7 +30,7 @@ import type { Cluster } from '../use-cluster.ts';
 import { useCutDrag } from '../use-cut-drag.ts';
 import { useIsProjected } from '../use-is-projected.ts';
 import { nextStop, type Direction, type Stop } from './focus-stops.ts';
-import { heightFit, layoutTopology, topologyFit, wholeFit } from './geometry.ts';
+import { cardHeightFor, heightFit, layoutTopology, topologyFit, wholeFit } from './geometry.ts';
 import { layoutSites, sitesFit } from './layout-sites.ts';
 import { pressOnTopology } from './shortcuts.ts';
 import styles from './Topology.module.css';
@@ -62,10 +62,11 @@ export function Topology({ cluster }: { cluster: Cluster }) {
   // In a lesson or a presentation everything must be in view, so the topology view shrinks instead of scrolling.
   const isWhole = isProjected || document.documentElement.matches('[data-narrowed], [data-presenting]');
   const { fit, geometry } = useMemo(() => {
+    const cardHeight = isProjectorLayout ? undefined : cardHeightFor(size);
     const layout = (available: Size) =>
       sites
         ? layoutSites(available, sites, links, joins)
-        : layoutTopology(available, names.split(' '), links, isProjectorLayout);
+        : layoutTopology(available, names.split(' '), links, isProjectorLayout, cardHeight);
     const minSize = layout({ width: 0, height: 0 });
     const normalFit = sites ? sitesFit(size, sites) : Math.min(topologyFit(size, 0.9), heightFit(size, minSize, 0.85));
     const scale = isWhole ? wholeFit(size, minSize, isProjectorLayout ? Infinity : 1) || 1 : normalFit;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { boxesOf } from '../testing/topology-boxes.ts';
-import { CARD, overlap } from './boxes.ts';
-import { layoutTopology, topologyFit } from './geometry.ts';
+import { CARD, LOW_CARD_HEIGHT, overlap } from './boxes.ts';
+import { cardHeightFor, layoutTopology, topologyFit } from './geometry.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
 const LINKS = [
@@ -82,6 +82,16 @@ test('places all parts as in the mockup at the size of the mockup', () => {
 
 test('shows the last election in a strip if the stage is low', () => {
   expect(layoutTopology({ width: 948, height: 472 }, NODES, LINKS).callout.form).toBe('strip');
+});
+
+test('cards give up their charts in a stage that is too low for them, and nothing overlaps', () => {
+  const size = { width: 944, height: 360 };
+  const stage = layoutTopology(size, NODES, LINKS, false, cardHeightFor(size));
+  const boxes = boxesOf(stage);
+
+  expect(stage).toMatchObject({ ...size, cards: NODES.map(() => ({ height: LOW_CARD_HEIGHT })) });
+  expect(boxes.filter((a) => boxes.some((b) => a !== b && overlap(a, b)))).toEqual([]);
+  expect(cardHeightFor({ ...size, height: 468 })).toBe(CARD.height);
 });
 
 test('a single node stands at the top and has no links', () => {

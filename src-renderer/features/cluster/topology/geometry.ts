@@ -1,5 +1,5 @@
 import type { Size } from '#renderer/ui/use-size.ts';
-import { CARD, LABEL_HEIGHT, TUCK, type Box, type LinkLine, type TopologyGeometry } from './boxes.ts';
+import { CARD, LABEL_HEIGHT, LOW_CARD_HEIGHT, TUCK, type Box, type LinkLine, type TopologyGeometry } from './boxes.ts';
 import { layoutRing, ringHeight } from './layout-ring.ts';
 
 const LEGEND_HEIGHT = 40;
@@ -42,6 +42,15 @@ export function heightFit(size: Size, minSize: Size, min: number): number {
   return Math.max(min, wholeFit({ ...size, width: Infinity }, minSize, 1));
 }
 
+/**
+ * Returns the height of the cards of up to three nodes. In a low window they leave out their charts, because scaling
+ * the view down would make its buttons too small to hit.
+ */
+export function cardHeightFor(size: Size): number {
+  const needed = topologyFit(size, 0) * layoutTopology({ width: 0, height: 0 }, [], []).height;
+  return size.height >= needed ? CARD.height : LOW_CARD_HEIGHT;
+}
+
 /** Returns the largest scale factor, up to `max`, at which `minSize` fits into `size` in both directions. */
 export function wholeFit(size: Size, minSize: Size, max: number): number {
   // Round down, so that rounding never causes a scroll bar.
@@ -60,12 +69,14 @@ export function wholeFit(size: Size, minSize: Size, max: number): number {
  *
  * @param isProjectorLayout whether the layout is for projector mode. The corner panels then hold only a few words, and
  *   there is no legend, so the nodes can be larger
+ * @param cardHeight the height of the cards of up to three nodes. A ring of more nodes chooses its own
  */
 export function layoutTopology(
   size: Size,
   nodes: string[],
   links: LinkEnds[],
   isProjectorLayout = false,
+  cardHeight = CARD.height,
 ): TopologyGeometry {
   const roomy = !isProjectorLayout && size.height >= 600 && size.width >= 1000;
   const pad = roomy ? 28 : 16;
@@ -82,14 +93,14 @@ export function layoutTopology(
     return { width, height, sites: [], ...layoutRing(nodes, links, { ...frame, bottom: height - foot }) };
   }
 
-  const height = Math.max(size.height, top + 2 * CARD.height + MIN_ROW_GAP + foot);
+  const height = Math.max(size.height, top + 2 * cardHeight + MIN_ROW_GAP + foot);
   const bottomGap = Math.min(80, Math.max(foot, isProjectorLayout ? 0 : height * 0.119));
-  const bottomTop = Math.max(top + CARD.height + MIN_ROW_GAP, height - bottomGap - CARD.height);
-  const cards = placeCards(nodes, { left: left + pad, width: content - 2 * pad, top, bottomTop, centre });
+  const bottomTop = Math.max(top + cardHeight + MIN_ROW_GAP, height - bottomGap - cardHeight);
+  const cards = placeCards(nodes, { left: left + pad, width: content - 2 * pad, top, bottomTop, centre, cardHeight });
   const lines = links.flatMap((link) => drawLink(link, cards, centre));
 
-  const rowGap = bottomTop - top - CARD.height;
-  const middle = top + CARD.height + rowGap / 2;
+  const rowGap = bottomTop - top - cardHeight;
+  const middle = top + cardHeight + rowGap / 2;
   // The corner panels must end above the link labels below them.
   const cornerHeight = Math.min(bottomTop - top - 12, middle - LABEL_HEIGHT / 2 - 8 - top);
   const between = content - 2 * pad - 2 * CARD.width;
@@ -112,7 +123,7 @@ export function layoutTopology(
       height: calloutHeight,
       form,
     },
-    progress: { x: centre - progressWidth / 2, y: bottomTop + 126, width: progressWidth, height: 50 },
+    progress: { x: centre - progressWidth / 2, y: bottomTop + cardHeight - 46, width: progressWidth, height: 50 },
   };
 }
 
@@ -126,6 +137,7 @@ interface Rows {
   top: number;
   bottomTop: number;
   centre: number;
+  cardHeight: number;
 }
 
 /**
@@ -138,7 +150,7 @@ function placeCards(nodes: string[], rows: Rows): TopologyGeometry['cards'] {
     { x: rows.left, y: rows.bottomTop },
     { x: rows.left + rows.width - CARD.width, y: rows.bottomTop },
   ].slice(nodes.length === 2 ? 1 : 0);
-  return nodes.flatMap((node, i) => (corners[i] ? { node, ...corners[i], ...CARD } : []));
+  return nodes.flatMap((node, i) => (corners[i] ? { node, ...corners[i], ...CARD, height: rows.cardHeight } : []));
 }
 
 function drawLink(link: LinkEnds, cards: TopologyGeometry['cards'], centre: number): LinkLine[] {
@@ -153,7 +165,7 @@ function drawLink(link: LinkEnds, cards: TopologyGeometry['cards'], centre: numb
 
 function alongRow(id: string, a: Box, b: Box): LinkLine {
   const [l, r] = a.x < b.x ? [a, b] : [b, a];
-  const y = l.y + 100;
+  const y = l.y + l.height - 72;
   const from = { x: l.x + l.width, y };
   const to = { x: r.x, y };
   return { id, from, to, label: { x: (from.x + to.x) / 2, y } };
