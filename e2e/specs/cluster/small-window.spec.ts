@@ -65,3 +65,19 @@ test('six programs leave all nodes whole, beside the first steps and beside a le
   await cluster.kill('n3');
   await nodesAreWhole();
 });
+
+test('the menu of a dead node begins with Start and Replace', async ({ app }) => {
+  const { page, cluster } = app;
+  const entries = page.getByRole('menuitem');
+  await app.ready();
+  await cluster.kill('n3');
+
+  await page.getByRole('button', { name: 'More for n3' }).click();
+
+  await expect(entries.nth(0)).toHaveText(/^Start n3/);
+  await expect(entries.nth(1)).toHaveText(/^Replace n3/);
+  await expect(entries.filter({ hasText: /^(Start|Replace) n3/ })).toHaveCount(2);
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'More for n1' }).click();
+  await expect(entries.first()).toHaveText('Facts of n1');
+});

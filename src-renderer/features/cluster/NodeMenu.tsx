@@ -45,20 +45,24 @@ function groupsOf(node: string, tools: ActionTools): MenuGroup[] {
     onSelect: () => useClusterView.getState().openNode(node, tab),
   }));
   const diagnoseEntry = menuEntry(diagnose, { kind: 'node', node }, tools);
-  const actionEntries = [startNode, restartNode].map((action) =>
-    menuEntry({ ...action, kind: 'plain' }, { node }, tools),
-  );
+  const start = menuEntry({ ...startNode, kind: 'plain' }, { node }, tools);
+  const restart = menuEntry({ ...restartNode, kind: 'plain' }, { node }, tools);
+  const replace = menuEntry(replaceNode, { node }, tools);
+  const state = tools.world.lab?.nodes.find(({ name }) => name === node)?.state.at;
+  // A dead node is mostly started or replaced, and a small window shows only part of the menu.
+  const isDead = state === 'stopped' || state === 'crashed';
   const version = menuEntry(changeVersion, { node }, tools);
   const faults = [isolateNode, blackHoleNode, rejoinNode].map((action) => menuEntry(action, { node }, tools));
   const members = [
     menuEntry(addNode, null, tools),
     menuEntry(evacuateNode, { node }, tools),
-    menuEntry(replaceNode, { node }, tools),
+    ...(isDead ? [] : [replace]),
     { ...menuEntry(removeNode, { node }, tools), danger: true },
   ];
   return [
+    ...(isDead ? [{ entries: [start, replace] }] : []),
     { entries: [...viewEntries, diagnoseEntry] },
-    { entries: [...actionEntries, version] },
+    { entries: [...(isDead ? [] : [start]), restart, version] },
     { entries: faults },
     { heading: 'Members', entries: members },
   ];
