@@ -6,14 +6,14 @@ export const NodeName = z.string().regex(NODE_NAME, 'a node is named n1, n2, …
 export type NodeName = z.infer<typeof NodeName>;
 
 /**
- * Who started an action: the window (`app`), the command line, an assistant or a node's supervisor. Fields of this type
- * are `null` if that is unknown.
+ * Who started an action: the window (`app`), the command line, an assistant, a node's supervisor or a lesson. Fields
+ * of this type are `null` if that is unknown.
  */
-export const Actor = z.enum(['app', 'cli', 'assistant', 'supervisor']);
+export const Actor = z.enum(['app', 'cli', 'assistant', 'supervisor', 'lesson']);
 export type Actor = z.infer<typeof Actor>;
 
 /** The actors that can connect to a host. */
-export const ClientActor = Actor.exclude(['supervisor']);
+export const ClientActor = Actor.exclude(['supervisor', 'lesson']);
 export type ClientActor = z.infer<typeof ClientActor>;
 
 const since = z.number().describe('milliseconds since the epoch');

@@ -129,6 +129,8 @@ export function byWhom(actor: Actor | null): string {
       return ' by the assistant';
     case 'supervisor':
       return ' by Jetlab';
+    case 'lesson':
+      return ' by the lesson';
     case null:
       return '';
   }
@@ -216,7 +218,7 @@ function describeStopped(name: string, state: NodeState & { at: 'stopped' }): No
  */
 function formatCaption(what: string, actor: Actor | null): string {
   if (actor === 'cli') return `${what} by CLI`;
-  return actor === 'assistant' ? `${what} by assistant` : what + byWhom(actor);
+  return actor === 'assistant' || actor === 'lesson' ? `${what} by ${actor}` : what + byWhom(actor);
 }
 
 function formatEnd(how: 'stopped' | 'killed' | 'lame-duck'): string {

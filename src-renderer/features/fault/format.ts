@@ -53,7 +53,13 @@ function provedWhen({ at, tookMs }: FaultProof): string {
 
 /** Says who set a fault, such as "by you", "by command line" or "by Jetlab". */
 export function byWhom(actor: Actor): string {
-  return { app: 'by you', cli: 'by command line', assistant: 'by the assistant', supervisor: 'by Jetlab' }[actor];
+  return {
+    app: 'by you',
+    cli: 'by command line',
+    assistant: 'by the assistant',
+    supervisor: 'by Jetlab',
+    lesson: 'by the lesson',
+  }[actor];
 }
 
 /** Describes when a fault began and when it heals: "Set 9 s ago, heals in 51 s". */

@@ -1,4 +1,5 @@
 import { commandError } from '#domain/command-errors.ts';
+import type { Actor } from '#domain/lab/node.ts';
 import type { Design } from '#features/design/model/document.ts';
 import type { Line } from '#features/design/model/gesture/gesture.ts';
 import { systemOf } from '#features/design/model/system/system.ts';
@@ -14,7 +15,7 @@ import { withGesture } from '../model/with-gesture.ts';
  *
  * @throws JetlabError `not-allowed` if the text has errors or a gesture is refused
  */
-export function drawDesign(files: DesignFiles, id: string, gestures: readonly NamedGesture[]): null {
+export function drawDesign(files: DesignFiles, id: string, gestures: readonly NamedGesture[], by?: Actor): null {
   const { text, version } = files.read(id);
   const { design, locate } = parseDesign(text);
   if (!design) {
@@ -33,7 +34,7 @@ export function drawDesign(files: DesignFiles, id: string, gestures: readonly Na
     });
   }, design);
   const insert = printChanged({ text, design, locate }, next);
-  if (insert !== text) files.save(id, version, { from: 0, remove: text.length, insert }, false);
+  if (insert !== text) files.save(id, version, { from: 0, remove: text.length, insert }, false, by);
   return null;
 }
 

@@ -11,7 +11,7 @@ export const canvasExtension: TargetExtension = ({ files, entries }) => {
   return {
     serve: () =>
       serve(canvas, {
-        'design.draw': ({ id, gestures }) => drawDesign(reader.files, id, gestures),
+        'design.draw': ({ id, gestures }, { actor }) => drawDesign(reader.files, id, gestures, actor),
         'design.drawing': async ({ id }) => drawingOf(await reader.read({ id })),
       }),
   };

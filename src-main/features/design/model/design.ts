@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Actor } from '#domain/lab/node.ts';
 import { NodeName } from '#domain/lab/node.ts';
 
 /** The name of a design's file without its extension: lower-case letters, digits and hyphens. */
@@ -13,6 +14,8 @@ export const DesignFile = z.object({
   changedAt: z.number(),
   /** The file's version, the same value that `design.read` returns. It is missing in older recordings. */
   version: z.string().optional(),
+  /** Who saved this version. It is missing if the file was not written by this host. */
+  changedBy: Actor.optional(),
 });
 export type DesignFile = z.infer<typeof DesignFile>;
 

@@ -93,3 +93,12 @@ test('reads UTF-16 and saves it as UTF-8, and refuses other encodings without a 
   expect(files.list()).toMatchObject([{ id: 'shop' }]);
   expect(readFileSync(path, 'latin1')).toBe('name: Läden\n');
 });
+
+test('lists who saved a design, until another editor changes the file', () => {
+  new DesignFiles(join(dir, 'designs')).save('shop', null, all('a'), false, 'lesson');
+  expect(files.list()).toMatchObject([{ changedBy: 'lesson' }]);
+
+  writeFileSync(join(dir, 'designs', 'shop.yaml'), 'by another editor');
+
+  expect(files.list()[0]).not.toHaveProperty('changedBy');
+});

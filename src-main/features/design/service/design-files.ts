@@ -4,11 +4,15 @@ import { join } from 'node:path';
 import { readLimited, writeWhole } from '#broker/files/index.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { JetlabError } from '#domain/errors.ts';
+import type { Actor } from '#domain/lab/node.ts';
 import { DESIGN_FILE } from '#domain/text/file-limit.ts';
 import { encodingOf, fileText } from '#domain/text/file-text.ts';
 import { linkedDesigns } from '#platform/workspace/project-folder.ts';
 import type { DesignFile, TextEdit } from '../model/design.ts';
 import { designError } from '../model/errors.ts';
+
+/** The last save of each file, by path. It is shared, because several features have a `DesignFiles` for one folder. */
+const lastSaves = new Map<string, { version: string; by: Actor | undefined }>();
 
 /**
  * Reads and writes the YAML files of designs: those in the workspace, and the one in the project's folder. A save
@@ -37,12 +41,15 @@ export class DesignFiles {
           if (known?.bytes === size && known.changedAt === mtimeMs) return [known];
           // List an oversized file without reading it, so that the user can open it and see why it cannot be read.
           const bytes = size > DESIGN_FILE.maxBytes ? Buffer.alloc(0) : readLimited(path, DESIGN_FILE);
+          const version = versionOf(bytes);
+          const saved = lastSaves.get(path);
           const file = {
             id: name.slice(0, -5),
             bytes: size,
             subjects: countSubjects(bytes),
             changedAt: mtimeMs,
-            version: versionOf(bytes),
+            version,
+            ...(saved?.version === version && saved.by && { changedBy: saved.by }),
           };
           this.#listed.set(name, file);
           return [file];
@@ -60,8 +67,11 @@ export class DesignFiles {
     return { text: fileText(`${id}.yaml`, bytes, TextDecoder), version: versionOf(bytes) };
   }
 
-  /** @throws JetlabError `design-unknown`, `design-changed`, `design-exists`, `design-not-saved` */
-  save(id: string, base: string | null, edit: TextEdit, more: boolean): { version: string | null } {
+  /**
+   * @param by who saves. `list` names them for as long as the file has this version
+   * @throws JetlabError `design-unknown`, `design-changed`, `design-exists`, `design-not-saved`
+   */
+  save(id: string, base: string | null, edit: TextEdit, more: boolean, by?: Actor): { version: string | null } {
     const coming = this.#coming.get(id);
     this.#coming.delete(id);
     const before = coming?.base === base ? coming.text : this.#textAt(id, base);
@@ -73,7 +83,9 @@ export class DesignFiles {
     }
     if (coming) this.#textAt(id, base);
     this.#write(id, text);
-    return { version: versionOf(text) };
+    const version = versionOf(text);
+    lastSaves.set(this.#path(id), { version, by });
+    return { version };
   }
 
   /** @throws JetlabError `design-unknown`, `design-exists` */

@@ -40,7 +40,7 @@ export function serveDesigns({ dir, reader, target, mappings }: DesignParts): Se
   return serve(design, {
     'design.files': () => list,
     'design.read': ({ id }) => files.read(id),
-    'design.save': ({ id, base, edit, more }) => then(files.save(id, base, edit, more)),
+    'design.save': ({ id, base, edit, more }, { actor }) => then(files.save(id, base, edit, more, actor)),
     'design.rename': ({ id, to }) => {
       files.rename(id, to);
       return then(null);

@@ -11,6 +11,8 @@ export function formatByActor(by: Actor | null): string {
       return ' by the assistant';
     case 'supervisor':
       return ' by Jetlab';
+    case 'lesson':
+      return ' by the lesson';
     case null:
       return '';
   }

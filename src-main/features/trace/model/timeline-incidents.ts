@@ -75,7 +75,7 @@ function faultOf(event: TimelineEvent, events: readonly TimelineEvent[]): Incide
   const back = isOfProcess
     ? events.find((later) => later.at > at && later.node === node && BACK.has(later.kind))
     : undefined;
-  const who = actor === 'assistant' ? 'the assistant' : actor === 'supervisor' ? 'Jetlab' : 'you';
+  const who = actor === 'assistant' || actor === 'lesson' ? `the ${actor}` : actor === 'supervisor' ? 'Jetlab' : 'you';
   const isPlain = operation !== null && operation.kind !== 'node.lameDuck';
   const about = [facts['program'], group && nameOf(group)].filter((name) => typeof name === 'string');
   return {

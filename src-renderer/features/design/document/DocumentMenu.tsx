@@ -23,7 +23,10 @@ const MAX_LISTED = 8;
 export function DocumentMenu({ id }: { id: string }) {
   const host = useHost();
   const files = useTopic('design.files', null) ?? [];
-  useFollowFile(id, files.find((file) => file.id === id)?.version);
+  useFollowFile(
+    id,
+    files.find((file) => file.id === id),
+  );
   const { saving } = useSaving();
   const history = useDesign((state) => state.history);
   const titles = history ? nextTitles(history) : { undo: null, redo: null };

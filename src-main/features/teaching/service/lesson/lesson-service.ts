@@ -99,13 +99,13 @@ export class LessonService {
       'lesson.list': () => this.#files.whenLoaded(this.#list),
       'lesson.run': () => this.#run,
       'lesson.profiles': () => this.#profiles,
-      'lesson.start': async ({ id, from }, { actor }) => done(await this.#start(id, from, actor)),
+      'lesson.start': async ({ id, from }) => done(await this.#start(id, from)),
       'lesson.next': async () => done(await this.#opened().next()),
       'lesson.goTo': async ({ step }) => done(await this.#opened().goTo(step)),
       'lesson.repeat': async ({ step }) => done(await this.#opened().repeat(step)),
       'lesson.answer': ({ step, value }) => done(this.#opened().answer(step, value)),
       'lesson.doForMe': async ({ step }) => done(await this.#opened().doForMe(step)),
-      'lesson.leave': async (_, { actor }) => done(await this.#leave(actor)),
+      'lesson.leave': async () => done(await this.#leave()),
       'lesson.createProfile': ({ name }) => this.#changed(() => this.#learners.create(name)),
       'lesson.selectProfile': ({ id }) => this.#changed(() => this.#learners.select(id)),
       'lesson.renameProfile': ({ id, name }) => this.#changed(() => this.#learners.rename(id, name)),
@@ -135,14 +135,14 @@ export class LessonService {
     });
   }
 
-  async #start(id: string, from: 'beginning' | 'where-left', actor: Actor): Promise<void> {
+  async #start(id: string, from: 'beginning' | 'where-left'): Promise<void> {
     const { file } = await this.#files.find(id);
     const { store } = this.#options;
     if (this.#open) throw teachingError('lesson-open', { title: this.#open.title });
     if (this.#isOpening || store.open) throw teachingError('lesson-open', { title: store.open?.title ?? file.title });
     this.#isOpening = true;
     try {
-      const sources = this.#sources(actor);
+      const sources = this.#sources();
       await requireFree(file, sources.host);
       const { streams, buckets, mappings, design } = file.changes;
       const lab = valueNow(sources.host, 'lab.snapshot');
@@ -168,10 +168,10 @@ export class LessonService {
     }
   }
 
-  async #leave(actor: Actor): Promise<void> {
+  async #leave(): Promise<void> {
     const open = this.#open;
     const left = this.#options.store.open;
-    if (open === null && left !== null) await putBackNow(left, this.#sources(actor), new AbortController().signal);
+    if (open === null && left !== null) await putBackNow(left, this.#sources(), new AbortController().signal);
     else await this.#opened().leave();
     if (this.#open !== open) return;
     this.#open = null;
@@ -190,7 +190,7 @@ export class LessonService {
       // Clears the record of the open lesson, unless another lesson has been opened meanwhile.
       if (this.#open === null) store.open = null;
     };
-    this.#stopLeftover = putBackLeftover(open, this.#sources('app'), { onDone, after });
+    this.#stopLeftover = putBackLeftover(open, this.#sources(), { onDone, after });
   }
 
   /** @throws JetlabError `lesson-not-open` */
@@ -199,8 +199,9 @@ export class LessonService {
     return this.#open;
   }
 
-  #sources(actor: Actor) {
-    return { host: this.#options.hostFor(actor), listening: this.#options.listening, byHand: this.#options.byHand };
+  /** A lesson calls under its own name, so that its actions are not put down to the learner. */
+  #sources() {
+    return { host: this.#options.hostFor('lesson'), listening: this.#options.listening, byHand: this.#options.byHand };
   }
 
   /** Runs a change, and then publishes the updated lists of lessons and learners. */
