@@ -52,14 +52,9 @@ export function Balance({ canvas, selection }: { canvas: Canvas; selection: Sele
       <table>
         <thead>
           <tr>
-            <th>
-              <span className="line">
-                <strong>{state === 'ended' ? 'Final balance' : 'Balance'}</strong>
-                <span className="ellipsis">sent = handled + waiting + lost</span>
-                {state === 'ended' && (
-                  <IconButton icon="close" size="sm" label="Close the balance" onPress={closeBalance} />
-                )}
-              </span>
+            <th className={styles.title}>
+              <strong>{state === 'ended' ? 'Final balance' : 'Balance'}</strong>{' '}
+              <span className="ellipsis">sent = handled + waiting + lost</span>
             </th>
             <th className={styles.name}>Through</th>
             <th className={styles.name}>Reader</th>
@@ -124,6 +119,11 @@ function Verdict({ status }: { status: PlayStatus }) {
     >
       <Icon name={isBad ? 'error' : isLate ? 'warn' : verdict === 'held' ? 'check' : 'play'} size={14} />
       <span className="ellipsis">{text}</span>
+      {status.state === 'ended' && (
+        <span className="end">
+          <IconButton icon="close" size="sm" label="Close the balance" onPress={closeBalance} />
+        </span>
+      )}
     </p>
   );
 }

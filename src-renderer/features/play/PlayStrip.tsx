@@ -17,7 +17,8 @@ export function PlayStrip() {
   const isRemote = currentTarget() !== null;
   const nodes = useTopic(isRemote ? null : 'lab.snapshot', null)?.nodes ?? [];
   const time = usePlay(({ status }) => {
-    if (status?.state === 'playing') return `Playing for ${formatUptime(status.measuredAt - status.startedAt)}`;
+    if (status?.state === 'playing')
+      return `Playing for ${formatUptime(status.measuredAt - status.startedAt).replaceAll(' ', '\u00a0')}`;
     return status?.state === 'starting' ? 'Starting the stand-ins' : 'Closing the balance';
   });
   return (
@@ -40,10 +41,7 @@ export function PlayStrip() {
           </span>
         );
       })}
-      <span
-        className="text-3 ellipsis"
-        title="Play has an account of its own, so your programs do not see its streams."
-      >
+      <span className={styles.clock} title="Play has an account of its own, so your programs do not see its streams.">
         {time}
       </span>
     </>
