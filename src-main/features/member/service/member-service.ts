@@ -32,6 +32,7 @@ export class MemberService {
   readonly served: Served<typeof member>;
   readonly #options: MemberServiceOptions;
   readonly #operation = new Cell<MemberOperation | null>(null);
+  readonly #skipsLoadCheck: (() => boolean)[] = [];
   #changes: MemberChanges | null = null;
   #stopping = new AbortController();
   #running: { change: MemberChange; ended: Promise<unknown> } | null = null;
@@ -64,6 +65,14 @@ export class MemberService {
   }
 
   /**
+   * A change that begins while `isSkipped` returns true ends without a verdict on the load. The verdict reads the acked
+   * messages back, which can take much longer than the change.
+   */
+  skipLoadCheckWhile(isSkipped: () => boolean): void {
+    this.#skipsLoadCheck.push(isSkipped);
+  }
+
+  /**
    * Makes a change, and resolves when it has ended.
    *
    * @param approve gets the plan before anything changes, and throws to refuse it
@@ -80,7 +89,7 @@ export class MemberService {
   async #make(change: MemberChange, by: Actor, approve: (plan: MemberPlan) => void): Promise<MemberOperation> {
     const { lab, load, record } = this.#options;
     const [changes, { signal }] = [this.#changesNow(), this.#stopping];
-    const judgeLoad = watchLoad(load, lab.run.account);
+    const judgeLoad = this.#skipsLoadCheck.some((isSkipped) => isSkipped()) ? null : watchLoad(load, lab.run.account);
     const seen: { last?: MemberOperation; end?: (ended: MemberOperation) => void } = {};
     const onProgress = (operation: MemberOperation): void => {
       seen.end ??= record(operation, by);
@@ -93,7 +102,7 @@ export class MemberService {
     const publishEnd = async (operation: MemberOperation): Promise<MemberOperation> => {
       const run = signal.aborted ? null : lab.runOrNull;
       if (run) await lab.watch.refresh();
-      const ended = { ...operation, load: run && (await judgeLoad(operation)) };
+      const ended = { ...operation, load: run && judgeLoad && (await judgeLoad(operation)) };
       if (ended.state === 'done') this.#dismissInterrupted(change);
       seen.end?.(ended);
       this.#operation.set(ended);

@@ -8,7 +8,7 @@ import { PresenterService } from './presenter/presenter-service.ts';
 import { serveSamples } from './sample/serve-samples.ts';
 
 /** The feature for lessons and lectures. */
-export const teaching: Feature = ({ options, workspace, router, ends, lab, live, playground, summary }) => {
+export const teaching: Feature = ({ options, workspace, router, ends, lab, live, playground, summary, members }) => {
   const { entries } = options;
   const sources = {
     hostFor: router.hostFor.bind(router),
@@ -37,6 +37,8 @@ export const teaching: Feature = ({ options, workspace, router, ends, lab, live,
   router
     .source('lesson.run', null)
     .tap?.((run) => summary.change({ lesson: run === null || run.at === 'put-back' ? null : run.title }));
+  // A step waits for the end of a change, also of one made by hand. Lessons compare acked and stored themselves.
+  members.skipLoadCheckWhile(() => lessons.isOpen);
   for (const service of [lessons, lectures]) {
     lab.beforeStop(() => service.labStops());
     lab.elections.keepWhile(() => service.isOpen);

@@ -55,3 +55,15 @@ test('the timeline puts the set-up down to the lesson, and what the learner does
   expect(texts).toContain('Stream LAB_ORDERS was created by the lesson');
   expect(texts).toContain('Stream BY_HAND was created by you');
 });
+
+test('a change of members reads acked messages back only outside a lesson', async () => {
+  const balance = () => lab.call('member.change', { change: { kind: 'balance' } });
+  {
+    await using _ = await openLesson();
+    expect(await balance()).toMatchObject({ state: 'done', load: null });
+  }
+
+  await loadOwnStream('CHECKED');
+  expect((await balance()).load).toMatchObject({ stream: 'CHECKED', missing: 0 });
+  await lab.call('load.stop', null);
+});
