@@ -10,4 +10,6 @@ export const load = {
   'load.pause': command({ effect: 'write', input: z.null(), output: nothing }),
   'load.resume': command({ effect: 'write', input: z.null(), output: nothing }),
   'load.stop': command({ effect: 'write', input: z.null(), output: nothing }),
+  /** Drops the figures of a load that has ended, so that the status is `idle` again. A running load is left alone. */
+  'load.clear': command({ effect: 'write', input: z.null(), output: nothing }),
 };

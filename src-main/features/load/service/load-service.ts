@@ -71,6 +71,7 @@ export class LoadService {
       'load.pause': () => this.#turn('paused'),
       'load.resume': () => this.#turn('running'),
       'load.stop': () => this.stop(),
+      'load.clear': () => this.#clear(),
     });
   }
 
@@ -162,6 +163,13 @@ export class LoadService {
     this.#status.set(record.status);
     this.#options.listener?.onRunStarted(record.status, by);
     return { runId };
+  }
+
+  #clear(): null {
+    if (this.#run) return null;
+    this.#latest = null;
+    this.#status.set({ at: 'idle' });
+    return null;
   }
 
   #turn(to: 'running' | 'paused'): null {

@@ -67,3 +67,19 @@ test('a change of members reads acked messages back only outside a lesson', asyn
   expect((await balance()).load).toMatchObject({ stream: 'CHECKED', missing: 0 });
   await lab.call('load.stop', null);
 });
+
+test('the load of a lesson goes with the lesson, and the figures of the user’s own load stay', async () => {
+  const load = lab.topic('load.status', null);
+  {
+    await using _ = await openLesson();
+    await lab.call('load.clear', null);
+    expect(load.value.at).toBe('running');
+  }
+  expect(load.value).toEqual({ at: 'idle' });
+
+  {
+    await using _ = await openLesson();
+    await loadOwnStream('MINE');
+  }
+  expect(load.value).toMatchObject({ at: 'ended', plan: { stream: 'MINE' } });
+});

@@ -32,6 +32,7 @@ export function putBackSteps(
         await context.ackOps.close();
         await untilIdle(context);
         await healCluster(context);
+        await clearLoad(streams, context);
       },
     },
     ...(design === undefined
@@ -46,6 +47,12 @@ export function putBackSteps(
       ? []
       : [{ text: `Go back to ${nodes} nodes`, run: () => putMembersBack(nodes, context) }]),
   ];
+}
+
+/** Takes the figures of a load on one of the lesson's streams off the screens. Those of the user's own load stay. */
+async function clearLoad(streams: readonly string[], { host }: LessonContext): Promise<void> {
+  const load = valueNow(host, 'load.status');
+  if (load.at !== 'idle' && streams.includes(load.plan.stream)) await host.call('load.clear', null);
 }
 
 function isAtSize(nodes: number, { host }: LessonContext): boolean {
