@@ -82,7 +82,7 @@ steps:
     id: gap
     title: Where the invoice went missing
     text: |
-      This is the trace of the order. The worker acked it, and then published an invoice that no stream has stored.
+      This is the trace of the order. The worker acked it at once, and the trace ends there: no invoice was stored.
 
       For the server the order is done, so it never comes again. The gap is in the invoices, and nothing reports it.
     point: live.trace

@@ -69,7 +69,7 @@ steps:
     text: |
       Let Jetlab start two programs. `careful-publisher` sends about ten orders a second, and `slow-worker` needs 400 ms for each.
 
-      Follow the lines from left to right, and compare their rates. The difference piles up in one place.
+      Follow the lines, and compare their rates. The difference piles up in one place.
     point: designer.running
     until: { see: consumer.pending, stream: LAB_ORDERS, consumer: billing, atLeast: 40 }
     waits: Waiting for 40 orders to pile up

@@ -131,7 +131,7 @@ function Belief({ lease, place, now }: { lease: Lease; place: Place; now: number
       </Bar>
       {isOver && (
         <Bar style={place(to, refused?.at)} holder={holder} className={styles.wrong}>
-          still believes that it has the lock
+          still believes it
         </Bar>
       )}
     </>

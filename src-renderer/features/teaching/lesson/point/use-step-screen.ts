@@ -24,4 +24,9 @@ export function useStepScreen(run: LessonRun): void {
     open();
     return () => usePrefill.setState({}, true);
   }, [step]);
+  // Once Jetlab does the step, the drawer would only cover its result.
+  const isDoneForMe = run.step.forMe?.state === 'running';
+  useEffect(() => {
+    if (isDoneForMe) publishDrawer.close();
+  }, [isDoneForMe]);
 }

@@ -15,13 +15,23 @@ export class SampleFacts {
   readonly close: () => void;
   #programs: readonly WatchedProgram[] = [];
   readonly #verdicts = new Map<string, ProgramVerdict>();
+  /** The acks of earlier lessons, by program. The lab counts on when a program of the same name starts again. */
+  #ackedBefore: Map<string, number> | null = null;
   #since: number | null = null;
   #isAsking = false;
 
   constructor(host: Host) {
     this.close = host.watch('program.list', null, (all) => {
       this.#since ??= Date.now();
-      this.#programs = all.filter(({ name }) => SampleName.safeParse(name).success);
+      const before = (this.#ackedBefore ??= new Map(all.map(({ name, total }) => [name, total.acked])));
+      // A program that the lab has forgotten counts from 0 again.
+      for (const name of before.keys()) if (all.every((program) => program.name !== name)) before.delete(name);
+      this.#programs = all
+        .filter(({ name }) => SampleName.safeParse(name).success)
+        .map(({ total, ...program }) => ({
+          ...program,
+          total: { ...total, acked: total.acked - (before.get(program.name) ?? 0) },
+        }));
       if (!this.#isAsking) void this.#ask(host, this.#since);
     });
   }
