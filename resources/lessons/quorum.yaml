@@ -2,7 +2,7 @@
 jetlab: lesson
 version: 1
 id: quorum
-title: One of three may fail
+title: How many nodes may fail
 summary: 'Stop one node, then a second: what happens to publishes'
 chapter: { number: 4, title: Failover }
 order: 10

@@ -2,7 +2,7 @@
 jetlab: lesson
 version: 1
 id: rolling-restart
-title: Restart without loss
+title: A rolling restart
 summary: 'Restart all three nodes under load: what do publishers notice'
 chapter: { number: 4, title: Failover }
 order: 70

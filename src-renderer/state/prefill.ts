@@ -8,6 +8,7 @@ export interface Prefill {
   stream?: Record<string, unknown> | undefined;
   /** The configuration of a new consumer. */
   consumer?: Record<string, unknown> | undefined;
+  load?: { subjects: string[]; rate: number; node: string | null } | undefined;
   /** How many messages to pull. */
   pull?: number | undefined;
 }

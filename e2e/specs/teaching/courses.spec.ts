@@ -59,6 +59,36 @@ for (const course of COURSES.filter(({ id }) => IS_LONG || id === 'delivery')) {
   });
 }
 
+test('a learner does the steps by hand, and finds each form filled in', async ({ app }) => {
+  const { lesson, page } = app;
+  const main = page.getByRole('main');
+  const press = (name: RegExp) => main.getByRole('button', { name }).first().click();
+  const goOn = async (title: string) => {
+    await expect(lesson.state).toHaveText('Done by you.');
+    await lesson.next.click();
+    await expect(lesson.step(title)).toBeVisible();
+  };
+  await app.ready();
+  await app.open('Learn');
+  await page.getByRole('link', { name: 'A stream remembers' }).click();
+  await lesson.begin.click();
+  await expect(lesson.step('Create a stream')).toBeVisible();
+
+  await press(/^New stream/);
+  await press(/^Create /);
+  await goOn('Publish while nobody listens');
+  await page.getByRole('button', { name: /^Publish 10 times/ }).click();
+  await expect(lesson.state).toHaveText('Done by you.');
+  await lesson.next.click();
+  await predict(page, { kind: 'number', unit: 'messages', min: 1, max: 1, within: 0 });
+  await lesson.next.click();
+  await press(/^New consumer/);
+  await press(/^Create /);
+  await goOn('Read six and ack them');
+  await expect(main.getByRole('textbox', { name: /messages/i })).toHaveValue('6');
+  await lesson.leave();
+});
+
 /** Expects that the step has opened the screen of the element that it points at, and that nothing covers the element. */
 async function expectMarked(page: Page, point: string): Promise<void> {
   const ring = page.locator('[data-lesson-ring]');

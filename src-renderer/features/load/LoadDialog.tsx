@@ -3,6 +3,7 @@ import type { LoadPlan } from '#domain/lab/load.ts';
 import { takesLoad } from '#features/load/model/takes-load.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { useTopic, useWork, type HostClient } from '#renderer/host/index.ts';
+import { usePrefilled } from '#renderer/state/prefill.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Code } from '#renderer/ui/Code.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
@@ -10,7 +11,7 @@ import { EmptyState } from '#renderer/ui/EmptyState.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Field } from '#renderer/ui/Field.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
-import { defaultDraft, parseLoad, type LoadDraft } from './load-draft.ts';
+import { ANY_NODE, defaultDraft, parseLoad, type LoadDraft } from './load-draft.ts';
 import { LoadFields } from './LoadFields.tsx';
 import { sampleSubjects } from './sample-subjects.ts';
 
@@ -58,6 +59,9 @@ function LoadForm({ stream, streams, host, onStream, onClose }: LoadFormProps) {
     ...defaultDraft,
     subjects: sampleSubjects(stream.subjects).join('\n'),
   }));
+  usePrefilled('load', ({ subjects, rate, node }) =>
+    setDraft({ ...draft, subjects: subjects.join('\n'), rate: String(rate), node: node ?? ANY_NODE }),
+  );
   const { isBusy, error: refusal, run } = useWork('load.start');
   const { plan, errors } = parseLoad(draft, stream);
   const isValid = Object.keys(errors).length === 0;

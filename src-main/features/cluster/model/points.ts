@@ -90,7 +90,7 @@ const PLAIN = {
     at: on('/streams/:stream/consumers/:consumer/overview'),
   },
   'consumers.byHand': {
-    words: 'the tab By hand of the consumer',
+    words: 'the tab Receive of the consumer',
     at: on('/streams/:stream/consumers/:consumer/by-hand'),
   },
   'deadLetters.list': { words: 'the list of dead letters', at: on('/dead-letters') },

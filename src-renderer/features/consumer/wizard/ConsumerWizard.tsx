@@ -33,7 +33,10 @@ export function ConsumerWizard({ stream }: { stream: string }) {
   const deadLetters = useDeadLetterPlan(stream, config);
   const checkContext = useCheckContext(stream, config, { keepsDead: deadLetters.makes !== null });
   usePrefilled('consumer', (config) => {
-    if (!draft.hasBegun) draft.begin({ config });
+    // The user's own draft is never replaced.
+    if (draft.hasBegun) return;
+    draft.begin({ config });
+    draft.go('review');
     setChoosing(false);
   });
 

@@ -45,7 +45,10 @@ export function StreamWizard() {
   const config = draft.config as StreamConfig;
   const returnsToTopology = usePath() === NEW_STREAM_FOR_TOPOLOGY;
   usePrefilled('stream', (config) => {
-    if (!draft.hasBegun) draft.begin({ config });
+    // The user's own draft is never replaced.
+    if (draft.hasBegun) return;
+    draft.begin({ config });
+    draft.go('review');
     setChoosing(false);
   });
 

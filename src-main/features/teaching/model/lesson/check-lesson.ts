@@ -106,7 +106,10 @@ function checkValues(file: LessonFile): Wrong[] {
 type Need = (name: string, path: PropertyKey[]) => void;
 
 function textsOf(step: LessonStep): [string, string][] {
-  const texts: [string, string | undefined][] = [['text', step.text], ['waits', 'waits' in step ? step.waits : undefined]];
+  const texts: [string, string | undefined][] = [
+    ['text', step.text],
+    ['waits', 'waits' in step ? step.waits : undefined],
+  ];
   return texts.flatMap(([key, text]) => (text === undefined ? [] : [[key, text] as [string, string]]));
 }
 

@@ -2,6 +2,8 @@ import { z } from 'zod';
 import { EMPTY_DRAFT, NO_OPTIONS } from '#features/message/model/empty-draft.ts';
 import { PublishDraft } from '#features/message/model/publish-draft.ts';
 import type { ActionOf, LessonAction } from './action.ts';
+import type { Facts } from './facts.ts';
+import { nodeMeant } from './read-facts.ts';
 import type { Value } from './reading.ts';
 
 const Config = z.record(z.string(), z.unknown());
@@ -12,20 +14,25 @@ export const LessonForms = z.object({
   listen: z.object({ subject: z.string(), group: z.string(), members: z.number(), answers: z.string() }).optional(),
   stream: Config.optional(),
   consumer: Config.optional(),
+  /** `node` is the one to connect to; `null` for any. */
+  load: z.object({ subjects: z.array(z.string()), rate: z.number(), node: z.string().nullable() }).optional(),
   /** How many messages to pull. */
   pull: z.number().optional(),
 });
 export type LessonForms = z.infer<typeof LessonForms>;
 
 /** Fills each form from the first of a step's actions that a learner would do with that form. */
-export function formsOf(actions: readonly LessonAction[], values: ReadonlyMap<string, Value>): LessonForms {
+export function formsOf(actions: readonly LessonAction[], facts: Facts): LessonForms {
   const forms: LessonForms = {};
   for (const action of actions) {
     if (action.do === 'publish') forms.publish ??= { draft: draftOf(action, 1), count: action.count };
     else if (action.do === 'stream.create') forms.stream ??= withoutUnset(streamConfigOf(action));
-    else if (action.do === 'consumer.create') forms.consumer ??= withoutUnset(consumerConfigOf(action, values));
+    else if (action.do === 'consumer.create') forms.consumer ??= withoutUnset(consumerConfigOf(action, facts.values));
     else if (action.do === 'pull') forms.pull ??= action.count;
-    else if (action.do === 'listen') {
+    else if (action.do === 'load.start') {
+      const { subjects, rate, node } = action;
+      forms.load ??= { subjects, rate, node: node === undefined ? null : nodeMeant(node, facts) };
+    } else if (action.do === 'listen') {
       const { subject, queue = '', members, answers = '' } = action;
       forms.listen ??= { subject, group: queue, members, answers };
     }

@@ -53,12 +53,19 @@ function EndButtons({ run }: { run: LessonRun }) {
     setBusy(false);
   };
   const next = lessonAfter(run.id, lessons);
-  // `runAction` has already shown a refusal to the user.
-  const begin = (lesson: LessonSummary) => runAction(startLesson, onLesson(lesson), tools()).catch(() => {});
+  const end = async () => {
+    await close();
+    if (run.isDone) navigate(LEARN);
+  };
+  const goOn = async (lesson: LessonSummary) => {
+    await end();
+    // `runAction` has already shown a refusal to the user.
+    await runAction(startLesson, onLesson(lesson), tools()).catch(() => {});
+  };
   if (run.at === 'failed' || next === undefined) {
     return (
       <p className="row wrap gap-8">
-        <Button variant="primary" busy={isBusy} onPress={() => void close().then(() => run.isDone && navigate(LEARN))}>
+        <Button variant="primary" busy={isBusy} onPress={() => void end()}>
           {run.at === 'failed' ? 'Restore the lab again' : 'Close the lesson'}
         </Button>
       </p>
@@ -66,10 +73,10 @@ function EndButtons({ run }: { run: LessonRun }) {
   }
   return (
     <p className="row wrap gap-8">
-      <Button variant="primary" busy={isBusy} onPress={() => void close().then(() => begin(next))}>
+      <Button variant="primary" busy={isBusy} onPress={() => void goOn(next)}>
         Next: {next.title}
       </Button>
-      <Button onPress={() => void close()}>Close the lesson</Button>
+      <Button onPress={() => void end()}>Close the lesson</Button>
     </p>
   );
 }

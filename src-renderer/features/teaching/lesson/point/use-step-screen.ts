@@ -25,7 +25,7 @@ export function useStepScreen(run: LessonRun): void {
     return () => usePrefill.setState({}, true);
   }, [step]);
   // Once Jetlab does the step, the drawer would only cover its result.
-  const isDoneForMe = run.step.forMe?.state === 'running';
+  const isDoneForMe = run.step.forMe?.state === 'running' || run.step.forMe?.state === 'done';
   useEffect(() => {
     if (isDoneForMe) publishDrawer.close();
   }, [isDoneForMe]);

@@ -66,7 +66,7 @@ function stepView(state: LessonState, facts: Facts): LessonStepView {
     notes: text(step?.notes),
     point: step?.point ?? null,
     screen: screenOf(state.file, state.index),
-    forms: formsOf(step?.kind === 'do' ? step.forMe : [], state.values),
+    forms: formsOf(step?.kind === 'do' ? step.forMe : [], facts),
     prediction: step === null ? null : predictionOf(step, state),
     awaited: { mode: judged?.mode ?? 'all', parts: parts ?? [] },
     waits: text(step !== null && 'waits' in step ? step.waits : undefined),
