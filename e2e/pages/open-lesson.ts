@@ -20,7 +20,7 @@ order: 99
 goal: You look at a screen beside the panel.
 sees: [{ icon: check, text: the screen }]`;
   const last = '  - { id: end, kind: explain, title: The end, text: That was all. }';
-  await app.open('Learn');
+  await app.lesson.openList();
   await app.lesson.import('beside.yaml', head + body + last);
   await expect(app.lesson.row('Beside the screen')).toContainText('Not started');
   await app.lesson.begin.click();
