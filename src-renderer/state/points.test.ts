@@ -3,9 +3,11 @@ import { POINTS } from '#features/cluster/model/points.ts';
 
 const files = import.meta.glob<string>('../**/*.tsx', { query: '?raw', import: 'default', eager: true });
 const sources = Object.values(files).join('\n');
-/** Whether this build includes Play, and with it the whole Designer. If not, the `designer.*` points are not checked. */
-const hasDesigner = Object.keys(files).some((path) => path.startsWith('../features/play/'));
-const names = Object.keys(POINTS).filter((name) => hasDesigner || !name.startsWith('designer.'));
+const has = (feature: string) => Object.keys(files).some((path) => path.startsWith(`../features/${feature}/`));
+/** A build without Play lacks the whole Designer, and one without lessons their screens. */
+const names = Object.keys(POINTS).filter(
+  (name) => (has('play') || !name.startsWith('designer.')) && (has('teaching') || !name.startsWith('lease.')),
+);
 
 /**
  * Matches the point names that are built at run time, and so do not occur literally in the sources: those of the Learn

@@ -43,7 +43,7 @@ export function LeaseScreen({ keys }: { keys: readonly ('plain' | 'fenced')[] })
           The lesson “Two holders of one lock” shows its programs here.
         </EmptyState>
       ) : (
-        <figure className={styles.lanes} {...pointMark(keys.length > 1 ? 'lease.fenced' : 'lease.plain')}>
+        <figure className={styles.lanes} {...(keys.length > 1 ? pointMark('lease.fenced') : pointMark('lease.plain'))}>
           <Lane name="lock" note="the lease on the server">
             {leases.map(({ holder, from, renewedAt, to }) => (
               <Fragment key={from}>
