@@ -11,16 +11,20 @@ goal: |
   redelivered?
 minutes: 10
 nodes: 1
+programs: optional
 requires: [durable-ephemeral]
 sees:
   - { icon: clock, text: how soon the server redelivers a message without an answer }
   - { icon: message, text: what each answer does to the message }
 changes:
-  streams: [LAB_WORK]
+  streams: [LAB_WORK, LAB_ORDERS, LAB_INVOICES]
 setUp:
   - { do: stream.create, stream: LAB_WORK, subjects: [lab.work], replicas: 1 }
   - { do: consumer.create, stream: LAB_WORK, consumer: worker, ack_wait: 3s }
   - { do: publish, subject: lab.work, count: 4 }
+  - { do: stream.create, stream: LAB_ORDERS, subjects: [lab.orders.>], replicas: 1 }
+  - { do: stream.create, stream: LAB_INVOICES, subjects: [lab.invoices.>], replicas: 1 }
+  - { do: consumer.create, stream: LAB_ORDERS, consumer: billing, ack_wait: 3s }
 steps:
   - kind: explain
     id: answers
@@ -154,6 +158,27 @@ steps:
       - { name: termed, label: Terminated messages, see: consumer.termed, stream: LAB_WORK, consumer: worker }
       - { name: kept, label: Messages in the stream afterwards, see: stream.messages, stream: LAB_WORK }
       - { name: deliveries, label: Deliveries in all, see: consumer.deliveries, stream: LAB_WORK, consumer: worker }
+
+  - kind: do
+    id: program
+    title: The same in a program
+    text: |
+      Let Jetlab start the program `careful-worker`, publish one order, and drop its first delivery on the way.
+    point: stage
+    until: { see: program.acked, program: careful-worker, atLeast: 1 }
+    waits: Waiting for careful-worker to ack the order
+    forMe:
+      - { do: program.start, program: careful-worker }
+      - { do: situation, situation: delivery-lost, program: careful-worker, publish: lab.orders.new }
+
+  - kind: explain
+    id: trace
+    title: The ack wait in a trace
+    text: |
+      This is the trace of the order. The first delivery got no answer. The server cannot tell a lost delivery from a slow worker, so it
+      waited out the ack wait, and delivered the order again.
+    point: live.trace
+    figures: [{ label: Orders in flight, see: consumer.inFlight, stream: LAB_ORDERS, consumer: billing }]
 
   - kind: results
     id: results

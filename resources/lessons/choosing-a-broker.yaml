@@ -129,7 +129,7 @@ steps:
       - **Redis** without a replica: all 50 were missing, because by default it saves only from time to time. With `appendonly yes`: none.
       - **RabbitMQ** quorum queue, 3 nodes: none of 12,140.
     notes: |
-      JetStream has lessons of its own on this: "Kill −9 and a graceful stop" and "A crash is not a power loss". Ask who needs an ack that survives a power loss, and who
+      JetStream has lessons of its own on this: "Kill −9 and a graceful stop" and "All nodes crash at once". Ask who needs an ack that survives a power loss, and who
       can send again.
   - kind: do
     id: routing

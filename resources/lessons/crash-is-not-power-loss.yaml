@@ -2,8 +2,8 @@
 jetlab: lesson
 version: 1
 id: crash-is-not-power-loss
-title: A crash is not a power loss
-summary: What is lost when all nodes are killed at once
+title: All nodes crash at once
+summary: What a crash loses, and what a power loss could
 chapter: { number: 4, title: Failover }
 order: 90
 goal: |

@@ -11,14 +11,16 @@ goal: |
   does the stream store, and what does the publisher get?
 minutes: 8
 nodes: 3
+programs: optional
 requires: [stream-remembers]
 sees:
   - { icon: check, text: the answer to a second publish with the same id }
   - { icon: clock, text: 'the same id once more, after the window' }
 changes:
-  streams: [LAB_PAYMENTS]
+  streams: [LAB_PAYMENTS, LAB_ORDERS]
 setUp:
   - { do: stream.create, stream: LAB_PAYMENTS, subjects: ['lab.payments.>'], replicas: 3, duplicate_window: 8s }
+  - { do: stream.create, stream: LAB_ORDERS, subjects: [lab.orders.>], replicas: 1 }
 steps:
   - kind: explain
     id: window
@@ -92,6 +94,27 @@ steps:
       - { do: publish, subject: lab.payments.a, id: pay-2, body: '20 euro' }
     figures: [{ label: Messages, see: stream.messages, stream: LAB_PAYMENTS }]
     measure: [{ name: stored, label: Messages in the stream, see: stream.messages, stream: LAB_PAYMENTS }]
+
+  - kind: do
+    id: lose-ack
+    title: Why a program sends twice
+    text: |
+      Let Jetlab start the program `careful-publisher`, and drop the ack of one of its orders. The program waits 2 s for an ack, and
+      then sends the order again.
+    point: stage
+    until: { see: program.sentAgain, program: careful-publisher, atLeast: 1 }
+    waits: Waiting for a retry of careful-publisher
+    forMe:
+      - { do: program.start, program: careful-publisher }
+      - { do: situation, situation: ack-lost, program: careful-publisher }
+
+  - kind: explain
+    id: trace
+    title: Two attempts, one message
+    text: |
+      This is the trace of that order. The first attempt was stored, but the program could not know. The second was acked as a duplicate,
+      with the same sequence.
+    point: live.slowTrace
 
   - kind: results
     id: results

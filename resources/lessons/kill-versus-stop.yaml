@@ -10,6 +10,7 @@ goal: |
   A stream with three replicas takes acked publishes. You end its leader in two ways and measure how long no publish is acked.
 minutes: 8
 nodes: 3
+programs: optional
 requires: [quorum]
 sees:
   - { icon: leader, text: who leads after the leader has ended }
@@ -19,7 +20,8 @@ changes:
   streams: [LAB_FAILOVER]
   cluster: the leader of LAB_FAILOVER is killed once and stopped once
 setUp:
-  - { do: stream.create, stream: LAB_FAILOVER, subjects: [lab.failover], replicas: 3 }
+  - { do: stream.create, stream: LAB_FAILOVER, subjects: [lab.failover, lab.orders.>], replicas: 3 }
+  - { do: program.start, program: careful-publisher }
   - { do: load.start, stream: LAB_FAILOVER, subjects: [lab.failover], rate: 100 }
 steps:
   - kind: explain
@@ -84,6 +86,15 @@ steps:
     figures:
       - { label: Nodes ready, see: nodes.ready }
       - { label: Replicas that have everything, see: replicas.whole, stream: LAB_FAILOVER }
+
+  - kind: explain
+    id: trace
+    title: One order in the gap
+    text: |
+      The program `careful-publisher` was sending orders too. This is the trace of the one that met the kill.
+
+      The program sent it again and again, with the same id. An attempt was acked only when the stream had a new leader.
+    point: live.slowTrace
 
   - kind: predict
     id: guess-stop

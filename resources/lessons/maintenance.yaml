@@ -2,7 +2,7 @@
 jetlab: lesson
 version: 1
 id: maintenance
-title: Maintenance without a gap
+title: Take a node out for maintenance
 summary: Move every replica off a node while clients work, and only then stop it
 chapter: { number: 4, title: Failover }
 order: 64

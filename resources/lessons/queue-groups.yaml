@@ -2,7 +2,7 @@
 jetlab: lesson
 version: 1
 id: queue-groups
-title: A queue group shares
+title: Queue groups
 summary: 'Three workers in one queue group, and a listener outside it: who gets what'
 chapter: { number: 1, title: Subjects and core NATS }
 order: 20

@@ -11,6 +11,7 @@ goal: |
   hold the publisher back on purpose.
 minutes: 7
 nodes: 3
+programs: optional
 requires: [acks]
 sees:
   - { icon: clock, text: where the jobs wait }

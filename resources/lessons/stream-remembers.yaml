@@ -2,8 +2,8 @@
 jetlab: lesson
 version: 1
 id: stream-remembers
-title: A stream remembers
-summary: 'Publish first, read later: what does a consumer get, and what stays'
+title: Publish first, read later
+summary: What a late consumer gets, and what stays in the stream
 chapter: { number: 2, title: Streams }
 order: 10
 goal: |

@@ -12,7 +12,7 @@ const ROOT = join(import.meta.dirname, '../..');
 const BEGIN =
   '<!-- The rest is written from the program: npx vitest run --project unit --update=true src-main/cli/docs -->';
 /** About seven minutes of reading. Tables for look-up belong under `docs/reference/`, which has no limit. */
-const MOST_WORDS = 1_800;
+const MAX_WORDS = 1_800;
 
 const pages = globSync(
   '{README.md,CONTRIBUTING.md,SECURITY.md,docs/{,reference/}*.md,{broker,src-main,src-renderer,resources,scripts}/**/README.md}',
@@ -44,7 +44,7 @@ test.each([
 const toRead = pages.filter(({ path }) => posix.dirname(path) === 'docs' && path !== 'docs/measured.md');
 
 test.each(toRead)('$path is short enough to read', ({ text }) => {
-  expect(text.trim().split(/\s+/).length).toBeLessThanOrEqual(MOST_WORDS);
+  expect(text.trim().split(/\s+/).length).toBeLessThanOrEqual(MAX_WORDS);
 });
 
 test('the help of jetlab shows each command as its module completes it', async () => {

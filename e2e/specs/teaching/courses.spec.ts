@@ -23,6 +23,7 @@ for (const course of COURSES.filter(({ id }) => IS_LONG || id === 'delivery')) {
     let run = null as LessonRun | null;
     host.watch('lesson.run', (now) => (run = now));
     const card = page.getByRole('region', { name: course.title });
+    const spans = page.getByRole('treegrid', { name: 'Spans' });
     await app.open('Learn');
     await expect(card).toContainText(`0 of ${course.lessons.length} done`);
     await card.getByRole('button', { name: /^Start / }).click();
@@ -36,6 +37,7 @@ for (const course of COURSES.filter(({ id }) => IS_LONG || id === 'delivery')) {
         await expect(page.getByRole('heading', { level: 1, name: 'Learn' })).toBeHidden();
         if (step.point !== null && step.doneBy === null) await expectMarked(page, step.point);
         if (step.prediction) await predict(page, step.prediction.asks);
+        if (step.point === 'live.slowTrace') await expect(spans).toContainText(/had no leader|duplicate/);
         await shoot(`${number + 1}-${id}-${String(step.index + 1).padStart(2, '0')}`);
         if (step.kind === 'do' && step.doneBy === null) {
           await expect(lesson.state).toHaveText(/^Waiting /);
@@ -54,7 +56,7 @@ for (const course of COURSES.filter(({ id }) => IS_LONG || id === 'delivery')) {
 
     await expect(card).toContainText(`${ids.length} of ${course.lessons.length} done`);
     if (IS_LONG) await expect(card).toContainText('You have finished this course.');
-    else await expect(card.getByRole('button', { name: 'Start A stream remembers' })).toHaveText('Continue');
+    else await expect(card.getByRole('button', { name: 'Start Publish first, read later' })).toHaveText('Continue');
     await meetsAA(page, 'courses');
   });
 }
@@ -70,11 +72,12 @@ test('a learner does the steps by hand, and finds each form filled in', async ({
   };
   await app.ready();
   await app.open('Learn');
-  await page.getByRole('link', { name: 'A stream remembers' }).click();
+  await page.getByRole('link', { name: 'Publish first, read later' }).click();
   await lesson.begin.click();
   await expect(lesson.step('Create a stream')).toBeVisible();
 
   await press(/^New stream/);
+  await expectMarked(page, 'streams.new');
   await press(/^Create /);
   await goOn('Publish while nobody listens');
   await page.getByRole('button', { name: /^Publish 10 times/ }).click();

@@ -76,14 +76,14 @@ const PLAIN = {
   'designer.play': { words: 'the button Play of the lesson’s design', at: on('/designer/lab-drawing/system') },
   'designer.running': { words: 'the flow of the running programs', at: on('/designer/~running') },
 
-  'streams.new': { words: 'the button New stream', at: on('/streams') },
+  'streams.new': { words: 'the button for a new stream', at: on('/streams') },
   'streams.list': { words: 'the list of streams', at: on('/streams') },
   'stream.overview': { words: 'the tab Overview of the stream', at: on('/streams/:stream/overview') },
   'stream.messages': { words: 'the tab Messages of the stream', at: on('/streams/:stream/messages') },
   'stream.consumers': { words: 'the tab Consumers of the stream', at: on('/streams/:stream/consumers') },
   'stream.config': { words: 'the tab Config of the stream', at: on('/streams/:stream/config') },
   'stream.replicas': { words: 'the replicas of the stream', at: on('/streams/:stream/overview') },
-  'consumers.new': { words: 'the button New consumer', at: on('/streams/:stream/consumers') },
+  'consumers.new': { words: 'the button for a new consumer', at: on('/streams/:stream/consumers') },
   'consumers.list': { words: 'the list of consumers', at: on('/streams/:stream/consumers') },
   'consumer.actions': {
     words: 'the buttons of the consumer',
@@ -100,6 +100,7 @@ const PLAIN = {
   'live.listen': { words: 'the subjects to listen to', at: on('/live') },
   'live.list': { words: 'the list of messages as they pass', at: on('/live') },
   'live.trace': { words: 'the trace of the newest message', at: on('/live/traces/stream/:stream/:sequence') },
+  'live.slowTrace': { words: 'the summary of the slowest message’s trace', at: on('/live/traces') },
 
   'kv.new': { words: 'the button New bucket', at: on('/kv') },
   'kv.list': { words: 'the list of buckets', at: on('/kv') },

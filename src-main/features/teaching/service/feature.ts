@@ -5,7 +5,7 @@ import { LectureService } from './lecture/lecture-service.ts';
 import { LearnerStore } from './lesson/learner-store.ts';
 import { LessonService } from './lesson/lesson-service.ts';
 import { PresenterService } from './presenter/presenter-service.ts';
-import { serveSamples } from './sample/serve-samples.ts';
+import { canRunSamples, serveSamples } from './sample/serve-samples.ts';
 
 /** The feature for lessons and lectures. */
 export const teaching: Feature = ({ options, workspace, router, ends, lab, live, playground, summary, members }) => {
@@ -18,6 +18,7 @@ export const teaching: Feature = ({ options, workspace, router, ends, lab, live,
   const lessons = ends.use(
     new LessonService({
       ...sources,
+      canRunSamples: () => canRunSamples(lab),
       store: new LearnerStore(workspace.database),
       dirs: { course: entries.course, workspace: workspace.files.lessons },
     }),

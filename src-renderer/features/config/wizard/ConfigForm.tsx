@@ -65,6 +65,7 @@ export function ConfigForm<Step extends string>(props: ConfigFormProps<Step>) {
       {...props.titles[draft.step]}
       {...describeForm(draft, problems, { noun, mode, idle })}
       submitLabel={props.submitLabel}
+      point={mode === 'create' ? `${noun}s.new` : undefined}
       isBusy={props.isBusy}
       onSubmit={props.onSubmit}
       side={

@@ -1,5 +1,7 @@
 import { useEffect, useRef, type FormEvent, type KeyboardEvent, type ReactNode } from 'react';
+import type { PointName } from '#features/cluster/model/points.ts';
 import { matches, shownKeys } from '#renderer/actions/index.ts';
+import { pointMark } from '#renderer/state/points.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Keys } from '#renderer/ui/Kbd.tsx';
@@ -27,6 +29,8 @@ interface WizardFrameProps<T extends string> {
   /** The text beside the main button, such as "1 warning. You can continue". */
   summary: string;
   submitLabel: string;
+  /** The name by which a lesson points at the main button. */
+  point?: PointName | undefined;
   onSubmit: () => void;
   isBusy: boolean;
   /** Why the form cannot be submitted now. */
@@ -51,10 +55,12 @@ export function WizardFrame<T extends string>({
   side,
   summary,
   submitLabel,
+  point,
   onSubmit,
   isBusy,
   blocked = null,
 }: WizardFrameProps<T>) {
+  const mark = point && pointMark(point);
   const heading = useRef<HTMLHeadingElement>(null);
   // Focus the heading, in case no field of the first step takes the focus.
   useFirstFocus(heading, true);
@@ -118,11 +124,11 @@ export function WizardFrame<T extends string>({
             </span>
             <Keys keys={shownKeys('Mod+Enter')} />
             {next ? (
-              <Button size="lg" variant="primary" type="submit" trailing="arrow">
+              <Button size="lg" variant="primary" type="submit" trailing="arrow" {...mark}>
                 {next.label}
               </Button>
             ) : (
-              <Button size="lg" variant="primary" type="submit" busy={isBusy} isDisabled={blocked !== null}>
+              <Button size="lg" variant="primary" type="submit" busy={isBusy} isDisabled={blocked !== null} {...mark}>
                 {submitLabel}
               </Button>
             )}

@@ -2,6 +2,7 @@ import { withShortIds } from '#domain/text/short-ids.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
 import { figuresOf } from '#domain/trace/trace-text.ts';
 import type { Trace } from '#domain/trace/trace.ts';
+import { pointMark } from '#renderer/state/points.ts';
 import { counted } from '#renderer/ui/figures.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
@@ -25,7 +26,7 @@ export function TraceView({ trace, selected, onSelect }: TraceViewProps) {
   const isFolding = useTraces((state) => state.isFolding);
   return (
     <>
-      <section className={styles.summary} aria-label="Summary">
+      <section className={styles.summary} aria-label="Summary" {...pointMark('live.slowTrace')}>
         <p className={styles.sentence}>
           {visibleText(withShortIds(sentence))
             .split(LENGTH)

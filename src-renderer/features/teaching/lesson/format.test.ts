@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { POINT_NAMES } from '#features/teaching/model/lesson/points.ts';
-import { changeRows, pathOfPoint, putBackSentences, resolvedPoint, pointsLeadingTo } from './format.ts';
+import { changeRows, pathOfPoint, putBackSentences, resolvedPoint, pointsLeadingTo, selectionOf } from './format.ts';
 
 const places = {
   stream: 'LAB_ORDERS',
@@ -22,6 +22,13 @@ test('points at the node that has the role in the lesson now', () => {
 test('points at the whole cluster view while no node has the role', () => {
   expect(resolvedPoint('node.down.start', places)).toBe('stage');
   expect(resolvedPoint('node.leader.kill', { ...places, leader: null })).toBe('stage');
+});
+
+test('selects the node or link that a step points at', () => {
+  expect(selectionOf('node.leader.kill', places)).toEqual({ at: 'node', node: 'n2' });
+  expect(selectionOf('link.n1-n3', places)).toEqual({ at: 'link', link: 'n1-n3' });
+  expect(selectionOf('node.down.start', places)).toEqual({ at: 'nothing' });
+  expect(selectionOf('stream.config', places)).toEqual({ at: 'nothing' });
 });
 
 test('opens the page of the lesson’s stream, or the list until its name is known', () => {

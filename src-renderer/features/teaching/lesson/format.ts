@@ -1,6 +1,7 @@
 import { type PointName } from '#features/cluster/model/points.ts';
 import type { LessonRun, LessonStepKind, LessonSummary } from '#features/teaching/model/lesson/lesson.ts';
 import { pointOf, roleIn } from '#features/teaching/model/lesson/points.ts';
+import type { Selection } from '#renderer/state/cluster-view.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 
 /** The label and icon for each kind of lesson step. */
@@ -70,6 +71,13 @@ export function resolvedPoint(point: PointName, places: LessonRun['places']): Po
   if (role === null) return point;
   const node = places[role];
   return node === null ? 'stage' : (point.replace(`.${role}`, `.${node}`) as PointName);
+}
+
+/** The node or link on the Cluster screen that an element belongs to. */
+export function selectionOf(point: PointName, places: LessonRun['places']): Selection {
+  const [kind, name = ''] = resolvedPoint(point, places).split('.');
+  if (kind === 'node') return { at: 'node', node: name };
+  return kind === 'link' ? { at: 'link', link: name } : { at: 'nothing' };
 }
 
 /**

@@ -135,9 +135,10 @@ export const showPoint = defineAction({
   available: (_, world) =>
     (openLesson(world)?.at === 'step' && openLesson(world)?.step.point != null) ||
     'This step does not point at anything.',
-  run(_, { world }) {
+  run(_, { world, host }) {
     const run = openLesson(world);
-    if (run?.step.point) goToPoint(run.step.point, heldPlaces(run, useLessonView.getState().held));
+    if (!run?.step.point) return;
+    goToPoint(run.step.point, { ...run, places: heldPlaces(run, useLessonView.getState().held) }, host);
   },
 });
 

@@ -4,6 +4,7 @@ import type { LessonFile, LessonStep } from './lesson-file.ts';
 import { valuesIn } from './lesson-text.ts';
 import { LESSON_DESIGN, meantNode } from './names.ts';
 import { READINGS, type Reading } from './reading.ts';
+import { needsPrograms } from './without-programs.ts';
 
 /** A problem that the schema cannot find, with its path in the file. */
 export interface Wrong {
@@ -21,6 +22,7 @@ export function checkLesson(file: LessonFile): Wrong[] {
     ...checkNames(file, [], file),
     ...checkValues(file),
     ...checkPredictions(file),
+    ...checkOptionalSteps(file),
     ...checkComparisons(file, []),
     ...checkCluster(file, actionsOf(file)),
   ];
@@ -154,6 +156,15 @@ function checkPredictions({ steps }: LessonFile): Wrong[] {
       ];
     });
   });
+}
+
+/** Checks that no other step can depend on one that is left out without the sample programs. */
+function checkOptionalSteps({ programs, steps }: LessonFile): Wrong[] {
+  if (programs !== 'optional') return [];
+  const text = 'The programs are optional, so a step that runs or shows one cannot predict or measure';
+  return steps.flatMap((step, i) =>
+    needsPrograms(step) && (step.kind === 'predict' || step.measure.length > 0) ? { path: ['steps', i], text } : [],
+  );
 }
 
 export function checkQuestion(

@@ -149,6 +149,11 @@ export const LessonFile = z.strictObject({
   nodes: z.union([z.literal(1), z.literal(3)]),
   /** The lab shape that the lesson needs, as the argument of `jetlab resize`. */
   lab: z.enum(['regions', 'edge']).optional(),
+  /**
+   * The sample programs need a lab without logins and TLS. With `optional`, the lesson runs in any other lab without
+   * the steps that run or show them.
+   */
+  programs: z.literal('optional').optional(),
   requires: z.array(LessonId).max(8).default([]),
   sees: z
     .array(z.strictObject({ icon: SeesIcon, text: line(100) }))

@@ -11,6 +11,7 @@ import { lesson } from '../../contract/lesson.ts';
 import { teachingError } from '../../model/errors.ts';
 import type { LessonFile } from '../../model/lesson/lesson-file.ts';
 import { type LessonProfile, type LessonRun, type LessonSummary } from '../../model/lesson/lesson.ts';
+import { withoutPrograms } from '../../model/lesson/without-programs.ts';
 import type { CourseStore } from '../course-store.ts';
 import { parseLesson } from './file/parse-lesson.ts';
 import type { LearnerStore } from './learner-store.ts';
@@ -34,6 +35,7 @@ export interface LessonServiceOptions {
    */
   listening(): LiveSourceState[];
   byHand(): PlaygroundState[];
+  canRunSamples(): boolean;
 }
 
 /** Lists the lessons, manages the learner profiles, and runs the lesson that is open. */
@@ -152,7 +154,7 @@ export class LessonService {
       const record = this.#learners.records(profile.id).get(id) ?? null;
       this.#open = new OpenLesson({
         sources,
-        file: mapNodeNames(file, lab),
+        file: mapNodeNames(this.#options.canRunSamples() ? file : withoutPrograms(file), lab),
         nodes,
         profile,
         record:

@@ -5,7 +5,9 @@ import { describe, expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TEST_ENTRIES, TestCore, testWorkspace } from '#core/testing/test-core.ts';
+import { OPEN_ACCESS } from '#domain/access/lab-access.ts';
 import type { LessonRun } from '../../model/lesson/lesson.ts';
+import { driveLesson } from './drive-lesson.ts';
 import { lessonFiles } from './lesson-files.ts';
 import { provesItself } from './testing/proves-itself.ts';
 
@@ -207,4 +209,15 @@ test('deletes the streams of an open lesson at the next start if the host was ki
   } finally {
     place.remove();
   }
+});
+
+test('in a lab with logins, a lesson leaves out the steps of its optional programs', async () => {
+  await using locked = await TestCore.ready();
+  await locked.call('access.write', { ...OPEN_ACCESS, mode: 'users' });
+  await locked.waitForLab('the lab is ready again', ({ phase, meta }) => phase === 'ready' && meta.leader !== null);
+
+  const { steps, values } = await driveLesson(locked.host, 'slow-consumers');
+
+  expect(steps.map(({ id }) => id)).toEqual(['guess-publisher', 'hold', 'guess-full', 'fill', 'results']);
+  expect(values.find(({ name }) => name === 'waiting')?.value.value).toBe(100);
 });

@@ -7,6 +7,11 @@ import { sample } from '../../contract/sample.ts';
 import { teachingError } from '../../model/errors.ts';
 import type { SampleName } from '../../model/lesson/samples.ts';
 
+/** The sample programs are the manual's examples, which connect without a login and without TLS. */
+export function canRunSamples(lab: CoreServices['lab']): boolean {
+  return !Object.values(lab.run.logins.account).some(Boolean);
+}
+
 /** Starts and kills the sample programs. They end with the lab. */
 export function serveSamples(lab: CoreServices['lab'], entry: string): Served<typeof sample> {
   const running = new Map<SampleName, ChildProcess>();
@@ -17,7 +22,7 @@ export function serveSamples(lab: CoreServices['lab'], entry: string): Served<ty
   return serve(sample, {
     'sample.start': ({ name }) => {
       if (running.has(name)) return;
-      if (Object.values(lab.run.logins.account).some(Boolean)) {
+      if (!canRunSamples(lab)) {
         throw teachingError('lesson-action', {
           action: `Start ${name}`,
           reason: 'it needs a lab without logins and TLS',

@@ -3,9 +3,10 @@ import type { LessonRun } from '#features/teaching/model/lesson/lesson.ts';
 import { pointOf } from '#features/teaching/model/lesson/points.ts';
 import { uncover } from '#renderer/features/cluster/point/index.ts';
 import { publishDrawer } from '#renderer/features/message/publish/index.ts';
+import type { HostClient } from '#renderer/host/index.ts';
 import { findPoint } from '#renderer/state/points.ts';
-import { navigate } from '#renderer/state/route.ts';
-import { pathOfPoint, resolvedPoint } from '../format.ts';
+import { resolvedPoint } from '../format.ts';
+import { openScreen } from './open-screen.ts';
 
 /** How long to wait for the element to appear while its screen loads. */
 const TIMEOUT_MS = 5_000;
@@ -14,14 +15,13 @@ const TIMEOUT_MS = 5_000;
  * Takes the user to the UI element that a lesson highlights. Navigates to the element's screen, opens the Publish
  * drawer if the element is in it, and focuses the element once it appears.
  */
-export function goToPoint(point: PointName, places: LessonRun['places']): void {
-  const name = resolvedPoint(point, places);
+export function goToPoint(point: PointName, run: LessonRun, host: HostClient): void {
+  const name = resolvedPoint(point, run.places);
   if (pointOf(point).at.on === 'drawer') publishDrawer.open();
   else publishDrawer.close();
   const here = findPoint(name);
   if (here) return focusPoint(here);
-  const path = pathOfPoint(point, places);
-  if (path !== null) navigate(path);
+  void openScreen(point, run, host);
   const until = performance.now() + TIMEOUT_MS;
   const from = document.activeElement;
   const poll = () => {
