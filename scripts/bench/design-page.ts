@@ -194,7 +194,7 @@ async function linted(page: Page): Promise<void> {
   await panel.getByText('checking').waitFor({ state: 'detached', timeout: TIMEOUT_MS });
 }
 
-/** Times a series of edits, each from the input to the frame that shows the new lint count. */
+/** Times a series of edits, each from the input to the frame that shows the new findings. */
 async function editTimes(page: Page, count: number, of: 'subject' | 'stream'): Promise<number[]> {
   if (of === 'subject') await page.locator('[role="treegrid"] [data-path][aria-label*="created"]').first().click();
   else {
@@ -222,12 +222,12 @@ async function subjectsEdit(page: Page, round: number): Promise<number> {
 
 /**
  * Makes an edit inside the page: clicks another "Class" radio button, or leaves the focused field. Returns the
- * milliseconds until the frame in which the lint count changes.
+ * milliseconds until the frame in which the findings change.
  */
 async function timed(page: Page, edit: 'the other class' | 'leave the field'): Promise<number> {
   return page.evaluate(async (how) => {
-    const head = document.querySelector('section[aria-label="Lint"] header');
-    const words = (): string => (head?.textContent ?? '').replace(/checking( again)?/, '');
+    const panel = document.querySelector('section[aria-label="Lint"]');
+    const words = (): string => (panel?.textContent ?? '').replace(/checking( again)?/, '');
     const before = words();
     const startedAt = performance.now();
     if (how === 'leave the field') (document.activeElement as HTMLElement | null)?.blur();

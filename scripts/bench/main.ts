@@ -98,7 +98,6 @@ const measures: Record<string, () => Promise<object>> = {
   'calls-page': () =>
     callsPage(quick ? { rows: 5_000, rounds: 3, seconds: 2 } : { rows: 100_000, rounds: 40, seconds: 10 }),
   traces: () => traces(quick ? { megabytes: 8, rounds: 3, seconds: 2 } : { megabytes: 64, rounds: 40, seconds: 8 }),
-  'calls-memory': () => callsMemory({ minutes: quick ? 0.2 : 60 }),
   'idle-proxy': () => idleProxy({ rounds: quick ? 1 : 5, seconds: quick ? 1 : 10 }),
   listening: () => listening(quick ? { rounds: 1, seconds: 3 } : { rounds: 6, seconds: 10 }),
   messages: () =>
@@ -113,6 +112,8 @@ const measures: Record<string, () => Promise<object>> = {
   objects: () =>
     objects(quick ? { rounds: 1, mebibytes: 64, many: 2_000 } : { rounds: 3, mebibytes: 1_024, many: 100_000 }),
   footprint: () => footprint(quick ? { idleSeconds: 10, loadSeconds: 10 } : { idleSeconds: 60, loadSeconds: 600 }),
+  // Last, because it takes an hour.
+  'calls-memory': () => callsMemory({ minutes: quick ? 0.2 : 60 }),
 };
 
 const wanted = positionals.length === 0 ? Object.keys(measures) : positionals;
