@@ -164,7 +164,7 @@ steps:
     title: The same in a program
     text: |
       Let Jetlab start the program `careful-worker`, publish one order, and drop its first delivery on the way.
-    point: stage
+    screen: cluster.programs
     until: { see: program.acked, program: careful-worker, atLeast: 1 }
     waits: Waiting for careful-worker to ack the order
     forMe:

@@ -84,7 +84,7 @@ steps:
         - { see: load.gapNow, is: 0 }
     waits: Waiting for three ready nodes, and for acks
     forMe: [{ do: nodes.start }]
-    figures: [{ label: Without an ack for, see: load.gapNow }]
+    figures: [{ label: Without an ack, see: load.gap }]
     measure: [{ name: gap, label: Longest time without an ack, see: load.gap, since: kill-at }]
   - kind: do
     id: end

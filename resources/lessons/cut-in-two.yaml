@@ -78,7 +78,7 @@ steps:
     forMe: [{ do: isolate, node: value leader }]
     figures:
       - { label: Leader, see: leader, group: LAB_SPLIT }
-      - { label: Without an ack for, see: load.gapNow }
+      - { label: Without an ack, see: load.gap }
     measure:
       - { name: outside-at, label: Beginning of the first cut, see: clock, at: begin }
       - {
@@ -134,7 +134,7 @@ steps:
     waits: Waiting for {{inside-node}} to be cut off for 10 s
     forMe: [{ do: isolate, node: value inside-node }]
     figures:
-      - { label: Without an ack for, see: load.gapNow }
+      - { label: Without an ack, see: load.gap }
       - { label: Client on, see: load.node }
       - { label: The others have a quorum, see: quorum, group: LAB_SPLIT }
     measure:

@@ -17,17 +17,18 @@ sees:
   - { icon: check, text: the answer to a second publish with the same id }
   - { icon: clock, text: 'the same id once more, after the window' }
 changes:
-  streams: [LAB_PAYMENTS, LAB_ORDERS]
+  streams: [LAB_PAYMENTS, LAB_REFUNDS, LAB_ORDERS]
 setUp:
-  - { do: stream.create, stream: LAB_PAYMENTS, subjects: ['lab.payments.>'], replicas: 3, duplicate_window: 8s }
+  - { do: stream.create, stream: LAB_PAYMENTS, subjects: ['lab.payments.>'], replicas: 3 }
+  - { do: stream.create, stream: LAB_REFUNDS, subjects: [lab.refunds], replicas: 3, duplicate_window: 5s }
   - { do: stream.create, stream: LAB_ORDERS, subjects: [lab.orders.>], replicas: 1 }
 steps:
   - kind: explain
     id: window
     title: An id, and a window
     text: |
-      The header `Nats-Msg-Id` names a message. The stream keeps the ids of its **duplicate window**: 2 minutes by default, 8 s
-      for `LAB_PAYMENTS`, so that you do not wait long.
+      The header `Nats-Msg-Id` names a message. The stream keeps the ids of its **duplicate window**: 2 minutes by default, as
+      for `LAB_PAYMENTS`.
     point: stream.config
 
   - kind: do
@@ -43,8 +44,8 @@ steps:
 
   - kind: predict
     id: guess
-    title: The same id at once
-    question: You publish the same id again within 8 s, to lab.payments.b and with another body. What does the publisher get?
+    title: The same id again
+    question: You publish the same id again within the window, to lab.payments.b and with another body. What does the publisher get?
     choices:
       - {
           id: ack,
@@ -61,15 +62,13 @@ steps:
 
   - kind: do
     id: twice
-    title: Publish it again at once
+    title: Publish it again
     text: |
-      Publish `pay-2` to `lab.payments.a`, and within 8 s the same id to `lab.payments.b`.
+      Publish `99 euro` to `lab.payments.b`, with the id `pay-1` again. If the window is over by now, publish it twice.
     point: publish
     until: { see: published.duplicates, subject: 'lab.payments.>', atLeast: 1 }
-    waits: Waiting for the id pay-2 twice within 8 s
-    forMe:
-      - { do: publish, subject: lab.payments.a, id: pay-2, body: '20 euro' }
-      - { do: publish, subject: lab.payments.b, id: pay-2, body: '99 euro' }
+    waits: Waiting for the id pay-1 a second time
+    forMe: [{ do: publish, subject: lab.payments.b, id: pay-1, body: '99 euro' }]
     measure:
       - { name: duplicates, label: Acked as duplicates, see: published.duplicates, subject: 'lab.payments.>' }
       - { name: same, label: Sequence that the duplicate got, see: published.sequence, subject: 'lab.payments.>' }
@@ -78,22 +77,23 @@ steps:
   - kind: predict
     id: guess-after
     title: After the window
-    question: Ten seconds later you publish the id pay-2 once more. How many messages does the stream hold then?
+    question: LAB_REFUNDS has a window of 5 s. You publish one id twice, ten seconds apart. How many messages does it hold then?
     number: { unit: messages, min: 0, max: 10, near: stored, within: 0 }
 
   - kind: do
     id: after
     title: Once more, later
     text: |
-      Wait until the window of 8 s is over, and publish `pay-2` again.
+      Publish to `lab.refunds` with the id `refund-1`. Wait until the window of 5 s is over, and publish the same again.
     point: publish
-    until: { see: stream.messages, stream: LAB_PAYMENTS, atLeast: 3 }
-    waits: Waiting for the id pay-2 again, more than 8 s after the first time
+    until: { see: stream.messages, stream: LAB_REFUNDS, atLeast: 2 }
+    waits: Waiting for the id refund-1 twice, more than 5 s apart
     forMe:
-      - { do: pause, for: 9s }
-      - { do: publish, subject: lab.payments.a, id: pay-2, body: '20 euro' }
-    figures: [{ label: Messages, see: stream.messages, stream: LAB_PAYMENTS }]
-    measure: [{ name: stored, label: Messages in the stream, see: stream.messages, stream: LAB_PAYMENTS }]
+      - { do: publish, subject: lab.refunds, id: refund-1, body: '20 euro' }
+      - { do: pause, for: 7s }
+      - { do: publish, subject: lab.refunds, id: refund-1, body: '20 euro' }
+    figures: [{ label: Messages, see: stream.messages, stream: LAB_REFUNDS }]
+    measure: [{ name: stored, label: Messages in LAB_REFUNDS, see: stream.messages, stream: LAB_REFUNDS }]
 
   - kind: do
     id: lose-ack
@@ -101,7 +101,7 @@ steps:
     text: |
       Let Jetlab start the program `careful-publisher`, and drop the ack of one of its orders. The program waits 2 s for an ack, and
       then sends the order again.
-    point: stage
+    screen: cluster.programs
     until: { see: program.sentAgain, program: careful-publisher, atLeast: 1 }
     waits: Waiting for a retry of careful-publisher
     forMe:
@@ -120,8 +120,8 @@ steps:
     id: results
     title: What you measured
     text: |
-      Within the window the second `pay-2` was acked as a duplicate with sequence {{same}}, and not stored. After it the same
-      id was stored again: {{stored}} for two payments.
+      Within the window the second `pay-1` was acked as a duplicate with sequence {{same}}, and not stored. After the window
+      the same id was stored again: {{stored}} for one refund.
 
       Deduplication works only within the window. If a publisher retries for longer than that, configure a longer window, or write
       a consumer that can handle the same payment twice.

@@ -68,7 +68,7 @@ steps:
     waits: Waiting for {{first-leader}} to die, and for the next ack
     forMe: [{ do: node.kill, node: value first-leader }]
     figures:
-      - { label: Without an ack so far, see: load.gapNow }
+      - { label: Without an ack, see: load.gap }
       - { label: Leader, see: leader, group: LAB_FAILOVER }
     measure:
       - { name: kill-gap, label: Without an ack after kill −9, see: load.gap }
@@ -133,7 +133,7 @@ steps:
     waits: Waiting for {{second-leader}} to stop gracefully, and for the next ack
     forMe: [{ do: node.stop, node: value second-leader }]
     figures:
-      - { label: Without an ack so far, see: load.gapNow }
+      - { label: Without an ack, see: load.gap }
       - { label: Leader, see: leader, group: LAB_FAILOVER }
 
   - kind: do

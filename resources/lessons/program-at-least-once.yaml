@@ -91,7 +91,7 @@ steps:
     title: Work, then ack
     text: |
       Let Jetlab do the same to `careful-worker`. It acks an order only when the invoice is stored.
-    point: stage
+    screen: cluster.programs
     until:
       all:
         - { see: program.acked, program: careful-worker, atLeast: 1 }

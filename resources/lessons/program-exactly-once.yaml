@@ -100,7 +100,7 @@ steps:
     title: An id that follows from the order
     text: |
       Let Jetlab do the same to `careful-worker`. Its invoice has the id `invoice-` and the sequence of the order.
-    point: stage
+    screen: cluster.programs
     until:
       all:
         - { see: program.acked, program: careful-worker, atLeast: 2 }

@@ -83,7 +83,7 @@ steps:
     waits: Waiting for the second follower to stop, and for 3 s more
     forMe: [{ do: node.stop, node: follower of LAB_QUORUM }]
     figures:
-      - { label: Without an ack so far, see: load.gapNow }
+      - { label: Without an ack, see: load.gap }
       - { label: Nodes ready, see: nodes.ready }
     measure: [{ name: stuck, label: Without an ack while one node was left, see: load.gapNow }]
 

@@ -167,7 +167,7 @@ steps:
       - id: refused
         text: The server refused the write
         right: true
-        because: 'The key has a newer revision: 10071, wrong last sequence. The server checks and writes in one step, so no pause fits in between.'
+        because: 'The key has a newer revision, so the answer is error 10071, wrong last sequence. The server checks and writes in one step, so no pause fits in between.'
       - id: stored
         text: It was stored, like the other one
         because: This write names a revision, and holder-b has written the key since then.

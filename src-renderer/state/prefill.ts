@@ -11,6 +11,8 @@ export interface Prefill {
   load?: { subjects: string[]; rate: number; node: string | null } | undefined;
   /** How many messages to pull. */
   pull?: number | undefined;
+  /** The canvas of the running programs leaves out the calls before this time. */
+  runningSince?: number | undefined;
 }
 
 export const usePrefill = create<Prefill>(() => ({}));

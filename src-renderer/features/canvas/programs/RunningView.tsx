@@ -18,6 +18,7 @@ import { shapeElement } from '#renderer/features/design/parts/shape-element.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { callsPath } from '#renderer/state/paths.ts';
 import { pointMark } from '#renderer/state/points.ts';
+import { usePrefill } from '#renderer/state/prefill.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { useView } from '#renderer/state/view.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -53,7 +54,8 @@ export function RunningView() {
 
 function Running() {
   const host = useHost();
-  const answer = useTopic('design.running', NO_NAMES);
+  const since = usePrefill((prefill) => prefill.runningSince);
+  const answer = useTopic('design.running', since === undefined ? NO_NAMES : { ...NO_NAMES, since });
   const running = answer && 'programs' in answer ? answer : undefined;
   const seen = useMemo(() => running && new SeenUses(EMPTY, running), [running]);
   useShow(seen, null);
@@ -109,6 +111,7 @@ function Running() {
         >
           <BarDivider />
           <strong>Running programs</strong>
+          {since !== undefined && <span className="text-3">since the lesson began</span>}
         </ScreenBar>
         <div ref={frame} className={styles.frame}>
           {frameSize.width > 0 && (

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
-import { checkPublish, type PublishDraft } from '#features/message/model/publish-draft.ts';
+import { checkPublish, optionHeaders, type PublishDraft } from '#features/message/model/publish-draft.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { useHost, useTopic, useWork } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
@@ -10,6 +10,7 @@ import { count } from '#renderer/ui/figures.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { Inspector, Section } from '#renderer/ui/Inspector.tsx';
 import { Keys } from '#renderer/ui/Kbd.tsx';
+import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { BatchSection } from './drawer/BatchSection.tsx';
 import { BodyField } from './drawer/BodyField.tsx';
 import { HeaderFields } from './drawer/HeaderFields.tsx';
@@ -117,6 +118,15 @@ export function PublishDrawer() {
         </Section>
         <Section>
           <HeaderFields headers={draft.headers} problems={problems} onChange={(headers) => change({ headers })} />
+          {draft.how === 'jetstream' &&
+            optionHeaders(draft.options).map(([name, value]) => (
+              <p key={name} className={styles.note}>
+                <span className="mono ellipsis">
+                  <SafeText text={`${name}: ${value}`} />
+                </span>
+                <span className="text-3 rigid">from the JetStream options</span>
+              </p>
+            ))}
         </Section>
         <Section>
           <BodyField draft={draft} problems={problems} onChange={change} />

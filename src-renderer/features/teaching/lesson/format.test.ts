@@ -1,6 +1,14 @@
 import { expect, test } from 'vitest';
 import { POINT_NAMES } from '#features/teaching/model/lesson/points.ts';
-import { changeRows, pathOfPoint, putBackSentences, resolvedPoint, pointsLeadingTo, selectionOf } from './format.ts';
+import {
+  changeRows,
+  pathOfPoint,
+  putBackSentences,
+  resolvedPoint,
+  pointsLeadingTo,
+  selectionOf,
+  stepTitles,
+} from './format.ts';
 
 const places = {
   stream: 'LAB_ORDERS',
@@ -29,6 +37,19 @@ test('selects the node or link that a step points at', () => {
   expect(selectionOf('link.n1-n3', places)).toEqual({ at: 'link', link: 'n1-n3' });
   expect(selectionOf('node.down.start', places)).toEqual({ at: 'nothing' });
   expect(selectionOf('stream.config', places)).toEqual({ at: 'nothing' });
+});
+
+test('keeps the title of a result back until the prediction before it is made', () => {
+  const titlesAt = (guess: 'now' | 'done') =>
+    stepTitles([
+      { kind: 'explain', title: 'A lock', state: 'done' },
+      { kind: 'predict', title: 'Who writes?', state: guess },
+      { kind: 'do', title: 'Let it continue', state: guess === 'now' ? 'to-come' : 'now' },
+      { kind: 'observe', title: 'The lock did not help', state: 'to-come' },
+    ]);
+
+  expect(titlesAt('now')).toEqual(['A lock', 'Who writes?', 'Let it continue', 'After your prediction']);
+  expect(titlesAt('done').at(-1)).toBe('The lock did not help');
 });
 
 test('opens the page of the lesson’s stream, or the list until its name is known', () => {

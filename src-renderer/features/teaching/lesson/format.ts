@@ -73,6 +73,18 @@ export function resolvedPoint(point: PointName, places: LessonRun['places']): Po
   return node === null ? 'stage' : (point.replace(`.${role}`, `.${node}`) as PointName);
 }
 
+/**
+ * The titles for the list of steps. A step that explains or shows a result has none yet while a prediction before it is
+ * open, because its title can be the answer.
+ */
+export function stepTitles(steps: readonly Pick<LessonRun['steps'][number], 'kind' | 'title' | 'state'>[]): string[] {
+  const open = steps.findIndex(({ kind, state }) => kind === 'predict' && (state === 'now' || state === 'to-come'));
+  return steps.map(({ kind, title, state }, at) => {
+    const showsResult = kind === 'explain' || kind === 'observe' || kind === 'check';
+    return showsResult && state === 'to-come' && open >= 0 && open < at ? 'After your prediction' : title;
+  });
+}
+
 /** The node or link on the Cluster screen that an element belongs to. */
 export function selectionOf(point: PointName, places: LessonRun['places']): Selection {
   const [kind, name = ''] = resolvedPoint(point, places).split('.');

@@ -15,11 +15,11 @@ export function servePrograms({ target, applier }: { target: Target; applier: Ap
       await newAnswers(target);
       return new RunningReader(target, applier).read(names, since);
     },
-    'design.running': (names) => {
+    'design.running': ({ since, ...names }) => {
       const reader = new RunningReader(target, applier);
       return polled(EVERY_MS, () =>
         reader
-          .read(names)
+          .read(names, since)
           .catch((error: unknown) => ({ refusal: error instanceof Error ? error.message : String(error) })),
       );
     },

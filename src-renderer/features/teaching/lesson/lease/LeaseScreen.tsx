@@ -138,7 +138,7 @@ function Belief({ lease, place, now }: { lease: Lease; place: Place; now: number
   );
 }
 
-/** Each stored price lasts until the next one. A write that the server refused is a mark below them. */
+/** Each stored price lasts until the next one. A write that the server refused is a mark on them. */
 function Prices({ writes, leases, place }: { writes: readonly Call[]; leases: readonly Lease[]; place: Place }) {
   const stored = writes.filter(({ outcome }) => outcome === 'stored');
   const hadLock = ({ program, at }: Call) =>

@@ -5,7 +5,7 @@ import { Button } from '#renderer/ui/Button.tsx';
 import { cx } from '#renderer/ui/cx.ts';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { StepNumber } from '#renderer/ui/StepNumber.tsx';
-import { KIND_LABELS } from '../format.ts';
+import { KIND_LABELS, stepTitles } from '../format.ts';
 import { useLessonView } from '../lesson-view.ts';
 import styles from './StepMarks.module.css';
 
@@ -18,6 +18,7 @@ const STATE_LABELS = { 'to-come': 'to come', now: 'now', done: 'done', skipped: 
 export function StepMarks({ run }: { run: LessonRun }) {
   const host = useHost();
   const { showsAllSteps, showAllSteps } = useLessonView();
+  const titles = stepTitles(run.steps);
   const go = (step: string) => callOrToast('lesson.goTo', host.call('lesson.goTo', { step }));
   return (
     <nav className={styles.steps} aria-label="Steps of the lesson">
@@ -32,6 +33,7 @@ export function StepMarks({ run }: { run: LessonRun }) {
       <ol className={cx(showsAllSteps ? styles.list : styles.marks)}>
         {run.steps.map((step, index) => {
           const isNow = step.state === 'now';
+          const title = titles[index] ?? '';
           const { word } = KIND_LABELS[step.kind];
           const canGo = !isNow && (step.canEnter || step.state === 'done') && run.at === 'step';
           return (
@@ -40,8 +42,8 @@ export function StepMarks({ run }: { run: LessonRun }) {
                 type="button"
                 className={cx(styles.step, isNow && 'fw-semi')}
                 aria-current={isNow ? 'step' : undefined}
-                aria-label={`Step ${index + 1}, ${word}: ${step.title}, ${STATE_LABELS[step.state]}`}
-                title={showsAllSteps ? undefined : `${index + 1}. ${step.title}`}
+                aria-label={`Step ${index + 1}, ${word}: ${title}, ${STATE_LABELS[step.state]}`}
+                title={showsAllSteps ? undefined : `${index + 1}. ${title}`}
                 disabled={!canGo && !isNow}
                 onClick={() => canGo && go(step.id)}
               >
@@ -49,7 +51,7 @@ export function StepMarks({ run }: { run: LessonRun }) {
                 {showsAllSteps && (
                   <>
                     <span className="ellipsis">
-                      <SafeText text={step.title} />
+                      <SafeText text={title} />
                     </span>
                     <span className={styles.kind}>{word}</span>
                   </>

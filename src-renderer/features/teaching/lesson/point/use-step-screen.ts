@@ -17,7 +17,7 @@ export function useStepScreen(run: LessonRun): void {
   const open = useEffectEvent(() => {
     const { screen, point, forms, doneBy } = run.step;
     const { publish, ...others } = forms;
-    usePrefill.setState(others, true);
+    usePrefill.setState({ ...others, runningSince: run.startedAt }, true);
     if (publish) publishDrawer.fill(publish.draft, publish.count);
     if (point !== null && pointOf(point).at.on === 'drawer' && doneBy === null) publishDrawer.open();
     else publishDrawer.close();

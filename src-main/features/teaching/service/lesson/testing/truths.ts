@@ -19,7 +19,7 @@ export const TRUTHS: Record<string, Record<string, Bound>> = {
   wildcards: { star: 1, full: 2, prefix: 1 },
   'stream-remembers': { stored: 10, waiting: 10, floor: 6, left: 10, last: 10, storage: 'file', retention: 'limits' },
   retention: { limits: 5, first: 4, interest: 0, jobs: 8, after: 2, wanted: 3 },
-  dedup: { first: 1, duplicates: 1, same: 2, stored: 3 },
+  dedup: { first: 1, duplicates: 1, same: 1, stored: 2 },
   'durable-ephemeral': { both: 2, 'guest-durable': false, left: 1, next: 5 },
   acks: { termed: 1, kept: 4, deliveries: { from: 7, to: 11 } },
   'dead-letters': { attempts: 3, 'gave-up': 1, pending: 0, 'in-flight': 0, kept: 1 },
