@@ -25,8 +25,8 @@ const catalogue = {
     message: `The ${d.what ?? 'lesson'} cannot start: ${d.reason}.`,
     help: `It needs all nodes running, no fault and no load. Correct this, then start the ${d.what ?? 'lesson'} again.`,
   }),
-  'lesson-needs-lab': (d: { lab: string; what: string }) => ({
-    message: `The lesson needs a lab with ${d.what}.`,
+  'lesson-needs-lab': (d: { lab: string; what: string; kind?: 'lesson' | 'lecture' }) => ({
+    message: `The ${d.kind ?? 'lesson'} needs a lab with ${d.what}.`,
     help: `Change the lab under Settings > Local cluster, or with \`jetlab resize ${d.lab}\`. Its streams move with it.`,
   }),
   'lesson-needs-size': (d: { nodes: number }) => ({

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TEST_ENTRIES, TestCore, testWorkspace } from '#core/testing/test-core.ts';
-import { OPEN_ACCESS } from '#domain/access/lab-access.ts';
+import { Access } from '#domain/access/access.ts';
 import type { LessonRun } from '../../model/lesson/lesson.ts';
 import { driveLesson } from './drive-lesson.ts';
 import { lessonFiles } from './lesson-files.ts';
@@ -213,11 +213,28 @@ test('deletes the streams of an open lesson at the next start if the host was ki
 
 test('in a lab with logins, a lesson leaves out the steps of its optional programs', async () => {
   await using locked = await TestCore.ready();
-  await locked.call('access.write', { ...OPEN_ACCESS, mode: 'users' });
+  const accounts = [{ name: 'LAB', users: [{ name: 'ann' }] }];
+  await locked.call('access.write', Access.parse({ mode: 'users', encryption: 'none', accounts }));
   await locked.waitForLab('the lab is ready again', ({ phase, meta }) => phase === 'ready' && meta.leader !== null);
 
   const { steps, values } = await driveLesson(locked.host, 'slow-consumers');
 
   expect(steps.map(({ id }) => id)).toEqual(['guess-publisher', 'hold', 'guess-full', 'fill', 'results']);
   expect(values.find(({ name }) => name === 'waiting')?.value.value).toBe(100);
+});
+
+test('a lab of one node runs the lessons for one node, and says that the others need three', async () => {
+  await using single = await TestCore.ready();
+  await single.call('lab.resize', { size: 1 });
+  await single.waitForLab('the node is ready', ({ phase, nodes }) => phase === 'ready' && nodes.length === 1);
+
+  const { values } = await driveLesson(single.host, 'nobody-listens');
+
+  expect(values.map(({ value }) => value.value)).toContain(10);
+  await expect(single.call('lesson.start', { id: 'dedup', from: 'beginning' })).rejects.toThrow(
+    'The lesson needs a lab with three nodes.',
+  );
+  await expect(single.call('lecture.start', { id: 'delivery-in-ten', scene: null })).rejects.toThrow(
+    'The lecture needs a lab with three nodes.',
+  );
 });

@@ -7,12 +7,14 @@ import { actionsOf } from '../../model/lesson/check-lesson.ts';
 import type { LessonFile } from '../../model/lesson/lesson-file.ts';
 import { otherNow } from './other-features.ts';
 import { hasDesign } from './perform/on-design.ts';
+import { lacksMetaLeader } from './perform/on-nodes.ts';
 
 /**
  * Throws if a lesson or lecture cannot start. For example, the cluster is not healthy, the names that the file declares
  * are in use, or an existing stream would store the messages that it publishes.
  *
- * @throws JetlabError `lesson-needs-whole`, `lesson-needs-size`, `lesson-name-taken`, `lesson-open`, `lecture-open`
+ * @throws JetlabError `lesson-needs-whole`, `lesson-needs-lab`, `lesson-needs-size`, `lesson-name-taken`,
+ * `lesson-open`, `lecture-open`
  */
 export async function requireFree(file: LessonFile | LectureFile, host: Host): Promise<void> {
   const [lesson, lecture] = [valueNow(host, 'lesson.run'), valueNow(host, 'lecture.run')];
@@ -34,6 +36,9 @@ export async function requireFree(file: LessonFile | LectureFile, host: Host): P
         what: file.lab === 'edge' ? 'an edge' : 'two regions',
       });
   }
+  // No lecture starts on a single server. An empty one has no files to save, so the lecture could not give it back.
+  if (lab.nodes.length === 1 && (file.jetlab === 'lecture' || file.nodes > 1))
+    throw teachingError('lesson-needs-lab', { lab: '3', what: 'three nodes', kind: file.jetlab });
   // Refuse a lab that already has `upTo` nodes: `node.add` would do nothing, and its step would wait forever.
   const fullAt = (file.jetlab === 'lesson' ? actionsOf(file) : []).flatMap((action) =>
     action.do === 'node.add' ? (action.upTo ?? []) : [],
@@ -41,7 +46,7 @@ export async function requireFree(file: LessonFile | LectureFile, host: Host): P
   if (lab.nodes.length >= Math.min(...fullAt)) throw teachingError('lesson-needs-size', { nodes: lab.nodes.length });
   if (down) refuse(`${down.name} is ${down.state.at}`);
   if (faults[0]) refuse(`a fault is active: ${faults[0].title}`);
-  if (lab.meta.leader === null) refuse('the cluster has no meta leader');
+  if (lacksMetaLeader(lab)) refuse('the cluster has no meta leader');
   const { at } = valueNow(host, 'load.status');
   if (at === 'running' || at === 'paused' || at === 'stopping') refuse('a load is running');
   const { experiment } = valueNow(host, 'lab.summary');

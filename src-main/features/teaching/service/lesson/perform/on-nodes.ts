@@ -1,5 +1,6 @@
 import { isJetlabError } from '#domain/errors.ts';
 import type { FaultRecipe } from '#domain/lab/fault.ts';
+import type { ValueOf } from '#features/contracts.ts';
 import { teachingError } from '../../../model/errors.ts';
 import { nodeMeant } from '../../../model/lesson/read-facts.ts';
 import { callOther } from '../other-features.ts';
@@ -86,11 +87,17 @@ export const onNodes = {
   },
 } satisfies Partial<Performers>;
 
+/** Whether the lab waits for a meta leader. A single server has no meta group, and is ready without one. */
+export function lacksMetaLeader(lab: ValueOf<'lab.snapshot'>): boolean {
+  return lab.meta.leader === null && lab.phase !== 'ready';
+}
+
 /** Starts stopped nodes, resumes paused ones, and waits until every node is ready. */
 export async function startNodes(context: LessonContext): Promise<void> {
   const { waiter, facts } = context;
   await waiter.retry(async () => {
-    const nodes = facts().lab?.nodes ?? [];
+    const { lab } = facts();
+    const nodes = lab?.nodes ?? [];
     // Check the states again in each round, because a node that is still stopping can be started only after it has
     // stopped.
     for (const { name, state } of nodes) {
@@ -103,7 +110,7 @@ export async function startNodes(context: LessonContext): Promise<void> {
       .filter(({ state }) => state.at !== 'ready')
       .map(({ name, state }) => `${name} is ${state.at}`);
     if (nodes.length === 0) waiting.push('the lab is not running');
-    if (facts().lab?.meta.leader === null) waiting.push('there is no meta leader');
+    if (lab && lacksMetaLeader(lab)) waiting.push('there is no meta leader');
     if (waiting.length > 0) {
       throw teachingError('lesson-action', { action: 'Start the nodes', reason: waiting.join(', ') });
     }
