@@ -8,7 +8,7 @@ import { membersAfter, onLab } from './testing/member-lab.ts';
 /*
  * Replaces a node twenty times in one lab, with real election timeouts, which takes about three minutes. An application
  * publishes all the time, using the addresses that the lab had at first. The test prints the periods without acks that
- * docs/measured.md reports.
+ * scripts/README.md reports.
  */
 const KINDS = ['running leader', 'running follower', 'dead leader', 'dead follower'] as const;
 const ROUNDS = 5;
