@@ -40,8 +40,7 @@ test.each([
   await expect(`${byHand}${BEGIN}\n\n${await text()}`).toMatchFileSnapshot(path);
 });
 
-// The reference and the measured figures are tables to look things up in.
-const toRead = pages.filter(({ path }) => posix.dirname(path) === 'docs' && path !== 'docs/measured.md');
+const toRead = pages.filter(({ path }) => posix.dirname(path) === 'docs');
 
 test.each(toRead)('$path is short enough to read', ({ text }) => {
   expect(text.trim().split(/\s+/).length).toBeLessThanOrEqual(MAX_WORDS);
