@@ -160,7 +160,8 @@ test.concurrent('a server that hears no other one does not speak for them', asyn
 
   const warned = async () => {
     const { findings } = await host.call('doctor.thing', { kind: 'stream', stream: 'SIDE', watchMs: 300 });
-    return findings.find(({ severity }) => severity !== 'info');
+    // In the first seconds of the silence, the answer is only a doubt, with the advice to ask again.
+    return findings.find(({ severity, code }) => severity !== 'info' && code !== 'stream.late-quorum');
   };
   const { cause } = await until('a warning', warned, { withinMs: 45_000 });
 
