@@ -42,7 +42,7 @@ steps:
   - kind: do
     id: add
     title: Add a spare
-    text: In the menu **Cluster**, choose **Add a node**.
+    text: In the menu **…** at the top right, choose **Add a node**.
     point: cluster.menu
     until: { see: change.done, change: add, is: true }
     waits: Waiting for a new node to join

@@ -64,6 +64,11 @@ test('six programs leave all nodes whole, beside the first steps and beside a le
   await nodesAreWhole();
   await cluster.kill('n3');
   await nodesAreWhole();
+
+  await page.getByRole('button', { name: 'Split the cluster' }).click();
+  await page.getByRole('menuitem', { name: /^Isolate n1/ }).click();
+  await expect(page.getByRole('group', { name: 'Faults that are set' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Raft logs' })).toBeInViewport({ ratio: 1 });
 });
 
 test('the menu of a dead node begins with Start and Replace', async ({ app }) => {

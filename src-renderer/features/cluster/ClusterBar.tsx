@@ -86,8 +86,8 @@ function ClusterMenu({ cluster }: { cluster: Cluster }) {
         },
       ]}
     >
-      <Button icon="more" {...pointMark('cluster.menu')}>
-        Cluster
+      <Button icon="more" aria-label="Cluster" {...pointMark('cluster.menu')}>
+        <span className={styles.menuWord}>Cluster</span>
       </Button>
     </ActionMenu>
   );
