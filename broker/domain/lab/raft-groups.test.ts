@@ -67,6 +67,24 @@ describe('recorded server answers', () => {
     expect(rolesOf(groupOf(groups, 'stream/ORDERS'))).toEqual({ n1: 'offline', n2: 'follower', n3: 'follower' });
   });
 
+  test('a server that has recovered a replica, but has no assignment for it yet, is not its leader', () => {
+    const views = look('healthy');
+    for (const { node, jsz } of views)
+      for (const stream of jsz?.account_details[0]?.stream_detail ?? []) {
+        stream.cluster = { raft_group: null, leader: node, leader_since: null, replicas: [] };
+        Object.assign(stream, { stream_raft_group: null, consumer_raft_groups: [] });
+        for (const consumer of stream.consumer_detail) consumer.cluster = null;
+      }
+
+    const { groups } = deriveRaftGroups(views, NO_RAFT_MEMORY);
+
+    expect(groups.slice(1).map(({ id, leader, members }) => [id, leader, members.length])).toEqual([
+      ['stream/ORDERS', null, 3],
+      ['consumer/ORDERS/billing', null, 3],
+      ['stream/SOLO', 'n2', 1],
+    ]);
+  });
+
   test('a consumer has the replicas of its stream, also if it was first seen with one member', () => {
     const views = look('healthy');
     const streams = views.flatMap(({ jsz }) => jsz?.account_details[0]?.stream_detail ?? []);

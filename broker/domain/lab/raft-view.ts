@@ -116,6 +116,7 @@ export interface Stored {
 export const META_GROUP = 'meta';
 /** The name of the meta group in Raft messages (`server/jetstream_cluster.go`, defaultMetaGroupName). */
 const META_RAFT = '_meta_';
+const UNASSIGNED: PlacementView = { raft_group: null, leader: null, leader_since: null, replicas: [] };
 
 export function streamGroupId(stream: string): string {
   return `stream/${stream}`;
@@ -173,8 +174,9 @@ export function groupReportsOf(view: NodeView, others: readonly NodeView[] = [])
       ...stream.cluster,
       raft_group: stream.cluster.raft_group ?? stream.stream_raft_group,
     };
+    const unassigned = jsz.meta_cluster !== null && isUnassigned(stream) ? UNASSIGNED : null;
     groupReports.push({
-      ...groupReport(view, streamName(stream.name), placement, raft, others),
+      ...groupReport(view, streamName(stream.name), unassigned ?? placement, raft, others),
       wanted: stream.config?.num_replicas ?? null,
       stored: {
         messages: stream.state.messages,
@@ -192,13 +194,21 @@ export function groupReportsOf(view: NodeView, others: readonly NodeView[] = [])
       // A durable consumer without its own `num_replicas` has as many replicas as its stream.
       const inherited = consumer.config?.durable_name ? stream.config?.num_replicas : null;
       groupReports.push({
-        ...groupReport(view, consumerName(stream.name, consumer.name), cluster, raft, others),
+        ...groupReport(view, consumerName(stream.name, consumer.name), unassigned ?? cluster, raft, others),
         wanted: consumer.config?.num_replicas || inherited || null,
         ...(consumer.config?.durable_name ? { isDurable: true } : {}),
       });
     }
   }
   return groupReports;
+}
+
+/**
+ * Whether a replicated stream has no Raft group on this server. A starting server recovers its streams from disk before
+ * it has their assignments, and until then calls itself the leader of each.
+ */
+function isUnassigned({ config, cluster, stream_raft_group }: StreamView): boolean {
+  return (config?.num_replicas ?? 1) > 1 && !cluster?.raft_group && !stream_raft_group && !cluster?.replicas.length;
 }
 
 /**

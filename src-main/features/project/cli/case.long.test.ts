@@ -46,9 +46,9 @@ test('somebody who opens a case sees the same failure, and nothing that was mask
     expect(problems).toEqual([]);
     expect((await there('services')).out).toBe('No service answers.\n');
     expect((await there('request', 'run', 'requests/bugs')).out).toContain(failure);
-    const { figures } = JSON.parse((await there('consumer', 'info', 'ORDERS', 'worker', '--json')).out) as {
-      figures: { num_pending: number; num_ack_pending: number };
-    };
+    const info = await there('consumer', 'info', 'ORDERS', 'worker', '--json');
+    expect(info).toMatchObject({ code: 0, err: '' });
+    const { figures } = JSON.parse(info.out) as { figures: { num_pending: number; num_ack_pending: number } };
     expect(figures.num_pending + figures.num_ack_pending).toBe(2);
     expect((await there('recording', 'list', '--json')).out).toContain('"imported"');
     await there('down');
