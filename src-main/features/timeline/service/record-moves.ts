@@ -17,7 +17,7 @@ export class MoveRecorder {
   readonly #nodes = new Map<string, string>();
   /** The groups that had a leader in the last poll. */
   #led: readonly string[] = [];
-  /** When each group was created, until the first poll after `STALE_MS`. */
+  /** When each group was created, until the first poll after `STALE_MS`, or an update, which can move it. */
   readonly #createdAt = new Map<string, number>();
 
   constructor(recorder: Recorder) {
@@ -48,19 +48,25 @@ export class MoveRecorder {
   }
 
   advisory({ kind, group, at }: Advisory): void {
+    if (group === null) return;
     // A server does not always announce a deletion, so the creation must tell a new group from its namesake too.
-    if (group !== null && CREATIONS.has(kind)) this.#createdAt.set(group, at);
-    if (group === null || !DELETIONS.has(kind)) return;
-    this.#nodes.delete(group);
-    if (kind !== 'stream-deleted') return;
-    const ofConsumers = `${group.replace('stream/', 'consumer/')}/`;
-    for (const id of this.#nodes.keys()) if (id.startsWith(ofConsumers)) this.#nodes.delete(id);
+    if (CREATIONS.has(kind)) this.#createdAt.set(group, at);
+    if (kind === 'stream-updated') deleteWithConsumers(this.#createdAt, group);
+    if (DELETIONS.has(kind)) deleteWithConsumers(this.#nodes, group);
   }
 
   /** Forgets all groups. Call it when the lab starts, because its data may have been replaced. */
   forget(): void {
     this.#nodes.clear();
   }
+}
+
+/** Deletes the entry of a group, and those of its consumers if it is a stream. */
+function deleteWithConsumers(byGroup: Map<string, unknown>, group: string): void {
+  byGroup.delete(group);
+  if (!group.startsWith('stream/')) return;
+  const ofConsumers = `${group.replace('stream/', 'consumer/')}/`;
+  for (const id of byGroup.keys()) if (id.startsWith(ofConsumers)) byGroup.delete(id);
 }
 
 /** During a move, a group has more members than replicas. Without a leader, its members can be incomplete. */

@@ -357,4 +357,14 @@ describe('moves', () => {
 
     expect(last('replicas.moved')?.text).toBe('ORDERS is now on n3. It was on n2.');
   });
+
+  test('a stream that an update moves right after its creation has moved', () => {
+    lab.onAdvisory(advisory({ kind: 'stream-created' }));
+    lab.onGroups([on('n1')]);
+    lab.onAdvisory(advisory({ kind: 'stream-updated' }));
+
+    lab.onGroups([on('n2')]);
+
+    expect(last('replicas.moved')?.text).toBe('ORDERS is now on n2. It was on n1.');
+  });
 });
