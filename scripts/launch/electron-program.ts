@@ -48,7 +48,9 @@ export async function fetchElectron(
   const memory = join(cacheDir, 'electron-fetch-failed.json');
   const before = await readFailure(memory);
   if (before !== null && before.version === version && now - before.at < REMEMBER_MS) {
-    return { reason: `${before.reason}; Jetlab tries again tomorrow; to try now, run \`npx install-electron\`` };
+    return {
+      reason: `${before.reason}; Jetlab tries again tomorrow; to try now, run \`npx --no-install install-electron\``,
+    };
   }
 
   const text = `Fetching Electron ${version}, about 110 MB, once`;

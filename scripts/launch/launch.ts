@@ -49,7 +49,9 @@ async function open(root: string, args: string[]): Promise<number | null> {
     isCheckout(root) && prepareCheckout(root),
   ]);
   if (process.env['npm_lifecycle_event'] === 'start' && new ShellInstaller(root).read().state === 'missing')
-    console.error('To use `jetlab` in any terminal, run `npx jetlab shell install` once. It needs no root.');
+    console.error(
+      'To use `jetlab` in any terminal, run `npx --no-install jetlab shell install` once. It needs no root.',
+    );
   if (window !== null && 'program' in window) {
     const ended = await runElectron(window.program, isPackaged ? null : root, wanted.workspace);
     if ('code' in ended) return ended.code;

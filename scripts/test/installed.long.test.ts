@@ -60,7 +60,7 @@ async function installAndKillLeader(name: string, source: string): Promise<void>
 
   const { base } = await findTestBlock(['n1', 'n2', 'n3']);
   const lab = { JETLAB_WORKSPACE: join(folder, 'lab'), JETLAB_FIRST_PORT: String(base) };
-  const jetlab = (...args: string[]) => run(folder, 'npx', ['jetlab', ...args], lab);
+  const jetlab = (...args: string[]) => run(folder, 'npx', ['--no-install', 'jetlab', ...args], lab);
   try {
     expect(await jetlab('up', '--detach')).toContain(`nats://127.0.0.1:${base}`);
 

@@ -72,6 +72,16 @@ test.each(pages.flatMap(({ path, text }) => commandsIn(text).map((line) => ({ pa
   },
 );
 
+// Without the option, npx fetches any package of this name. `--no` is not enough: npx then takes `--workspace` as its own.
+test('no page and no message runs jetlab through npx without --no-install', () => {
+  const patterns = ['*.md', 'docs/**/*.md', '{broker,src-main,src-renderer,scripts}/**/*.{md,ts,tsx}'];
+  const unsafe = globSync(patterns, { cwd: ROOT, exclude: ['**/node_modules', 'CHANGELOG.md'] }).filter((path) =>
+    /npx (?:(?!--no-install)-\S+ )*jetlab/.test(readFileSync(join(ROOT, path), 'utf8')),
+  );
+
+  expect(unsafe).toEqual([]);
+});
+
 test('every link between documentation pages has a target', () => {
   const broken = pages.flatMap(({ path, text }) =>
     [...text.matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]*))?\)/g)]
@@ -104,7 +114,9 @@ function commandsIn(text: string): string[] {
   const blocks = [...text.matchAll(/^```(?:sh)?\n(.*?)^```/gms)].flatMap(([, block = '']) => block.split('\n'));
   const spans = [...text.matchAll(/`([^`\n]+)`/g)].map(([, span = '']) => span);
   return [...blocks, ...spans]
-    .map((line) => /^(?:npx )?jetlab ((?!open\b)[a-z-].*?)(?:\s+(?:#|\||>|&&|2>).*)?$/.exec(line.trim())?.[1])
+    .map(
+      (line) => /^(?:npx --no-install )?jetlab ((?!open\b)[a-z-].*?)(?:\s+(?:#|\||>|&&|2>).*)?$/.exec(line.trim())?.[1],
+    )
     .filter((line) => line !== undefined && !line.includes('…'))
     .map((line) => String(line).replace('<name>', 'NAME').replace('<shell>', 'zsh').replace(' [folder]', ''));
 }

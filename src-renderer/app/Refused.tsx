@@ -15,7 +15,7 @@ export function Refused({ reason }: RefusedProps) {
       <p>Jetlab refused the connection: {reason}.</p>
       <p>
         Jetlab has a new address at each start. Open the address that it printed, or run{' '}
-        <CopyValue value="npx jetlab open" label="command" />
+        <CopyValue value="npx --no-install jetlab open" label="command" />
         to open a new window.
       </p>
     </main>

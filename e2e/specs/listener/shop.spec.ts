@@ -27,7 +27,7 @@ test('the shop runs by the commands of its README, and its page survives a kille
 
   /** Runs a command of the README with the Jetlab of this checkout, and returns what it prints. */
   async function finish(command = ''): Promise<string> {
-    const child = spawn(process.execPath, [join(ROOT, 'out/main/cli.js'), ...command.split(' ').slice(2)], {
+    const child = spawn(process.execPath, [join(ROOT, 'out/main/cli.js'), ...command.split(' ').slice(3)], {
       cwd,
       env,
     });
@@ -65,7 +65,7 @@ test('the shop runs by the commands of its README, and its page survives a kille
     await order();
     await finish(restart);
   } finally {
-    await finish('npx jetlab down');
+    await finish('npx --no-install jetlab down');
     await rm(home, { recursive: true, force: true, maxRetries: 5 });
   }
 });

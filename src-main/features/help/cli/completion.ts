@@ -17,7 +17,7 @@ import { namesOf, type NameKind } from './names.ts';
 const NAMES_TIMEOUT_MS = 3_000;
 
 const HELP = `
-jetlab must be on the PATH; \`npx jetlab shell install\` puts it there.
+jetlab must be on the PATH; \`npx --no-install jetlab shell install\` puts it there.
 Add the line of your shell to its start-up file:
 ${facts(Object.values(SET_UP).map(({ file, line }) => [`  ${file}`, line])).join('\n')}`;
 

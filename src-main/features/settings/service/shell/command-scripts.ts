@@ -23,7 +23,7 @@ function posixScript(root: string, launcher: string): string {
 launcher=${posixWord(launcher)}
 node=${posixWord(node)}
 if [ ! -f "$launcher" ]; then
-  echo "$launcher is gone. Run 'npx jetlab shell install' where Jetlab is now, or delete $0." >&2
+  echo "$launcher is gone. Run 'npx --no-install jetlab shell install' where Jetlab is now, or delete $0." >&2
   exit 1
 fi
 [ -x "$node" ] || node=node

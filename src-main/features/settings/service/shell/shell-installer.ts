@@ -128,7 +128,8 @@ function writing(write: () => void): void {
     write();
   } catch (error) {
     const { path = '', code = String(error) } = error as NodeJS.ErrnoException;
-    const wayOut = 'Make it writable, or put ~/.local/bin on your PATH yourself. `npx jetlab` works without this.';
+    const wayOut =
+      'Make it writable, or put ~/.local/bin on your PATH yourself. `npx --no-install jetlab` works without this.';
     throw fileError('file-unwritable', { path, reason: `the system refuses it (${code})`, wayOut }, { cause: error });
   }
 }
